@@ -1,79 +1,205 @@
 apiVersion: orrery.dev/v1
 kind: Texts
-metadata: {name: labels, language: de, title: Labels und Selektoren}
-next: "Sieh dir an, welche Labels Nodes haben: `kubectl get nodes --show-labels`{run}"
+metadata: {name: labels, language: de, title: Labels und Selectors}
+glossary:
+  Label: Ein Schlüssel-Wert-Paar an einem Objekt, mit dem du Objekte gruppierst und auswählst.
+  Selector: Eine Abfrage, die Objekte anhand ihrer Labels auswählt.
+  Pod-Template: Der Teil der Spec eines Workloads, aus dem seine Pods erstellt werden.
+  Service: Ein Objekt, das den Pods, die zu seinem Selector passen, eine feste Adresse gibt.
+  Endpoints: Die IP-Adressen und Ports der Pods hinter einem Service.
+  equality-based: Eine Bedingung, die ein Label mit = oder != mit einem Wert vergleicht.
+  set-based: Eine Bedingung, die in, notin oder das Vorhandensein eines Schlüssels prüft.
+  Annotation: Ein Schlüssel-Wert-Paar für Informationen, nach denen kein Selector auswählen kann.
 steps:
 - name: relabel
   text: |
-    # Nimm ein Label weg
+    # Ändere das Label eines Pods
 
-    Ein **Label** ist ein Wortpaar an einem Objekt, etwa `app=web`. Ein **Selektor** fragt nach Labels. Er trifft jedes
-    Objekt, das sie hat, wie es auch heißt.
+    Jeder Ersatz-Pod hat einen anderen Namen, deshalb findet Kubernetes Pods über Labels. Ein **Label** ist ein
+    Schlüssel-Wert-Paar wie `app=web`. Ein **Selector** wählt die Objekte mit bestimmten Labels aus. Das Deployment `web` nutzt beides:
 
-    Das Deployment web will drei Pods mit `app=web`. Gib einem davon ein anderes Label:
+    ```yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 3
+      selector:
+        matchLabels: # (1)
+          app: web
+      template:
+        metadata:
+          labels: # (2)
+            app: web
+            tier: front
+        spec:
+          terminationGracePeriodSeconds: 2
+          containers:
+          - name: nginx
+            image: nginx:1.27
+    ```
+
+    1. Das ReplicaSet zählt die Pods, auf die alles in `matchLabels` zutrifft.
+    2. Jeder neue Pod bekommt die Labels aus dem **Pod-Template**. Sie müssen zum Selector passen, dürfen aber darüber hinausgehen.
+
+    Ändere bei einem Pod das Label `app`. Ein Schlüssel kann pro Objekt nur einen Wert haben, deshalb brauchst du `--overwrite`:
 
     - `kubectl label $(kubectl get pod -l app=web -o name | head -n 1) app=debug --overwrite`{run}
+    - `kubectl get pods --show-labels`{run}
 
-    Der Pod wird nicht gelöscht. Er zählt nur nicht mehr mit, und so wird ein neuer gemacht.
+    Das hilft bei der Fehlersuche: Der Pod bekommt keinen Traffic für `web` mehr, und du kannst ihn in Ruhe untersuchen.
   checks:
-  - {text: Ein Pod hat das Label app=debug, why: Keiner hat es.}
+  - {text: Ein Pod hat das Label app=debug, why: Noch hat kein Pod dieses Label.}
   - {text: Drei Pods haben das Label app=web, why: "{count} von 3 haben es."}
   hints:
-  - Ein Pod wurde gelöscht. Nur sein Label soll sich ändern.
-  - "`kubectl get pods -l app=web`{run} zeigt die Namen. Dann `kubectl label pod NAME app=debug --overwrite`"
+  - Ein Pod wurde gelöscht. Lass den Pod laufen und ändere nur sein Label.
+  - "`$(…)` sucht nur einen Pod-Namen aus. Du kannst auch selbst einen wählen: `kubectl label pod NAME app=debug --overwrite`"
   quiz:
-    ask: Ein Pod von web verhält sich seltsam. Du willst ihn untersuchen, und Besucher sollen ihm nicht begegnen. Was tust du?
+    ask: Warum ist ein neuer Pod entstanden?
     options:
-    - Du änderst sein Label. Er läuft weiter und bekommt keine Anfragen.
-    - Du gibst ihm einen anderen Namen.
-    - Du löschst ihn und untersuchst den neuen.
+    - Nur noch zwei Pods passten zum Selector.
+    - Ein geändertes Label erstellt den Pod immer neu.
+    - Jedes app-Label braucht ein eigenes ReplicaSet.
+    explain:
+    - Das ReplicaSet hat den nicht mehr passenden Pod freigegeben und einen neuen erstellt, um wieder auf drei zu kommen.
+    - Labels ändern sich im laufenden Betrieb, und der geänderte Pod läuft noch.
+    - Labels erstellen nichts, und der Pod mit app=debug hat jetzt gar keinen Besitzer.
 - name: back
   text: |
-    # Gib es zurück
+    # Stelle das Label wieder her
 
-    Jetzt umgekehrt. Der Pod bekommt sein altes Label wieder:
+    Ein ReplicaSet übernimmt auch jeden Pod, der zu seinem Selector passt und keinen Controller hat. Stellst du das Label wieder
+    her, passen vier Pods. Gewünscht sind nur drei, also löscht das ReplicaSet einen.
 
+    Unter bereiten Pods wählt es bevorzugt einen, der sich den Node mit einer anderen Replica teilt, und davon meist den
+    neueren. Sieh dir die Nodes an und gib deinen Tipp ab. Stelle dann das Label wieder her:
+
+    - `kubectl get pods -o wide`{run}
     - `kubectl label pod -l app=debug app=web --overwrite`{run}
-
-    Einen Augenblick lang passen vier Pods zum Selektor, und drei sind gewollt. Einer muss also gehen, und zwar auf einem
-    Node, der zwei davon hat.
+  predict: Welchen Pod wird das ReplicaSet löschen?
   checks:
-  - {text: Kein Pod hat das Label app=debug, why: "{count} hat es noch."}
-  - {text: Drei Pods haben das Label app=web, why: "{count} haben es."}
-  hints: ["`kubectl label pod -l app=debug app=web --overwrite`{run}"]
-  predict: Welcher Pod wird gehen? Wähle ihn aus.
+  - {text: Kein Pod hat das Label app=debug, why: "Pods mit diesem Label: {count}."}
+  - {text: Genau drei Pods haben das Label app=web, why: "Pods mit diesem Label: {count}."}
+  hints:
+  - Im zweiten Befehl wählt `-l app=debug` den Pod aus, und `app=web` ist das Label, das gesetzt wird.
 - name: service
   text: |
-    # Ein Selektor für zwei Deployments
+    # Du bist dran: Ein Selector für zwei Deployments
 
-    Ein Service hat einen eigenen Selektor. Er fragt nicht, zu welchem Deployment ein Pod gehört.
+    Ein **Service** leitet Traffic an die Pods, die zu seinem Selector passen, seine **Endpoints**. Zu welchem Deployment sie
+    gehören, spielt keine Rolle. Das ist `service.yaml`:
 
-    Die Pods von web und von blog haben ein Label gemeinsam: `tier=front`. Lass den Service danach fragen:
+    ```yaml
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      selector: # (1)
+        app: web
+      ports:
+      - port: 80
+    ```
 
-    - `kubectl set selector service web tier=front`{run}
-    - `kubectl get endpointslices -l kubernetes.io/service-name=web`{run}
+    1. Der Selector eines Service ist eine einfache Map ohne `matchLabels`. Ein Pod muss alle Labels darin haben.
 
-    Jetzt stehen fünf Pods hinter einer Adresse.
+    Ändere den Service so, dass er an alle fünf Pods von `web` und `blog` weiterleitet. Lass die Pods und ihre Deployments unverändert.
+
+    Öffne die Datei mit `nano service.yaml`{run}. Prüfe nach dem Anwenden das Ergebnis:
+
+    - `kubectl describe service web`{run}
   checks:
-  - {text: Der Service fragt nur nach tier=front, why: Er fragt nach etwas anderem.}
-  - {text: Pods von beiden antworten, why: "{pods} Pods antworten."}
+  - {text: Fünf Pods bekommen Traffic vom Service, why: "Pods mit Traffic: {pods} von 5."}
   hints:
-  - "Ein Pod muss alle Labels eines Selektors haben. Lass `app=web` weg."
-  - "`kubectl set selector service web tier=front`{run}"
+  - "Ein Pod muss alle Labels eines Selectors haben, `app: web` schließt die `blog`-Pods also weiterhin aus."
+  - Welches Label haben alle fünf Pods gemeinsam? `kubectl get pods --show-labels`{run}
+  - Ersetze unter `spec.selector` das Label `app` durch das Label `tier`.
 - name: many
   text: |
-    # Viele auf einmal
+    # Abfragen mit Selectors
 
-    Auch Befehle verstehen Selektoren. Schreib an alle Pods mit `tier=front`, wer sich um sie kümmert:
+    kubectl nimmt Selectors mit `-l` entgegen. Bedingungen mit `=` oder `!=` heißen **equality-based**. Bedingungen mit `in`,
+    `notin` oder nur einem Schlüssel, der vorhanden sein muss, heißen **set-based**. Überlege vor jeder Abfrage, was sie liefert:
+
+    - `kubectl get pods -l 'tier=front,app!=web'`{run}
+    - `kubectl get pods -l 'app in (web,blog)'`{run}
+    - `kubectl get pods -l '!team'`{run}
+
+    Deployments akzeptieren die zweite Art unter `matchExpressions`, Services gar nicht.
+
+    Mit Selectors änderst du auch viele Objekte auf einmal. Gib fünf Pods ein Label und zeige Labels mit `-L` als Spalten an:
 
     - `kubectl label pods -l tier=front team=shop`{run}
-    - `kubectl get pods -L tier,team`{run}
+    - `kubectl get pods -L app,team`{run}
   checks:
   - {text: Fünf Pods haben das Label team=shop, why: "{count} von 5 haben es."}
-  hints: ["`kubectl label pods -l tier=front team=shop`{run}"]
+  hints:
+  - Die `get`-Befehle lesen nur. Erst `kubectl label` setzt `team=shop` bei jedem passenden Pod.
   quiz:
-    ask: Einer dieser Pods wird gelöscht und ersetzt. Hat der neue team=shop?
+    ask: Welche Pods passen zum Selector app=web,app=blog?
+    options: [Die Pods von web und von blog, Keiner der Pods, Nur die blog-Pods]
+    explain:
+    - Ein Komma bedeutet UND, für einen von beiden Werten brauchst du app in (web,blog).
+    - Beide Bedingungen müssen gelten, und der Schlüssel app kann bei einem Pod keine zwei Werte haben.
+    - Eine spätere Bedingung überschreibt keine frühere.
+- name: template
+  text: |
+    # Du bist dran: Ein Label, das bleibt
+
+    Ersetze die `blog`-Pods und sieh dir noch einmal die Spalte TEAM an:
+
+    - `kubectl delete pods -l app=blog`{run}
+    - `kubectl get pods -L app,team`{run}
+
+    Das Label ist weg. Ändere `blog.yaml` so, dass jeder `blog`-Pod jetzt und in Zukunft das Label `team=shop` hat.
+  checks:
+  - {text: Jetzige und künftige blog-Pods haben team=shop, why: "{updatedReplicas} von 2 Pods wurden mit diesem Label erstellt."}
+  hints:
+  - Du hast das Label am Deployment selbst gesetzt. Pods erben die Labels aus dessen oberstem `metadata` nicht.
+  - Woher bekommt ein neuer Pod seine Labels? Öffne das Manifest mit `nano blog.yaml`{run}
+  - Ergänze das Label unter `spec.template.metadata.labels`. Lass den Selector, wie er ist, denn bei einem Deployment ist er unveränderlich.
+  quiz:
+    ask: Was ist beim Anwenden mit den laufenden blog-Pods passiert?
     options:
-    - Ja, denn er tritt an die Stelle des alten.
-    - Nein. Neue Pods bekommen die Labels, die ihr Deployment nennt.
-    - Ja, denn der Service fügt es hinzu.
+    - Sie bekamen das Label und liefen weiter.
+    - Sie wurden durch neue Pods ersetzt.
+    - Sie blieben genau so, wie sie waren.
+    explain:
+    - Ein Deployment überträgt Änderungen am Template nicht auf bestehende Pods.
+    - Jede Änderung am Pod-Template startet einen Rollout, auch wenn es nur ein Label ist.
+    - Sie entsprachen nicht mehr dem Template, also hat das Deployment sie ersetzt.
+- name: diagnose
+  text: |
+    # Ein Service ohne Endpoints
+
+    Die Datei `docs.yaml` einer Kollegin enthält ein Deployment und einen Service. Die Pods starten, aber der Service hat keine Endpoints:
+
+    - `kubectl apply -f docs.yaml`{run}
+    - `kubectl describe service docs`{run}
+
+    Finde die Ursache und behebe sie. Deine Lösung muss auch noch funktionieren, wenn die Pods ersetzt werden.
+  checks:
+  - {text: Beide docs-Pods bekommen Traffic, why: "{good} von {times} Anfragen waren erfolgreich."}
+  - {text: Auch Ersatz-Pods werden passen, why: Ein neuer docs-Pod würde nicht zum Selector des Service passen.}
+  hints:
+  - Jetzt passt ein Pod. Hast du das Label von Hand gesetzt, fehlt es seinem Nachfolger. Mach die Änderung deshalb im Manifest.
+  - "Passt der Selector des Service auf irgendeinen Pod? Probier es aus: `kubectl get pods -l app=docs,env=production`{run}"
+  - "Vergleiche den Selector mit den Labels der Pods: `kubectl get pods -l app=docs --show-labels`{run}"
+  - "`env: production` steht am Deployment, aber nicht in seinem Pod-Template. Ergänze es dort oder entferne es aus dem Selector des Service."
+next: |
+  # Zusammenfassung
+
+  - Ein **Label** ist ein Schlüssel-Wert-Paar. Ein **Selector** wählt die Objekte aus, die alle seine Bedingungen erfüllen.
+  - ReplicaSets und Services finden ihre Pods über den Selector, nicht über den Namen.
+  - Pods bekommen ihre Labels aus dem **Pod-Template**. Ein von Hand gesetztes Label verschwindet mit dem Pod.
+  - Einen Selector testest du mit `kubectl get pods -l`.
+  - Für Informationen, nach denen du nicht auswählst, etwa eine Beschreibung, nimmst du eine **Annotation**.
+
+  Jedes Objekt kann Labels haben. Sieh dir die der Nodes an: `kubectl get nodes --show-labels`{run}
+
+  In der Kubernetes-Dokumentation (auf Englisch):
+
+  - [Labels and Selectors](https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/)
+  - [Recommended Labels](https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/)
+  - [Annotations](https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/)
