@@ -1,11 +1,11 @@
-//! Lists the files of `content/data/`, so that a new one needs no line of code.
+//! Generates the list of files in `content/data/`, so adding one needs no code change.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 fn main() {
     println!("cargo::rerun-if-changed=../../content/data");
-    // Asked for when it runs: a copy of what was built in another folder reads its own texts.
+    // Read at run time, so a build script copied from another checkout reads this checkout's files.
     let home = std::env::var("CARGO_MANIFEST_DIR").expect("cargo sets CARGO_MANIFEST_DIR");
     let folder = Path::new(&home).join("../../content/data");
     let entries = std::fs::read_dir(&folder).expect("content/data exists");
@@ -14,7 +14,7 @@ fn main() {
     let mut list = String::from("&[\n");
     for path in paths {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        // Found from the crate, wherever that is moved with what was built of it.
+        // Relative to the crate, so the generated code still works if the checkout is moved.
         let path = format!(
             "concat!(env!(\"CARGO_MANIFEST_DIR\"), {:?})",
             format!("/../../content/data/{name}")

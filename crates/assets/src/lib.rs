@@ -1,11 +1,12 @@
-//! Texts that the model reads: rows of data, not code. Each is a file of `texts/`.
+//! Data files that the simulator reads, from `content/data/`.
 //!
-//! A native program holds them. The browser fetches them as one file beside the worker, whose build
-//! has the feature `external-assets`: they do not count as code there, and load while the code compiles. The
-//! host hands that file to [`provide`] before the model starts, so a run is the same everywhere. Those that only some
-//! commands and the editor read ([`LATER`]) stay out of it, and are fetched when they are first read.
+//! Native builds embed them. The browser worker is built with the `external-assets` feature and
+//! fetches them as one bundle instead, which keeps them out of the wasm module and lets them
+//! download while it compiles. The host passes the bundle to [`provide`] before the simulator
+//! starts, so runs are identical on every platform. Files that only some commands and the editor
+//! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
-/// The texts that nothing reads until somebody types.
+/// Files that are loaded lazily, because only commands and the editor read them.
 pub const LATER: [&str; 5] =
     ["elsewhere.txt", "examples.txt", "fields.txt", "templates.yaml", "values.txt"];
 
@@ -13,16 +14,17 @@ pub const LATER: [&str; 5] =
 mod here {
     const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 
-    /// The text of a file.
+    /// Returns the contents of a data file.
     ///
     /// # Panics
-    /// If there is no such file.
+    /// Panics if there is no such file.
     pub fn text(name: &str) -> &'static str {
         let found = TEXTS.iter().find(|(own, _)| *own == name);
         found.unwrap_or_else(|| panic!("there is no text {name:?}")).1
     }
 
-    /// The texts that are read at the start in one, as [`crate::provide`] takes them.
+    /// Returns the bundle of files needed at startup, in the format that [`crate::provide`]
+    /// accepts.
     pub fn bundle() -> String {
         let mut out = String::new();
         for (name, text) in TEXTS.iter().filter(|(name, _)| !crate::LATER.contains(name)) {
@@ -31,7 +33,7 @@ mod here {
         out
     }
 
-    /// All others, by name.
+    /// Returns the name and contents of each lazily loaded file.
     pub fn later() -> impl Iterator<Item = (&'static str, &'static str)> {
         crate::LATER.into_iter().map(|name| (name, text(name)))
     }
@@ -44,20 +46,20 @@ use std::sync::OnceLock;
 
 static PROVIDED: OnceLock<Vec<(String, String)>> = OnceLock::new();
 
-/// Takes the texts that were fetched. A second call changes nothing. The error says what is wrong
-/// with the bundle.
+/// Installs the fetched bundle. Later calls have no effect. Fails if the bundle is invalid.
 pub fn provide(bundle: &str) -> Result<(), String> {
     let texts = read(bundle).ok_or("the texts that belong to the model are damaged")?;
     PROVIDED.get_or_init(|| texts);
     Ok(())
 }
 
-/// How a text of [`LATER`] is fetched, by its name.
+/// A function that fetches one of the [`LATER`] files by name.
 pub type Fetch = fn(&str) -> Option<String>;
 
 static FETCH: OnceLock<Fetch> = OnceLock::new();
 
-/// Takes the way to the texts of [`LATER`], for a program that does not hold them. A second call changes nothing.
+/// Sets the function that fetches [`LATER`] files in builds that don't embed them. Later calls have
+/// no effect.
 pub fn fetch_with(fetch: Fetch) {
     FETCH.get_or_init(|| fetch);
 }
@@ -66,10 +68,11 @@ pub fn fetch_with(fetch: Fetch) {
 mod beside {
     use std::sync::Mutex;
 
-    /// The text of a file. One that cannot be fetched is empty, and is asked for again next time.
+    /// Returns the contents of a data file. If a fetch fails, returns an empty string and retries
+    /// on the next call.
     ///
     /// # Panics
-    /// If the host has not provided it.
+    /// Panics if the host has not provided the file.
     pub fn text(name: &str) -> &'static str {
         if crate::LATER.contains(&name) {
             return fetched(name).unwrap_or_default();
@@ -86,7 +89,7 @@ mod beside {
         if let Some((_, text)) = fetched.iter().find(|(own, _)| own == name) {
             return Some(text);
         }
-        // There are few, and each is kept for as long as the program lives.
+        // Leaking is fine: there are few files, and each is cached until the process exits.
         let text: &'static str = super::FETCH.get()?(name)?.leak();
         fetched.push((name.to_owned(), text));
         Some(text)

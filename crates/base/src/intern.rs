@@ -1,7 +1,7 @@
-//! Interned strings: words that come up again and again are kept once.
+//! String interning: frequently repeated strings are stored once.
 //!
-//! What is read from JSON or YAML passes here, so that ten thousand pods read over HTTP share their field values.
-//! Interning changes no behaviour, only memory: equal strings stay equal.
+//! Strings parsed from JSON or YAML are interned, so ten thousand Pods read over HTTP share their
+//! field values. Interning affects only memory use, not behavior.
 
 use std::cell::RefCell;
 
@@ -9,7 +9,7 @@ use crate::{HashSet, Str};
 
 /// Longer strings are rarely repeated.
 const LEN_MAX: usize = 96;
-/// When so many words are kept, those that nobody else holds are dropped.
+/// When the table reaches this size, strings with no other references are evicted.
 const WORDS_MAX: usize = 1 << 16;
 
 thread_local! {
@@ -21,7 +21,7 @@ struct Words {
     limit: usize,
 }
 
-/// The string with this text, shared with everybody who asked for it before.
+/// Returns a string with this text, sharing the allocation with earlier calls where possible.
 pub fn intern(text: &str) -> Str {
     if text.is_empty() {
         return Str::new();
@@ -39,7 +39,7 @@ impl Words {
         }
         if self.kept.len() >= self.limit {
             self.kept.retain(|word| Str::strong_count(word).is_none_or(|count| count > 1));
-            // If most words are in use, look again only after as many new ones.
+            // If most strings are still in use, wait for the table to double before the next sweep.
             self.limit = WORDS_MAX.max(self.kept.len() * 2);
         }
         let word = Str::from(text);

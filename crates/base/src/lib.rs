@@ -1,4 +1,5 @@
-//! Virtual time, seeded random streams, interned strings, ordered maps, and values that copies share.
+//! Shared primitives: virtual time, seeded random streams, string interning, ordered maps and
+//! copy-on-write values.
 
 pub mod fnv;
 pub mod intern;

@@ -1,12 +1,14 @@
-//! Ordered maps and sets with the interface of the standard library's and a fraction of its code.
+//! Ordered maps and sets with the standard library's API and a much smaller code size.
 //!
-//! Every pair of types that a `std` B-tree holds adds some ten kilobytes to the program, which the page has to
-//! load. These are trees of two levels, a list of sorted chunks, so that nearly all they do is a binary search
-//! and a `Vec` operation. An insertion moves at most a chunk, and one in dozens the list of chunks, which is
-//! 2,400 long at 150,000 entries; a map of many millions would want a third level.
+//! Each instantiation of a `std` B-tree adds about 10 kB to the binary that the page downloads.
+//! These are two-level trees (a list of sorted chunks), so most operations are a binary search plus
+//! a `Vec` operation. An insertion shifts at most one chunk. One in a few dozen also shifts the
+//! chunk list, which has 2,400 elements at 150,000 entries. A map with many millions of entries
+//! would need a third level.
 //!
-//! A copy of a map shares its chunks, and whoever changes an entry copies the chunk that holds it. So a copy of a whole
-//! cluster costs a pointer for dozens of entries. Hence entries have to be [`Clone`] in a map that changes.
+//! Chunks are copy-on-write: a clone shares them, and a write copies only the affected chunk.
+//! Cloning a whole cluster therefore costs one pointer per few dozen entries. Mutating a map
+//! requires its entries to be [`Clone`].
 
 mod entry;
 mod iter;
@@ -24,35 +26,35 @@ pub use set::{BTreeSet, SetIter};
 
 use crate::Shared;
 
-/// A full chunk is split when one more entry arrives.
+/// Maximum entries per chunk. Inserting into a full chunk splits it.
 const CHUNK_MAX: usize = 64;
-/// A chunk that has become this small joins a neighbour that has room.
+/// A chunk that shrinks to this size is merged into a neighbor, if they fit in one chunk.
 const CHUNK_MIN: usize = 8;
 
 /// A map ordered by key.
 pub struct BTreeMap<K, V> {
-    /// No chunk is empty; keys ascend within chunks and from one to the next.
+    /// Invariant: no chunk is empty, and keys ascend within and across chunks.
     chunks: Vec<Chunk<K, V>>,
     len: usize,
 }
 
 type Chunk<K, V> = Shared<Vec<(K, V)>>;
 
-/// A place between entries: chunk, and entry in the chunk.
+/// A cursor position: the chunk index and the entry index within that chunk.
 type Position = (usize, usize);
 
 impl<K, V> BTreeMap<K, V> {
-    /// An empty map.
+    /// Creates an empty map.
     pub const fn new() -> BTreeMap<K, V> {
         BTreeMap { chunks: Vec::new(), len: 0 }
     }
 
-    /// How many entries there are.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there is none.
+    /// Returns `true` if the map is empty.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -62,28 +64,28 @@ impl<K, V> BTreeMap<K, V> {
         *self = BTreeMap::new();
     }
 
-    /// The entries, by key.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> Iter<'_, K, V> {
         Iter::all(&self.chunks)
     }
 
-    /// The keys, in order.
+    /// Iterates over the keys in order.
     pub fn keys(&self) -> Keys<'_, K, V> {
         Keys(self.iter())
     }
 
-    /// The values, by key.
+    /// Iterates over the values in key order.
     pub fn values(&self) -> Values<'_, K, V> {
         Values(self.iter())
     }
 
-    /// The entry with the least key.
+    /// Returns the entry with the smallest key.
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
         let (key, value) = self.chunks.first()?.first()?;
         Some((key, value))
     }
 
-    /// The entry with the greatest key.
+    /// Returns the entry with the largest key.
     pub fn last_key_value(&self) -> Option<(&K, &V)> {
         let (key, value) = self.chunks.last()?.last()?;
         Some((key, value))
@@ -91,43 +93,43 @@ impl<K, V> BTreeMap<K, V> {
 }
 
 impl<K: Clone, V: Clone> BTreeMap<K, V> {
-    /// The entries, by key, to change the values.
+    /// Iterates over the entries in key order, with mutable values.
     pub fn iter_mut(&mut self) -> IterMut<'_, K, V> {
         IterMut::all(&mut self.chunks)
     }
 
-    /// The values, by key, to change them.
+    /// Iterates mutably over the values in key order.
     pub fn values_mut(&mut self) -> ValuesMut<'_, K, V> {
         ValuesMut(self.iter_mut())
     }
 
-    /// The keys alone.
+    /// Consumes the map and yields its keys in order.
     pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> {
         self.into_iter().map(|(key, _)| key)
     }
 
-    /// The values alone, by key.
+    /// Consumes the map and yields its values in key order.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
         self.into_iter().map(|(_, value)| value)
     }
 
-    /// The entry with the least key, to look at or remove.
+    /// Returns the entry with the smallest key for in-place manipulation.
     pub fn first_entry(&mut self) -> Option<OccupiedEntry<'_, K, V>> {
         if self.is_empty() { None } else { Some(OccupiedEntry { map: self, at: (0, 0) }) }
     }
 
-    /// Removes the entry with the least key.
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.is_empty()).then(|| self.remove_at((0, 0)))
     }
 
-    /// Removes the entry with the greatest key.
+    /// Removes and returns the entry with the largest key.
     pub fn pop_last(&mut self) -> Option<(K, V)> {
         let last = self.chunks.len().checked_sub(1)?;
         Some(self.remove_at((last, self.chunks[last].len() - 1)))
     }
 
-    /// Keeps the entries for which `keep` holds.
+    /// Retains only the entries for which `keep` returns `true`.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         for chunk in &mut self.chunks {
             chunk.retain_mut(|(key, value)| keep(key, value));
@@ -146,7 +148,7 @@ impl<K: Clone, V: Clone> BTreeMap<K, V> {
             entries.insert(at, (key, value));
             return &mut entries[at].1;
         }
-        // Keys that come in order fill their chunks; others leave two halves.
+        // Appending in key order leaves chunks full. Other insertions split them in half.
         let at_end = at == CHUNK_MAX && chunk + 1 == self.chunks.len();
         let half = if at_end { CHUNK_MAX } else { CHUNK_MAX / 2 };
         let upper = self.chunks[chunk].split_off(half);
@@ -177,7 +179,7 @@ impl<K: Clone, V: Clone> BTreeMap<K, V> {
 }
 
 impl<K: Ord, V> BTreeMap<K, V> {
-    /// The value of `key`.
+    /// Returns the value for `key`.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -185,7 +187,7 @@ impl<K: Ord, V> BTreeMap<K, V> {
         self.get_key_value(key).map(|(_, value)| value)
     }
 
-    /// The entry of `key`.
+    /// Returns the stored key and value for `key`.
     pub fn get_key_value<Q: Ord + ?Sized>(&self, key: &Q) -> Option<(&K, &V)>
     where
         K: Borrow<Q>,
@@ -195,7 +197,7 @@ impl<K: Ord, V> BTreeMap<K, V> {
         Some((key, value))
     }
 
-    /// Whether `key` is there.
+    /// Returns `true` if the map contains `key`.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -203,7 +205,7 @@ impl<K: Ord, V> BTreeMap<K, V> {
         self.search(key).is_ok()
     }
 
-    /// The entries whose keys lie in `range`.
+    /// Iterates over the entries whose keys are in `range`.
     pub fn range<Q: Ord + ?Sized, R: RangeBounds<Q>>(&self, range: R) -> Iter<'_, K, V>
     where
         K: Borrow<Q>,
@@ -212,7 +214,7 @@ impl<K: Ord, V> BTreeMap<K, V> {
         Iter::between(&self.chunks, from, to)
     }
 
-    /// Where `key` is, or the place where it would be inserted.
+    /// Returns the position of `key`, or `Err` with the position where it would be inserted.
     fn search<Q: Ord + ?Sized>(&self, key: &Q) -> Result<Position, Position>
     where
         K: Borrow<Q>,
@@ -249,7 +251,7 @@ impl<K: Ord, V> BTreeMap<K, V> {
 }
 
 impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
-    /// The value of `key`, to change it.
+    /// Returns a mutable reference to the value for `key`.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -258,7 +260,7 @@ impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
         Some(&mut self.chunks[chunk][at].1)
     }
 
-    /// Sets the value of `key`, and returns the one it had. A key that was there stays as it is.
+    /// Inserts a value and returns the previous one. An existing key is not replaced.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.search(&key) {
             Ok((chunk, at)) => Some(std::mem::replace(&mut self.chunks[chunk][at].1, value)),
@@ -269,7 +271,7 @@ impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
         }
     }
 
-    /// Removes `key`, and returns the value it had.
+    /// Removes `key` and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -277,7 +279,7 @@ impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
         self.remove_entry(key).map(|(_, value)| value)
     }
 
-    /// Removes `key`, and returns the entry.
+    /// Removes `key` and returns the stored key and value.
     pub fn remove_entry<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<(K, V)>
     where
         K: Borrow<Q>,
@@ -286,7 +288,7 @@ impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
         Some(self.remove_at(at))
     }
 
-    /// The place of `key`, be it taken or not.
+    /// Returns the entry for `key` for in-place manipulation.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         match self.search(&key) {
             Ok(at) => Entry::Occupied(OccupiedEntry { map: self, at }),
@@ -294,7 +296,7 @@ impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
         }
     }
 
-    /// The entries whose keys lie in `range`, to change the values.
+    /// Iterates over the entries whose keys are in `range`, with mutable values.
     pub fn range_mut<Q: Ord + ?Sized, R: RangeBounds<Q>>(&mut self, range: R) -> IterMut<'_, K, V>
     where
         K: Borrow<Q>,
@@ -303,7 +305,7 @@ impl<K: Ord + Clone, V: Clone> BTreeMap<K, V> {
         IterMut::between(&mut self.chunks, from, to)
     }
 
-    /// Moves all entries of `other` over.
+    /// Moves all entries from `other` into this map.
     pub fn append(&mut self, other: &mut BTreeMap<K, V>) {
         self.extend(std::mem::take(other));
     }
@@ -364,7 +366,7 @@ impl<Q: Ord + ?Sized, K: Ord + Borrow<Q>, V> Index<&Q> for BTreeMap<K, V> {
 impl<K: Ord + Clone, V: Clone> Extend<(K, V)> for BTreeMap<K, V> {
     fn extend<I: IntoIterator<Item = (K, V)>>(&mut self, entries: I) {
         for (key, value) in entries {
-            // Most lists come in order.
+            // Fast path: most input is already sorted.
             if self.last_key_value().is_some_and(|(last, _)| *last < key) {
                 let last = self.chunks.len() - 1;
                 self.insert_at((last, self.chunks[last].len()), key, value);

@@ -1,4 +1,4 @@
-//! Seeded random streams: one for each part, so that adding a part disturbs no other.
+//! Seeded random streams. Each component has its own, so adding one doesn't affect the others.
 
 /// A small deterministic generator (xoshiro256++ seeded through SplitMix64).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -7,12 +7,12 @@ pub struct Rng {
 }
 
 impl Rng {
-    /// The stream called `name` of the run with `seed`. Equal arguments give equal streams.
+    /// Creates the stream called `name` for `seed`. The same arguments give the same stream.
     pub fn stream(seed: u64, name: &str) -> Rng {
         Rng::new(crate::fnv::extend(seed ^ crate::fnv::OFFSET_64, name.as_bytes()))
     }
 
-    /// A generator from a bare seed.
+    /// Creates a generator from a seed.
     pub fn new(seed: u64) -> Rng {
         let mut x = seed;
         let mut next = || {
@@ -25,7 +25,7 @@ impl Rng {
         Rng { state: [next(), next(), next(), next()] }
     }
 
-    /// The next 64 random bits.
+    /// Returns the next 64 random bits.
     pub fn next_u64(&mut self) -> u64 {
         let s = &mut self.state;
         let out = s[0].wrapping_add(s[3]).rotate_left(23).wrapping_add(s[0]);
@@ -39,29 +39,30 @@ impl Rng {
         out
     }
 
-    /// A number below `n`; 0 when `n` is 0.
+    /// Returns a number in `0..n`, or 0 if `n` is 0.
     pub fn below(&mut self, n: u64) -> u64 {
         ((u128::from(self.next_u64()) * u128::from(n)) >> 64) as u64
     }
 
-    /// A number from `low` up to and including `high`.
+    /// Returns a number in `low..=high`.
     pub fn between(&mut self, low: i64, high: i64) -> i64 {
         debug_assert!(low <= high, "between wants low <= high");
         low + self.below((high - low) as u64 + 1) as i64
     }
 
-    /// A fraction from 0 up to but not including 1.
+    /// Returns a number in `0.0..1.0`.
     pub fn fraction(&mut self) -> f64 {
         (self.next_u64() >> 11) as f64 / (1u64 << 53) as f64
     }
 
-    /// Random characters of the alphabet that Kubernetes uses for generated names (no vowels, no 0, 1 or 3).
+    /// Returns random characters from the alphabet that Kubernetes uses for generated names (no
+    /// vowels, and no 0, 1 or 3).
     pub fn suffix(&mut self, len: usize) -> String {
         const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
         (0..len).map(|_| char::from(ALPHABET[self.below(ALPHABET.len() as u64) as usize])).collect()
     }
 
-    /// A random (version 4) UUID in text form.
+    /// Returns a random (version 4) UUID as a string.
     pub fn uuid(&mut self) -> String {
         let (a, b) = (self.next_u64(), self.next_u64());
         format!(

@@ -1,22 +1,23 @@
-//! Values that copies hold in common.
+//! A copy-on-write smart pointer.
 
 use std::fmt;
 use std::ops::{Deref, DerefMut};
 
 use triomphe::Arc;
 
-/// A value whose copy costs a pointer: whoever changes one of them makes a copy of its own first.
+/// A copy-on-write value. Cloning copies a pointer, and mutating a shared value clones it first.
 ///
-/// Reading it is a plain `Deref`. Take `&mut` only to change something, for that is what copies.
+/// Reading is a plain `Deref`. Borrow mutably only to make a change, because that triggers the
+/// copy.
 pub struct Shared<T>(Arc<T>);
 
 impl<T> Shared<T> {
-    /// A value that nobody shares yet.
+    /// Wraps `value`.
     pub fn new(value: T) -> Shared<T> {
         Shared(Arc::new(value))
     }
 
-    /// The value itself; a copy while others hold it.
+    /// Returns the inner value, cloning it if it is still shared.
     pub fn into_inner(self) -> T
     where
         T: Clone,

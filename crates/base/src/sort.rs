@@ -1,35 +1,35 @@
-//! Sorting whose code is compiled once, not once for every type that is sorted.
+//! Stable sorts that are compiled once instead of once per element type.
 //!
-//! The standard library's sorts are among the fastest there are, and each use of one adds several kilobytes to
-//! the program, which the page has to load. These sort numbers that stand for the items, by one compiled sort,
-//! and then put the items in their places. All are stable. Sorts that run in a hot loop may use the slice's own.
+//! Each instantiation of a standard library sort adds several kilobytes to the binary that the page
+//! downloads. These functions sort indices with one non-generic sort and then permute the items.
+//! Hot loops may still use the faster slice methods.
 
 use std::cmp::Ordering;
 
-/// Sorts in the order that `compare` tells.
+/// Sorts with a comparison function.
 pub fn by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
     let places = places(items.len(), &mut |a, b| compare(&items[a], &items[b]));
     arrange(items, places);
 }
 
-/// Sorts by a key that is made twice a comparison.
+/// Sorts by a key that is computed twice per comparison.
 pub fn by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
     by(items, |a, b| key(a).cmp(&key(b)));
 }
 
-/// Sorts by a key that is made once an item.
+/// Sorts by a key that is computed once per item.
 pub fn by_cached_key<T, K: Ord>(items: &mut [T], key: impl FnMut(&T) -> K) {
     let keys: Vec<K> = items.iter().map(key).collect();
     let places = places(items.len(), &mut |a, b| keys[a].cmp(&keys[b]));
     arrange(items, places);
 }
 
-/// Sorts in the items' own order.
+/// Sorts by the items' `Ord` implementation.
 pub fn naturally<T: Ord>(items: &mut [T]) {
     by(items, T::cmp);
 }
 
-/// For each item the place where it belongs.
+/// Returns each item's index in the sorted order.
 fn places(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by(|a, b| compare(*a, *b));

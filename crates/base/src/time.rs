@@ -3,9 +3,9 @@
 use std::fmt;
 use std::ops::{Add, AddAssign, Mul, Sub};
 
-/// A moment of virtual time: microseconds since the Unix epoch.
+/// A point in virtual time, in microseconds since the Unix epoch.
 ///
-/// Nothing below the hosts reads a wall clock; every `Instant` comes from the cluster's event queue.
+/// The simulator never reads the wall clock. Every `Instant` comes from the cluster's event queue.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Instant(pub i64);
 
@@ -14,50 +14,50 @@ pub struct Instant(pub i64);
 pub struct Duration(pub i64);
 
 impl Instant {
-    /// Where every fresh cluster starts: 2026-01-01T00:00:00Z.
+    /// The start time of every new cluster: 2026-01-01T00:00:00Z.
     pub const START: Instant = Instant(1_767_225_600_000_000);
 
-    /// Whole seconds since the Unix epoch, rounded down.
+    /// Returns the whole seconds since the Unix epoch, rounded down.
     pub const fn unix_seconds(self) -> i64 {
         self.0.div_euclid(1_000_000)
     }
 
-    /// Microseconds since the Unix epoch.
+    /// Returns the microseconds since the Unix epoch.
     pub const fn unix_micros(self) -> i64 {
         self.0
     }
 
-    /// The time from `earlier` until `self`; zero if `earlier` is later.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later than `self`.
     pub fn since(self, earlier: Instant) -> Duration {
         Duration((self.0 - earlier.0).max(0))
     }
 }
 
 impl Duration {
-    /// No time at all.
+    /// The zero duration.
     pub const ZERO: Duration = Duration(0);
 
-    /// Whole microseconds.
+    /// Creates a duration from microseconds.
     pub const fn micros(n: i64) -> Duration {
         Duration(n)
     }
 
-    /// Whole milliseconds.
+    /// Creates a duration from milliseconds.
     pub const fn millis(n: i64) -> Duration {
         Duration(n * 1_000)
     }
 
-    /// Whole seconds.
+    /// Creates a duration from seconds.
     pub const fn secs(n: i64) -> Duration {
         Duration(n * 1_000_000)
     }
 
-    /// Whole minutes.
+    /// Creates a duration from minutes.
     pub const fn mins(n: i64) -> Duration {
         Duration::secs(n * 60)
     }
 
-    /// The span as Go prints it, down to milliseconds: `200ms`, `2m40s`.
+    /// Formats the duration as Go does, with millisecond precision: `200ms`, `2m40s`.
     pub fn go(self) -> String {
         let micros = self.0;
         if micros < 1_000_000 {
@@ -73,22 +73,22 @@ impl Duration {
         }
     }
 
-    /// The span in seconds, with its fraction.
+    /// Returns the duration in fractional seconds.
     pub fn as_secs_f64(self) -> f64 {
         self.0 as f64 / 1e6
     }
 
-    /// The span in whole seconds, rounded down.
+    /// Returns the duration in whole seconds, rounded down.
     pub const fn as_secs(self) -> i64 {
         self.0.div_euclid(1_000_000)
     }
 
-    /// The span in whole milliseconds, rounded down.
+    /// Returns the duration in whole milliseconds, rounded down.
     pub const fn as_millis(self) -> i64 {
         self.0.div_euclid(1_000)
     }
 
-    /// The span in whole microseconds.
+    /// Returns the duration in microseconds.
     pub const fn as_micros(self) -> i64 {
         self.0
     }

@@ -1,4 +1,5 @@
-//! The random streams, natively and in wasm (`cargo xtask test --only wasm`): one seed, the same numbers.
+//! Checks that a seed gives the same random numbers natively and in wasm (`cargo xtask test --only
+//! wasm`).
 
 use base::Rng;
 use wasm_bindgen_test::wasm_bindgen_test;

@@ -1,33 +1,33 @@
-//! What etcd answers when it refuses a request.
+//! The errors that etcd returns.
 
-/// Why a request was refused. The store is left unchanged in every case.
+/// The reason a request was rejected. A rejected request never changes the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// The revision lies before the last compaction.
+    /// The revision has been compacted.
     #[error("etcdserver: mvcc: required revision has been compacted")]
     Compacted,
     /// The revision has not been reached yet.
     #[error("etcdserver: mvcc: required revision is a future revision")]
     FutureRevision,
-    /// An empty key.
+    /// The key is empty.
     #[error("etcdserver: key is not provided")]
     EmptyKey,
     /// A transaction would write one key twice.
     #[error("etcdserver: duplicate key given in txn request")]
     DuplicateKey,
-    /// A transaction with more than 128 compares or operations.
+    /// The transaction has more than 128 comparisons or operations.
     #[error("etcdserver: too many operations in txn request")]
     TooManyOps,
-    /// A request above the limit of 1.5 MiB.
+    /// The request exceeds the 1.5 MiB limit.
     #[error("etcdserver: request is too large")]
     RequestTooLarge,
-    /// The lease has never been granted, has expired or was revoked.
+    /// The lease was never granted, has expired or was revoked.
     #[error("etcdserver: requested lease not found")]
     LeaseNotFound,
-    /// The id of a lease to grant is taken.
+    /// The requested lease ID is already in use.
     #[error("etcdserver: lease already exists")]
     LeaseExists,
-    /// A time to live above 9,000,000,000 seconds.
+    /// The TTL exceeds 9,000,000,000 seconds.
     #[error("etcdserver: too large lease TTL")]
     LeaseTtlTooLarge,
 }

@@ -1,4 +1,4 @@
-//! What a client of etcd talks to.
+//! The etcd client API.
 
 use crate::{
     Command, DeleteResponse, Error, KeyValue, LeaseId, LeaseStatus, Member, Op, Outcome,
@@ -8,10 +8,10 @@ use crate::{
 use base::{Instant, Str};
 use std::sync::Arc;
 
-/// etcd as its clients see it.
+/// The client-facing etcd API.
 ///
-/// Proposes commands and answers with their outcome; with one member, a proposal is applied at once.
-/// The caller polls the watches, and calls [`Etcd::tick`] when [`Etcd::next_wake`] has come.
+/// Proposes commands and returns their outcomes. With a single member, a proposal is applied
+/// immediately. The caller polls the watches and calls [`Etcd::tick`] at [`Etcd::next_wake`].
 #[derive(Clone, Debug)]
 pub struct Etcd<V> {
     member: Member<V>,
@@ -19,20 +19,20 @@ pub struct Etcd<V> {
     leases_granted: i64,
 }
 
-/// How much history is kept before etcd compacts by itself. Everything, by default.
+/// History limits for automatic compaction. By default, all history is kept.
 ///
-/// Compaction happens in strides of an eighth of each limit, not on every write.
+/// Compaction runs in steps of one eighth of each limit, not on every write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Retention {
-    /// At least this many of the last revisions stay readable, unless another limit is met.
+    /// Minimum number of recent revisions that stay readable, unless another limit is reached.
     pub revisions: Option<i64>,
-    /// At most this many changes.
+    /// Maximum number of changes to keep.
     pub entries: Option<usize>,
-    /// At most this many bytes of superseded values, as [`crate::Hooks::size`] tells it.
+    /// Maximum bytes of superseded values to keep, as measured by [`crate::Hooks::size`].
     pub bytes: Option<usize>,
 }
 
-/// etcd's default limit for one request.
+/// etcd's default request size limit.
 const REQUEST_BYTES_MAX: usize = 3 << 19;
 
 impl<V: Clone> Default for Etcd<V> {
@@ -42,7 +42,7 @@ impl<V: Clone> Default for Etcd<V> {
 }
 
 impl<V: Clone> Etcd<V> {
-    /// etcd with one member that starts from `store`.
+    /// Creates a single-member etcd from `store`.
     pub fn new(store: Store<V>, retention: Retention) -> Etcd<V> {
         Etcd { member: Member::new(store), retention, leases_granted: 0 }
     }
@@ -64,22 +64,22 @@ impl<V: Clone> Etcd<V> {
         Ok(outcome)
     }
 
-    /// The store, for reading.
+    /// Returns the store.
     pub fn store(&self) -> &Store<V> {
         self.member.store()
     }
 
-    /// The newest revision.
+    /// Returns the current revision.
     pub fn revision(&self) -> i64 {
         self.store().revision()
     }
 
-    /// The newest version of `key`.
+    /// Returns the latest version of `key`.
     pub fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
         self.store().get(key)
     }
 
-    /// Reads the keys of a range, now or at an earlier revision.
+    /// Reads a key range at the current or an earlier revision.
     pub fn range(&self, request: &RangeRequest) -> Result<RangeResponse<V>, Error> {
         self.store().range(request)
     }
@@ -110,7 +110,7 @@ impl<V: Clone> Etcd<V> {
         }
     }
 
-    /// Carries out a transaction.
+    /// Executes a transaction.
     pub fn txn(&mut self, txn: Txn<V>) -> Result<TxnResponse<V>, Error> {
         match self.propose(Command::Txn(txn))? {
             Response::Txn(response) => Ok(response),
@@ -118,15 +118,15 @@ impl<V: Clone> Etcd<V> {
         }
     }
 
-    /// Forgets the history before `revision`.
+    /// Discards the history before `revision`.
     pub fn compact(&mut self, revision: i64) -> Result<(), Error> {
         self.propose(Command::Compact { revision }).map(|_| ())
     }
 
     // Leases.
 
-    /// Grants a lease of `ttl_seconds`, or a little more if that is very short. Without an id, etcd
-    /// chooses one.
+    /// Grants a lease. A very short TTL is raised to the minimum. If no ID is given, etcd picks
+    /// one.
     pub fn lease_grant(
         &mut self,
         id: LeaseId,
@@ -137,12 +137,12 @@ impl<V: Clone> Etcd<V> {
         self.lease_command(Command::LeaseGrant { id, ttl_seconds, now })
     }
 
-    /// Starts the time to live of a lease afresh; returns it in seconds.
+    /// Renews a lease and returns its TTL in seconds.
     pub fn lease_keep_alive(&mut self, id: LeaseId, now: Instant) -> Result<i64, Error> {
         self.lease_command(Command::LeaseKeepAlive { id, now }).map(|(_, seconds)| seconds)
     }
 
-    /// Ends a lease and deletes its keys.
+    /// Revokes a lease and deletes its keys.
     pub fn lease_revoke(&mut self, id: LeaseId) -> Result<DeleteResponse<V>, Error> {
         match self.propose(Command::LeaseRevoke { id })? {
             Response::LeaseRevoke(response) => Ok(response),
@@ -150,17 +150,18 @@ impl<V: Clone> Etcd<V> {
         }
     }
 
-    /// What is known of a lease.
+    /// Returns the status of a lease.
     pub fn lease(&self, id: LeaseId) -> Result<LeaseStatus, Error> {
         self.store().lease(id)
     }
 
-    /// When [`Etcd::tick`] next has something to do.
+    /// Returns when [`Etcd::tick`] should next be called.
     pub fn next_wake(&self) -> Option<Instant> {
         self.store().next_expiry().map(|(at, _)| at)
     }
 
-    /// Revokes the leases that have ended by `now`, each at a revision of its own; returns how many.
+    /// Revokes the leases that have expired by `now`, each in its own revision. Returns their
+    /// number.
     pub fn tick(&mut self, now: Instant) -> usize {
         let mut ended = 0;
         while let Some((at, id)) = self.store().next_expiry()
@@ -191,33 +192,34 @@ impl<V: Clone> Etcd<V> {
 
     // Watches.
 
-    /// Watches `range` from `start_revision` on, or from the next revision if that is `None` or 0.
+    /// Watches `range` from `start_revision`, or from the next revision if that is `None` or 0.
     ///
-    /// The history since then comes first. A compacted `start_revision` gives a watch whose only
-    /// message is [`WatchMessage::Cancelled`].
+    /// Past events are delivered first. If `start_revision` is compacted, the only message is
+    /// [`WatchMessage::Cancelled`].
     pub fn watch(&mut self, range: Range, start_revision: Option<i64>) -> WatchId {
         let (store, watches) = self.member.parts();
         watches.watch(store, range, start_revision)
     }
 
-    /// Ends a watch.
+    /// Cancels a watch.
     pub fn cancel_watch(&mut self, id: WatchId) {
         self.member.parts().1.cancel(id);
     }
 
-    /// Asks for a message that says up to which revision the watch has been told everything.
+    /// Requests a progress notification, which reports the revision that the watch has caught up
+    /// to.
     pub fn request_progress(&mut self, id: WatchId) {
         let (store, watches) = self.member.parts();
         watches.request_progress(store, id);
     }
 
-    /// The next message of any watch.
+    /// Returns the next pending message of any watch.
     pub fn poll_watch(&mut self) -> Option<(WatchId, WatchMessage<V>)> {
         let (store, watches) = self.member.parts();
         watches.poll(store)
     }
 
-    /// All messages that wait for one watch.
+    /// Drains the pending messages of one watch.
     pub fn take_events(&mut self, id: WatchId) -> Vec<WatchMessage<V>> {
         let (store, watches) = self.member.parts();
         watches.take_events(store, id)

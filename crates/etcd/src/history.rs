@@ -1,10 +1,10 @@
-//! The log of changes since the last compaction, in blocks that clones share.
+//! The change log since the last compaction, stored in copy-on-write blocks.
 
 use crate::Event;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// The changes since the last compaction, numbered 1, 2, 3 … in the order in which they were made.
+/// The changes since the last compaction, numbered sequentially from 1.
 #[derive(Clone, Debug)]
 pub(crate) struct History<V> {
     blocks: VecDeque<Arc<Vec<Record<V>>>>,
@@ -16,14 +16,14 @@ pub(crate) struct History<V> {
     next: u64,
 }
 
-/// One change, and the number of the change before it to the same key (0 for none).
+/// A change, with the number of the previous change to the same key (0 if there is none).
 #[derive(Clone, Debug)]
 pub(crate) struct Record<V> {
     pub event: Event<V>,
     pub older: u64,
 }
 
-/// Records in a block. A block is freed, or copied after a clone, as a whole.
+/// Records per block. Blocks are freed and copied as a whole.
 const BLOCK: u64 = 128;
 
 impl<V> Default for History<V> {
@@ -45,7 +45,7 @@ impl<V: Clone> History<V> {
         (self.next - self.oldest) as usize
     }
 
-    /// The record with this number; `None` if it is compacted (or 0).
+    /// Returns the record with this number, or `None` if it is compacted or the number is 0.
     pub fn get(&self, number: u64) -> Option<&Record<V>> {
         if number < self.oldest {
             return None;
@@ -63,7 +63,7 @@ impl<V: Clone> History<V> {
         self.next += 1;
     }
 
-    /// Forgets the oldest record.
+    /// Discards the oldest record.
     pub fn forget_oldest(&mut self) {
         debug_assert!(self.oldest < self.next);
         self.oldest += 1;
@@ -73,7 +73,7 @@ impl<V: Clone> History<V> {
         }
     }
 
-    /// The number of the first record at or after `revision`.
+    /// Returns the number of the first record at or after `revision`.
     pub fn since(&self, revision: i64) -> u64 {
         let (mut low, mut high) = (self.oldest, self.next);
         while low < high {
@@ -87,7 +87,7 @@ impl<V: Clone> History<V> {
         low
     }
 
-    /// The changes from the record `number` on.
+    /// Iterates over the changes, starting at record `number`.
     pub fn events(&self, number: u64) -> impl Iterator<Item = &Event<V>> {
         (number..self.next).filter_map(|number| self.get(number)).map(|record| &record.event)
     }

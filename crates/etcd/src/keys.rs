@@ -1,4 +1,4 @@
-//! Ranges of keys.
+//! Key ranges.
 
 use base::Str;
 
@@ -7,28 +7,28 @@ use base::Str;
 pub struct Range {
     /// The first key of the range.
     pub start: Str,
-    /// Where the range ends.
+    /// The upper bound of the range.
     pub end: End,
 }
 
-/// Where a [`Range`] ends.
+/// The upper bound of a [`Range`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum End {
-    /// After the start: the range is one key.
+    /// The range contains only the start key.
     Single,
-    /// Before this key.
+    /// The range ends before this key.
     Before(Str),
-    /// Never: all keys from the start on.
+    /// The range has no upper bound.
     Unbounded,
 }
 
 impl Range {
-    /// The single key `key`.
+    /// Returns the range that contains only `key`.
     pub fn key(key: impl Into<Str>) -> Range {
         Range { start: key.into(), end: End::Single }
     }
 
-    /// Every key that begins with `prefix`.
+    /// Returns the range of keys that start with `prefix`.
     pub fn prefix(prefix: impl Into<Str>) -> Range {
         let start = prefix.into();
         let end = match prefix_end(&start) {
@@ -38,22 +38,22 @@ impl Range {
         Range { start, end }
     }
 
-    /// The keys from `start` up to but not including `end`; none if `end` is not after `start`.
+    /// Returns the range `start..end`, which is empty unless `end` is greater than `start`.
     pub fn between(start: impl Into<Str>, end: impl Into<Str>) -> Range {
         Range { start: start.into(), end: End::Before(end.into()) }
     }
 
-    /// `start` and every key after it.
+    /// Returns the range `start..`.
     pub fn from(start: impl Into<Str>) -> Range {
         Range { start: start.into(), end: End::Unbounded }
     }
 
-    /// Every key.
+    /// Returns the range of all keys.
     pub fn all() -> Range {
         Range { start: Str::new(), end: End::Unbounded }
     }
 
-    /// Whether `key` lies in the range.
+    /// Returns `true` if `key` is in the range.
     pub fn contains(&self, key: &str) -> bool {
         match &self.end {
             End::Single => *key == *self.start,
@@ -62,10 +62,10 @@ impl Range {
         }
     }
 
-    /// The first key after the range; `None` if there can be none.
+    /// Returns the exclusive upper bound, or `None` if the range is unbounded.
     pub(crate) fn upper(&self) -> Option<Str> {
         match &self.end {
-            // Nothing lies between a key and the same key with a zero byte appended.
+            // A key's immediate successor is the same key with a zero byte appended.
             End::Single => Some(Str::from(format!("{}\0", self.start))),
             End::Before(end) => Some(end.clone()),
             End::Unbounded => None,
@@ -73,9 +73,10 @@ impl Range {
     }
 }
 
-/// The least string above every string that begins with `prefix`.
+/// Returns the smallest string that is greater than every string starting with `prefix`.
 ///
-/// UTF-8 sorts by code point, so raising the last character that can be raised is enough.
+/// UTF-8 sorts by code point, so it is enough to increment the last character that can be
+/// incremented.
 fn prefix_end(prefix: &str) -> Option<Str> {
     let mut head = prefix;
     while let Some(last) = head.chars().next_back() {

@@ -1,32 +1,32 @@
-//! Leases: keys that live only as long as someone keeps their lease alive.
+//! Leases. Keys attached to a lease are deleted when it expires.
 
 use crate::Error;
 use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
 use std::sync::Arc;
 
-/// The id of a lease.
+/// A lease ID.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LeaseId(pub i64);
 
 impl LeaseId {
-    /// No lease. In a grant: let etcd choose.
+    /// No lease. In a grant request, lets etcd pick the ID.
     pub const NONE: LeaseId = LeaseId(0);
 }
 
-/// What is known of a lease.
+/// The status of a lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaseStatus {
-    /// The lease.
+    /// The lease ID.
     pub id: LeaseId,
-    /// The time to live that was granted, in seconds.
+    /// The granted TTL in seconds.
     pub granted_seconds: i64,
-    /// When it ends unless it is kept alive.
+    /// When the lease expires unless it is renewed.
     pub expires: Instant,
-    /// The keys attached to it, in order.
+    /// The attached keys, in order.
     pub keys: Vec<Str>,
 }
 
-/// Shorter times to live are raised to this: one and a half election timeouts, in whole seconds.
+/// The minimum TTL: 1.5 election timeouts, rounded up to whole seconds.
 const TTL_SECONDS_MIN: i64 = 2;
 const TTL_SECONDS_MAX: i64 = 9_000_000_000;
 
@@ -44,7 +44,7 @@ struct Lease {
 }
 
 impl Leases {
-    /// Grants a lease; returns its time to live in seconds.
+    /// Grants a lease and returns its TTL in seconds.
     pub fn grant(&mut self, id: LeaseId, seconds: i64, now: Instant) -> Result<i64, Error> {
         if id == LeaseId::NONE {
             return Err(Error::LeaseNotFound);
@@ -63,7 +63,7 @@ impl Leases {
         Ok(granted_seconds)
     }
 
-    /// Starts the time to live afresh; returns it in seconds.
+    /// Renews a lease and returns its TTL in seconds.
     pub fn keep_alive(&mut self, id: LeaseId, now: Instant) -> Result<i64, Error> {
         let lease = self.leases.get_mut(&id).ok_or(Error::LeaseNotFound)?;
         if lease.expires <= now {
@@ -76,7 +76,7 @@ impl Leases {
         Ok(lease.granted_seconds)
     }
 
-    /// Forgets the lease; returns the keys that were attached to it.
+    /// Removes a lease and returns the keys that were attached to it.
     pub fn remove(&mut self, id: LeaseId) -> Result<BTreeSet<Str>, Error> {
         let lease = self.leases.remove(&id).ok_or(Error::LeaseNotFound)?;
         self.expiry.remove(&(lease.expires, id));
@@ -99,7 +99,7 @@ impl Leases {
         }
     }
 
-    /// The lease that ends first, and when.
+    /// Returns the expiry time and ID of the next lease to expire.
     pub fn next_expiry(&self) -> Option<(Instant, LeaseId)> {
         self.expiry.first().copied()
     }

@@ -1,28 +1,32 @@
-//! etcd: an MVCC key-value store with revisions, ranges, transactions, watches, leases, compaction.
+//! etcd: an MVCC key-value store with revisions, ranges, transactions, watches, leases and
+//! compaction.
 //!
-//! Models etcd v3.6, the storage of the Kubernetes API server. From the bottom up:
-//! - [`Store`] is the deterministic state machine: `apply(Command) -> Outcome`. Time enters only as the
-//!   `now` of a command, so equal commands give equal stores.
+//! Simulates etcd v3.6, the backing store of the Kubernetes API server. From the bottom up:
+//! - [`Store`] is the deterministic state machine: `apply(Command) -> Outcome`. Time enters only
+//!   through a command's `now`, so the same commands produce the same store.
 //! - [`Watches`] belong to one member and are not replicated, as in etcd.
-//! - [`Member`] applies committed commands to its store and feeds its watches.
-//! - [`Etcd`] is what clients talk to: it proposes commands, expires leases and compacts.
-//! - [`members`] says when several members have agreed on a write, and when nobody answers.
+//! - [`Member`] applies committed commands to its store and notifies its watches.
+//! - [`Etcd`] is the client API: it proposes commands, expires leases and compacts.
+//! - [`members`] decides when a multi-member cluster commits a write, and when a request fails.
 //!
-//! Values are generic: the model stores typed objects behind `Arc`, not bytes. [`Hooks`] say how large
-//! a value is and let a value learn the revision it was written at. A clone of any of these shares
-//! its blocks with the original until either is written to, so checkpoints are cheap.
+//! Values are generic: the simulator stores typed objects behind `Arc`, not bytes. [`Hooks`]
+//! measure a value's size and stamp it with the revision it was written at. All of these types are
+//! copy-on-write, so checkpoints are cheap.
 //!
 //! Known deviations:
-//! - Proposing a command applies it at once: whoever has several members waits for them before, see [`members`].
-//! - Keys are UTF-8 strings. Values cannot be compared in a transaction, nor can ranges of keys.
-//! - Transactions do not nest. Ranges cannot be sorted, or filtered by revision.
-//! - `ignore_value` and `ignore_lease` of a put are absent.
-//! - Leases expire at their exact time, not at the next 500 ms check, and there is no rate limit on
-//!   expiry. Lease checkpoints are absent. A keep-alive of an unknown lease is an error, not TTL 0.
-//! - Lease ids that etcd chooses are small numbers, not random ones.
-//! - There is no authentication, no space quota with alarms, no defragmentation and no member list.
-//! - Every watch message holds exactly one revision; etcd joins several while a watch catches up, and
-//!   splits one on request (fragments). There are no event filters, and no message confirms a watch.
+//! - A proposed command is applied immediately. With several members, the caller first waits for
+//!   the commit (see [`members`]).
+//! - Keys are UTF-8 strings. Transactions can't compare values or key ranges.
+//! - Transactions don't nest. Ranges can't be sorted or filtered by revision.
+//! - Puts don't support `ignore_value` or `ignore_lease`.
+//! - Leases expire at their exact time, not at the next 500 ms check, and expiry isn't rate
+//!   limited. There are no lease checkpoints. A keep-alive for an unknown lease returns an error,
+//!   not TTL 0.
+//! - Generated lease IDs are small numbers, not random ones.
+//! - There is no authentication, space quota, alarm, defragmentation or member list.
+//! - Every watch message holds exactly one revision, whereas etcd batches revisions while a watch
+//!   catches up and fragments them on request. There are no event filters, and no message confirms
+//!   that a watch was created.
 
 mod error;
 mod front;

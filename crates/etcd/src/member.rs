@@ -1,8 +1,8 @@
-//! One etcd member: a copy of the store, and the watches of the clients that are connected to it.
+//! An etcd member: a replica of the store, and the watches of its clients.
 
 use crate::{Command, Outcome, Store, Watches};
 
-/// A member applies the committed commands in order. Its watches are its own.
+/// A member, which applies committed commands in order. Its watches are not replicated.
 #[derive(Clone, Debug)]
 pub struct Member<V> {
     store: Store<V>,
@@ -11,12 +11,12 @@ pub struct Member<V> {
 }
 
 impl<V: Clone> Member<V> {
-    /// A member that starts from `store` with no watch.
+    /// Creates a member from `store`, with no watches.
     pub fn new(store: Store<V>) -> Member<V> {
         Member { store, watches: Watches::default(), applied: 0 }
     }
 
-    /// Applies the next committed command, and tells the watches what it changed.
+    /// Applies the next committed command and notifies the watches.
     pub fn apply(&mut self, command: Command<V>) -> Outcome<V> {
         self.applied += 1;
         let number = self.store.history().next();
@@ -25,17 +25,17 @@ impl<V: Clone> Member<V> {
         outcome
     }
 
-    /// How many commands have been applied.
+    /// Returns the number of commands applied.
     pub fn applied(&self) -> u64 {
         self.applied
     }
 
-    /// The member's copy of the store.
+    /// Returns the member's replica of the store.
     pub fn store(&self) -> &Store<V> {
         &self.store
     }
 
-    /// The store to read and the watches to change.
+    /// Borrows the store immutably and the watches mutably.
     pub fn parts(&mut self) -> (&Store<V>, &mut Watches<V>) {
         (&self.store, &mut self.watches)
     }

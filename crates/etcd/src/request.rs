@@ -1,186 +1,186 @@
-//! What a client asks of etcd, and what it answers.
+//! etcd request and response types.
 
 use crate::{Error, KeyValue, LeaseId, Range};
 use base::{Instant, Str};
 use std::sync::Arc;
 
-/// A replicated change of the store. Applying equal commands to equal stores gives equal stores.
+/// A replicated change to the store. Applying a command is deterministic.
 #[derive(Clone, Debug)]
 pub enum Command<V> {
     /// Puts one key.
     Put {
         /// The key.
         key: Str,
-        /// Its new value.
+        /// The new value.
         value: V,
-        /// The lease to attach it to, [`LeaseId::NONE`] for none.
+        /// The lease to attach the key to, or [`LeaseId::NONE`].
         lease: LeaseId,
     },
     /// Deletes the keys of a range.
     Delete(Range),
-    /// Compares, then does one of two lists of operations, all at one revision.
+    /// Runs a transaction, whose writes all share one revision.
     Txn(Txn<V>),
-    /// Forgets the history before a revision.
+    /// Discards the history before a revision.
     Compact {
         /// The oldest revision that stays readable.
         revision: i64,
     },
     /// Grants a lease.
     LeaseGrant {
-        /// Its id, which must not be in use.
+        /// The lease ID, which must not be in use.
         id: LeaseId,
-        /// The time to live in seconds.
+        /// The TTL in seconds.
         ttl_seconds: i64,
         /// When the command was proposed.
         now: Instant,
     },
-    /// Starts the time to live of a lease afresh.
+    /// Renews a lease.
     LeaseKeepAlive {
-        /// The lease.
+        /// The lease ID.
         id: LeaseId,
         /// When the command was proposed.
         now: Instant,
     },
-    /// Ends a lease and deletes its keys.
+    /// Revokes a lease and deletes its keys.
     LeaseRevoke {
-        /// The lease.
+        /// The lease ID.
         id: LeaseId,
     },
 }
 
-/// What applying a command gave. An error leaves the store unchanged.
+/// The result of applying a command. An error leaves the store unchanged.
 pub type Outcome<V> = Result<Response<V>, Error>;
 
-/// The answer to a [`Command`].
+/// The response to a [`Command`].
 #[derive(Clone, Debug)]
 pub enum Response<V> {
-    /// To a put.
+    /// The response to a put.
     Put(PutResponse<V>),
-    /// To a deletion.
+    /// The response to a delete.
     Delete(DeleteResponse<V>),
-    /// To a transaction.
+    /// The response to a transaction.
     Txn(TxnResponse<V>),
-    /// To a compaction.
+    /// The response to a compaction.
     Compact {
         /// The store's revision.
         revision: i64,
     },
-    /// To granting a lease or keeping it alive.
+    /// The response to a lease grant or keep-alive.
     Lease {
-        /// The lease.
+        /// The lease ID.
         id: LeaseId,
-        /// The time to live that holds, in seconds.
+        /// The effective TTL in seconds.
         ttl_seconds: i64,
     },
-    /// To revoking a lease: the keys that were deleted with it.
+    /// The response to a lease revocation, listing the deleted keys.
     LeaseRevoke(DeleteResponse<V>),
 }
 
-/// A read.
+/// A request to read a key range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RangeRequest {
     /// The keys to read.
     pub range: Range,
-    /// The revision to read at; `None`, zero or less for the newest.
+    /// The revision to read at. `None`, zero or a negative number means the current revision.
     pub revision: Option<i64>,
-    /// The most keys to return; `None` or 0 for all of them.
+    /// Maximum number of keys to return. `None` or 0 means no limit.
     pub limit: Option<usize>,
     /// Whether to only count the keys.
     pub count_only: bool,
 }
 
 impl RangeRequest {
-    /// Reads all of `range` at the newest revision.
+    /// Creates a request for all of `range` at the current revision.
     pub fn new(range: Range) -> RangeRequest {
         RangeRequest { range, revision: None, limit: None, count_only: false }
     }
 
-    /// The same read, at `revision`.
+    /// Sets the revision to read at.
     pub fn at(mut self, revision: i64) -> RangeRequest {
         self.revision = Some(revision);
         self
     }
 
-    /// The same read, of at most `limit` keys.
+    /// Limits the number of keys returned.
     pub fn limit(mut self, limit: usize) -> RangeRequest {
         self.limit = Some(limit);
         self
     }
 
-    /// The same read, returning no keys but how many there are.
+    /// Requests only the number of keys.
     pub fn count_only(mut self) -> RangeRequest {
         self.count_only = true;
         self
     }
 }
 
-/// The answer to a read.
+/// The response to a range request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RangeResponse<V> {
     /// The keys, in order.
     pub kvs: Vec<Arc<KeyValue<V>>>,
-    /// How many keys the range has, whatever the limit.
+    /// The total number of keys in the range, ignoring the limit.
     pub count: usize,
-    /// Whether the limit left keys out.
+    /// Whether the limit truncated the result.
     pub more: bool,
     /// The store's revision at the time of the read.
     pub revision: i64,
 }
 
-/// The answer to a put.
+/// The response to a put.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PutResponse<V> {
     /// The store's revision after the put.
     pub revision: i64,
-    /// What was put.
+    /// The new key-value pair.
     pub kv: Arc<KeyValue<V>>,
-    /// What was there before.
+    /// The previous key-value pair, if any.
     pub prev_kv: Option<Arc<KeyValue<V>>>,
 }
 
-/// The answer to a deletion.
+/// The response to a delete.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeleteResponse<V> {
-    /// The store's revision after the deletion; deleting nothing does not raise it.
+    /// The store's revision after the delete. Unchanged if nothing was deleted.
     pub revision: i64,
-    /// What was deleted, in order of the keys.
+    /// The deleted key-value pairs, in key order.
     pub prev_kvs: Vec<Arc<KeyValue<V>>>,
 }
 
-/// A transaction: if all `compares` hold, then `success`, else `failure`.
+/// A transaction: runs `success` if all `compares` are true, and `failure` otherwise.
 #[derive(Clone, Debug)]
 pub struct Txn<V> {
-    /// What must hold.
+    /// The conditions.
     pub compares: Vec<Compare>,
-    /// What to do if it holds.
+    /// The operations to run if all conditions are true.
     pub success: Vec<Op<V>>,
-    /// What to do otherwise.
+    /// The operations to run otherwise.
     pub failure: Vec<Op<V>>,
 }
 
-/// The answer to a transaction.
+/// The response to a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TxnResponse<V> {
-    /// Whether all compares held.
+    /// Whether all conditions were true.
     pub succeeded: bool,
-    /// The answers to the operations that were done, in their order.
+    /// The responses to the executed operations, in order.
     pub responses: Vec<OpResponse<V>>,
     /// The store's revision after the transaction.
     pub revision: i64,
 }
 
-/// One operation of a transaction. A range sees what the operations before it wrote.
+/// An operation in a transaction. Reads see the writes of earlier operations.
 #[derive(Clone, Debug)]
 pub enum Op<V> {
-    /// Reads.
+    /// Reads a key range.
     Range(RangeRequest),
     /// Puts one key.
     Put {
         /// The key.
         key: Str,
-        /// Its new value.
+        /// The new value.
         value: V,
-        /// The lease to attach it to, [`LeaseId::NONE`] for none.
+        /// The lease to attach the key to, or [`LeaseId::NONE`].
         lease: LeaseId,
     },
     /// Deletes the keys of a range.
@@ -188,97 +188,97 @@ pub enum Op<V> {
 }
 
 impl<V> Op<V> {
-    /// A put without a lease.
+    /// Creates a put without a lease.
     pub fn put(key: impl Into<Str>, value: V) -> Op<V> {
         Op::Put { key: key.into(), value, lease: LeaseId::NONE }
     }
 
-    /// A read of one key.
+    /// Creates a read of one key.
     pub fn get(key: impl Into<Str>) -> Op<V> {
         Op::Range(RangeRequest::new(Range::key(key)))
     }
 
-    /// A deletion of one key.
+    /// Creates a delete of one key.
     pub fn delete(key: impl Into<Str>) -> Op<V> {
         Op::Delete(Range::key(key))
     }
 }
 
-/// The answer to an [`Op`].
+/// The response to an [`Op`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OpResponse<V> {
-    /// To a read.
+    /// The response to a read.
     Range(RangeResponse<V>),
-    /// To a put.
+    /// The response to a put.
     Put(PutResponse<V>),
-    /// To a deletion.
+    /// The response to a delete.
     Delete(DeleteResponse<V>),
 }
 
-/// A condition on one key. A key that is absent has version, revisions and lease 0.
+/// A condition on one key. For a missing key, the version, revisions and lease are 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compare {
     /// The key.
     pub key: Str,
-    /// What of the key is compared, and to what.
+    /// The field to compare, and the value to compare it with.
     pub target: Target,
-    /// How the key's number must relate to the target's.
+    /// The comparison operator.
     pub order: Order,
 }
 
-/// A property of a key, and the number it is compared to.
+/// A field of a key, with the value to compare it with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// The version.
+    /// The key's `version`.
     Version(i64),
-    /// The revision of the creation.
+    /// The key's `create_revision`.
     CreateRevision(i64),
-    /// The revision of the last put.
+    /// The key's `mod_revision`.
     ModRevision(i64),
-    /// The lease.
+    /// The key's lease ID.
     Lease(LeaseId),
 }
 
-/// How two numbers must relate.
+/// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// The key's number is the target's.
+    /// The field equals the value.
     Equal,
-    /// It is not.
+    /// The field differs from the value.
     NotEqual,
-    /// It is smaller.
+    /// The field is less than the value.
     Less,
-    /// It is greater.
+    /// The field is greater than the value.
     Greater,
 }
 
 impl Compare {
-    /// The key was last put at `revision`; 0 means that it is absent.
+    /// Requires that the key was last modified at `revision`. 0 matches a missing key.
     pub fn mod_revision(key: impl Into<Str>, revision: i64) -> Compare {
         Compare { key: key.into(), target: Target::ModRevision(revision), order: Order::Equal }
     }
 
-    /// The key has this version; 0 means that it is absent.
+    /// Requires that the key has this version. 0 matches a missing key.
     pub fn version(key: impl Into<Str>, version: i64) -> Compare {
         Compare { key: key.into(), target: Target::Version(version), order: Order::Equal }
     }
 
-    /// The key was created at `revision`; 0 means that it is absent.
+    /// Requires that the key was created at `revision`. 0 matches a missing key.
     pub fn create_revision(key: impl Into<Str>, revision: i64) -> Compare {
         Compare { key: key.into(), target: Target::CreateRevision(revision), order: Order::Equal }
     }
 
-    /// There is no such key.
+    /// Requires that the key doesn't exist.
     pub fn absent(key: impl Into<Str>) -> Compare {
         Compare::mod_revision(key, 0)
     }
 
-    /// There is such a key.
+    /// Requires that the key exists.
     pub fn exists(key: impl Into<Str>) -> Compare {
         Compare { order: Order::Greater, ..Compare::mod_revision(key, 0) }
     }
 
-    /// Whether the condition holds for the present version of the key.
+    /// Evaluates the condition against the current version of the key.
     pub fn holds<V>(&self, kv: Option<&KeyValue<V>>) -> bool {
         let (has, wants) = match self.target {
             Target::Version(n) => (kv.map_or(0, |kv| kv.version), n),

@@ -11,10 +11,10 @@ use crate::{
 use base::{Instant, Str};
 use std::sync::Arc;
 
-/// The replicated state of etcd: every key, the history since the last compaction, and the leases.
+/// etcd's replicated state: the keys, the history since the last compaction, and the leases.
 ///
-/// A fresh store is at revision 1; each command that writes raises it by one. A clone shares the
-/// blocks of keys and history, and each block is copied on the first write to it.
+/// A new store is at revision 1, and each command that writes increments it. Clones share their key
+/// and history blocks, which are copied on write.
 #[derive(Clone, Debug)]
 pub struct Store<V> {
     tree: Tree<V>,
@@ -26,17 +26,17 @@ pub struct Store<V> {
     hooks: Hooks<V>,
 }
 
-/// What the store must know of its values. Both must be pure functions.
+/// Callbacks that the store uses on its generic values. Both must be pure functions.
 #[derive(Clone, Debug)]
 pub struct Hooks<V> {
-    /// The size of a value in bytes, for limits. Must not change with [`Hooks::stamp`].
+    /// Returns a value's size in bytes, for limits. [`Hooks::stamp`] must not affect the result.
     pub size: fn(&V) -> usize,
-    /// Tells a value the revision it is written at.
+    /// Stamps a value with the revision it is written at.
     pub stamp: fn(&mut V, i64),
 }
 
 impl<V> Default for Hooks<V> {
-    /// Values have no size and need no revision.
+    /// Returns hooks that report a size of zero and don't stamp values.
     fn default() -> Hooks<V> {
         Hooks { size: |_| 0, stamp: |_, _| {} }
     }
@@ -49,7 +49,7 @@ impl<V: Clone> Default for Store<V> {
 }
 
 impl<V: Clone> Store<V> {
-    /// An empty store.
+    /// Creates an empty store.
     pub fn new(hooks: Hooks<V>) -> Store<V> {
         Store {
             tree: Tree::default(),
@@ -62,37 +62,38 @@ impl<V: Clone> Store<V> {
         }
     }
 
-    /// The newest revision.
+    /// Returns the current revision.
     pub fn revision(&self) -> i64 {
         self.revision
     }
 
-    /// The revision of the last compaction, the oldest that is readable; -1 if there was none.
+    /// Returns the revision of the last compaction (the oldest readable one), or -1 if there was
+    /// none.
     pub fn compact_revision(&self) -> i64 {
         self.compacted
     }
 
-    /// How many keys there are.
+    /// Returns the number of keys.
     pub fn len(&self) -> usize {
         self.tree.live()
     }
 
-    /// Whether there is no key.
+    /// Returns `true` if the store has no keys.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// How many changes the history holds.
+    /// Returns the number of changes in the history.
     pub fn history_len(&self) -> usize {
         self.history.len()
     }
 
-    /// The size of the superseded values that the history holds, as [`Hooks::size`] tells it.
+    /// Returns the total size of the superseded values in the history, per [`Hooks::size`].
     pub fn history_bytes(&self) -> usize {
         self.history_bytes
     }
 
-    /// The size of `value`, as [`Hooks::size`] tells it.
+    /// Returns the size of `value`, per [`Hooks::size`].
     pub(crate) fn size_of(&self, value: &V) -> usize {
         (self.hooks.size)(value)
     }
@@ -103,22 +104,22 @@ impl<V: Clone> Store<V> {
 
     // Reads.
 
-    /// The newest version of `key`.
+    /// Returns the latest version of `key`.
     pub fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
         self.tree.get(key)?.head.as_ref()
     }
 
-    /// The newest versions of the keys of `range`, in order.
+    /// Iterates in order over the latest versions of the keys in `range`.
     pub fn iter(&self, range: &Range) -> impl Iterator<Item = &Arc<KeyValue<V>>> {
         self.tree.entries(range).filter_map(|entry| entry.head.as_ref())
     }
 
-    /// How many keys `range` has now. Costs a step for each 100 keys or so.
+    /// Returns the current number of keys in `range`. Takes about one step per 100 keys.
     pub fn count(&self, range: &Range) -> usize {
         self.tree.count(range, i64::MAX, |entry| entry.head.is_some())
     }
 
-    /// Reads the keys of a range, now or at an earlier revision.
+    /// Reads a key range at the current or an earlier revision.
     pub fn range(&self, request: &RangeRequest) -> Result<RangeResponse<V>, Error> {
         let at = self.check_revision(request)?;
         let limit = match request.limit {
@@ -154,24 +155,24 @@ impl<V: Clone> Store<V> {
         Ok(RangeResponse { kvs, count, more, revision: self.revision })
     }
 
-    /// What is known of a lease.
+    /// Returns the status of a lease.
     pub fn lease(&self, id: LeaseId) -> Result<LeaseStatus, Error> {
         self.leases.status(id)
     }
 
-    /// Every lease, by id.
+    /// Iterates over the lease IDs in order.
     pub fn leases(&self) -> impl Iterator<Item = LeaseId> {
         self.leases.ids()
     }
 
-    /// The lease that ends first, and when.
+    /// Returns the expiry time and ID of the next lease to expire.
     pub fn next_expiry(&self) -> Option<(Instant, LeaseId)> {
         self.leases.next_expiry()
     }
 
-    /// The version of the key that was the newest at `revision`, which must not be compacted.
+    /// Returns the version of the key at `revision`, which must not be compacted.
     ///
-    /// Walks back from the newest version; a compacted record cannot be newer than `revision`.
+    /// Walks back from the latest version. A compacted record can't be newer than `revision`.
     fn version_at<'a>(
         &'a self,
         entry: &'a Entry<V>,
@@ -192,7 +193,7 @@ impl<V: Clone> Store<V> {
         version
     }
 
-    /// The revision to read at; `None` for the newest.
+    /// Validates the requested revision and returns it, or `None` for the current one.
     fn check_revision(&self, request: &RangeRequest) -> Result<Option<i64>, Error> {
         match request.revision {
             Some(revision) if revision <= 0 => Ok(None),
@@ -204,7 +205,7 @@ impl<V: Clone> Store<V> {
 
     // Commands.
 
-    /// Carries out one command. This is the only way in which a store changes.
+    /// Applies a command. This is the only way to change a store.
     pub fn apply(&mut self, command: Command<V>) -> Outcome<V> {
         match command {
             Command::Put { key, value, lease } => {
@@ -354,7 +355,7 @@ impl<V: Clone> Store<V> {
         Ok(Response::Compact { revision: self.revision })
     }
 
-    /// The revision to compact at, once the history has outgrown `retention`.
+    /// Returns the revision to compact at, if the history exceeds `retention`.
     pub fn compaction_due(&self, retention: &Retention) -> Option<i64> {
         let by_revisions = retention.revisions.and_then(|keep| {
             let kept = self.revision - self.compacted.max(1);
@@ -367,7 +368,7 @@ impl<V: Clone> Store<V> {
         let by_bytes = retention.bytes.and_then(|max| {
             (self.history_bytes > max).then(|| self.record_at_bytes(max - max / 8))
         });
-        // Compacting at a revision keeps the whole of it.
+        // Compacting at a revision keeps all of that revision's changes.
         let past = |number: u64| {
             let last = self.history.get(number - 1)?;
             Some((last.event.revision + 1).min(self.revision))
@@ -377,7 +378,7 @@ impl<V: Clone> Store<V> {
         targets.flatten().max().filter(|revision| *revision > self.compacted)
     }
 
-    /// The first record to keep so that the superseded values have at most `bytes` in all.
+    /// Returns the first record to keep so that the superseded values total at most `bytes`.
     fn record_at_bytes(&self, bytes: usize) -> u64 {
         let (mut left, mut number) = (self.history_bytes, self.history.oldest());
         while left > bytes
@@ -412,16 +413,16 @@ impl<V: Clone> Store<V> {
     }
 }
 
-/// How many compares, and operations on each side, a transaction may have.
+/// Maximum number of comparisons in a transaction, and of operations in each branch.
 const TXN_OPS_MAX: usize = 128;
 
-/// The start of a range must be given, unless the range is all keys.
+/// Rejects an empty start key, unless the range covers all keys.
 fn check_key(range: &Range) -> Result<(), Error> {
     let missing = range.start.is_empty() && range.end != End::Unbounded;
     if missing { Err(Error::EmptyKey) } else { Ok(()) }
 }
 
-/// A key may be put once, and not put and deleted by the same list of operations.
+/// Rejects a branch that puts a key twice, or both puts and deletes it.
 fn check_ops<V>(ops: &[Op<V>]) -> Result<(), Error> {
     let mut puts: Vec<&str> = Vec::new();
     for op in ops {
@@ -445,8 +446,8 @@ mod tests {
     use crate::{Command, LeaseId, Range};
     use base::Str;
 
-    /// Puts and deletes `keys`, puts the first of them again, and expects the entries left in the
-    /// index after compacting at `revision`.
+    /// Puts and deletes `keys`, puts the first one again, compacts at `revision`, and checks the
+    /// number of index entries left.
     fn check(keys: &[&str], revision: i64, entries: usize) {
         let mut store: Store<u32> = Store::default();
         let put = |key: &str| Command::Put { key: Str::from(key), value: 1, lease: LeaseId::NONE };

@@ -1,13 +1,13 @@
-//! The ordered index of keys, in chunks that clones share.
+//! The ordered key index, stored in copy-on-write chunks.
 
 use crate::{End, KeyValue, Range};
 use base::Str;
 use std::sync::Arc;
 
-/// Every key in bytewise order, with its newest version and the number of its last record.
+/// An index of all keys in bytewise order, each with its latest version and last record number.
 ///
-/// Two levels: a sorted list of chunks, each a sorted list of at most [`CHUNK_MAX`] entries. A clone
-/// copies only the list of chunks. Deleted keys stay as tombstones until compaction removes them.
+/// It has two levels: a sorted list of chunks, each a sorted list of at most [`CHUNK_MAX`] entries.
+/// A clone copies only the chunk list. Deleted keys remain as tombstones until compaction.
 #[derive(Clone, Debug)]
 pub(crate) struct Tree<V> {
     chunks: Vec<Slot<V>>,
@@ -16,7 +16,7 @@ pub(crate) struct Tree<V> {
 
 #[derive(Clone, Debug)]
 struct Slot<V> {
-    /// At or below every key of the chunk; above every key of the chunk before.
+    /// A lower bound for this chunk's keys, greater than every key in the previous chunk.
     first: Str,
     chunk: Arc<Chunk<V>>,
 }
@@ -24,12 +24,12 @@ struct Slot<V> {
 #[derive(Clone, Debug)]
 struct Chunk<V> {
     entries: Vec<Entry<V>>,
-    /// For each entry, the eight bytes of its key after the shared ones: most lookups read these
-    /// side by side in memory, and then a single key.
+    /// For each entry, the eight key bytes after the common prefix. Most lookups search this
+    /// contiguous array and then compare a single key.
     marks: Vec<u64>,
-    /// How many bytes at the start all keys of the chunk have in common, at least.
+    /// The length in bytes of a prefix that all keys in the chunk share.
     shared: usize,
-    /// Entries that are not tombstones.
+    /// The number of entries that are not tombstones.
     live: usize,
     /// No entry has changed after this revision.
     newest: i64,
@@ -38,19 +38,19 @@ struct Chunk<V> {
 #[derive(Clone, Debug)]
 pub(crate) struct Entry<V> {
     pub key: Str,
-    /// The newest version; `None` is a tombstone.
+    /// The latest version, or `None` for a tombstone.
     pub head: Option<Arc<KeyValue<V>>>,
-    /// The number of the record of the last change.
+    /// The record number of the last change.
     pub last: u64,
 }
 
-/// What [`Tree::replace`] found.
+/// The result of [`Tree::replace`].
 pub(crate) struct Replaced<V> {
     pub head: Option<Arc<KeyValue<V>>>,
     pub last: u64,
 }
 
-/// A place between entries: chunk, and entry in the chunk.
+/// A cursor position: the chunk index and the entry index within that chunk.
 type Position = (usize, usize);
 
 const CHUNK_MAX: usize = 192;
@@ -63,7 +63,7 @@ impl<V> Default for Tree<V> {
 }
 
 impl<V: Clone> Tree<V> {
-    /// Keys that are not tombstones.
+    /// Returns the number of keys, excluding tombstones.
     pub fn live(&self) -> usize {
         self.live
     }
@@ -73,7 +73,7 @@ impl<V: Clone> Tree<V> {
         chunk.search(key).ok().map(|index| &chunk.entries[index])
     }
 
-    /// Sets the newest version of `key` to what `make` returns for the present one.
+    /// Replaces the latest version of `key` with the result of calling `make` on the current one.
     pub fn replace(
         &mut self,
         key: &Str,
@@ -102,7 +102,8 @@ impl<V: Clone> Tree<V> {
             }
             Err(index) => {
                 if index == 0 {
-                    // Only the first chunk takes keys below its bound; the bound follows them.
+                    // Only the first chunk can receive a key below its lower bound, so lower the
+                    // bound.
                     self.chunks[number].first = key.clone();
                 }
                 let chunk = Arc::make_mut(&mut self.chunks[number].chunk);
@@ -117,7 +118,7 @@ impl<V: Clone> Tree<V> {
         }
     }
 
-    /// Removes the tombstone of `key`, if its last change is the record `last`.
+    /// Removes the tombstone for `key` if its last change is record `last`.
     pub fn remove_tombstone(&mut self, key: &str, last: u64) {
         let number = self.chunk_of(key);
         let Some(slot) = self.chunks.get_mut(number) else { return };
@@ -132,13 +133,14 @@ impl<V: Clone> Tree<V> {
         }
     }
 
-    /// The entries of `range` in order, tombstones included.
+    /// Iterates in order over the entries in `range`, including tombstones.
     pub fn entries(&self, range: &Range) -> impl Iterator<Item = &Entry<V>> {
         let (from, to) = self.span(range);
         self.pieces(from, to).flat_map(|(_, piece)| piece.iter())
     }
 
-    /// How many keys `range` had at `revision`; `lived` tells it for an entry that changed since.
+    /// Counts the keys in `range` at `revision`. For entries that changed later, `lived` reports
+    /// whether the key existed then.
     pub fn count(&self, range: &Range, revision: i64, lived: impl Fn(&Entry<V>) -> bool) -> usize {
         let (from, to) = self.span(range);
         let count_piece = |(chunk, piece): (&Chunk<V>, &[Entry<V>])| {
@@ -153,7 +155,7 @@ impl<V: Clone> Tree<V> {
         self.pieces(from, to).map(count_piece).sum()
     }
 
-    /// The chunks between two positions, each with the entries that lie between them.
+    /// Iterates over the chunks between two positions, each with its entries in that span.
     fn pieces(
         &self,
         from: Position,
@@ -182,7 +184,7 @@ impl<V: Clone> Tree<V> {
         (from, to)
     }
 
-    /// The position before the first entry at or after `key`, and whether that entry is `key`.
+    /// Returns the position of the first entry at or after `key`, and whether it matches exactly.
     fn lower_bound(&self, key: &str) -> (Position, bool) {
         let number = self.chunk_of(key);
         match self.chunks.get(number).map(|slot| slot.chunk.search(key)) {
@@ -192,7 +194,7 @@ impl<V: Clone> Tree<V> {
         }
     }
 
-    /// The chunk that holds `key`, or would.
+    /// Returns the index of the chunk that `key` belongs in.
     fn chunk_of(&self, key: &str) -> usize {
         self.chunks.partition_point(|slot| *slot.first <= *key).saturating_sub(1)
     }
@@ -201,7 +203,7 @@ impl<V: Clone> Tree<V> {
         if self.chunks[number].chunk.entries.len() <= CHUNK_MAX {
             return;
         }
-        // Keys often arrive in ascending order; then the left half is left nearly full.
+        // Keys often arrive in ascending order. In that case, keep the left chunk nearly full.
         let at_end = number + 1 == self.chunks.len();
         let at = if at_end { CHUNK_MAX * 3 / 4 } else { CHUNK_MAX / 2 };
         let chunk = Arc::make_mut(&mut self.chunks[number].chunk);
@@ -247,7 +249,8 @@ impl<V> Chunk<V> {
         let by_key = |entry: &Entry<V>| (*entry.key).cmp(key);
         match self.entries[low..low + equal].binary_search_by(by_key) {
             Ok(index) => Ok(low + index),
-            // The key may not begin as the others do, and then marks tell nothing of its place.
+            // The key may lack the common prefix, which makes the marks useless, so compare full
+            // keys.
             Err(_) => self.entries.binary_search_by(by_key),
         }
     }
@@ -270,7 +273,7 @@ impl<V> Chunk<V> {
         self.marks.remove(index);
     }
 
-    /// Computes the marks afresh.
+    /// Recomputes `marks`.
     fn mark(&mut self) {
         self.shared = match &self.entries[..] {
             [first, .., last] => {
@@ -284,7 +287,8 @@ impl<V> Chunk<V> {
     }
 }
 
-/// The eight bytes of `key` from `from` on, padded with zeros; keeps the order of the keys.
+/// Returns eight bytes of `key` starting at `from`, zero-padded, as an integer that preserves key
+/// order.
 fn mark(key: &str, from: usize) -> u64 {
     let rest = key.as_bytes().get(from..).unwrap_or_default();
     match rest.first_chunk::<8>() {

@@ -1,4 +1,4 @@
-//! A key with its value and revisions, and a change to one.
+//! Key-value pairs and change events.
 
 use crate::LeaseId;
 use base::Str;
@@ -9,38 +9,38 @@ use std::sync::Arc;
 pub struct KeyValue<V> {
     /// The key.
     pub key: Str,
-    /// The value put at `mod_revision`.
+    /// The value written at `mod_revision`.
     pub value: V,
     /// The revision at which the key was last created.
     pub create_revision: i64,
     /// The revision of the last put.
     pub mod_revision: i64,
-    /// How many puts there have been since the creation, itself included.
+    /// The number of puts since the key was created, starting at 1.
     pub version: i64,
-    /// The lease that the key is attached to, [`LeaseId::NONE`] for none.
+    /// The lease that the key is attached to, or [`LeaseId::NONE`].
     pub lease: LeaseId,
 }
 
-/// One change of one key.
+/// A change to one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event<V> {
     /// The key that changed.
     pub key: Str,
     /// The revision of the change; the events of one transaction share it.
     pub revision: i64,
-    /// What was put; `None` if the key was deleted.
+    /// The new key-value pair, or `None` if the key was deleted.
     pub kv: Option<Arc<KeyValue<V>>>,
-    /// What was there before; `None` if the key was created.
+    /// The previous key-value pair, or `None` if the key was created.
     pub prev_kv: Option<Arc<KeyValue<V>>>,
 }
 
 impl<V> Event<V> {
-    /// Whether the change made a key that was not there.
+    /// Returns `true` if the change created the key.
     pub fn is_create(&self) -> bool {
         self.kv.is_some() && self.prev_kv.is_none()
     }
 
-    /// Whether the change removed the key.
+    /// Returns `true` if the change deleted the key.
     pub fn is_delete(&self) -> bool {
         self.kv.is_none()
     }

@@ -1,4 +1,4 @@
-//! Watches: who wants to hear of which keys.
+//! Watches on key ranges.
 
 use crate::{Event, Range, Store};
 use base::{BTreeMap, HashMap, Str};
@@ -8,17 +8,17 @@ use std::sync::Arc;
 
 /// The watches of one member.
 ///
-/// Watches of equal ranges form a group, and the keys are cut into segments that each know the groups
-/// covering them, so a write costs one search plus a push for each watch that is to hear of it.
+/// Watches on the same range form a group. The key space is split into segments, each listing the
+/// groups that cover it, so a write costs one search plus one push per matching watch.
 ///
-/// A watch that is not drained for 1,024 messages falls behind: it gets no more until it is drained,
-/// and then catches up from the history, or is cancelled if that has been compacted.
+/// A watch with 1,024 undelivered messages falls behind and receives no more until it is drained.
+/// It then catches up from the history, or is canceled if that has been compacted.
 #[derive(Clone, Debug)]
 pub struct Watches<V> {
     watchers: HashMap<WatchId, Watcher<V>>,
     groups: HashMap<GroupId, Group>,
     group_of: HashMap<Range, GroupId>,
-    /// The groups, in order, that cover the keys from this one up to the next.
+    /// For each segment's start key, the sorted groups that cover the segment.
     segments: BTreeMap<Str, Vec<GroupId>>,
     /// Watches that may have messages, in the order in which they became ready.
     ready: VecDeque<WatchId>,
@@ -26,26 +26,26 @@ pub struct Watches<V> {
     next_group: u64,
 }
 
-/// Names one watch of a member.
+/// Identifies a watch within a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WatchId(pub u64);
 
-/// What a watch is told.
+/// A message delivered to a watch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WatchMessage<V> {
     /// All changes of one revision in the watched range, in order.
     Events {
         /// The revision.
         revision: i64,
-        /// The changes; watches of the same keys share them.
+        /// The changes, shared between watches on the same keys.
         events: Arc<[Event<V>]>,
     },
-    /// Every change up to this revision has been told.
+    /// A progress notification: all changes up to this revision have been delivered.
     Progress {
         /// The store's revision.
         revision: i64,
     },
-    /// The watch is over: it asked for, or had fallen behind to, a revision that is compacted.
+    /// The watch was canceled because the next revision it needs has been compacted.
     Cancelled {
         /// The oldest revision that can be watched from.
         compact_revision: i64,
@@ -58,12 +58,12 @@ struct GroupId(u64);
 #[derive(Clone, Debug)]
 struct Watcher<V> {
     group: GroupId,
-    /// The lowest revision that is still to be told.
+    /// The next revision to deliver.
     next: i64,
     queue: VecDeque<WatchMessage<V>>,
-    /// The rest is to be read from the history.
+    /// Whether the watch must catch up from the history.
     is_behind: bool,
-    /// Listed in `ready`.
+    /// Whether the watch is listed in `ready`.
     is_ready: bool,
 }
 
@@ -90,20 +90,20 @@ impl<V> Default for Watches<V> {
 }
 
 impl<V: Clone> Watches<V> {
-    /// How many watches there are.
+    /// Returns the number of watches.
     pub fn len(&self) -> usize {
         self.watchers.len()
     }
 
-    /// Whether there is no watch.
+    /// Returns `true` if there are no watches.
     pub fn is_empty(&self) -> bool {
         self.watchers.is_empty()
     }
 
-    /// Watches `range` from `start_revision` on, or from the next revision if that is `None` or 0.
+    /// Watches `range` from `start_revision`, or from the next revision if that is `None` or 0.
     ///
-    /// What has happened since `start_revision` is queued at once. If that revision is compacted, the
-    /// only message is [`WatchMessage::Cancelled`].
+    /// Past events are queued immediately. If `start_revision` is compacted, the only message is
+    /// [`WatchMessage::Cancelled`].
     pub fn watch(
         &mut self,
         store: &Store<V>,
@@ -125,7 +125,7 @@ impl<V: Clone> Watches<V> {
         id
     }
 
-    /// Ends a watch and drops what it has not been told. Does nothing if the watch is over.
+    /// Cancels a watch and drops its undelivered messages. Does nothing if it has already ended.
     pub fn cancel(&mut self, id: WatchId) {
         let Some(watcher) = self.watchers.remove(&id) else { return };
         if watcher.is_ready {
@@ -134,12 +134,12 @@ impl<V: Clone> Watches<V> {
         self.leave(watcher.group, id);
     }
 
-    /// Whether the watch is open, or has messages that are not taken yet.
+    /// Returns `true` if the watch is open or has undelivered messages.
     pub fn contains(&self, id: WatchId) -> bool {
         self.watchers.contains_key(&id)
     }
 
-    /// Queues a progress message behind what the watch has yet to be told.
+    /// Queues a progress notification after the watch's pending messages.
     ///
     /// As in etcd, a watch that has fallen behind gets none.
     pub fn request_progress(&mut self, store: &Store<V>, id: WatchId) {
@@ -152,7 +152,8 @@ impl<V: Clone> Watches<V> {
         }
     }
 
-    /// The next message of any watch; the watch that has been ready for longest comes first.
+    /// Returns the next message of any watch, starting with the one that has been ready the
+    /// longest.
     pub fn poll(&mut self, store: &Store<V>) -> Option<(WatchId, WatchMessage<V>)> {
         while let Some(&id) = self.ready.front() {
             match self.take_one(store, id) {
@@ -168,7 +169,7 @@ impl<V: Clone> Watches<V> {
         None
     }
 
-    /// All messages of one watch.
+    /// Drains the pending messages of one watch.
     pub fn take_events(&mut self, store: &Store<V>, id: WatchId) -> Vec<WatchMessage<V>> {
         std::iter::from_fn(|| self.take_one(store, id)).collect()
     }
@@ -185,7 +186,7 @@ impl<V: Clone> Watches<V> {
         Some(message)
     }
 
-    /// Tells the watches of the changes from the record `number` on, which are of one revision.
+    /// Notifies the watches of the changes from record `number` on, which must share one revision.
     pub(crate) fn publish(&mut self, store: &Store<V>, number: u64) {
         if self.watchers.is_empty() || number == store.history().next() {
             return;
@@ -227,7 +228,7 @@ impl<V: Clone> Watches<V> {
         self.groups.insert(group, Group { range: range.clone(), watchers: vec![id] });
         if let Some(bounds) = self.cut(range) {
             for (_, groups) in self.segments.range_mut::<str, _>(as_str(&bounds)) {
-                // Group numbers rise, so the list stays in order.
+                // Group IDs only increase, so the list stays sorted.
                 groups.push(group);
             }
         }
@@ -253,7 +254,7 @@ impl<V: Clone> Watches<V> {
         }
     }
 
-    /// Makes segments begin at both ends of `range`; `None` if no key can lie in it.
+    /// Splits the segments at both ends of `range`. Returns `None` if the range is empty.
     fn cut(&mut self, range: &Range) -> Option<(Str, Option<Str>)> {
         let bounds = (range.start.clone(), range.upper());
         if bounds.1.as_ref().is_some_and(|upper| *upper <= bounds.0) {
@@ -268,7 +269,8 @@ impl<V: Clone> Watches<V> {
         Some(bounds)
     }
 
-    /// Joins the segment that begins at `bound` to the one before it, if the same groups cover both.
+    /// Merges the segment that starts at `bound` into the previous one if the same groups cover
+    /// both.
     fn mend(&mut self, bound: &Str) {
         let below = (Bound::Unbounded, Bound::Excluded(&**bound));
         let below = self.segments.range::<str, _>(below).next_back();
@@ -280,7 +282,7 @@ impl<V: Clone> Watches<V> {
 }
 
 impl<V: Clone> Watcher<V> {
-    /// Queues what has happened in `range` since `next`.
+    /// Queues the events in `range` from revision `next` on.
     fn catch_up(&mut self, range: &Range, store: &Store<V>) {
         self.is_behind = false;
         if self.next < store.compact_revision() {
@@ -304,7 +306,7 @@ impl<V: Clone> Watcher<V> {
         self.next = store.revision() + 1;
     }
 
-    /// Lists the watch as ready, unless it is listed or has nothing to say.
+    /// Adds the watch to `ready`, unless it is already listed or has no messages.
     fn announce(&mut self, id: WatchId, ready: &mut VecDeque<WatchId>) {
         if !self.is_ready && !self.queue.is_empty() {
             self.is_ready = true;
@@ -313,7 +315,7 @@ impl<V: Clone> Watcher<V> {
     }
 }
 
-/// Queues the events, which are of one revision, for each of `members` that wants them.
+/// Queues one revision's events for each watch in `members` that needs them.
 fn tell<V>(
     watchers: &mut HashMap<WatchId, Watcher<V>>,
     ready: &mut VecDeque<WatchId>,
@@ -358,7 +360,8 @@ mod tests {
     use super::Watches;
     use crate::{Range, Store};
 
-    /// Opens watches of the prefixes, closes those marked `-`, and expects the segments left.
+    /// Opens a watch on each prefix, cancels those marked `-`, and checks the number of segments
+    /// left.
     fn check(script: &str, segments: usize) {
         let store: Store<()> = Store::default();
         let mut watches = Watches::default();

@@ -1,26 +1,26 @@
-//! Terms and votes: who leads.
+//! Leader election: terms, pre-votes and votes.
 
 use crate::progress::Progress;
 use crate::reads::Reads;
 use crate::{Body, Id, Mark, Raft, Role};
 
-/// Why a member wants votes.
+/// The kind of campaign that a member runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Campaign {
-    /// To see whether an election would be worth it.
+    /// A pre-vote, which checks whether the member could win an election.
     Pre,
-    /// To lead.
+    /// A regular election.
     Election,
-    /// To lead, as the leader wishes.
+    /// An election that the leader requested in order to transfer leadership.
     Transfer,
 }
 
 impl Raft {
-    /// Meets a message of a later term. False if the message is to be ignored.
+    /// Handles a message from a higher term. Returns `false` if the message should be ignored.
     pub(crate) fn enter(&mut self, from: Id, term: u64, body: &Body) -> bool {
         match body {
             Body::RequestVote { is_transfer: false, .. } if self.hears_leader() => return false,
-            // Who only asks has not begun the term, and who agrees only repeats it.
+            // Pre-vote requests and granted pre-votes carry a future term, so don't adopt it.
             Body::RequestVote { is_pre: true, .. } | Body::Vote { is_pre: true, granted: true } => {
             }
             Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
@@ -31,15 +31,16 @@ impl Raft {
         true
     }
 
-    /// Whether there is a leader that has been heard within an election timeout: then nobody else gets a vote.
+    /// Returns `true` if a leader was heard from within the election timeout. If so, vote requests
+    /// are ignored.
     fn hears_leader(&self) -> bool {
         self.leader.is_some() && self.silence < self.config.election_ticks
     }
 
-    /// Answers a message of an earlier term where its sender could hang without an answer.
+    /// Replies to a message from a lower term if its sender could otherwise get stuck.
     pub(crate) fn answer_late(&mut self, from: Id, body: &Body) {
         match body {
-            // A leader that was cut off learns of the new term.
+            // The reply tells a previously partitioned leader about the new term.
             Body::Append { .. } | Body::Heartbeat { .. } => self.send(from, Body::Appended(0)),
             Body::RequestVote { is_pre: true, .. } => {
                 self.send(from, Body::Vote { is_pre: true, granted: false });
@@ -54,7 +55,7 @@ impl Raft {
         self.leader = leader;
     }
 
-    /// Hears the leader of its term.
+    /// Records contact with the leader of the current term.
     pub(crate) fn follow(&mut self, leader: Id) {
         assert!(self.role != Role::Leader, "a term has one leader");
         if self.role != Role::Follower {
@@ -84,7 +85,7 @@ impl Raft {
         let is_pre = why == Campaign::Pre;
         let term = self.term + 1;
         if is_pre {
-            // Neither the term nor the vote changes before somebody agrees.
+            // A pre-vote changes neither the term nor the recorded vote.
             self.votes.clear();
             self.role = Role::PreCandidate;
             self.leader = None;
@@ -110,7 +111,7 @@ impl Raft {
             self.silence = 0;
             self.vote = Some(from);
         }
-        // Who agrees speaks of the election's term, who refuses tells its own.
+        // A granted vote carries the election's term, and a rejection carries the voter's term.
         let term = if granted { term } else { self.term };
         self.send_in(term, from, Body::Vote { is_pre, granted });
     }
@@ -137,7 +138,7 @@ impl Raft {
         self.reset(self.term);
         self.role = Role::Leader;
         self.leader = Some(self.id);
-        // An entry of its own term is what commits those of earlier ones.
+        // Append a no-op entry. Committing it also commits the entries from earlier terms.
         self.take_in(0);
         self.spread();
     }

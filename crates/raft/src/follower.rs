@@ -1,4 +1,4 @@
-//! What a follower does with what the leader sends.
+//! How a follower handles messages from the leader.
 
 use crate::{Body, Entry, Id, Mark, Raft, Snapshot};
 
@@ -33,7 +33,7 @@ impl Raft {
         let Mark { index, .. } = snapshot.last;
         if index > self.log.committed {
             if self.log.mark(index) == Some(snapshot.last) {
-                // The entries are there already, and now they are known to be committed.
+                // The log already has these entries, so only advance the commit index.
                 self.log.commit(index);
             } else {
                 self.log.restore(snapshot);

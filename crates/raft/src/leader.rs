@@ -1,11 +1,11 @@
-//! What a leader does: it takes entries in, spreads them, and counts who has them.
+//! The leader: appends entries, replicates them and advances the commit index.
 
 use crate::progress::{Progress, Sending};
 use crate::{Body, Dropped, Entry, Id, Raft, Role};
 
 impl Raft {
-    /// Hands the leadership over to another member, once that has the whole log. If it has not answered within an
-    /// election timeout, nothing changes.
+    /// Transfers leadership to another member once its log has caught up. The transfer is aborted
+    /// if it doesn't finish within an election timeout.
     pub fn transfer(&mut self, to: Id) -> Result<(), Dropped> {
         if self.role != Role::Leader {
             return Err(Dropped);
@@ -25,19 +25,19 @@ impl Raft {
         Ok(())
     }
 
-    /// Whether it leads by the word of a majority and has committed something as a leader, so that it may answer for
-    /// the whole group.
+    /// Returns `true` if this member is a leader backed by a quorum and has committed an entry in
+    /// its term, so it can answer for the group.
     pub fn is_established(&self) -> bool {
         let committed = self.log.mark(self.log.committed);
         self.role == Role::Leader && committed.is_some_and(|mark| mark.term == self.term)
     }
 
-    /// Whether it waits for a successor, and takes nothing in.
+    /// Returns `true` during a leadership transfer, when proposals are dropped.
     pub fn is_handing_over(&self) -> bool {
         self.successor.is_some()
     }
 
-    /// Whether a leader has nothing left to tell another member.
+    /// Returns `true` if the leader has nothing left to send to member `id`.
     pub fn has_told_all(&self, id: Id) -> bool {
         let last = self.log.last_index();
         let knows = |other: &Progress| {
@@ -70,11 +70,11 @@ impl Raft {
         }
     }
 
-    /// Tells everybody that it is there, and asks for an answer for a read.
+    /// Broadcasts a heartbeat. A nonzero `read` asks followers to confirm that read request.
     pub(crate) fn heartbeat(&mut self, read: u64) {
         for place in 0..self.others.len() {
             let other = &self.others[place];
-            // Nobody may commit what it perhaps has not.
+            // A follower must not commit entries that it may not have.
             let committed = other.matched.min(self.log.committed);
             self.send(other.id, Body::Heartbeat { committed, read });
         }
@@ -85,14 +85,14 @@ impl Raft {
         self.count();
     }
 
-    /// Sends everybody what is new, if only that something is committed.
+    /// Broadcasts new entries, or just the commit index if there are none.
     pub(crate) fn spread(&mut self) {
         for place in 0..self.others.len() {
             self.send_entries(place, true);
         }
     }
 
-    /// Commits what a majority has; false if that is no news.
+    /// Commits the entries that a majority has. Returns `false` if the commit index didn't advance.
     fn count(&mut self) -> bool {
         let majority = self.majority();
         let have = |index| self.others.iter().filter(|other| other.matched >= index).count() + 1;
@@ -101,7 +101,7 @@ impl Raft {
             1 => self.log.last_index(),
             _ => matched.filter(|index| have(*index) >= majority).max().unwrap_or(0),
         };
-        // An entry of an earlier term is committed only by one of this term behind it.
+        // Entries from earlier terms are committed only indirectly, by an entry of this term.
         let is_own = self.log.mark(index).is_some_and(|mark| mark.term == self.term);
         let is_news = is_own && index > self.log.committed;
         if is_news {
@@ -114,7 +114,8 @@ impl Raft {
         self.others.iter().position(|other| other.id == id)
     }
 
-    /// Sends the next entries to a member, or a snapshot where they are gone. False if nothing was sent.
+    /// Sends a member its next entries, or a snapshot if they were compacted. Returns `false` if
+    /// nothing was sent.
     fn send_entries(&mut self, place: usize, even_none: bool) -> bool {
         let other = &mut self.others[place];
         let to = other.id;
@@ -122,7 +123,7 @@ impl Raft {
             return false;
         }
         let Some(after) = self.log.mark(other.next - 1) else {
-            // One that does not answer could not use it.
+            // Don't send a snapshot to an inactive member.
             let is_active = other.is_active;
             if is_active {
                 other.begin(Sending::Snapshot { ticks: 0 });
@@ -143,7 +144,7 @@ impl Raft {
         true
     }
 
-    /// Hears a follower's answer.
+    /// Handles a response from a follower.
     pub(crate) fn hear_follower(&mut self, from: Id, body: Body) {
         let Some(place) = self.place_of(from) else { return };
         let other = &mut self.others[place];
@@ -153,7 +154,7 @@ impl Raft {
                 self.hear_news(place);
             }
             Body::Refused { at, hint } => {
-                // The hint is the follower's guess; this log may know better.
+                // Refine the follower's hint against the leader's log.
                 let hint = match hint.term {
                     0 => hint.index,
                     term => self.log.guess(hint.index, term).index,
@@ -177,7 +178,7 @@ impl Raft {
         }
     }
 
-    /// A follower has more than before.
+    /// Handles an increase in a follower's match index.
     fn hear_news(&mut self, place: usize) {
         if self.count() {
             self.release_reads();

@@ -1,16 +1,17 @@
-//! Raft: how members of a group agree on one log although some of them fail.
+//! The Raft consensus algorithm.
 //!
-//! Models the raft library of etcd v3.6 with its settings there: pre-vote and check-quorum are on. [`Raft`] is one
-//! member, a machine without I/O: messages go in ([`Raft::step`]), time passes in ticks ([`Raft::tick`]), and
-//! [`Raft::ready`] says what to store, what to send and what is committed. Chance comes from the stream that is handed
-//! in, so equal inputs give equal outputs.
+//! Follows the raft library of etcd v3.6 with etcd's settings: pre-vote and check-quorum are on.
+//! [`Raft`] is one member, as a sans-IO state machine: [`Raft::step`] takes messages,
+//! [`Raft::tick`] advances time, and [`Raft::ready`] returns what to persist, send and apply.
+//! Randomness comes from the caller's stream, so the same inputs give the same outputs.
 //!
 //! Known deviations:
-//! - The members are the same for ever: there are no learners, no witnesses and no change of the configuration.
-//! - An entry carries a number; the caller keeps what it stands for. A snapshot carries one for the same reason.
-//! - What is handed out counts as stored when the next input comes; it is never stored in the background.
-//! - Nobody reports how the sending of a snapshot went: without an answer within an election timeout it is lost.
-//! - Forwarded proposals are not counted, and there is no limit to the size of what is not committed yet.
+//! - Membership is fixed: there are no learners, witnesses or configuration changes.
+//! - Entries and snapshots carry a number instead of a payload. The caller keeps the actual data.
+//! - Output is assumed to be persisted by the next input. There are no asynchronous storage writes.
+//! - There is no `ReportSnapshot`. A snapshot that isn't acknowledged within an election timeout
+//!   counts as lost.
+//! - Forwarded proposals are not counted, and the size of the uncommitted log is unlimited.
 
 mod election;
 mod follower;

@@ -1,4 +1,4 @@
-//! The log of one member: what is left of it behind its snapshot.
+//! A member's log: a snapshot and the entries that have not been compacted.
 
 use std::collections::VecDeque;
 
@@ -6,9 +6,9 @@ use crate::{Entry, Mark, Snapshot};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Log {
-    /// What stands for the log's beginning, for members that need more than the entries left.
+    /// The latest snapshot, for members that need entries that were compacted.
     pub snapshot: Snapshot,
-    /// The entry before the first one that is left.
+    /// The position just before the first retained entry.
     pub before: Mark,
     pub entries: VecDeque<Entry>,
     pub committed: u64,
@@ -26,13 +26,13 @@ impl Log {
         self.before.index + self.entries.len() as u64
     }
 
-    /// The entry at an index that is left.
+    /// Returns the entry at `index`, if it is retained.
     pub fn entry(&self, index: u64) -> Option<Entry> {
         let place = index.checked_sub(self.before.index + 1)?;
         self.entries.get(place as usize).copied()
     }
 
-    /// The place with this index, if its term is still known.
+    /// Returns the log position at `index`, if its term is still known.
     pub fn mark(&self, index: u64) -> Option<Mark> {
         if index == self.before.index {
             return Some(self.before);
@@ -40,7 +40,7 @@ impl Log {
         self.entry(index).map(|entry| Mark { term: entry.term, index })
     }
 
-    /// At most `max` entries from an index on.
+    /// Returns up to `max` entries, starting at `index`.
     pub fn from(&self, index: u64, max: usize) -> Vec<Entry> {
         let skipped = index.saturating_sub(self.before.index + 1) as usize;
         self.entries.iter().skip(skipped).take(max).copied().collect()
@@ -50,8 +50,8 @@ impl Log {
         self.entries.push_back(entry);
     }
 
-    /// Takes in entries that follow `after`, in the place of those that differ. Tells the index of the last one, and
-    /// of the first that is new; `None` if the log has not this entry.
+    /// Appends the entries that follow `after`, overwriting any that conflict. Returns the index of
+    /// the last entry and of the first new one, or `None` if the log doesn't contain `after`.
     pub fn accept(&mut self, after: Mark, entries: &[Entry]) -> Option<(u64, Option<u64>)> {
         if self.mark(after.index) != Some(after) {
             return None;
@@ -69,15 +69,16 @@ impl Log {
         Some((after.index + entries.len() as u64, first))
     }
 
-    /// Drops the entries from an index on.
+    /// Truncates the log, removing the entries from `index` on.
     fn cut(&mut self, index: u64) {
         assert!(index > self.committed, "a committed entry is never replaced");
         self.entries.truncate((index - self.before.index - 1) as usize);
     }
 
-    /// The last place up to `index` at which this log can match one that has an entry of `term` there.
+    /// Returns the last position up to `index` where this log could match one whose entry at
+    /// `index` has `term`.
     ///
-    /// Its term is 0 where the log does not go back so far.
+    /// The returned term is 0 if the log doesn't reach back that far.
     pub fn guess(&self, index: u64, term: u64) -> Mark {
         let mut index = index;
         while index > 0 {
@@ -95,7 +96,8 @@ impl Log {
         self.committed = self.committed.max(index);
     }
 
-    /// Lets a snapshot stand for everything up to a committed entry, and keeps `left` entries before that.
+    /// Takes a snapshot at a committed entry and compacts the log, retaining `left` entries before
+    /// it.
     pub fn compact(&mut self, index: u64, state: u64, left: u64) {
         let Some(last) = self.mark(index).filter(|last| last.index > self.snapshot.last.index)
         else {
@@ -108,7 +110,7 @@ impl Log {
         }
     }
 
-    /// Begins anew behind a snapshot.
+    /// Replaces the log with a snapshot.
     pub fn restore(&mut self, snapshot: Snapshot) {
         self.entries.clear();
         (self.snapshot, self.before) = (snapshot, snapshot.last);
@@ -120,13 +122,14 @@ impl Log {
 mod tests {
     use super::*;
 
-    /// A log whose entries have these terms.
+    /// Builds a log whose entries have the given terms.
     fn log(terms: &[u64]) -> Log {
         let entries = terms.iter().map(|term| Entry { term: *term, data: 0 }).collect();
         Log { snapshot: Snapshot::default(), before: Mark::default(), entries, committed: 0 }
     }
 
-    /// Offers entries of the given terms behind `after`, and expects the terms that the log has then.
+    /// Appends entries with the `offered` terms after `after`, and checks the log's resulting
+    /// terms.
     fn check(own: &[u64], after: (u64, u64), offered: &[u64], want: Option<&[u64]>) {
         let mut log = log(own);
         let offered = self::log(offered);

@@ -1,4 +1,4 @@
-//! One member: its role, its clock, and what goes in and out.
+//! A Raft member: its role, timers, inputs and outputs.
 
 use base::Rng;
 
@@ -8,7 +8,7 @@ use crate::progress::Progress;
 use crate::reads::Reads;
 use crate::{Body, Entry, Id, Message, Ready, Stored};
 
-/// One member of a group that agrees on a log.
+/// The state machine of one Raft member.
 #[derive(Clone, Debug)]
 pub struct Raft {
     pub(crate) id: Id,
@@ -19,47 +19,47 @@ pub struct Raft {
     pub(crate) log: Log,
     pub(crate) role: Role,
     pub(crate) leader: Option<Id>,
-    /// The other members, as a leader knows them.
+    /// The replication progress of the other members. Used by the leader.
     pub(crate) others: Vec<Progress>,
-    /// The answers to a candidate.
+    /// The votes received as a candidate.
     pub(crate) votes: Vec<(Id, bool)>,
-    /// Ticks since the leader was heard; of a leader since it last looked for its quorum.
+    /// Ticks since the last contact with the leader or, on a leader, since the last quorum check.
     pub(crate) silence: u32,
-    /// Ticks of silence after which a follower wants an election.
+    /// The randomized election timeout, in ticks.
     patience: u32,
     /// Ticks since a leader's last heartbeat.
     pub(crate) beat: u32,
-    /// Who is to lead next.
+    /// The target of a pending leadership transfer.
     pub(crate) successor: Option<Id>,
     pub(crate) reads: Reads,
     messages: Vec<Message>,
     answered: Vec<(u64, u64)>,
-    /// What was handed out: term and vote, the last entry stored and the last one applied.
+    /// What `ready` has already returned: term and vote, last stored entry and last applied entry.
     told: (u64, Option<Id>),
     stored: u64,
     applied: u64,
     restored: bool,
 }
 
-/// How a member is set up.
+/// The configuration of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// How many members there are.
+    /// The number of members in the group.
     pub members: Id,
     /// Ticks between two heartbeats.
     pub heartbeat_ticks: u32,
-    /// Ticks without a leader after which a member wants an election: so many, or up to twice as many.
+    /// The base election timeout in ticks. The actual timeout is random, up to twice this value.
     pub election_ticks: u32,
-    /// The most entries in one message.
+    /// Maximum number of entries per message.
     pub entries_max: usize,
-    /// The most messages with entries that are under way to one member.
+    /// Maximum number of in-flight append messages per member.
     pub under_way_max: usize,
-    /// A leader answers reads by its lease, without asking the others.
+    /// Whether the leader serves reads from its lease, without confirming with a quorum.
     pub reads_by_lease: bool,
 }
 
 impl Config {
-    /// What etcd has for a group of this size.
+    /// Returns etcd's default settings for a group of this size.
     pub fn new(members: Id) -> Config {
         Config {
             members,
@@ -72,25 +72,26 @@ impl Config {
     }
 }
 
-/// What a member is at the moment.
+/// A member's current Raft role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It follows a leader, or waits for one.
+    /// Follows a leader, or waits for one.
     Follower,
-    /// It asks whether an election would be worth it.
+    /// Runs a pre-vote to check whether it could win an election.
     PreCandidate,
-    /// It wants to be elected.
+    /// Requests votes to become the leader.
     Candidate,
-    /// It leads.
+    /// Accepts proposals and replicates the log.
     Leader,
 }
 
-/// Nobody leads whom this could be passed on to, or the leader is about to hand over.
+/// The request was dropped: there is no leader to forward it to, or a leadership transfer is
+/// pending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dropped;
 
 impl Raft {
-    /// A member that starts, for the first time or from what it has stored.
+    /// Starts a member from its persisted state, which is empty on the first start.
     pub fn new(id: Id, config: Config, stored: Stored, rng: Rng) -> Raft {
         let Stored { term, vote, snapshot, before, entries, applied } = stored;
         let log = Log { snapshot, before, entries, committed: applied };
@@ -122,49 +123,49 @@ impl Raft {
         raft
     }
 
-    /// Which member it is.
+    /// Returns this member's ID.
     pub fn id(&self) -> Id {
         self.id
     }
 
-    /// What it is.
+    /// Returns the current role.
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// The term that it is in.
+    /// Returns the current term.
     pub fn term(&self) -> u64 {
         self.term
     }
 
-    /// Whom it follows, itself included.
+    /// Returns the known leader, which may be this member.
     pub fn leader(&self) -> Option<Id> {
         self.leader
     }
 
-    /// The index of the last entry in its log.
+    /// Returns the index of the last log entry.
     pub fn last_index(&self) -> u64 {
         self.log.last_index()
     }
 
-    /// The index up to which it knows the log to be committed.
+    /// Returns the commit index.
     pub fn committed(&self) -> u64 {
         self.log.committed
     }
 
-    /// What is left of its log: the index of the first entry, and the entries.
+    /// Returns the index of the first retained entry, and the retained entries.
     pub fn entries(&self) -> (u64, impl Iterator<Item = Entry>) {
         (self.log.before.index + 1, self.log.entries.iter().copied())
     }
 
-    /// What it has stored, if everything handed out was.
+    /// Returns the persistent state, assuming that every [`Ready`] was stored.
     pub fn into_stored(self) -> Stored {
         let Log { snapshot, before, entries, .. } = self.log;
         let (term, vote) = self.told;
         Stored { term, vote, snapshot, before, entries, applied: self.applied }
     }
 
-    /// Lets time pass.
+    /// Advances the logical clock by one tick.
     pub fn tick(&mut self) {
         self.silence += 1;
         if self.role == Role::Leader {
@@ -176,18 +177,18 @@ impl Raft {
         }
     }
 
-    /// Wants to lead now, as after a long silence.
+    /// Starts a campaign now, as if the election timeout had elapsed.
     pub fn campaign(&mut self) {
         if self.role != Role::Leader {
             self.seek_votes(Campaign::Pre);
         }
     }
 
-    /// Takes a message.
+    /// Handles a message from another member.
     pub fn step(&mut self, message: Message) {
         let Message { from, term, body, .. } = message;
         match body {
-            // What is passed on to a leader belongs to no term; if there is none any more, it is lost.
+            // Forwarded requests have no term. They are dropped if there is no longer a leader.
             Body::Propose(data) => return self.propose(data).unwrap_or(()),
             Body::AskRead(number) => return self.read_for(from, number).unwrap_or(()),
             _ => {}
@@ -225,7 +226,8 @@ impl Raft {
         }
     }
 
-    /// Has the leader take this in. It is committed when it comes back in [`Ready::committed`], and may be lost.
+    /// Proposes an entry. It is committed once it appears in [`Ready::committed`]. Proposals may be
+    /// lost.
     pub fn propose(&mut self, data: u64) -> Result<(), Dropped> {
         match (self.role, self.leader) {
             (Role::Leader, _) if self.successor.is_none() => {
@@ -241,19 +243,20 @@ impl Raft {
         }
     }
 
-    /// Asks from which entry on a read may be answered that must see everything committed by now. The answer comes
-    /// in [`Ready::reads`] with the same number, which is neither 0 nor that of another read; it may never come.
+    /// Requests the read index for a linearizable read. The response appears in [`Ready::reads`]
+    /// under `number`, which must be nonzero and unique. The request may be lost.
     pub fn read(&mut self, number: u64) -> Result<(), Dropped> {
         self.read_for(self.id, number)
     }
 
-    /// Lets a snapshot of this state stand for everything up to an applied entry, but keeps `left` entries.
+    /// Takes a snapshot of `state` at an applied entry and compacts the log, retaining `left`
+    /// entries.
     pub fn compact(&mut self, index: u64, state: u64, left: u64) {
         assert!(index <= self.applied, "a snapshot is made of what was applied");
         self.log.compact(index, state, left);
     }
 
-    /// Takes out what has to be done now.
+    /// Drains the pending output, which the caller must act on.
     pub fn ready(&mut self) -> Ready {
         let mut ready = Ready::default();
         if self.told != (self.term, self.vote) {
@@ -282,38 +285,38 @@ impl Raft {
         self.send_in(self.term, to, body);
     }
 
-    /// Sends something that belongs to another term than the present one.
+    /// Sends a message with an explicit term instead of the current one.
     pub(crate) fn send_in(&mut self, term: u64, to: Id, body: Body) {
         self.messages.push(Message { from: self.id, to, term, body });
     }
 
-    /// Passes on to the leader what somebody wants of it.
+    /// Forwards a request to the leader.
     pub(crate) fn pass_on(&mut self, from: Id, leader: Id, body: Body) {
         self.messages.push(Message { from, to: leader, term: 0, body });
     }
 
-    /// Answers a read of its own.
+    /// Completes a read request that was made on this member.
     pub(crate) fn answer(&mut self, number: u64, index: u64) {
         self.answered.push((number, index));
     }
 
-    /// Entries from `first` on have taken the places of others.
+    /// Records that the entries from `first` on were overwritten.
     pub(crate) fn replaced(&mut self, first: u64) {
         self.stored = self.stored.min(first - 1);
     }
 
-    /// The log was replaced by a snapshot.
+    /// Records that the log was replaced by a snapshot.
     pub(crate) fn restored(&mut self) {
         self.restored = true;
     }
 
-    /// Draws how long it waits for a leader before it wants an election.
+    /// Picks a new random election timeout.
     pub(crate) fn lose_patience_later(&mut self) {
         let least = self.config.election_ticks;
         self.patience = least + self.rng.below(least.into()) as u32;
     }
 
-    /// How many members are a majority.
+    /// Returns the quorum size.
     pub(crate) fn majority(&self) -> usize {
         usize::from(self.config.members) / 2 + 1
     }

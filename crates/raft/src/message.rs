@@ -1,107 +1,107 @@
-//! What members say to each other.
+//! The messages that Raft members exchange.
 
-/// A member, counted from 1.
+/// A member ID, starting at 1.
 pub type Id = u8;
 
-/// A place in a log. The greater one ends the log that is more up to date.
+/// A log position. Of two logs, the one with the greater last position is more up to date.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mark {
-    /// The term of the entry there.
+    /// The entry's term.
     pub term: u64,
-    /// Its index, counted from 1; 0 is the place before the first entry.
+    /// The entry's index, starting at 1. Index 0 is the position before the first entry.
     pub index: u64,
 }
 
-/// One entry of the log.
+/// A log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The term in which a leader took it in.
+    /// The term in which the leader appended the entry.
     pub term: u64,
-    /// What was proposed; 0 in the entry with which a leader begins.
+    /// The proposed value, or 0 for a new leader's no-op entry.
     pub data: u64,
 }
 
-/// What stands for the beginning of a log.
+/// A snapshot that replaces a prefix of the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The last entry that it stands for.
+    /// The last entry that the snapshot covers.
     pub last: Mark,
-    /// The state that the entries up to there have led to, as the caller numbers it.
+    /// The caller's identifier for the state after applying that entry.
     pub state: u64,
 }
 
-/// A message on its way.
+/// A message between two members.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// Who sends it.
+    /// The sender.
     pub from: Id,
-    /// To whom.
+    /// The recipient.
     pub to: Id,
-    /// The sender's term; that of the election in a vote, 0 in what is only passed on to the leader.
+    /// The sender's term. Votes carry the election's term, and forwarded requests carry 0.
     pub term: u64,
-    /// What it says.
+    /// The payload.
     pub body: Body,
 }
 
-/// What a message says.
+/// The type and payload of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Body {
-    /// To the leader: take this in.
+    /// A proposal forwarded to the leader (`MsgProp`).
     Propose(u64),
-    /// To the leader: from which index on may the read with this number be answered?
+    /// A read index request forwarded to the leader, with its request number (`MsgReadIndex`).
     AskRead(u64),
-    /// The leader's answer to that.
+    /// The response to a read index request (`MsgReadIndexResp`).
     Read {
-        /// The number of the read.
+        /// The request number.
         number: u64,
-        /// Whoever has applied this entry may answer.
+        /// The read can be served once this index is applied.
         index: u64,
     },
-    /// Would you vote for me, or do you?
+    /// A vote or pre-vote request (`MsgVote`, `MsgPreVote`).
     RequestVote {
-        /// The end of the candidate's log.
+        /// The last position in the candidate's log.
         last: Mark,
-        /// It only asks whether an election would be worth it.
+        /// Whether this is a pre-vote.
         is_pre: bool,
-        /// The leader itself wants it, so nobody waits for the leader.
+        /// Whether this is a leadership transfer, in which case voters ignore the leader's lease.
         is_transfer: bool,
     },
-    /// The answer to that.
+    /// The response to a vote or pre-vote request.
     Vote {
-        /// It answers the question before an election.
+        /// Whether this responds to a pre-vote.
         is_pre: bool,
-        /// Yes.
+        /// Whether the vote was granted.
         granted: bool,
     },
-    /// From the leader: entries for the log.
+    /// Log entries from the leader (`MsgApp`).
     Append {
-        /// The entry before them.
+        /// The position just before the entries.
         after: Mark,
-        /// The entries; none where only `committed` is news.
+        /// The entries. Empty if the message only updates the commit index.
         entries: Vec<Entry>,
-        /// Everything up to here is committed.
+        /// The leader's commit index.
         committed: u64,
     },
-    /// The log is that of the leader up to here.
+    /// Acknowledges an append: the follower's log matches the leader's up to this index.
     Appended(u64),
-    /// The log has another entry, or none, before those that were sent.
+    /// Rejects an append because the preceding entry is missing or has a different term.
     Refused {
         /// The index that did not match.
         at: u64,
-        /// The last entry that may match: a hint where to go on.
+        /// The last entry that may match, as a hint for where to retry.
         hint: Mark,
     },
-    /// From the leader: everything up to here is gone from my log.
+    /// A snapshot from the leader, sent when the needed entries were compacted (`MsgSnap`).
     Snapshot(Snapshot),
-    /// From the leader: I am there.
+    /// A heartbeat from the leader (`MsgHeartbeat`).
     Heartbeat {
-        /// Everything up to here is committed.
+        /// The index up to which the follower may commit.
         committed: u64,
-        /// The number of the read that waits for the answer; 0 for none.
+        /// The number of the read request that awaits confirmation, or 0 if there is none.
         read: u64,
     },
-    /// The answer to that, with the number of the read.
+    /// The response to a heartbeat, echoing its read request number (`MsgHeartbeatResp`).
     Alive(u64),
-    /// From the leader: have yourself elected now.
+    /// Tells the target of a leadership transfer to campaign immediately (`MsgTimeoutNow`).
     TakeOver,
 }

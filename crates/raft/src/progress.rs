@@ -1,4 +1,4 @@
-//! What a leader knows of another member's log, and how it sends entries there.
+//! The leader's view of a follower's replication progress, and flow control.
 
 use std::collections::VecDeque;
 
@@ -7,34 +7,34 @@ use crate::Id;
 #[derive(Clone, Debug)]
 pub(crate) struct Progress {
     pub id: Id,
-    /// The logs are the same up to here.
+    /// The highest index known to match the leader's log.
     pub matched: u64,
-    /// The next entry to send.
+    /// The index of the next entry to send.
     pub next: u64,
     pub sending: Sending,
-    /// Nothing more is sent before an answer comes.
+    /// Whether sending is paused until a response arrives.
     pub waits: bool,
-    /// It has answered since the leader last looked for its quorum.
+    /// Whether the follower has responded since the last quorum check.
     pub is_active: bool,
-    /// The committed index that it was told.
+    /// The last commit index sent to the follower.
     pub told: u64,
-    /// The last entry of each message that is under way.
+    /// The last entry index of each in-flight message.
     under_way: VecDeque<u64>,
 }
 
-/// How entries are sent.
+/// The replication mode for a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sending {
-    /// One message at a time, to find where the logs match.
+    /// Sends one message at a time to find where the logs match.
     Probing,
-    /// One after the other, without waiting for answers.
+    /// Pipelines messages without waiting for responses.
     Streaming,
-    /// None: a snapshot is under way, for so many ticks.
+    /// Sends nothing while a snapshot is in flight. `ticks` times it out.
     Snapshot { ticks: u32 },
 }
 
 impl Progress {
-    /// Nothing is known, but that the member may have everything.
+    /// Creates the initial progress, which optimistically assumes that the follower is up to date.
     pub fn new(id: Id, last: u64) -> Progress {
         Progress {
             id,
@@ -48,17 +48,17 @@ impl Progress {
         }
     }
 
-    /// Whether nothing may be sent now.
+    /// Returns `true` if sending is paused.
     pub fn is_paused(&self) -> bool {
         self.waits || matches!(self.sending, Sending::Snapshot { .. })
     }
 
-    /// Whether so many messages are under way that none with entries may follow.
+    /// Returns `true` if the in-flight limit is reached, so no more entries may be sent.
     pub fn is_full(&self, max: usize) -> bool {
         self.sending == Sending::Streaming && self.under_way.len() >= max
     }
 
-    /// Notes that entries were sent.
+    /// Records that entries were sent.
     pub fn sent(&mut self, count: u64, committed: u64, max: usize) {
         self.told = committed;
         match self.sending {
@@ -73,7 +73,7 @@ impl Progress {
         }
     }
 
-    /// Notes an answer: the logs match up to `index`. False if that is no news.
+    /// Records that the logs match up to `index`. Returns `false` if the response is stale.
     pub fn matches(&mut self, index: u64, first_left: u64) -> bool {
         let is_news = index > self.matched;
         self.matched = self.matched.max(index);
@@ -97,7 +97,8 @@ impl Progress {
         true
     }
 
-    /// Notes a refusal of what followed `at`; false if it answers an old message. The logs may match at `hint`.
+    /// Records a rejected append after index `at`, where the logs may match at `hint`. Returns
+    /// `false` if the rejection is stale.
     pub fn refuses(&mut self, at: u64, hint: u64) -> bool {
         if self.sending == Sending::Streaming {
             if at <= self.matched {
@@ -114,7 +115,7 @@ impl Progress {
         true
     }
 
-    /// Changes the way of sending; it goes on behind what is known to match.
+    /// Switches the replication mode and resumes after the match index.
     pub fn begin(&mut self, sending: Sending) {
         self.next = self.matched + 1;
         self.told = self.told.min(self.next - 1);

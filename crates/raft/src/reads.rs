@@ -1,15 +1,15 @@
-//! Reads that see everything committed before them, without an entry in the log.
+//! Linearizable reads that don't append to the log (ReadIndex).
 
 use std::collections::VecDeque;
 
 use crate::{Body, Dropped, Id, Raft, Role};
 
-/// The reads that a leader has to answer.
+/// The leader's pending read requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reads {
-    /// In the order in which they came. A majority's answer for one confirms those before it.
+    /// Requests in arrival order. When a quorum confirms one, the earlier ones are confirmed too.
     waiting: VecDeque<Read>,
-    /// Those that came before anything was committed in the term.
+    /// Requests that arrived before the leader committed an entry in its term.
     early: Vec<(Id, u64)>,
 }
 
@@ -22,13 +22,13 @@ struct Read {
 }
 
 impl Reads {
-    /// The number of the last read; 0 if none waits.
+    /// Returns the number of the newest pending request, or 0 if there is none.
     pub fn newest(&self) -> u64 {
         self.waiting.back().map_or(0, |read| read.number)
     }
 }
 
-/// So many reads wait for a leader; the next one is lost.
+/// Maximum number of pending read requests. Further requests are dropped.
 const WAITING_MAX: usize = 10_000;
 
 impl Raft {
@@ -63,14 +63,15 @@ impl Raft {
         }
     }
 
-    /// Something is committed in this term: now the leader knows where it stands.
+    /// Processes the deferred read requests once an entry of this term is committed.
     pub(crate) fn release_reads(&mut self) {
         for (from, number) in std::mem::take(&mut self.reads.early) {
             self.begin_read(from, number);
         }
     }
 
-    /// A follower has confirmed that this one still led when the read came.
+    /// Records a follower's confirmation that this member was still the leader when the request
+    /// arrived.
     pub(crate) fn confirm_reads(&mut self, by: Id, number: u64) {
         let majority = self.majority();
         let reads = &mut self.reads.waiting;

@@ -1,39 +1,40 @@
-//! What a member hands out after an input, and what it has when it starts again.
+//! A member's output ([`Ready`]) and its persistent state ([`Stored`]).
 
 use std::collections::VecDeque;
 
 use crate::{Entry, Id, Mark, Message, Snapshot};
 
-/// What has to be done after an input, in this order: store, send, apply, answer.
+/// The work that the caller must do after an input, in this order: persist, send, apply, serve
+/// reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ready {
-    /// Store the term and the vote.
+    /// The term and vote to persist.
     pub vote: Option<(u64, Option<Id>)>,
-    /// Store this in the place of the log, and take the state that it stands for.
+    /// A snapshot to persist in place of the log, and to restore the state from.
     pub snapshot: Option<Snapshot>,
-    /// Store these entries from the index on, in the place of all that were there.
+    /// Entries to persist, starting at the given index and replacing any existing ones.
     pub entries: Option<(u64, Vec<Entry>)>,
-    /// Send these.
+    /// Messages to send.
     pub messages: Vec<Message>,
-    /// Apply these entries, of which the first has this index.
+    /// Committed entries to apply, with the index of the first one.
     pub committed: Option<(u64, Vec<Entry>)>,
-    /// Answer these reads, given by number, once the entry with the index is applied.
+    /// Read requests as (number, index). Serve each once its index is applied.
     pub reads: Vec<(u64, u64)>,
 }
 
-/// What outlives a member's process.
+/// The state that survives a restart.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stored {
-    /// The last term that it knew.
+    /// The latest known term.
     pub term: u64,
-    /// For whom it voted in that term.
+    /// The member voted for in that term.
     pub vote: Option<Id>,
-    /// What stands for the beginning of the log.
+    /// The latest snapshot.
     pub snapshot: Snapshot,
-    /// The entry before the first one that is left.
+    /// The position just before the first retained entry.
     pub before: Mark,
-    /// The entries.
+    /// The retained log entries.
     pub entries: VecDeque<Entry>,
-    /// The last entry that was applied.
+    /// The index of the last applied entry.
     pub applied: u64,
 }

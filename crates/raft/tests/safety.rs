@@ -1,14 +1,15 @@
-//! Groups of members on a bad network: what they have agreed on stays, and once all is mended they agree again.
+//! Randomized fault injection: committed entries are never lost, and the group converges once the
+//! faults stop.
 //!
-//! `SEED=n` runs one group alone.
+//! Set `SEED=n` to run a single seed.
 
 mod group;
 
 use group::Group;
 
-/// How many groups are tried.
+/// The number of seeds to run.
 const RUNS: u64 = 10_000;
-/// Seeds of groups that once broke a rule.
+/// Regression seeds that once violated an invariant.
 const FAILED: &[u64] = &[];
 
 fn run(seed: u64) {

@@ -1,7 +1,7 @@
-//! The event queue, and links with delay, loss and partition.
+//! Discrete-event simulation: an event queue, and network links with delay, loss and partitions.
 //!
-//! Everything here is a plain value: cloned for a checkpoint, driven only by the instants and the
-//! random stream that the caller passes in.
+//! All types are plain values that can be cloned for a checkpoint. The caller supplies the time and
+//! the random stream.
 
 pub mod link;
 pub mod queue;

@@ -2,10 +2,10 @@
 
 use base::{Duration, Instant, Rng};
 
-/// A one-way link between two parts of the cluster.
+/// A one-way link between two cluster components.
 ///
-/// Messages keep their order, as on one TCP connection: none is delivered before one sent earlier.
-/// Two may be delivered at the same instant; the event queue keeps those in the order of scheduling.
+/// Messages are delivered in order, as on a TCP connection. If two arrive at the same instant, the
+/// event queue keeps them in the order they were scheduled.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     delay_min: Duration,
@@ -16,7 +16,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// A link that delivers everything after a delay drawn evenly from `delay_min..=delay_max`.
+    /// Creates a lossless link whose delay is drawn uniformly from `delay_min..=delay_max`.
     pub fn new(delay_min: Duration, delay_max: Duration) -> Link {
         let mut link = Link {
             delay_min: Duration::ZERO,
@@ -29,48 +29,48 @@ impl Link {
         link
     }
 
-    /// The same link, losing a message with the probability `loss` (0 to 1).
+    /// Sets the probability (0 to 1) that a message is lost.
     pub fn with_loss(mut self, loss: f64) -> Link {
         self.set_loss(loss);
         self
     }
 
-    /// Changes the delay of the messages sent from now on.
+    /// Sets the delay range for future messages.
     pub fn set_delay(&mut self, delay_min: Duration, delay_max: Duration) {
         assert!(Duration::ZERO <= delay_min && delay_min <= delay_max, "0 <= min <= max");
         (self.delay_min, self.delay_max) = (delay_min, delay_max);
     }
 
-    /// The shortest and the longest delay.
+    /// Returns the minimum and maximum delay.
     pub fn delay(&self) -> (Duration, Duration) {
         (self.delay_min, self.delay_max)
     }
 
-    /// Changes the probability (0 to 1) that a message sent from now on is lost.
+    /// Sets the loss probability (0 to 1) for future messages.
     pub fn set_loss(&mut self, loss: f64) {
         assert!((0.0..=1.0).contains(&loss), "a probability lies between 0 and 1");
         self.loss = loss;
     }
 
-    /// The probability that a message is lost.
+    /// Returns the probability that a message is lost.
     pub fn loss(&self) -> f64 {
         self.loss
     }
 
-    /// Cuts the link, or mends it. Messages already under way still arrive.
+    /// Partitions or reconnects the link. Messages already in flight still arrive.
     pub fn set_partitioned(&mut self, partitioned: bool) {
         self.partitioned = partitioned;
     }
 
-    /// Whether the link is cut.
+    /// Returns `true` if the link is partitioned.
     pub fn is_partitioned(&self) -> bool {
         self.partitioned
     }
 
-    /// When a message sent at `now` arrives; `None` if it is lost.
+    /// Returns the arrival time of a message sent at `now`, or `None` if it is lost.
     ///
-    /// Always draws the same number of values from `rng`, so that a partition or a changed loss does
-    /// not change the delays of the messages that do arrive.
+    /// Always draws the same number of values from `rng`, so a partition or a different loss rate
+    /// doesn't change the delays of the messages that do arrive.
     pub fn deliver_at(&mut self, now: Instant, rng: &mut Rng) -> Option<Instant> {
         let fate = rng.fraction();
         let delay = rng.between(self.delay_min.0, self.delay_max.0);
@@ -88,7 +88,8 @@ mod tests {
     use super::Link;
     use base::{Duration, Instant, Rng};
 
-    /// Sends `count` messages, one each millisecond, and returns (sent, arrives) of those that arrive.
+    /// Sends `count` messages, one per millisecond. Returns the send and arrival times of those
+    /// delivered.
     fn check(mut link: Link, count: i64) -> Vec<(Instant, Instant)> {
         let mut rng = Rng::new(1);
         let mut arrivals = Vec::new();

@@ -1,14 +1,14 @@
-//! The event queue: what happens next, in virtual time.
+//! The event queue, ordered by virtual time.
 
 use base::Instant;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Events ordered by instant, and by the order of scheduling where instants are equal.
+/// A priority queue of events, ordered by time and then by insertion order.
 ///
-/// Scheduling and popping cost O(log n); cancelling is O(1) amortised. Cancelled entries stay in the
-/// heap as tombstones until they reach its top or outnumber the live ones, so memory stays within a
-/// constant factor of the live events.
+/// Scheduling and popping are O(log n), and canceling is amortized O(1). Canceled entries stay in
+/// the heap as tombstones until they reach the top or outnumber the live ones, so memory use stays
+/// proportional to the number of live events.
 #[derive(Clone, Debug)]
 pub struct Queue<E> {
     heap: BinaryHeap<Reverse<Entry>>,
@@ -18,14 +18,14 @@ pub struct Queue<E> {
     live: usize,
 }
 
-/// Names one scheduled event, for cancelling it. Never reused within a queue and its clones.
+/// A handle for canceling a scheduled event. Never reused within a queue and its clones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ticket {
     sequence: u64,
     slot: u32,
 }
 
-/// Ordered by its fields from top to bottom; `sequence` is unique, so `slot` never decides.
+/// A heap entry, compared field by field. `sequence` is unique, so `slot` never breaks a tie.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Entry {
     at: Instant,
@@ -39,7 +39,7 @@ struct Slot<E> {
     event: Option<E>,
 }
 
-/// Below this many tombstones a sweep is not worth its cost.
+/// Minimum number of tombstones that justifies a sweep.
 const TOMBSTONES_MIN: usize = 64;
 
 impl<E> Default for Queue<E> {
@@ -49,33 +49,33 @@ impl<E> Default for Queue<E> {
 }
 
 impl<E> Queue<E> {
-    /// An empty queue.
+    /// Creates an empty queue.
     pub fn new() -> Queue<E> {
         Queue::default()
     }
 
-    /// How many events are waiting.
+    /// Returns the number of pending events.
     pub fn len(&self) -> usize {
         self.live
     }
 
-    /// Whether no event is waiting.
+    /// Returns `true` if no event is pending.
     pub fn is_empty(&self) -> bool {
         self.live == 0
     }
 
-    /// When the next event is due.
+    /// Returns the time of the next event.
     pub fn peek_time(&self) -> Option<Instant> {
         self.heap.peek().map(|Reverse(entry)| entry.at)
     }
 
-    /// The next event and when it is due, left in the queue.
+    /// Returns the next event and its time without removing it.
     pub fn peek(&self) -> Option<(Instant, &E)> {
         let Reverse(entry) = self.heap.peek()?;
         self.slots[entry.slot as usize].event.as_ref().map(|event| (entry.at, event))
     }
 
-    /// Adds `event`, due at `at`; it comes after every event already scheduled for the same instant.
+    /// Schedules `event` for `at`, after any events already scheduled for the same instant.
     pub fn schedule(&mut self, at: Instant, event: E) -> Ticket {
         let sequence = self.sequence;
         self.sequence += 1;
@@ -95,14 +95,14 @@ impl<E> Queue<E> {
         Ticket { sequence, slot }
     }
 
-    /// Whether the event of `ticket` still waits.
+    /// Returns `true` if the event is still pending.
     pub fn is_scheduled(&self, ticket: Ticket) -> bool {
         self.slots
             .get(ticket.slot as usize)
             .is_some_and(|slot| slot.sequence == ticket.sequence && slot.event.is_some())
     }
 
-    /// Takes the event of `ticket` back; `None` if it has happened or was cancelled before.
+    /// Cancels an event and returns it, or `None` if it has already fired or been canceled.
     pub fn cancel(&mut self, ticket: Ticket) -> Option<E> {
         if !self.is_scheduled(ticket) {
             return None;
@@ -118,7 +118,7 @@ impl<E> Queue<E> {
         event
     }
 
-    /// Removes the next event.
+    /// Removes and returns the next event.
     pub fn pop(&mut self) -> Option<(Instant, E)> {
         let Reverse(entry) = self.heap.pop()?;
         let event = self.vacate(entry.slot).expect("the top of the heap is live");
@@ -126,7 +126,7 @@ impl<E> Queue<E> {
         Some((entry.at, event))
     }
 
-    /// Removes the next event if it is due at or before `until`.
+    /// Removes and returns the next event if it is due at or before `until`.
     pub fn pop_until(&mut self, until: Instant) -> Option<(Instant, E)> {
         if self.peek_time()? <= until { self.pop() } else { None }
     }

@@ -1,22 +1,22 @@
-//! One place of a map, found once.
+//! The entry API of the ordered map.
 
 use super::{BTreeMap, Position};
 
-/// The place of a key.
+/// A view into a single map entry, which is either occupied or vacant.
 pub enum Entry<'a, K, V> {
-    /// The key is there.
+    /// An occupied entry.
     Occupied(OccupiedEntry<'a, K, V>),
-    /// The key is not there.
+    /// A vacant entry.
     Vacant(VacantEntry<'a, K, V>),
 }
 
-/// The place of a key that is there.
+/// A view into an occupied entry.
 pub struct OccupiedEntry<'a, K, V> {
     pub(super) map: &'a mut BTreeMap<K, V>,
     pub(super) at: Position,
 }
 
-/// The place of a key that is not there.
+/// A view into a vacant entry.
 pub struct VacantEntry<'a, K, V> {
     pub(super) map: &'a mut BTreeMap<K, V>,
     pub(super) at: Position,
@@ -24,12 +24,12 @@ pub struct VacantEntry<'a, K, V> {
 }
 
 impl<'a, K: Clone, V: Clone> Entry<'a, K, V> {
-    /// The value; `value` if there was none.
+    /// Returns the value, inserting `value` first if the entry is vacant.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value; what `make` returns if there was none.
+    /// Returns the value, inserting the result of `make` first if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
         match self {
             Entry::Occupied(entry) => entry.into_mut(),
@@ -37,7 +37,7 @@ impl<'a, K: Clone, V: Clone> Entry<'a, K, V> {
         }
     }
 
-    /// The value; the default one if there was none.
+    /// Returns the value, inserting the default first if the entry is vacant.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -45,7 +45,7 @@ impl<'a, K: Clone, V: Clone> Entry<'a, K, V> {
         self.or_insert_with(V::default)
     }
 
-    /// Changes the value if there is one.
+    /// Modifies the value if the entry is occupied.
     pub fn and_modify(mut self, change: impl FnOnce(&mut V)) -> Self {
         if let Entry::Occupied(entry) = &mut self {
             change(entry.get_mut());
@@ -55,49 +55,49 @@ impl<'a, K: Clone, V: Clone> Entry<'a, K, V> {
 }
 
 impl<'a, K: Clone, V: Clone> OccupiedEntry<'a, K, V> {
-    /// The key.
+    /// Returns the key.
     pub fn key(&self) -> &K {
         &self.map.chunks[self.at.0][self.at.1].0
     }
 
-    /// The value.
+    /// Returns the value.
     pub fn get(&self) -> &V {
         &self.map.chunks[self.at.0][self.at.1].1
     }
 
-    /// The value, to change it.
+    /// Returns a mutable reference to the value.
     pub fn get_mut(&mut self) -> &mut V {
         &mut self.map.chunks[self.at.0][self.at.1].1
     }
 
-    /// The value, for as long as the map.
+    /// Converts the entry into a mutable reference with the lifetime of the map.
     pub fn into_mut(self) -> &'a mut V {
         &mut self.map.chunks[self.at.0][self.at.1].1
     }
 
-    /// Sets the value, and returns the one it had.
+    /// Replaces the value and returns the old one.
     pub fn insert(&mut self, value: V) -> V {
         std::mem::replace(self.get_mut(), value)
     }
 
-    /// Removes the entry, and returns its value.
+    /// Removes the entry and returns its value.
     pub fn remove(self) -> V {
         self.remove_entry().1
     }
 
-    /// Removes the entry.
+    /// Removes the entry and returns its key and value.
     pub fn remove_entry(self) -> (K, V) {
         self.map.remove_at(self.at)
     }
 }
 
 impl<'a, K: Clone, V: Clone> VacantEntry<'a, K, V> {
-    /// The key.
+    /// Returns the key.
     pub fn key(&self) -> &K {
         &self.key
     }
 
-    /// Sets the value.
+    /// Inserts `value` and returns a mutable reference to it.
     pub fn insert(self, value: V) -> &'a mut V {
         self.map.insert_at(self.at, self.key, value)
     }

@@ -1,25 +1,25 @@
-//! Walking a map from either end.
+//! Double-ended iterators over the ordered map.
 
 use std::iter::FusedIterator;
 use std::{slice, vec};
 
 use super::{BTreeMap, Chunk, Position};
 
-/// Entries by key.
+/// An iterator over a map's entries, in key order.
 pub struct Iter<'a, K, V> {
     front: slice::Iter<'a, (K, V)>,
     middle: slice::Iter<'a, Chunk<K, V>>,
     back: slice::Iter<'a, (K, V)>,
 }
 
-/// Entries by key, with values to change.
+/// A mutable iterator over a map's entries, in key order.
 pub struct IterMut<'a, K, V> {
     front: slice::IterMut<'a, (K, V)>,
     middle: slice::IterMut<'a, Chunk<K, V>>,
     back: slice::IterMut<'a, (K, V)>,
 }
 
-/// Entries by key, taken out of their map.
+/// An owning iterator over a map's entries, in key order.
 pub struct IntoIter<K, V> {
     front: vec::IntoIter<(K, V)>,
     middle: vec::IntoIter<Chunk<K, V>>,
@@ -138,11 +138,11 @@ impl<K, V> Clone for Iter<'_, K, V> {
     }
 }
 
-/// Keys in order.
+/// An iterator over a map's keys, in order.
 pub struct Keys<'a, K, V>(pub(super) Iter<'a, K, V>);
-/// Values by key.
+/// An iterator over a map's values, in key order.
 pub struct Values<'a, K, V>(pub(super) Iter<'a, K, V>);
-/// Values by key, to change them.
+/// A mutable iterator over a map's values, in key order.
 pub struct ValuesMut<'a, K, V>(pub(super) IterMut<'a, K, V>);
 
 macro_rules! half {

@@ -1,4 +1,4 @@
-//! The ordered set: a map without values.
+//! An ordered set, implemented as a map with `()` values.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -7,29 +7,29 @@ use std::ops::RangeBounds;
 
 use super::{BTreeMap, IntoIter, Iter};
 
-/// A set in order.
+/// An ordered set.
 #[derive(PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BTreeSet<T> {
     map: BTreeMap<T, ()>,
 }
 
-/// Items in order.
+/// An iterator over a set's items, in order.
 pub struct SetIter<'a, T>(Iter<'a, T, ()>);
-/// Items in order, taken out of their set.
+/// An owning iterator over a set's items, in order.
 pub struct SetIntoIter<T>(IntoIter<T, ()>);
 
 impl<T> BTreeSet<T> {
-    /// An empty set.
+    /// Creates an empty set.
     pub const fn new() -> BTreeSet<T> {
         BTreeSet { map: BTreeMap::new() }
     }
 
-    /// How many items there are.
+    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.map.len()
     }
 
-    /// Whether there is none.
+    /// Returns `true` if the set is empty.
     pub fn is_empty(&self) -> bool {
         self.map.is_empty()
     }
@@ -39,24 +39,24 @@ impl<T> BTreeSet<T> {
         self.map.clear();
     }
 
-    /// The items, in order.
+    /// Iterates over the items in order.
     pub fn iter(&self) -> SetIter<'_, T> {
         SetIter(self.map.iter())
     }
 
-    /// The least item.
+    /// Returns the smallest item.
     pub fn first(&self) -> Option<&T> {
         self.map.first_key_value().map(|(item, ())| item)
     }
 
-    /// The greatest item.
+    /// Returns the largest item.
     pub fn last(&self) -> Option<&T> {
         self.map.last_key_value().map(|(item, ())| item)
     }
 }
 
 impl<T: Ord> BTreeSet<T> {
-    /// Whether `item` is there.
+    /// Returns `true` if the set contains `item`.
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -64,7 +64,7 @@ impl<T: Ord> BTreeSet<T> {
         self.map.contains_key(item)
     }
 
-    /// The set's own item that equals `item`.
+    /// Returns the stored item that equals `item`.
     pub fn get<Q: Ord + ?Sized>(&self, item: &Q) -> Option<&T>
     where
         T: Borrow<Q>,
@@ -72,7 +72,7 @@ impl<T: Ord> BTreeSet<T> {
         self.map.get_key_value(item).map(|(item, ())| item)
     }
 
-    /// The items that lie in `range`.
+    /// Iterates over the items in `range`.
     pub fn range<Q: Ord + ?Sized, R: RangeBounds<Q>>(&self, range: R) -> SetIter<'_, T>
     where
         T: Borrow<Q>,
@@ -80,51 +80,51 @@ impl<T: Ord> BTreeSet<T> {
         SetIter(self.map.range(range))
     }
 
-    /// The items that `other` lacks, in order.
+    /// Iterates in order over the items that are not in `other`.
     pub fn difference<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T> + Clone {
         self.iter().filter(|item| !other.contains(*item))
     }
 
-    /// The items that `other` has too, in order.
+    /// Iterates in order over the items that are also in `other`.
     pub fn intersection<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T> + Clone {
         self.iter().filter(|item| other.contains(*item))
     }
 
-    /// Whether no item is in `other`.
+    /// Returns `true` if the sets have no items in common.
     pub fn is_disjoint(&self, other: &Self) -> bool {
         self.intersection(other).next().is_none()
     }
 
-    /// Whether every item is in `other`.
+    /// Returns `true` if every item is also in `other`.
     pub fn is_subset(&self, other: &Self) -> bool {
         self.difference(other).next().is_none()
     }
 }
 
 impl<T: Clone> BTreeSet<T> {
-    /// Removes the least item.
+    /// Removes and returns the smallest item.
     pub fn pop_first(&mut self) -> Option<T> {
         self.map.pop_first().map(|(item, ())| item)
     }
 
-    /// Removes the greatest item.
+    /// Removes and returns the largest item.
     pub fn pop_last(&mut self) -> Option<T> {
         self.map.pop_last().map(|(item, ())| item)
     }
 
-    /// Keeps the items for which `keep` holds.
+    /// Retains only the items for which `keep` returns `true`.
     pub fn retain(&mut self, mut keep: impl FnMut(&T) -> bool) {
         self.map.retain(|item, ()| keep(item));
     }
 }
 
 impl<T: Ord + Clone> BTreeSet<T> {
-    /// Adds an item; false if it was there.
+    /// Adds an item. Returns `false` if it was already present.
     pub fn insert(&mut self, item: T) -> bool {
         self.map.insert(item, ()).is_none()
     }
 
-    /// Removes an item; false if it was not there.
+    /// Removes an item. Returns `false` if it was not present.
     pub fn remove<Q: Ord + ?Sized>(&mut self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -132,7 +132,7 @@ impl<T: Ord + Clone> BTreeSet<T> {
         self.map.remove(item).is_some()
     }
 
-    /// Removes an item, and returns it.
+    /// Removes and returns the stored item that equals `item`.
     pub fn take<Q: Ord + ?Sized>(&mut self, item: &Q) -> Option<T>
     where
         T: Borrow<Q>,

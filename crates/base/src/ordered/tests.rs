@@ -1,11 +1,11 @@
-//! The maps against those of the standard library.
+//! Differential tests against the standard library's maps.
 
 use std::collections::BTreeMap as Model;
 
 use super::*;
 use crate::Rng;
 
-/// Does the same random operations to both; most keys are below `range`.
+/// Applies the same random operations to both maps. Most keys are below `range`.
 fn check(steps: u64, range: u64) {
     let mut rng = Rng::new(steps ^ range);
     let (mut map, mut model) = (BTreeMap::new(), Model::new());

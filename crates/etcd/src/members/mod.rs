@@ -1,18 +1,21 @@
-//! Several members of etcd, which agree by Raft on the order of all writes.
+//! A multi-member etcd cluster that orders writes with Raft.
 //!
-//! There is one [`crate::Store`] whatever the number of members: a request that writes is a number in their log, and
-//! runs against the store once the number is committed. [`Members`] says when that is, and when nobody answers. It is
-//! a machine without I/O that carries its own messages: the caller calls [`Members::advance`] when
-//! [`Members::next_wake`] has come.
+//! There is only one [`crate::Store`], regardless of the number of members. A write is represented
+//! in the Raft log by a number, and runs against the store once that number is committed.
+//! [`Members`] reports when that happens, or why the request failed. It is a sans-IO state machine
+//! that delivers its own messages: call [`Members::advance`] at [`Members::next_wake`].
 //!
-//! The members can be on two sides: those that are cut off reach each other, but neither the others nor the API server.
+//! A partition has two sides. Partitioned members can reach each other, but not the other members
+//! or the API server.
 //!
 //! Known deviations:
-//! - The API server asks the leader on its side, where upstream's client asks all endpoints in turn.
-//! - Reads are answered by the leader's lease and take no time.
-//! - A write that was answered with an error is never carried out; etcd may still do so when its members meet again.
-//! - The log keeps 500 entries behind a snapshot, not 5,000, so that a checkpoint of the model stays small.
-//! - While nothing can change, no heartbeats are sent: the members' clocks stand still.
+//! - The API server contacts the leader on its side directly, whereas the real client tries all
+//!   endpoints in turn.
+//! - Reads are served from the leader's lease and take no time.
+//! - A write that returned an error is never applied. Real etcd may still apply it after the
+//!   partition heals.
+//! - The log retains 500 entries after a snapshot, not 5,000, to keep checkpoints small.
+//! - While the cluster is idle, no heartbeats are sent and the members' clocks are paused.
 
 mod rest;
 
@@ -20,55 +23,55 @@ use base::{BTreeMap, Duration, Instant, Rng};
 use raft::{Config, Entry, Id, Message, Raft, Role, Stored};
 use sim::{Link, Queue, Ticket};
 
-/// The members of one etcd, the network between them, and the requests that wait for them.
+/// The members of an etcd cluster, the network between them, and the pending requests.
 #[derive(Clone, Debug)]
 pub struct Members {
     members: Vec<Member>,
-    /// From each member to each, in rows.
+    /// The link from each member to each member, as a row-major matrix.
     links: Vec<Link>,
     queue: Queue<Event>,
     ticking: Option<Ticket>,
     rng: Rng,
     asked: u64,
     waiting: BTreeMap<u64, Waiting>,
-    /// Those of them that no leader has taken in.
+    /// The pending requests that no leader has accepted yet.
     held: Vec<u64>,
     done: Vec<(u64, Result<(), NoAnswer>)>,
 }
 
-/// The most members that an etcd has here.
+/// The maximum number of members that the simulator supports.
 pub const MEMBERS_MAX: Id = 7;
 
-/// Why a request got no answer from etcd.
+/// The reason etcd failed to serve a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoAnswer {
-    /// There was no leader, or too few members to agree with it.
+    /// There was no leader or no quorum.
     #[error("etcdserver: request timed out")]
     TimedOut,
-    /// The leader that had taken it in was no longer one.
+    /// The leader that accepted the request lost its leadership.
     #[error("etcdserver: request timed out, possibly due to previous leader failure")]
     LeaderFailed,
-    /// The member that was asked stopped.
+    /// The member that received the request stopped.
     #[error("rpc error: code = Unavailable desc = error reading from server: EOF")]
     Stopped,
 }
 
-/// How a member is, as somebody sees who looks at all of them.
+/// The externally observed state of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MemberState {
-    /// Which one, counted from 1.
+    /// The member ID, starting at 1.
     pub id: Id,
-    /// Its process runs.
+    /// Whether its process is running.
     pub running: bool,
-    /// It is cut off from the API server and from those that are not.
+    /// Whether it is partitioned from the API server and the members on that side.
     pub cut: bool,
-    /// It takes itself for the leader.
+    /// Whether it considers itself the leader.
     pub leads: bool,
-    /// The term that it knows.
+    /// Its current term.
     pub term: u64,
-    /// The last entry of its log.
+    /// The index of its last log entry.
     pub index: u64,
-    /// The last entry that it has applied.
+    /// The index of its last applied entry.
     pub applied: u64,
 }
 
@@ -77,14 +80,14 @@ struct Member {
     process: Process,
     cut: bool,
     starts: u64,
-    /// It ends as soon as it has handed over the leadership.
+    /// Whether it exits as soon as it has transferred leadership.
     leaves: bool,
 }
 
 #[derive(Clone, Debug)]
 enum Process {
     Runs(Box<Raft>),
-    /// What its disk holds.
+    /// A stopped member, with its persisted state.
     Stopped(Stored),
 }
 
@@ -95,29 +98,30 @@ enum Event {
     GiveUp(u64),
 }
 
-/// A request without an answer.
+/// A pending request.
 #[derive(Clone, Copy, Debug)]
 struct Waiting {
     is_read: bool,
-    /// The leader that has taken it in, with its term.
+    /// The ID and term of the leader that accepted the request.
     taken: Option<(Id, u64)>,
     gives_up: Ticket,
 }
 
-/// etcd's heartbeat interval, which is a tick of Raft.
+/// etcd's heartbeat interval, which is one Raft tick.
 const TICK: Duration = Duration::millis(100);
-/// What a message takes on its way, and on the disk that it is written to.
+/// The range of a message's latency, including the disk write.
 const DELAY: (Duration, Duration) = (Duration::micros(500), Duration::micros(2_000));
-/// A write waits for five seconds and two election timeouts.
+/// The write timeout: five seconds plus two election timeouts.
 const WRITE_MAX: Duration = Duration::secs(7);
-/// A read is repeated until the API server's own limit for a request.
+/// The read timeout. Reads are retried until the API server's request timeout.
 const READ_MAX: Duration = Duration::secs(60);
-/// After so many entries a snapshot is made, which leaves some for members that are a little behind.
+/// Entries between snapshots. Compaction retains some entries for followers that lag slightly.
 const SNAPSHOT_EVERY: u64 = 1_000;
 const SNAPSHOT_LEAVES: u64 = 500;
 
 impl Members {
-    /// So many members, of which the first leads: it was there before the others joined.
+    /// Creates a cluster of `count` members. The first is the leader, as if the others had joined
+    /// it.
     pub fn new(count: Id, seed: u64) -> Members {
         let count = count.clamp(1, MEMBERS_MAX);
         let member = |id| Member {
@@ -141,7 +145,7 @@ impl Members {
         members
     }
 
-    /// Lets the first member be elected, in no time.
+    /// Elects the first member without advancing time.
     fn elect_first(&mut self) {
         let mut messages = Vec::new();
         if let Process::Runs(raft) = &mut self.members[0].process {
@@ -160,22 +164,23 @@ impl Members {
 
     // Requests.
 
-    /// Takes in a request that writes; [`Members::take_done`] tells the number when it may run, or why it may not.
+    /// Submits a write and returns its number. [`Members::take_done`] reports when it may run or
+    /// why it failed.
     pub fn write(&mut self, now: Instant) -> u64 {
         self.ask(now, false)
     }
 
-    /// The same for a request that must see every earlier write.
+    /// Submits a linearizable read, which completes in the same way as a write.
     pub fn read(&mut self, now: Instant) -> u64 {
         self.ask(now, true)
     }
 
-    /// Whether a read would be answered now.
+    /// Returns `true` if a read would be served now.
     pub fn answers(&self) -> bool {
         self.leader().is_some()
     }
 
-    /// The requests that came to an end since the last call, in the order of the log.
+    /// Returns the requests that have finished since the last call, in log order.
     pub fn take_done(&mut self) -> Vec<(u64, Result<(), NoAnswer>)> {
         std::mem::take(&mut self.done)
     }
@@ -189,7 +194,7 @@ impl Members {
         self.asked
     }
 
-    /// The established leader on the API server's side.
+    /// Returns the established leader on the API server's side of the partition.
     fn leader(&self) -> Option<Id> {
         let leads = |member: &Member| match &member.process {
             Process::Runs(raft) if !member.cut && raft.is_established() => Some(raft.id()),
@@ -198,7 +203,7 @@ impl Members {
         self.members.iter().find_map(leads)
     }
 
-    /// Gives a request to the leader, or keeps it until there is one.
+    /// Submits a request to the leader, or holds it until there is one.
     fn hand_on(&mut self, now: Instant, number: u64) {
         let leader = self.leader();
         let Some(waiting) = self.waiting.get_mut(&number) else { return };
@@ -215,7 +220,7 @@ impl Members {
         self.held.push(number);
     }
 
-    /// Gives the leader what has waited for one.
+    /// Submits the held requests to the leader.
     fn hand_on_all(&mut self, now: Instant) {
         if !self.held.is_empty() && self.leader().is_some() {
             let held = std::mem::take(&mut self.held);
@@ -245,12 +250,12 @@ impl Members {
 
     // Time.
 
-    /// When [`Members::advance`] next has something to do.
+    /// Returns when [`Members::advance`] should next be called.
     pub fn next_wake(&self) -> Option<Instant> {
         self.queue.peek_time()
     }
 
-    /// Carries out everything that is due by `now`.
+    /// Processes everything that is due by `now`.
     pub fn advance(&mut self, now: Instant) {
         while let Some((at, event)) = self.queue.pop_until(now) {
             match event {
@@ -282,7 +287,7 @@ impl Members {
         }
     }
 
-    /// Gives a member an input if it runs, and carries out what it wants done.
+    /// Feeds an input to a member, if it is running, and processes its output.
     fn with(&mut self, now: Instant, id: Id, input: impl FnOnce(&mut Raft)) {
         if let Process::Runs(raft) = &mut self.members[place(id)].process {
             input(raft);
@@ -306,7 +311,7 @@ impl Members {
             raft.compact(applied, applied, SNAPSHOT_LEAVES);
         }
         for Entry { data, .. } in entries {
-            // Its answer comes from the member that was asked.
+            // Only the member that accepted the request responds to it.
             let asked = self.waiting.get(&data).and_then(|waiting| waiting.taken);
             if asked.is_some_and(|(asked, _)| asked == id) {
                 self.finish(data, Ok(()));
@@ -314,14 +319,14 @@ impl Members {
         }
     }
 
-    // What breaks, and is mended.
+    // Failures and recovery.
 
-    /// Whether there is such a member.
+    /// Returns `true` if a member with this ID exists.
     pub fn has(&self, id: Id) -> bool {
         id > 0 && place(id) < self.members.len()
     }
 
-    /// Every member, in order.
+    /// Returns the state of every member, in ID order.
     pub fn states(&self) -> impl Iterator<Item = MemberState> {
         (1..).zip(&self.members).map(|(id, member)| {
             let state = MemberState {
@@ -347,7 +352,7 @@ impl Members {
         })
     }
 
-    /// Ends a member's process. What it was asked and has not answered stays without an answer.
+    /// Kills a member's process. The requests it was handling are not served.
     pub fn stop(&mut self, now: Instant, id: Id) {
         let member = &mut self.members[place(id)];
         member.leaves = false;
@@ -360,7 +365,7 @@ impl Members {
         self.begin_ticking(now);
     }
 
-    /// Has a member end as it does when it is told to: a leader hands over first.
+    /// Shuts a member down gracefully. A leader transfers leadership first.
     pub fn shut_down(&mut self, now: Instant, id: Id) {
         let (own, mut others) = (self.members[place(id)].cut, (1..).zip(&self.members));
         let reached = |member: &Member| {
@@ -370,14 +375,14 @@ impl Members {
         let heir = heir.map(|(other, _)| other);
         self.members[place(id)].leaves = true;
         if let Some(heir) = heir {
-            // One that does not lead has nothing to hand over.
+            // The transfer fails harmlessly if this member isn't the leader.
             self.with(now, id, |raft| raft.transfer(heir).unwrap_or(()));
         }
         self.begin_ticking(now);
         self.let_go(now);
     }
 
-    /// Ends the processes that were told to and have handed over.
+    /// Stops the members that are shutting down and have transferred leadership.
     fn let_go(&mut self, now: Instant) {
         for id in 1..=self.members.len() as Id {
             let member = &self.members[place(id)];
@@ -388,7 +393,7 @@ impl Members {
         }
     }
 
-    /// Starts it again from its disk.
+    /// Restarts a member from its persisted state.
     pub fn start(&mut self, now: Instant, id: Id, seed: u64) {
         let count = self.members.len() as Id;
         let member = &mut self.members[place(id)];
@@ -399,7 +404,7 @@ impl Members {
         self.begin_ticking(now);
     }
 
-    /// Cuts a member off, or joins it to the others again.
+    /// Partitions a member from the cluster, or reconnects it.
     pub fn set_cut(&mut self, now: Instant, id: Id, cut: bool) {
         self.members[place(id)].cut = cut;
         let sides: Vec<bool> = self.members.iter().map(|member| member.cut).collect();

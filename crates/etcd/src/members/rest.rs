@@ -1,14 +1,15 @@
-//! When the members' clocks may stand still.
+//! Detects when the cluster is idle, so that the members' clocks can be paused.
 
 use raft::{Id, Raft};
 
 use super::{Members, Process};
 
 impl Members {
-    /// Whether nothing but an input from outside can change anything that matters.
+    /// Returns `true` if only external input can change the cluster's observable state.
     ///
-    /// On a side with a majority that is so once all follow a leader that has told them everything; on one without,
-    /// once nobody believes in a leader any more: candidates may go on asking, but they ask in vain.
+    /// A side with a quorum is idle once all members follow a leader and are fully caught up. A
+    /// side without one is idle once no member recognizes a leader: candidates may keep
+    /// campaigning, but can't win.
     pub(super) fn is_at_rest(&self) -> bool {
         [false, true].into_iter().all(|side| {
             let runs = |member: &super::Member| member.cut == side;
@@ -27,7 +28,7 @@ impl Members {
     }
 }
 
-/// Whether this one leads all of them, and has nothing left to tell them.
+/// Returns `true` if all members follow `leader` and are fully caught up.
 fn is_followed(leader: &Raft, all: &[&Raft]) -> bool {
     let id: Id = leader.id();
     let follows = |raft: &&Raft| raft.id() == id || leader.has_told_all(raft.id());

@@ -1,14 +1,15 @@
-//! Groups of members that lose each other and find together again.
+//! Tests of member failures, partitions and recovery.
 
 use super::*;
 
-/// A group with what was done to it.
+/// A cluster under test and the results of its script.
 struct Story {
     members: Members,
     now: Instant,
 }
 
-/// Plays words such as `stop3 write start3 run10` and expects how each write ended: `ok`, or why not.
+/// Runs a script such as `stop3 write start3 run10` and checks each write's result: `ok` or the
+/// error.
 fn check(count: Id, script: &str, answers: &str) -> Story {
     let mut story = Story { members: Members::new(count, 1), now: Instant::START };
     let mut told = Vec::new();

@@ -1,4 +1,4 @@
-//! What etcd promises its clients, one promise per test.
+//! Tests of etcd's API guarantees, one per test.
 
 use base::{Duration, Instant, Str};
 use etcd::{
@@ -6,7 +6,8 @@ use etcd::{
     WatchMessage,
 };
 
-/// Carries out `a=1 b=2 -a` on a fresh etcd; keys in parentheses are written by one transaction.
+/// Runs a script such as `a=1 b=2 -a` on a new etcd. Keys in parentheses are written in one
+/// transaction.
 fn after(script: &str) -> Etcd<u32> {
     let mut etcd = Etcd::default();
     run(&mut etcd, script);
@@ -38,7 +39,7 @@ fn txn(etcd: &mut Etcd<u32>, success: Vec<Op<u32>>) -> Result<(), Error> {
     etcd.txn(Txn { compares: Vec::new(), success, failure: Vec::new() }).map(|_| ())
 }
 
-/// What a read gives: `a=1 b=2`, with `+` if there is more, and the count.
+/// Formats a range response as `a=1 b=2`, followed by `+` if it was truncated, and the count.
 fn read(etcd: &Etcd<u32>, request: RangeRequest) -> String {
     match etcd.range(&request) {
         Err(error) => error.to_string(),
@@ -50,7 +51,7 @@ fn read(etcd: &Etcd<u32>, request: RangeRequest) -> String {
     }
 }
 
-/// What a watch has been told: `3:a=1,-b 4:c=2`.
+/// Formats a watch's pending messages as `3:a=1,-b 4:c=2`.
 fn told(etcd: &mut Etcd<u32>, id: WatchId) -> String {
     let tell = |message: WatchMessage<u32>| match message {
         WatchMessage::Cancelled { compact_revision } => format!("compacted at {compact_revision}"),

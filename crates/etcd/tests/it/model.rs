@@ -1,4 +1,4 @@
-//! The store against a naive model that keeps a full copy of the keys for each revision.
+//! Tests the store against a naive reference model that copies all keys for each revision.
 
 use base::{BTreeMap, Str};
 use etcd::{
@@ -10,10 +10,10 @@ use proptest::prelude::*;
 /// One key in the model: value, create revision, mod revision, version.
 type Row = (u32, i64, i64, i64);
 type Rows = BTreeMap<Str, Row>;
-/// One change: key, the row put, the row before.
+/// One change: the key, the new row and the previous row.
 type Change = (Str, Option<Row>, Option<Row>);
 
-/// Every revision from 1 on, with all its rows and the changes that led to it.
+/// The reference model: all rows and changes of every revision, starting at 1.
 #[derive(Clone)]
 struct Model {
     revisions: Vec<(Rows, Vec<Change>)>,
@@ -28,7 +28,7 @@ enum Step {
         success: Vec<Op<u32>>,
         failure: Vec<Op<u32>>,
     },
-    /// Revisions back from the newest; negative reaches into the future.
+    /// Compacts this many revisions before the current one. Negative values are in the future.
     Compact(i64),
     Read(RangeRequest),
     Watch {
@@ -75,7 +75,7 @@ impl Model {
         }
     }
 
-    /// Whether etcd accepts the operations, in the branch that is taken.
+    /// Returns the error, if any, that etcd gives for the operations of the chosen branch.
     fn check_reads(&self, ops: &[Op<u32>]) -> Result<(), Error> {
         for op in ops {
             if let Op::Range(request) = op {
@@ -107,7 +107,7 @@ impl Model {
         Ok(format!("{kvs:?} {} {more}", found.len()))
     }
 
-    /// Carries out the operations as one revision; returns what each read or deleted.
+    /// Applies the operations as one revision and returns what each one read or deleted.
     fn write(&mut self, ops: &[Op<u32>]) -> Vec<String> {
         let (mut rows, mut changes) = (self.head().clone(), Vec::new());
         let revision = self.revision() + 1;
@@ -142,7 +142,7 @@ impl Model {
         answers
     }
 
-    /// What a watch of `range` hears of one revision.
+    /// Returns the changes that a watch on `range` receives for one revision.
     fn heard(&self, range: &Range, revision: i64) -> Vec<Change> {
         let changes = self.at(revision).1.iter();
         changes.filter(|change| range.contains(&change.0)).cloned().collect()
@@ -160,7 +160,8 @@ impl Model {
     }
 }
 
-/// The system under test beside the model; `watches` remember what the model says they must hear.
+/// The system under test and the reference model. `watches` holds the events that the model
+/// expects.
 #[derive(Clone)]
 struct Pair {
     etcd: Etcd<u32>,
@@ -273,7 +274,8 @@ impl Pair {
         assert_eq!(got, expected);
     }
 
-    /// Generated requests count revisions back from the newest.
+    /// Converts a generated request's relative revision (counted back from the current one) to an
+    /// absolute one.
     fn absolute(&self, request: &RangeRequest) -> RangeRequest {
         let revision = request.revision.map(|back| self.model.revision() - back);
         RangeRequest { revision, ..request.clone() }

@@ -1,4 +1,4 @@
-//! A group of members, their disks and the network between them, with everything that can go wrong.
+//! Test harness: a Raft group with simulated disks, an unreliable network and fault injection.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,28 +9,28 @@ pub struct Group {
     rng: Rng,
     config: Config,
     members: Vec<Member>,
-    /// Messages under way, with the tick at which they arrive.
+    /// In-flight messages with their arrival ticks.
     network: Vec<(u64, Message)>,
     now: u64,
-    /// The side of a partition on which each member is.
+    /// Which side of the partition each member is on.
     sides: Vec<bool>,
-    /// How many of a hundred messages are lost.
+    /// Message loss in percent.
     loss: u64,
-    /// How many ticks a message takes at most.
+    /// Maximum message delay in ticks.
     delay: u64,
     proposed: u64,
-    /// What every member has to apply, as far as one has.
+    /// The longest applied log so far, which every member must agree with.
     agreed: Vec<Entry>,
-    /// Who led in each term.
+    /// The leader of each term.
     leaders: BTreeMap<u64, Id>,
-    /// How much was agreed on when each read came.
+    /// The length of `agreed` when each read was requested.
     reads: BTreeMap<u64, usize>,
 }
 
 struct Member {
-    /// None while its process does not run.
+    /// `None` while the member is stopped.
     raft: Option<Raft>,
-    /// What it was told to store.
+    /// The member's persisted state.
     disk: Stored,
     /// Reads that wait until an index is applied.
     reads: Vec<(u64, u64)>,
@@ -41,7 +41,7 @@ impl Group {
         let mut rng = Rng::new(seed);
         let size = 1 + rng.below(7) as Id;
         let mut config = Config::new(size);
-        // Small limits are reached more often.
+        // Use small limits so that the tests hit them often.
         (config.entries_max, config.under_way_max) = (3, 4);
         let (loss, delay) = (rng.below(30), 1 + rng.below(6));
         let member = |id| {
@@ -65,7 +65,7 @@ impl Group {
         }
     }
 
-    /// Lets time pass while everything that can happen does.
+    /// Runs for `ticks` ticks while injecting random faults.
     pub fn suffer(&mut self, ticks: u32) {
         for _ in 0..ticks {
             let place = self.rng.below(self.members.len() as u64) as usize;
@@ -85,14 +85,15 @@ impl Group {
         self.compare_logs();
     }
 
-    /// Everything runs, and the network is sound from now on.
+    /// Restarts all members and heals the network.
     pub fn mend(&mut self) {
         (self.loss, self.delay) = (0, 1);
         self.sides.fill(false);
         (0..self.members.len()).for_each(|place| self.start(place));
     }
 
-    /// Within some election timeouts somebody leads, takes something in, and all apply the same.
+    /// Asserts that within a few election timeouts a leader commits a proposal and all members
+    /// apply the same log.
     pub fn agree(&mut self) {
         const PATIENCE: u32 = 400;
         self.proposed += 1;
@@ -127,7 +128,7 @@ impl Group {
         }
     }
 
-    /// Gives a member an input, and does what it wants done.
+    /// Feeds an input to a member and processes its output.
     fn with(&mut self, place: usize, input: impl FnOnce(&mut Raft)) {
         let Some(raft) = &mut self.members[place].raft else { return };
         input(raft);
@@ -167,7 +168,7 @@ impl Group {
         if side(message.from) != side(message.to) {
             return;
         }
-        // Some messages come twice.
+        // Occasionally duplicate a message.
         let copies = 1 + u64::from(self.loss > 0 && self.rng.below(20) == 0);
         for _ in 0..copies {
             if self.rng.below(100) >= self.loss {
@@ -176,7 +177,7 @@ impl Group {
         }
     }
 
-    /// A process ends; its disk stays.
+    /// Stops a member but keeps its disk.
     fn stop(&mut self, place: usize) {
         let member = &mut self.members[place];
         member.reads.clear();
@@ -215,7 +216,7 @@ impl Group {
         self.with(place, |raft| raft.transfer(to).unwrap_or(()));
     }
 
-    /// The state that a snapshot stands for is that of so many entries.
+    /// Compacts a member's log. The snapshot's state is the number of entries it covers.
     fn compact(&mut self, place: usize) {
         let member = &mut self.members[place];
         let Some(raft) = &mut member.raft else { return };
@@ -224,7 +225,7 @@ impl Group {
         member.disk = raft.clone().into_stored();
     }
 
-    /// Logs that have an entry in common have everything before it in common.
+    /// Checks the Log Matching property: logs that share an entry are identical up to that entry.
     fn compare_logs(&self) {
         let logs = self.members.iter().map(|member| &member.disk);
         let logs: Vec<(u64, &VecDeque<Entry>)> =
@@ -243,7 +244,7 @@ impl Group {
     }
 }
 
-/// Stores what a member hands out.
+/// Persists a member's output to its disk.
 fn keep(disk: &mut Stored, ready: &Ready) {
     if let Some((term, vote)) = ready.vote {
         (disk.term, disk.vote) = (term, vote);
