@@ -40,7 +40,7 @@ pub(crate) struct Entry<V> {
     pub key: Str,
     /// The latest version, or `None` for a tombstone.
     pub head: Option<Arc<KeyValue<V>>>,
-    /// The record number of the last change.
+    /// The history record of the most recent change.
     pub last: u64,
 }
 

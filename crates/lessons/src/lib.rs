@@ -1,34 +1,35 @@
-//! The texts of the built-in lessons, which are data and no code: the files of `content/lessons` and
-//! `content/incidents`, and former editions of them in `content/archive`.
+//! The built-in lessons: the files in `content/lessons` and `content/incidents`, and their archived
+//! editions in `content/archive`.
 //!
-//! A native program holds them. The page does not grow by them: its worker, whose build has the feature `external-assets`, fetches
-//! one when somebody opens it, and gets what their cards say with the texts of [`data`].
+//! Native builds embed them. The browser worker is built with the `external-assets` feature and
+//! fetches each lesson when it is opened. It gets the metadata for the lesson cards from the
+//! startup bundle of the `assets` crate.
 
 mod parts;
 
 pub use parts::{head, join};
 
-/// Where the texts of [`data`] have the heads of all lessons.
+/// The name of the asset that holds the metadata of all lessons.
 pub const CARDS: &str = "cards.yaml";
 
-/// Behind this, a line of the cards names the file of a former edition.
+/// The prefix of a line in [`CARDS`] that names an archived edition.
 pub const EDITION: &str = "edition: ";
 
 #[cfg(not(all(target_family = "wasm", feature = "external-assets")))]
 mod here {
     const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-    /// What each lesson says of itself, as documents of YAML.
+    /// Returns the metadata of every lesson, as YAML documents.
     pub fn cards() -> &'static str {
         include_str!(concat!(env!("OUT_DIR"), "/cards.yaml"))
     }
 
-    /// All of them: the names of their files without the ending, and the texts.
+    /// Returns every lesson's name (its file name without the extension) and text.
     pub fn all() -> &'static [(&'static str, &'static str)] {
         LESSONS
     }
 
-    /// The text of a lesson by its name; `self-heal.de` holds the words of `self-heal` in German.
+    /// Returns a lesson's text by name. `self-heal.de` is the German translation of `self-heal`.
     pub fn lesson(name: &str) -> Option<String> {
         LESSONS.iter().find(|(own, _)| *own == name).map(|(_, text)| (*text).to_owned())
     }
@@ -38,12 +39,12 @@ mod here {
 mod here {
     use std::sync::Mutex;
 
-    /// What each lesson says of itself, as documents of YAML.
+    /// Returns the metadata of every lesson, as YAML documents.
     pub fn cards() -> &'static str {
         assets::text(super::CARDS)
     }
 
-    /// The text of a lesson by its name. It is fetched once.
+    /// Returns a lesson's text by name, fetching it on first use.
     pub fn lesson(name: &str) -> Option<String> {
         static FETCHED: Mutex<Vec<(String, String)>> = Mutex::new(Vec::new());
         let mut fetched = FETCHED.lock().ok()?;
@@ -60,12 +61,13 @@ pub use here::*;
 
 use std::sync::OnceLock;
 
-/// How a lesson is fetched, by its name.
+/// A function that fetches a lesson by name.
 pub type Fetch = fn(&str) -> Option<String>;
 
 static FETCH: OnceLock<Fetch> = OnceLock::new();
 
-/// Takes the way to the lessons, for a program that does not hold them. A second call changes nothing.
+/// Sets the function that fetches lessons in builds that don't embed them. Later calls have no
+/// effect.
 pub fn fetch_with(fetch: Fetch) {
     FETCH.get_or_init(|| fetch);
 }

@@ -1,6 +1,7 @@
-//! A lesson file as it is written, field by field: its head, and what it takes over from another file.
+//! Text-level operations on lesson files: extracting the header and resolving `base:` includes.
 
-/// The top-level fields of a YAML text with their names. What stands before the first has none.
+/// Splits YAML text into its top-level fields as (name, text). Text before the first field has an
+/// empty name.
 fn fields(text: &str) -> Vec<(&str, &str)> {
     let mut fields = Vec::new();
     let (mut name, mut start, mut at) = ("", 0, 0);
@@ -15,14 +16,15 @@ fn fields(text: &str) -> Vec<(&str, &str)> {
     fields
 }
 
-/// What a file says of itself: the fields `apiVersion`, `kind` and `metadata`.
+/// Returns a file's header: the `apiVersion`, `kind` and `metadata` fields.
 pub fn head(text: &str) -> String {
     let own = fields(text).into_iter();
     own.filter(|(name, _)| ["apiVersion", "kind", "metadata"].contains(name)).map(|f| f.1).collect()
 }
 
-/// Puts in place of the line `base: FILE` all that this other file says and the text does not, so that a cluster which
-/// several files begin with is written once. `read` gives the text of a file, named from the folder of this one.
+/// Replaces the line `base: FILE` with the top-level fields of that file that `text` doesn't set,
+/// so several files can share one initial cluster. `read` loads a file by its path relative to this
+/// one.
 pub fn join<E>(text: &str, read: impl FnOnce(&str) -> Result<String, E>) -> Result<String, E> {
     let own = fields(text);
     let Some((_, line)) = own.iter().find(|(name, _)| *name == "base") else {

@@ -1,4 +1,5 @@
-//! What the halves of a binary are made from: its functions, who calls whom, and where pointers to them lie.
+//! Parses the parts of a wasm module that splitting needs: functions, the call graph and the
+//! function table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,41 +11,42 @@ use wasmparser::{
     Parser, Payload, TableType, TypeRef,
 };
 
-/// What the steps of writing a binary return.
+/// The result type of the re-encoding callbacks.
 pub type Outcome = std::result::Result<(), Error<anyhow::Error>>;
 
-/// The binary as `reencode` writes it.
+/// Re-encodes a module with `reencode`.
 pub fn encoded(
     reencode: &mut impl Reencode<Error = anyhow::Error>,
     wasm: &[u8],
 ) -> Result<Vec<u8>> {
     let mut module = Module::new();
     let outcome = reencode.parse_core_module(&mut module, Parser::new(0), wasm);
-    outcome.map_err(|error| anyhow!("writing a binary anew: {error:?}"))?;
+    outcome.map_err(|error| anyhow!("re-encoding the module: {error:?}"))?;
     Ok(module.finish())
 }
 
-/// A wasm binary, read as far as it takes to cut it. Functions are named by their number, imported ones first.
+/// A wasm module, parsed as far as splitting requires. Functions are identified by index, imports
+/// first.
 pub struct Binary<'a> {
-    /// How many functions are imported.
+    /// The number of imported functions.
     pub imported: u32,
-    /// The number of the type of each function.
+    /// The type index of each function.
     pub types: Vec<u32>,
-    /// The functions that are not imported.
+    /// The bodies of the functions that the module defines.
     pub bodies: Vec<FunctionBody<'a>>,
-    /// The functions that the host calls by name.
+    /// The exported functions.
     pub exported: BTreeSet<u32>,
     pub memory: MemoryType,
     pub tables: Vec<TableType>,
     pub globals: Vec<GlobalType>,
-    /// The table that holds pointers to functions.
+    /// The index of the function table.
     pub pointers: u32,
-    /// The places of that table, and the functions in them.
+    /// The function table's entries, as (slot, function index).
     pub places: Vec<(u32, u32)>,
 }
 
 impl<'a> Binary<'a> {
-    /// Reads it, and refuses what could not be cut.
+    /// Parses a module. Fails if it uses a feature that splitting doesn't support.
     pub fn read(wasm: &'a [u8]) -> Result<Self> {
         let memory = MemoryType {
             memory64: false,
@@ -69,7 +71,7 @@ impl<'a> Binary<'a> {
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
                         let TypeRef::Func(kind) = import?.ty else {
-                            bail!("something else than a function is imported");
+                            bail!("only function imports are supported");
                         };
                         binary.types.push(kind);
                         binary.imported += 1;
@@ -103,7 +105,9 @@ impl<'a> Binary<'a> {
                         }
                     }
                 }
-                Payload::StartSection { .. } => bail!("the binary starts by itself"),
+                Payload::StartSection { .. } => {
+                    bail!("modules with a start section are not supported")
+                }
                 Payload::ElementSection(section) => {
                     for element in section {
                         let element = element?;
@@ -121,13 +125,16 @@ impl<'a> Binary<'a> {
         let (ElementKind::Active { table_index, offset_expr }, ElementItems::Functions(functions)) =
             (kind, items)
         else {
-            bail!("pointers to functions are not laid out at the start");
+            bail!("only active element segments of function indices are supported");
         };
         let Operator::I32Const { value } = offset_expr.get_operators_reader().read()? else {
-            bail!("pointers to functions lie where nobody knows yet");
+            bail!("element segments must have a constant offset");
         };
         let table = table_index.unwrap_or(0);
-        ensure!(self.places.is_empty() || self.pointers == table, "two tables hold functions");
+        ensure!(
+            self.places.is_empty() || self.pointers == table,
+            "only one function table is supported"
+        );
         self.pointers = table;
         for (place, function) in (value as u32..).zip(functions) {
             self.places.push((place, function?));
@@ -135,12 +142,12 @@ impl<'a> Binary<'a> {
         Ok(())
     }
 
-    /// The functions with a body, in order.
+    /// Returns the indices of the functions that are defined rather than imported.
     pub fn own(&self) -> std::ops::Range<u32> {
         self.imported..self.types.len() as u32
     }
 
-    /// The functions that one calls, and how often it says so.
+    /// Returns the callees of `function`, each with its number of call sites.
     pub fn calls(&self, function: u32) -> Result<BTreeMap<u32, usize>> {
         let mut calls = BTreeMap::new();
         let Some(at) = function.checked_sub(self.imported) else { return Ok(calls) };
@@ -149,7 +156,7 @@ impl<'a> Binary<'a> {
             match operator? {
                 Operator::Call { function_index } => *calls.entry(function_index).or_default() += 1,
                 Operator::RefFunc { .. } | Operator::ReturnCall { .. } => {
-                    bail!("a function is referred to in a way that no cut keeps")
+                    bail!("`ref.func` and `return_call` are not supported")
                 }
                 _ => {}
             }

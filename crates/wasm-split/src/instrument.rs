@@ -1,4 +1,4 @@
-//! A binary that notes which of its functions were called.
+//! Instruments a module to record which functions are called.
 
 use anyhow::Result;
 use wasm_encoder::reencode::{Reencode, utils};
@@ -10,7 +10,8 @@ use wasmparser::{ExportSectionReader, FunctionBody, GlobalSectionReader};
 
 use crate::binary::{Binary, Outcome, encoded};
 
-/// The binary with an exported global for each function, `called NUMBER`, which is 1 once it was called.
+/// Adds an exported global `called INDEX` for each function, which is set to 1 when the function is
+/// called.
 pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     let binary = Binary::read(wasm)?;
     encoded(&mut Marked { binary: &binary, done: 0 }, wasm)
@@ -18,7 +19,7 @@ pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
 
 struct Marked<'a> {
     binary: &'a Binary<'a>,
-    /// How many bodies were written.
+    /// The number of function bodies written so far.
     done: u32,
 }
 

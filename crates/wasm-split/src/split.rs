@@ -1,8 +1,9 @@
-//! A binary in two halves: one that is needed at once, and the rest, which loads behind it.
+//! Splits a wasm module into a primary module, needed at startup, and a secondary one that loads
+//! later.
 //!
-//! Both are one program: they share memory, globals and the table of pointers to functions. Where the first half calls
-//! a function of the rest, it does so through a place in that table. Until the rest is there, such a place holds a
-//! function of the host, which loads the rest and calls again. So no result depends on when it arrives.
+//! The two share their memory, globals and function table. The primary module calls secondary
+//! functions indirectly through that table. Until the secondary module is loaded, those slots hold
+//! host stubs that load it and repeat the call, so results don't depend on when it arrives.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,15 +23,15 @@ use wasmparser::{
 
 use crate::binary::{Binary, Outcome, encoded};
 
-/// Where the first half finds the functions that stand for those of the rest, by their place in the table.
+/// The import module for the primary module's stubs, which are named after their table slots.
 const LATE: &str = "late";
-/// Where the rest finds what the first half has.
+/// The import module through which the secondary module accesses the primary one.
 const FIRST: &str = "first";
-/// About the bytes that a call through the table takes more than another, and what the place there takes.
+/// The approximate extra bytes for an indirect call, and for its table slot.
 const CALL_BYTES: usize = 4;
 const PLACE_BYTES: usize = 8;
 
-/// Both halves. `called` are the functions that are needed at once.
+/// Returns the primary and secondary modules. `called` lists the functions needed at startup.
 pub fn split(wasm: &[u8], called: &BTreeSet<u32>) -> Result<[Vec<u8>; 2]> {
     let binary = Binary::read(wasm)?;
     let cut = Cut::new(&binary, called)?;
@@ -38,20 +39,20 @@ pub fn split(wasm: &[u8], called: &BTreeSet<u32>) -> Result<[Vec<u8>; 2]> {
     Ok([half(true)?, half(false)?])
 }
 
-/// Which function is in which half, and how each half reaches those of the other.
+/// The split plan: which module each function goes in, and how calls cross between them.
 struct Cut<'a> {
     binary: &'a Binary<'a>,
-    /// Whether the first half has a function.
+    /// For each function, whether it is in the primary module.
     first: Vec<bool>,
-    /// A place in the table for each function of the rest that the first half reaches.
+    /// The table slot of each secondary function that the primary module references.
     places: BTreeMap<u32, u32>,
-    /// Those functions, in the order of their places.
+    /// The keys of `places`, in slot order.
     late: Vec<u32>,
-    /// Those whose place is behind the places that there were, in order.
+    /// The secondary functions that need a new table slot, in order.
     placed: Vec<u32>,
-    /// The functions of the first half that the rest calls.
+    /// The primary functions that the secondary module calls.
     shared: Vec<u32>,
-    /// The number of each function in the first half and in the rest, where it is known there.
+    /// For each of the two modules, a map from original function indices to new ones.
     numbers: [BTreeMap<u32, u32>; 2],
 }
 
@@ -78,12 +79,12 @@ impl<'a> Cut<'a> {
         }
         let table = &binary.tables[binary.pointers as usize];
         let grows = table.maximum.is_some_and(|most| most != table.initial);
-        ensure!(!grows, "the table of pointers to functions grows while the program runs");
+        ensure!(!grows, "a growable function table is not supported");
         places.extend(placed.iter().copied().zip(table.initial as u32..));
 
         let own =
             |half| binary.own().filter(|one| first[*one as usize] == half).collect::<Vec<_>>();
-        // In the order of their places, so that names and numbers count up, of which gzip makes little.
+        // In slot order, so that names and indices ascend together, which compresses well.
         let mut late: Vec<u32> = places.keys().copied().collect();
         late.sort_unstable_by_key(|function| places[function]);
         let in_first = (0..binary.imported).chain(late.iter().copied()).chain(own(true));
@@ -93,12 +94,12 @@ impl<'a> Cut<'a> {
         Ok(Self { binary, places, late, placed, shared, numbers, first })
     }
 
-    /// What a function of the first half is called where the rest looks for it: its number there.
+    /// Returns the export name of a primary function, which is derived from its new index.
     fn shared_name(&self, function: u32) -> String {
         name("", self.numbers[0][&function])
     }
 
-    /// The table with room for the new places.
+    /// Returns a table's type, enlarged for the new slots if it is the function table.
     fn table(&self, table: u32) -> wasmparser::TableType {
         let mut kind = self.binary.tables[table as usize];
         if table == self.binary.pointers {
@@ -109,7 +110,8 @@ impl<'a> Cut<'a> {
     }
 }
 
-/// What is called at once or from outside, and functions that are smaller than what it takes to reach them from far.
+/// Selects the primary module's functions: imports, exports, those called at startup, and those
+/// smaller than the overhead of calling them indirectly.
 fn first(binary: &Binary, calls: &[BTreeMap<u32, usize>], called: &BTreeSet<u32>) -> Vec<bool> {
     let all = 0..binary.types.len() as u32;
     let at_once =
@@ -127,8 +129,8 @@ fn first(binary: &Binary, calls: &[BTreeMap<u32, usize>], called: &BTreeSet<u32>
     first
 }
 
-/// The name under which the first half gives something to the rest. Numbers are in base 36, so none is one of the
-/// program's own names.
+/// Returns the export name for an item shared with the secondary module. The number is in base 36,
+/// so it doesn't collide with the module's existing exports.
 fn name(kind: &str, mut number: u32) -> String {
     let mut digits = Vec::new();
     loop {
@@ -150,7 +152,8 @@ impl Half<'_> {
         self.cut.first[function as usize] == self.is_first
     }
 
-    /// What a program has besides functions, as the rest imports it and the first half exports it.
+    /// Lists the tables, memory and globals that the primary module exports and the secondary one
+    /// imports.
     fn common(&self) -> Vec<(String, ExportKind, u32)> {
         let binary = self.cut.binary;
         let table = |at| if at == binary.pointers { "table".to_owned() } else { name("T", at) };
@@ -167,11 +170,13 @@ impl Reencode for Half<'_> {
 
     fn function_index(&mut self, function: u32) -> std::result::Result<u32, Error<Self::Error>> {
         let numbers = &self.cut.numbers[usize::from(!self.is_first)];
-        let unknown = || Error::UserError(anyhow::anyhow!("function {function} is out of reach"));
+        let unknown = || {
+            Error::UserError(anyhow::anyhow!("function {function} is not available in this module"))
+        };
         numbers.get(&function).copied().ok_or_else(unknown)
     }
 
-    /// Only the list of the features that the binary uses: wasm-opt reads it.
+    /// Keeps only the `target_features` section, which wasm-opt reads.
     fn parse_custom_section(
         &mut self,
         module: &mut Module,
@@ -273,7 +278,8 @@ impl Reencode for Half<'_> {
         Ok(())
     }
 
-    /// The first half fills every place; the rest, once it is there, those of its own functions.
+    /// The primary module fills every table slot. The secondary one overwrites the slots of its
+    /// functions.
     fn parse_element_section(
         &mut self,
         elements: &mut ElementSection,
@@ -352,14 +358,15 @@ mod tests {
 
     use super::*;
 
-    /// The numbers of the functions of [`program`].
+    /// The function indices in [`program`].
     const LOG: u32 = 0;
     const MAIN: u32 = 1;
     const LARGE: u32 = 2;
     const POINTED: u32 = 3;
     const SMALL: u32 = 4;
 
-    /// `main` calls a large function and a small one; a third has a place in the table. All call `log` of the host.
+    /// Builds a module whose `main` calls a large and a small function. A third function is in the
+    /// table. The large one and the third call the host's `log`.
     fn program() -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([], []);

@@ -1,4 +1,5 @@
-//! `cargo xtask bench`: how fast pods are scheduled and run, natively or in Chromium, and how the page feels.
+//! `cargo xtask bench`: measures how fast Pods are scheduled and started, natively or in Chromium,
+//! and how responsive the page is.
 
 use std::ffi::OsString;
 
@@ -8,11 +9,12 @@ use lexopt::prelude::*;
 use crate::server::Server;
 use crate::{build, process, tools};
 
-/// The sizes of the tables in docs/figures.md.
+/// The default cluster sizes as (nodes, Pods), matching the tables in the performance docs.
 const SIZES: [(u32, u32); 5] =
     [(10, 100), (50, 1_000), (100, 3_000), (500, 5_000), (1_000, 30_000)];
 
-/// Creates the nodes and pods, waits until all run, and prints the figures; of several sizes as a table.
+/// Creates the nodes and Pods, waits until all are running, and prints the results (as a table for
+/// several sizes).
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut nodes, mut pods, mut browser, mut json) = (None, None, false, false);
     let mut felt = None;
@@ -46,7 +48,8 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     process::run(&mut orrery)
 }
 
-/// What a person notices of the built page; `parts` are those of `figures.mjs`, none for all.
+/// Measures the user-visible performance of the built page. `parts` selects benchmarks from
+/// `figures.mjs`; empty means all.
 fn as_felt(parts: &[OsString]) -> Result<()> {
     tools::node_packages()?;
     let mut node = process::command("node");

@@ -20,7 +20,7 @@ use lexopt::prelude::*;
 
 use crate::{process, tools};
 
-/// What a page may load: its own files, and nothing that is written inline but style attributes.
+/// Lets the page load only its own files. Nothing inline is allowed except style attributes.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
      worker-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
      img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
@@ -59,7 +59,7 @@ pub fn page(mode: Mode) -> Result<()> {
 /// Completes the site in Trunk's staging directory, which holds the compiled page.
 fn trunk_hook() -> Result<()> {
     let staging =
-        std::env::var_os("TRUNK_STAGING_DIR").context("--trunk-hook is for Trunk to call")?;
+        std::env::var_os("TRUNK_STAGING_DIR").context("--trunk-hook must be run by Trunk")?;
     let staging = PathBuf::from(staging);
     let is_release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let files = assemble(if is_release { Mode::Release } else { Mode::Quick }, Some(&staging))?;
@@ -112,7 +112,7 @@ fn translations() -> Result<Files> {
 fn replace_once(text: &str, from: &str, to: &str) -> Result<String> {
     let count = text.matches(from).count();
     if count != 1 {
-        bail!("`{from}` appears {count} times where once was expected");
+        bail!("`{from}` appears {count} times, expected once");
     }
     Ok(text.replacen(from, to, 1))
 }

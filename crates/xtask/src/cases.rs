@@ -1,4 +1,4 @@
-//! `cargo xtask cases`: recorded answers of a real cluster against the rules that our crates model.
+//! `cargo xtask cases`: checks our crates against results recorded from a real cluster.
 
 use std::path::Path;
 
@@ -7,8 +7,8 @@ use lexopt::prelude::*;
 
 use crate::process;
 
-/// Crates and the example of each, which takes a folder and `--show N` and prints `name passed/total`
-/// for every file that it knows.
+/// Each crate with the example that runs its cases. An example takes a directory and `--show N`,
+/// and prints `name passed/total` for each file that it recognizes.
 const PACKAGES: &[(&str, &str)] = &[
     ("api", "cases"),
     ("kube-proxy", "kube-proxy-cases"),
@@ -18,10 +18,10 @@ const PACKAGES: &[(&str, &str)] = &[
     ("scheduler", "scheduler-cases"),
 ];
 
-/// Where they lie, seen from the root.
+/// The default directory of the cases, relative to the repository root.
 pub const DIR: &str = "../shared/cases";
 
-/// Runs every crate's cases; fails where one case fails.
+/// Runs every crate's cases, and fails if any case fails.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut dir, mut show) = (DIR.into(), "0".to_owned());
     while let Some(arg) = args.next()? {
@@ -34,7 +34,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     check(Path::new(&dir), &show)
 }
 
-/// The same, printing at most so many failed ones of each file.
+/// Runs the cases in `dir`, printing at most `show` failures per file.
 pub fn check(dir: &Path, show: &str) -> Result<()> {
     let examples: Vec<_> =
         PACKAGES.iter().map(|(_, example)| format!("--example={example}")).collect();
@@ -47,7 +47,7 @@ pub fn check(dir: &Path, show: &str) -> Result<()> {
         }
     }
     if !failed.is_empty() {
-        bail!("cases of {} failed; --show N prints them", failed.join(", "));
+        bail!("cases failed in {}; use --show N to print them", failed.join(", "));
     }
     Ok(())
 }

@@ -1,8 +1,8 @@
-//! `cargo xtask golden`: runs that were recorded from a real cluster, replayed against `orrery serve`.
+//! `cargo xtask golden`: replays runs recorded from a real cluster against `orrery serve`.
 //!
-//! Each folder holds manifests, the commands with the moments at which they were given, what they printed, and
-//! snapshots of all objects and events. The real kubectl gives the same commands at the same moments to a fresh
-//! server; chance (names, uids, times, addresses) is masked on both sides.
+//! Each recording holds manifests, timestamped commands with their output, and snapshots of all
+//! objects and events. The real kubectl runs the same commands at the same times against a fresh
+//! server. Values that vary between runs (names, UIDs, times, addresses) are masked on both sides.
 
 mod chance;
 pub mod compare;
@@ -24,15 +24,15 @@ use compare::Score;
 use recording::{Action, Recording, Snapshot, Step};
 use server::{Server, Settings};
 
-/// What a snapshot holds of a namespace.
+/// The namespaced resources in a snapshot.
 const OBJECT_KINDS: &str = "pods,replicasets,deployments,statefulsets,daemonsets,jobs,cronjobs,\
     replicationcontrollers,controllerrevisions,services,endpoints,endpointslices,configmaps,secrets,\
     serviceaccounts,persistentvolumeclaims,horizontalpodautoscalers,poddisruptionbudgets,ingresses,\
     networkpolicies,resourcequotas,limitranges";
-/// What it holds of the cluster.
+/// The cluster-scoped resources in a snapshot.
 const CLUSTER_KINDS: &str = "nodes,persistentvolumes,namespaces";
 
-/// How one folder came out.
+/// The scores of one replayed recording.
 #[derive(Default)]
 struct Outcome {
     objects: Score,
@@ -42,7 +42,7 @@ struct Outcome {
     managed: Score,
 }
 
-/// Replays every folder below the given one, or the given one itself; fails where something differs.
+/// Replays the recording in a directory, or all recordings below it. Fails if any differs.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut dir, mut show) = (PathBuf::from("../shared/golden"), 0);
     let mut profile = "dev".to_owned();
@@ -83,7 +83,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         }
     }
     if !differ.is_empty() {
-        bail!("{} differ; --show N prints where", differ.join(", "));
+        bail!("recordings differ: {}; use --show N to print the differences", differ.join(", "));
     }
     Ok(())
 }
@@ -100,12 +100,12 @@ fn folders(dir: &Path) -> Result<Vec<PathBuf>> {
         .collect();
     folders.sort();
     if folders.is_empty() {
-        bail!("{} holds no recorded runs", dir.display());
+        bail!("{} contains no recordings", dir.display());
     }
     Ok(folders)
 }
 
-/// Prints the line of a folder and the first differences; true where there are none.
+/// Prints a recording's scores and its first `show` differences. Returns `true` if it passed.
 fn print(name: &str, outcome: &Outcome, show: usize) -> bool {
     let parts = [
         ("objects", &outcome.objects),
@@ -121,7 +121,7 @@ fn print(name: &str, outcome: &Outcome, show: usize) -> bool {
             println!("  {part}: {line}");
         }
     }
-    // The order of states and the list of managers depend on who was quicker: told, not demanded.
+    // Watch order and field managers depend on races, so they are reported but not enforced.
     parts[..3].iter().all(|(_, score)| score.equal == score.total)
 }
 
@@ -133,7 +133,7 @@ fn replay(settings: &Settings, recording: &Recording) -> Result<Outcome> {
         wait_for_second(recording.made.unwrap_or_default());
     }
     let mut server = Server::start(settings, nodes, &recording.name)?;
-    // What its parts do from time to time falls between the same commands then.
+    // Match the recorded cluster's age, so that periodic work falls between the same commands.
     server.wait_for_age(recording.age);
     for kind in recording.watches.keys() {
         if let Some(path) = path_of(kind) {
@@ -156,13 +156,14 @@ fn replay(settings: &Settings, recording: &Recording) -> Result<Outcome> {
     Ok(compare_all(recording, &server, &answers, &snapshots))
 }
 
-/// Waits for the same second of a minute: schedules come between the same commands then.
+/// Waits for the same second of the minute as in the recording, so that CronJobs fire between the
+/// same commands.
 fn wait_for_second(recorded: f64) {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs_f64();
     std::thread::sleep(Duration::from_secs_f64((recorded - now).rem_euclid(60.0)));
 }
 
-/// What a step was answered with here; `None` where it could not be asked.
+/// The result of replaying a step. `LeftOut` means that it couldn't be run.
 enum Answer {
     Command(i64, String, String),
     Request(Value),
@@ -205,14 +206,14 @@ fn compare_all(
     outcome
 }
 
-/// The objects in namespaces of which the recorded snapshot holds some.
+/// Keeps only the objects in namespaces that appear in the recorded snapshot.
 fn of_places(ours: &[Value], recorded: &[Value]) -> Vec<Value> {
     let place = |object: &Value| object["metadata"]["namespace"].clone();
     let places: Vec<Value> = recorded.iter().map(place).collect();
     ours.iter().filter(|object| places.contains(&place(object))).cloned().collect()
 }
 
-/// Moments of a recording in the time of the replay. A command that takes longer here moves the later ones.
+/// Maps recorded times to replay times. A command that overruns delays all later ones.
 struct Clock {
     start: Instant,
     speed: f64,
@@ -244,7 +245,7 @@ fn perform(
     match &step.action {
         Action::Command { line, stderr, .. } => {
             if let Some(file) = missing_file(line, folder, stderr) {
-                println!("  left out: {line} ({file} is not in the recording)");
+                println!("  skipped: {line} ({file} is not in the recording)");
                 return Ok(Answer::LeftOut);
             }
             let (code, stdout, stderr) = server.shell(line, folder)?;
@@ -258,7 +259,7 @@ fn perform(
     }
 }
 
-/// What differs from the recording; `None` where nothing was asked.
+/// Returns a step's differences from the recording, or `None` if it wasn't run.
 fn compare_step(step: &Step, answer: &Answer, renames: &Pairs) -> Option<Vec<String>> {
     let (what, lines) = match (&step.action, answer) {
         (
@@ -283,7 +284,7 @@ fn compare_step(step: &Step, answer: &Answer, renames: &Pairs) -> Option<Vec<Str
     Some(lines.iter().map(|text| format!("{:.1} {what}: {text}", step.at)).collect())
 }
 
-/// The manifest that a command reads and that was too large to record.
+/// Returns the manifest that a command needs, if it is missing because it was too large to record.
 fn missing_file<'a>(line: &'a str, folder: &Path, stderr: &str) -> Option<&'a str> {
     let mut words = line.split_whitespace();
     words.find(|word| *word == "-f")?;
@@ -316,7 +317,7 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Where the watched kind of that name is served.
+/// Returns the API path for a watched resource.
 fn path_of(kind: &str) -> Option<&'static str> {
     Some(match kind {
         "pods" => "/api/v1/pods",

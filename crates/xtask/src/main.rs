@@ -1,4 +1,4 @@
-//! `cargo xtask COMMAND`: all that a developer or a CI machine runs, in Rust instead of scripts.
+//! `cargo xtask COMMAND`: the development and CI tasks.
 
 mod bench;
 mod build;
@@ -35,13 +35,13 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "play",
         options: "[--port N] [--release] [--single-file FILE]",
-        about: "build the page and serve it on 127.0.0.1:8080 (--release: as it is published), or write it into one file",
+        about: "build the page and serve it on 127.0.0.1:8080, or pack it into one HTML file",
         run: play::run,
     },
     Command {
         name: "build",
         options: "[--quick]",
-        about: "build the release page into dist/: plain static files for any path (--quick: to look at)",
+        about: "build the release page as static files in dist/ (--quick: a development build)",
         run: build::run,
     },
     Command {
@@ -53,37 +53,37 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "tidy",
         options: "",
-        about: "check the layers of the crates and the house rules of the sources",
+        about: "check the crate layering and the source conventions",
         run: tidy::run,
     },
     Command {
         name: "size",
         options: "",
-        about: "measure dist/ against the size budgets",
+        about: "check dist/ against the size budgets",
         run: size::run,
     },
     Command {
         name: "bench",
         options: "[--browser] [--nodes N] [--pods M] [--json]",
-        about: "schedule and run M pods on N nodes, natively or in Chromium",
+        about: "benchmark starting M Pods on N nodes, natively or in Chromium",
         run: bench::run,
     },
     Command {
         name: "screens",
         options: "DIR",
-        about: "pictures of the built page: each diagram, and every screen in three palettes and four sizes",
+        about: "take screenshots of each diagram, and of every screen in three themes and four sizes",
         run: screens::run,
     },
     Command {
         name: "pictures",
         options: "",
-        about: "take the pictures of the manual anew, from the built page",
+        about: "update the screenshots in the docs from the built page",
         run: screens::for_manual,
     },
     Command {
         name: "cases",
         options: "[DIR] [--show N]",
-        about: "check recorded answers of a real cluster against the rules of our crates",
+        about: "check the simulator against results recorded from a real cluster",
         run: cases::run,
     },
     Command {
@@ -95,31 +95,31 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "pages",
         options: "[WORD] [--update]",
-        about: "play the documentation's pages in tests/k8s-docs (--update: keep what they print now)",
+        about: "replay the Kubernetes docs pages in tests/k8s-docs (--update: save the new output)",
         run: pages::run,
     },
     Command {
         name: "tour",
         options: "[--show N] [--kubectl FILE]",
-        about: "compare what the real kubectl and that of the terminal print",
+        about: "compare the output of the real and the simulated kubectl",
         run: tour::run,
     },
     Command {
         name: "serve-dist",
         options: "DIR [--port N] [--prefix /PATH] [--csp] [--compress]",
-        about: "serve a folder of static files on loopback",
+        about: "serve a directory of static files on localhost",
         run: serve_dist::run,
     },
     Command {
         name: "codegen",
         options: "OPENAPI_JSON [--out DIR]",
-        about: "write the API types and schema tables from an OpenAPI v2 document",
+        about: "generate the API types and schema tables from an OpenAPI v2 document",
         run: run_codegen,
     },
     Command {
         name: "protobuf",
         options: "OPENAPI_JSON K8S_PB_DIR",
-        about: "write the field numbers of protobuf bodies, from the sources of the crate k8s-pb",
+        about: "generate the table of protobuf field numbers from the source of the k8s-pb crate",
         run: protobuf::run,
     },
 ];
@@ -144,7 +144,7 @@ fn dispatch(mut args: lexopt::Parser) -> Result<()> {
         Long("help") | Short('h') => print!("{}", usage()),
         Value(name) => match COMMANDS.iter().find(|command| name == command.name) {
             Some(command) => (command.run)(args)?,
-            None => bail!("no command {}\n\n{}", name.display(), usage()),
+            None => bail!("unknown command {}\n\n{}", name.display(), usage()),
         },
         other => return Err(other.unexpected().into()),
     }
@@ -170,7 +170,7 @@ fn run_codegen(mut args: lexopt::Parser) -> Result<()> {
         }
     }
     let Some(document) = document else {
-        bail!("name the document: `kubectl get --raw /openapi/v2` prints one")
+        bail!("missing OPENAPI_JSON; get one with `kubectl get --raw /openapi/v2`")
     };
     codegen::run(document.as_ref(), &out)
 }

@@ -1,11 +1,12 @@
-//! `cargo xtask pages`: plays the documentation's pages, as the test of that name does.
+//! `cargo xtask pages`: runs the test that replays the Kubernetes documentation pages in
+//! `tests/k8s-docs`.
 
 use anyhow::Result;
 use lexopt::prelude::*;
 
 use crate::process;
 
-/// Plays the pages with a word in their path, or all.
+/// Replays the pages whose path contains the given word, or all pages.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let mut test = process::cargo(["test", "-q", "-p", "scenario", "--test", "it", "--"]);
     test.args(["the_pages", "--nocapture"]);

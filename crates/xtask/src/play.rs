@@ -1,4 +1,5 @@
-//! `cargo xtask play`: the page, built and served, with nothing to install by hand; or as one file.
+//! `cargo xtask play`: builds and serves the page, or packs it into one file. Installs any missing
+//! tools.
 
 use std::path::{Path, PathBuf};
 use std::time::Instant;
@@ -12,7 +13,7 @@ use crate::{build, process};
 
 const PORT: u16 = 8080;
 
-/// Builds the page and serves it until it is ended.
+/// Builds the page and serves it until interrupted.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut port, mut mode, mut file) = (PORT, Mode::Quick, None);
     while let Some(arg) = args.next()? {
@@ -26,7 +27,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     if let Some(file) = file {
         return single_file(&file, mode);
     }
-    // Bound before the build: a busy port is told at once, not after minutes.
+    // Start the server first, so that a busy port is reported before the long build.
     let dir = process::root().join("dist");
     let server =
         Server::start(&Site { dir, prefix: String::new(), csp: false, compress: false }, port)?;
@@ -45,9 +46,6 @@ fn single_file(file: &Path, mode: Mode) -> Result<()> {
     build::page(mode)?;
     build::single_file::pack(&process::root().join("dist"), file)?;
     let size = std::fs::metadata(file)?.len() / 1_000_000;
-    println!(
-        "{} holds the whole page, {size} MB: open it in a browser, no server needed",
-        file.display()
-    );
+    println!("Wrote {} ({size} MB). Open it in a browser; it needs no server.", file.display());
     Ok(())
 }

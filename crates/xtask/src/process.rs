@@ -1,4 +1,4 @@
-//! Running other programs from the root of the repository, with the pinned tools first on PATH.
+//! Runs subprocesses in the repository root, with the pinned tools first on PATH.
 
 use std::ffi::{OsStr, OsString};
 use std::io::{BufRead, BufReader, Read, Write};
@@ -7,32 +7,32 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
 
-/// The root of the repository.
+/// Returns the repository root.
 pub fn root() -> PathBuf {
     let manifest_dir = std::env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
     manifest_dir.ancestors().nth(2).map_or_else(|| PathBuf::from("."), Path::to_path_buf)
 }
 
-/// Where cargo puts what it builds.
+/// Returns Cargo's target directory.
 pub fn target_dir() -> PathBuf {
     root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
-/// Where `cargo install` puts the pinned tools that the machine does not have.
+/// Returns the directory where missing pinned tools are installed.
 pub fn tools_dir() -> PathBuf {
     root().join("target/tools")
 }
 
-/// A program to be run in the root of the repository. Its PATH starts with the npm packages, because
-/// distributions ship a `wasm-opt` that is too old, and the tools installed below `target/`.
+/// Creates a command that runs in the repository root. Its PATH starts with the tools installed in
+/// `target/` and the npm packages, because distributions ship a `wasm-opt` that is too old.
 pub fn command(program: &(impl AsRef<OsStr> + ?Sized)) -> Command {
     let mut command = Command::new(program);
     command.current_dir(root()).env("PATH", search_path());
     command
 }
 
-/// `cargo` with the given words.
+/// Creates a `cargo` command with the given arguments.
 pub fn cargo<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Command {
     let mut command = command("cargo");
     command.args(args);
@@ -51,7 +51,7 @@ pub fn native_binary(name: &str) -> PathBuf {
     target_dir().join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))
 }
 
-/// Runs to the end with our own output, and fails where the program does.
+/// Runs a command with inherited output, and fails if it exits unsuccessfully.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| format!("starting {}", words(command)))?;
     if !status.success() {
@@ -60,7 +60,7 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs to the end and returns what the program printed; its errors go to ours.
+/// Runs a command and returns its stdout. Its stderr is inherited.
 pub fn output(command: &mut Command) -> Result<String> {
     let output = command
         .stderr(Stdio::inherit())
@@ -72,8 +72,7 @@ pub fn output(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Runs to the end, showing the output as it comes, and returns the lines for which `keep` holds together
-/// with the outcome.
+/// Runs a command and streams its output. Returns the lines that match `keep`, and the result.
 pub fn run_keeping(command: &mut Command, keep: fn(&str) -> bool) -> (Vec<String>, Result<()>) {
     let mut child = match command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn() {
         Ok(child) => child,
@@ -117,7 +116,7 @@ fn copy_keeping(pipe: impl Read, to: &mut impl Write, keep: fn(&str) -> bool) ->
     kept
 }
 
-/// The first of `names` found on PATH, npm packages and own tools included.
+/// Returns the first of `names` found on PATH, including npm packages and installed tools.
 pub fn find(names: &[&str]) -> Option<PathBuf> {
     let path = search_path();
     let candidates = names.iter().flat_map(|name| {
@@ -126,7 +125,7 @@ pub fn find(names: &[&str]) -> Option<PathBuf> {
     candidates.into_iter().find(|file| file.is_file())
 }
 
-/// Whether both files are there, and the first was written later.
+/// Returns `true` if both files exist and `file` was modified more recently.
 pub fn is_newer(file: &Path, than: &Path) -> bool {
     let time = |path: &Path| path.metadata().and_then(|data| data.modified()).ok();
     time(file).zip(time(than)).is_some_and(|(own, other)| own > other)

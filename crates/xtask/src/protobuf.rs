@@ -1,8 +1,8 @@
-//! `cargo xtask protobuf`: the field numbers of the wire format, as a table that `orrery serve` reads.
+//! `cargo xtask protobuf`: generates the table of protobuf field numbers that `orrery serve` reads.
 //!
-//! The numbers come from the sources of the crate `k8s-pb` (types made from upstream's `.proto` files), the JSON
-//! names from the OpenAPI document. No text is taken over. Fields that are younger than the crate are printed and
-//! left out.
+//! The numbers come from the source of the `k8s-pb` crate, which is generated from the upstream
+//! `.proto` files. The JSON names come from the OpenAPI document. No text is copied. Fields that
+//! are newer than the crate are reported and skipped.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -20,7 +20,7 @@ const HEAD: &str = "\
 # Types: s string, b bytes, i integer, t bool, d double, or a message; `*` many, `{}` a map from strings.
 ";
 
-/// Messages whose JSON is no object of their fields; the reader knows them by name.
+/// Messages with a custom JSON encoding. The decoder handles them by name.
 const SPECIAL: &[&str] = &[
     "meta.v1.Time",
     "meta.v1.MicroTime",
@@ -47,7 +47,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         }
     }
     let [document, sources] = given.as_slice() else {
-        bail!("name the OpenAPI document and the folder of the crate k8s-pb")
+        bail!("expected two arguments: the OpenAPI document and the k8s-pb source directory")
     };
     let document: Json = serde_json::from_slice(&std::fs::read(document)?)?;
     let definitions = document["definitions"].as_object().context("no definitions")?;
@@ -70,13 +70,13 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     Ok(())
 }
 
-/// A field as the crate has it.
+/// A message field as declared in `k8s-pb`.
 #[derive(Clone)]
 struct Field {
     number: u32,
-    /// Without underscores, in lower case.
+    /// The name in lowercase, without underscores.
     name: String,
-    /// As in the table.
+    /// The table's marker: `*` for a repeated field, `{}` for a map, or empty.
     mark: &'static str,
     ty: String,
 }
@@ -89,7 +89,8 @@ struct Table<'a> {
 }
 
 impl Table<'_> {
-    /// Writes a message and those below it. The names of its fields are those that `owner` has in JSON.
+    /// Adds a message and the messages it references to the table. An inlined message takes its
+    /// JSON field names from `owner`.
     fn visit(&mut self, name: &str, owner: &str) -> Result<()> {
         if SPECIAL.contains(&name) || self.done.contains_key(name) {
             return Ok(());
@@ -135,14 +136,14 @@ impl Table<'_> {
         Ok(())
     }
 
-    /// Whether the fields of the message inside are written as if they were its owner's.
+    /// Returns `true` if the field's message is inlined into its parent in JSON.
     fn stands_in(&self, field: &Field, names: &BTreeMap<String, String>) -> bool {
         let mut found = names.values().cloned().collect();
         self.inner_names(&field.ty, names, &mut found);
         found.len() < names.len()
     }
 
-    /// Strikes what the message brings, and the messages that stand in it.
+    /// Removes the fields of a message, and of the messages inlined in it, from `missing`.
     fn inner_names(
         &self,
         name: &str,
@@ -158,20 +159,20 @@ impl Table<'_> {
         }
     }
 
-    /// The fields of a message. A kind that has just left beta is known by its beta.
+    /// Returns a message's fields. Falls back to v1beta1 for kinds that recently became GA.
     fn message(&self, name: &str) -> Option<&Vec<Field>> {
         let known = |name: &str| self.messages.get(&name.to_lowercase());
         known(name).or_else(|| known(&name.replace(".v1.", ".v1beta1.")))
     }
 
-    /// A message by the name that it has in the OpenAPI document: the crate writes `Tcp` for `TCP`.
+    /// Returns a message's name as the OpenAPI document spells it. `k8s-pb` writes `Tcp` for `TCP`.
     fn canonical(&self, name: &str) -> String {
         let names = self.definitions.keys().map(|definition| short(definition));
         let mut same = names.filter(|known| known.eq_ignore_ascii_case(name));
         same.next().unwrap_or_else(|| name.to_string())
     }
 
-    /// The JSON names of a definition's fields, by what is left of them without marks and capitals.
+    /// Returns a definition's JSON field names, keyed by their lowercase alphanumeric form.
     fn json_names(&self, name: &str) -> BTreeMap<String, String> {
         let found = self.definitions.iter().find(|(definition, _)| short(definition) == name);
         let properties = found.and_then(|(_, definition)| definition["properties"].as_object());
@@ -184,7 +185,7 @@ fn plain(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_lowercase()
 }
 
-/// `apps.v1.Deployment` for `io.k8s.api.apps.v1.Deployment`.
+/// Shortens `io.k8s.api.apps.v1.Deployment` to `apps.v1.Deployment`.
 fn short(definition: &str) -> String {
     let words: Vec<&str> = definition.split('.').collect();
     let skip =
@@ -232,7 +233,7 @@ fn read_source(text: &str, module: &[String], messages: &mut BTreeMap<String, Ve
         {
             let Some((name, ty)) = rest.split_once(':') else { continue };
             let name = plain(name.trim_start_matches("r#"));
-            // A long type goes on below.
+            // A long type continues on the following lines.
             let mut ty = ty.trim().to_string();
             while !ty.ends_with(',') || ty.matches('<').count() > ty.matches('>').count() {
                 ty.push_str(lines.next().unwrap_or(","));
@@ -274,7 +275,7 @@ fn type_of(kind: &str, ty: &str, module: &[String]) -> (&'static str, String) {
     (mark, ty)
 }
 
-/// `apps.v1.Deployment` for `Deployment` in the module `api::apps::v1`.
+/// Returns `apps.v1.Deployment` for `Deployment` in the module `api::apps::v1`.
 fn message_name(module: &[String], name: &str) -> String {
     let definition = format!(".pkg.{}.{name}", module.join("."));
     short(&definition)

@@ -1,5 +1,5 @@
-//! Pictures of the built page: `cargo xtask screens`, to be laid beside the design, and `cargo xtask pictures`, for the
-//! manual.
+//! Takes screenshots of the built page: `cargo xtask screens` for design review, and `cargo xtask
+//! pictures` for the docs.
 
 use std::path::Path;
 
@@ -9,7 +9,8 @@ use lexopt::prelude::*;
 use crate::server::Server;
 use crate::{process, tools};
 
-/// Writes a picture of each diagram in its situation, and of every screen in each palette and size.
+/// Saves an image of each diagram in its example scenario, and a screenshot of every screen in each
+/// theme and size.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let mut dir = None;
     while let Some(arg) = args.next()? {
@@ -18,9 +19,9 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let Some(dir) = dir else { bail!("name the folder for the pictures") };
+    let Some(dir) = dir else { bail!("missing the output directory") };
     needs_page()?;
-    // The test that plays the situations can write what it sees; what it finds wrong does not stop the pictures.
+    // The test that runs the examples can save its diagrams. Continue even if it fails.
     let mut situations = process::cargo(["test", "--quiet", "--package", "session", "--lib"]);
     situations.args(["--", "every_example"]).env("DRAWINGS", dir.join("diagrams"));
     if let Err(error) = process::run(&mut situations) {
@@ -29,7 +30,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     taken("tests/browser/screens.mjs", &dir)
 }
 
-/// Writes the pictures that the manual shows.
+/// Saves the screenshots for the docs.
 pub fn for_manual(mut args: lexopt::Parser) -> Result<()> {
     if let Some(arg) = args.next()? {
         return Err(arg.unexpected().into());
@@ -39,11 +40,11 @@ pub fn for_manual(mut args: lexopt::Parser) -> Result<()> {
 
 fn needs_page() -> Result<()> {
     let there = process::root().join("dist/index.html").is_file();
-    ensure!(there, "there is no dist/; `cargo xtask build --quick` makes it");
+    ensure!(there, "dist/ is missing; run `cargo xtask build --quick` first");
     Ok(())
 }
 
-/// Lets a script take its pictures of `dist/`.
+/// Runs a screenshot script against `dist/`.
 fn taken(script: &str, dir: &Path) -> Result<()> {
     needs_page()?;
     tools::node_packages()?;

@@ -1,11 +1,12 @@
-//! `cargo xtask serve-dist`: a folder of static files under any sub-path, with the policy header if wanted.
+//! `cargo xtask serve-dist`: serves static files under any subpath, optionally with the
+//! Content-Security-Policy header.
 
 use anyhow::{Result, bail};
 use lexopt::prelude::*;
 
 use crate::server::{Server, Site};
 
-/// Serves until it is ended; prints the address first.
+/// Prints the URL and serves until interrupted.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let mut site = Site { dir: "dist".into(), prefix: String::new(), csp: false, compress: false };
     let mut port = 0;
@@ -21,10 +22,10 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     }
     site.prefix.truncate(site.prefix.trim_end_matches('/').len());
     if !site.prefix.is_empty() && !site.prefix.starts_with('/') {
-        bail!("--prefix starts with a slash");
+        bail!("--prefix must start with a slash");
     }
     if !site.dir.join("index.html").is_file() {
-        bail!("{} holds no index.html; `cargo xtask build` makes dist/", site.dir.display());
+        bail!("{} has no index.html; run `cargo xtask build` to create dist/", site.dir.display());
     }
     let server = Server::start(&site, port)?;
     println!("{}", server.url);

@@ -1,4 +1,4 @@
-//! `cargo xtask tidy`: the rules of the house that no compiler checks.
+//! `cargo xtask tidy`: checks the project conventions that the compiler doesn't enforce.
 
 mod files;
 mod layers;
@@ -10,14 +10,14 @@ pub use files::tracked as tracked_files;
 
 use crate::process;
 
-/// A broken rule: where, and what to do about it.
+/// A rule violation, with its location and how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Problem {
     place: String,
     message: String,
 }
 
-/// The subcommand.
+/// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     if let Some(arg) = args.next()? {
         return Err(arg.unexpected().into());
@@ -25,7 +25,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     check()
 }
 
-/// Prints every broken rule, and fails where there is one.
+/// Prints every violation, and fails if there are any.
 pub fn check() -> Result<()> {
     let root = process::root();
     let mut problems = layers::check()?;
@@ -44,8 +44,8 @@ pub fn check() -> Result<()> {
         println!("{place}: {message}");
     }
     if !problems.is_empty() {
-        bail!("{} untidy places", problems.len());
+        bail!("tidy found {} problems", problems.len());
     }
-    println!("{count} files are tidy");
+    println!("checked {count} files, no problems found");
     Ok(())
 }

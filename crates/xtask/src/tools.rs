@@ -1,4 +1,4 @@
-//! The pinned tools, and how a fresh machine with rustup, git and Node gets them.
+//! Installs the pinned tools on a machine that has only rustup, git and Node.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -44,17 +44,18 @@ const TRUNK: Tool = Tool {
 };
 
 const NODE_MAJOR_MIN: u32 = 20;
-/// The target of the page and the worker.
+/// The compilation target of the page and the worker.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// What a build of the page needs before it can begin. [`node_packages`] and [`wasm_split`] come while it compiles.
+/// Checks the prerequisites for building the page. [`node_packages`] and [`wasm_split`] run later,
+/// in parallel with the compilation.
 pub fn for_page() -> Result<()> {
     wasm_target()?;
     node()
 }
 
-/// The crate `bind`, as a program. It has a folder of its own below `target/`: cargo builds one thing at a time in each,
-/// and this is built beside the page.
+/// Builds `wasm-split` and returns its path. It has a separate target directory, so that it can
+/// build in parallel with the page without waiting for Cargo's lock.
 pub fn wasm_split() -> Result<PathBuf> {
     let folder = process::target_dir().join("wasm-split");
     let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "wasm-split"]);
@@ -62,14 +63,14 @@ pub fn wasm_split() -> Result<PathBuf> {
     Ok(folder.join("debug").join(format!("wasm-split{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// All that tests on wasm in Node need.
+/// Installs the tools for running wasm tests in Node.
 pub fn for_wasm_tests() -> Result<()> {
     wasm_target()?;
     node()?;
     install(&WASM_BINDGEN)
 }
 
-/// The checker of licences, bans and sources.
+/// Installs cargo-deny, which checks licenses, bans and sources.
 pub fn cargo_deny() -> Result<()> {
     install(&CARGO_DENY)
 }
@@ -99,8 +100,9 @@ fn install_from_conda_forge(package: &str) -> bool {
     process::run(install.arg(prefix)).is_ok()
 }
 
-/// Installs a tool below `target/` unless the machine has just this version, which leaves alone whatever other
-/// version a developer uses elsewhere. Built with light optimization: it runs seconds, and compiles minutes.
+/// Installs a tool in `target/` unless this exact version is on PATH, leaving other installed
+/// versions alone. Uses light optimization, because the tools run for seconds but take minutes to
+/// compile.
 fn install(tool: &Tool) -> Result<()> {
     let Tool { package, binary, version, on_conda_forge, flags } = *tool;
     if version_of(process::command(binary).arg("--version")).as_deref() == Some(version) {
@@ -119,7 +121,7 @@ fn install(tool: &Tool) -> Result<()> {
     process::run(&mut install)
 }
 
-/// The version that a tool prints behind its name, as `cargo-deny 0.20.2`.
+/// Returns the version from output such as `cargo-deny 0.20.2`.
 fn version_of(command: &mut Command) -> Option<String> {
     let output = command.output().ok().filter(|output| output.status.success())?;
     let text = String::from_utf8(output.stdout).ok()?;
@@ -132,7 +134,7 @@ fn wasm_target() -> Result<()> {
         return Ok(());
     }
     process::run(process::command("rustup").args(["target", "add", WASM_TARGET]))
-        .context("the wasm target of Rust is missing; rustup installs it")
+        .context("Rust's wasm target is missing; install it with rustup")
 }
 
 fn node() -> Result<()> {
@@ -147,7 +149,7 @@ fn node() -> Result<()> {
     }
 }
 
-/// The packages of `package-lock.json`, installed again whenever that file changes.
+/// Installs the npm packages, unless `package-lock.json` is unchanged since the last install.
 pub fn node_packages() -> Result<()> {
     node()?;
     let root = process::root();
@@ -160,12 +162,12 @@ pub fn node_packages() -> Result<()> {
     Ok(std::fs::write(stamp, lock)?)
 }
 
-/// The Chromium or Chrome for the browser tests: `$CHROME`, else one on PATH, else, for root on a machine with
-/// apt, the package of the distribution.
+/// Returns the browser for the browser tests: `$CHROME`, or Chromium or Chrome on PATH. As a last
+/// resort, installs Chromium with apt when running as root.
 pub fn chromium() -> Result<PathBuf> {
     if let Some(path) = std::env::var_os("CHROME").map(PathBuf::from) {
         if !path.is_file() {
-            bail!("CHROME names {}, which is no file", path.display());
+            bail!("CHROME is set to {}, which is not a file", path.display());
         }
         return Ok(path);
     }

@@ -1,6 +1,7 @@
-//! `cargo xtask tour`: the same commands for the real kubectl, against `orrery serve`, and for the one of the terminal.
+//! `cargo xtask tour`: compares the simulated kubectl with the real kubectl running against `orrery
+//! serve`.
 //!
-//! `tests/tour.md` has the commands. Names that are chance, times and addresses are masked on both sides.
+//! The commands are in `tests/tour.md`. Random names, times and addresses are masked on both sides.
 
 use std::path::Path;
 use std::time::Duration;
@@ -12,7 +13,7 @@ use crate::golden::compare;
 use crate::golden::server::{Server, Settings};
 use crate::process;
 
-/// A command with what it printed.
+/// A command with its output and exit code.
 #[derive(Debug, Default, PartialEq)]
 struct Turn {
     command: String,
@@ -20,7 +21,7 @@ struct Turn {
     code: i64,
 }
 
-/// Gives both the tour, and fails where they differ.
+/// Runs the script with both kubectls, and fails if their output differs.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut show, mut script) = (20, process::root().join("tests/tour.md"));
     let mut settings = Settings {
@@ -30,7 +31,8 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         speed: 20.0,
         seed: 1,
         etcd: 1,
-        // As `orrery run`; the real kubectl then finds nothing to lie in the future.
+        // The same start time as `orrery run`, so that the real kubectl sees no timestamps in the
+        // future.
         start_time: Some("2026-01-01T00:00:00Z"),
     };
     while let Some(arg) = args.next()? {
@@ -55,7 +57,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         }
         count += 1;
         let (code, out, err) = server.shell(&turn.command, &server.dir)?;
-        // Lines of both streams, in any order: a terminal shows them as they come.
+        // Ignore line order, as for `get`, because the terminal interleaves stdout and stderr.
         let any = format!(" get {}", turn.command);
         let mut differences = compare::output("", &any, &(out + &err), &turn.printed);
         if code != turn.code {
@@ -67,11 +69,11 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
             println!("$ {}\n  {}", turn.command, differences.join("\n  "));
         }
     }
-    println!("{same} of {count} commands print the same with both (- real, + ours)");
+    println!("{same} of {count} commands have the same output (- real, + simulated)");
     if same < count { bail!("{} commands differ", count - same) } else { Ok(()) }
 }
 
-/// The commands of a script that was played.
+/// Parses the commands and their results from the output of `orrery run`.
 fn turns(text: &str) -> Vec<Turn> {
     let (mut turns, mut inside) = (Vec::<Turn>::new(), false);
     let mut lines = text.lines();
@@ -101,7 +103,7 @@ fn turns(text: &str) -> Vec<Turn> {
     turns
 }
 
-/// Puts the files of a script into a folder.
+/// Writes the files that a script defines into `folder`.
 fn files(text: &str, folder: &Path) -> Result<()> {
     for part in text.split("```yaml ").skip(1) {
         if let Some((name, body)) = part.split_once('\n') {

@@ -7,7 +7,7 @@ use etcd::{
 };
 use proptest::prelude::*;
 
-/// One key in the model: value, create revision, mod revision, version.
+/// One key's row: value, create revision, mod revision, version.
 type Row = (u32, i64, i64, i64);
 type Rows = BTreeMap<Str, Row>;
 /// One change: the key, the new row and the previous row.

@@ -7,8 +7,9 @@ use anyhow::{Context, Result};
 use super::{Files, Mode, order, split};
 use crate::{process, tools};
 
-/// A quick build uses the `dev` profile, so that it shares macros and build scripts with native
-/// builds. Unoptimized wasm is so large that binding and loading it costs more than it saves.
+/// Compiler flags for quick builds, which use the `dev` profile to share macros and build scripts
+/// with native builds. Unoptimized wasm takes longer to bind and load than light optimization
+/// takes.
 const QUICK_RUSTFLAGS: &str = "-Copt-level=1 -Cdebug-assertions=off";
 
 /// `--low-memory-unused` is safe because the stack ends at address 0 and would trap first. Functions
@@ -98,7 +99,8 @@ fn shrink(files: &mut Files, tool: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns what `compute` returned last time for `name`, if the inputs and this code are unchanged.
+/// Returns the cached result of `compute` for `name`, recomputing it if the inputs or this code
+/// changed.
 fn cached(
     name: &str,
     inputs: &[&[u8]],

@@ -1,5 +1,5 @@
-//! What the bundler does: the editor of the page in one file of its own, from `web/editor/` and the packages of
-//! package-lock.json, and smaller texts.
+//! Runs esbuild to bundle the editor (`web/editor/` and its npm packages) and to minify scripts and
+//! styles.
 
 use std::io::Write as _;
 use std::process::Stdio;
@@ -8,10 +8,10 @@ use anyhow::{Context, Result, ensure};
 
 use crate::process;
 
-/// All packages that end up in the file have the same author and licence.
+/// The license for the bundle. All bundled packages have the same author and license.
 const LICENCE: &str = "node_modules/@codemirror/state/LICENSE";
 
-/// The file.
+/// Returns the editor bundle.
 pub fn bundle() -> Result<Vec<u8>> {
     let licence = std::fs::read_to_string(process::root().join(LICENCE))
         .with_context(|| format!("reading {LICENCE}"))?;
@@ -30,7 +30,7 @@ pub fn bundle() -> Result<Vec<u8>> {
     std::fs::read(&out).with_context(|| format!("reading {}", out.display()))
 }
 
-/// A script or a style sheet without what only people read.
+/// Minifies a script or style sheet. `kind` is `js` or `css`.
 pub fn minify(kind: &str, text: Vec<u8>) -> Result<Vec<u8>> {
     let mut esbuild = process::command("esbuild");
     esbuild
@@ -40,9 +40,9 @@ pub fn minify(kind: &str, text: Vec<u8>) -> Result<Vec<u8>> {
         esbuild.arg("--format=esm");
     }
     let mut child = esbuild.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
-    // It reads to the end before it writes.
-    child.stdin.take().context("esbuild has no input")?.write_all(&text)?;
+    // This can't deadlock, because esbuild reads all its input before it writes.
+    child.stdin.take().context("esbuild has no stdin")?.write_all(&text)?;
     let output = child.wait_with_output()?;
-    ensure!(output.status.success(), "esbuild refuses a text of kind {kind}");
+    ensure!(output.status.success(), "esbuild failed to minify a {kind} file");
     Ok(output.stdout)
 }

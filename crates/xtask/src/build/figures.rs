@@ -1,5 +1,5 @@
-//! What figures in articles need: a script for the frame in which one runs, and the folder `embed/` for the articles
-//! themselves, with names that stay: the element with its types, and the still pictures.
+//! Builds the files for embedded figures: the script for a figure's iframe, and `embed/`, which
+//! holds the custom element, its types and the still images under stable names.
 
 use std::path::Path;
 
@@ -9,17 +9,18 @@ use serde_json::json;
 use super::{Files, Mode, replace_once};
 use crate::process;
 
-/// The script of the frame, with its styles.
+/// Returns the iframe's script with its styles inlined.
 pub fn frame() -> Result<Vec<u8>> {
     let style = serde_json::to_string(&read("embed/figure.css")?)?;
     Ok(replace_once(&read("embed/frame.js")?, "\"STYLE\"", &style)?.into_bytes())
 }
 
-/// The folder. The pictures take a native build of the model: a quick build has those that were drawn last.
+/// Returns the files of `embed/`. Rendering still images needs a native build, so a quick build
+/// reuses the previous ones.
 pub fn for_articles(mode: Mode) -> Result<Files> {
     let stills = process::target_dir().join("stills");
     if mode == Mode::Release {
-        println!("drawing the still pictures of figures");
+        println!("rendering the still images for embedded figures");
         process::build_native(&["--example=stills"])?;
         process::run(process::command(&process::native_binary("examples/stills")).arg(&stills))?;
     }
@@ -37,7 +38,8 @@ pub fn for_articles(mode: Mode) -> Result<Files> {
     Ok(files)
 }
 
-/// The element's script with the page's own colours, and what each picture shows and says.
+/// Returns the custom element's script, with the page's colors and each still image's view and
+/// description inlined.
 fn element(script: &str, style: &str, list: &str) -> Result<String> {
     let colours = read("styles/tokens.css")?.replace(":root", ".figure");
     let stills = list.lines().filter_map(|line| {

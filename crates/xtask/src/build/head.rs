@@ -1,15 +1,15 @@
-//! The links of index.html that stand for something to build, `<link data-trunk rel="…" …>`, so that
-//! `trunk build` and `cargo xtask build` read the same page.
+//! Parses the `<link data-trunk rel="…" …>` tags in index.html, so that `trunk build` and `cargo
+//! xtask build` share one source page.
 
-/// One such link.
+/// A `<link data-trunk>` tag.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Link<'a> {
-    /// The whole tag, as it stands in the page.
+    /// The tag's source text.
     pub tag: &'a str,
 }
 
 impl<'a> Link<'a> {
-    /// The value of an attribute; `""` if it is not there.
+    /// Returns the value of an attribute, or `""` if it is missing.
     pub fn get(self, name: &str) -> &'a str {
         let start = format!(" {name}=\"");
         let value = self.tag.split_once(&start).map_or("", |(_, rest)| rest);
@@ -17,7 +17,7 @@ impl<'a> Link<'a> {
     }
 }
 
-/// All of them, in order.
+/// Returns the page's `<link data-trunk>` tags in order.
 pub fn links(page: &str) -> Vec<Link<'_>> {
     let starts = page.match_indices("<link data-trunk ").map(|(at, _)| at);
     starts

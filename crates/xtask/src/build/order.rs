@@ -1,7 +1,8 @@
-//! The order of the functions in a wasm binary, which is free to choose and decides what a visitor downloads:
-//! gzip sees a repetition within 32 KiB only, so functions that look alike are laid side by side.
+//! Reorders the functions of a wasm binary to reduce its gzipped size. gzip only finds repetitions
+//! within 32 KiB, so similar functions are placed next to each other.
 //!
-//! wasm-opt moves them and counts their callers anew. It sorts functions by name, so each is named by its place.
+//! wasm-opt does the actual reordering and updates the call sites. It sorts functions by name, so
+//! each function is named after its target position.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,21 +10,22 @@ use anyhow::{Context, Result, bail};
 
 use crate::process;
 
-/// How far back gzip looks.
+/// The size of gzip's sliding window.
 const WINDOW_BYTES: usize = 32 << 10;
-/// Functions are alike as far as they share runs of this many bytes.
+/// Similarity is measured by shared byte sequences ("runs") of this length.
 const RUN_BYTES: usize = 6;
-/// A run that more functions share says nothing about any two of them.
+/// Runs that occur in more functions than this are too common to indicate similarity.
 const HOLDERS_MAX: usize = 4000;
-/// The functions that wasm-opt put in front because they are called most: their numbers take one byte.
+/// The number of leading functions to leave in place. wasm-opt put the most-called ones first so
+/// that their indices fit in one byte.
 const SHORT_NUMBERS: usize = 64;
 
 const CUSTOM_SECTION: u8 = 0;
 const IMPORT_SECTION: u8 = 2;
 const CODE_SECTION: u8 = 10;
 
-/// The binary with its functions in the order that compresses best. `name` is that of the file while wasm-opt
-/// works on it.
+/// Returns the binary with its functions reordered for compression. `name` is used for wasm-opt's
+/// temporary files.
 pub fn for_gzip(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
     let functions = Functions::of(wasm).with_context(|| format!("reading {name}"))?;
     let order = order(&functions.bodies);
@@ -33,7 +35,7 @@ pub fn for_gzip(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
     std::fs::write(&before, named(wasm, functions.imported, &order))?;
     let mut wasm_opt = process::command("wasm-opt");
     wasm_opt.arg(&before).arg("-o").arg(&after);
-    // Not the passes of these levels, but that the binary is written as tightly as they wrote it.
+    // These levels run no optimization passes here. They keep the encoding as compact as before.
     wasm_opt.args([
         "--optimize-level=2",
         "--shrink-level=2",
@@ -45,8 +47,8 @@ pub fn for_gzip(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
     Ok(std::fs::read(&after)?)
 }
 
-/// The numbers of the functions in their new order: always the one next that has most in common with what lies
-/// less than a window before, for its size.
+/// Returns the function indices in their new order. Greedily picks the function that shares the
+/// most with the current window, relative to its size.
 fn order(bodies: &[&[u8]]) -> Vec<usize> {
     let likeness = Likeness::of(bodies);
     let mut window = Window::new(&likeness);
@@ -56,7 +58,7 @@ fn order(bodies: &[&[u8]]) -> Vec<usize> {
     order.iter().for_each(|function| window.push(*function, bodies[*function].len()));
     while !left.is_empty() {
         let likely = |at: &usize| f64::from(window.score[left[*at]]) / likeness.expected[left[*at]];
-        // Of equals the first, so that functions stay in the order of their crates where nothing else is known.
+        // Ties go to the earliest function, which keeps a crate's functions together by default.
         let best =
             (1..left.len()).fold(0, |best, at| if likely(&at) > likely(&best) { at } else { best });
         let function = left.remove(best);
@@ -66,16 +68,16 @@ fn order(bodies: &[&[u8]]) -> Vec<usize> {
     order
 }
 
-/// Which functions share what.
+/// An index of the runs that functions share.
 struct Likeness {
-    /// The runs of each function that it shares with others, each once.
+    /// For each function, the distinct runs that it shares with others.
     runs: Vec<Vec<usize>>,
-    /// The functions that hold a run.
+    /// For each run, the functions that contain it.
     holders: Vec<Vec<usize>>,
-    /// What a run counts: more, the fewer hold it.
+    /// Each run's weight. Rarer runs weigh more.
     weight: Vec<u32>,
-    /// By what a score is divided: long functions share more with whatever there is. Roots are the same on every
-    /// machine, as a power would not be.
+    /// Each function's score divisor, because long functions share more with any window. Computed
+    /// with square roots, which unlike `powf` give the same result on every platform.
     expected: Vec<f64>,
 }
 
@@ -108,14 +110,14 @@ impl Likeness {
     }
 }
 
-/// The last functions that were laid down.
+/// A sliding window over the most recently placed functions.
 struct Window<'a> {
     likeness: &'a Likeness,
     functions: VecDeque<(usize, usize)>,
     bytes: usize,
-    /// How often a run lies in the window.
+    /// For each run, the number of functions in the window that contain it.
     count: Vec<u32>,
-    /// The weight of all runs that a function has in common with the window.
+    /// For each function, the total weight of the runs that it shares with the window.
     score: Vec<u32>,
 }
 
@@ -157,7 +159,7 @@ impl<'a> Window<'a> {
     }
 }
 
-/// The functions of a binary: how many it imports, and the bodies of its own.
+/// A binary's functions: the number of imports and the bodies of the others.
 struct Functions<'a> {
     imported: usize,
     bodies: Vec<&'a [u8]>,
@@ -165,7 +167,7 @@ struct Functions<'a> {
 
 impl<'a> Functions<'a> {
     fn of(wasm: &'a [u8]) -> Result<Self> {
-        let mut rest = wasm.strip_prefix(b"\0asm\x01\0\0\0").context("no wasm binary")?;
+        let mut rest = wasm.strip_prefix(b"\0asm\x01\0\0\0").context("not a wasm binary")?;
         let mut functions = Self { imported: 0, bodies: Vec::new() };
         while !rest.is_empty() {
             let id = take(&mut rest, 1)?[0];
@@ -199,13 +201,13 @@ fn imported_functions(section: &mut &[u8]) -> Result<usize> {
             }
             2 => take_limits(section)?,
             3 => drop(take(section, 2)?),
-            other => bail!("something of the unknown kind {other} is imported"),
+            other => bail!("unknown import kind {other}"),
         }
     }
     Ok(functions)
 }
 
-/// The sizes of a memory or table.
+/// Skips the limits of a memory or table.
 fn take_limits(section: &mut &[u8]) -> Result<()> {
     let has_most = take(section, 1)?[0] & 1 == 1;
     for _ in 0..=usize::from(has_most) {
@@ -215,7 +217,7 @@ fn take_limits(section: &mut &[u8]) -> Result<()> {
 }
 
 fn take<'a>(bytes: &mut &'a [u8], count: usize) -> Result<&'a [u8]> {
-    bytes.split_off(..count).context("the binary ends too early")
+    bytes.split_off(..count).context("unexpected end of the binary")
 }
 
 fn take_sized<'a>(bytes: &mut &'a [u8]) -> Result<&'a [u8]> {
@@ -223,7 +225,7 @@ fn take_sized<'a>(bytes: &mut &'a [u8]) -> Result<&'a [u8]> {
     take(bytes, size)
 }
 
-/// An unsigned LEB128 number.
+/// Reads an unsigned LEB128 number.
 fn take_number(bytes: &mut &[u8]) -> Result<usize> {
     let mut number = 0;
     for shift in (0..35).step_by(7) {
@@ -233,10 +235,10 @@ fn take_number(bytes: &mut &[u8]) -> Result<usize> {
             return Ok(number);
         }
     }
-    bail!("a number has too many bytes")
+    bail!("LEB128 number is too long")
 }
 
-/// The binary with a name section that names each function by its place.
+/// Appends a name section that names each function after its target position.
 fn named(wasm: &[u8], imported: usize, order: &[usize]) -> Vec<u8> {
     const FUNCTION_NAMES: u8 = 1;
     let mut place = vec![0; order.len()];
@@ -275,7 +277,7 @@ fn number(mut number: usize) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    /// A body of its own with a part that its family has in common.
+    /// Builds a function body with a unique part and a part shared by its family.
     fn body(family: u8, number: u8) -> Vec<u8> {
         let own = (0..40).map(|at| (at ^ number).wrapping_mul(37));
         own.chain((0..60).map(|at| at + 80 * family)).collect()
@@ -289,7 +291,7 @@ mod tests {
     fn functions_that_look_alike_lie_side_by_side() {
         let mut bodies: Vec<_> = (0..SHORT_NUMBERS).map(|at| vec![at as u8; 8]).collect();
         bodies.extend((0..20).map(|at| body(at % 2, at)));
-        // The window is larger than all of them together: unlike functions follow when no like one is left.
+        // All bodies fit in the window, so the second family starts when the first is exhausted.
         let families: Vec<_> = ordered(&bodies)[SHORT_NUMBERS..].iter().map(|at| at % 2).collect();
         assert_eq!(families, [[0; 10], [1; 10]].concat());
     }

@@ -1,7 +1,8 @@
-//! The page as one file, which opens from a disk or a stick: no server, no network.
+//! Packs the page into a single HTML file that works without a server or network.
 //!
-//! A browser fetches nothing for a page that it has opened as a file, so all is inside: styles and scripts as they are,
-//! binaries compressed as text. `inside.js` answers from there where the page's start script would fetch.
+//! Browsers don't let `file:` pages fetch, so everything is inlined: styles and scripts verbatim,
+//! and binaries compressed and encoded as text. `inside.js` serves the start script's requests from
+//! that data.
 
 use std::path::Path;
 
@@ -11,8 +12,8 @@ use crate::{process, tools};
 
 const PACK: &str = "web/tools/single-file.js";
 
-/// Writes the page of a folder that [`page`](super::page) has made into one file. It works below any address as well, so
-/// that it can be part of a package; there it still fetches nothing.
+/// Packs a directory built by [`page`](super::page) into one file. The file also works from any URL
+/// without fetching anything, so it can be included in a package.
 pub fn pack(dist: &Path, file: &Path) -> Result<()> {
     tools::node_packages()?;
     process::run(process::command("node").arg(PACK).arg(dist).arg(std::path::absolute(file)?))

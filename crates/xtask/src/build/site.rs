@@ -1,7 +1,8 @@
 //! Assembles the built files into a static site.
 //!
 //! - Every script is a file, so the Content-Security-Policy needs no exception for inline scripts.
-//! - Every name except `index.html` and `sw.js` has a content hash, so a page never meets an old worker.
+//! - Every name except `index.html` and `sw.js` has a content hash, so a page never loads a stale
+//!   worker.
 //! - A service worker caches every file, so a reload works offline.
 //! - Every URL is relative, so the site works under any path.
 
@@ -17,7 +18,7 @@ const WORKER: &str = include_str!("../../../../web/loader/worker.js");
 const UPDATE: &str = include_str!("../../../../web/loader/update.js");
 const SERVICE_WORKER: &str = include_str!("../../../../web/loader/service-worker.js");
 
-/// The icons of the installed page, in `web/icons`: with their sizes, and what they are for.
+/// The web app manifest's icons in `web/icons`, as (name, sizes, purpose).
 pub const ICONS: [(&str, &str, &str); 3] = [
     ("icon-192.png", "192x192", "any"),
     ("icon-512.png", "512x512", "any"),
@@ -31,14 +32,14 @@ pub const LOCALES: &str = "locales/";
 const WORKER_EXPORTS: &str =
     "export { __wbg_get_imports as imports, __wbg_finalize_init as start };\n";
 
-/// The name of a text that is read late, as lessons are, and the text.
+/// The name and contents of a lazily loaded file, such as a lesson.
 pub type Late<'a> = (&'a str, &'a str);
 
-/// Makes a text smaller that a browser reads, by what it is: `js` or `css`.
+/// A minifier, which takes the file type (`js` or `css`) and the contents.
 pub type Pack = fn(&str, Vec<u8>) -> Result<Vec<u8>>;
 
-/// Turns what was built into what is published; returns the build id. `texts` is what the model reads at its start,
-/// `late` what it reads when somebody opens a lesson or types.
+/// Turns the build outputs into the published site and returns the build ID. `texts` is the data
+/// that the simulator needs at startup, and `late` holds the lazily loaded files.
 pub fn finish(
     files: &mut Files,
     mut page: String,
@@ -51,7 +52,7 @@ pub fn finish(
         let tag = match link.get("rel") {
             "rust" => String::new(),
             "css" => {
-                style.extend(files.remove(link.get("href")).context("a style is missing")?);
+                style.extend(files.remove(link.get("href")).context("a style sheet is missing")?);
                 String::new()
             }
             rel => {
@@ -61,13 +62,13 @@ pub fn finish(
         };
         page = replace_once(&page, link.tag, &tag)?;
     }
-    // One style and one script: a browser asks for few files at a time, and each answer is far away.
+    // Use one style sheet and one script, because each request costs a round trip.
     let style = add(files, "page.css", pack("css", style)?);
     let start = start_script(files, texts, late, pack)?;
     let install = install(files)?;
     let model = files.keys().find(|name| name.starts_with("worker_bg-"));
-    let model = model.context("there is no model")?;
-    // The start script asks for the model; a browser that knows of it before need not wait for the script.
+    let model = model.context("the worker's wasm file is missing")?;
+    // Preload the worker's wasm, so that its download doesn't wait for the start script.
     page = replace_once(
         &page,
         "</head>",
@@ -100,7 +101,7 @@ pub fn finish(
     Ok(build_id)
 }
 
-/// Adds what a browser needs to install the page as a program; returns the tags that tell it so.
+/// Adds the web app manifest and icons, and returns the tags that link to them.
 fn install(files: &mut Files) -> Result<String> {
     let mut icons = Vec::new();
     for (name, sizes, purpose) in ICONS {
@@ -132,7 +133,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let mut binary = |name: &str| -> Result<serde_json::Value> {
         let script = rename(files, &format!("{name}.js"))?;
         let wasm = rename(files, &format!("{name}_bg.wasm"))?;
-        // A quick build has it whole.
+        // Quick builds aren't split, so this file may be missing.
         let rest = format!("{name}_rest.wasm");
         let rest = files.contains_key(&rest).then(|| rename(files, &rest)).transpose()?;
         Ok(json!({"script": script, "bytes": files[&wasm].len(), "wasm": wasm, "rest": rest}))
@@ -161,7 +162,8 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
 }
 
-/// Adds texts under their own names, so that no script has to list them, in a folder with a hash; returns that.
+/// Adds the lazily loaded files to a content-hashed directory and returns its name. The files keep
+/// their names, so no script has to list them.
 fn add_late(files: &mut Files, late: &[Late<'_>]) -> String {
     let parts = late.iter().flat_map(|(name, text)| [name.as_bytes(), text.as_bytes()]);
     let folder = format!("late-{}/", content_hash(parts));
@@ -171,13 +173,13 @@ fn add_late(files: &mut Files, late: &[Late<'_>]) -> String {
     folder
 }
 
-/// Gives a file a name with a hash, and returns that.
+/// Adds a content hash to a file's name and returns the new name.
 fn rename(files: &mut Files, name: &str) -> Result<String> {
-    let content = files.remove(name).with_context(|| format!("there is no {name}"))?;
+    let content = files.remove(name).with_context(|| format!("{name} is missing"))?;
     Ok(add(files, name.rsplit('/').next().unwrap_or(name), content))
 }
 
-/// Adds a file under a name with a hash, and returns that.
+/// Adds a file under a content-hashed name and returns that name.
 fn add(files: &mut Files, name: &str, content: Vec<u8>) -> String {
     let (stem, extension) = name.split_once('.').unwrap_or((name, "txt"));
     let name = format!("{stem}-{}.{extension}", content_hash([&content[..]]));
@@ -185,17 +187,17 @@ fn add(files: &mut Files, name: &str, content: Vec<u8>) -> String {
     name
 }
 
-/// Fails where the page has an inline script, or names another host.
+/// Fails if the page has an inline script or a URL that isn't relative.
 fn check_self_contained(files: &Files, page: &str) -> Result<()> {
     for tag in page.split("<script").skip(1) {
         let tag = tag.split('>').next().unwrap_or_default();
-        ensure!(tag.contains(" src=\""), "index.html holds an inline script: <script{tag}>");
+        ensure!(tag.contains(" src=\""), "index.html contains an inline script: <script{tag}>");
     }
     for attribute in ["src=\"", "href=\""] {
         for value in page.split(attribute).skip(1) {
             let value = value.split('"').next().unwrap_or_default();
             let foreign = value.starts_with('/') || value.contains("://");
-            ensure!(!foreign, "index.html refers to {value}; every address is relative");
+            ensure!(!foreign, "index.html refers to {value}; all URLs must be relative");
         }
     }
     for (name, content) in files.iter().filter(|(name, _)| name.ends_with(".css")) {
@@ -203,7 +205,7 @@ fn check_self_contained(files: &Files, page: &str) -> Result<()> {
         for value in style.split("url(").skip(1) {
             let value = value.trim_start_matches(['"', '\'', ' ']);
             let foreign = value.starts_with("http") || value.starts_with('/');
-            ensure!(!foreign, "{name} loads something from outside the folder");
+            ensure!(!foreign, "{name} refers to a URL outside the site");
         }
     }
     Ok(())
@@ -280,7 +282,7 @@ mod tests {
             files.keys().filter(|name| !name.ends_with(".css")).take_while(|n| *n != "sw.js")
         {
             let own = ["index.html", "start-"].iter().any(|own| name.starts_with(own));
-            // Of a lesson the folder is known.
+            // For lessons, only the directory is referenced.
             let known =
                 name.split_once('/').map_or(name.clone(), |(folder, _)| format!("{folder}/"));
             assert!(own || told.contains(&format!("\"{known}\"")), "{name}");

@@ -1,9 +1,11 @@
-//! Facts about fields that the OpenAPI document does not tell: which optional fields Go holds by value.
+//! Field properties that the OpenAPI document omits, mainly which optional fields Go stores by
+//! value.
 //!
-//! A struct held by value is always written, even empty; a number, bool or string held by value loses an
-//! explicit zero. Everything else optional is a pointer and keeps what was given.
+//! A struct stored by value is always serialized, even when empty. A number, bool or string stored
+//! by value loses an explicit zero. All other optional fields are pointers and keep their value.
 
-/// Structs and quantities held by value: always written. `*` stands for every type.
+/// Fields that are always serialized, such as structs and quantities stored by value. `*` matches
+/// any type.
 pub const EMITTED: &[&str] = &[
     "*.template",
     "PodTemplateSpec.metadata",
@@ -57,7 +59,7 @@ pub const EMITTED: &[&str] = &[
     "HorizontalPodAutoscalerStatus.desiredReplicas",
 ];
 
-/// `RollingUpdate…` and the like aside, optional numbers and bools held by value: an explicit zero is dropped.
+/// Optional numbers and bools that Go stores by value, so an explicit zero is dropped.
 pub const PLAIN_SCALARS: &[&str] = &[
     "ObjectMeta.generation",
     "PodSpec.hostNetwork",
@@ -148,10 +150,10 @@ pub const PLAIN_SCALARS: &[&str] = &[
     "DeviceSubRequest.count",
 ];
 
-/// Exceptions from the patterns of [`PLAIN_SCALARS`]: pointers after all.
+/// Pointer fields that a pattern in [`PLAIN_SCALARS`] would otherwise match.
 pub const POINTER_SCALARS: &[&str] = &["AzureDiskVolumeSource.readOnly"];
 
-/// Optional strings behind a pointer: an explicit empty string is kept.
+/// Optional strings that Go stores as pointers, so an explicit empty string is kept.
 pub const POINTER_STRINGS: &[&str] = &[
     "*.storageClassName@PersistentVolumeClaimSpec",
     "IngressSpec.ingressClassName",
@@ -262,8 +264,8 @@ pub const POINTER_STRINGS: &[&str] = &[
     "DeleteOptions.propagationPolicy",
 ];
 
-/// Fields that few objects use. They live behind one pointer, which keeps the others small; code reads and
-/// writes them as if they were the struct's own.
+/// Rarely used fields. They are boxed together to keep the struct small, and accessed through
+/// `Deref` like ordinary fields.
 pub const RARE: &[(&str, &[&str])] = &[
     (
         "PodSpec",
@@ -318,7 +320,8 @@ pub const RARE: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// Whether a list of facts covers `definition.field` (`group` is the API group's first word).
+/// Returns `true` if a pattern in `facts` matches `definition.field`. `group` is the first label of
+/// the API group.
 pub fn holds(facts: &[&str], definition: &str, field: &str, group: &str) -> bool {
     facts.iter().any(|fact| {
         let (fact, place) = fact.split_once('@').unwrap_or((fact, ""));

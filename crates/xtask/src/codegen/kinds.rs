@@ -1,4 +1,4 @@
-//! The kinds that are served, with the names that kubectl and discovery know them by.
+//! The served kinds and their discovery names.
 
 /// `(group, version, kind, plural, namespaced, short names, categories)`
 pub type Row = (
@@ -15,7 +15,7 @@ const ALL: &[&str] = &["all"];
 const NONE: &[&str] = &[];
 const API_EXTENSIONS: &[&str] = &["api-extensions"];
 
-/// Every kind that is stored or answered.
+/// Every kind that the API server stores or responds to.
 pub const KINDS: &[Row] = &[
     ("", "v1", "Binding", "bindings", true, NONE, NONE),
     ("", "v1", "ComponentStatus", "componentstatuses", false, &["cs"], NONE),

@@ -1,4 +1,5 @@
-//! `cargo xtask codegen`: compact Rust types and schema tables from an OpenAPI v2 document.
+//! `cargo xtask codegen`: generates compact Rust types and schema tables from an OpenAPI v2
+//! document.
 
 mod facts;
 mod kinds;
@@ -31,7 +32,7 @@ pub fn run(swagger: &Path, out: &Path) -> Result<()> {
     generator.write(out, &kinds)
 }
 
-/// The definitions of the kinds that are served.
+/// Returns the OpenAPI definition names of the served kinds.
 pub fn kind_definitions(definitions: &serde_json::Map<String, Value>) -> Result<Vec<String>> {
     let generator = Generator { definitions, modules: BTreeMap::new(), done: BTreeSet::new() };
     kinds::KINDS.iter().map(|row| generator.definition_of(row)).collect()
@@ -41,12 +42,12 @@ const META: &str = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
 struct Generator<'a> {
     definitions: &'a serde_json::Map<String, Value>,
-    /// `(group word, version)` to source text.
+    /// The generated source for each (group, version) module.
     modules: BTreeMap<(String, String), String>,
     done: BTreeSet<String>,
 }
 
-/// A field as it will be written.
+/// A field of a generated struct.
 struct Member {
     json: String,
     rust: String,
@@ -141,7 +142,7 @@ impl Generator<'_> {
                 Scalar::Text if fact(facts::POINTER_STRINGS) => {
                     format!("Option<{}>", shape.rust)
                 }
-                // A time that is not set is null, so even the required ones may be absent.
+                // An unset time is serialized as null, so even required times are optional.
                 Scalar::Value if !emit || shape.rust.ends_with("Time") => {
                     format!("Option<{}>", shape.rust)
                 }
@@ -239,7 +240,7 @@ enum Scalar {
     Plain,
     /// Strings.
     Text,
-    /// Values with their own zero: quantities, times, structs.
+    /// Types with their own zero value: quantities, times and structs.
     Value,
     /// Lists, maps, bytes, any JSON.
     Container,
@@ -355,7 +356,7 @@ fn struct_source(
     s
 }
 
-/// The struct behind the pointer, and the way to it.
+/// Generates the boxed struct of rarely used fields and the `Deref` impls that reach it.
 fn rare_source<'a>(name: &str, members: impl Iterator<Item = &'a Member>) -> String {
     let mut s = format!(
         "\n/// Fields of [`{name}`] that few objects use.\n#[derive(Clone, Default, PartialEq)]\npub struct {name}Rare {{\n"
@@ -399,7 +400,7 @@ fn reference(property: &Value) -> Option<String> {
     property["$ref"].as_str().map(|r| r.trim_start_matches("#/definitions/").to_string())
 }
 
-/// Types that are written by hand: `(Rust type, schema type)`.
+/// Returns the Rust type and schema type of a definition that is implemented by hand.
 fn special(definition: &str) -> Option<(&'static str, &'static str)> {
     let name = definition.rsplit('.').next()?;
     Some(match name {
@@ -417,7 +418,7 @@ fn special(definition: &str) -> Option<(&'static str, &'static str)> {
     })
 }
 
-/// `((group word, version), type name)` of a definition.
+/// Splits a definition name into `((group, version), type name)`.
 fn place(definition: &str) -> ((String, String), String) {
     let parts: Vec<&str> = definition.split('.').collect();
     let n = parts.len();
@@ -438,7 +439,8 @@ fn table_name(name: &str) -> String {
     format!("{}_TABLE", name.to_uppercase())
 }
 
-/// `clusterIPs` is `cluster_ips`; words that Rust keeps for itself get an underscore.
+/// Converts a JSON name to snake case (`clusterIPs` becomes `cluster_ips`). Rust keywords get a
+/// trailing underscore.
 fn rust_name(json: &str) -> String {
     let chars: Vec<char> = json.trim_start_matches('$').replace('-', "_").chars().collect();
     let mut name = String::new();

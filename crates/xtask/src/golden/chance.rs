@@ -1,18 +1,18 @@
-//! Words that one run chose and that later words depend on: versions in bodies, hashes of restarted templates, and
-//! which of several like pods got a place that later commands meet.
+//! Maps run-specific values that later steps depend on between a recording and its replay: resource
+//! versions, the hashes of restarted Pod templates, and the placement of interchangeable Pods.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-/// Recorded words and ours that stand for the same thing.
+/// Pairs of a recorded string and the corresponding string in the replay.
 #[derive(Default)]
 pub struct Pairs {
     pairs: Vec<(String, String)>,
 }
 
 impl Pairs {
-    /// Learns the version, uid and time of an object from what both sides were answered.
+    /// Pairs an object's resource version, UID and creation time from the two responses.
     pub fn learn(&mut self, recorded: &Value, ours: &Value) {
         for key in ["resourceVersion", "uid", "creationTimestamp"] {
             let word = |answer: &Value| Some(answer["body"]["metadata"][key].as_str()?.to_owned());
@@ -23,7 +23,7 @@ impl Pairs {
         }
     }
 
-    /// A recorded text with our words.
+    /// Rewrites recorded text to use the replay's values.
     pub fn ours(&self, recorded: &str) -> String {
         let mut text = recorded.to_owned();
         for (theirs, ours) in &self.pairs {
@@ -34,7 +34,8 @@ impl Pairs {
         text
     }
 
-    /// Pairs the hashes of templates that hold the time of a restart, in the order in which they came.
+    /// Pairs the hashes of Pod templates that have a `restartedAt` annotation, in order of
+    /// appearance.
     pub fn of_restarts<'a>(
         recorded: &BTreeMap<String, Vec<Value>>,
         ours: impl Fn(&str) -> Vec<Value> + 'a,
@@ -47,7 +48,7 @@ impl Pairs {
         Pairs { pairs }
     }
 
-    /// Pairs pods that are alike but for their names by the node that they got: equal nodes are chosen by lot.
+    /// Pairs Pods with identical specs by their node, because the scheduler breaks ties at random.
     pub fn with_places(mut self, recorded: &[Value], ours: &[Value]) -> Pairs {
         let (recorded, ours) = (placed(recorded), placed(ours));
         for (_, spec, _) in recorded.iter().filter(|pod| first_of_its_kind(pod, &recorded)) {
@@ -59,16 +60,16 @@ impl Pairs {
                     Some((name.clone(), free.remove(at).0.clone()))
                 })
                 .collect();
-            // Without the same nodes on both sides it is no mere lot: then the names stay.
+            // If the two sides used different nodes, it isn't just a tie-break, so keep the names.
             let moved = seats.into_iter().flatten().filter(|(theirs, ours)| theirs != ours);
             self.pairs.extend(moved);
         }
         self
     }
 
-    /// One of our texts with the recorded words.
+    /// Rewrites text from the replay to use the recorded values.
     pub fn recorded(&self, ours: &str) -> String {
-        // Two pods may have changed places: no word is replaced twice.
+        // Use placeholders, so that nothing is replaced twice when two Pods swap names.
         let mark = |number: usize| format!("\u{1}{number}\u{2}");
         let pairs = || self.pairs.iter().enumerate();
         let marked =
@@ -76,7 +77,7 @@ impl Pairs {
         pairs().fold(marked, |text, (i, pair)| text.replace(&mark(i), &pair.0))
     }
 
-    /// Our values with the recorded words.
+    /// Rewrites JSON from the replay to use the recorded values.
     pub fn recorded_values(&self, ours: &[Value]) -> Vec<Value> {
         let renamed = |value: &Value| {
             let text = value.to_string();
@@ -86,7 +87,7 @@ impl Pairs {
     }
 }
 
-/// A pod made by hand: its name, its spec as it was asked for, its node.
+/// A Pod without an owner: its name, requested spec and node.
 type Placed = (String, Value, String);
 
 fn first_of_its_kind(pod: &Placed, all: &[Placed]) -> bool {
@@ -101,7 +102,7 @@ fn placed(changes: &[Value]) -> Vec<Placed> {
         let Some(node) = pod["spec"]["nodeName"].as_str() else { continue };
         let is_owned = pod["metadata"].get("ownerReferences").is_some();
         if !is_owned && !out.iter().any(|seen| seen.0 == name) {
-            // What admission adds has a name of its own in each pod.
+            // Ignore volume mounts, because admission adds one with a random name to each Pod.
             let spec: Vec<Value> = ["containers", "initContainers"]
                 .map(|part| without_mounts(&pod["spec"][part]))
                 .into_iter()

@@ -1,4 +1,4 @@
-//! Two masked sets against each other: what pairs up, what is equal, and where the rest differs.
+//! Compares masked objects, events and command output between a recording and its replay.
 
 use std::collections::BTreeMap;
 
@@ -6,26 +6,26 @@ use serde_json::Value;
 
 use super::mask;
 
-/// How much of something was equal, and what was not.
+/// The result of a comparison.
 #[derive(Debug, Default, PartialEq)]
 pub struct Score {
-    /// What both sides have alike.
+    /// The number of items that are equal on both sides.
     pub equal: usize,
-    /// All that there is on one side or the other.
+    /// The number of items on either side.
     pub total: usize,
-    /// One line a difference.
+    /// One line per difference.
     pub differences: Vec<String>,
 }
 
 impl Score {
-    /// Adds one thing to the count; it is equal where there is no difference.
+    /// Counts one item, which is equal if `differences` is empty.
     pub fn count(&mut self, differences: Vec<String>) {
         self.total += 1;
         self.equal += usize::from(differences.is_empty());
         self.differences.extend(differences);
     }
 
-    /// Adds another score, its differences marked with where they were.
+    /// Adds another score, prefixing its differences with `place`.
     pub fn add(&mut self, place: &str, other: Score) {
         self.equal += other.equal;
         self.total += other.total;
@@ -33,7 +33,7 @@ impl Score {
     }
 }
 
-/// A value without the managed fields of the objects in it.
+/// Returns `value` with every `managedFields` removed.
 pub fn without_managed_fields(value: &Value) -> Value {
     match value {
         Value::Array(items) => items.iter().map(without_managed_fields).collect(),
@@ -48,7 +48,8 @@ pub fn without_managed_fields(value: &Value) -> Value {
     }
 }
 
-/// Objects of a snapshot without their managed fields, and the managed fields alone.
+/// Compares a snapshot's objects. Returns one score that ignores `managedFields` and one for
+/// `managedFields` only.
 pub fn objects(recorded: &[Value], ours: &[Value]) -> (Score, Score) {
     let without =
         |objects: &[Value]| -> Vec<Value> { objects.iter().map(without_managed_fields).collect() };
@@ -63,7 +64,7 @@ pub fn objects(recorded: &[Value], ours: &[Value]) -> (Score, Score) {
     (paired(&without(recorded), &without(ours)), paired(&only(recorded), &only(ours)))
 }
 
-/// Recorded objects and ours, paired by kind and masked name, the likest first.
+/// Pairs objects by kind and masked name, choosing the closest match, and compares each pair.
 fn paired(recorded: &[Value], ours: &[Value]) -> Score {
     let mut score = Score::default();
     let (recorded, mut ours) = (by_name(recorded), by_name(ours));
@@ -84,7 +85,7 @@ fn paired(recorded: &[Value], ours: &[Value]) -> Score {
             }
         }
         for _ in have {
-            score.count(vec![format!("{name} is there once more")]);
+            score.count(vec![format!("{name} has an extra instance")]);
         }
     }
     for name in ours.keys() {
@@ -101,14 +102,14 @@ fn by_name(objects: &[Value]) -> BTreeMap<String, Vec<Value>> {
     groups
 }
 
-/// Kind and name, with the random part of the name masked. Nodes keep theirs.
+/// Returns `Kind/name` with the name's random suffix masked. Node names aren't masked.
 pub fn name_of(object: &Value) -> String {
     let word = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let (kind, name) = (word(&object["kind"]), word(&object["metadata"]["name"]));
     if kind == "Node" { format!("{kind}/{name}") } else { format!("{kind}/{}", mask::name(&name)) }
 }
 
-/// The events of a snapshot as a set: type, reason, message, what they are about, who tells.
+/// Compares a snapshot's events as sets of type, reason, message, involved object and source.
 pub fn events(recorded: &[Value], ours: &[Value]) -> Score {
     let told = |events: &[Value]| -> std::collections::BTreeSet<String> {
         events.iter().map(event_line).collect()
@@ -137,14 +138,14 @@ fn event_line(event: &Value) -> String {
         (mask::name(&word(&about["name"])), mask::text(&word(&event["message"])));
     let head = format!("{} {} {kind}", word(&event["type"]), word(&event["reason"]));
     match pulled(&message) {
-        // Whose pod came to a node first is chance.
+        // Which Pod reaches a node first, and so pulls the image, varies between runs.
         Some(_) if message.starts_with("Pulling") => format!("{head} {teller}: {message}"),
         Some(image) => format!("{head}/{about} {place} {teller}: {image} is there"),
         None => format!("{head}/{about} {place} {teller}: {message}"),
     }
 }
 
-/// The image that a message says is being pulled, has been pulled or was there already.
+/// Returns the image that a message reports as pulling, pulled or already present.
 fn pulled(message: &str) -> Option<&str> {
     ["Successfully pulled image ", "Container image ", "Pulling image "].into_iter().find_map(
         |start| {
@@ -155,7 +156,7 @@ fn pulled(message: &str) -> Option<&str> {
     )
 }
 
-/// Where two values differ: `path: recorded → ours`.
+/// Lists the differences between two values as `path: recorded → ours`.
 pub fn differences(recorded: &Value, ours: &Value) -> Vec<String> {
     let mut lines = Vec::new();
     compare("", recorded, ours, &mut lines);
@@ -186,7 +187,7 @@ fn compare(path: &str, recorded: &Value, ours: &Value, lines: &mut Vec<String>) 
     }
 }
 
-/// A value on one line of bearable length.
+/// Formats a value on one line, truncated to 400 characters.
 pub fn short(value: &Value) -> String {
     let text = value.to_string();
     match text.char_indices().nth(400) {
@@ -195,8 +196,8 @@ pub fn short(value: &Value) -> String {
     }
 }
 
-/// The output of a command, recorded and ours. Lines of a table may come in another order, because names are
-/// chance; the widths of columns too.
+/// Compares a command's output. Ignores column widths and the order of table rows, which depend on
+/// random names.
 pub fn output(what: &str, command: &str, recorded: &str, ours: &str) -> Vec<String> {
     let (recorded, ours) = (lines_of(command, recorded), lines_of(command, ours));
     let missing = recorded.iter().filter(|line| !ours.contains(line));
@@ -212,7 +213,7 @@ pub fn output(what: &str, command: &str, recorded: &str, ours: &str) -> Vec<Stri
 fn lines_of(command: &str, output: &str) -> Vec<String> {
     let mut lines: Vec<String> = output.lines().filter_map(line_of).collect();
     if command.contains(" rollout status ") && lines.len() > 1 {
-        // How many steps were seen depends on who was quicker.
+        // The number of progress lines depends on timing, so keep only the last.
         lines.drain(..lines.len() - 1);
     }
     if command.contains(" get ") || command.contains(" describe ") {
@@ -224,7 +225,8 @@ fn lines_of(command: &str, output: &str) -> Vec<String> {
     lines
 }
 
-/// Lines that only one of two kubectls has, or that the recorded cluster could not have: it had no DNS server.
+/// Lines to ignore, because they depend on the kubectl version or the recorded cluster had no DNS
+/// server.
 const ASIDE: [&str; 8] = [
     "Rolling back will not update",
     "Pulling image ",
@@ -236,23 +238,24 @@ const ASIDE: [&str; 8] = [
     "Tokens: ",
 ];
 
-/// A line as it is compared; `None` for what only one of the two kubectls says, or what is chance as a whole.
+/// Normalizes a line for comparison. Returns `None` for lines that vary by kubectl version or by
+/// run.
 fn line_of(raw: &str) -> Option<String> {
     if ASIDE.iter().any(|words| raw.contains(words)) {
         return None;
     }
-    // Google's build of kubectl writes refused flags as its log, and `Error:` as no other does.
+    // Google's kubectl build reports invalid flags in log format and capitalizes `Error:`.
     if let Some((_, why)) = raw.split_once("\"command failed\" err=") {
         return Some(format!("error: {}", why.trim_matches('"').replace("\\\"", "\"")));
     }
     let raw = &raw.replacen("Error: ", "error: ", 1);
     let mut words: Vec<&str> = raw.split_whitespace().collect();
-    // A newer kubectl names the part of the pod that an event is about, and the namespace that it deleted in.
+    // Newer kubectl versions print an event's field path, and the namespace of a deleted object.
     words.retain(|word| !(word.starts_with("spec.") && word.ends_with("}:")));
     if let [.., "deleted", "from", _, "namespace"] = words[..] {
         words.truncate(words.len() - 3);
     }
-    // It names ports too.
+    // They also print port names.
     if let ["Port:" | "Host", .., last] = words[..]
         && last.starts_with('(')
     {
@@ -268,7 +271,7 @@ fn line_of(raw: &str) -> Option<String> {
         }
         _ => line,
     };
-    // An older kubectl has other words for the volume with the token, and tells where there are no events.
+    // Older kubectl versions describe the token volume differently and print `Events: <none>`.
     if matches!(
         &*line,
         "ConfigMapOptional: <nil>" | "Optional: false" | "Events: <none>" | "Time Zone: <unset>"

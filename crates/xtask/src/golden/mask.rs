@@ -1,17 +1,18 @@
-//! What differs from run to run, replaced by words: uids, times, addresses, random suffixes, digests.
+//! Replaces values that vary between runs with placeholders: UIDs, times, addresses, random
+//! suffixes and digests.
 
 use serde_json::{Map, Value};
 
-/// The letters of the random suffixes that the API server and the controllers hand out.
+/// The alphabet of the random suffixes in generated names.
 const SUFFIX_LETTERS: &str = "bcdfghjklmnpqrstvwxz2456789";
 const SUFFIX_LENGTH: usize = 5;
 
-/// A text as it is compared: chance replaced, durations too.
+/// Masks text, including any durations.
 pub fn text(raw: &str) -> String {
     probe(Scan { rest: raw, out: String::new(), durations: true }.run())
 }
 
-/// The recorded runtime could not run a probe's command; a real one tells how the command ended.
+/// Normalizes exec probe failures, which the recorded cluster's runtime reported as errors.
 fn probe(text: String) -> String {
     const ERRED: &str = "probe errored and resulted in unknown state: command ";
     match text.split_once(ERRED) {
@@ -20,17 +21,17 @@ fn probe(text: String) -> String {
     }
 }
 
-/// A name, which may end in a random suffix but holds no durations.
+/// Masks a name, which may end in a random suffix. Durations aren't masked.
 pub fn name(raw: &str) -> String {
     Scan { rest: raw, out: String::new(), durations: false }.run()
 }
 
-/// An object as it is compared.
+/// Masks an object for comparison.
 pub fn object(value: &Value) -> Value {
     let mut masked = field("", value);
     match masked["kind"].as_str() {
         Some("Node") => mask_machine(&mut masked),
-        // One step for each look, and looks join changes that come together.
+        // The generation depends on how the controller batched changes.
         Some("EndpointSlice") => drop(masked["metadata"]["generation"].take()),
         _ => {}
     }
@@ -38,7 +39,7 @@ pub fn object(value: &Value) -> Value {
     if let Some(meta) = meta
         && let Some(annotations) = meta.get_mut("annotations").and_then(Value::as_object_mut)
     {
-        // There while the latest change is a second younger than the one before.
+        // Whether this annotation is present depends on the timing of the last two changes.
         annotations.remove("endpoints.kubernetes.io/last-change-trigger-time");
         if annotations.is_empty() {
             meta.remove("annotations");
@@ -47,7 +48,7 @@ pub fn object(value: &Value) -> Value {
     masked
 }
 
-/// What a node's machine is, rather than what the cluster made of it.
+/// Removes the Node fields that describe the hardware and host rather than cluster state.
 fn mask_machine(node: &mut Value) {
     let Some(status) = node.get_mut("status").and_then(Value::as_object_mut) else { return };
     for own in [
@@ -97,7 +98,7 @@ fn field(key: &str, value: &Value) -> Value {
     }
 }
 
-/// Fields whose every value is chance.
+/// Returns `true` for fields whose value always varies between runs.
 fn hidden(key: &str) -> bool {
     matches!(
         key,
@@ -116,7 +117,7 @@ fn hidden(key: &str) -> bool {
         || key.ends_with("Time")
 }
 
-/// Lists whose order is chance: which pod came first, which manager wrote last.
+/// Returns `true` for lists whose order depends on timing, such as which Pod started first.
 fn unordered(key: &str) -> bool {
     matches!(key, "endpoints" | "addresses" | "notReadyAddresses" | "subsets" | "managedFields")
 }
@@ -136,7 +137,8 @@ struct Scan<'a> {
 
 type Rule = (fn(&str) -> Option<usize>, &'static str);
 
-/// What may start at the start of a word, longest first: how many bytes it takes, and its mask.
+/// The patterns to try at the start of a word, longest first: a matcher that returns the length in
+/// bytes, and the placeholder.
 const RULES: &[Rule] = &[
     (uid, "<uid>"),
     (instant, "<time>"),
@@ -192,7 +194,7 @@ impl Scan<'_> {
     }
 }
 
-/// The length, if a word ends there.
+/// Returns `length` if it falls on a word boundary.
 fn word_end(text: &str, length: usize) -> Option<usize> {
     let next = text.get(length..)?.chars().next();
     (!next.is_some_and(|c| c.is_ascii_alphanumeric())).then_some(length)
@@ -206,7 +208,8 @@ fn digits(text: &str) -> usize {
     run_of(text, |byte| byte.is_ascii_digit())
 }
 
-/// `-x7k2p` at the end of a name. A word of the five letters alone is taken for one too; both sides lose it.
+/// Matches a suffix such as `-x7k2p`. Real five-letter words in that alphabet also match, but on
+/// both sides.
 fn suffix(text: &str) -> Option<usize> {
     let letters = run_of(&text[1..], |byte| SUFFIX_LETTERS.contains(char::from(byte)));
     let length = 1 + SUFFIX_LENGTH;
@@ -234,7 +237,8 @@ fn hex(text: &str) -> Option<usize> {
     (length >= 16).then(|| word_end(text, length)).flatten()
 }
 
-/// `2026-11-22T14:13:05Z`, with or without a fraction, and `Sun, 22 Nov 2026 14:13:05 +0000`.
+/// Matches `2026-11-22T14:13:05Z`, with or without fractional seconds, and `Sun, 22 Nov 2026
+/// 14:13:05 +0000`.
 fn instant(text: &str) -> Option<usize> {
     let shape = |pattern: &str| {
         let part = text.get(..pattern.len())?;
@@ -259,7 +263,7 @@ fn address(text: &str) -> Option<(usize, &'static str)> {
     let parts: Vec<u8> = address.split('.').map_while(|part| part.parse().ok()).collect();
     let mask = match parts[..] {
         [10, 244, _, _] => "<pod address>",
-        // The first 256 addresses are given out on demand only.
+        // The first 256 addresses are assigned only on request, so they aren't random.
         [10, 96, 0, _] => return None,
         [10, 96..=111, ..] => "<cluster address>",
         [127, 0, 0, _] | [172, _, _, _] | [192, 0, 2, _] => "<host address>",
@@ -274,13 +278,13 @@ fn node(text: &str) -> Option<usize> {
     (number > 0).then(|| word_end(text, "node-".len() + number)).flatten()
 }
 
-/// A node port out of the part of the range that is handed out by itself.
+/// Matches a node port in the dynamically allocated range.
 fn node_port(text: &str) -> Option<usize> {
     let port: u32 = text[..digits(text)].parse().ok()?;
     (30_086..32_768).contains(&port).then(|| word_end(text, 5)).flatten()
 }
 
-/// Where the API server listens, recorded and here.
+/// Matches the API server's port in the recording or the replay.
 fn api_port(text: &str) -> Option<usize> {
     ["16443", "6443"]
         .iter()
@@ -293,7 +297,7 @@ fn size(text: &str) -> Option<usize> {
     (number > 4 && text[number..].starts_with(" bytes")).then_some(number + " bytes".len())
 }
 
-/// `200ms`, `3m20s`, `1.5s`.
+/// Matches a duration such as `200ms`, `3m20s` or `1.5s`.
 fn duration(text: &str) -> Option<usize> {
     let mut at = 0;
     loop {

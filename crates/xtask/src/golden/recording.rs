@@ -1,4 +1,4 @@
-//! A recorded run as it lies in its folder.
+//! Reads a recorded run from its directory.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -7,35 +7,35 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-/// One folder: manifests, commands, snapshots and watches.
+/// A recorded run: manifests, commands, snapshots and watches.
 pub struct Recording {
     pub name: String,
     pub manifests: PathBuf,
-    /// The second in which its first node was made.
+    /// When the first Node was created, in seconds.
     pub made: Option<f64>,
-    /// Seconds from then until the start.
+    /// The cluster's age in seconds when the run started.
     pub age: f64,
     pub steps: Vec<Step>,
-    /// Snapshots with the number of steps that came before.
+    /// The snapshots, each with the number of steps before it.
     pub snapshots: Vec<(usize, Snapshot)>,
-    /// Watched kinds by the name of their file, with all states in their order.
+    /// The watch events in order, keyed by the file name of the watched resource.
     pub watches: BTreeMap<String, Vec<Value>>,
 }
 
-/// A command or a bare request, and what it was answered with.
+/// A command or raw HTTP request, with its recorded result.
 pub struct Step {
     /// Seconds since the start.
     pub at: f64,
     pub action: Action,
 }
 
-/// What a step does.
+/// The action of a step.
 pub enum Action {
     Command { line: String, code: i64, stdout: String, stderr: String },
     Request { method: String, path: String, media_type: String, body: String, answer: Value },
 }
 
-/// Three lists taken at the same moment.
+/// The objects, events and cluster-scoped objects at one point in time.
 #[derive(Default)]
 pub struct Snapshot {
     pub name: String,
@@ -44,12 +44,12 @@ pub struct Snapshot {
     pub cluster: Vec<Value>,
 }
 
-/// Taking a snapshot took at least this long, beside a sleep of whole or half seconds.
+/// The minimum time that a snapshot added to the sleep between two steps.
 const SNAPSHOT_SECONDS_MIN: f64 = 0.19;
 /// The recording's sleeps are multiples of this.
 const SLEEP_STEP_SECONDS: f64 = 0.5;
 
-/// Reads a folder.
+/// Reads the recording in `folder`.
 pub fn read(folder: &Path) -> Result<Recording> {
     let steps = read_lines(&folder.join("transcript.jsonl"))?;
     let steps = steps.iter().map(step).collect::<Result<Vec<_>>>()?;
@@ -77,13 +77,13 @@ pub fn read(folder: &Path) -> Result<Recording> {
     Ok(Recording { name, manifests, made, age, steps, snapshots, watches })
 }
 
-/// Whether an object is no part of the system's own namespaces.
+/// Returns `true` unless the object is in a `kube-*` namespace.
 pub fn is_users(object: &Value) -> bool {
     let namespace = object["metadata"]["namespace"].as_str();
     !namespace.is_some_and(|name| name.starts_with("kube-"))
 }
 
-/// The body of an answer: JSON, the objects of a stream, or text.
+/// Parses a response body as JSON, as a stream of JSON objects, or else as text.
 pub fn parsed(text: &str) -> Value {
     if let Ok(object) = serde_json::from_str(text) {
         return object;
@@ -134,8 +134,8 @@ fn snapshot(folder: &Path, name: &str) -> Result<Snapshot> {
     })
 }
 
-/// How many steps came before a snapshot: it lies in the first pause that is longer than a sleep alone and ends
-/// after the latest time in it. `settled` is the last.
+/// Infers how many steps preceded a snapshot. It was taken in the first pause that is longer than a
+/// plain sleep and ends after the snapshot's latest timestamp. `settled` is always last.
 fn place(snapshot: &Snapshot, steps: &[Step], start: f64) -> usize {
     if snapshot.name == "settled" {
         return steps.len();
@@ -152,7 +152,7 @@ fn place(snapshot: &Snapshot, steps: &[Step], start: f64) -> usize {
     pauses.map_or(steps.len(), |before| before + 1)
 }
 
-/// The second in which the first object of the run was made.
+/// Returns when the run created its first object, in seconds.
 fn first_creation(watches: &BTreeMap<String, Vec<Value>>) -> Option<f64> {
     let own = |name: &str| !matches!(name, "kubernetes" | "kube-root-ca.crt" | "default");
     watches
@@ -165,7 +165,7 @@ fn first_creation(watches: &BTreeMap<String, Vec<Value>>) -> Option<f64> {
         .reduce(f64::min)
 }
 
-/// The second in which the first node was made.
+/// Returns when the first Node was created, in seconds.
 fn first_node(snapshots: &[(usize, Snapshot)]) -> Option<f64> {
     let objects = snapshots.iter().flat_map(|(_, shot)| &shot.cluster);
     objects
@@ -183,7 +183,7 @@ fn latest_second(value: &Value) -> Option<f64> {
     }
 }
 
-/// The second of a day and month that a timestamp names; runs do not last over the end of a month.
+/// Converts a timestamp to seconds within its month. No recording spans two months.
 fn second(text: &str) -> Option<f64> {
     let text = text.strip_suffix('Z')?;
     let (date, time) = text.split_once('T')?;
@@ -195,7 +195,9 @@ fn second(text: &str) -> Option<f64> {
 
 fn read_lines(file: &Path) -> Result<Vec<Value>> {
     let text = fs::read_to_string(file).with_context(|| format!("{}", file.display()))?;
-    text.lines().map(|line| serde_json::from_str(line).context("a line is no JSON")).collect()
+    text.lines()
+        .map(|line| serde_json::from_str(line).context("a line is not valid JSON"))
+        .collect()
 }
 
 fn sorted(folder: &Path) -> Result<Vec<PathBuf>> {

@@ -1,4 +1,4 @@
-//! A fresh `orrery serve` for one run, and plain HTTP requests to it.
+//! Starts a fresh `orrery serve` for one run and sends it plain HTTP requests.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
@@ -10,23 +10,24 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-/// How long a cluster may take until its nodes are Ready, in virtual seconds.
+/// The timeout for the nodes to become Ready, in virtual seconds.
 const READY_SECONDS_MAX: f64 = 120.0;
 
-/// The settings of all runs.
+/// Settings shared by all runs.
 pub struct Settings {
     pub binary: PathBuf,
     pub kubectl: String,
     pub port: u16,
     pub speed: f64,
     pub seed: u64,
-    /// The members of etcd.
+    /// The number of etcd members.
     pub etcd: u8,
-    /// What time it is in the cluster when it starts; this machine's time without it.
+    /// The cluster's start time. Defaults to the current time.
     pub start_time: Option<&'static str>,
 }
 
-/// The scenario of a recorded cluster. Its nodes ran no programs: databases came up without a password.
+/// Returns a scenario that matches the recorded cluster. Its nodes ran no real processes, so
+/// databases started without a password.
 fn recorded(nodes: usize) -> String {
     format!(
         "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: recorded, title: Recorded}}\n\
@@ -40,13 +41,13 @@ pub struct Server<'a> {
     pub settings: &'a Settings,
     child: Child,
     started: Instant,
-    /// A folder of its own: the kubeconfig and the manifests.
+    /// A temporary directory for the kubeconfig and the manifests.
     pub dir: PathBuf,
     watches: Vec<(String, Arc<Mutex<Vec<Value>>>)>,
 }
 
 impl Server<'_> {
-    /// Starts a server with so many nodes and waits until all are Ready.
+    /// Starts a server with `nodes` nodes and waits until all are Ready.
     pub fn start<'a>(settings: &'a Settings, nodes: usize, name: &str) -> Result<Server<'a>> {
         let dir = std::env::temp_dir().join(format!("golden-{}-{name}", settings.port));
         std::fs::create_dir_all(&dir)?;
@@ -56,7 +57,7 @@ impl Server<'_> {
         command.args(["--seed", &settings.seed.to_string()]);
         command.args(["--etcd", &settings.etcd.to_string()]);
         command.args(settings.start_time.map(|time| format!("--start-time={time}")));
-        // The recorded nodes pulled every image in this time.
+        // Every image pull took this long in the recordings.
         command.args(["--pull-ms", "200"]);
         let images = dir.join("recorded.yaml");
         std::fs::write(&images, recorded(nodes))?;
@@ -74,7 +75,7 @@ impl Server<'_> {
         Ok(server)
     }
 
-    /// Waits until the cluster has run for so many virtual seconds.
+    /// Waits until the cluster has run for `seconds` of virtual time.
     pub fn wait_for_age(&self, seconds: f64) {
         let ahead = seconds / self.settings.speed - self.started.elapsed().as_secs_f64();
         if ahead > 0.0 {
@@ -93,20 +94,20 @@ impl Server<'_> {
         nodes.iter().filter(is_ready).count()
     }
 
-    /// A request and its answer: `{"code": 404, "body": …}`, the body as JSON where it is some.
+    /// Sends a request and returns `{"code": 404, "body": …}`. The body is parsed if it is JSON.
     pub fn request(&self, method: &str, path: &str, media_type: &str, body: &str) -> Result<Value> {
         let mut stream = self.send(method, path, media_type, body)?;
         let mut answer = Vec::new();
         stream.read_to_end(&mut answer)?;
         let answer = String::from_utf8_lossy(&answer);
-        let (head, body) = answer.split_once("\r\n\r\n").context("an answer without a head")?;
+        let (head, body) = answer.split_once("\r\n\r\n").context("the response has no headers")?;
         let code: u64 = head.split(' ').nth(1).context("no status code")?.parse()?;
         Ok(json!({"code": code, "body": super::recording::parsed(body)}))
     }
 
     fn send(&self, method: &str, path: &str, media_type: &str, body: &str) -> Result<TcpStream> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.settings.port))?;
-        // The old version of HTTP, so that answers come whole and end with the connection.
+        // Use HTTP/1.0, so that the response isn't chunked and ends when the connection closes.
         let mut head = format!("{method} {path} HTTP/1.0\r\nUser-Agent: curl/8.5.0\r\n");
         head += "Accept: */*\r\n";
         if !body.is_empty() {
@@ -116,7 +117,7 @@ impl Server<'_> {
         Ok(stream)
     }
 
-    /// Keeps all changes of a collection from now on.
+    /// Starts recording the watch events of a collection.
     pub fn watch(&mut self, name: &str, path: &str) -> Result<()> {
         let stream = self.send("GET", &format!("{path}?watch=true"), "", "")?;
         let changes = Arc::new(Mutex::new(Vec::new()));
@@ -133,7 +134,7 @@ impl Server<'_> {
         Ok(())
     }
 
-    /// What a watch has brought so far.
+    /// Returns the events that a watch has received so far.
     pub fn watched(&self, name: &str) -> Vec<Value> {
         let found = self.watches.iter().find(|(watch, _)| watch == name);
         found
@@ -141,7 +142,8 @@ impl Server<'_> {
             .unwrap_or_default()
     }
 
-    /// Runs a shell line that calls kubectl, in a folder.
+    /// Runs a shell command that calls kubectl, with `folder` as the working directory. Returns the
+    /// exit code, stdout and stderr.
     pub fn shell(&self, line: &str, folder: &Path) -> Result<(i64, String, String)> {
         let line = match line.strip_prefix("kubectl ") {
             Some(rest) => format!("{} {rest}", self.settings.kubectl),
@@ -152,7 +154,7 @@ impl Server<'_> {
             .current_dir(folder)
             .env("KUBECONFIG", self.dir.join("kubeconfig"))
             .env("HOME", &self.dir)
-            // On by itself from 1.35, as in the terminal.
+            // This is the default from kubectl 1.35 on, and in the simulated kubectl.
             .env("KUBECTL_KYAML", "true")
             .stdin(Stdio::null())
             .output()
@@ -165,7 +167,7 @@ impl Server<'_> {
 
 impl Drop for Server<'_> {
     fn drop(&mut self) {
-        // It may have ended by itself; then there is nothing to stop.
+        // Ignore errors, because the server may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
         let _ = std::fs::remove_dir_all(&self.dir);

@@ -1,4 +1,4 @@
-//! The states that each object went through, recorded and ours.
+//! Compares the sequence of states of each object between a recording and its replay.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,8 @@ use serde_json::Value;
 use super::compare::{Score, differences, name_of};
 use super::mask;
 
-/// Compares the sequences of states object by object. Objects with random names pair up by likeness.
+/// Compares the state sequences object by object. Objects with random names are paired by
+/// similarity.
 pub fn compare(kind: &str, recorded: &[Value], ours: &[Value]) -> Score {
     let mut score = Score::default();
     let (recorded, mut ours) = (sequences(recorded), sequences(ours));
@@ -24,11 +25,11 @@ pub fn compare(kind: &str, recorded: &[Value], ours: &[Value]) -> Score {
                     have.remove(at);
                     score.count(lines.iter().map(|line| format!("{name} {line}")).collect());
                 }
-                None => score.count(vec![format!("{name} never was")]),
+                None => score.count(vec![format!("{name} is missing")]),
             }
         }
         for _ in have {
-            score.count(vec![format!("{name} was once more")]);
+            score.count(vec![format!("{name} has an extra instance")]);
         }
     }
     for name in ours.keys() {
@@ -37,7 +38,7 @@ pub fn compare(kind: &str, recorded: &[Value], ours: &[Value]) -> Score {
     score
 }
 
-/// Objects by masked name, each with its states; equal states that follow each other are one.
+/// Groups each object's states by masked name, collapsing consecutive duplicates.
 fn sequences(changes: &[Value]) -> BTreeMap<String, Vec<Vec<Value>>> {
     let mut by_uid: Vec<(String, String, Vec<Value>)> = Vec::new();
     for change in changes {
@@ -68,18 +69,18 @@ fn state(object: &Value) -> Value {
     masked
 }
 
-/// How many states are equal from the start, and the first that is not.
+/// Returns the length of the common prefix, and the differences in the first state after it.
 fn diverge(recorded: &[Value], ours: &[Value]) -> (usize, Vec<String>) {
     let equal = recorded.iter().zip(ours).take_while(|(want, have)| want == have).count();
     let lines = match (recorded.get(equal), ours.get(equal)) {
         (None, None) => Vec::new(),
         (Some(want), Some(have)) => differences(want, have),
         (Some(want), None) => match equal.checked_sub(1).and_then(|last| recorded.get(last)) {
-            Some(last) => differences(last, want).iter().map(|l| format!("then {l}")).collect(),
-            None => vec!["never was".to_owned()],
+            Some(last) => differences(last, want).iter().map(|l| format!("missing {l}")).collect(),
+            None => vec!["is missing".to_owned()],
         },
         (None, Some(have)) => match equal.checked_sub(1).and_then(|last| ours.get(last)) {
-            Some(last) => differences(last, have).iter().map(|l| format!("more {l}")).collect(),
+            Some(last) => differences(last, have).iter().map(|l| format!("extra {l}")).collect(),
             None => vec!["is not recorded".to_owned()],
         },
     };

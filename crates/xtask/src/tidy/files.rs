@@ -1,18 +1,18 @@
-//! Rules for every tracked file, whatever its language.
+//! Rules for every tracked file, in any language.
 
 use anyhow::Result;
 
 use super::Problem;
 use crate::process;
 
-/// Words that tell of one machine. Written in two halves, so that this file passes too.
+/// Machine-specific path prefixes. Each is split in two so that this file passes the check.
 const MACHINE_PATHS: &[(&str, &str)] =
     &[("/ro", "ot/"), ("/ho", "me/"), ("/wo", "rk/"), ("/tmp/ba", "sh"), ("/Use", "rs/")];
 
-/// The only place that packages come from, as Cargo writes it.
+/// The only allowed package source, as it appears in Cargo.lock.
 const CRATES_IO: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
-/// Paths of all files that are tracked, or would be after `git add`.
+/// Returns the paths of all tracked files, and of untracked files that aren't ignored.
 pub fn tracked() -> Result<Vec<String>> {
     let mut git = process::command("git");
     git.args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
@@ -34,7 +34,7 @@ pub fn check(path: &str, text: &str) -> Vec<Problem> {
 fn line_fault(path: &str, line: &str) -> Option<String> {
     let machine = MACHINE_PATHS.iter().map(|(a, b)| format!("{a}{b}"));
     if let Some(word) = machine.into_iter().find(|word| starts_path(line, word)) {
-        return Some(format!("names `{word}`, a path of one machine"));
+        return Some(format!("contains the machine-specific path `{word}`"));
     }
     let name = path.rsplit('/').next().unwrap_or(path);
     let line = line.trim();
@@ -45,10 +45,11 @@ fn line_fault(path: &str, line: &str) -> Option<String> {
         "config.toml" => line.starts_with("[source.") || line.starts_with("[registries."),
         _ => false,
     };
-    foreign.then(|| "names a host that packages come from".to_owned())
+    foreign.then(|| "hard-codes a package registry; remove it".to_owned())
 }
 
-/// Whether `word` stands in the line as the start of an absolute path, and not inside of a longer one.
+/// Returns `true` if `word` starts an absolute path in the line, rather than continuing a longer
+/// one.
 fn starts_path(line: &str, word: &str) -> bool {
     let before = |at: usize| line[..at].chars().next_back();
     line.match_indices(word)

@@ -1,4 +1,4 @@
-//! Which crate may import which: the layers of the architecture.
+//! Checks that dependencies between crates follow the architecture's layers.
 
 use anyhow::Result;
 use serde_json::Value;
@@ -6,13 +6,13 @@ use serde_json::Value;
 use super::Problem;
 use crate::process;
 
-/// From this layer up a crate may touch the operating system or the browser.
+/// Crates in this layer and above may use the operating system or the browser.
 pub const LAYER_OF_HOSTS: u8 = 7;
 
-/// The parts of Kubernetes that meet through API objects only.
+/// The layer of the Kubernetes components, which communicate only through API objects.
 const LAYER_OF_PARTS: u8 = 4;
 
-/// Every crate and its layer. `base` is below all others of its layer too.
+/// Every crate and its layer. Other crates in layer 0 may also depend on `base`.
 const LAYERS: &[(&str, u8)] = &[
     ("base", 0),
     ("assets", 0),
@@ -51,16 +51,16 @@ const LAYERS: &[(&str, u8)] = &[
     ("xtask", 7),
 ];
 
-/// What the page may import: no Kubernetes logic.
+/// The crates that `web` may depend on. None contains Kubernetes logic.
 const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram", "version"];
 
 /// The only crates that may import `version`, which every source edit recompiles.
 const BINARIES: &[&str] = &["orrery", "web", "worker"];
 
-/// What parts of the cluster never import: they send requests, through `client`.
+/// Crates that components must not depend on. They send requests through `client` instead.
 const HIDDEN_FROM_PARTS: &[&str] = &["apiserver", "etcd"];
 
-/// Crates that bring the machine, its clock or its randomness along.
+/// Third-party crates that access the host, its clock or its random number generator.
 const HOST_ONLY: &[&str] = &[
     "getrandom",
     "gloo-timers",
@@ -74,7 +74,7 @@ const HOST_ONLY: &[&str] = &[
     "web-time",
 ];
 
-/// JSON and YAML appear at the edges.
+/// The JSON and YAML libraries, each with the only crates that may use it.
 const FORMATS: &[(&str, &[&str])] = &[
     ("serde_yaml", &["manifest"]),
     (
@@ -83,12 +83,12 @@ const FORMATS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// The layer of a crate.
+/// Returns the layer of a workspace crate.
 pub fn layer_of(name: &str) -> Option<u8> {
     LAYERS.iter().find(|(known, _)| *known == name).map(|(_, layer)| *layer)
 }
 
-/// Reads `cargo metadata` and checks every edge.
+/// Checks every dependency reported by `cargo metadata`.
 pub fn check() -> Result<Vec<Problem>> {
     let mut cargo = process::cargo(["metadata", "--format-version=1", "--no-deps", "--offline"]);
     let metadata: Value = serde_json::from_str(&process::output(&mut cargo)?)?;
@@ -112,7 +112,8 @@ pub fn check() -> Result<Vec<Problem>> {
     Ok(problems)
 }
 
-/// What is wrong with `name` importing `on`. Tests may use anything lower, hosts' crates included.
+/// Returns why `name` may not depend on `on`, or `None` if it may. Tests may use any lower layer
+/// and any third-party crate.
 fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     let layer = layer_of(name)?;
     let Some(other) = layer_of(on) else {
@@ -120,26 +121,26 @@ fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     };
     let lower = other < layer || (on == "base" && name != "base");
     if name == "web" && !SEEN_BY_WEB.contains(&on) {
-        return Some(format!("imports {on}; the page sees only {}", SEEN_BY_WEB.join(" and ")));
+        return Some(format!("imports {on}; web may only import {}", SEEN_BY_WEB.join(", ")));
     }
     if on == "version" && !BINARIES.contains(&name) {
         return Some("imports version; take the version as an argument instead".to_owned());
     }
     if !lower {
-        return Some(format!("of layer {layer} imports {on} of layer {other}"));
+        return Some(format!("is in layer {layer} but imports {on} from layer {other}"));
     }
     if layer == LAYER_OF_PARTS && !for_tests && HIDDEN_FROM_PARTS.contains(&on) {
-        return Some(format!("imports {on}; parts meet through API objects, by way of client"));
+        return Some(format!("imports {on}; components must use the API through client"));
     }
     None
 }
 
 fn outside_fault(name: &str, layer: u8, on: &str) -> Option<String> {
     if layer < LAYER_OF_HOSTS && HOST_ONLY.contains(&on) {
-        return Some(format!("imports {on}, which belongs to the hosts of layer {LAYER_OF_HOSTS}"));
+        return Some(format!("imports {on}, which is only allowed from layer {LAYER_OF_HOSTS} up"));
     }
     let (_, users) = FORMATS.iter().find(|(format, _)| *format == on)?;
-    let message = format!("imports {on}, which only {} may", users.join(", "));
+    let message = format!("imports {on}, which is only allowed in {}", users.join(", "));
     (!users.contains(&name)).then_some(message)
 }
 

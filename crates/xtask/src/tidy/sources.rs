@@ -1,28 +1,28 @@
-//! Rules for Rust sources: what the model may not touch, and how a file opens.
+//! Rules for Rust source files: required headers, and APIs that simulator crates must not use.
 
 use super::Problem;
 use super::layers::{LAYER_OF_HOSTS, layer_of};
 
-/// Modules of `std` that reach the machine.
+/// Modules of `std` that access the host.
 const HOST_MODULES: &[&str] = &["env", "fs", "net", "process", "thread", "time"];
 
-/// Names that bring the machine's clock, randomness or the order of a randomly seeded map.
+/// Nondeterministic APIs (clocks, randomness, randomly seeded maps), each with what to use instead.
 const HOST_NAMES: &[(&str, &str)] = &[
-    ("SystemTime", "the clock is cx.now"),
-    ("Instant::now", "the clock is cx.now"),
-    ("Utc::now", "the clock is cx.now"),
-    ("Local::now", "the clock is cx.now"),
-    ("getrandom", "chance is base::Rng"),
-    ("thread_rng", "chance is base::Rng"),
-    ("RandomState", "maps are base::HashMap or BTreeMap"),
-    ("collections::HashMap", "maps are base::HashMap or BTreeMap"),
-    ("collections::HashSet", "sets are base::HashSet or BTreeSet"),
+    ("SystemTime", "use cx.now"),
+    ("Instant::now", "use cx.now"),
+    ("Utc::now", "use cx.now"),
+    ("Local::now", "use cx.now"),
+    ("getrandom", "use base::Rng"),
+    ("thread_rng", "use base::Rng"),
+    ("RandomState", "use base::HashMap or BTreeMap"),
+    ("collections::HashMap", "use base::HashMap or BTreeMap"),
+    ("collections::HashSet", "use base::HashSet or BTreeSet"),
 ];
 
-/// Names whose every use adds kilobytes to what the page loads.
+/// APIs that add kilobytes to the download for every use, each with what to use instead.
 const HEAVY_NAMES: &[(&str, &str)] = &[
-    ("collections::BTreeMap", "base::BTreeMap has a tenth of the code"),
-    ("collections::BTreeSet", "base::BTreeSet has a tenth of the code"),
+    ("collections::BTreeMap", "use base::BTreeMap, which generates less code"),
+    ("collections::BTreeSet", "use base::BTreeSet, which generates less code"),
     ("sort()", SORT),
     ("sort_by", SORT),
     ("sort_by_key", SORT),
@@ -31,11 +31,11 @@ const HEAVY_NAMES: &[(&str, &str)] = &[
     ("sort_unstable_by", SORT),
     ("sort_unstable_by_key", SORT),
 ];
-const SORT: &str = "base::sort is compiled once, not once a type";
+const SORT: &str = "use base::sort, which generates less code";
 
 const GENERATED: &str = "// @generated";
 
-/// Checks one source file, given by its path from the root.
+/// Checks one source file. `path` is relative to the repository root.
 pub fn check(path: &str, text: &str) -> Vec<Problem> {
     let mut problems = Vec::new();
     let problem =
@@ -47,10 +47,10 @@ pub fn check(path: &str, text: &str) -> Vec<Problem> {
         first = lines.next().unwrap_or_default();
     }
     if !first.starts_with("//!") {
-        problems.push(problem(1, "opens with no `//!` line that says what the file is".to_owned()));
+        problems.push(problem(1, "must start with a `//!` comment".to_owned()));
     }
     if path.contains("generated") && !marked {
-        problems.push(problem(1, format!("is generated and does not open with `{GENERATED}`")));
+        problems.push(problem(1, format!("is generated, so it must start with `{GENERATED}`")));
     }
     if is_model(path) {
         let code = without_tests(&without_comments_and_strings(text));
@@ -62,7 +62,7 @@ pub fn check(path: &str, text: &str) -> Vec<Problem> {
     problems
 }
 
-/// Whether the file belongs to a crate below the hosts, and is no test.
+/// Returns `true` for non-test files in simulator crates, which are those below the host layer.
 fn is_model(path: &str) -> bool {
     let mut parts = path.split('/');
     let (Some("crates"), Some(name), Some("src")) = (parts.next(), parts.next(), parts.next())
@@ -78,14 +78,17 @@ fn host_uses(path: &str, code: &[char]) -> Vec<(usize, String)> {
     for at in positions(code, "std::") {
         for module in first_segments(&code[at + 5..]) {
             if HOST_MODULES.contains(&module.as_str()) {
-                let hint = if module == "net" { "; addresses are in core::net" } else { "" };
-                found.push((at, format!("uses std::{module}, which belongs to the hosts{hint}")));
+                let hint = if module == "net" { "; use core::net for addresses" } else { "" };
+                found.push((
+                    at,
+                    format!("uses std::{module}, which only host crates may use{hint}"),
+                ));
             }
         }
     }
     let in_base = path.starts_with("crates/base/");
     for (name, instead) in HOST_NAMES.iter().chain(HEAVY_NAMES) {
-        // `base` is where maps and sorts are made.
+        // `base` implements the replacement maps and sorts.
         if in_base && (name.starts_with("collections::") || *instead == SORT) {
             continue;
         }
@@ -98,16 +101,16 @@ fn host_uses(path: &str, code: &[char]) -> Vec<(usize, String)> {
         for name in names {
             let why = match name.as_str() {
                 "HashMap" | "HashSet" => "its order is random",
-                "BTreeMap" | "BTreeSet" => "its code is large",
+                "BTreeMap" | "BTreeSet" => "it generates a lot of code",
                 _ => continue,
             };
-            found.push((at, format!("uses std's {name}; {why}, that of base::{name} is not")));
+            found.push((at, format!("uses std's {name}; {why}, so use base::{name}")));
         }
     }
     found
 }
 
-/// Where `word` stands in the code as a whole word (a `:` may follow).
+/// Returns the offsets where `word` occurs as a whole word (a `:` may follow).
 fn positions(code: &[char], word: &str) -> Vec<usize> {
     let word: Vec<char> = word.chars().collect();
     let is_name = |c: &char| c.is_alphanumeric() || *c == '_';
@@ -122,7 +125,8 @@ fn positions(code: &[char], word: &str) -> Vec<usize> {
         .collect()
 }
 
-/// The first segments of a `use` tree: `a` for `a::b`, `a` and `c` for `{a::{b, x}, c}`.
+/// Returns the first segments of a `use` tree: `a` for `a::b`, and `a` and `c` for `{a::{b, x},
+/// c}`.
 fn first_segments(code: &[char]) -> Vec<String> {
     let name = |from: &[char]| -> String {
         from.iter()
@@ -149,7 +153,7 @@ fn first_segments(code: &[char]) -> Vec<String> {
     names
 }
 
-/// The text with comments, strings and character literals turned to blanks; lines stay where they are.
+/// Replaces comments, strings and character literals with spaces, preserving line numbers.
 fn without_comments_and_strings(text: &str) -> Vec<char> {
     let mut code: Vec<char> = text.chars().collect();
     let mut at = 0;
@@ -179,7 +183,7 @@ fn starts_name(code: &[char], at: usize) -> bool {
     at == 0 || !(code[at - 1].is_alphanumeric() || code[at - 1] == '_')
 }
 
-/// For a raw string that starts at `at`: the place of its quote and the number of `#` before it.
+/// If a raw string starts at `at`, returns the offset of its opening quote and its number of `#`.
 fn raw_hashes(code: &[char], at: usize) -> Option<(usize, usize)> {
     let r = if code[at] == 'r' { at } else { at + 1 };
     if code.get(r) != Some(&'r') {
@@ -218,7 +222,7 @@ fn end_of_quoted(code: &[char], start: usize, quote: char) -> usize {
     at + 1
 }
 
-/// The code with every item under `#[cfg(test)]` turned to blanks.
+/// Replaces every `#[cfg(test)]` item with spaces.
 fn without_tests(code: &[char]) -> Vec<char> {
     let mut code = code.to_vec();
     let attribute: Vec<char> = "#[cfg(test)]".chars().collect();
@@ -246,7 +250,7 @@ fn without_tests(code: &[char]) -> Vec<char> {
 #[cfg(test)]
 mod tests {
 
-    /// `want` holds the line of each problem.
+    /// Checks that `source` has problems on exactly the lines in `want`.
     fn check(source: &str, want: &[usize]) {
         check_at("crates/sim/src/queue.rs", &format!("//! Queue.\n{source}"), want);
     }
