@@ -578,13 +578,13 @@ fn crash_reports_from_lessons_and_links_replay_natively() {
 
 #[test]
 fn a_lesson_detects_an_etcd_partition_without_a_write() {
-    let mut page = Page::open(Start::Share("#lesson/etcd-members/4".into()));
-    page.until("the step", |page| page.lesson.as_ref().is_some_and(|lesson| lesson.at == 3));
+    let mut page = Page::open(Start::Share("#lesson/etcd-members/5".into()));
+    page.until("the step", |page| page.lesson.as_ref().is_some_and(|lesson| lesson.at == 4));
     page.send(Command::Clock(Clock::Play));
     for member in ["node/etcd-2", "node/etcd-3"] {
         page.send(Command::Fault(Fault::CutLink("part/kube-apiserver".into(), member.into())));
     }
-    let done = |page: &Page| page.lesson.as_ref().unwrap().steps[3].checks[0].done;
+    let done = |page: &Page| page.lesson.as_ref().unwrap().steps[4].checks[0].done;
     assert!(!done(&page));
     page.pass(10_000.0);
     assert!(done(&page));
