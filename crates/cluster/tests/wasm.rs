@@ -1,4 +1,5 @@
-//! The same run natively and in wasm (`cargo xtask test --only wasm`): one seed, the same writes at the same times.
+//! Checks that a seed gives the same writes at the same times natively and in wasm (`cargo xtask
+//! test --only wasm`).
 
 #![allow(unsafe_code)]
 
@@ -9,10 +10,10 @@ mod runs;
 
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// The trace of the run below, on every machine.
+/// The expected trace hash of the run below, on every platform.
 ///
-/// It changes with any change of behaviour, down to a message or the order of two writes. That is
-/// fine if the change was meant: write down the new value, which must come out natively and in wasm.
+/// Any change in behavior changes it, even a reworded message or two reordered writes. If the
+/// change is intended, update the value. It must be the same natively and in wasm.
 const TRACE: u64 = 0xc392_25d6_1466_f354;
 
 #[wasm_bindgen_test(unsupported = test)]

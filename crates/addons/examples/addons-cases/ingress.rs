@@ -1,4 +1,4 @@
-//! Scenarios of Ingress conformance: requests and which Service answers them.
+//! Ingress conformance scenarios: requests, and the Service that should receive each.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Whole clusters on the machines of a provider.
+//! Tests of whole clusters on a simulated cloud provider.
 
 use api::Kind as _;
 use api::core::v1::{Event, Node, Pod, Service};
@@ -7,7 +7,7 @@ use base::Duration;
 use cluster::{Cluster, Command, Config, Fault, Provider, read_log, write_log};
 use network::What;
 
-/// Two replicas, and a Service before them that the world can reach. `POLICY` and `CPU` are filled in.
+/// A two-replica Deployment behind a LoadBalancer Service. `POLICY` and `CPU` are placeholders.
 const WEB: &str = "
 apiVersion: apps/v1
 kind: Deployment
@@ -45,7 +45,7 @@ fn start(provider: Provider) -> Cluster {
     cluster
 }
 
-/// The same with the web behind its load balancer, which works.
+/// Starts a cluster, applies [`WEB`] and waits for its load balancer.
 fn served(provider: Provider, policy: &str) -> Cluster {
     let mut cluster = start(provider);
     let text = WEB.replace("POLICY", policy).replace("CPU", "100m");
@@ -70,7 +70,7 @@ fn taints(cluster: &Cluster, name: &str) -> String {
     node.spec.taints.iter().map(|taint| format!("{} ", taint.key)).collect()
 }
 
-/// Where the Service is reached.
+/// Returns the Service's external hostname or IP address.
 fn address(cluster: &Cluster) -> String {
     let object = cluster.server().get(Service::INFO, "default", "web").expect("it is there");
     let service = object.get::<Service>().expect("it is a Service");
@@ -85,7 +85,8 @@ fn said(cluster: &Cluster, reason: &str) -> Vec<String> {
     about.map(|event| event.message.to_string()).collect()
 }
 
-/// Asks from outside: the answer's status, and the node that the load balancer chose.
+/// Sends a request from outside the cluster. Returns the status code and the node that the load
+/// balancer chose.
 fn ask(cluster: &mut Cluster) -> (Option<u16>, String) {
     let url = format!("http://{}/", address(cluster));
     let trace = cluster.curl("", &url).expect("it is a URL");
@@ -222,7 +223,7 @@ fn while_the_cloud_does_not_answer_a_service_waits_and_is_told_why() {
     assert_eq!(ask(&mut cluster).0, Some(200));
 }
 
-/// A claim of so many GiB, and a pod that uses it.
+/// A PVC with a placeholder for its size, and a Pod that mounts it.
 const DATABASE: &str = "
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -255,7 +256,7 @@ fn with_database(provider: Provider, gib: &str) -> Cluster {
     cluster
 }
 
-/// Size, zone and machine of the only disk.
+/// Describes the size, zone and VM of the only cloud disk.
 fn disk(cluster: &Cluster) -> String {
     let cloud = cluster.cloud().expect("there is one");
     let disks: Vec<String> = cloud
@@ -304,14 +305,15 @@ fn a_claim_beyond_the_providers_limits_is_told_so() {
     );
 }
 
-/// Pods that three nodes of four cores do not hold.
+/// Starts a cluster with more Pods than fit on its three four-core nodes.
 fn crowded() -> Cluster {
     let mut cluster = start(Provider::Aws);
     let text = WEB.replace("POLICY", "Cluster").replace("CPU", "3");
     cluster.command(Command::Apply(text.into()));
     cluster.command(Command::Terminal("kubectl scale deployment web --replicas=3".into()));
     cluster.run_for(Duration::mins(1));
-    // The youngest pod is the first that a shrinking set gives up.
+    // Add the fourth Pod later, because a ReplicaSet deletes its newest Pod first when it scales
+    // down.
     cluster.command(Command::Terminal("kubectl scale deployment web --replicas=4".into()));
     cluster.run_for(Duration::mins(4));
     cluster

@@ -1,4 +1,4 @@
-//! The health of the control plane, as kubectl tells it.
+//! Tests of control plane health as kubectl reports it.
 
 use base::Duration;
 use cluster::{Cluster, Command, ComponentKind, Config, Fault};

@@ -1,4 +1,4 @@
-//! Objects of custom kinds in a whole cluster: they go with their namespace, their owners and their definition.
+//! Tests that custom resources are deleted along with their namespace, owner or CRD.
 
 use base::Duration;
 use cluster::{Cluster, Command, ComponentKind, Config, Fault};
@@ -21,7 +21,7 @@ spec:
 struct World(Cluster);
 
 impl World {
-    /// A cluster in which fleets are served, with a namespace `blue`.
+    /// Creates a cluster with the Fleet CRD and the namespace `blue`.
     fn new() -> World {
         let mut cluster = Cluster::new(Config { nodes: 1, ..Config::default() });
         cluster.run_for(Duration::secs(5));
@@ -36,7 +36,7 @@ impl World {
         self.0.run_for(Duration::secs(2));
     }
 
-    /// Makes an object; its uid.
+    /// Creates an object and returns its UID.
     fn make(&mut self, kind: &str, name: &str, more: &str) -> String {
         let version = if kind == "Fleet" { "example.com/v1" } else { "v1" };
         let manifest = format!(
@@ -47,7 +47,7 @@ impl World {
         self.type_in(&line, 1).trim_end().to_string()
     }
 
-    /// What a command prints, once so many seconds have passed.
+    /// Runs a command and returns its output after `seconds`.
     fn type_in(&mut self, line: &str, seconds: i64) -> String {
         self.0.take_printed();
         self.0.command(Command::Terminal(line.into()));
@@ -55,7 +55,7 @@ impl World {
         self.0.take_printed().iter().map(|printed| printed.text.to_string()).collect()
     }
 
-    /// Which fleets and ConfigMaps there are in the namespace.
+    /// Asserts which Fleets and ConfigMaps exist in the namespace.
     fn check(&mut self, expect: &str) {
         let left = self.type_in("kubectl get fleets,configmaps -n blue -o name", 1);
         let left = left.lines().filter(|line| !line.contains("kube-root-ca"));

@@ -1,4 +1,4 @@
-//! Two replicas of the control plane: one leads, the other stands by.
+//! Tests of leader election between two control plane replicas.
 
 use api::Kind as _;
 use api::coordination::v1::Lease;
@@ -14,7 +14,7 @@ fn two() -> Cluster {
     cluster
 }
 
-/// The machine of the leader, and how often the lead has changed.
+/// Returns the leader's host and the number of leader transitions.
 fn leader(cluster: &Cluster, part: ComponentKind) -> (Str, i32) {
     let object = cluster.server().get(Lease::INFO, "kube-system", part.as_str());
     let object = object.expect("there is a lease");
@@ -75,7 +75,7 @@ fn a_leader_that_cannot_renew_ends_and_starts_anew() {
     assert_eq!(pods(&mut cluster, "web"), 2);
 }
 
-/// Whether the other replica leads so long after the leader was shut down.
+/// Returns whether the other replica has become the leader `span` after the leader shuts down.
 fn is_followed(part: ComponentKind, span: Duration) -> bool {
     let mut cluster = two();
     let (first, _) = leader(&cluster, part);

@@ -1,4 +1,4 @@
-//! Several members of etcd behind the API server.
+//! Tests of the API server with a multi-member etcd.
 
 use apiserver::http::HttpRequest;
 use base::{Duration, Str};
@@ -16,7 +16,7 @@ fn unplug(cluster: &mut Cluster, members: &[u8]) {
     }
 }
 
-/// The code and the body of an answer to somebody outside, and how long it took.
+/// Sends an external request and returns its status code, body and latency.
 fn ask(cluster: &mut Cluster, request: HttpRequest) -> (u16, String, Duration) {
     let before = cluster.now();
     let HttpAnswer::Response(response) = cluster.http(request) else { panic!("it is no watch") };

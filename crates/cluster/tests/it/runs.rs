@@ -1,9 +1,9 @@
-//! Runs that the tests of this folder compare.
+//! Shared runs for the determinism tests.
 
 use base::Duration;
 use cluster::{Cluster, Command, Config, Fault};
 
-/// Three replicas and the Service before them.
+/// A three-replica Deployment and its Service.
 const WEB: &str = "
 apiVersion: apps/v1
 kind: Deployment
@@ -31,17 +31,17 @@ spec:
   - port: 80
 ";
 
-/// A cluster of three nodes in which a Deployment has come up behind a Service.
+/// Creates a three-node cluster with a running Deployment behind a Service.
 pub fn served(seed: u64) -> Cluster {
     let mut cluster = Cluster::new(Config { seed, ..Config::default() });
-    // The nodes are there first, so that each gets a pod.
+    // Let the nodes register first, so that each gets a Pod.
     cluster.run_for(Duration::secs(10));
     cluster.command(Command::Apply(WEB.into()));
     cluster.run_for(Duration::secs(60));
     cluster
 }
 
-/// The rest of the story: a node loses power, and for six minutes nobody helps.
+/// Powers off a node and runs for six minutes.
 pub fn lose_a_node(cluster: &mut Cluster) {
     cluster.command(Command::Fault(Fault::NodeOff("node-2".into())));
     cluster.run_for(Duration::secs(360));

@@ -1,4 +1,5 @@
-//! A volume's life in a whole cluster: made, attached, used, grown, and gone.
+//! Tests of the volume lifecycle in a whole cluster: provisioning, attaching, mounting, expanding
+//! and deleting.
 
 use base::Duration;
 use cluster::{Cluster, Command, Config};
@@ -46,7 +47,7 @@ impl World {
         World(cluster)
     }
 
-    /// What a command prints, once so many seconds have passed.
+    /// Runs a command and returns its output after `seconds`.
     fn type_in(&mut self, line: &str, seconds: i64) -> String {
         self.0.take_printed();
         self.0.command(Command::Terminal(line.into()));

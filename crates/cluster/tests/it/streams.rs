@@ -1,4 +1,4 @@
-//! Streams into containers: what a client types there, and that a replay types it again.
+//! Tests of streams into containers, including replay of the client's input.
 
 use apiserver::http::HttpRequest;
 use base::Duration;
@@ -26,7 +26,7 @@ fn open(cluster: &mut Cluster, query: &str) -> Result<StreamId, u16> {
     cluster.open_stream(&request).map_err(|response| response.code)
 }
 
-/// What a stream says within a second.
+/// Returns a stream's output over the next second.
 fn said(cluster: &mut Cluster, id: StreamId) -> String {
     cluster.run_for(Duration::secs(1));
     let parts = cluster.take_stream(id);

@@ -1,4 +1,5 @@
-//! Runs repeat: the same configuration, seed and commands make the same writes at the same times.
+//! Tests of determinism: the same configuration, seed and commands give the same writes at the same
+//! times.
 
 use crate::runs;
 
@@ -11,7 +12,7 @@ fn whole(seed: u64) -> Cluster {
     cluster
 }
 
-/// A short run in which chance plays a part.
+/// Returns a short run that depends on the seed.
 fn short(seed: u64) -> Cluster {
     let mut cluster = Cluster::new(Config { seed, ..Config::default() });
     cluster.command(Command::Terminal("kubectl create deployment web --image=nginx".into()));

@@ -1,4 +1,4 @@
-//! Requests over the network of a whole cluster, as `orrery trace` and the benchmarks make them.
+//! Tests of requests over the cluster network, as `orrery trace` and the benchmarks send them.
 
 use api::Json;
 use base::Duration;
@@ -89,7 +89,8 @@ fn every_request_of_a_batch_is_answered() {
     assert!(tally.answered > 0 && tally.failed == 0 && traffic.traced(), "{tally:?}");
 }
 
-/// Sends 100 requests at once after more was applied: how many were answered, and the lines in each server's log.
+/// Applies `more` and sends a batch of 100 requests. Returns the number of responses and each
+/// server's number of log lines.
 fn batch(more: &str) -> (u64, Vec<usize>) {
     let mut cluster = cluster();
     cluster.apply_start(more).unwrap();

@@ -1,4 +1,4 @@
-//! Requests that are only thought of come to what real ones come to, and leave no trace.
+//! Tests that dry-run requests have the same outcome as real ones, with no side effects.
 
 use base::Duration;
 use cluster::{Cluster, Command, Config};

@@ -1,7 +1,8 @@
-//! What a settled pod costs in memory, with all that the parts of the cluster keep of it.
+//! Measures the memory per running Pod, including the state that every component keeps for it.
 //!
-//! On wasm32 alone, where pointers take four bytes (`cargo xtask test --only wasm`); the budget is 4 KB. What is over it are
-//! mostly the memories of events: counts for repeats, groups of similar ones, budgets.
+//! Runs only on wasm32, where pointers take four bytes (`cargo xtask test --only wasm`). The budget
+//! is 4 KB. The excess is mostly event recorder state for deduplication, aggregation and rate
+//! limiting.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -10,21 +11,21 @@ use base::Duration;
 use cluster::bench::{Scale, fill};
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// Counts the bytes that are in use.
+/// An allocator that counts the bytes in use.
 struct Counting;
 
 static USED: AtomicUsize = AtomicUsize::new(0);
 
-// SAFETY: every call goes to the system's allocator unchanged; only a counter is kept beside it.
+// SAFETY: every call is forwarded unchanged to the system allocator. This only adds a counter.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         USED.fetch_add(layout.size(), Ordering::Relaxed);
-        // SAFETY: the caller's promises are passed on.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
     unsafe fn dealloc(&self, at: *mut u8, layout: Layout) {
         USED.fetch_sub(layout.size(), Ordering::Relaxed);
-        // SAFETY: the caller's promises are passed on.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
         unsafe { System.dealloc(at, layout) }
     }
 }
@@ -33,13 +34,13 @@ unsafe impl GlobalAlloc for Counting {
 static ALLOCATOR: Counting = Counting;
 
 const NODES: usize = 40;
-/// The budget is missed as yet; this may only be lowered.
+/// The current limit, which is still over the budget. Only ever lower it.
 const BYTES_MAX: usize = 5_100;
-/// More than the parts keep a history of.
+/// Enough Pods to fill the components' bounded histories.
 const FEW: usize = 1_100;
 const MANY: usize = 2_100;
 
-/// Bytes in use once so many pods run and their events are forgotten.
+/// Returns the bytes in use once `pods` Pods are running and their Events have expired.
 fn settled(pods: usize) -> usize {
     let before = USED.load(Ordering::Relaxed);
     let mut bench = Scale::new(NODES, pods, 1);

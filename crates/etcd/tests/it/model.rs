@@ -160,7 +160,7 @@ impl Model {
     }
 }
 
-/// The system under test and the reference model. `watches` holds the events that the model
+/// The system under test and the reference model. `watches` holds the events that the latter
 /// expects.
 #[derive(Clone)]
 struct Pair {
