@@ -356,13 +356,13 @@ mod tests {
     }
 
     #[test]
-    fn what_never_comes_is_given_up() {
+    fn impossible_schedules_have_no_next_time() {
         let never = Schedule::parse("59 23 31 2 *").expect("it is a schedule");
         assert_eq!(never.next(Instant::START), None);
     }
 
     #[test]
-    fn a_span_counts_from_whole_seconds() {
+    fn intervals_start_from_whole_seconds() {
         let every = Schedule::parse("@every 1h30m").expect("it is a schedule");
         let at = Instant::START + Duration::millis(300);
         assert_eq!(every.next(at), Some(Instant::START + Duration::mins(90)));
@@ -376,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn spans_that_go_cannot_read_are_refused() {
+    fn rejects_invalid_go_durations() {
         let error = Schedule::parse("@every soon").expect_err("it is no span");
         let why = "time: invalid duration \"soon\"";
         assert_eq!(error.0, format!("failed to parse duration @every soon: {why}"));

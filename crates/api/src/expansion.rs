@@ -62,14 +62,14 @@ mod tests {
     }
 
     #[test]
-    fn two_dollars_are_one() {
+    fn a_double_dollar_is_an_escape() {
         check("$$(HOST)", "$(HOST)");
         check("$$$(HOST)", "$web");
         check("$$HOST", "$HOST");
     }
 
     #[test]
-    fn what_is_no_reference_stays() {
+    fn non_references_are_unchanged() {
         check("$HOST ${HOST} $", "$HOST ${HOST} $");
         check("$(HOST", "$(HOST");
         check("$(A$(HOST)", "$(A$(HOST)");
@@ -83,7 +83,7 @@ mod tests {
         }
 
         #[test]
-        fn no_text_makes_it_panic(text in "[$()a\u{e9}]{0,40}") {
+        fn never_panics_on_any_text(text in "[$()a\u{e9}]{0,40}") {
             expand(&text, |_| None);
         }
     }

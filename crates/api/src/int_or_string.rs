@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_errors() {
+    fn other_strings_are_errors() {
         let start = "invalid value for IntOrString: ";
         let error = format!("{start}invalid type: string is not a percentage");
         check("http", 10, &error, &error);
@@ -201,7 +201,7 @@ mod tests {
         }
 
         #[test]
-        fn no_text_makes_it_panic(text in ".{0,12}") {
+        fn never_panics_on_any_text(text in ".{0,12}") {
             let _ = IntOrString::parse(&text).scaled(3, true);
         }
     }

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn one_term_with_all_its_rules_must_hold() {
+    fn terms_are_ored_and_their_requirements_anded() {
         let rule = |rule: &str| required(&format!(r#""matchExpressions": [{{{rule}}}]"#));
         check(&rule(r#""key": "disk", "operator": "In", "values": ["ssd", "nvme"]"#), true);
         check(&rule(r#""key": "disk", "operator": "NotIn", "values": ["ssd"]"#), false);
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn the_node_may_be_meant_by_name() {
+    fn a_node_can_be_matched_by_name() {
         let name = |name: &str| {
             required(&format!(
                 r#""matchFields": [{{"key": "metadata.name", "operator": "In", "values": ["{name}"]}}]"#

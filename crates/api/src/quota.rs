@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_uses_what_its_containers_ask_for_together_and_what_running_it_takes() {
+    fn pod_usage_is_container_requests_plus_overhead() {
         let spec = r#"{"overhead": {"cpu": "10m", "memory": "1Mi"}, "containers": [
             {"name": "a", "resources": {"requests": {"cpu": "100m"}, "limits": {"cpu": "1"}}},
             {"name": "b", "resources": {"requests": {"cpu": "200m"}}}]}"#;
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn best_effort_is_what_asks_for_nothing_even_in_words() {
+    fn best_effort_scope_handles_explicit_zero_requests() {
         let quota = |scope: &str| {
             let mut quota = ResourceQuota::default();
             std::sync::Arc::make_mut(&mut quota.spec).scopes.push(scope.into());

@@ -415,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn offsets_become_utc_and_fractions_vanish() {
+    fn converts_to_utc_and_drops_fractions() {
         check("2026-02-28T23:59:59Z", "2026-02-28T23:59:59Z");
         check("2024-02-29T01:30:00+02:00", "2024-02-28T23:30:00Z");
         check("2024-02-29T01:30:00.999-00:30", "2024-02-29T02:00:00Z");
@@ -424,7 +424,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_read_as_in_go() {
+    fn error_messages_match_go() {
         let as_layout = |text: &str, rest: &str, element: &str| {
             let layout = "2006-01-02T15:04:05Z07:00";
             let start = format!("parsing time \"{text}\" as \"{layout}\"");
@@ -467,7 +467,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_written_reads_back(micros in -62_167_219_200_000_000i64..253_402_300_800_000_000) {
+        fn formatting_and_parsing_round_trip(micros in -62_167_219_200_000_000i64..253_402_300_800_000_000) {
             let at = MicroTime::from(Instant(micros));
             prop_assert_eq!(MicroTime::parse(&at.to_string()).unwrap(), at);
             let at = Time::from(Instant(micros));
@@ -485,7 +485,7 @@ mod tests {
         }
 
         #[test]
-        fn no_text_makes_it_panic(text in ".{0,40}", cut in 0usize..30) {
+        fn never_panics_on_any_text(text in ".{0,40}", cut in 0usize..30) {
             let _ = Time::parse(&text);
             let mixed = format!("{}{text}", &"2026-01-02T03:04:05.123456Z"[..cut.min(27)]);
             let _ = Time::parse(&mixed);

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_names_of_one_prefix_do_not_depend_on_others() {
+    fn generated_names_are_independent_per_prefix() {
         let (mut alone, mut among) = (Names::new(1), Names::new(1));
         let mut seen = Vec::new();
         for _ in 0..100 {

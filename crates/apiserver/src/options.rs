@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_is_a_block_of_ipv4_with_room_for_dns() {
+    fn a_range_must_be_an_ipv4_cidr_that_fits_the_dns_address() {
         let shown = |text: &str| ServiceRange::parse(text).map(|range| range.to_string());
         assert_eq!(shown("10.96.0.0/12").as_deref(), Some("10.96.0.0/12"));
         assert_eq!(shown("192.168.7.9/28").as_deref(), Some("192.168.7.0/28"));
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sixteenth_is_left_for_addresses_that_are_asked_for() {
+    fn a_sixteenth_is_reserved_for_static_addresses() {
         let band = |text: &str| ServiceRange::parse(text).map(ServiceRange::static_band);
         assert_eq!(band("10.96.0.0/12"), Some(256));
         assert_eq!(band("10.0.0.0/24"), Some(16));

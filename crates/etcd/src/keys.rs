@@ -100,20 +100,20 @@ mod tests {
     }
 
     #[test]
-    fn a_prefix_ends_where_its_last_character_is_raised() {
+    fn prefix_end_increments_the_last_character() {
         check("/registry/pods/", Some("/registry/pods0"));
         check("a", Some("b"));
     }
 
     #[test]
-    fn characters_that_cannot_be_raised_are_dropped() {
+    fn prefix_end_drops_maximal_characters() {
         check("a\u{10ffff}", Some("b"));
         check("\u{10ffff}", None);
         check("", None);
     }
 
     #[test]
-    fn the_gap_of_the_surrogates_is_skipped() {
+    fn prefix_end_skips_surrogates() {
         check("\u{d7ff}", Some("\u{e000}"));
     }
 

@@ -462,12 +462,12 @@ mod tests {
     }
 
     #[test]
-    fn compaction_removes_deleted_keys_and_spares_those_created_anew() {
+    fn compaction_removes_deleted_keys_but_not_recreated_ones() {
         check(&["a", "b", "c"], 6, 1);
     }
 
     #[test]
-    fn a_deletion_at_the_compacted_revision_stays() {
+    fn compaction_keeps_a_delete_at_its_revision() {
         check(&["a", "b", "c"], 5, 3);
     }
 }

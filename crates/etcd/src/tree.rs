@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_is_not_touched_by_later_writes() {
+    fn clones_are_unaffected_by_later_writes() {
         let (mut tree, mut model) = (Tree::default(), BTreeMap::new());
         for number in 0..1_000 {
             let key = Str::from(format!("{number:04}"));

@@ -379,7 +379,7 @@ mod tests {
     }
 
     #[test]
-    fn closing_watches_leaves_no_trace() {
+    fn canceling_watches_removes_their_segments() {
         check("a b ab a -a -ab -b -a", 0);
         check("a -a abc ab -abc -ab", 0);
     }

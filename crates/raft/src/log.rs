@@ -130,30 +130,30 @@ mod tests {
 
     /// Appends entries with the `offered` terms after `after`, and checks the log's resulting
     /// terms.
-    fn check(own: &[u64], after: (u64, u64), offered: &[u64], want: Option<&[u64]>) {
-        let mut log = log(own);
+    fn check(initial: &[u64], after: (u64, u64), offered: &[u64], want: Option<&[u64]>) {
+        let mut log = log(initial);
         let offered = self::log(offered);
         let accepted =
             log.accept(Mark { index: after.0, term: after.1 }, &offered.from(1, usize::MAX));
         assert_eq!(accepted.is_some(), want.is_some());
         let terms: Vec<u64> = log.entries.iter().map(|entry| entry.term).collect();
-        assert_eq!(terms, want.unwrap_or(own));
+        assert_eq!(terms, want.unwrap_or(initial));
     }
 
     #[test]
-    fn entries_that_differ_are_replaced_with_all_behind_them() {
+    fn a_conflict_truncates_the_rest_of_the_log() {
         check(&[1, 1, 2, 2], (2, 1), &[3], Some(&[1, 1, 3]));
         check(&[1, 1], (2, 1), &[3, 3], Some(&[1, 1, 3, 3]));
     }
 
     #[test]
-    fn a_late_message_takes_nothing_away() {
+    fn a_stale_append_does_not_truncate() {
         check(&[1, 1, 1], (1, 1), &[1], Some(&[1, 1, 1]));
         check(&[1, 1, 1], (0, 0), &[], Some(&[1, 1, 1]));
     }
 
     #[test]
-    fn what_does_not_follow_is_refused() {
+    fn an_append_after_a_mismatch_is_rejected() {
         check(&[1, 1], (2, 2), &[2], None);
         check(&[1, 1], (3, 1), &[1], None);
     }
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_leaves_some_entries_for_those_who_are_a_little_behind() {
+    fn compaction_retains_entries_for_slow_followers() {
         let mut log = log(&[1, 1, 2, 2, 3]);
         log.commit(4);
         log.compact(4, 7, 1);

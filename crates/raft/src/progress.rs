@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stream_stops_when_too_much_is_under_way() {
+    fn streaming_pauses_at_the_in_flight_limit() {
         let mut progress = Progress::new(2, 0);
         progress.begin(Sending::Streaming);
         progress.sent(3, 0, 2);
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_goes_back_to_the_hint_but_not_behind_what_matched() {
+    fn rejection_backs_up_to_the_hint_but_not_past_the_match_index() {
         let mut progress = Progress::new(2, 9);
         assert!(progress.refuses(9, 4));
         assert_eq!(progress.next, 5);

@@ -20,7 +20,7 @@ fn run(seed: u64) {
 }
 
 #[test]
-fn members_never_contradict_each_other_and_agree_once_all_is_mended() {
+fn members_stay_consistent_under_faults_and_converge_afterward() {
     if let Ok(seed) = std::env::var("SEED") {
         return run(seed.parse().expect("a number"));
     }

@@ -143,7 +143,7 @@ impl<'a> Binary<'a> {
     }
 
     /// Returns the indices of the functions that are defined rather than imported.
-    pub fn own(&self) -> std::ops::Range<u32> {
+    pub fn defined(&self) -> std::ops::Range<u32> {
         self.imported..self.types.len() as u32
     }
 

@@ -51,7 +51,7 @@ impl Reencode for Marked<'_> {
         section: ExportSectionReader<'_>,
     ) -> Outcome {
         utils::parse_export_section(self, exports, section)?;
-        for function in self.binary.own() {
+        for function in self.binary.defined() {
             exports.export(&format!("called {function}"), ExportKind::Global, self.mark(function));
         }
         Ok(())

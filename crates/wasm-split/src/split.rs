@@ -68,9 +68,9 @@ impl<'a> Cut<'a> {
             }
         }
         let (mut placed, mut shared) = (BTreeSet::new(), BTreeSet::new());
-        for own in all.clone() {
-            for other in calls[own as usize].keys() {
-                match (first[own as usize], first[*other as usize]) {
+        for caller in all.clone() {
+            for other in calls[caller as usize].keys() {
+                match (first[caller as usize], first[*other as usize]) {
                     (true, false) if !places.contains_key(other) => drop(placed.insert(*other)),
                     (false, true) => drop(shared.insert(*other)),
                     _ => {}
@@ -82,13 +82,13 @@ impl<'a> Cut<'a> {
         ensure!(!grows, "a growable function table is not supported");
         places.extend(placed.iter().copied().zip(table.initial as u32..));
 
-        let own =
-            |half| binary.own().filter(|one| first[*one as usize] == half).collect::<Vec<_>>();
+        let defined_in =
+            |half| binary.defined().filter(|one| first[*one as usize] == half).collect::<Vec<_>>();
         // In slot order, so that names and indices ascend together, which compresses well.
         let mut late: Vec<u32> = places.keys().copied().collect();
         late.sort_unstable_by_key(|function| places[function]);
-        let in_first = (0..binary.imported).chain(late.iter().copied()).chain(own(true));
-        let in_rest = shared.iter().copied().chain(own(false));
+        let in_first = (0..binary.imported).chain(late.iter().copied()).chain(defined_in(true));
+        let in_rest = shared.iter().copied().chain(defined_in(false));
         let numbers = [in_first.zip(0..).collect(), in_rest.zip(0..).collect()];
         let (placed, shared) = (placed.into_iter().collect(), shared.into_iter().collect());
         Ok(Self { binary, places, late, placed, shared, numbers, first })
@@ -121,7 +121,7 @@ fn first(binary: &Binary, calls: &[BTreeMap<u32, usize>], called: &BTreeSet<u32>
     for (_, calls) in first.iter().zip(calls).filter(|(first, _)| **first) {
         calls.iter().for_each(|(other, said)| times[*other as usize] += said);
     }
-    for (function, body) in binary.own().zip(&binary.bodies) {
+    for (function, body) in binary.defined().zip(&binary.bodies) {
         let times = times[function as usize];
         let far = times * CALL_BYTES + PLACE_BYTES;
         first[function as usize] |= times > 0 && body.range().len() <= far;
@@ -224,7 +224,7 @@ impl Reencode for Half<'_> {
         functions: &mut FunctionSection,
         _: FunctionSectionReader<'_>,
     ) -> Outcome {
-        for function in self.cut.binary.own().filter(|function| self.has(*function)) {
+        for function in self.cut.binary.defined().filter(|function| self.has(*function)) {
             functions.function(self.cut.binary.types[function as usize]);
         }
         Ok(())
@@ -328,8 +328,8 @@ impl Reencode for Half<'_> {
 
     fn parse_code_section(&mut self, code: &mut CodeSection, _: CodeSectionReader<'_>) -> Outcome {
         let binary = self.cut.binary;
-        for (own, body) in binary.own().zip(&binary.bodies) {
-            if !self.has(own) {
+        for (caller, body) in binary.defined().zip(&binary.bodies) {
+            if !self.has(caller) {
                 continue;
             }
             let mut function = self.new_function_with_parsed_locals(body)?;
@@ -429,7 +429,7 @@ mod tests {
     }
 
     #[test]
-    fn both_halves_are_valid_and_every_function_is_in_one() {
+    fn both_modules_are_valid_and_partition_the_functions() {
         for called in [
             vec![],
             vec![MAIN],
@@ -450,7 +450,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_called_at_once_stays_and_what_is_smaller_than_its_place() {
+    fn startup_and_tiny_functions_stay_in_the_primary_module() {
         let program = program();
         let binary = Binary::read(&program).unwrap();
         let cut = Cut::new(&binary, &[MAIN].into()).unwrap();
@@ -461,7 +461,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rest_takes_the_places_that_the_host_held_for_it() {
+    fn secondary_functions_are_imported_as_stubs() {
         let [first, rest] = split(&program(), &[MAIN].into()).unwrap();
         let first = Binary::read(&first).unwrap();
         let late = |function: &u32| (1..first.imported).contains(function);
@@ -485,7 +485,7 @@ mod tests {
     }
 
     #[test]
-    fn a_marked_binary_is_valid_and_has_a_mark_for_each_function() {
+    fn an_instrumented_module_is_valid_and_has_a_flag_per_function() {
         let marked = crate::instrument::instrument(&program()).unwrap();
         Validator::new().validate_all(&marked).unwrap();
         assert_eq!(Binary::read(&marked).unwrap().globals.len(), 1 + 4);

@@ -4,9 +4,9 @@
 //! objects and events. The real kubectl runs the same commands at the same times against a fresh
 //! server. Values that vary between runs (names, UIDs, times, addresses) are masked on both sides.
 
-mod chance;
 pub mod compare;
 mod mask;
+mod random;
 mod recording;
 pub mod server;
 mod watch;
@@ -19,8 +19,8 @@ use lexopt::prelude::*;
 use serde_json::Value;
 
 use crate::process;
-use chance::Pairs;
 use compare::Score;
+use random::Pairs;
 use recording::{Action, Recording, Snapshot, Step};
 use server::{Server, Settings};
 

@@ -128,14 +128,14 @@ pub fn find(names: &[&str]) -> Option<PathBuf> {
 /// Returns `true` if both files exist and `file` was modified more recently.
 pub fn is_newer(file: &Path, than: &Path) -> bool {
     let time = |path: &Path| path.metadata().and_then(|data| data.modified()).ok();
-    time(file).zip(time(than)).is_some_and(|(own, other)| own > other)
+    time(file).zip(time(than)).is_some_and(|(modified, other)| modified > other)
 }
 
 fn search_path() -> OsString {
-    let own =
+    let tool_dirs =
         [tools_dir().join("bin"), tools_dir().join("conda/bin"), root().join("node_modules/.bin")];
     let inherited = std::env::var_os("PATH").unwrap_or_default();
-    let all = own.into_iter().chain(std::env::split_paths(&inherited));
+    let all = tool_dirs.into_iter().chain(std::env::split_paths(&inherited));
     std::env::join_paths(all).unwrap_or(inherited)
 }
 

@@ -100,10 +100,10 @@ impl Table<'_> {
             return Ok(());
         };
         self.done.insert(name.to_string(), String::new());
-        let own = self.json_names(name);
-        let names = if own.is_empty() { self.json_names(owner) } else { own.clone() };
-        let owner = if own.is_empty() { owner } else { name };
-        let mut missing: BTreeSet<String> = own.values().cloned().collect();
+        let declared = self.json_names(name);
+        let names = if declared.is_empty() { self.json_names(owner) } else { declared.clone() };
+        let owner = if declared.is_empty() { owner } else { name };
+        let mut missing: BTreeSet<String> = declared.values().cloned().collect();
         let mut text = String::new();
         for mut field in fields {
             if field.ty.len() > 1 {

@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_played_script_is_read_with_texts_and_codes() {
+    fn parses_commands_output_and_exit_codes() {
         let text = "prose\n```console\n$ a\nx\ny\n$ b <<EOF\n1\nEOF\n(exit 3)\n```\n$ no\n";
         let turn = |command: &str, printed: &str, code| Turn {
             command: command.into(),

@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_local_time_that_comes_twice_is_the_first() {
+    fn an_ambiguous_local_time_resolves_to_the_first() {
         let zone = Zone::named("America/New_York").expect("it is known");
         for at in ["2026-11-01T05:30:00Z", "2026-11-01T06:30:00Z"] {
             let at = zone.local(Time::parse(at).expect("a time").instant());
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_change_when_the_law_says() {
+    fn daylight_saving_transitions_follow_the_rules() {
         check("Europe/Paris", "2026-03-29T00:59:59Z", "2026-03-29T01:59:59+01:00");
         check("Europe/Paris", "2026-03-29T01:00:00Z", "2026-03-29T03:00:00+02:00");
         check("America/New_York", "2026-11-01T06:00:00Z", "2026-11-01T01:00:00-05:00");
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn the_irish_keep_standard_time_in_summer() {
+    fn ireland_has_standard_time_in_summer() {
         check("Europe/Dublin", "2026-07-01T00:00:00Z", "2026-07-01T01:00:00+01:00");
         check("Europe/Dublin", "2026-12-01T00:00:00Z", "2026-12-01T00:00:00Z");
     }

@@ -7,7 +7,7 @@ fn json(text: &str) -> Json {
 }
 
 #[test]
-fn hashes_are_those_of_the_standard() {
+fn hashes_match_the_reference_values() {
     assert_eq!((fnv32(b""), fnv32a(b"")), (0x811c_9dc5, 0x811c_9dc5));
     assert_eq!((fnv32(b"foobar"), fnv32a(b"foobar")), (0x31f0_b262, 0xbf9c_f968));
 }

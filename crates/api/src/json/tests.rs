@@ -32,7 +32,7 @@ fn order_and_repeated_keys_are_kept() {
 }
 
 #[test]
-fn errors_read_as_in_go() {
+fn error_messages_match_go() {
     check("", "1:1 unexpected end of JSON input");
     check("x", "1:1 invalid character 'x' looking for beginning of value");
     check("{\"a\":1,}", "1:8 invalid character '}' looking for beginning of object key string");
@@ -53,19 +53,19 @@ fn errors_read_as_in_go() {
 }
 
 #[test]
-fn half_a_surrogate_pair_is_replaced() {
+fn lone_surrogates_are_replaced() {
     check("\"\\ud83d\\ude00\"", "\"😀\"");
     check("\"\\ud83dx\"", "\"\u{fffd}x\"");
     check("\"\\ud83d\\u0041\"", "\"\u{fffd}A\"");
 }
 
 #[test]
-fn bytes_that_are_no_text_are_replaced() {
+fn invalid_utf8_is_replaced() {
     assert_eq!(Json::parse(b"\"a\xff\"").unwrap(), Json::str("a\u{fffd}"));
 }
 
 #[test]
-fn deep_nesting_is_an_error_and_no_overflow() {
+fn deep_nesting_fails_without_a_stack_overflow() {
     assert!(Json::parse("[".repeat(DEPTH_MAX).as_bytes()).is_err());
     let error = Json::parse("[".repeat(100_000).as_bytes()).unwrap_err();
     assert_eq!(error.message, "exceeded max depth");
@@ -119,7 +119,7 @@ fn any_json() -> impl Strategy<Value = Json> {
 
 proptest! {
     #[test]
-    fn what_is_written_reads_back(value in any_json()) {
+    fn formatting_and_parsing_round_trip(value in any_json()) {
         prop_assert_eq!(&Json::parse(value.to_string().as_bytes()).unwrap(), &value);
         prop_assert_eq!(&Json::parse(value.pretty().as_bytes()).unwrap(), &value);
         let text = serde_json::to_string(&value).unwrap();
@@ -133,7 +133,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_it_panic(bytes in prop::collection::vec(any::<u8>(), 0..64)) {
+    fn never_panics_on_arbitrary_bytes(bytes in prop::collection::vec(any::<u8>(), 0..64)) {
         let ours = Json::parse(&bytes);
         if serde_json::from_slice::<serde::de::IgnoredAny>(&bytes).is_ok() {
             prop_assert!(ours.is_ok());

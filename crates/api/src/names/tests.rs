@@ -116,7 +116,7 @@ fn paths_below_a_domain() {
 
 proptest! {
     #[test]
-    fn no_text_makes_it_panic(value in ".{0,80}") {
+    fn never_panics_on_any_text(value in ".{0,80}") {
         for rule in [
             dns1123_label, dns1123_subdomain, dns1123_subdomain_with_underscore, dns1035_label,
             wildcard_dns1123_subdomain, qualified_name, label_value, c_identifier, env_var_name,

@@ -14,7 +14,7 @@ fn check(text: &str, canonical: &str, value: i64, milli: i64) {
 }
 
 #[test]
-fn texts_become_canonical() {
+fn strings_are_canonicalized() {
     check("0", "0", 0, 0);
     check("0.5", "500m", 1, 500);
     check("1000m", "1", 1, 1000);
@@ -30,7 +30,7 @@ fn texts_become_canonical() {
 }
 
 #[test]
-fn some_texts_come_back_as_they_are() {
+fn some_strings_are_preserved_verbatim() {
     check("+7", "+7", 7, 7000);
     check("1.234M", "1.234M", 1234000, 1234000000);
     check("007", "007", 7, 7000);
@@ -42,7 +42,7 @@ fn some_texts_come_back_as_they_are() {
 }
 
 #[test]
-fn numbers_that_do_not_fit_give_what_upstream_gives() {
+fn out_of_range_numbers_match_upstream() {
     check("20E", "20E", 0, 0);
     check("8Ei", "9223372036854775807", i64::MAX, -1000);
     check("5E", "5E", 5_000_000_000_000_000_000, 0);
@@ -50,7 +50,7 @@ fn numbers_that_do_not_fit_give_what_upstream_gives() {
 }
 
 #[test]
-fn malformed_texts_are_refused() {
+fn rejects_malformed_strings() {
     let fails = |text: &str, error| assert_eq!(Quantity::parse(text).err(), Some(error), "{text}");
     for text in ["", "one", "1 Gi", "1,5", "1.2.3", "0x1", "1_000", "1Gib"] {
         fails(text, QuantityError::FormatWrong);
@@ -99,7 +99,7 @@ fn products_and_negatives() {
 }
 
 #[test]
-fn order_is_that_of_the_numbers() {
+fn ordering_is_numeric() {
     let sorted =
         ["-1e50", "-2Gi", "-1", "0", "1n", "999m", "1", "1Ki", "1e9", "1Gi", "7Ei", "1e50"];
     for (i, a) in sorted.iter().enumerate() {
@@ -146,7 +146,7 @@ proptest! {
     }
 
     #[test]
-    fn no_text_makes_it_panic(text in "[-+]?[0-9]{0,45}[.]?[0-9]{0,12}(n|u|m|k|M|E|Ki|Ei|e-?[0-9]{1,12})?") {
+    fn never_panics_on_any_text(text in "[-+]?[0-9]{0,45}[.]?[0-9]{0,12}(n|u|m|k|M|E|Ki|Ei|e-?[0-9]{1,12})?") {
         if let Ok(mut a) = Quantity::parse(&text) {
             let other = Quantity::parse("1.5Gi").unwrap();
             let _ = (a.to_string(), a.value(), a.milli_value(), a.cmp(&other), a.as_f64());

@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_say_what_is_not_understood() {
+    fn errors_name_the_invalid_term() {
         let fails = |text: &str, error: &str| {
             assert_eq!(FieldSelector::parse(text).unwrap_err().0, error, "{text}");
         };
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn the_exact_value_is_known() {
+    fn exact_returns_the_required_value() {
         let selector = FieldSelector::parse("a!=1,b=2").unwrap();
         assert_eq!(selector.exact("a"), None);
         assert_eq!(selector.exact("b").map(|v| &**v), Some("2"));
@@ -202,14 +202,14 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_written_reads_back(value in ".{0,20}", other in ".{0,20}") {
+        fn formatting_and_parsing_round_trip(value in ".{0,20}", other in ".{0,20}") {
             let mut selector = FieldSelector::equals("a", &*value);
             selector.terms.push(FieldTerm { field: "b".into(), value: other.into(), equal: false });
             prop_assert_eq!(FieldSelector::parse(&selector.to_string()).unwrap(), selector);
         }
 
         #[test]
-        fn no_text_makes_it_panic(text in "[a,=!\\\\\u{e9}]{0,20}") {
+        fn never_panics_on_any_text(text in "[a,=!\\\\\u{e9}]{0,20}") {
             let _ = FieldSelector::parse(&text);
         }
     }

@@ -107,7 +107,7 @@ fn a_missing_selector_selects_nothing_and_an_empty_one_everything() {
 }
 
 #[test]
-fn the_exact_value_is_known() {
+fn exact_returns_the_required_value() {
     let selector = Selector::parse("a=1,b in (2),c in (3,4),d!=5").unwrap();
     let exact = |key| selector.exact(key).map(|v| v.to_string());
     assert_eq!(exact("a"), Some("1".into()));
@@ -117,7 +117,7 @@ fn the_exact_value_is_known() {
 
 proptest! {
     #[test]
-    fn what_is_written_reads_back(
+    fn formatting_and_parsing_round_trip(
         parts in prop::collection::vec(
             ("[a-z]{1,4}", 0usize..7, prop::collection::btree_set("[a-z0-9]{0,3}", 1..4)), 0..4)
     ) {
@@ -135,7 +135,7 @@ proptest! {
     }
 
     #[test]
-    fn no_text_makes_it_panic(text in "[ab,=!()<> in\u{e9}\0]{0,24}") {
+    fn never_panics_on_any_text(text in "[ab,=!()<> in\u{e9}\0]{0,24}") {
         let _ = Selector::parse(&text);
     }
 }

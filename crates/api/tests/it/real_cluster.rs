@@ -69,7 +69,7 @@ fn check(objects: &[Json], at_least: usize) {
 
 #[test]
 #[ignore = "needs ../shared; `cargo xtask test` runs it when that is there"]
-fn what_a_real_server_answered_is_read_and_written_without_change() {
+fn recorded_server_responses_round_trip() {
     let cases = recorded("cases/apiserver_create_dryrun.jsonl");
     let answers: Vec<Json> =
         cases.iter().filter_map(|case| case.get("response").cloned()).collect();

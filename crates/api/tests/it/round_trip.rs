@@ -100,7 +100,7 @@ fn check<T: DeserializeOwned + Serialize>(sample: &str, cuts: &[usize]) {
 }
 
 #[test]
-fn whole_samples_are_written_alike() {
+fn whole_samples_serialize_identically() {
     check::<Pod>(POD, &[]);
     check::<Deployment>(DEPLOYMENT, &[]);
     check::<Service>(SERVICE, &[]);
@@ -129,17 +129,17 @@ fn cuts() -> impl Strategy<Value = Vec<usize>> {
 
 proptest! {
     #[test]
-    fn any_part_of_a_pod_is_written_alike(cuts in cuts()) {
+    fn partial_pods_serialize_identically(cuts in cuts()) {
         check::<Pod>(POD, &cuts);
     }
 
     #[test]
-    fn any_part_of_a_deployment_is_written_alike(cuts in cuts()) {
+    fn partial_deployments_serialize_identically(cuts in cuts()) {
         check::<Deployment>(DEPLOYMENT, &cuts);
     }
 
     #[test]
-    fn any_part_of_a_service_is_written_alike(cuts in cuts()) {
+    fn partial_services_serialize_identically(cuts in cuts()) {
         check::<Service>(SERVICE, &cuts);
     }
 }

@@ -265,7 +265,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_may_edit_may_view_and_who_administers_may_edit() {
+    fn admin_includes_edit_and_edit_includes_view() {
         let (view, edit, admin) = (rules("view"), rules("edit"), rules("admin"));
         assert!(view.iter().all(|rule| edit.contains(rule)));
         assert!(edit.iter().all(|rule| admin.contains(rule)));

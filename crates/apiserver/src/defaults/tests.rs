@@ -78,7 +78,7 @@ fn amounts_finer_than_a_thousandth_are_rounded_up() {
 }
 
 #[test]
-fn a_volume_without_a_source_is_an_empty_directory() {
+fn a_volume_without_a_source_defaults_to_empty_dir() {
     check(r#"{"kind":"Pod","spec":{"volumes":[{"name":"a"}]}}"#, "spec/volumes/0/emptyDir", "{}");
 }
 
@@ -99,7 +99,7 @@ fn a_stateful_set_has_a_partition_only_where_the_strategy_was_left_out() {
 }
 
 #[test]
-fn a_job_that_says_nothing_runs_once() {
+fn a_job_defaults_to_one_completion() {
     let job = r#"{"kind":"Job","apiVersion":"batch/v1","spec":{}}"#;
     check(job, "spec/completions", "1");
     check(job, "spec/backoffLimit", "6");
@@ -108,14 +108,14 @@ fn a_job_that_says_nothing_runs_once() {
 }
 
 #[test]
-fn the_texts_of_a_secret_become_bytes() {
+fn secret_string_data_moves_to_data() {
     let secret = r#"{"kind":"Secret","stringData":{"a":"hi"}}"#;
     check(secret, "data", r#"{"a":"aGk="}"#);
     check(secret, "stringData", "nothing");
 }
 
 #[test]
-fn the_default_limits_of_containers_come_from_the_greatest_allowed() {
+fn default_container_limits_come_from_max() {
     let range =
         r#"{"kind":"LimitRange","spec":{"limits":[{"type":"Container","max":{"cpu":"2"}}]}}"#;
     check(range, "spec/limits/0/default/cpu", r#""2""#);

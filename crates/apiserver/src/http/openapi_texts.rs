@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_and_every_field_has_a_text() {
+    fn every_kind_and_field_has_a_description() {
         let mut missing = Vec::new();
         for kind in api::KINDS {
             if of_kind(kind.schema.definition).is_none() {

@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn collections_objects_and_subresources_are_told_apart() {
+    fn distinguishes_collections_objects_and_subresources() {
         check("/api/v1/pods", "|v1||pods||");
         check("/api/v1/namespaces/a/pods", "|v1|a|pods||");
         check("/apis/apps/v1/namespaces/a/deployments/b/scale", "apps|v1|a|deployments|b|scale");
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn documents_are_no_resources() {
+    fn non_resource_paths_are_not_resources() {
         check("/apis/apps/v1", "apis,apps,v1");
         check("/healthz/ping", "healthz,ping");
         check("/", "");

@@ -193,18 +193,18 @@ mod tests {
     }
 
     #[test]
-    fn reading_and_writing_are_inverse() {
+    fn parsing_and_serializing_round_trip() {
         assert_eq!(set(TEXT).to_json(), Json::parse(TEXT.as_bytes()).unwrap());
     }
 
     #[test]
-    fn a_difference_keeps_what_is_below() {
+    fn difference_keeps_child_fields() {
         let left = set(TEXT).difference(&set(r#"{"f:spec":{"f:b":{},"f:a":{}}}"#));
         assert_eq!(left, set(r#"{"f:spec":{"f:b":{"k:{\"n\":1}":{".":{},"f:x":{}}}}}"#));
     }
 
     #[test]
-    fn paths_are_written_as_conflicts_name_them() {
+    fn paths_are_formatted_as_in_conflict_messages() {
         let texts: Vec<String> = set(TEXT).paths().iter().map(|path| path_text(path)).collect();
         assert_eq!(texts, [".spec.a", ".spec.b", ".spec.b[n=1]", ".spec.b[n=1].x"]);
     }

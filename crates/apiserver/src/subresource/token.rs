@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bound_token_says_which_pod_it_is_of_and_where_that_runs() {
+    fn a_bound_token_names_its_pod_and_node() {
         let pod = r#"pod={"name":"a","uid":"u1"}"#;
         check("", pod);
         check("here", &format!(r#"node={{"name":"here","uid":"u2"}} {pod}"#));

@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn marks_become_types_and_priorities() {
+    fn column_markers_set_types_and_priorities() {
         let columns: Vec<Column> = of("ReplicaSet").collect();
         let column = |name, ty, format, priority| Column { name, ty, format, priority };
         assert_eq!(columns[0], column("Name", "string", "name", 0));

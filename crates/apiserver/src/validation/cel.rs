@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn expressions_of_the_documentation_are_read() {
+    fn parses_expressions_from_the_documentation() {
         good("object.spec.replicas <= 5");
         good("!has(object.spec.x) || object.spec.x in ['a', \"b\"]");
         good("object.spec.containers.all(c, !c.image.endsWith(':latest') && c.name != '')");
@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_shows_where_the_reader_stopped() {
+    fn errors_show_the_position() {
         bad(
             "... [} bad expression",
             "ERROR: <input>:1:2: Syntax error: extraneous input '.'\n | ... [} bad expression\n | .^",

@@ -62,7 +62,7 @@ fn a_plain_pod_is_accepted() {
 }
 
 #[test]
-fn a_name_is_asked_for() {
+fn a_name_is_required() {
     check(
         r#"{"kind":"ConfigMap","metadata":{}}"#,
         "metadata.name: Required value: name or generateName is required",
@@ -113,7 +113,7 @@ fn extended_resources_are_whole_and_not_overcommitted() {
 }
 
 #[test]
-fn a_probe_does_one_thing() {
+fn a_probe_needs_exactly_one_handler() {
     check(
         &container(r#""livenessProbe":{}"#),
         "spec.containers[0].livenessProbe: Required value: must specify a handler type",
@@ -125,7 +125,7 @@ fn a_probe_does_one_thing() {
 }
 
 #[test]
-fn init_containers_have_no_probes_unless_they_keep_running() {
+fn only_sidecar_init_containers_may_have_probes() {
     let spec = |extra: &str| {
         pod(&format!(
             r#"{{"containers":[{{"name":"c","image":"i"}}],"initContainers":[{{"name":"d","image":"i",{extra}"livenessProbe":{{"exec":{{"command":["a"]}}}}}}]}}"#
@@ -140,7 +140,7 @@ fn init_containers_have_no_probes_unless_they_keep_running() {
 }
 
 #[test]
-fn a_toleration_of_every_key_exists() {
+fn a_toleration_without_a_key_requires_exists() {
     check(
         &pod(r#"{"containers":[{"name":"c","image":"i"}],"tolerations":[{"operator":"Equal"}]}"#),
         "spec.tolerations[0].operator: Invalid value: \"Equal\": operator must be Exists when `key` \
@@ -149,7 +149,7 @@ fn a_toleration_of_every_key_exists() {
 }
 
 #[test]
-fn a_selector_that_is_left_out_differs_from_an_empty_one() {
+fn an_omitted_selector_differs_from_an_empty_one() {
     check(
         &deployment(TEMPLATE),
         "spec.selector: Required value\n\
@@ -162,7 +162,7 @@ fn a_selector_that_is_left_out_differs_from_an_empty_one() {
 }
 
 #[test]
-fn labels_that_are_left_out_differ_from_empty_ones() {
+fn omitted_labels_differ_from_empty_ones() {
     let of = |meta: &str| {
         deployment(&format!(
             r#""selector":{{"matchLabels":{{"a":"b"}}}},"template":{{"metadata":{{{meta}}},"spec":{{"containers":[{{"name":"c","image":"i"}}]}}}}"#
@@ -179,7 +179,7 @@ fn labels_that_are_left_out_differ_from_empty_ones() {
 }
 
 #[test]
-fn a_selector_stays_as_it_is() {
+fn selectors_are_immutable() {
     let of = |value: &str| {
         deployment(&format!(
             r#""selector":{{"matchLabels":{{"a":"{value}"}}}},"template":{{"metadata":{{"labels":{{"a":"{value}"}}}},"spec":{{"containers":[{{"name":"c","image":"i"}}]}}}}"#
@@ -193,7 +193,7 @@ fn a_selector_stays_as_it_is() {
 }
 
 #[test]
-fn the_ports_of_a_service_have_names_of_their_own() {
+fn service_ports_need_unique_names() {
     let service = |ports: &str| {
         format!(r#"{{"kind":"Service","metadata":{{"name":"a"}},"spec":{{"ports":[{ports}]}}}}"#)
     };
@@ -210,7 +210,7 @@ fn the_ports_of_a_service_have_names_of_their_own() {
 }
 
 #[test]
-fn a_frozen_config_map_keeps_its_data() {
+fn immutable_config_map_data_cannot_change() {
     check_update(
         r#"{"kind":"ConfigMap","metadata":{"name":"a"},"immutable":true,"data":{"a":"b"}}"#,
         r#"{"kind":"ConfigMap","metadata":{"name":"a"},"immutable":true,"data":{"a":"c"}}"#,
@@ -219,7 +219,7 @@ fn a_frozen_config_map_keeps_its_data() {
 }
 
 #[test]
-fn a_job_runs_to_an_end() {
+fn a_job_requires_restart_policy_never_or_on_failure() {
     check(
         r#"{"kind":"Job","apiVersion":"batch/v1","metadata":{"name":"a"},"spec":{"manualSelector":true,"selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"i"}]}}}}"#,
         "spec.template.spec.restartPolicy: Required value: valid values: \"OnFailure\", \"Never\"",
@@ -262,7 +262,7 @@ fn images_of_a_running_pod_change_and_names_do_not() {
 }
 
 #[test]
-fn a_claim_asks_for_storage() {
+fn a_claim_requires_a_storage_request() {
     check(
         r#"{"kind":"PersistentVolumeClaim","metadata":{"name":"a"},"spec":{"accessModes":["ReadWriteOnce"]}}"#,
         "spec.resources[storage]: Required value",
@@ -270,7 +270,7 @@ fn a_claim_asks_for_storage() {
 }
 
 #[test]
-fn a_role_of_a_namespace_has_no_urls() {
+fn a_role_cannot_have_non_resource_urls() {
     check(
         r#"{"kind":"Role","apiVersion":"rbac.authorization.k8s.io/v1","metadata":{"name":"a"},"rules":[{"verbs":["get"],"nonResourceURLs":["/a"]}]}"#,
         "rules[0].nonResourceURLs: Invalid value: [\"/a\"]: namespaced rules cannot apply to \
@@ -279,7 +279,7 @@ fn a_role_of_a_namespace_has_no_urls() {
 }
 
 #[test]
-fn a_backend_of_an_ingress_has_a_port() {
+fn an_ingress_backend_requires_a_port() {
     check(
         r#"{"kind":"Ingress","apiVersion":"networking.k8s.io/v1","metadata":{"name":"a"},"spec":{"rules":[{"http":{"paths":[{"path":"/","pathType":"Prefix","backend":{"service":{"name":"s"}}}]}}]}}"#,
         "spec.rules[0].http.paths[0].backend: Required value: port name or number is required",
@@ -287,7 +287,7 @@ fn a_backend_of_an_ingress_has_a_port() {
 }
 
 #[test]
-fn an_excepted_range_lies_within_its_block() {
+fn ip_block_exceptions_must_be_within_the_cidr() {
     check(
         r#"{"kind":"NetworkPolicy","apiVersion":"networking.k8s.io/v1","metadata":{"name":"a"},"spec":{"podSelector":{},"ingress":[{"from":[{"ipBlock":{"cidr":"10.0.0.0/8","except":["11.0.0.0/16"]}}]}]}}"#,
         "spec.ingress[0].from[0].ipBlock.except[0]: Invalid value: \"11.0.0.0/16\": must be a \
@@ -296,7 +296,7 @@ fn an_excepted_range_lies_within_its_block() {
 }
 
 #[test]
-fn the_schema_of_a_definition_has_types_throughout() {
+fn crd_schemas_must_be_structural() {
     check(
         r#"{"kind":"CustomResourceDefinition","apiVersion":"apiextensions.k8s.io/v1","metadata":{"name":"as.b.c"},"spec":{"group":"b.c","scope":"Namespaced","names":{"plural":"as","kind":"A"},"versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object","properties":{"spec":{}}}}}]}}"#,
         "spec.validation.openAPIV3Schema.properties[spec].type: Required value: must not be empty \
@@ -305,7 +305,7 @@ fn the_schema_of_a_definition_has_types_throughout() {
 }
 
 #[test]
-fn writers_are_warned_of_ports_with_the_same_name() {
+fn warns_about_duplicate_port_names() {
     let text = pod(
         r#"{"containers":[{"name":"c","image":"i","ports":[{"name":"a","containerPort":1}]},{"name":"d","image":"i","ports":[{"name":"a","containerPort":2}]}]}"#,
     );
@@ -320,7 +320,7 @@ fn writers_are_warned_of_ports_with_the_same_name() {
 }
 
 #[test]
-fn what_storage_and_networks_were_made_with_stays() {
+fn immutable_storage_and_network_fields_cannot_change() {
     let check = |kind: &str, old: &str, new: &str, expected: &str| {
         let of = |rest: &str| {
             format!(

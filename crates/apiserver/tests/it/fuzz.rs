@@ -324,7 +324,7 @@ proptest! {
     }
 
     #[test]
-    fn custom_kinds_by_schemas_at_random(seed in any::<u64>()) {
+    fn custom_resources_with_random_schemas(seed in any::<u64>()) {
         let mut chance = Chance::new(seed);
         let mut server = fresh();
         let mut schema = Json::parse(SCHEMA.as_bytes()).expect("a document");

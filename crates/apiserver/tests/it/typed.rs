@@ -105,7 +105,7 @@ fn replicas_of_one_template_share_one_admitted_spec() {
 }
 
 #[test]
-fn a_changed_service_account_makes_admission_look_again() {
+fn changing_a_service_account_reruns_admission() {
     let mut server = server();
     let spec = Arc::new(spec());
     ask(&mut server, Request::create(replica(&spec).into()));
@@ -118,7 +118,7 @@ fn a_changed_service_account_makes_admission_look_again() {
 }
 
 #[test]
-fn namespaces_that_are_missing_or_going_take_nothing() {
+fn missing_or_terminating_namespaces_reject_creates() {
     let mut server = server();
     let mut stray = pod("a");
     Arc::make_mut(&mut stray.metadata).namespace = lit!("nowhere");
@@ -212,7 +212,7 @@ fn a_bound_pod_is_deleted_gracefully_and_an_unbound_one_at_once() {
 }
 
 #[test]
-fn an_object_with_finalizers_goes_with_the_last_of_them() {
+fn an_object_is_deleted_when_its_last_finalizer_is_removed() {
     let mut server = server();
     let mut held = pod("a");
     Arc::make_mut(&mut held.metadata).finalizers = list![lit!("example.com/hold")];
@@ -226,7 +226,7 @@ fn an_object_with_finalizers_goes_with_the_last_of_them() {
 }
 
 #[test]
-fn a_watch_of_a_node_hears_of_its_pods_only_and_of_their_coming_and_going() {
+fn a_node_watch_gets_events_only_for_its_pods() {
     let mut server = server();
     let of_node = |node: &str| WatchSpec {
         fields: FieldSelector::equals("spec.nodeName", node),
@@ -267,7 +267,7 @@ fn a_watch_of_a_node_hears_of_its_pods_only_and_of_their_coming_and_going() {
 }
 
 #[test]
-fn the_ledger_knows_why_each_revision_was_made() {
+fn the_ledger_records_the_cause_of_each_revision() {
     let mut server = server();
     let cause = Cause { actor: lit!("kubectl"), trigger: Trigger::Command(7) };
     ask(&mut server, Request::create(pod("a").into()).by("kubectl", cause.clone()));
@@ -277,7 +277,7 @@ fn the_ledger_knows_why_each_revision_was_made() {
 }
 
 #[test]
-fn services_get_addresses_and_ports_and_give_them_back() {
+fn services_allocate_and_release_addresses_and_ports() {
     use api::core::v1::{Service, ServicePort, ServiceSpec};
     let mut server = server();
     let service = |name: &str, address: &str| Service {
@@ -319,7 +319,7 @@ fn equal_seeds_make_equal_objects() {
 }
 
 #[test]
-fn an_event_goes_an_hour_after_it_was_last_written() {
+fn events_expire_an_hour_after_their_last_write() {
     use api::core::v1::Event;
     use base::Duration;
     let mut server = server();
@@ -351,7 +351,7 @@ fn an_event_goes_an_hour_after_it_was_last_written() {
 }
 
 #[test]
-fn a_service_address_is_an_object_too() {
+fn a_cluster_ip_has_an_ip_address_object() {
     use api::core::v1::{Service, ServicePort, ServiceSpec};
     use api::networking::v1::IPAddress;
     let mut server = server();
@@ -371,7 +371,7 @@ fn a_service_address_is_an_object_too() {
 }
 
 #[test]
-fn what_the_server_says_of_scheduling_has_a_time_and_no_generation() {
+fn server_set_scheduling_conditions_have_a_time_but_no_generation() {
     let mut server = server();
     let mut gated = spec();
     let gate = api::core::v1::PodSchedulingGate { name: lit!("example.com/g") };

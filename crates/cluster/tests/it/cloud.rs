@@ -119,7 +119,7 @@ fn nodes_on_aws_are_initialised_and_know_their_machines() {
 }
 
 #[test]
-fn a_service_on_aws_answers_the_world_by_its_hostname() {
+fn a_service_on_aws_is_reachable_by_hostname() {
     let mut cluster = served(Provider::Aws, "Cluster");
     assert!(address(&cluster).ends_with(".us-east-1.elb.amazonaws.com"), "{}", address(&cluster));
     for _ in 0..10 {
@@ -129,7 +129,7 @@ fn a_service_on_aws_answers_the_world_by_its_hostname() {
 }
 
 #[test]
-fn a_service_on_digitalocean_answers_the_world_by_its_address() {
+fn a_service_on_digitalocean_is_reachable_by_ip() {
     let mut cluster = served(Provider::DigitalOcean, "Cluster");
     assert_eq!(address(&cluster), "198.18.0.1");
     assert_eq!(ask(&mut cluster).0, Some(200));
@@ -209,7 +209,7 @@ fn the_node_of_a_stopped_machine_is_tainted_until_it_is_started() {
 }
 
 #[test]
-fn while_the_cloud_does_not_answer_a_service_waits_and_is_told_why() {
+fn a_service_stays_pending_while_the_cloud_api_is_down() {
     let mut cluster = start(Provider::Aws);
     cluster.command(Command::Fault(Fault::CutCloud));
     let text = WEB.replace("POLICY", "Cluster").replace("CPU", "100m");
@@ -295,7 +295,7 @@ fn a_claim_on_digitalocean_gets_a_disk_of_the_region() {
 }
 
 #[test]
-fn a_claim_beyond_the_providers_limits_is_told_so() {
+fn a_claim_beyond_the_provider_limits_reports_an_error() {
     let cluster = with_database(Provider::DigitalOcean, "20000");
     assert_eq!(running(&cluster), 0);
     assert_eq!(
@@ -378,7 +378,7 @@ fn a_run_on_a_cloud_repeats_from_its_log_and_from_a_checkpoint() {
 }
 
 #[test]
-fn a_restarted_cloud_controller_manager_finds_its_way() {
+fn a_restarted_cloud_controller_manager_recovers() {
     let mut cluster = served(Provider::Aws, "Cluster");
     let before = address(&cluster);
     let part = cluster::ComponentKind::CloudControllerManager;

@@ -18,7 +18,7 @@ fn check(cluster: &mut Cluster, expect: &[&str]) {
 }
 
 #[test]
-fn a_part_that_is_unplugged_is_unhealthy_until_it_is_plugged_in() {
+fn a_stopped_component_is_unhealthy_until_restarted() {
     let mut cluster = Cluster::new(Config { nodes: 1, ..Config::default() });
     let all = [
         "NAME STATUS MESSAGE ERROR",
@@ -34,7 +34,7 @@ fn a_part_that_is_unplugged_is_unhealthy_until_it_is_plugged_in() {
 }
 
 #[test]
-fn of_several_replicas_one_that_runs_is_enough() {
+fn one_running_replica_is_healthy() {
     let config = Config { nodes: 1, control_plane_replicas: 2, ..Config::default() };
     let mut cluster = Cluster::new(config);
     let rows = |scheduler: &'static str| {

@@ -71,7 +71,7 @@ fn owned_by(kind: &str, version: &str, name: &str, uid: &str) -> String {
 }
 
 #[test]
-fn objects_of_custom_kinds_go_with_their_namespace() {
+fn custom_resources_are_deleted_with_their_namespace() {
     let mut world = World::new();
     world.make("Fleet", "north", "");
     world.make("Fleet", "south", "");
@@ -95,7 +95,7 @@ fn a_namespace_says_which_custom_objects_hold_it() {
 }
 
 #[test]
-fn what_a_custom_object_owns_goes_after_it() {
+fn dependents_of_a_custom_resource_are_garbage_collected() {
     let mut world = World::new();
     let uid = world.make("Fleet", "north", "");
     world.make("ConfigMap", "chart", &owned_by("Fleet", "example.com/v1", "north", &uid));
@@ -106,7 +106,7 @@ fn what_a_custom_object_owns_goes_after_it() {
 }
 
 #[test]
-fn a_custom_object_that_names_an_owner_that_never_was_goes() {
+fn a_custom_resource_with_a_missing_owner_is_deleted() {
     let mut world = World::new();
     let uid = "00000000-0000-4000-8000-000000000001";
     world.make("ConfigMap", "chart", &owned_by("Fleet", "example.com/v1", "lost", uid));
@@ -116,7 +116,7 @@ fn a_custom_object_that_names_an_owner_that_never_was_goes() {
 }
 
 #[test]
-fn a_custom_object_goes_with_its_owner_or_is_orphaned() {
+fn a_custom_resource_is_deleted_with_its_owner_or_orphaned() {
     let mut world = World::new();
     for (policy, left) in
         [("background", ""), ("foreground", ""), ("orphan", "fleet.example.com/boat")]
@@ -147,7 +147,7 @@ fn custom_objects_are_collected_by_a_controller_manager_that_was_started_after_t
 }
 
 #[test]
-fn objects_go_with_the_definition_of_their_kind() {
+fn custom_resources_are_deleted_with_their_crd() {
     let mut world = World::new();
     world.make("Fleet", "north", "");
     world.make("Fleet", "south", ", finalizers: [example.com/anchor]");

@@ -60,7 +60,7 @@ fn the_other_takes_over_when_the_lease_has_run_out() {
 }
 
 #[test]
-fn a_leader_that_cannot_renew_ends_and_starts_anew() {
+fn a_leader_that_cannot_renew_exits_and_restarts() {
     let mut cluster = two();
     let (host, _) = leader(&cluster, ComponentKind::Scheduler);
     let lives = |cluster: &Cluster| {
@@ -88,7 +88,7 @@ fn is_followed(part: ComponentKind, span: Duration) -> bool {
 }
 
 #[test]
-fn a_scheduler_that_is_shut_down_lets_the_other_lead_and_a_controller_manager_lets_it_wait() {
+fn the_scheduler_releases_its_lease_on_shutdown_unlike_the_controller_manager() {
     assert!(is_followed(ComponentKind::Scheduler, Duration::secs(5)));
     assert!(!is_followed(ComponentKind::ControllerManager, Duration::secs(10)));
     assert!(is_followed(ComponentKind::ControllerManager, Duration::secs(25)));

@@ -32,7 +32,7 @@ fn config_map(name: &str) -> HttpRequest {
 }
 
 #[test]
-fn a_write_takes_the_time_of_a_majoritys_answer() {
+fn writes_wait_for_a_quorum() {
     let mut cluster = three();
     let (code, _, took) = ask(&mut cluster, config_map("a"));
     assert_eq!(code, 201);
@@ -43,7 +43,7 @@ fn a_write_takes_the_time_of_a_majoritys_answer() {
 }
 
 #[test]
-fn without_a_majority_requests_end_as_those_of_a_real_server() {
+fn requests_fail_as_upstream_without_a_quorum() {
     let mut cluster = three();
     unplug(&mut cluster, &[2]);
     assert_eq!(ask(&mut cluster, config_map("a")).0, 201);

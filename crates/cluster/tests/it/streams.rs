@@ -37,7 +37,7 @@ fn said(cluster: &mut Cluster, id: StreamId) -> String {
 }
 
 #[test]
-fn what_is_typed_into_a_container_is_typed_again_by_a_replay() {
+fn container_input_is_replayed() {
     let mut cluster = start();
     let id = open(&mut cluster, "command=sh&stdin=true&stdout=true&stderr=true").expect("it opens");
     cluster.feed_stream(id, 0, b"echo one > /tmp/f; cat /tmp/f\n");

@@ -55,7 +55,7 @@ fn the_size_of_the_steps_does_not_matter() {
 }
 
 #[test]
-fn a_checkpoint_goes_on_like_the_run_it_was_taken_from() {
+fn a_checkpoint_continues_like_the_original_run() {
     let mut cluster = runs::served(7);
     let mut checkpoint = cluster.clone();
     runs::lose_a_node(&mut cluster);

@@ -47,7 +47,7 @@ fn ask(cluster: &mut Cluster, question: &str) -> Result<Json, String> {
 }
 
 #[test]
-fn a_trace_tells_the_verdict_and_where_the_request_could_have_gone() {
+fn a_trace_reports_the_verdict_and_the_alternatives() {
     let mut cluster = cluster();
     let question = r#"{"from": {"pod": "default/client"}, "to": "http://web/"}"#;
     let answer = ask(&mut cluster, question).unwrap();
@@ -60,7 +60,7 @@ fn a_trace_tells_the_verdict_and_where_the_request_could_have_gone() {
 }
 
 #[test]
-fn a_trace_names_the_policy_that_says_no() {
+fn a_trace_names_the_denying_policy() {
     let mut cluster = cluster();
     cluster.apply_start(DENY).unwrap();
     cluster.run_for(Duration::secs(1));
@@ -71,7 +71,7 @@ fn a_trace_names_the_policy_that_says_no() {
 }
 
 #[test]
-fn a_question_that_makes_no_sense_is_refused() {
+fn invalid_trace_requests_are_rejected() {
     let mut cluster = cluster();
     for question in [
         r#"{}"#,

@@ -367,9 +367,9 @@ impl Members {
 
     /// Shuts a member down gracefully. A leader transfers leadership first.
     pub fn shut_down(&mut self, now: Instant, id: Id) {
-        let (own, mut others) = (self.members[place(id)].cut, (1..).zip(&self.members));
+        let (is_cut, mut others) = (self.members[place(id)].cut, (1..).zip(&self.members));
         let reached = |member: &Member| {
-            member.cut == own && !member.leaves && matches!(member.process, Process::Runs(_))
+            member.cut == is_cut && !member.leaves && matches!(member.process, Process::Runs(_))
         };
         let heir = others.find(|(other, member)| *other != id && reached(member));
         let heir = heir.map(|(other, _)| other);

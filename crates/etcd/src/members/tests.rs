@@ -63,7 +63,7 @@ fn the_first_member_leads_at_the_start() {
 }
 
 #[test]
-fn a_write_takes_the_time_of_a_majoritys_answer() {
+fn writes_wait_for_a_quorum() {
     let mut members = Members::new(5, 1);
     let number = members.write(Instant::START);
     assert_eq!(members.take_done(), []);
@@ -78,7 +78,7 @@ fn a_write_takes_the_time_of_a_majoritys_answer() {
 }
 
 #[test]
-fn one_of_three_may_fail_but_not_two() {
+fn three_members_tolerate_one_failure() {
     check(3, "stop3 write run1", "ok");
     check(3, "stop1 run3 write run1", "ok");
     check(3, "stop2 stop3 run3 write run6 run2", "late");
@@ -86,20 +86,20 @@ fn one_of_three_may_fail_but_not_two() {
 }
 
 #[test]
-fn an_even_number_endures_no_more_than_the_odd_one_below() {
+fn an_even_member_count_adds_no_fault_tolerance() {
     check(4, "stop4 write run1", "ok");
     check(4, "stop3 stop4 run3 write run8", "late");
     check(5, "stop4 stop5 run3 write run1", "ok");
 }
 
 #[test]
-fn a_write_that_the_old_leader_took_in_is_lost_with_it() {
+fn uncommitted_writes_are_lost_with_the_leader() {
     check(3, "write stop1 run8", "stopped");
     check(3, "write cut1 run8", "lost");
 }
 
 #[test]
-fn a_leader_that_is_told_to_end_hands_over_without_a_pause() {
+fn graceful_shutdown_transfers_leadership() {
     let mut story = check(3, "shut1", "");
     story.run(Duration::millis(50));
     assert!(matches!(story.leaders()[..], [2]), "{:?}", story.leaders());
@@ -115,7 +115,7 @@ fn a_read_waits_for_a_leader() {
 }
 
 #[test]
-fn only_the_side_with_a_majority_leads() {
+fn only_the_majority_side_has_a_leader() {
     let story = check(3, "cut2 cut3 run5", "");
     assert!(matches!(story.leaders()[..], [2 | 3]), "{:?}", story.leaders());
     assert!(!story.members.answers(), "nobody on the side of the API server");
@@ -124,7 +124,7 @@ fn only_the_side_with_a_majority_leads() {
 }
 
 #[test]
-fn one_that_comes_back_catches_up_even_behind_a_snapshot() {
+fn a_returning_member_catches_up_from_a_snapshot() {
     let writes = "write250 run1 ".repeat(8);
     let answers = vec!["ok"; 2_000].join(" ");
     let story = check(3, &format!("stop3 {writes} start3 run2"), &answers);
@@ -133,7 +133,7 @@ fn one_that_comes_back_catches_up_even_behind_a_snapshot() {
 }
 
 #[test]
-fn nothing_happens_while_all_is_well_or_nothing_can_change() {
+fn an_idle_cluster_schedules_no_work() {
     for script in
         ["write run1", "stop3 run5", "stop2 stop3 run5", "cut2 cut3 run9", "cut1 run9 mend1 run3"]
     {

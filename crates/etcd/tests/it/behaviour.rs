@@ -97,7 +97,7 @@ fn earlier_revisions_stay_readable() {
 }
 
 #[test]
-fn compaction_keeps_its_own_revision_and_forgets_what_came_before() {
+fn compaction_discards_only_earlier_revisions() {
     let mut etcd = after("a=1 b=2 a=3 -b b=4");
     etcd.compact(4).unwrap();
     assert_eq!(read(&etcd, all().at(3)), "etcdserver: mvcc: required revision has been compacted");
@@ -130,7 +130,7 @@ fn only_writes_raise_the_revision() {
 }
 
 #[test]
-fn of_two_updates_from_one_revision_the_second_fails() {
+fn the_second_of_two_conflicting_updates_fails() {
     let mut etcd = after("a=1");
     let update = |etcd: &mut Etcd<u32>, value| {
         let compares = vec![Compare::mod_revision("a", 2)];
@@ -143,7 +143,7 @@ fn of_two_updates_from_one_revision_the_second_fails() {
 }
 
 #[test]
-fn a_refused_transaction_changes_nothing() {
+fn a_rejected_transaction_changes_nothing() {
     let mut etcd = after("a=1");
     let lost = |key: &str| Op::Put { key: Str::from(key), value: 9, lease: LeaseId(7) };
     for (ops, error) in [
@@ -161,7 +161,7 @@ fn a_refused_transaction_changes_nothing() {
 }
 
 #[test]
-fn a_watch_hears_of_its_range_and_of_each_transaction_at_once() {
+fn watches_get_one_message_per_transaction_in_their_range() {
     let mut etcd = after("a=1");
     let id = etcd.watch(Range::prefix("a"), None);
     run(&mut etcd, "b=2 a=3 (a/x=4 b=5 -a) a/x=6 -a/x");
@@ -170,7 +170,7 @@ fn a_watch_hears_of_its_range_and_of_each_transaction_at_once() {
 }
 
 #[test]
-fn a_watch_from_the_past_replays_then_goes_on() {
+fn a_watch_from_a_past_revision_replays_history_first() {
     let mut etcd = after("a=1 b=2 (a=3 c=4) -b");
     let id = etcd.watch(Range::between("a", "c"), Some(3));
     run(&mut etcd, "a=5");
@@ -178,7 +178,7 @@ fn a_watch_from_the_past_replays_then_goes_on() {
 }
 
 #[test]
-fn a_watch_from_the_future_waits_for_its_revision() {
+fn a_watch_from_a_future_revision_waits_for_it() {
     let mut etcd = after("a=1");
     let id = etcd.watch(Range::key("a"), Some(4));
     run(&mut etcd, "a=2 a=3");
@@ -238,7 +238,7 @@ fn polling_goes_through_ready_watches_in_turn() {
 }
 
 #[test]
-fn an_expired_lease_takes_its_keys_along_in_one_revision() {
+fn lease_expiry_deletes_its_keys_in_one_revision() {
     let mut etcd = after("c=0");
     let (start, mut at) = (Instant::START, Instant::START);
     let (id, seconds) = etcd.lease_grant(LeaseId::NONE, 10, start).unwrap();
@@ -259,7 +259,7 @@ fn an_expired_lease_takes_its_keys_along_in_one_revision() {
 }
 
 #[test]
-fn leases_are_refused_as_in_etcd() {
+fn lease_errors_match_etcd() {
     let mut etcd = after("");
     let now = Instant::START;
     assert_eq!(etcd.lease_grant(LeaseId(5), 0, now), Ok((LeaseId(5), 2)));
@@ -271,7 +271,7 @@ fn leases_are_refused_as_in_etcd() {
 }
 
 #[test]
-fn values_learn_their_revision_and_large_ones_are_refused() {
+fn values_are_stamped_and_oversized_ones_are_rejected() {
     let hooks = Hooks::<(i64, usize)> { size: |value| value.1, stamp: |value, at| value.0 = at };
     let mut etcd = Etcd::new(Store::new(hooks), Retention::default());
     etcd.put("a", (0, 10)).unwrap();
@@ -308,7 +308,7 @@ fn history_stays_within_its_limits() {
 }
 
 #[test]
-fn a_checkpoint_is_untouched_by_what_follows() {
+fn checkpoints_are_unaffected_by_later_writes() {
     let mut etcd = after("a=1 b=2");
     let id = etcd.watch(Range::all(), None);
     let mut checkpoint = etcd.clone();

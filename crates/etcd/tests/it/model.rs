@@ -401,7 +401,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn etcd_does_what_the_naive_model_does(steps in prop::collection::vec(step(), 1..200)) {
+    fn matches_the_reference_model(steps in prop::collection::vec(step(), 1..200)) {
         let (etcd, model) = (Etcd::default(), Model::new());
         let mut pair = Pair { etcd, model, watches: Vec::new() };
         let mut checkpoint = pair.clone();

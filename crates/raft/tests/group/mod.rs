@@ -233,9 +233,9 @@ impl Group {
         for (place, (first, log)) in logs.iter().enumerate() {
             for (other_first, other) in &logs[place + 1..] {
                 let start = *first.max(other_first);
-                let own = log.iter().skip((start - first) as usize);
+                let suffix = log.iter().skip((start - first) as usize);
                 let pairs: Vec<(&Entry, &Entry)> =
-                    own.zip(other.iter().skip((start - other_first) as usize)).collect();
+                    suffix.zip(other.iter().skip((start - other_first) as usize)).collect();
                 let last = pairs.iter().rposition(|(a, b)| a.term == b.term);
                 let before = last.map_or(&[][..], |last| &pairs[..=last]);
                 assert!(before.iter().all(|(a, b)| a == b), "logs match up to what they share");

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_element_knows_what_each_picture_says() {
+    fn the_element_embeds_image_descriptions() {
         let list = "cluster\tcluster\tAll is \"well\".\nlesson/job\tjob\t3 of 5 done.\n";
         let script = element("a(\"STYLE\", \"STILLS\")", "i { top: 0 }", list).unwrap();
         let (style, stills) = script.split_once("\", {").unwrap();

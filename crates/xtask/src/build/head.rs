@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_tells_what_to_build() {
+    fn parses_trunk_links() {
         let page = "<link rel=\"x\"><link data-trunk rel=\"css\" href=\"web/page.css\">\n";
         let [link] = links(page)[..] else { panic!("one link") };
         assert_eq!((link.get("rel"), link.get("href")), ("css", "web/page.css"));

@@ -279,8 +279,8 @@ mod tests {
 
     /// Builds a function body with a unique part and a part shared by its family.
     fn body(family: u8, number: u8) -> Vec<u8> {
-        let own = (0..40).map(|at| (at ^ number).wrapping_mul(37));
-        own.chain((0..60).map(|at| at + 80 * family)).collect()
+        let unique = (0..40).map(|at| (at ^ number).wrapping_mul(37));
+        unique.chain((0..60).map(|at| at + 80 * family)).collect()
     }
 
     fn ordered(bodies: &[Vec<u8>]) -> Vec<usize> {
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn functions_that_look_alike_lie_side_by_side() {
+    fn similar_functions_are_adjacent() {
         let mut bodies: Vec<_> = (0..SHORT_NUMBERS).map(|at| vec![at as u8; 8]).collect();
         bodies.extend((0..20).map(|at| body(at % 2, at)));
         // All bodies fit in the window, so the second family starts when the first is exhausted.
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn every_function_has_one_place() {
+    fn the_order_is_a_permutation() {
         let bodies: Vec<_> = (0..200).map(|at| body(at % 3, at)).collect();
         let mut order = ordered(&bodies);
         order.sort_unstable();
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_further_back_than_the_window_is_forgotten() {
+    fn functions_outside_the_window_do_not_score() {
         let bodies: Vec<_> = (0..3).map(|at| body(0, at)).collect();
         let likeness = Likeness::of(&bodies.iter().map(Vec::as_slice).collect::<Vec<_>>());
         let mut window = Window::new(&likeness);
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn a_binary_is_read_as_it_is_laid_out() {
+    fn parses_a_binary_and_appends_names() {
         let mut wasm = b"\0asm\x01\0\0\0".to_vec();
         wasm.extend(b"\x02\x1e\x04\x01a\x01b\x00\x00"); // imports the function a.b,
         wasm.extend(b"\x01a\x01t\x01\x70\x01\x07\x07"); // a table,

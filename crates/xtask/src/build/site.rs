@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn every_name_that_is_referred_to_exists() {
+    fn every_referenced_file_exists() {
         let files = finished();
         for from in ["index.html", "worker-start-"] {
             let text = text_of(&files, from);
@@ -281,16 +281,16 @@ mod tests {
         for name in
             files.keys().filter(|name| !name.ends_with(".css")).take_while(|n| *n != "sw.js")
         {
-            let own = ["index.html", "start-"].iter().any(|own| name.starts_with(own));
+            let is_entry = ["index.html", "start-"].iter().any(|prefix| name.starts_with(prefix));
             // For lessons, only the directory is referenced.
             let known =
                 name.split_once('/').map_or(name.clone(), |(folder, _)| format!("{folder}/"));
-            assert!(own || told.contains(&format!("\"{known}\"")), "{name}");
+            assert!(is_entry || told.contains(&format!("\"{known}\"")), "{name}");
         }
     }
 
     #[test]
-    fn a_lesson_is_a_file_of_its_own() {
+    fn each_lesson_is_a_separate_file() {
         let lesson = text_of(&finished(), "late-");
         assert_eq!(lesson, LESSONS[0].1);
     }
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn another_worker_gets_another_name() {
+    fn a_changed_worker_gets_a_new_file_name() {
         let before = finished();
         let mut after = built();
         after.insert("worker_bg.wasm".to_owned(), b"other".to_vec());
@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn the_service_worker_keeps_every_other_file() {
+    fn the_service_worker_caches_all_other_files() {
         let files = finished();
         let service_worker = text_of(&files, "sw.js");
         for name in files.keys().filter(|name| !["index.html", "sw.js"].contains(&name.as_str())) {
@@ -328,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_that_needs_another_host_is_refused() {
+    fn rejects_absolute_urls() {
         refuses(
             &PAGE.replace("</head>", "<link href=\"https://a.example/x.css\"></head>"),
             "a.example",
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn an_inline_script_is_refused() {
+    fn rejects_inline_scripts() {
         refuses(&PAGE.replace("</head>", "<script>1</script></head>"), "inline script");
     }
 }

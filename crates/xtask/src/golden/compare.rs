@@ -296,14 +296,14 @@ mod tests {
     }
 
     #[test]
-    fn pods_pair_up_by_likeness_whatever_their_random_names() {
+    fn pods_with_random_names_are_paired_by_similarity() {
         let recorded = [pod("web-x7k2p", "Running"), pod("web-bbbbb", "Failed")];
         let ours = [pod("web-ccccc", "Failed"), pod("web-ddddd", "Running")];
         assert_eq!(objects(&recorded, &ours).0.equal, 2);
     }
 
     #[test]
-    fn what_is_missing_or_too_much_counts_against_us() {
+    fn missing_and_extra_objects_are_differences() {
         let (score, _) = objects(&[pod("a", "Running")], &[pod("b", "Running")]);
         assert_eq!((score.equal, score.total), (0, 2));
         assert_eq!(score.differences, ["Pod/a is missing", "Pod/b is not in the recording"]);
@@ -316,14 +316,14 @@ mod tests {
     }
 
     #[test]
-    fn events_are_a_set_whatever_their_count() {
+    fn repeated_events_count_once() {
         let event = |reason: &str| json!({"reason": reason, "message": "in 3s", "type": "Normal"});
         let score = events(&[event("A"), event("A"), event("B")], &[event("A"), event("C")]);
         assert_eq!((score.equal, score.total), (1, 3));
     }
 
     #[test]
-    fn tables_are_equal_whatever_their_widths_and_order() {
+    fn ignores_column_widths_and_row_order() {
         let recorded = "NAME READY AGE\nweb-x7k2p  1/1  3s\nweb-bbbbb  0/1  1m5s\n";
         let ours = "NAME READY AGE\nweb-ccccc 0/1 4s\nweb-ddddd   1/1 2s\n";
         assert!(output("stdout", "kubectl get pods", recorded, ours).is_empty());
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_of_events_and_words_of_newer_kubectls_are_left_aside() {
+    fn ignores_event_counts_and_kubectl_version_differences() {
         let recorded = "Warning BackOff 6s (x2 over 20s) kubelet spec.containers{c}: Back-off\n\
                         pod \"a\" deleted from default namespace";
         let ours = "Warning BackOff 7s kubelet Back-off\npod \"a\" deleted";
@@ -339,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn which_pod_pulled_an_image_first_is_chance() {
+    fn ignores_which_pod_pulled_an_image() {
         let event = |name: &str, message: &str| {
             json!({"reason": "Pulled", "involvedObject": {"kind": "Pod", "name": name},
                 "message": message})

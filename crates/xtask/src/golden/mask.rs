@@ -51,7 +51,7 @@ pub fn object(value: &Value) -> Value {
 /// Removes the Node fields that describe the hardware and host rather than cluster state.
 fn mask_machine(node: &mut Value) {
     let Some(status) = node.get_mut("status").and_then(Value::as_object_mut) else { return };
-    for own in [
+    for host_field in [
         "addresses",
         "allocatable",
         "capacity",
@@ -62,7 +62,7 @@ fn mask_machine(node: &mut Value) {
         "nodeInfo",
         "runtimeHandlers",
     ] {
-        status.remove(own);
+        status.remove(host_field);
     }
     if let Some(meta) = node.get_mut("metadata").and_then(Value::as_object_mut) {
         meta.remove("labels");
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn random_suffixes_lose_their_letters_and_words_keep_theirs() {
+    fn masks_random_suffixes_but_not_words() {
         check("pod/web-7659474d7f-rhlj7 created", "pod/web-7659474d7f-<random> created");
         check("kube-api-access-2ctsl", "kube-api-access-<random>");
         check("the web-server", "the web-server");
@@ -330,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn times_durations_and_sizes_are_chance() {
+    fn masks_times_durations_and_sizes() {
         check("at 2026-11-22T14:13:05Z", "at <time>");
         check("Start Time: Sun, 22 Nov 2026 14:13:05 +0000", "Start Time: <time>");
         check(
@@ -341,20 +341,20 @@ mod tests {
     }
 
     #[test]
-    fn asked_for_addresses_and_ports_stay() {
+    fn keeps_explicit_addresses_and_ports() {
         check("10.96.0.77 10.244.1.2/32", "10.96.0.77 <pod address>/32");
         check("10.103.4.5:6443", "<cluster address>:<api port>");
         check("80:30080/TCP 81:31234/TCP", "80:30080/TCP 81:<port>/TCP");
     }
 
     #[test]
-    fn uids_and_nodes_are_chance() {
+    fn masks_uids_and_node_names() {
         check("crash_default(59d0cf1b-ae1e-4511-a4cf-93d34b0c3bd1)", "crash_default(<uid>)");
         check("assigned default/demo to node-1", "assigned default/demo to <node>");
     }
 
     #[test]
-    fn an_object_keeps_what_was_decided() {
+    fn masks_only_the_variable_fields_of_an_object() {
         let pod = serde_json::json!({
             "kind": "Pod",
             "metadata": {"name": "web-x7k2p", "uid": "1", "creationTimestamp": "2026"},

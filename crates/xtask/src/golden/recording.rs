@@ -154,13 +154,15 @@ fn place(snapshot: &Snapshot, steps: &[Step], start: f64) -> usize {
 
 /// Returns when the run created its first object, in seconds.
 fn first_creation(watches: &BTreeMap<String, Vec<Value>>) -> Option<f64> {
-    let own = |name: &str| !matches!(name, "kubernetes" | "kube-root-ca.crt" | "default");
+    let is_from_run = |name: &str| !matches!(name, "kubernetes" | "kube-root-ca.crt" | "default");
     watches
         .iter()
         .filter(|(kind, _)| !matches!(kind.as_str(), "nodes" | "namespaces" | "events"))
         .flat_map(|(_, changes)| changes)
         .filter(|change| change["object"]["metadata"]["namespace"].is_string())
-        .filter(|change| own(change["object"]["metadata"]["name"].as_str().unwrap_or_default()))
+        .filter(|change| {
+            is_from_run(change["object"]["metadata"]["name"].as_str().unwrap_or_default())
+        })
         .filter_map(|change| second(change["object"]["metadata"]["creationTimestamp"].as_str()?))
         .reduce(f64::min)
 }
@@ -224,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_lies_in_the_first_pause_after_what_it_shows_that_is_no_mere_sleep() {
+    fn infers_the_position_of_a_snapshot_from_pauses() {
         let shown = json!({"metadata": {"creationTimestamp": "2026-11-22T14:13:05Z"}});
         let start = second("2026-11-22T14:13:00Z").expect("a time");
         let shot = Snapshot { name: "made".into(), objects: vec![shown], ..Snapshot::default() };

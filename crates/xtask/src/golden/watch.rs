@@ -105,14 +105,14 @@ mod tests {
     }
 
     #[test]
-    fn the_same_steps_count_once_however_often_they_are_told() {
+    fn repeated_states_count_once() {
         let recorded = run("web-x7k2p", &["Pending", "Running"]);
         let ours = run("web-bbbbb", &["Pending", "Pending", "Running"]);
         assert_eq!(compare("pods", &recorded, &ours).equal, 1);
     }
 
     #[test]
-    fn a_step_that_is_left_out_is_named() {
+    fn reports_a_missing_state() {
         let recorded = run("a", &["Pending", "Running", "Failed"]);
         let score = compare("pods", &recorded, &run("a", &["Pending", "Failed"]));
         assert_eq!(

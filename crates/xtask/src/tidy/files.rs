@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_of_one_machine_are_found() {
+    fn finds_machine_specific_paths() {
         let path = format!("{}{}", "/ho", "me/ann/orrery");
         check("README.md", &format!("cd {path}"), false);
         check("a.rs", &format!("\"{path}\""), false);

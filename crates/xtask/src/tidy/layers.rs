@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_and_higher_layers_may_not() {
+    fn equal_and_higher_layers_may_not_be_imported() {
         check("base", "sim", false);
         check("api", "network", false);
         check("client", "apiserver", false);
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_meet_through_api_objects() {
+    fn components_depend_only_on_the_client() {
         check("kubelet", "scheduler", false);
         check("scheduler", "apiserver", false);
         check("scheduler", "etcd", false);
@@ -183,27 +183,27 @@ mod tests {
     }
 
     #[test]
-    fn tests_of_a_part_may_use_the_api_server() {
+    fn component_tests_may_use_the_api_server() {
         assert_eq!(fault("kubectl", "apiserver", true), None);
         assert!(fault("kubectl", "cluster", true).is_some());
     }
 
     #[test]
-    fn the_page_sees_the_protocol_only() {
+    fn web_may_not_import_simulator_crates() {
         check("web", "protocol", true);
         check("web", "api", false);
         check("web", "viewmodel", false);
     }
 
     #[test]
-    fn the_machine_stays_outside() {
+    fn simulator_crates_may_not_import_host_crates() {
         check("cluster", "getrandom", false);
         check("protocol", "wasm-bindgen", false);
         check("worker", "wasm-bindgen", true);
     }
 
     #[test]
-    fn formats_stay_at_the_edges() {
+    fn json_and_yaml_libraries_are_restricted() {
         check("scenario", "serde_yaml", false);
         check("manifest", "serde_yaml", true);
         check("scheduler", "serde_json", false);

@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn the_machine_is_out_of_reach() {
+    fn rejects_host_apis() {
         check("use std::fs;", &[2]);
         check("fn f() {\n    std::thread::sleep(d);\n}", &[3]);
         check("use std::{collections::VecDeque, fmt::{self, Write}, time::Duration};", &[2]);
@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn maps_and_sorts_are_those_of_base() {
+    fn rejects_std_btrees_and_sorts() {
         check("use std::collections::BTreeMap;", &[2]);
         check("use std::collections::{BTreeSet, VecDeque};", &[2]);
         check("fn f() {\n    list.sort_by_key(|x| x.0);\n}", &[3]);
@@ -288,13 +288,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_pure_may_be_used() {
+    fn allows_pure_std_modules() {
         check("use std::fmt;\nuse core::net::Ipv4Addr;", &[]);
         check("use std::{fmt, sync::Arc};\nmod time;", &[]);
     }
 
     #[test]
-    fn comments_and_strings_are_no_uses() {
+    fn ignores_comments_and_strings() {
         check("// std::fs\n/* std::fs /* std::net */ std::env */", &[]);
         check("const A: &str = \"std::fs \\\" std::net\";", &[]);
         check("const A: &str = r#\"std::fs \" std::net\"#;", &[]);
@@ -303,20 +303,20 @@ mod tests {
     }
 
     #[test]
-    fn tests_may_use_the_machine() {
+    fn tests_may_use_host_apis() {
         check("#[cfg(test)]\nmod tests {\n    use std::fs;\n}\nuse std::net;", &[6]);
         check("#[cfg(test)]\nmod tests;\nuse std::net;", &[4]);
         check_at("crates/sim/tests/all.rs", "//! All.\nuse std::fs;", &[]);
     }
 
     #[test]
-    fn hosts_may_use_the_machine() {
+    fn host_crates_may_use_host_apis() {
         check_at("crates/orrery/src/main.rs", "//! Host.\nuse std::net;", &[]);
         check_at("web/src/main.rs", "//! Page.\nuse std::time;", &[]);
     }
 
     #[test]
-    fn a_file_says_what_it_is() {
+    fn requires_a_module_comment() {
         check_at("web/src/main.rs", "fn main() {}", &[1]);
         check_at("web/src/main.rs", "// Page\nfn main() {}", &[1]);
     }

@@ -10,7 +10,7 @@ fn as_user(path: &str, user: &str) -> HttpRequest {
 }
 
 #[test]
-fn who_has_no_role_is_forbidden_and_who_gets_one_is_not() {
+fn users_are_forbidden_until_bound_to_a_role() {
     let mut server = server();
     let (code, json, _) = ask(&mut server, as_user("/api/v1/namespaces/default/pods", "bob"));
     assert_eq!(code, 403);
@@ -41,7 +41,7 @@ fn who_has_no_role_is_forbidden_and_who_gets_one_is_not() {
 }
 
 #[test]
-fn a_token_of_a_service_account_is_that_account() {
+fn a_token_authenticates_as_its_service_account() {
     let mut server = server();
     let accounts = "/api/v1/namespaces/default/serviceaccounts";
     let account = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"robot"}}"#;
@@ -63,7 +63,7 @@ fn a_token_of_a_service_account_is_that_account() {
 }
 
 #[test]
-fn a_review_asks_one_thing_of_one_subject() {
+fn subject_access_reviews_are_validated() {
     let path = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
     let check = |meta: &str, spec: &str, expected: &str| {
         let review = format!(

@@ -89,7 +89,7 @@ fn a_stream_goes_to_the_kubelet_of_the_pod() {
 }
 
 #[test]
-fn a_stream_is_refused_in_the_words_of_the_api_server() {
+fn stream_errors_match_upstream() {
     check("pods/none/exec", "404 pods \"none\" not found");
     check("pods/late/exec", "400 pod late does not have a host assigned");
     check("pods/late/portforward", "400 pod late does not have a host assigned");
@@ -101,7 +101,7 @@ fn a_stream_is_refused_in_the_words_of_the_api_server() {
 }
 
 #[test]
-fn a_proxied_path_is_asked_for_at_an_address() {
+fn proxy_requests_resolve_to_an_address() {
     let pod = "proxy url=http://10.244.1.7";
     check("pods/web/proxy/a%20b/?c=d&e", &format!("node-1 {pod}:8080/a%20b/?c=d&e"));
     check("pods/web:81/proxy/", &format!("node-1 {pod}:81/"));
@@ -113,7 +113,7 @@ fn a_proxied_path_is_asked_for_at_an_address() {
 }
 
 #[test]
-fn a_proxied_path_is_refused_where_there_is_no_address() {
+fn proxy_requests_fail_without_an_address() {
     check("pods/late/proxy/", "400 address not allowed");
     check("pods/a:b:c:d/proxy/", "400 invalid pod request \"a:b:c:d\"");
     check("services/ftp:web:80/proxy/", "400 invalid service request \"ftp:web:80\"");
@@ -123,7 +123,7 @@ fn a_proxied_path_is_refused_where_there_is_no_address() {
 }
 
 #[test]
-fn whoever_may_only_look_opens_no_stream() {
+fn read_only_users_cannot_open_streams() {
     let mut server = server();
     let rules = r#"{"metadata":{"name":"look"},"rules":[{"apiGroups":[""],"resources":["pods/exec"],"verbs":["VERB"]}]}"#;
     let roles = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/roles";
@@ -144,7 +144,7 @@ fn whoever_may_only_look_opens_no_stream() {
 }
 
 #[test]
-fn discovery_names_them() {
+fn discovery_lists_pod_subresources() {
     let (_, json) = get(&mut server(), "/api/v1");
     let resources = json.get("resources").map_or(&[][..], Json::items);
     let names = resources.iter().filter_map(|entry| entry.get("name")?.as_str());

@@ -77,7 +77,7 @@ fn a_definition_is_established_and_its_kind_is_discovered() {
 }
 
 #[test]
-fn objects_are_defaulted_pruned_and_counted() {
+fn objects_are_defaulted_pruned_and_get_a_generation() {
     let mut server = server();
     let spec = r#"{"cronSpec":"* * * * */5","bogus":1}"#;
     let (code, made) = post(&mut server, TABS, &tab("a", spec));
@@ -101,7 +101,7 @@ fn check(spec: &str, message: &str) {
 }
 
 #[test]
-fn the_schema_is_held_up() {
+fn the_schema_is_enforced() {
     let of = |what: &str| format!("CronTab.stable.example.com \"a\" is invalid: {what}");
     check("{}", &of("spec.cronSpec: Required value"));
     check(
@@ -125,7 +125,7 @@ fn the_schema_is_held_up() {
 }
 
 #[test]
-fn status_and_scale_are_parts_of_their_own() {
+fn status_and_scale_are_subresources() {
     let mut server = server();
     post(&mut server, TABS, &tab("a", GOOD));
     let patch = |server: &mut ApiServer, path: &str, body: &str| {
@@ -192,7 +192,7 @@ fn a_table_has_the_definitions_columns() {
 }
 
 #[test]
-fn a_definition_goes_with_its_objects_and_watches_hear_of_it() {
+fn deleting_a_crd_deletes_its_objects_and_notifies_watches() {
     let mut server = server();
     post(&mut server, TABS, &tab("a", GOOD));
     let kind = server.kinds().into_iter().find(|kind| kind.kind == "CronTab").expect("served");
@@ -277,7 +277,7 @@ fn open_fields_are_applied_key_by_key() {
 }
 
 #[test]
-fn a_new_default_fills_what_is_stored_already() {
+fn new_defaults_apply_to_stored_objects() {
     let mut server = crate::http::server();
     define(&mut server, OPEN, "");
     post(&mut server, THINGS, &thing("a", ""));
@@ -297,7 +297,7 @@ fn a_new_default_fills_what_is_stored_already() {
 }
 
 #[test]
-fn fields_that_the_definition_names_are_selected_by() {
+fn selectable_fields_work_in_field_selectors() {
     let mut server = crate::http::server();
     let schema = r#"{"type":"object","properties":{"spec":{"type":"object","properties":{
         "color":{"type":"string"},"size":{"type":"integer"}}}}}"#;
@@ -324,7 +324,7 @@ fn fields_that_the_definition_names_are_selected_by() {
 }
 
 #[test]
-fn a_collection_of_definitions_goes_and_its_kinds_with_it() {
+fn deleting_a_crd_collection_removes_its_kinds() {
     let mut server = crate::http::server();
     define(&mut server, OPEN, "");
     post(&mut server, THINGS, &thing("a", ""));
@@ -342,7 +342,7 @@ fn finalizers_of_custom_objects_need_no_domain() {
 }
 
 #[test]
-fn published_schemas_say_what_their_form_can() {
+fn published_schemas_are_limited_to_their_openapi_version() {
     let mut server = crate::http::server();
     let schema = r#"{"type":"object","description":"A thing.","properties":{
         "open":{"type":"object","x-kubernetes-preserve-unknown-fields":true,"properties":{"a":{"type":"string"}}},

@@ -219,7 +219,7 @@ fn check(found: &Json, wanted: &Json) {
 }
 
 #[test]
-fn the_group_names_its_kinds_and_what_can_be_done_with_them() {
+fn discovery_lists_kinds_and_verbs() {
     let (_, list) = get(&mut server(), GROUP);
     let resources = list.get("resources").expect("resources").items();
     let named = |name: &str| resources.iter().find(|entry| text(entry, &["name"]) == name);
@@ -236,7 +236,7 @@ fn the_group_names_its_kinds_and_what_can_be_done_with_them() {
 }
 
 #[test]
-fn objects_are_made_read_listed_and_replaced() {
+fn objects_can_be_created_read_listed_and_replaced() {
     for case in &CASES {
         let mut client = Client::new(case);
         let made = client.create();
@@ -259,7 +259,7 @@ fn objects_are_made_read_listed_and_replaced() {
 }
 
 #[test]
-fn each_type_of_patch_makes_the_same_of_an_object() {
+fn all_patch_types_give_the_same_result() {
     for case in &CASES {
         for media in PATCHES {
             let mut client = Client::new(case);
@@ -281,7 +281,7 @@ fn each_type_of_patch_makes_the_same_of_an_object() {
 }
 
 #[test]
-fn the_status_of_a_claim_is_written_by_itself_and_in_every_way() {
+fn claim_status_is_a_subresource_for_all_write_verbs() {
     for case in CASES.iter().filter(|case| case.status.is_some()) {
         let status = case.status.expect("it has one");
         for media in ["application/json"].into_iter().chain(PATCHES) {
@@ -313,7 +313,7 @@ fn the_status_of_a_claim_is_written_by_itself_and_in_every_way() {
 }
 
 #[test]
-fn a_collection_goes_at_once_and_the_rest_stays() {
+fn delete_collection_removes_only_matching_objects() {
     for case in &CASES {
         let mut client = Client::new(case);
         client.create();
@@ -330,7 +330,7 @@ fn a_collection_goes_at_once_and_the_rest_stays() {
 }
 
 #[test]
-fn what_was_wanted_of_a_claim_never_changes() {
+fn claim_spec_is_immutable() {
     for case in &CASES[1..3] {
         let mut client = Client::new(case);
         let mut object = client.create();

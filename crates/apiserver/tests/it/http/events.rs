@@ -5,7 +5,7 @@ use apiserver::http::HttpRequest;
 use crate::http::{ask, get, names, server, text};
 
 #[test]
-fn events_are_selected_by_the_words_of_their_version() {
+fn event_field_selectors_depend_on_the_api_version() {
     let mut server = server();
     let event = r#"{"apiVersion":"events.k8s.io/v1","kind":"Event","metadata":{"name":"e"},
         "eventTime":"2026-01-01T00:00:00.000000Z","action":"Do","reason":"Test","type":"Normal",
@@ -37,7 +37,7 @@ const NEW_EVENTS: &str = "/apis/events.k8s.io/v1/namespaces/default/events";
 const OLD_EVENTS: &str = "/api/v1/namespaces/default/events";
 
 #[test]
-fn events_of_their_own_group_say_who_reports_what_and_leave_old_fields_alone() {
+fn events_group_requires_reporting_fields_and_rejects_deprecated_ones() {
     let check = |from: &str, to: &str, expected: &str| {
         let body = event("").replace(from, to);
         let (code, json, _) = ask(&mut server(), HttpRequest::local("POST", NEW_EVENTS).body(body));
@@ -57,7 +57,7 @@ fn events_of_their_own_group_say_who_reports_what_and_leave_old_fields_alone() {
 }
 
 #[test]
-fn of_an_event_only_the_series_changes_in_its_own_group_and_everything_in_the_core_group() {
+fn only_series_is_mutable_in_the_events_group_unlike_core() {
     let mut server = server();
     let (code, json, _) = ask(&mut server, HttpRequest::local("POST", NEW_EVENTS).body(event("")));
     assert_eq!(code, 201, "{json}");
@@ -89,7 +89,7 @@ fn of_an_event_only_the_series_changes_in_its_own_group_and_everything_in_the_co
 }
 
 #[test]
-fn an_event_lies_where_its_object_does() {
+fn event_namespace_must_match_its_object() {
     let check = |about: &str, time: &str, code: u16| {
         let body = format!(
             r#"{{"apiVersion":"v1","kind":"Event","metadata":{{"name":"e"}},{time}"reason":"R",

@@ -63,7 +63,7 @@ fn a_default_class_is_marked_in_its_table() {
 }
 
 #[test]
-fn objects_and_lists_say_the_same_written_at_once_and_from_a_tree() {
+fn direct_and_tree_serialization_agree() {
     let mut server = server();
     make(&mut server, "a", "1");
     make(&mut server, "b", "2");

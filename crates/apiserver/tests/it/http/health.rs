@@ -7,7 +7,7 @@ use apiserver::http::HttpRequest;
 use crate::http::{ask, get, names, server, text};
 
 #[test]
-fn health_is_told_at_once_and_check_by_check() {
+fn health_is_reported_overall_and_per_check() {
     let mut server = server();
     let body = |server: &mut ApiServer, path: &str| {
         let (code, _, response) = ask(server, HttpRequest::local("GET", path));
@@ -26,7 +26,7 @@ fn health_is_told_at_once_and_check_by_check() {
 }
 
 #[test]
-fn the_parts_of_the_control_plane_are_asked_at_every_read() {
+fn control_plane_components_are_probed_on_every_read() {
     let mut server = server();
     let path = "/api/v1/componentstatuses";
     let told = |server: &mut ApiServer| {

@@ -71,7 +71,7 @@ fn check(headers: &[(&str, &str)], expected: &str) {
 }
 
 #[test]
-fn a_token_is_its_account_until_it_ends() {
+fn a_token_authenticates_its_account_while_valid() {
     let mut server = server();
     let bearer = format!("Bearer {}", token(&mut server));
     let account = "system:serviceaccount:default:bot \
@@ -84,20 +84,20 @@ fn a_token_is_its_account_until_it_ends() {
 }
 
 #[test]
-fn no_other_token_is_anybody() {
+fn unknown_tokens_are_rejected() {
     check(&[("authorization", "Bearer garbage")], "401");
     check(&[("authorization", "bearer a.eyJzdWIiOiJyb290In0.c")], "401");
     check(&[], "kubernetes-admin system:masters,system:authenticated");
 }
 
 #[test]
-fn a_host_can_say_who_asks() {
+fn a_trusted_host_can_set_the_remote_user() {
     let groups = ["dev", "system:authenticated"].map(|group| ("x-remote-group", group));
     check(&[("x-remote-user", "kim"), groups[0], groups[1]], "kim dev,system:authenticated");
 }
 
 #[test]
-fn each_thing_that_is_claimed_of_another_is_authorized() {
+fn each_impersonated_attribute_is_authorized() {
     let mut server = server();
     let bearer = format!("Bearer {}", token(&mut server));
     let mut check = |claims: &[(&str, &str)], expected: &str| {
@@ -117,7 +117,7 @@ fn each_thing_that_is_claimed_of_another_is_authorized() {
 }
 
 #[test]
-fn a_log_can_repeat_who_asked() {
+fn request_identity_can_be_logged_for_replay() {
     let request = HttpRequest::local("GET", "/")
         .header("User-Agent", "kubectl/v1.36.2 (linux/amd64)")
         .header("Accept", "*/*")
@@ -128,7 +128,7 @@ fn a_log_can_repeat_who_asked() {
 }
 
 #[test]
-fn a_request_for_a_certificate_says_who_made_it() {
+fn a_csr_records_its_requester() {
     let mut server = server();
     let pem = pki::to_pem(b"0", "CERTIFICATE REQUEST");
     let body = format!(

@@ -6,7 +6,7 @@ use apiserver::http::HttpRequest;
 use crate::http::{MAPS, ask, make, server, text};
 
 #[test]
-fn a_quota_counts_and_refuses() {
+fn a_quota_tracks_usage_and_rejects_excess() {
     let mut server = server();
     let quota = r#"{"apiVersion":"v1","kind":"ResourceQuota","metadata":{"name":"q"},"spec":{"hard":{"configmaps":"1"}}}"#;
     let path = "/api/v1/namespaces/default/resourcequotas";
@@ -68,13 +68,13 @@ fn check_eviction(policy: &str, ready: &str, counts: (i32, i32, i32), expect: u1
 }
 
 #[test]
-fn a_budget_lets_as_many_pods_go_as_it_allows() {
+fn a_disruption_budget_limits_evictions() {
     assert_eq!(check_eviction("IfHealthyBudget", "True", (2, 1, 1), 201), "EvictionByEvictionAPI");
     assert_eq!(check_eviction("IfHealthyBudget", "True", (1, 1, 0), 429), "");
 }
 
 #[test]
-fn pods_that_are_not_ready_go_if_the_others_are_or_always() {
+fn unready_pods_follow_the_unhealthy_pod_eviction_policy() {
     check_eviction("IfHealthyBudget", "False", (1, 1, 0), 201);
     check_eviction("IfHealthyBudget", "False", (0, 1, 0), 429);
     check_eviction("AlwaysAllow", "False", (0, 1, 0), 201);

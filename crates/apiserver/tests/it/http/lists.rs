@@ -39,7 +39,7 @@ fn pages_of_a_list_stay_at_one_revision() {
 }
 
 #[test]
-fn a_watch_goes_on_where_the_list_ended_and_follows_its_selector() {
+fn a_watch_resumes_after_a_list_and_applies_its_selector() {
     let mut server = server();
     make(&mut server, "a", "x");
     let (_, list) = get(&mut server, &format!("{MAPS}?labelSelector=l%3Dx"));
@@ -66,7 +66,7 @@ fn a_watch_goes_on_where_the_list_ended_and_follows_its_selector() {
 }
 
 #[test]
-fn initial_events_end_with_a_bookmark_that_says_so() {
+fn initial_events_end_with_an_annotated_bookmark() {
     let mut server = server();
     make(&mut server, "a", "x");
     let path = format!(
@@ -119,7 +119,7 @@ fn a_watch_from_a_compacted_revision_ends_with_410() {
 }
 
 #[test]
-fn a_page_whose_revision_is_gone_goes_on_where_it_stopped() {
+fn pagination_can_resume_after_compaction() {
     let mut server = server();
     for name in ["a", "b", "c", "d"] {
         make(&mut server, name, "x");

@@ -45,14 +45,14 @@ fn check(manager: &str, changed: Option<&str>, expected: u16) {
 }
 
 #[test]
-fn apply_on_the_server_goes_on_where_kubectl_apply_was() {
+fn server_side_apply_upgrades_from_client_side_apply() {
     check("kubectl", None, 200);
     check("kubectl", Some("green"), 409);
     check("another", None, 409);
 }
 
 #[test]
-fn what_a_part_of_the_cluster_made_has_managers_once_somebody_writes_to_it() {
+fn objects_created_by_components_get_managers_on_first_write() {
     let mut server = server();
     let path = "/api/v1/namespaces/kube-public";
     assert_eq!(managers(&send(&mut server, HttpRequest::local("GET", path)).1), "");

@@ -27,7 +27,7 @@ fn check_message(server: &mut ApiServer, request: HttpRequest, code: u16, messag
 }
 
 #[test]
-fn options_of_a_deletion_that_are_no_such_options_delete_nothing() {
+fn invalid_delete_options_delete_nothing() {
     let mut server = server();
     make(&mut server, "a", "x");
     let path = format!("{MAPS}/a");
@@ -93,7 +93,7 @@ fn a_binding_names_its_pod_and_a_node() {
 }
 
 #[test]
-fn an_eviction_names_the_pod_that_goes() {
+fn an_eviction_must_name_its_pod() {
     let mut server = with_pod("a");
     let mut check = |name: &str, code: u16, message: &str| {
         let body = format!(
@@ -121,7 +121,7 @@ fn an_update_names_its_object() {
 }
 
 #[test]
-fn an_update_of_the_object_of_a_uid_that_is_gone_is_a_conflict() {
+fn an_update_with_a_stale_uid_conflicts() {
     let mut server = server();
     let body = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","uid":"x"}}"#;
     let text = "Operation cannot be fulfilled on configmaps \"a\": StorageError: invalid object, \
@@ -133,7 +133,7 @@ fn an_update_of_the_object_of_a_uid_that_is_gone_is_a_conflict() {
 }
 
 #[test]
-fn a_token_lasts_at_least_ten_minutes_and_is_bound_to_what_is_there() {
+fn tokens_need_ten_minutes_and_an_existing_bound_object() {
     let mut server = with_pod("a");
     let account = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"robot"}}"#;
     let accounts = "/api/v1/namespaces/default/serviceaccounts";
@@ -176,7 +176,7 @@ fn a_token_lasts_at_least_ten_minutes_and_is_bound_to_what_is_there() {
 }
 
 #[test]
-fn the_keys_are_served_where_the_issuer_says_they_are() {
+fn jwks_is_served_at_the_advertised_url() {
     let mut server = server();
     let (_, issuer) = get(&mut server, "/.well-known/openid-configuration");
     let uri = text(&issuer, &["jwks_uri"]).to_string();
@@ -225,7 +225,7 @@ fn an_owner_that_is_named_twice_is_kept_once_with_a_warning() {
 }
 
 #[test]
-fn a_version_that_is_no_number_is_passed_over_in_a_new_object() {
+fn create_ignores_a_non_numeric_resource_version() {
     let mut server = server();
     let body = |name: &str, version: &str| {
         format!(r#"{{"metadata":{{"name":"{name}","resourceVersion":"{version}"}}}}"#)
@@ -237,7 +237,7 @@ fn a_version_that_is_no_number_is_passed_over_in_a_new_object() {
 }
 
 #[test]
-fn too_much_data_is_a_fault_of_the_whole_map() {
+fn oversized_data_is_reported_for_the_whole_map() {
     let long = "a".repeat((1 << 20) + 1);
     let body = format!(r#"{{"metadata":{{"name":"long"}},"data":{{"a":"{long}"}}}}"#);
     let text = "ConfigMap \"long\" is invalid: []: Too long: may not be more than 1048576 bytes";
@@ -245,7 +245,7 @@ fn too_much_data_is_a_fault_of_the_whole_map() {
 }
 
 #[test]
-fn the_service_of_the_api_server_comes_back() {
+fn the_kubernetes_service_is_recreated() {
     let mut server = server();
     let path = "/api/v1/namespaces/default/services/kubernetes";
     ask(&mut server, HttpRequest::local("DELETE", path));

@@ -49,7 +49,7 @@ const LOCAL: &str = r#"{"type":"LoadBalancer","externalTrafficPolicy":"Local",
     "loadBalancerClass":"x.io/y","healthCheckNodePort":31000,"ports":[{"port":80}]}"#;
 
 #[test]
-fn a_service_that_turns_inward_gives_up_what_was_for_the_outside() {
+fn changing_to_cluster_ip_clears_external_fields() {
     let inward = r#"{"spec":{"type":"ClusterIP"}}"#;
     check_gone(NODE_PORT, inward, &["externalTrafficPolicy"]);
     let balanced = [
@@ -62,7 +62,7 @@ fn a_service_that_turns_inward_gives_up_what_was_for_the_outside() {
 }
 
 #[test]
-fn a_service_that_becomes_a_name_gives_up_its_addresses_too() {
+fn changing_to_external_name_also_clears_cluster_ips() {
     let named = r#"{"spec":{"type":"ExternalName","externalName":"example.com"}}"#;
     let gone = ["externalTrafficPolicy", "clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy"];
     check_gone(NODE_PORT, named, &gone);
@@ -79,7 +79,7 @@ fn the_traffic_policy_stays_with_external_addresses() {
 }
 
 #[test]
-fn what_the_client_changed_along_with_the_type_is_refused_and_not_dropped() {
+fn fields_changed_along_with_the_type_are_rejected_not_cleared() {
     check_refused(
         NODE_PORT,
         r#"{"spec":{"type":"ClusterIP","externalTrafficPolicy":"Local"}}"#,
@@ -95,7 +95,7 @@ fn what_the_client_changed_along_with_the_type_is_refused_and_not_dropped() {
 }
 
 #[test]
-fn ports_that_a_service_gave_up_are_free_again() {
+fn released_node_ports_can_be_reused() {
     let mut server = server();
     make(&mut server, "a", NODE_PORT);
     assert_eq!(make(&mut server, "b", NODE_PORT).0, 422);
@@ -104,7 +104,7 @@ fn ports_that_a_service_gave_up_are_free_again() {
 }
 
 #[test]
-fn the_state_of_a_load_balancer_goes_with_it() {
+fn load_balancer_status_is_cleared_with_the_type() {
     let mut server = server();
     make(&mut server, "a", LOCAL);
     let request = HttpRequest::local("PATCH", &format!("{SERVICES}/a/status"))

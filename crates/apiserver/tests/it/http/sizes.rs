@@ -82,7 +82,7 @@ fn deep_nesting_is_refused() {
 }
 
 #[test]
-fn numbers_are_told_as_they_are_written() {
+fn errors_quote_numbers_as_written() {
     let pods = "/api/v1/namespaces/default/pods";
     let check = |number: &str, rest: &str| {
         let body = format!(
@@ -104,7 +104,7 @@ fn numbers_are_told_as_they_are_written() {
 }
 
 #[test]
-fn yaml_whose_aliases_multiply_is_refused() {
+fn rejects_yaml_alias_bombs() {
     let mut bomb = String::from("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: bomb}\n");
     bomb.push_str("a: &a [x,x,x,x,x,x,x,x,x,x]\n");
     for (from, to) in
@@ -130,7 +130,7 @@ fn a_json_patch_has_ten_thousand_operations_at_most() {
 }
 
 #[test]
-fn many_keys_take_no_longer_than_their_number() {
+fn many_keys_take_linear_time() {
     let data = fields(50_000, "\"\"");
     check("POST", JSON, &map(&format!(r#""data":{{{data}}}"#)).replace("\"m\"", "\"n\""), 201, "");
     let patch = format!(r#"{{"data":{{{data}}}}}"#);
@@ -155,7 +155,7 @@ fn many_equal_values_are_compared_quickly() {
 }
 
 #[test]
-fn many_complaints_are_cut_short() {
+fn long_error_lists_are_truncated() {
     let body = map(&fields(50_000, "1")).replace("\"m\"", "\"n\"");
     let answer = ask(&mut server(), "POST", MAPS, JSON, &body);
     assert_eq!(answer.code, 201);

@@ -11,7 +11,7 @@ fn check_status(path: &str, code: u16, message: &str) {
 }
 
 #[test]
-fn what_is_not_there_is_refused_in_upstreams_words() {
+fn not_found_errors_match_upstream() {
     check_status("/api/v1/namespaces/default/pods/nope", 404, "pods \"nope\" not found");
     let unknown = "the server could not find the requested resource";
     check_status("/api/v1/namespaces/default/foos", 404, unknown);
@@ -48,7 +48,7 @@ fn unknown_fields_are_refused_warned_of_or_ignored_as_asked() {
 }
 
 #[test]
-fn options_that_do_not_fit_together_are_refused_all_at_once() {
+fn conflicting_options_are_reported_together() {
     let mut server = server();
     let mut refused = |query: &str| {
         let (code, status) = get(&mut server, &format!("{MAPS}?{query}"));
@@ -98,7 +98,7 @@ fn an_option_of_a_write_is_named_after_the_verb() {
 }
 
 #[test]
-fn repeated_keys_of_yaml_are_told_with_their_lines() {
+fn duplicate_yaml_keys_are_reported_with_line_numbers() {
     let yaml = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  x: one\n  x: two\n";
     let check = |method: &str, path: &str, kind: &str, message: &str| {
         let request = HttpRequest::local(method, path).header("Content-Type", kind).body(yaml);
@@ -122,7 +122,7 @@ fn repeated_keys_of_yaml_are_told_with_their_lines() {
 }
 
 #[test]
-fn a_strategic_patch_that_does_not_fit_is_shown_and_not_the_object() {
+fn strategic_patch_errors_show_the_patch_not_the_object() {
     let mut server = server();
     let path = "/apis/apps/v1/namespaces/default/deployments";
     let body = r#"{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"d"},"spec":{
@@ -216,7 +216,7 @@ fn a_configuration_that_does_not_fit_the_schema_is_not_applied() {
 }
 
 #[test]
-fn a_refused_change_of_a_service_gives_no_port_back() {
+fn a_rejected_service_update_releases_no_port() {
     let mut server = server();
     const SERVICES: &str = "/api/v1/namespaces/default/services";
     let service = |name: &str, port: u16, protocol: &str| {

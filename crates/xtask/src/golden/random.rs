@@ -148,7 +148,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn a_body_asks_for_the_version_that_we_gave() {
+    fn request_bodies_use_the_replayed_resource_version() {
         let answer = |version: &str| json!({"body": {"metadata": {"resourceVersion": version}}});
         let mut pairs = Pairs::default();
         pairs.learn(&answer("7"), &answer("9"));
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn like_pods_that_changed_places_are_called_as_recorded() {
+    fn identical_pods_on_swapped_nodes_get_their_recorded_names() {
         let pod = |name: &str, node: &str, image: &str| {
             json!({"object": {"metadata": {"name": name},
                 "spec": {"nodeName": node, "containers": [{"image": image}]}}})
