@@ -27,7 +27,7 @@ fn bench(nodes: &[&str]) -> Bench<Runner> {
     Bench::new(runner, objects.chain([pod.into()]))
 }
 
-/// Lets time pass in steps of ten seconds while the leases of these nodes are renewed.
+/// Advances the clock in ten-second steps, renewing the Leases of the `alive` nodes.
 fn run(bench: &mut Bench<Runner>, seconds: i64, alive: &[&str]) {
     for _ in 0..seconds / 10 {
         bench.run(Duration::secs(10));

@@ -53,7 +53,7 @@ fn a_new_path_moves_nothing() {
     let key = format!("{INGRESS}#new");
     for paths in [3, 7] {
         let mut ops = ingress(paths, 1, 1);
-        // What no rule is for stays below all rules.
+        // Drop the item for unmatched requests, because it moves to stay below all rules.
         ops.pop();
         check_still(View::Ingress, ops, item(&key, Kind::Rule, Some(INGRESS)));
     }
