@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, diagram, more, select } from "./hands.mjs";
+import { breakIt, diagram, elapse, more, select, settled } from "./hands.mjs";
 import { alive, apply, assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
@@ -13,9 +13,9 @@ const SCREENS = [
   ["Deployment", (page) => diagram(page, "Deployment")],
   ["Service", (page) => diagram(page, "Service")],
   ["the legend", (page) => page.getByText("Legend", { exact: true }).click()],
-  ["the diagram as a table", (page) => press(page, "Show as a table")],
+  ["the diagram as a table", (page) => press(page, "Show as table")],
   ["the cluster", async (page) => {
-    await press(page, "Show as a drawing");
+    await press(page, "Show as diagram");
     await page.getByText("Legend", { exact: true }).click();
     await diagram(page, "Cluster");
   }],
@@ -40,14 +40,14 @@ const SCREENS = [
     await breakIt(page, "Unplug the scheduler");
   }],
   ["a part of Kubernetes", (page) => select(page, "part/kube-scheduler")],
-  ["the outline", (page) => more(page, "Outline")],
+  ["the outline", (page) => more(page, "Object tree")],
   ["the keys", async (page) => {
-    await more(page, "Close the outline");
-    await more(page, "Keys");
+    await more(page, "Close object tree");
+    await more(page, "Shortcuts");
   }],
   ["what is modelled", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-    await more(page, "What is modelled");
+    await more(page, "What is simulated");
   }],
   ["what was found", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
@@ -58,14 +58,18 @@ const SCREENS = [
   ["a link", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await press(page, "Share");
-    await page.getByLabel("Link").waitFor();
+    await page.getByLabel("Link", { exact: true }).waitFor();
   }],
   ["the lessons", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await press(page, page.viewportSize().width < 768 ? "Lessons" : "Learn");
   }],
+  ["the incidents", (page) => page.getByRole("button", { name: /^Incidents/ }).click()],
+  ["the practice exam", (page) => press(page, "Practice exam")],
   ["a lesson", async (page) => {
+    await page.getByRole("button", { name: /^Lessons \d/ }).click();
     await page.getByRole("button", { name: /^Self-healing/ }).click();
+    await page.locator(".lesson .prose").waitFor();
     await page.getByRole("heading", { name: "Self-healing" }).waitFor();
     await waitForOutline(page, "the lesson's cluster", alive);
   }],
@@ -76,14 +80,14 @@ const SCREENS = [
   }],
   ["a crash", async (page) => {
     await type(page, "orrery crash");
-    await press(page, "The report");
-    await page.getByRole("heading", { name: "The model stopped" }).waitFor();
+    await press(page, "Show report");
+    await page.getByRole("heading", { name: "The simulator crashed" }).waitFor();
   }],
   ["the same crash again", async (page) => {
     await page.keyboard.press("Escape");
     await waitForOutline(page, "the cluster of before", alive);
     await type(page, "orrery crash");
-    await page.getByRole("heading", { name: "The model stopped again" }).waitFor();
+    await page.getByRole("heading", { name: "The simulator crashed again" }).waitFor();
   }],
 ];
 
@@ -185,8 +189,8 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   await page.waitForFunction(() => document.activeElement?.id === "command");
   await page.keyboard.type("kubectl create deployment typed --image=nginx:1.27");
   await page.keyboard.press("Enter");
-  const settled = (items) => podsOf(items).some(({ name, status }) => name.startsWith("typed-") && status.startsWith("Running")) && web(items).length === 3;
-  const rows = await waitForOutline(page, "a pod of typed", settled);
+  const created = (items) => podsOf(items).some(({ name, status }) => name.startsWith("typed-") && status.startsWith("Running")) && web(items).length === 3;
+  const rows = await waitForOutline(page, "a pod of typed", created);
 
   await tabTo("node-1, Ready", "Shift+Tab");
   const at = rows.findIndex((item) => item === "node-1, Ready");
@@ -210,7 +214,7 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   await key("Escape");
   await tabTo("Break something", "Shift+Tab");
   await key("Enter");
-  await tabTo("Switch node-2 off");
+  await tabTo("Power off node-2");
   await key("Enter");
   await page.getByLabel("Speed").selectOption("64×");
   await waitForOutline(page, "node-2 is NotReady", (items) => items.some((item) => item.startsWith("node-2, NotReady")));
@@ -219,9 +223,9 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
 
 test("a window keeps the keyboard, closes with Escape and gives the focus back", async () => {
   const { page } = await play();
-  await page.getByRole("button", { name: /^A simulation/ }).focus();
+  await page.getByRole("button", { name: /^Simulates Kubernetes/ }).focus();
   await page.keyboard.press("Enter");
-  const dialog = page.getByRole("dialog", { name: "What is modelled" });
+  const dialog = page.getByRole("dialog", { name: "What is simulated" });
   await dialog.waitFor();
   for (let i = 0; i < 8; i++) {
     await page.keyboard.press("Tab");
@@ -229,18 +233,18 @@ test("a window keeps the keyboard, closes with Escape and gives the focus back",
   }
   await page.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" }).catch(() => dialog.waitFor({ state: "hidden" }));
-  await page.waitForFunction(() => document.activeElement?.textContent.startsWith("A simulation"));
+  await page.waitForFunction(() => document.activeElement?.textContent.startsWith("Simulates Kubernetes"));
 });
 
 test("single keys can be turned off", async () => {
   const { page } = await play();
-  await more(page, "Keys");
-  await page.getByLabel("Single keys are on").uncheck();
+  await more(page, "Shortcuts");
+  await page.getByLabel("Enable single-key shortcuts").uncheck();
   await press(page, "Close");
   await page.getByRole("application").focus();
   await page.keyboard.press("3");
   await page.keyboard.press("/");
-  await page.waitForTimeout(200);
+  await settled(page);
   assert.equal(await page.locator("button[aria-pressed=true]", { hasText: "Cluster" }).count(), 1);
   assert.notEqual(await page.evaluate(() => document.activeElement?.id), "command");
   await page.keyboard.press("ArrowRight");
@@ -249,16 +253,22 @@ test("single keys can be turned off", async () => {
 
 test("less motion: nothing travels, and what happened is marked where it ended", async () => {
   const { page } = await play("", { reducedMotion: "reduce" });
-  await type(page, "kubectl delete pod -l app=web --wait=false");
-  const seen = await page.evaluate(async () => {
-    const places = new Map();
-    for (const until = performance.now() + 3_000; performance.now() < until; ) {
+  await page.evaluate(() => {
+    const places = (globalThis.__places = new Map());
+    const sample = () => {
       for (const dot of document.querySelectorAll(".travel > *")) {
         const all = places.get(dot) ?? places.set(dot, new Set()).get(dot);
         all.add(getComputedStyle(dot).transform);
       }
-      await new Promise(requestAnimationFrame);
-    }
+      requestAnimationFrame(sample);
+    };
+    sample();
+  });
+  await type(page, "kubectl delete pod -l app=web --wait=false");
+  await page.locator(".typed .follow").waitFor();
+  await elapse(page, 3);
+  const seen = await page.evaluate(() => {
+    const places = globalThis.__places;
     const moving = [...document.querySelectorAll(".item")].filter((e) => parseFloat(getComputedStyle(e).transitionDuration) > 0);
     return { dots: places.size, places: Math.max(...[...places.values()].map((all) => all.size)), moving: moving.length };
   });
@@ -280,10 +290,12 @@ test("what happens is told politely, at most once in a second and a half", async
     new MutationObserver(note).observe(document.querySelector("[role=log]"), { childList: true });
   });
   await page.getByLabel("Speed").selectOption("16×");
-  await type(page, "kubectl scale deployment web --replicas=12");
-  await page.waitForTimeout(4_000);
-  await type(page, "kubectl scale deployment web --replicas=2");
-  await page.waitForTimeout(4_500);
+  // Each command follows an announcement immediately, so its own announcement has to be held back.
+  for (const replicas of [12, 2, 8, 3]) {
+    const before = await page.evaluate(() => globalThis.__told.length);
+    await type(page, `kubectl scale deployment web --replicas=${replicas}`);
+    await page.waitForFunction((before) => globalThis.__told.length > before, before);
+  }
   const told = await page.evaluate(() => globalThis.__told);
   assert.ok(told.length >= 2, "several messages were told");
   assert.deepEqual(told.filter(({ added }) => added > 1), []);

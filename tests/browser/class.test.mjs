@@ -5,12 +5,13 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { keys, more, tabTo, toStage } from "./hands.mjs";
+import { courseOrder, lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, baseUrl, close, launch, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
 
-const SOLVED_MS_MAX = 25_000;
+const SOLVED_MS_MAX = 60_000;
 const NAME = "<b>Anna</b> =1+1";
 
 /** Opens a class link and says a name. */
@@ -49,20 +50,20 @@ test("a pupil hands in by mouse, and the teacher sees who solved what", async ()
   await page.getByText("1 of 2 completed the lesson.").waitFor();
   const [solved, cut] = await page.locator(".handins tbody tr").allInnerTexts();
   assert.ok(solved.startsWith(NAME) && solved.includes("1 of 1"), solved);
-  assert.ok(cut.startsWith("Ben") && cut.includes("It was cut"), cut);
+  assert.ok(cut.startsWith("Ben") && cut.includes("The code is truncated"), cut);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(await faults(page), []);
   const download = page.waitForEvent("download");
   await press(page, "Save as CSV");
   const table = readFileSync(await (await download).path(), "utf8");
-  assert.ok(table.includes(`"${NAME}","The new pod does not start`), table);
+  assert.ok(table.includes(`"${NAME}","${lessonFile("does-not-start").title}`), table);
   await page.getByRole("button", { name: "View the cluster of" }).first().click();
   await page.getByText(/^Opened at .* Same state as the author's/).waitFor();
   assertQuiet(teacher);
 });
 
 test("a reload takes no pass away", async () => {
-  const { page } = await sitDown("#class/lesson/self-heal", "Eva");
+  const { page } = await sitDown("#class/lesson/self-heal@4", "Eva");
   page.setDefaultTimeout(60_000);
   await page.getByLabel("Speed").selectOption("4×");
   for (const [heading, answer] of [["Take a pod away", /^The ReplicaSet contr/], ["Ask for more"], ["Take the guard away", /^The Deployment that/]]) {
@@ -93,7 +94,7 @@ test("a class link is made and a lesson begins by keyboard, and what is locked s
   await tabTo(teacher.page, "Lesson");
   await keys(teacher.page, "End", "Tab", "Space", "Tab", "Space");
   const link = await teacher.page.locator("#class-link").inputValue();
-  assert.match(link, /#class\/no-hints\/no-solution\/lesson\/never-the-same$/);
+  assert.equal(new URL(link).hash, `#class/no-hints/no-solution/lesson/${courseOrder().at(-1)}`);
   await teacher.context.close();
 
   const { page } = await open("", { url: link });

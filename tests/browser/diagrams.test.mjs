@@ -19,7 +19,7 @@ const BROKEN = {
   dense: {
     line: "kubectl delete node node-104 node-131 node-134 node-137",
     select: "node/node-101",
-    mend: ["Switch node-101 on"],
+    mend: ["Power on node-101"],
     then: "1796 nodes are ready.",
   },
 };
@@ -63,7 +63,7 @@ async function says(page, sentence, after = "") {
     return false;
   };
   const due = /^\d+s$/.test(after) ? parseInt(after, 10) : Infinity;
-  await page.waitForFunction(reached, [like(sentence), due], { polling: "raf", timeout: 3 * LIVE_MS_MAX }).catch(async () => {
+  await page.waitForFunction(reached, [like(sentence), due], { polling: "raf", timeout: 2 * LIVE_MS_MAX }).catch(async () => {
     const said = await page.locator(".stage .says p").textContent();
     assert.fail(`it does not say ${JSON.stringify(sentence)}, but ${JSON.stringify(said)}`);
   });
@@ -100,7 +100,7 @@ for (const name of NAMES) {
   test(name, async () => {
     const { page } = opened;
     const { path, repair, ...told } = situation(name);
-    await more(page, "A new cluster");
+    await more(page, "New cluster");
     await page.locator("input[type=file]").setInputFiles(path);
     await says(page, told.says, told.after);
     await staysWhenClicked(page);

@@ -30,6 +30,7 @@ const paste = (field, text) =>
 async function complete(page, typed) {
   const offered = page.locator(".cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled) [aria-selected]");
   await offered.getByText(typed, { exact: true }).waitFor();
+  // CodeMirror ignores Enter for 75 ms after the list opens, and nothing shows when that ends. A slow machine only waits longer.
   await page.waitForTimeout(200);
   await page.keyboard.press("Enter");
 }
@@ -63,7 +64,7 @@ test("a template, a completion, a mark at a mistake, and the pod runs", async ()
 test("the editor says what the cluster has instead, and keeps its files over a reload", async () => {
   const { page, field } = await edit();
   await paste(field, "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 7");
-  await page.locator(".differs", { hasText: "in the cluster 3" }).waitFor();
+  await page.locator(".differs", { hasText: "in the cluster: 3" }).waitFor();
   await page.reload();
   await press(page, "Editor");
   await page.getByLabel("YAML", { exact: true }).click();
@@ -104,7 +105,7 @@ test("vi opens a file, and the terminal applies what was written into it", async
 test("the dock is made higher by mouse and keyboard, and stays so", async () => {
   const { page } = await edit();
   const height = async () => Math.round((await page.locator(".dock").boundingBox()).height);
-  const [usual, grip] = [await height(), page.getByLabel("Height of the dock")];
+  const [usual, grip] = [await height(), page.getByLabel("Resize bottom panel")];
   const { x, y } = await grip.boundingBox();
   await page.mouse.move(x + 40, y + 1);
   await page.mouse.down();

@@ -6,6 +6,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { settled } from "./hands.mjs";
 import { baseUrl, close, launch, play, press } from "./harness.mjs";
 
 /** How long a figure may take to come alive on a busy machine. */
@@ -67,27 +68,18 @@ const timeOf = async (frame) => {
   return text.split(":").reduce((sum, part) => sum * 60 + Number(part), 0);
 };
 
-/** 60 frames a second, and a little for the clock. */
-const FRAME_MS_MAX = 17.5;
-const TRIES = 6;
-
-/** Scrolls through the page; gives the time between two frames, that of the middle one. */
-async function scrolled() {
-  const frame = () => new Promise(requestAnimationFrame);
-  const gaps = [];
-  for (let before = await frame(), y = 0; y < 3_000; y += 25) {
+/** Scrolls through the page, one step per frame. */
+async function scrollThrough() {
+  for (let y = 0; y < 3_000; y += 25) {
     scrollTo(0, y);
-    const now = await frame();
-    gaps.push(now - before);
-    before = now;
+    await new Promise(requestAnimationFrame);
   }
-  return gaps.toSorted((one, other) => one - other)[gaps.length >> 1];
 }
 
 /** Waits until the right ones of some clocks move within two seconds: a figure takes a moment to hear that it is seen. */
 async function comesTo(page, times, accept) {
   let moved;
-  for (let tries = 0; tries < 5; tries += 1) {
+  for (const deadline = Date.now() + LIVE_MS_MAX; Date.now() < deadline; ) {
     const before = await times();
     await page.waitForTimeout(2_000);
     moved = (await times()).map((time, at) => time > before[at]);
@@ -96,7 +88,7 @@ async function comesTo(page, times, accept) {
   assert.fail(`these clocks move: ${moved}`);
 }
 
-test("ten figures load the model once, move nothing, and leave the page its frames", async (t) => {
+test("ten figures load the model once, run only while visible, and move nothing", async (t) => {
   const shows = ["cluster", "service", "deployment", "pod", "labels", "shelf", "namespace", "race", "rights", "reach"];
   const figures = shows.map((show) => `<p>A paragraph.</p><orrery-cluster show="${show}"></orrery-cluster>`);
   const all = (does) => page.evaluate((does) => document.querySelectorAll("orrery-cluster").forEach((figure) => figure[does]("live", "")), does);
@@ -124,25 +116,14 @@ test("ten figures load the model once, move nothing, and leave the page its fram
   await page.evaluate(() => scrollTo(0, 0));
   await comesTo(page, times, (moved) => moved[0] && !moved.slice(3).includes(true));
 
-  // What this machine can do just now is told by the same page with nothing but pictures.
-  const { page: pictures } = await visit(page.url());
-  const took = [];
-  const isSmooth = ({ live, still }) => live < Math.max(FRAME_MS_MAX, still * 1.1);
-  for (let left = TRIES; left > 0 && !took.some(isSmooth); left--) {
-    await pictures.bringToFront();
-    const still = await pictures.evaluate(scrolled);
-    await page.bringToFront();
-    took.push({ still, live: await page.evaluate(scrolled) });
-  }
-  t.diagnostic(`between two frames ${took.map(({ live, still }) => `${live.toFixed(1)} ms, of pictures ${still.toFixed(1)}`).join("; ")}`);
-  assert.ok(took.some(isSmooth), "60 frames a second");
+  await page.evaluate(scrollThrough);
   assert.equal(await page.evaluate(() => globalThis.shift), 0, "nothing moved");
   assert.deepEqual(errors, []);
   await context.close();
 });
 
 test("a figure is a picture with words until it is touched; then keys are its own until Escape", async () => {
-  const body = `<orrery-cluster src="#lesson/service">Requests go to <b>ready</b> pods.</orrery-cluster>`;
+  const body = `<orrery-cluster src="#lesson/service@3">Requests go to <b>ready</b> pods.</orrery-cluster>`;
   const address = await site({ pages: { "index.html": article(body) } });
   const { page, context, errors } = await visit(address);
   const button = page.getByRole("button", { name: "Run this figure: Requests go to ready pods." });
@@ -174,11 +155,11 @@ test("what Share gives for an article is a figure of this cluster, with the diag
   await press(own.page, "Deployment");
   await press(own.page, "Share");
   await press(own.page, "Embed code");
-  const code = await own.page.getByLabel(/^Put this into your page/).inputValue();
+  const code = await own.page.getByLabel(/^Paste this HTML into your page/).inputValue();
   await own.context.close();
   const { page, context, errors } = await visit(await site({ pages: { "index.html": `<!doctype html><title>An article</title>${code}` } }));
   await page.waitForFunction(() => document.querySelector("orrery-cluster > img").naturalWidth === 900);
-  await page.getByRole("button", { name: /^Run this figure: How does a new version take over/ }).click();
+  await page.getByRole("button", { name: /^Run this figure: How does a new revision roll out/ }).click();
   const frame = await live(page);
   assert.equal(await frame.locator(".embedded").getAttribute("data-view"), "deployment");
   assert.equal(await page.locator("orrery-cluster").evaluate((figure) => figure.offsetHeight), 420);
@@ -225,12 +206,12 @@ test("an article runs commands, goes through time and hears the state; nonsense 
   assert.equal(state.show, "service");
   assert.match(state.says, /web/);
   assert.ok(state.objects.some(({ kind, name }) => kind === "Service" && name === "web"), JSON.stringify(state));
-  await figure("load", "#lesson/job");
+  await figure("load", "#lesson/job@2");
   await page.waitForFunction(() => new Promise((resolve) => document.querySelector("orrery-cluster").watch(({ show }) => resolve(show === "job"))));
 
-  await assert.rejects(figure("load", "#13.abc.x"), /This link cannot be opened/);
-  await assert.rejects(figure("run", "x".repeat(5_000)), /line is a text of at most 4000 characters/);
-  await assert.rejects(figure("seek", -1), /at is a number from 0 to 86400/);
+  await assert.rejects(figure("load", "#13.abc.x"), /Can't open this link/);
+  await assert.rejects(figure("run", "x".repeat(5_000)), /line must be a string of at most 4000 characters/);
+  await assert.rejects(figure("seek", -1), /at must be a number from 0 to 86400/);
   // A page that speaks to the frame itself.
   const answers = await page.evaluate(async () => {
     const { contentWindow } = document.querySelector("orrery-cluster").shadowRoot.querySelector("iframe");
@@ -241,15 +222,18 @@ test("an article runs commands, goes through time and hears the state; nonsense 
     const nonsense = ["hello", null, 7, [], { orrery: 2, do: "run" }, round, { orrery: 1, do: "constructor" }, { orrery: 1, do: "run", line: {} }];
     for (const message of nonsense) contentWindow.postMessage(message, "*");
     for (let i = 0; i < 1_000; i++) contentWindow.postMessage({ orrery: 1, do: "nothing" }, "*");
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+    for (let left = 600; left > 0 && !heard.some((text) => text.includes("ignores all further")); left--) await wait(100);
+    // Any answer after the last one would arrive now.
+    await wait(1_000);
     return heard;
   });
-  assert.equal(answers[0], "a message is an object with orrery: 1");
-  assert.equal(answers[4], "this figure speaks version 1");
-  assert.match(answers[6], /^do is one of load, run/);
-  assert.equal(answers[7], "line is a text of at most 4000 characters");
+  assert.equal(answers[0], "a message must be an object with orrery: 1");
+  assert.equal(answers[4], "this figure supports protocol version 1");
+  assert.match(answers[6], /^do must be one of load, run/);
+  assert.equal(answers[7], "line must be a string of at most 4000 characters");
   assert.ok(answers.length <= 100, `${answers.length} refusals`);
-  assert.match(answers.at(-1), /the figure no longer listens/);
+  assert.match(answers.at(-1), /the figure ignores all further ones/);
   assert.deepEqual(errors, []);
   await context.close();
 });
@@ -265,7 +249,7 @@ test("the plain page: its button asks the cluster for more", async () => {
 test("on slides of Reveal a figure runs while its slide is shown, and leaves the arrows to the slides", async () => {
   const { page, context, errors } = await visit(`${await site({ folders: [EXAMPLES, "node_modules"] })}reveal.html`);
   await page.locator(".reveal.ready").waitFor();
-  await page.waitForTimeout(300);
+  await settled(page);
   assert.equal(page.frames().length, 1, "it waits for its slide");
   await page.keyboard.press("ArrowRight");
   const frame = await live(page);

@@ -1,8 +1,10 @@
 // node tests/browser/figures.mjs URL COMPRESSED_URL [PART…]
 // What a person feels of the page: how soon it lives, how evenly it draws while much changes, how quickly a key shows,
 // and what it takes while nothing happens. Prints a row for each; PART (`start`, `frames`, `dense`, `typing`,
-// `lanes`, `idle`) takes some of them.
+// `lanes`, `idle`, `limits`) takes some of them. `limits` exits with 1 if startup or scrolling past figures is too slow.
 
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { clock, place } from "./hands.mjs";
 import { close, launch, open, press, type } from "./harness.mjs";
 
@@ -59,7 +61,7 @@ async function start(address, network) {
 async function filled(nodes, pods) {
   const { page, context } = await open("", { url });
   await page.locator("#more > summary").click();
-  await page.getByText("A new cluster").first().click();
+  await page.getByText("New cluster").first().click();
   const file = { name: "figures.yaml", mimeType: "text/yaml", buffer: Buffer.from(cluster(nodes, pods)) };
   await page.locator(".fileline input").setInputFiles(file);
   await type(page, `kubectl rollout status deployment many`);
@@ -160,17 +162,114 @@ async function lanes(page) {
       const said = () => document.querySelector(".stage .says p")?.textContent ?? "";
       const begun = performance.now();
       button.click();
-      while (!said().includes("no pod started")) {
+      while (!said().includes("No Pod started")) {
         if (performance.now() > begun + 10_000) throw new Error(`no lanes: ${said()}`);
         await frame();
       }
       await frame();
       return Math.round(performance.now() - begun);
     });
-  const first = await shown("As lanes");
+  const first = await shown("Show Pod timeline");
   await page.locator(".rail .lens.open").click();
   await page.waitForTimeout(1000);
-  return `${first} ms with the replay of their commands, ${await shown("Race")} ms to draw them`;
+  return `${first} ms with the replay of their commands, ${await shown("Pod timeline")} ms to draw them`;
+}
+
+/**
+ * From the opening of the page to a live cluster on the screen, on a server next door with nothing cached: so many times
+ * as long as a loop takes that was run beside it. On two quiet cores that loop takes 0.55 s, and the page 1.3 s.
+ */
+const LIVE_LOOPS_MAX = 4;
+/** A machine that does other things at the same time deserves a few tries; the bound stays. */
+const TRIES = 6;
+/** 60 frames a second, and a little for the clock. */
+const FRAME_MS_MAX = 17.5;
+
+/** Runs before anything of the page: notes when the outline first shows three Ready nodes and Running pods. */
+function watchForLife() {
+  const named = (words) => document.querySelectorAll(`[role=treeitem][aria-label${words}]`);
+  const look = () => {
+    const nodes = [...named('^="node-"')].filter((item) => item.ariaLabel.endsWith(", Ready"));
+    const pods = [...named('^="pod default/web-"')].filter((item) => item.ariaLabel.endsWith(", Running"));
+    if (nodes.length !== 3 || pods.length !== 3) return;
+    globalThis.__live = performance.now();
+    observer.disconnect();
+  };
+  const observer = new MutationObserver(look);
+  observer.observe(document, { subtree: true, childList: true, attributes: true, attributeFilter: ["aria-label"] });
+}
+
+/** How long this machine takes now for a fixed piece of work. */
+function loop() {
+  const begun = performance.now();
+  let x = 1;
+  for (let i = 0; i < 3e8; i++) x = (Math.imul(x, 1664525) + 1013904223) | 0;
+  return x === 0 ? Infinity : performance.now() - begun;
+}
+
+/** Scrolls through the page; gives the time between two frames, that of the middle one. */
+async function scrolled() {
+  const frame = () => new Promise(requestAnimationFrame);
+  const gaps = [];
+  for (let before = await frame(), y = 0; y < 3_000; y += 25) {
+    scrollTo(0, y);
+    const now = await frame();
+    gaps.push(now - before);
+    before = now;
+  }
+  return gaps.toSorted((one, other) => one - other)[gaps.length >> 1];
+}
+
+/**
+ * Measures the time until the cluster is live, relative to `loop`.
+ * @returns {Promise<{ ok: boolean, text: string }>}
+ */
+async function relativeStartup() {
+  const { page, context } = await open("", { url, init: watchForLife });
+  const live = await (await page.waitForFunction(() => globalThis.__live)).jsonValue();
+  await context.close();
+  const other = await (await launch()).newPage();
+  const loops = live / (await other.evaluate(loop));
+  await other.close();
+  return { ok: loops <= LIVE_LOOPS_MAX, text: `${Math.round(live)} ms, ${loops.toFixed(1)} loops` };
+}
+
+/**
+ * Measures the frame time while scrolling through an article with ten figures, first as pictures and then live.
+ * @returns {Promise<{ ok: boolean, text: string }>}
+ */
+async function relativeScrolling() {
+  const shows = ["cluster", "service", "deployment", "pod", "labels", "shelf", "namespace", "race", "rights", "reach"];
+  const html = `<!doctype html><title>An article</title><script type="module" src="${url}embed/orrery.js"></script>
+    <style>body { margin: 0 auto; width: 720px } orrery-cluster { display: block; height: 420px }</style>
+    ${shows.map((show) => `<p>A paragraph.</p><orrery-cluster show="${show}"></orrery-cluster>`).join("")}`;
+  const server = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(html));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const page = await (await launch()).newPage({ viewport: { width: 1000, height: 700 } });
+  await page.goto(`http://127.0.0.1:${server.address().port}/`);
+  const still = await page.evaluate(scrolled);
+  for (const figure of await page.locator("orrery-cluster").all()) {
+    await figure.evaluate((figure) => figure.setAttribute("live", ""));
+    await figure.scrollIntoViewIfNeeded();
+    await page.waitForFunction((figure) => figure.live, await figure.elementHandle(), { timeout: WAIT_MS_MAX });
+  }
+  const live = await page.evaluate(scrolled);
+  await page.close();
+  server.close();
+  const text = `${live.toFixed(1)} ms per frame, ${still.toFixed(1)} ms as pictures`;
+  return { ok: live < Math.max(FRAME_MS_MAX, still * 1.1), text };
+}
+
+/**
+ * Repeats a measurement until it is within its limit, and sets the exit code if it never is.
+ * @param {() => Promise<{ ok: boolean, text: string }>} measure
+ * @returns {Promise<string>} The last result.
+ */
+async function withinLimit(measure) {
+  let result;
+  for (let left = TRIES; left > 0 && !result?.ok; left--) result = await measure();
+  if (!result.ok) process.exitCode = 1;
+  return result.ok ? result.text : `${result.text} (too slow)`;
 }
 
 const restart = (page) => type(page, "kubectl rollout restart deployment many");
@@ -179,6 +278,10 @@ const PARTS = {
   start: async (say) => {
     say("start, from this machine", await start(url));
     say("start, at 1.6 Mbit/s", await start(compressed, SLOW));
+  },
+  limits: async (say) => {
+    say("start, relative to a fixed loop", await withinLimit(relativeStartup));
+    say("scrolling past ten live figures", await withinLimit(relativeScrolling));
   },
   idle: async (say) => {
     const { page, context } = await open("", { url });

@@ -40,7 +40,7 @@ function inOrder(captions, words) {
   }
 }
 
-const REBORN = ["kubectl asks the API server to delete Pod web ·", "etcd keeps it", "Whoever watches Pods", "makes pod web ·", "The scheduler", "is ready."];
+const REBORN = ["kubectl asks the API server to delete Pod web ·", "etcd stores it", "everything that watches Pods", "creates Pod web ·", "The scheduler", "is ready."];
 
 test("apply, by mouse", async () => {
   const { page } = await play();
@@ -98,7 +98,7 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   assert.equal(await told(page).getAttribute("role"), "status");
   const first = await told(page).textContent();
   await keys(page, "PageDown");
-  await told(page).getByText("etcd keeps it").waitFor();
+  await told(page).getByText("etcd stores it").waitFor();
   const place = () => page.locator(".hold .ticket").getAttribute("transform");
   const before = await place();
   await page.waitForTimeout(300);
@@ -113,7 +113,7 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   await told(page).waitFor({ state: "detached" });
 });
 
-const WAY = ["asks for http://web/", "resolves web to ", "kube-proxy has left rules", "accepts the connection from", "200 OK"];
+const WAY = ["requests http://web/", "resolves web to ", "kube-proxy wrote iptables rules", "accepts the connection from", "200 OK"];
 
 test("trace a request, by mouse", async () => {
   const { page } = await play();
@@ -166,9 +166,9 @@ test("ask why nobody answers, and mend it, by mouse", async () => {
   const { page } = await play();
   await type(page, MISSPELLED);
   await page.locator('.figure[data-key="service/default/web"]').click();
-  await page.locator(".inspector .lead", { hasText: "pod" }).waitFor();
+  await page.locator(".inspector .lead", { hasText: "no Pod matches the selector" }).waitFor();
   await page.locator(".inspector .try .run").first().click();
-  await page.locator(".inspector .lead", { hasText: /ready|answer/ }).waitFor();
+  await page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }).waitFor();
 });
 
 test("ask why nobody answers, and mend it, by keyboard", async () => {
@@ -185,7 +185,7 @@ test("ask why nobody answers, and mend it, by keyboard", async () => {
   await page.waitForFunction(() => document.activeElement?.id === "inspector");
   await tabTo(page, /^kubectl /);
   await keys(page, "Enter");
-  await page.locator(".inspector .lead", { hasText: /ready|answer/ }).waitFor();
+  await page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }).waitFor();
 });
 
 test("share a link, by keyboard, and the focus comes back", async () => {
@@ -193,7 +193,7 @@ test("share a link, by keyboard, and the focus comes back", async () => {
   await toStage(page);
   await tabTo(page, "Share", { back: true });
   await keys(page, "Enter");
-  await page.getByLabel("Link").waitFor();
+  await page.getByLabel("Link", { exact: true }).waitFor();
   await tabTo(page, "Copy");
   await keys(page, "Escape");
   await page.waitForFunction(() => document.activeElement?.textContent === "Share");
@@ -204,23 +204,23 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
   await type(page, "kubectl scale deployment web --replicas=5");
   await page.locator(".typed .follow").waitFor();
   await press(page, "Present");
-  await told(page).getByText("Everything is as you asked for it.").waitFor();
+  await told(page).getByText("The cluster matches the desired state.").waitFor();
   assert.equal(await page.locator(".rail, .inspector, .dock, .header").filter({ visible: true }).count(), 0);
   assert.deepEqual(await faults(page), []);
   await keys(page, "PageDown");
-  await told(page).getByText("to keep 5 pods of Deployment web").waitFor();
+  await told(page).getByText("to scale Deployment web to 5 replicas").waitFor();
   await keys(page, "PageDown");
-  await told(page).getByText("etcd keeps it").waitFor();
+  await told(page).getByText("etcd stores it").waitFor();
   await press(page, "Spotlight");
   await page.locator(".spot").waitFor();
   await press(page, "Spotlight");
-  const code = page.getByRole("button", { name: /^Open it on your screen/ });
+  const code = page.getByRole("button", { name: /^Open on your device/ });
   await code.click();
   const { height } = await page.locator(".wall.large svg").boundingBox();
   assert.ok(height > 500, `${height} px`);
   await code.click();
   await keys(page, "Escape");
-  await told(page).getByText("Everything is as you asked for it.").waitFor();
+  await told(page).getByText("The cluster matches the desired state.").waitFor();
   await keys(page, "Escape");
   await page.locator(".header").waitFor();
 });

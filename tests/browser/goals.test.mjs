@@ -3,13 +3,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, afterEach, test } from "node:test";
-import { keys, tabTo } from "./hands.mjs";
+import { after, test } from "node:test";
+import { autosaved, keys, tabTo } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
 
-// Clusters that nobody looks at any more would slow down the next ones.
-afterEach(close);
 after(close);
 
 const SOLVED_MS_MAX = 60_000;
@@ -18,7 +16,7 @@ const FIVE = "kubectl scale deployment web --replicas=5";
 const done = (page) => page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
 
 test("pale outlines stand where the missing pods will appear, and go when they are there", async () => {
-  const opened = await open("#lesson/self-heal/2");
+  const opened = await open("#lesson/self-heal@4/2");
   const { page } = opened;
   const outlines = page.locator(".stage .figure.wanted");
   await outlines.getByText("missing").nth(1).waitFor();
@@ -32,16 +30,16 @@ test("pale outlines stand where the missing pods will appear, and go when they a
 });
 
 test("the key tells only of goals that the stage draws", async () => {
-  const { page } = await open("#lesson/cluster");
-  const key = page.getByText("Is still missing on the stage");
+  const { page } = await open("#lesson/cluster@1");
+  const key = page.getByText("Marks a missing object");
   await key.waitFor({ state: "attached" });
   assert.equal(await key.isVisible(), false);
-  await page.evaluate(() => void (location.hash = "#lesson/self-heal/2."));
+  await page.evaluate(() => void (location.hash = "#lesson/self-heal@4/2."));
   await key.waitFor({ timeout: SOLVED_MS_MAX });
 });
 
 test("what is wrong has a mark at its corner, and the lesson tells how short the way could be", async () => {
-  const { page } = await open("#lesson/nobody-answers");
+  const { page } = await open("#lesson/nobody-answers@2");
   const flag = page.locator(".stage .flag");
   await flag.waitFor({ state: "attached" });
   await type(page, "kubectl scale deployment web --replicas=4");
@@ -51,7 +49,7 @@ test("what is wrong has a mark at its corner, and the lesson tells how short the
   await page.getByRole("button", { name: "Solution" }).click();
   await page.locator(".lesson .run").last().click();
   await done(page);
-  await page.getByText("Solved in 3 commands, shortest 1.").waitFor();
+  await page.getByText("Solved in 3 commands. The shortest solution takes 1.").waitFor();
   assert.equal(await flag.count(), 0);
 });
 
@@ -63,20 +61,20 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
   const { page } = opened;
   await press(page, "Learn");
   await press(page, "Record a lesson");
-  await page.getByRole("heading", { name: "You record step 1" }).waitFor();
+  await page.getByRole("heading", { name: "Recording step 1" }).waitFor();
   await type(page, FIVE);
-  await page.getByRole("list", { name: "What you did" }).getByText(FIVE).waitFor();
-  await page.getByLabel("What the step tells").fill("Three are too few. Ask for **five**.");
-  await page.getByLabel("Title of the lesson").fill("Ask for more");
+  await page.getByRole("list", { name: "Your actions" }).getByText(FIVE).waitFor();
+  await page.getByLabel("Step instructions").fill("Three are too few. Ask for **five**.");
+  await page.getByLabel("Lesson title").fill("Ask for more");
   assert.deepEqual(await faults(page), []);
-  await press(page, "Write the lesson");
+  await press(page, "Create lesson");
 
   await page.getByRole("heading", { name: "Ask for more" }).waitFor();
   await page.locator(".lesson .prose").getByText("Three are too few.").waitFor();
   await page.locator(".cm-content").waitFor();
   const text = await page.locator(".editor textarea").inputValue();
   assert.match(text, /^kind: Lesson$/m);
-  const follows = page.getByText("The lesson follows what you write here.");
+  const follows = page.getByText("The lesson updates as you type.");
   await field(page).fill(text.replace("checks:", "chekcs:"));
   await page.locator("#apply-result").getByText("chekcs").waitFor();
   assert.equal(await follows.count(), 0);
@@ -100,22 +98,19 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
 test("a recording is there after a reload, and so is the lesson that came of it", async () => {
   const { page } = await play();
   page.setDefaultTimeout(SOLVED_MS_MAX);
-  const kept = () => page.evaluate(() => localStorage.getItem("run"));
   /** Does something, and reloads once the browser has kept it. */
   const reload = async (does) => {
-    const before = await kept();
-    await does();
-    await page.waitForFunction((before) => ![before, "", null].includes(localStorage.getItem("run")), before);
+    await autosaved(page, does);
     await page.reload();
   };
   await press(page, "Learn");
   await press(page, "Record a lesson");
   await page.waitForFunction(() => localStorage.getItem("run"));
-  await page.getByLabel("What the step tells").fill("Keep pods away.");
+  await page.getByLabel("Step instructions").fill("Keep pods away.");
   await reload(() => type(page, "kubectl cordon node-1"));
-  await page.getByRole("list", { name: "What you did" }).getByText("kubectl cordon").waitFor();
-  assert.equal(await page.getByLabel("What the step tells").inputValue(), "Keep pods away.");
-  await reload(() => press(page, "Write the lesson"));
+  await page.getByRole("list", { name: "Your actions" }).getByText("kubectl cordon").waitFor();
+  assert.equal(await page.getByLabel("Step instructions").inputValue(), "Keep pods away.");
+  await reload(() => press(page, "Create lesson"));
   await page.locator(".lesson .prose").getByText("Keep pods away.").waitFor();
   await page.getByText("Your cluster is as you left it.").waitFor();
   await type(page, "kubectl cordon node-1");
@@ -132,18 +127,18 @@ test("a lesson of two steps is recorded by keyboard", async () => {
   await keys(page, "Control+`");
   await page.waitForFunction(() => document.activeElement?.id === "command");
   await page.keyboard.type(`${FIVE}\n`);
-  await page.getByRole("list", { name: "What you did" }).getByText(FIVE).waitFor();
+  await page.getByRole("list", { name: "Your actions" }).getByText(FIVE).waitFor();
   await keys(page, "Escape");
   await tabTo(page, "Next step", { back: true });
   await keys(page, "Enter");
-  await page.getByRole("heading", { name: "You record step 2" }).waitFor();
+  await page.getByRole("heading", { name: "Recording step 2" }).waitFor();
   await page.waitForFunction(() => document.activeElement?.id === "step-text");
   await keys(page, "Control+`");
   await page.waitForFunction(() => document.activeElement?.id === "command");
   await page.keyboard.type("kubectl expose deployment web --name=shop --port=80\n");
-  await page.getByRole("list", { name: "What you did" }).getByText("kubectl expose").waitFor();
+  await page.getByRole("list", { name: "Your actions" }).getByText("kubectl expose").waitFor();
   await keys(page, "Escape");
-  await tabTo(page, "Write the lesson", { back: true });
+  await tabTo(page, "Create lesson", { back: true });
   await keys(page, "Enter");
   await page.getByRole("heading", { name: "My lesson" }).waitFor();
   await page.getByRole("img", { name: "Step 1 of 2" }).waitFor();

@@ -66,3 +66,37 @@ export async function place(page, second) {
   const box = await page.getByRole("slider", { name: "Time" }).boundingBox();
   return { x: box.x + (box.width * second) / 140, y: box.y + 30 };
 }
+
+/**
+ * Waits until the simulated clock has advanced by `seconds`.
+ * @param {import("playwright-core").Page} page
+ * @param {number} seconds
+ */
+export async function elapse(page, seconds) {
+  const reached = (due) =>
+    document.querySelector("output.time").textContent.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) >= due;
+  await page.waitForFunction(reached, (await clock(page)) + seconds);
+}
+
+/**
+ * Waits until the CSS transitions that are running have ended.
+ * @param {import("playwright-core").Page} page
+ */
+export async function transitionsEnded(page) {
+  await settled(page);
+  await page.evaluate(async () => {
+    const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
+    await Promise.allSettled(transitions.map(({ finished }) => finished));
+  });
+}
+
+/**
+ * Runs `action` and waits until the page has saved the changed run in local storage. No earlier save may be pending.
+ * @param {import("playwright-core").Page} page
+ * @param {() => Promise<unknown>} action
+ */
+export async function autosaved(page, action) {
+  const before = await page.evaluate(() => localStorage.getItem("run"));
+  await action();
+  await page.waitForFunction((before) => ![before, "", null].includes(localStorage.getItem("run")), before);
+}

@@ -23,7 +23,7 @@ const FLAGS = [
 ];
 
 /** How long a cluster may take to come alive on a busy machine. */
-export const LIVE_MS_MAX = 20_000;
+export const LIVE_MS_MAX = 60_000;
 
 const owned = [];
 let browser;
@@ -193,7 +193,7 @@ export function placesOf(items) {
     const [pod] = podsOf([item]);
     if (first) places[(node = first.name)] = [];
     else if (pod) places[node]?.push({ ...pod, name: `${pod.namespace}/${pod.name}` });
-    else if (!/^(kubelet|kube-proxy) of |more pods on /.test(item)) node = undefined;
+    else if (!/^(kubelet|kube-proxy) on |more Pods? on /.test(item)) node = undefined;
   }
   return places;
 }

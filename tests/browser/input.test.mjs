@@ -73,12 +73,12 @@ test("a model that stops goes back to just before, and its report repeats the ru
   await apply(page, MAP.replace("good", "before-the-crash"));
   await page.getByText("configmap/before-the-crash created").waitFor();
   await type(page, "orrery crash");
-  await page.getByText(/^The model stopped at .* Everything before that is back/).waitFor();
-  await press(page, "The report");
-  const report = await page.getByLabel("Report:").inputValue();
+  await page.getByText(/^The simulator crashed at .* Everything before that was restored/).waitFor();
+  await press(page, "Show report");
+  const report = await page.getByLabel("Crash report with the seed").inputValue();
   assert.match(report, /^# seed 1$/m);
   assert.match(report, /^\d+ apply ".*before-the-crash/m);
-  await press(page, "Copy the report");
+  await press(page, "Copy report");
   await page.getByText("Copied").waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), report);
 
@@ -98,7 +98,7 @@ test("a model that stops goes back to just before, and its report repeats the ru
 
   // The same stop once more is for the person to decide.
   await type(page, "orrery crash");
-  await press(page, "Start again");
+  await press(page, "Start fresh");
   const items = await waitForOutline(page, "a fresh cluster", alive);
   assert.ok(podsOf(items).length >= 3);
   // A panic ends the worker with a trap, which the browser reports; nothing else went wrong.

@@ -1,13 +1,12 @@
 // Lessons from end to end: by pointer, and by keyboard with nothing but what the accessibility tree names.
 
 import assert from "node:assert/strict";
-import { after, afterEach, test } from "node:test";
+import { after, test } from "node:test";
 import { more, select, tabTo } from "./hands.mjs";
+import { lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type as run, violations, waitForOutline } from "./harness.mjs";
 
-// Clusters that nobody looks at any more would slow down the next ones.
-afterEach(close);
 after(close);
 
 const SOLVED_MS_MAX = 60_000;
@@ -16,10 +15,10 @@ const SOLVED_MS_MAX = 60_000;
 const button = (page, name) => page.getByRole("region", { name: "Learn" }).getByRole("button", { name });
 
 /** Opens an incident and does what its solution says; `use` works a button. */
-async function repair(name, complaint, use) {
+async function repair(name, use) {
   const opened = await open(`#lesson/${name}`);
   const { page } = opened;
-  await page.getByRole("heading", { name: complaint }).waitFor();
+  await page.getByRole("heading", { name: lessonFile(name).title }).waitFor();
   await use(page, "Solution");
   await use(page, /^(kubectl|Plug|Switch)/, { back: true });
   await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
@@ -33,43 +32,55 @@ const type = async (page, name, way) => {
   await page.keyboard.press("Enter");
 };
 
-for (const [name, complaint] of [
-  ["nobody-answers", /nobody can open it/],
-  ["nothing-new-starts", /nothing new starts/],
-]) {
-  test(`${name} is repaired by pointer`, async () => assertQuiet(await repair(name, complaint, click)));
+/** Opens a lesson file whose only step has this Markdown text. */
+async function openLesson(page, text) {
+  const steps = [{ name: "a", text, checks: [{ ran: "kubectl get" }] }];
+  const buffer = Buffer.from(`apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: a}\nsteps: ${JSON.stringify(steps)}\n`);
+  await more(page, "New cluster");
+  await page.locator("input[type=file]").first().setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer });
 }
 
-for (const [name, complaint] of [
-  ["does-not-start", /does not start/],
-  ["vanished", /no such Deployment/],
-]) {
-  test(`${name} is repaired by keyboard`, async () => assertQuiet(await repair(name, complaint, type)));
+/** Shows the solution of the current step and runs it. */
+async function solve(page) {
+  await click(page, "Solution");
+  await page.locator(".lesson .run").last().click();
+}
+
+for (const name of ["nobody-answers", "nothing-new-starts"]) {
+  test(`${name} is repaired by pointer`, async () => assertQuiet(await repair(name, click)));
+}
+
+for (const name of ["does-not-start", "vanished"]) {
+  test(`${name} is repaired by keyboard`, async () => assertQuiet(await repair(name, type)));
 }
 
 test("what was done is marked, and a code carries the marks to another computer", async () => {
-  const { page } = await repair("does-not-start", /does not start/, click);
+  const { page } = await repair("does-not-start", click);
+  const assertDone = async (page) => {
+    await click(page, /^Incidents 1\//);
+    await button(page, `${lessonFile("does-not-start").title} done`).first().waitFor();
+  };
   await press(page, "All lessons");
-  const done = page.getByRole("button", { name: /^The new pod does not start.* done$/ }).first();
-  await done.waitFor();
+  await assertDone(page);
   const code = await page.locator(".lesson code").textContent();
   const other = await play();
   await press(other.page, "Learn");
-  await other.page.getByLabel("Code from elsewhere").fill(code);
+  await other.page.getByLabel("Enter a progress code").fill(code);
   await other.page.keyboard.press("Enter");
-  await other.page.getByRole("button", { name: /^The new pod does not start.* done$/ }).first().waitFor();
+  await assertDone(other.page);
 });
 
 test("the next step opens at its text, and the way on is always in sight", async () => {
   const { page } = await open("#lesson/self-heal");
+  const [first, second] = lessonFile("self-heal").steps;
   await page.locator(".lesson button.run").first().click();
-  await page.getByRole("button", { name: /ReplicaSet controller/ }).click();
+  await click(page, first.answer);
   const next = page.getByRole("button", { name: "Next step" });
   await next.and(page.locator(":enabled")).waitFor({ timeout: SOLVED_MS_MAX });
   const { y, height } = await next.boundingBox();
   assert.ok(y + height < 768, `it ends at ${y + height}`);
   await next.click();
-  await page.getByRole("heading", { name: "Ask for more" }).waitFor();
+  await page.getByRole("heading", { name: second.heading }).waitFor();
   await page.waitForFunction(() => document.activeElement?.matches(".lesson .prose"));
 });
 
@@ -77,56 +88,105 @@ test("a whole lesson: a prediction, a step that is lost and begun again, questio
   const opened = await open("#lesson/job");
   const { page } = opened;
   page.setDefaultTimeout(SOLVED_MS_MAX);
-  await select(page, "node/node-2");
-  await click(page, "I say node-2");
+  const [, start, diagnose, giveUp, write, clean] = lessonFile("job").steps;
+  const next = async ({ heading }) => {
+    await click(page, "Next step");
+    await page.getByRole("heading", { name: heading }).waitFor();
+  };
   await page.getByLabel("Speed").selectOption("8×");
-  await click(page, /suspend/);
-  await page.getByText("node-2, as you said.").waitFor();
-  await click(page, /^A sidecar is stopped/);
-  await click(page, "Next step");
+  await click(page, "kubectl apply -f hello.yaml");
 
-  await page.getByRole("heading", { name: "Help the last part" }).waitFor();
+  await next(start);
+  await select(page, "node/node-2");
+  await click(page, "Predict node-2");
+  await solve(page);
+  await page.getByText("node-2, as you predicted.").waitFor();
+  await click(page, start.answer);
+
+  await next(diagnose);
   await run(page, `kubectl patch job import -p '{"spec":{"backoffLimit":0}}'`);
-  const lost = page.getByRole("alert").filter({ hasText: "The Job has given up" });
+  const lost = page.getByRole("alert").filter({ hasText: "The Job has reached its backoffLimit" });
   await lost.waitFor();
-  await click(page, "Start over");
+  await click(page, "Reset step");
   await lost.waitFor({ state: "detached" });
   await page.locator('[role=treeitem][data-key^="pod/default/import-5"]').first().waitFor({ state: "attached" });
   await run(page, "kubectl create service clusterip archive --tcp=80");
   await page.getByLabel("Speed").selectOption("8×");
-  await click(page, "Next step");
 
-  await click(page, /^kubectl create job late/);
-  await click(page, /^kubectl patch job late/);
+  await next(giveUp);
+  await click(page, "kubectl apply -f late.yaml");
   await page.locator(".terminal").getByRole("button", { name: /late$/ }).first().click();
   await page.locator('.stage [data-key="job/default/late"]').waitFor();
-  await click(page, /^You make a new Job/);
-  await click(page, "Next step");
+  await click(page, giveUp.answer);
 
-  await click(page, /ttlSecondsAfterFinished/);
+  await next(write);
+  await solve(page);
+
+  await next(clean);
+  await solve(page);
   await page.getByText("Done.", { exact: true }).waitFor();
   assertQuiet(opened);
+});
+
+test("a manifest in a step is shown in full, opens in the editor, and solves the step once edited", async () => {
+  const opened = await open("#lesson/self-heal/4");
+  const { page } = opened;
+  const block = page.locator(".lesson .manifest pre");
+  await block.getByText("replicas", { exact: false }).first().waitFor();
+  const { lines, height, hidden, fontSize } = await block.evaluate((pre) => ({
+    lines: pre.textContent.trim().split("\n").length,
+    height: pre.clientHeight,
+    hidden: pre.scrollHeight - pre.clientHeight,
+    fontSize: parseFloat(getComputedStyle(pre).fontSize),
+  }));
+  assert.ok(lines > 10 && height >= lines * fontSize && hidden <= 1, `${lines} lines in ${height} px, ${hidden} px hidden`);
+  assert.deepEqual([await faults(page), await violations(page)], [[], []]);
+
+  await click(page, "Open in editor");
+  await page.getByRole("tab", { name: "web.yaml", selected: true }).waitFor();
+  await page.locator(".cm-content", { hasText: "replicas: 5" }).waitFor();
+  const text = await page.locator(".editor textarea").inputValue();
+  assert.doesNotMatch(text, /# \(\d\)/, "callouts aren't copied");
+  await page.getByLabel("YAML", { exact: true }).fill(text.replace("replicas: 5", "replicas: 2"));
+  await press(page, "Apply");
+  await click(page, "Next step");
+  await page.getByRole("heading", { name: lessonFile("self-heal").steps[4].heading }).waitFor();
+  assertQuiet(opened);
+});
+
+test("code blocks keep their height in a step that scrolls, and a manifest without a file opens in the editor", async () => {
+  const { page } = await play();
+  const blocks = "```\none\ntwo\nthree\n```\n\n```yaml\napiVersion: v1\nkind: Namespace # (1)\nmetadata: {name: inline}\n```";
+  await openLesson(page, `${blocks}\n\n${"A paragraph.\n\n".repeat(40)}`);
+  const code = page.locator(".lesson .prose pre");
+  await code.nth(1).waitFor();
+  const heights = await code.evaluateAll((all) => all.map((pre) => pre.clientHeight / parseFloat(getComputedStyle(pre).fontSize)));
+  assert.deepEqual(heights.filter((lines) => lines < 3), []);
+  await click(page, "Open in editor");
+  await page.locator(".cm-content", { hasText: "name: inline" }).waitFor();
+  assert.doesNotMatch(await page.locator(".editor textarea").inputValue(), /\(1\)/);
 });
 
 test("an exam has a clock and no solutions, and tells how it went", async () => {
   const { page } = await play();
   await press(page, "Learn");
+  await click(page, "Practice exam");
   await click(page, /^3$/);
-  for (const [at, words] of ["Leave it and go on", "Leave it and go on", "End the exam"].entries()) {
+  for (const [at, words] of ["Skip incident", "Skip incident", "End exam"].entries()) {
     await page.getByRole("timer").filter({ hasText: `${at + 1} of 3` }).waitFor();
     assert.equal(await button(page, "Solution").count(), 0);
     await click(page, words);
   }
-  await page.getByText(/^Last time 0 of 3/).waitFor();
+  await page.getByText(/^Last attempt: 0 of 3/).waitFor();
 });
 
 test("what is not on the stage is foretold in the panel, and the keyboard stays there", async () => {
-  const { page } = await open("#lesson/secret/2");
+  const { page } = await open("#lesson/secret@2/2");
   page.setDefaultTimeout(SOLVED_MS_MAX);
   await button(page, /^etcd$/).waitFor();
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   await type(page, /^etcd$/);
-  await page.getByText("etcd, as you said.").waitFor();
+  await page.getByText("etcd, as you predicted.").waitFor();
   await page.waitForFunction(() => document.activeElement?.matches(".predict"));
 });
 
@@ -136,32 +196,34 @@ test("no lesson is lost for another one, and the Back button leads through all o
   page.setDefaultTimeout(SOLVED_MS_MAX);
   const has = (name) => waitForOutline(page, `a pod of ${name}`, (items) => podsOf(items).some((pod) => pod.name.startsWith(name)), SOLVED_MS_MAX);
   const heading = (name) => page.getByRole("heading", { name, exact: true }).waitFor();
+  const [first, second] = lessonFile("self-heal").steps;
+  const job = lessonFile("job");
   await run(page, "kubectl create deployment mine --image=nginx");
   await press(page, "Learn");
   await click(page, /^Self-healing/);
   await click(page, /^kubectl delete pod/);
-  await click(page, /^The ReplicaSet controller/);
+  await click(page, first.answer);
   await click(page, "Next step");
-  await heading("Ask for more");
+  await heading(second.heading);
   await click(page, "All lessons");
   await click(page, /^Self-healing/);
-  await heading("Ask for more");
+  await heading(second.heading);
   await click(page, "All lessons");
-  await click(page, /^Jobs/);
-  await heading("Work that ends");
-  await press(page, "Back to it");
-  await heading("Ask for more");
+  await click(page, job.title);
+  await heading(job.steps[0].heading);
+  await press(page, "Go back to it");
+  await heading(second.heading);
 
   // What is opened in the place of a lesson leaves its address to it.
-  await more(page, "A new cluster");
+  await more(page, "New cluster");
   await press(page, "Start empty");
   await page.waitForURL(/#own\/1$/);
   await click(page, /^Self-healing/);
-  await heading("Ask for more");
-  await click(page, "From step 1");
-  await heading("Take a pod away");
-  await press(page, "Back to it");
-  await heading("Ask for more");
+  await heading(second.heading);
+  await click(page, "Restart");
+  await heading(first.heading);
+  await press(page, "Go back to it");
+  await heading(second.heading);
 
   while (new URL(page.url()).hash) await page.goBack();
   await has("mine-");
@@ -171,10 +233,7 @@ test("no lesson is lost for another one, and the Back button leads through all o
 test("a text has links, stressed words and lists that count", async () => {
   const { page } = await play();
   const text = "See [the docs](https://kubernetes.io/docs/), *not* [this](javascript:alert(1)).\n\n1. One\n2. Two";
-  const steps = [{ name: "a", text, checks: [{ ran: "kubectl get" }] }];
-  const buffer = Buffer.from(`apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: a}\nsteps: ${JSON.stringify(steps)}\n`);
-  await more(page, "A new cluster");
-  await page.locator("input[type=file]").first().setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer });
+  await openLesson(page, text);
   const prose = page.locator(".lesson .prose");
   await prose.locator("em").waitFor();
   assert.deepEqual(await prose.locator("a").evaluateAll((all) => all.map((a) => a.href)), ["https://kubernetes.io/docs/"]);

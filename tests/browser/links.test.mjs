@@ -3,13 +3,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, afterEach, test } from "node:test";
-import { keys, tabTo, toStage } from "./hands.mjs";
+import { after, test } from "node:test";
+import { autosaved, keys, tabTo, toStage } from "./hands.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
-// Clusters that nobody looks at any more would slow down the next ones.
-afterEach(close);
 after(close);
 
 const SOLVED_MS_MAX = 60_000;
@@ -30,28 +28,28 @@ async function linkOf(page, other = "") {
 
 /** Asks about the incident, lets somebody else repair it, and opens their answer; `use` works a button, `fill` a field. */
 async function askAndAnswer(use, fill) {
-  const asker = await open("#lesson/nobody-answers");
+  const asker = await open("#lesson/nobody-answers@2");
   await asker.page.getByRole("heading", { name: /nobody can open it/ }).waitFor();
   await use(button(asker.page, "Share"));
   const plain = await linkOf(asker.page);
-  await fill(asker.page.getByLabel("Or ask somebody about this moment"), QUESTION);
+  await fill(asker.page.getByLabel("Or ask a question about this cluster"), QUESTION);
   const question = await linkOf(asker.page, plain);
   assert.ok(question.length <= 300, `${question.length} characters`);
 
   const helper = await open(fragment(question));
-  const asked = helper.page.getByRole("region", { name: "A question" });
+  const asked = helper.page.getByRole("region", { name: "Question", exact: true });
   await asked.getByText(QUESTION).waitFor();
   await use(button(helper.page, "Solution"));
   await use(helper.page.getByRole("region", { name: "Learn" }).getByRole("button", { name: /^kubectl/ }).last());
   await helper.page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
   await use(asked.getByRole("button", { name: "Answer" }));
   const bare = await linkOf(helper.page);
-  await fill(helper.page.getByLabel("Say something with it"), "A typo in the selector.");
+  await fill(helper.page.getByLabel("Comment"), "A typo in the selector.");
   const answer = await linkOf(helper.page, bare);
   assert.ok(answer.length <= 1_900, `${answer.length} characters`);
 
   const back = await open(fragment(answer));
-  const answered = back.page.getByRole("region", { name: "An answer" });
+  const answered = back.page.getByRole("region", { name: "Answer", exact: true });
   await answered.getByText("A typo in the selector.").waitFor();
   await answered.getByText("1 command").waitFor();
   await back.page.locator(".twin").waitFor();
@@ -67,7 +65,7 @@ test("a question is answered and the answer taken over, by mouse", async () => {
   const { page, answered } = await askAndAnswer((found) => found.click(), fill);
   await answered.getByRole("button", { name: "After" }).click();
   await page.locator(".twin").waitFor({ state: "detached" });
-  await answered.getByRole("button", { name: "Take it over" }).click();
+  await answered.getByRole("button", { name: "Use this version" }).click();
   await answered.waitFor({ state: "detached" });
   await type(page, "curl -s http://web/");
   await page.locator(".terminal").getByText(/nginx/i).first().waitFor();
@@ -85,13 +83,13 @@ test("a question is answered and the answer taken over, by keyboard", async () =
   };
   const { page, answered } = await askAndAnswer(use, fill);
   await answered.getByRole("button", { name: "Before" }).focus();
-  await tabTo(page, "Take it over");
+  await tabTo(page, "Use this version");
   await keys(page, "Enter");
   await answered.waitFor({ state: "detached" });
 });
 
 test("the third step opens with what the first two did", async () => {
-  const { page } = await open("#lesson/self-heal/3");
+  const { page } = await open("#lesson/self-heal@4/3");
   const five = (items) => podsOf(items, "default").filter(({ name, status }) => name.startsWith("web-") && status === "Running").length === 5;
   await waitForOutline(page, "five pods of web", five);
   await page.getByRole("heading", { name: "Take the guard away" }).waitFor();
@@ -107,10 +105,10 @@ test("a real cluster is dropped onto the page, and its secrets go nowhere", asyn
     dataTransfer.items.add(new File([text], "cluster.yaml"));
     document.querySelector(".stage").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, REAL);
-  await page.getByRole("status").getByText("Secrets are blank").waitFor();
+  await page.getByRole("status").getByText("Secret values are blank").waitFor();
   await waitForOutline(page, "two pods in shop", copied);
-  await type(page, "kubectl -n shop get secret db -o yaml");
-  await page.waitForTimeout(2_000);
+  await autosaved(page, () => type(page, "kubectl -n shop get secret db -o yaml"));
+  await page.locator(".terminal pre", { hasText: "kind: Secret" }).waitFor();
   const kept = await page.evaluate(() => JSON.stringify({ ...localStorage }) + document.documentElement.innerHTML);
   for (const secret of ["hunter2", "aHVudGVyMg", "s3cr3t"]) assert.ok(!kept.includes(secret), secret);
   assertQuiet(opened);
@@ -132,14 +130,14 @@ test("a link, a damaged one and a lesson leave the way back to what was done", a
   await waitForOutline(page, "an own pod", own);
   const go = (hash) => page.evaluate((hash) => void (location.hash = hash), hash);
   await go("#112.abcdefghijkl.AAAAAA");
-  await page.getByRole("alert").getByText("damaged").waitFor();
+  await page.getByRole("alert").getByText("corrupted").waitFor();
   await waitForOutline(page, "the own pod runs on", own);
   await go("");
   await page.getByText("Your cluster is as you left it.").waitFor();
   await waitForOutline(page, "the own pod is still there", own);
   await go("#lesson/labels");
   await page.locator(".lesson .prose").waitFor();
-  await press(page, "Back to it");
+  await press(page, "Go back to it");
   await waitForOutline(page, "the own pod again", own);
 });
 
@@ -150,21 +148,21 @@ test("the share dialog makes a class link of the lesson that runs, and of a clus
   await linkOf(teacher.page);
   assert.deepEqual(await faults(teacher.page), []);
   await press(teacher.page, "Class link");
-  const link = await teacher.page.getByLabel("Link for the class").inputValue();
+  const link = await teacher.page.getByRole("textbox", { name: "Class link" }).inputValue();
   assert.match(link, /#class\/\d+\./);
   await teacher.context.close();
   const pupil = await open(fragment(link));
   await pupil.page.getByLabel("Name", { exact: true }).fill("Anna");
   await pupil.page.keyboard.press("Enter");
-  await pupil.page.getByRole("button", { name: "Hand in" }).waitFor();
+  await pupil.page.getByRole("button", { name: "Submit" }).waitFor();
   await pupil.context.close();
 
   const { page } = await play();
   await press(page, "Share");
   const plain = fragment(await linkOf(page));
   await press(page, "Class link");
-  assert.equal(fragment(await page.getByLabel("Link for the class").inputValue()), plain);
-  await page.getByText("For a code to hand in, it takes a lesson").waitFor();
+  assert.equal(fragment(await page.getByRole("textbox", { name: "Class link" }).inputValue()), plain);
+  await page.getByText("To collect submissions, record a lesson first").waitFor();
 });
 
 test("a run is saved as a file and opens again", async () => {
@@ -172,7 +170,7 @@ test("a run is saved as a file and opens again", async () => {
   await type(page, "kubectl create deployment own --image=nginx");
   await press(page, "Share");
   const download = page.waitForEvent("download");
-  await press(page, "Save as a file");
+  await press(page, "Save as file");
   const text = readFileSync(await (await download).path(), "utf8");
   assert.match(text, /^# A run of Orrery\./);
   const other = await play();

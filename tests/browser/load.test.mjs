@@ -5,6 +5,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { elapse } from "./hands.mjs";
 import { alive, assertQuiet, baseUrl, close, launch, nodesOf, open, press, type, waitForOutline } from "./harness.mjs";
 
 after(close);
@@ -78,7 +79,7 @@ test("the first halves are enough for a cluster that lives", { skip: whole }, as
   // A function that is missing says so first, and then nothing moves any more.
   const still = ({ message }) => errors.push(message);
   await waitForOutline(page, "three nodes Ready and three pods of web Running", alive).catch(still);
-  await page.waitForTimeout(2_000);
+  await elapse(page, 2).catch(still);
   assert.deepEqual(errors, []);
   await context.close();
 });
@@ -88,7 +89,7 @@ test("the worker fetches its second module again if the background download fail
   const { server, asked, url } = await serveForgetful(...halves);
   const { page, context } = await open("", { url });
   await waitForOutline(page, "the cluster lives with the first halves", alive);
-  await press(page, "A simulation of Kubernetes v1.36");
+  await press(page, "Simulates Kubernetes v1.36");
   await page.locator("dialog[open]").waitFor();
   await page.keyboard.press("Escape");
   await type(page, "kubectl explain pods.spec.hostname; kubectl api-resources | awk '/^deploy/ {print $2}'; date +%Y");

@@ -10,6 +10,7 @@ import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { alive, close, launch, open, type, waitForOutline, web } from "./harness.mjs";
+import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
 
@@ -55,7 +56,7 @@ test("with the network cut after the first visit a lesson opens", async () => {
   await page.reload();
   await waitForOutline(page, "the cluster lives without a network", alive);
   await page.evaluate(() => (location.hash = "#lesson/job"));
-  await page.getByRole("heading", { name: "Jobs" }).waitFor({ timeout: 20_000 });
+  await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
   // A browser asks for the icon by itself.
   assert.deepEqual(errors.filter((error) => !error.includes("/icon-")), []);
   await context.close();
@@ -66,7 +67,7 @@ test("a browser can install the page", async () => {
   const session = await context.newCDPSession(page);
   const { errors, manifest } = await session.send("Page.getAppManifest");
   assert.deepEqual(errors, []);
-  assert.equal(manifest.name, "Orrery: a Kubernetes you can take apart");
+  assert.equal(manifest.name, "Orrery: a Kubernetes simulator");
   const { installabilityErrors } = await session.send("Page.getInstallabilityErrors");
   // What a test opens is a private window.
   assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"), []);
@@ -84,7 +85,7 @@ test("the page as one file goes live from a disk, and a lesson in it opens", asy
   await page.goto(pathToFileURL(file).href);
   await waitForOutline(page, "the cluster lives", alive);
   await page.evaluate(() => (location.hash = "#lesson/job"));
-  await page.getByRole("heading", { name: "Jobs" }).waitFor({ timeout: 20_000 });
+  await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
   assert.deepEqual(asked.filter((url) => !/^(data|blob):/.test(url)), [pathToFileURL(file).href], "it asks for nothing else");
   assert.deepEqual(errors, []);
   await page.close();

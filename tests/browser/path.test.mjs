@@ -3,59 +3,26 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, clock, select } from "./hands.mjs";
-import { apply, assertQuiet, close, launch, open, placesOf, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
+import { breakIt, clock, elapse, select } from "./hands.mjs";
+import { apply, assertQuiet, close, placesOf, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
 
 after(close);
 
-/**
- * From the opening of the page to a live cluster on the screen, on a server next door with nothing cached: so many times
- * as long as a loop takes that was run beside it. On two quiet cores that loop takes 0.55 s, and the page 1.3 s.
- */
-const LIVE_LOOPS_MAX = 4;
-/** A machine that does other things at the same time deserves a few tries; the bound stays. */
-const TRIES = 6;
 /** How long a pod stays on a node that is gone: the default toleration. */
 const TOLERATION_S = 300;
 /** A node is NotReady 50 seconds after its last word, which it says every ten. */
 const SILENT_S = 40;
 
-/** Runs before anything of the page: notes when the outline first shows three Ready nodes and Running pods. */
-function watchForLife() {
-  const named = (words) => document.querySelectorAll(`[role=treeitem][aria-label${words}]`);
-  const look = () => {
-    const nodes = [...named('^="node-"')].filter((item) => item.ariaLabel.endsWith(", Ready"));
-    const pods = [...named('^="pod default/web-"')].filter((item) => item.ariaLabel.endsWith(", Running"));
-    if (nodes.length !== 3 || pods.length !== 3) return;
-    globalThis.__live = performance.now();
-    observer.disconnect();
-  };
-  const observer = new MutationObserver(look);
-  observer.observe(document, { subtree: true, childList: true, attributes: true, attributeFilter: ["aria-label"] });
-}
-
-/** How long this machine takes now for a fixed piece of work. */
-function loop() {
-  const begun = performance.now();
-  let x = 1;
-  for (let i = 0; i < 3e8; i++) x = (Math.imul(x, 1664525) + 1013904223) | 0;
-  return x === 0 ? Infinity : performance.now() - begun;
-}
-
-test("a visitor soon meets three nodes Ready and the sample's pods Running", async (t) => {
-  const took = [];
-  for (let i = 0; i < TRIES && !took.some(({ live, unit }) => live <= LIVE_LOOPS_MAX * unit); i++) {
-    const { page, context } = await open("", { init: watchForLife });
-    await page.waitForFunction(() => globalThis.__live !== undefined, undefined, { timeout: 30_000 });
-    const live = await page.evaluate(() => globalThis.__live);
-    await context.close();
-    const other = await (await launch()).newPage();
-    took.push({ live, unit: await other.evaluate(loop) });
-    await other.close();
-  }
-  const told = took.map(({ live, unit }) => `${Math.round(live)} ms, ${(live / unit).toFixed(1)} loops`).join("; ");
-  t.diagnostic(`live after ${told}`);
-  assert.ok(took.some(({ live, unit }) => live <= LIVE_LOOPS_MAX * unit), told);
+test("a visitor meets three nodes Ready and the sample's pods Running, and the speed setting takes effect", async () => {
+  const opened = await play();
+  const { page } = opened;
+  // At 1× the simulated clock never runs ahead of real time, so only a higher speed can put it there.
+  const [startMs, start] = [performance.now(), await clock(page)];
+  await page.getByLabel("Speed").selectOption("64×");
+  await elapse(page, 120);
+  const [simulated, real] = [(await clock(page)) - start, (performance.now() - startMs) / 1_000];
+  assert.ok(simulated > real + 10, `${simulated} simulated seconds in ${real} real ones`);
+  assertQuiet(opened);
 });
 
 const SHOP = `apiVersion: apps/v1
@@ -113,12 +80,12 @@ test("a text becomes pods, a deleted pod comes back, pods leave a dead node, a r
     await press(page, "Traffic");
     await page.getByRole("textbox", { name: "to" }).fill("http://shop/");
     await press(page, "Send");
-    const way = page.getByRole("region", { name: "The way of the request" });
+    const way = page.getByRole("region", { name: "Request path" });
     const result = await way.getByText(/^200 OK from shop-/).textContent();
     const pod = /from (shop-\S+)/.exec(result)[1];
     assert.ok(shop(await waitForOutline(page, "the pods", () => true)).some(({ name }) => name === pod), `${pod} is no pod`);
     for (const hop of ["DNS", "Service"]) await way.getByText(hop, { exact: false }).first().waitFor();
-    await way.getByText(/chosen/).first().waitFor();
+    await way.getByText(/(?<!not )selected/).first().waitFor();
     await way.getByText(/KUBE-SVC-/).first().waitFor();
   });
   await t.test("pods move off a node without power after their toleration, and not before", async () => {
@@ -129,7 +96,7 @@ test("a text becomes pods, a deleted pod comes back, pods leave a dead node, a r
     // Read while time is slow: at full speed a look at the clock comes seconds late.
     await page.getByLabel("Speed").selectOption("1×");
     const off = await clock(page);
-    await breakIt(page, `Switch ${node} off`);
+    await breakIt(page, `Power off ${node}`);
     await page.getByLabel("Speed").selectOption("64×");
     await waitForOutline(page, `${node} is NotReady`, (items) => items.some((item) => item.startsWith(`${node}, NotReady`)));
     const elsewhere = (items) => Object.keys(placesOf(items)).filter((other) => other !== node).flatMap((other) => onNode(items, other));

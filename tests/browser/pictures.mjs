@@ -3,7 +3,7 @@
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { diagram, more, select } from "./hands.mjs";
+import { diagram, elapse, more, select } from "./hands.mjs";
 import { baseUrl, close, play, press, type, web } from "./harness.mjs";
 
 const [dir] = process.argv.slice(2);
@@ -28,14 +28,14 @@ const PICTURES = {
   past: {
     async go(page, items) {
       await type(page, `kubectl delete pod ${web(items)[0].name} --wait=false`);
-      await page.waitForTimeout(3000);
+      await elapse(page, 3);
       await page.getByRole("slider").first().focus();
       for (let left = 3; left > 0; left--) await page.keyboard.press("ArrowLeft");
     },
   },
   cells: {
     async go(page) {
-      await more(page, "A new cluster");
+      await more(page, "New cluster");
       await page.locator(".fileline input").setInputFiles("content/examples/dense.yaml");
       await page.locator('.stage [data-key="node/node-101"]').first().click({ timeout: 120_000 });
     },

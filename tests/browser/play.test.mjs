@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, select } from "./hands.mjs";
+import { breakIt, elapse, select, transitionsEnded } from "./hands.mjs";
+import { lessonFile } from "./lesson-files.mjs";
 import { SIZES, faults } from "./layout.mjs";
 import { alive, assertQuiet, baseUrl, close, open, play, podsOf, press, type, waitForOutline, web } from "./harness.mjs";
 
@@ -16,7 +17,9 @@ for (const [width, height] of SIZES.filter(([width]) => width >= 768)) {
     const { page } = await play("", { width, height });
     for (const view of SHOWN) {
       await press(page, view);
-      await page.waitForTimeout(500);
+      await page.getByRole("application", { name: new RegExp(`^${view} diagram`) }).waitFor();
+      await elapse(page, 0.5);
+      await transitionsEnded(page);
       assert.deepEqual(await faults(page), [], view);
       assert.deepEqual(await page.evaluate(small), [], `${view}: text below 12 px`);
     }
@@ -69,9 +72,9 @@ test("the terminal answers, its names select, and the arrows bring lines back", 
 test("the inspector tells why a pod is there, back to who asked for it", async () => {
   const { page, items } = await play();
   await select(page, `pod/default/${web(items)[0].name}`);
-  await page.getByText(/^It runs on node-\d and is ready\.$/).waitFor();
+  await page.getByText(/^The Pod is running on node-\d and is ready\.$/).waitFor();
   const causes = page.locator(".causes");
-  for (const part of ["The scheduler picked", "made it from its template", "The cluster was set up so"]) {
+  for (const part of ["The scheduler picked", "created it from its template", "Created when the cluster was set up"]) {
     await causes.getByText(part).first().waitFor();
   }
   await press(page, "YAML");
@@ -80,11 +83,11 @@ test("the inspector tells why a pod is there, back to who asked for it", async (
 
 test("what is wrong has its reason and a command that mends it", async () => {
   const { page } = await play();
-  await press(page, "Something broken to repair");
-  await page.getByText(/cannot be pulled/).waitFor();
+  await press(page, "Fix a broken Deployment");
+  await page.getByText(/can't be pulled/).waitFor();
   await page.locator(".try button.run").first().click();
   await waitForOutline(page, "both pods of shop Running", (items) => podsOf(items).filter(({ name, status }) => name.startsWith("shop-") && status === "Running").length === 2);
-  await page.getByText("Both pods that it asks for are ready.").waitFor();
+  await page.getByText("Both desired Pods are ready.").waitFor();
 });
 
 test("panels fold away, the stage grows, and the browser remembers", async () => {
@@ -94,7 +97,7 @@ test("panels fold away, the stage grows, and the browser remembers", async () =>
     return (width * height) / (innerWidth * innerHeight);
   });
   assert.ok((await share()) > 0.57, `${await share()} at the start`);
-  await press(page, "Fold the inspector away");
+  await press(page, "Collapse inspector");
   assert.ok((await share()) > 0.74, `${await share()} with the panels folded`);
   await page.reload();
   await waitForOutline(page, "the cluster again", alive);
@@ -104,7 +107,7 @@ test("panels fold away, the stage grows, and the browser remembers", async () =>
 test("what breaks says what to expect, and can be undone", async () => {
   const { page } = await play();
   await breakIt(page, "Unplug the scheduler");
-  const told = page.getByRole("status").filter({ hasText: "New pods stay Pending" });
+  const told = page.getByRole("status").filter({ hasText: "New Pods stay Pending" });
   await waitForOutline(page, "the scheduler is off", (items) => items.includes("kube-scheduler, off"));
   await told.getByRole("button", { name: "Undo" }).click();
   await waitForOutline(page, "the scheduler runs", (items) => items.includes("kube-scheduler, running"));
@@ -134,7 +137,7 @@ test("an unplugged scheduler leaves a new pod without a node until it is plugged
 test("a machine without power is NotReady after its grace", async () => {
   const { page } = await play();
   await page.getByLabel("Speed").selectOption("64×");
-  await breakIt(page, "Switch node-2 off");
+  await breakIt(page, "Power off node-2");
   await waitForOutline(page, "node-2 is NotReady", (items) => items.some((item) => /^node-2, NotReady/.test(item)));
 });
 
@@ -145,7 +148,7 @@ test("a link opens the same run in another browser: the same pods and the same t
   await waitForOutline(page, "two pods of shared", (items) => podsOf(items).filter(runs).length === 2);
   await press(page, "Pause");
   await press(page, "Share");
-  const link = await page.getByLabel("Link").inputValue();
+  const link = await page.getByLabel("Link", { exact: true }).inputValue();
   assert.ok(link.startsWith(`${await baseUrl()}#1`), link);
   const trace = await page.locator("#share-trace").textContent();
   assert.match(trace, /^[0-9a-f]{16}$/);
@@ -172,7 +175,7 @@ test("a link to the start opens before anything was done", async () => {
   await type(page, "kubectl create deployment shared --image=nginx:1.27");
   await press(page, "Share");
   await press(page, "From the start");
-  const link = await page.getByLabel("Link").inputValue();
+  const link = await page.getByLabel("Link", { exact: true }).inputValue();
   const again = await open(link.slice(link.indexOf("#")));
   const items = await waitForOutline(again.page, "the pods of web", alive);
   assert.deepEqual(podsOf(items).filter(({ name }) => name.startsWith("shared-")), []);
@@ -181,14 +184,14 @@ test("a link to the start opens before anything was done", async () => {
 test("a link that was cut or damaged is refused with a reason, and the default cluster runs", async () => {
   const { page } = await play();
   await press(page, "Share");
-  const link = await page.getByLabel("Link").inputValue();
+  const link = await page.getByLabel("Link", { exact: true }).inputValue();
   const fragment = link.slice(link.indexOf("#"));
   const swapped = fragment[40] === "A" ? "B" : "A";
   for (const [text, reason] of [
-    [fragment.slice(0, -30), /cut: \d+ of \d+ characters arrived/],
-    [`${fragment.slice(0, 40)}${swapped}${fragment.slice(41)}`, /damaged on its way/],
+    [fragment.slice(0, -30), /truncated \(\d+ of \d+ characters\)/],
+    [`${fragment.slice(0, 40)}${swapped}${fragment.slice(41)}`, /corrupted \(checksum mismatch\)/],
     ["#lesson/self-heel", /did you mean self-heal/],
-    ["#1junk", /no link of Orrery/],
+    ["#1junk", /isn't an Orrery link/],
   ]) {
     const damaged = await open(text);
     await damaged.page.getByRole("alert").getByText(reason).waitFor();
@@ -236,6 +239,6 @@ test("the lesson on self-healing starts, is solved, and goes on", async () => {
   await waitForOutline(page, "three pods of web Running", alive);
   assert.ok(await page.getByRole("button", { name: "Next step" }).isDisabled());
   await page.locator(".lesson button.run").first().click();
-  await page.getByRole("button", { name: /ReplicaSet controller/ }).click();
-  await page.waitForFunction(() => [...document.querySelectorAll("button")].some((b) => b.textContent === "Next step" && !b.disabled), undefined, { timeout: 30_000 });
+  await page.getByRole("button", { name: lessonFile("self-heal").steps[0].answer }).click();
+  await page.waitForFunction(() => [...document.querySelectorAll("button")].some((b) => b.textContent === "Next step" && !b.disabled));
 });

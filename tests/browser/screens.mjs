@@ -46,7 +46,7 @@ const SCREENS = {
   service: (page) => diagram(page, "Service"),
   editor: (page) => press(page, "Editor"),
   terminal: (page) => press(page, "Terminal"),
-  keys: (page) => more(page, "Keys"),
+  keys: (page) => more(page, "Shortcuts"),
   find: async (page) => {
     await page.keyboard.press("Escape");
     await press(page, "Find");
@@ -55,13 +55,13 @@ const SCREENS = {
   },
   fidelity: async (page) => {
     await page.keyboard.press("Escape");
-    await more(page, "What is modelled");
+    await more(page, "What is simulated");
   },
   past: async (page) => {
     await page.keyboard.press("Escape");
     await diagram(page, "Cluster");
     await page.getByRole("slider", { name: "Time" }).press("PageDown");
-    await page.getByRole("group", { name: "The past" }).waitFor();
+    await page.getByRole("group", { name: "History" }).waitFor();
   },
   compare: async (page) => {
     await type(page, "kubectl scale deployment web --replicas=5");
@@ -70,7 +70,7 @@ const SCREENS = {
     await page.locator(".differs").waitFor();
   },
   present: async (page) => {
-    await press(page, "Leave the comparison");
+    await press(page, "Stop comparing");
     await press(page, "Present");
   },
   learn: async (page) => {
@@ -79,7 +79,7 @@ const SCREENS = {
   },
   lesson: async (page) => {
     await page.getByRole("button", { name: /^Self-healing/ }).click();
-    await page.getByRole("heading", { name: "Self-healing" }).waitFor();
+    await page.locator(".lesson .prose").waitFor();
   },
 };
 

@@ -15,7 +15,7 @@ const printed = (page, text) => page.locator(".terminal pre", { hasText: text })
 
 /** Starts an empty cluster with these fields of the form. */
 async function cluster(page, fields) {
-  await more(page, "A new cluster");
+  await more(page, "New cluster");
   for (const [name, value] of Object.entries(fields)) await page.locator(`dialog [name=${name}]`).fill(value);
   await press(page, "Start empty");
 }
@@ -32,8 +32,8 @@ test("what is found opens its diagram, unless the stage shows it already", async
   const { page, items } = opened;
   await find(page, "node-2");
   await inspected(page, "node-2");
-  await press(page, "Its diagram");
-  await stage(page, "Room on a node").locator('[data-key="node/node-2"]').first().waitFor();
+  await press(page, "Open diagram");
+  await stage(page, "Node resources").locator('[data-key="node/node-2"]').first().waitFor();
   await find(page, "deploy web");
   await stage(page, "Deployment").locator(`[data-key="pod/default/${web(items)[0].name}"]`).dblclick();
   await stage(page, "Pod").waitFor();
@@ -50,14 +50,14 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   await cluster(page, { nodes: "200" });
   await press(page, "All nodes");
   await page.locator(".says").getByText("201 nodes are ready.").waitFor();
-  await page.getByLabel("Colour by").selectOption("memory");
+  await page.getByLabel("Color by").selectOption({ label: "memory" });
   await page.locator(".cells.step1").click({ position: { x: 14, y: 14 } });
   await inspected(page, "control-plane");
   await keys(page, "ArrowRight", "ArrowRight");
   await stage(page, "All nodes").locator('[data-key="node/node-2"]').waitFor();
   await type(page, "kubectl create deployment shop --image=ngnix --replicas=30");
-  await page.getByLabel("Group").selectOption("pods by owner");
-  await page.locator(".says").getByText(/^30 of \d+ pods are not ready, all in shop\.$/).waitFor();
+  await page.getByLabel("Group").selectOption({ label: "Pods by owner" });
+  await page.locator(".says").getByText(/^30 of \d+ Pods are not ready, all in shop\.$/).waitFor();
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   assertQuiet(opened);
 });
@@ -68,7 +68,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   await cluster(page, { nodes: "16" });
   await type(page, "kubectl create deployment many --image=nginx:1.27 --replicas=200");
   await page.locator(".says").getByText(/^2\d\d Running$/).waitFor();
-  await page.locator(".says").getByText("Everything is as you asked for it.").waitFor();
+  await page.locator(".says").getByText("The cluster matches the desired state.").waitFor();
   const chips = stage(page, "Cluster").locator(".chips.s-ok").first();
   await chips.hover({ position: { x: 10, y: 6 } });
   const read = await chips.locator("title").textContent();
@@ -84,7 +84,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
 test("a speed that is chosen as a new cluster starts does not stay in the list", async () => {
   const opened = await play();
   const { page } = opened;
-  await more(page, "A new cluster");
+  await more(page, "New cluster");
   await page.getByRole("button", { name: "Start empty" }).evaluate(async (start) => {
     const speed = document.querySelector("#speed");
     // As a busy page does, it asks for the next frame only when the model has done both.
@@ -143,7 +143,7 @@ test("after a reload the terminal shows what it showed, and its names select", a
   const { page } = await play();
   await type(page, "kubectl create configmap kept");
   await printed(page, "configmap/kept created");
-  await press(page, "Another terminal");
+  await press(page, "New terminal");
   await type(page, "echo second");
   await printed(page, "second");
   await page.waitForFunction(() => localStorage.getItem("run"));
@@ -168,9 +168,9 @@ test("a new cluster has three members of etcd, and goes on without one", async (
 test("the sample starts on the cluster of the form, and the notice of it covers nothing", async () => {
   const { page } = await play();
   await type(page, "kubectl create namespace own");
-  await more(page, "A new cluster");
+  await more(page, "New cluster");
   await page.locator("dialog [name=nodes]").fill("5");
-  await press(page, "Start with the sample");
+  await press(page, "Start with sample app");
   await waitForOutline(page, "the sample on five nodes", (items) => nodesOf(items).length === 5 && web(items).length === 3);
   const [above, notice, below] = await Promise.all([".stage", ".toast", ".dock"].map((part) => page.locator(part).boundingBox()));
   assert.ok(above.y + above.height <= notice.y + 1 && notice.y + notice.height <= below.y + 1);

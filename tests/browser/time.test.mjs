@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { clock, keys, place, select, tabTo } from "./hands.mjs";
+import { autosaved, clock, elapse, keys, place, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
 const slider = (page) => page.getByRole("slider", { name: "Time" });
-const bygone = (page) => page.getByRole("group", { name: "The past" });
+const bygone = (page) => page.getByRole("group", { name: "History" });
 /** The clock stands before this second. */
 const earlier = (page, second) =>
   page.waitForFunction((second) => {
@@ -25,7 +25,7 @@ async function scaled(options) {
   const at = await clock(opened.page);
   await type(opened.page, "kubectl scale deployment web --replicas=5");
   await pods(opened.page, 5);
-  await opened.page.waitForTimeout(1_500);
+  await elapse(opened.page, 1.5);
   return { ...opened, at };
 }
 
@@ -38,7 +38,7 @@ test("look back, ask there, act there and go on with the old branch, by mouse", 
   await page.mouse.down();
   await page.mouse.move(then.x, then.y, { steps: 5 });
   await page.mouse.up();
-  await bygone(page).getByText(/You look at/).waitFor();
+  await bygone(page).getByText(/Viewing \d/).waitFor();
   // The clock passes the places on the way of the mouse.
   await earlier(page, at - 2.5);
   await pods(page, 3);
@@ -56,8 +56,8 @@ test("look back, ask there, act there and go on with the old branch, by mouse", 
   await page.locator(".branches > summary").click();
   await page.getByLabel("Name of branch 2").fill("one is enough");
   await page.keyboard.press("Tab");
-  await page.locator("span.fork", { hasText: "What happened" }).waitFor();
-  await page.locator(".branches").getByRole("button", { name: "Go on" }).click();
+  await page.locator("span.fork", { hasText: "Original run" }).waitFor();
+  await page.locator(".branches").getByRole("button", { name: "Switch", exact: true }).click();
   await pods(page, 5);
   await page.locator("span.fork", { hasText: "one is enough" }).waitFor();
   assertQuiet(opened);
@@ -70,7 +70,7 @@ test("walk, take back and do again, by keyboard", async () => {
   const now = await clock(page);
   // As quickly as one can, a second at a time, to before the change; how long ago that is depends on the machine.
   await keys(page, ...Array(Math.ceil(now - at) + 2).fill("ArrowLeft"));
-  await bygone(page).getByText(/You look at/).waitFor();
+  await bygone(page).getByText(/Viewing \d/).waitFor();
   await earlier(page, at);
   await pods(page, 3);
   assert.ok((await clock(page)) < at, "it stays there");
@@ -99,7 +99,7 @@ test("the events follow the slider, a filter acts on both, and those of one obje
   await page.mouse.click(then.x, then.y);
   await page.locator(".happened li.later", { hasText: "was created" }).first().waitFor();
   await select(page, `pod/default/${name}`);
-  await page.getByLabel("Show").selectOption("The selected object");
+  await page.getByRole("combobox", { name: /^Show/ }).selectOption({ label: "Selected object" });
   await page.waitForFunction((name) => [...document.querySelectorAll(".happened li")].every((row) => row.textContent.includes(name)), name);
   await slider(page).focus();
   const before = await clock(page);
@@ -125,10 +125,10 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     const rows = page.locator(".differs tr");
     await rows.filter({ hasText: "Deployment web spec.replicas" }).filter({ hasText: /1\s*[35]$/ }).waitFor();
     // On a telephone there is room for one stage.
-    const names = ["scale deployment web", "What happened"].slice(0, width < 768 ? 0 : 2);
+    const names = ["scale deployment web", "Original run"].slice(0, width < 768 ? 0 : 2);
     assert.deepEqual(await page.locator(".half").filter({ visible: true }).allTextContents(), names);
     assert.deepEqual([await faults(page), await violations(page)], [[], []]);
-    await page.getByRole("button", { name: "Leave the comparison" }).click();
+    await page.getByRole("button", { name: "Stop comparing" }).click();
     await page.locator(".twin").waitFor({ state: "detached" });
     assertQuiet(opened);
   });
@@ -139,9 +139,9 @@ test("a reload finds the branch that runs", async () => {
   const then = await place(page, at - 3);
   await page.mouse.click(then.x, then.y);
   await bygone(page).waitFor();
-  await type(page, "kubectl scale deployment web --replicas=2");
+  await page.waitForFunction(() => localStorage.getItem("run"));
+  await autosaved(page, () => type(page, "kubectl scale deployment web --replicas=2"));
   await pods(page, 2);
-  await page.waitForTimeout(2_000);
   await page.reload();
   await page.getByText("Your cluster is as you left it.").waitFor();
   await pods(page, 2);
@@ -152,8 +152,8 @@ for (const [theme, width, height] of [["light", 1366, 768], ["dark", 1280, 720],
     const { page } = await scaled({ theme, width, height, reducedMotion: "reduce" });
     await slider(page).focus();
     await keys(page, "PageDown");
-    await bygone(page).getByText(/You look at/).waitFor();
-    await page.waitForTimeout(500);
+    await bygone(page).getByText(/Viewing \d/).waitFor();
+    await transitionsEnded(page);
     assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   });
 }
@@ -162,7 +162,7 @@ test("a value in the terminal tells who wrote it", async () => {
   const { page } = await scaled();
   await type(page, "kubectl get deployment web");
   await page.locator(".terminal .value", { hasText: /^5$/ }).first().click();
-  await page.getByRole("list", { name: "Who wrote it, and why" }).getByText("--replicas=5").waitFor();
+  await page.getByRole("list", { name: "Who set this value, and why" }).getByText("--replicas=5").waitFor();
 });
 
 test("a drag along the times chooses a stretch, which opens as lanes", async () => {
@@ -172,6 +172,6 @@ test("a drag along the times chooses a stretch, which opens as lanes", async () 
   await page.mouse.down();
   await page.mouse.move(to.x, to.y + 32, { steps: 4 });
   await page.mouse.up();
-  await press(page, "As lanes");
-  await page.getByRole("application", { name: /^Race diagram/ }).waitFor();
+  await press(page, "Show Pod timeline");
+  await page.getByRole("application", { name: /^Pod timeline diagram/ }).waitFor();
 });

@@ -18,7 +18,7 @@ async function handIn(name) {
   await page.getByRole("button", { name: "Solution" }).click();
   await page.locator(".lesson .run").last().click();
   await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
-  await press(page, "Hand in");
+  await press(page, "Submit");
   const code = await page.locator("#hand-in").inputValue();
   await context.close();
   return code;
@@ -42,14 +42,14 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   await page.locator(".branches").waitFor();
   const before = await branches();
   await press(page, "Deployment");
-  await more(page, "For a class");
-  await page.getByLabel("Paste all codes here").fill(codes);
-  await press(page, "Repeat and check");
-  await page.getByText("2 of 2 have solved it.").waitFor();
+  await more(page, "Teach a class");
+  await page.getByLabel("Paste all submission codes here").fill(codes);
+  await press(page, "Grade submissions");
+  await page.getByText("2 of 2 completed the lesson.").waitFor();
 
   const look = async (name) => {
-    await page.getByRole("button", { name: `Look at the cluster of ${name}` }).click();
-    await page.getByRole("region", { name: "Somebody else's cluster" }).getByText(name, { exact: true }).waitFor();
+    await page.getByRole("button", { name: `View the cluster of ${name}` }).click();
+    await page.getByRole("region", { name: "Student's cluster" }).getByText(name, { exact: true }).waitFor();
     await waitForOutline(page, `the pod of ${name}`, repaired);
   };
   await look("Anna");
@@ -57,11 +57,11 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   assert.deepEqual(await faults(page), []);
   await type(page, "kubectl delete pod web --wait=false");
   // From one pupil to the next, without a way home in between.
-  await more(page, "For a class");
+  await more(page, "Teach a class");
   await look("Ben");
   await press(page, "Back to my cluster");
 
-  await page.getByText("2 of 2 have solved it.").waitFor();
+  await page.getByText("2 of 2 completed the lesson.").waitFor();
   await keys(page, "Escape");
   await waitForOutline(page, "the own pod", has("own-"));
   assert.equal(await branches(), before);
@@ -81,22 +81,24 @@ test("a reload while one looks at a pupil's cluster brings back the own one, and
   const { page } = await play();
   await type(page, "kubectl create deployment own --image=nginx");
   const look = async () => {
-    await more(page, "For a class");
-    await page.getByLabel("Paste all codes here").fill(code);
-    await press(page, "Repeat and check");
-    await page.getByText("1 of 1 have solved it.").waitFor();
-    await page.getByRole("button", { name: "Look at the cluster of Anna" }).press("Enter");
+    await more(page, "Teach a class");
+    await page.getByLabel("Paste all submission codes here").fill(code);
+    await press(page, "Grade submissions");
+    await page.getByText("1 of 1 completed the lesson.").waitFor();
+    await page.getByRole("button", { name: "View the cluster of Anna" }).press("Enter");
     await waitForOutline(page, "the pod of Anna", repaired);
   };
   await look();
   await type(page, "kubectl create deployment hers --image=nginx");
-  await page.waitForTimeout(2_000);
+  await waitForOutline(page, "the Pod created in Anna's cluster", has("hers-"));
+  // Nothing may be saved here. A timer of the page that is longer than the autosave delay fires after any save would start.
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 2_000)));
   await page.reload();
   await waitForOutline(page, "the own pod", has("own-"), SOLVED_MS_MAX);
   await look();
   await tabTo(page, "Back to my cluster");
   await keys(page, "Enter");
-  await page.getByText("1 of 1 have solved it.").waitFor();
+  await page.getByText("1 of 1 completed the lesson.").waitFor();
   await keys(page, "Escape");
   await waitForOutline(page, "the own pod", has("own-"));
 });
