@@ -3,7 +3,7 @@
 //! - Every script is a file, so the Content-Security-Policy needs no exception for inline scripts.
 //! - Every name except `index.html` and `sw.js` has a content hash, so a page never loads a stale
 //!   worker.
-//! - A service worker caches every file, so a reload works offline.
+//! - A service worker caches every file except archived lessons, so a reload works offline.
 //! - Every URL is relative, so the site works under any path.
 
 use std::collections::BTreeMap;
@@ -93,7 +93,9 @@ pub fn finish(
         &format!("name=\"orrery-build\" content=\"{build_id}\""),
     )?;
     check_self_contained(files, &page)?;
-    let names = serde_json::to_string(&files.keys().collect::<Vec<_>>())?;
+    // Only old links need an archived lesson (`NAME@1.yaml`), so the service worker doesn't download those.
+    let precached: Vec<_> = files.keys().filter(|name| !name.contains('@')).collect();
+    let names = serde_json::to_string(&precached)?;
     let service_worker = replace_once(SERVICE_WORKER, "\"BUILD_ID\"", &format!("\"{build_id}\""))?;
     let service_worker = replace_once(&service_worker, "[\"FILES\"]", &names)?;
     files.insert("sw.js".to_owned(), service_worker.into_bytes());
@@ -325,6 +327,16 @@ mod tests {
         for name in files.keys().filter(|name| !["index.html", "sw.js"].contains(&name.as_str())) {
             assert!(service_worker.contains(&format!("\"{name}\"")), "{name}");
         }
+    }
+
+    #[test]
+    fn the_service_worker_skips_archived_lessons() {
+        let mut files = built();
+        let lessons = [("web", "current"), ("web@1", "archived")];
+        finish(&mut files, PAGE.to_owned(), "texts", &lessons, AS_IT_IS).unwrap();
+        assert!(files.keys().any(|name| name.ends_with("/web@1.yaml")));
+        let service_worker = text_of(&files, "sw.js");
+        assert!(service_worker.contains("/web.yaml") && !service_worker.contains("/web@1.yaml"));
     }
 
     #[test]
