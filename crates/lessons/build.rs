@@ -10,14 +10,23 @@ mod parts;
 const FOLDERS: [&str; 2] = ["../../content/lessons", "../../content/incidents"];
 /// The directory of archived lesson editions, which may not exist.
 const PUBLISHED: &str = "../../content/archive";
+/// The list of tracks, lessons and incidents.
+const COURSE: &str = "../../content/course.yaml";
 
 fn main() {
-    for folder in FOLDERS.into_iter().chain([PUBLISHED]) {
+    for folder in FOLDERS.into_iter().chain([PUBLISHED, COURSE]) {
         println!("cargo::rerun-if-changed={folder}");
     }
     // Read at run time, so a build script copied from another checkout reads this checkout's files.
     let home = PathBuf::from(std::env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));
-    let (mut cards, mut list) = (String::new(), String::from("&[\n"));
+    let course = std::fs::read_to_string(home.join(COURSE)).expect("the course file is readable");
+    // The cards are part of the page's first download, so leave out the comments.
+    let mut cards: String = course
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .flat_map(|line| [line, "\n"])
+        .collect();
+    let mut list = String::from("&[\n");
     let all = FOLDERS.iter().chain([&PUBLISHED]).flat_map(|folder| files(&home.join(folder)));
     for path in all {
         let text = std::fs::read_to_string(&path).expect("failed to read a lesson");

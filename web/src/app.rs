@@ -99,6 +99,8 @@ pub fn App() -> Html {
         page.compared.is_some().then_some("compares")
     );
     let names = page.names();
+    let step = page.lesson.as_ref().and_then(|lesson| lesson.steps.last());
+    let hide_diagnosis = step.is_some_and(|step| step.hide_diagnosis);
     let elsewhere = terminal::elsewhere(&page);
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
@@ -126,7 +128,7 @@ pub fn App() -> Html {
                         <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                     }
                     <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()}
-                        playing={page.clock.playing} {stop} {presenting} spotlight={page.spotlight} grid_options={page.grid_options} />
+                        playing={page.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.spotlight} grid_options={page.grid_options} />
                     if page.compared.is_some() {
                         <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} />
                     }

@@ -60,6 +60,9 @@ pub struct CanvasProps {
     pub presenting: bool,
     /// Whether the spotlight is on.
     pub spotlight: bool,
+    /// Whether to hide the summary, because it would give away the answer to a lesson step.
+    #[prop_or_default]
+    pub hide_diagnosis: bool,
     /// Whether to shrink the diagram until all of it fits.
     #[prop_or_default]
     pub whole: bool,
@@ -107,14 +110,15 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     };
     let sum = use_memo((scene.clone(), bus.language.clone()), |(scene, _)| summary(scene.items()));
     let row = props.view.row();
-    let (title, answer) = (row.title.text(), props.board.answer.clone());
+    let title = row.title.text();
+    let diagnosis = if props.hide_diagnosis { "" } else { props.board.answer.text.as_str() };
     let high = (scene.h - TOP).max(0.0);
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
     html! {
         <section class="stage" aria-label={t!("web-diagram")}>
             <SvgDefs />
-            <p id="stage-summary" class="unseen">{ format!("{} {}", answer.text, *sum) }</p>
+            <p id="stage-summary" class="unseen">{ format!("{diagnosis} {}", *sum) }</p>
             if *as_table {
                 <Table scene={scene.clone()} {title} selected={props.selected.clone()} {select} />
             } else {
@@ -149,7 +153,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     }
                 </div>
             }
-            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} grid_options={props.grid_options} zoom={larger} />
+            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} grid_options={props.grid_options} zoom={larger}
+                hide_diagnosis={props.hide_diagnosis} />
         </section>
     }
 }

@@ -43,6 +43,35 @@ web-visit-paused = Dein eigener Cluster ist angehalten.
 web-visit-back = Zurück zu meinem Cluster
 
 web-course-title = Kurs
+web-course-tab-lessons = Lektionen
+web-course-tab-incidents = Incidents
+web-course-next = Als Nächstes in „{ web-course-track }“
+web-course-open = Lektion öffnen
+web-course-completed = Lektionen abgeschlossen
+web-course-track-progress = { $minutes ->
+    [0] { $done } von { $total } erledigt
+   *[other] { $done } von { $total } erledigt · noch { $minutes } Min.
+}
+web-course-track = { $track ->
+    [fundamentals] Grundlagen
+    [workloads] Workloads
+    [networking] Netzwerk
+    [storage] Speicher und Konfiguration
+    [security] Sicherheit
+    [scheduling] Scheduling und Nodes
+    [architecture] Architektur
+   *[other] { $track }
+}
+web-course-track-summary = { $track ->
+    [fundamentals] Starte, konfiguriere und veröffentliche eine Anwendung.
+    [workloads] Halte Anwendungen am Laufen und führe Jobs aus.
+    [networking] Leite Traffic zu Pods und schränke ihn ein.
+    [storage] Speichere Daten dauerhaft und verwalte Konfiguration.
+    [security] Lege fest, was Benutzer und Pods dürfen.
+    [scheduling] Bestimme, wo Pods laufen, und warte Nodes.
+    [architecture] Sieh, was jede Komponente des Clusters tut.
+   *[other] Weitere Lektionen.
+}
 web-course-daily = Incident des Tages
 web-course-incidents = Alle Incidents
 web-course-create = Eigene Lektion erstellen
@@ -51,10 +80,7 @@ web-course-record = Lektion aufzeichnen
 web-course-teachers = Für Lehrkräfte
 web-course-teach = Klassenlink erstellen oder Abgaben auswerten
 web-course-language = Sprache:
-web-course-minutes = { $count ->
-    [one] 1 Minute
-   *[other] { $count } Minuten
-}
+web-course-minutes = { $count } Min.
 web-done = erledigt
 web-course-exam = Übungsprüfung
 web-course-exam-note = Auf Zeit und ohne Hinweise. Anzahl der Incidents:
@@ -96,6 +122,8 @@ web-lesson-predict-answer = Richtig ist { $answer }.
 web-lesson-predict = Auf { $name } tippen
 web-lesson-correct = Richtig.
 web-lesson-incorrect = Nicht ganz. Versuche eine andere Antwort.
+web-lesson-open-editor = Im Editor öffnen
+web-lesson-diagnosis-hidden = Die Zusammenfassung ist in diesem Schritt ausgeblendet.
 web-lesson-copy-hint = In die Zwischenablage kopieren
 web-lesson-fault-hint = Im Cluster ausführen
 

@@ -40,6 +40,35 @@ web-visit-paused = Your own cluster is paused.
 web-visit-back = Back to my cluster
 
 web-course-title = Course
+web-course-tab-lessons = Lessons
+web-course-tab-incidents = Incidents
+web-course-next = Up next in { web-course-track }
+web-course-open = Open lesson
+web-course-completed = lessons completed
+web-course-track-progress = { $minutes ->
+    [0] { $done } of { $total } done
+   *[other] { $done } of { $total } done · { $minutes } min left
+}
+web-course-track = { $track ->
+    [fundamentals] Fundamentals
+    [workloads] Workloads
+    [networking] Networking
+    [storage] Storage and configuration
+    [security] Security
+    [scheduling] Scheduling and nodes
+    [architecture] Architecture
+   *[other] { $track }
+}
+web-course-track-summary = { $track ->
+    [fundamentals] Run, configure and expose an application.
+    [workloads] Keep applications healthy and run batch work.
+    [networking] Route traffic to Pods, and restrict it.
+    [storage] Persist data and manage configuration.
+    [security] Control what users and Pods may do.
+    [scheduling] Decide where Pods run, and maintain nodes.
+    [architecture] See what each cluster component does.
+   *[other] More lessons.
+}
 web-course-daily = Incident of the day
 web-course-incidents = All incidents
 web-course-create = Create your own lesson
@@ -48,10 +77,7 @@ web-course-record = Record a lesson
 web-course-teachers = For teachers
 web-course-teach = Create a class link or grade submissions
 web-course-language = Language:
-web-course-minutes = { $count ->
-    [one] 1 minute
-   *[other] { $count } minutes
-}
+web-course-minutes = { $count } min
 web-done = done
 web-course-exam = Practice exam
 web-course-exam-note = Timed, with no hints. Number of incidents:
@@ -93,6 +119,8 @@ web-lesson-predict-answer = The answer is { $answer }.
 web-lesson-predict = Predict { $name }
 web-lesson-correct = Correct.
 web-lesson-incorrect = Not quite. Try another answer.
+web-lesson-open-editor = Open in editor
+web-lesson-diagnosis-hidden = The summary is hidden in this step.
 web-lesson-copy-hint = Copy to clipboard
 web-lesson-fault-hint = Do this in the cluster
 

@@ -59,6 +59,11 @@ mod here {
 
 pub use here::*;
 
+/// Returns `content/course.yaml` without its comments. It is the first document of [`cards`].
+pub fn course() -> &'static str {
+    cards().split("\n---\n").next().unwrap_or_default()
+}
+
 use std::sync::OnceLock;
 
 /// A function that fetches a lesson by name.

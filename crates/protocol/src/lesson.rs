@@ -17,6 +17,8 @@ pub struct LessonCard {
     pub concepts: Vec<String>,
     /// Whether this is an incident: a broken cluster, titled with a user's complaint.
     pub incident: bool,
+    /// The ID of the lesson's track in the course. Empty for incidents and custom lessons.
+    pub track: String,
     /// The number that identifies the lesson in progress codes.
     pub number: u32,
     /// The lesson's translations, as `(language, title)` pairs.
@@ -30,6 +32,8 @@ pub enum Span {
     Text(String),
     /// Bold text.
     Strong(String),
+    /// A glossary term in bold, and its definition.
+    Term(String, String),
     /// Italic text.
     Emphasis(String),
     /// A hyperlink: its text and URL.
@@ -57,6 +61,21 @@ pub enum Block {
     Numbered(u32, Vec<Vec<Span>>),
     /// A code block.
     Code(String),
+    /// A highlighted YAML block: its tokens, and the name of the starter file that it shows, if any.
+    Yaml(Vec<(YamlToken, String)>, Option<String>),
+}
+
+/// The type of a token in highlighted YAML.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum YamlToken {
+    /// Values, punctuation and whitespace.
+    Plain,
+    /// A mapping key.
+    Key,
+    /// A comment.
+    Comment,
+    /// The number of a callout, written as `# (1)`. It isn't part of the YAML.
+    Callout,
 }
 
 /// The state of one check in a lesson step.
@@ -76,11 +95,13 @@ pub struct CheckState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quiz {
     /// The question.
-    pub ask: String,
-    /// The answers to choose from.
-    pub options: Vec<String>,
-    /// The index of the chosen answer, and whether it is correct.
+    pub ask: Vec<Span>,
+    /// The answers in display order, each with its index in the lesson file.
+    pub options: Vec<(u32, Vec<Span>)>,
+    /// The chosen answer's index in the lesson file, and whether it is correct.
     pub answered: Option<(u32, bool)>,
+    /// Why the chosen answer is right or wrong. May be empty.
+    pub explanation: Vec<Span>,
 }
 
 /// A question that the student answers by selecting a diagram item, before the cluster reveals the
@@ -140,6 +161,8 @@ pub struct StepState {
     pub solution: Vec<Remedy>,
     /// The quiz, if any.
     pub quiz: Option<Quiz>,
+    /// Whether to hide the summary under the diagram, which would name the fault.
+    pub hide_diagnosis: bool,
     /// Whether every check passed and the quiz is answered.
     pub done: bool,
 }
@@ -220,7 +243,7 @@ pub enum LessonCommand {
     Start(String),
     /// Opens the next step.
     Next,
-    /// Answers the current step's quiz with the index of an option.
+    /// Answers the current step's quiz with an option's index in the lesson file.
     Answer(u32),
     /// Answers the current step's prediction with a diagram item.
     Predict(Key),

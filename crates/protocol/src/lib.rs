@@ -35,7 +35,7 @@ pub use item::{
 };
 pub use lesson::{
     Block, CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
-    RecordCommand, Recording, Remedy, Span, StepState,
+    RecordCommand, Recording, Remedy, Span, StepState, YamlToken,
 };
 pub use message::{
     AppliedLine, Choice, ClockState, Frame, LogLine, Message, Moment, Problem, Reset, Speed,

@@ -1,5 +1,5 @@
 //! The catalog of built-in lessons. To add one, put its file in `content/lessons/` and list it in
-//! [`COURSE`].
+//! `content/course.yaml`.
 //!
 //! A lesson is identified by an address: `quota` is the lesson, `quota~17` a variant, `quota.de` a
 //! translation (if there is a file for it), and `quota~17.de` both.
@@ -9,84 +9,32 @@
 //! `quota@1.de.yaml` its German translation. `quota@0.yaml` predates edition numbers, and is what
 //! links from the first release refer to.
 
+mod course;
+
 use api::json::Json;
 use base::Str;
 use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
 
-/// The lessons of the course, in order. Each has an ID that is never reused, because progress codes
-/// store it.
-pub const COURSE: &[(&str, u32)] = &[
-    ("self-heal", 0),
-    ("cluster", 1),
-    ("api-server", 2),
-    ("etcd", 3),
-    ("etcd-members", 22),
-    ("controller-manager", 4),
-    ("scheduler", 5),
-    ("cloud-controller-manager", 6),
-    ("digitalocean", 23),
-    ("kubelet", 7),
-    ("kube-proxy", 8),
-    ("labels", 9),
-    ("pods", 10),
-    ("deployment", 11),
-    ("daemonset", 12),
-    ("statefulset", 13),
-    ("job", 14),
-    ("cronjob", 15),
-    ("service", 16),
-    ("ingress", 17),
-    ("configmap", 18),
-    ("secret", 19),
-    ("storage", 20),
-    ("namespace", 21),
-];
-
-/// The incidents (troubleshooting exercises) in `content/incidents/`, most common first. An
-/// incident's index is its ID, so add new ones at the end.
-pub const INCIDENTS: &[&str] = &[
-    "training-waits",
-    "crashes-again",
-    "nothing-new-starts",
-    "error-page",
-    "one-too-many",
-    "uploads-waits",
-    "connection-refused",
-    "old-greeting",
-    "no-such-host",
-    "forbidden-in-prod",
-    "half-rolled-out",
-    "nobody-answers",
-    "vanished",
-    "killed-again",
-    "moved-client",
-    "never-done",
-    "created-but-empty",
-    "dark-node",
-    "does-not-scale",
-    "no-backup",
-    "runs-without-visitors",
-    "fourth-pod",
-    "where-is-the-data",
-    "does-not-start",
-    "will-not-go",
-    "never-the-same",
-];
-
 /// Returns the names of all built-in lessons and incidents.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    COURSE.iter().map(|(name, _)| *name).chain(INCIDENTS.iter().copied())
+    course::entries().iter().map(|entry| entry.name.as_str())
 }
 
-/// Returns the ID of a lesson (even) or incident (odd) in progress codes.
-pub(crate) fn number(name: &str) -> u32 {
-    let lesson =
-        COURSE.iter().find(|(candidate, _)| *candidate == name).map(|(_, number)| number * 2);
-    let incident =
-        || INCIDENTS.iter().position(|candidate| *candidate == name).map(|at| at as u32 * 2 + 1);
-    lesson.or_else(incident).unwrap_or_default()
+/// Returns the names of the course's lessons, in order.
+pub fn lesson_names() -> impl Iterator<Item = &'static str> {
+    course::entries().iter().filter(|entry| !entry.incident).map(|entry| entry.name.as_str())
+}
+
+/// Returns the names of the incidents (troubleshooting exercises), in order.
+pub fn incident_names() -> impl Iterator<Item = &'static str> {
+    course::entries().iter().filter(|entry| entry.incident).map(|entry| entry.name.as_str())
+}
+
+/// Returns the course's entry for a lesson, or `None` if it isn't built in.
+pub(crate) fn entry(name: &str) -> Option<&'static course::Entry> {
+    course::entries().iter().find(|entry| entry.name == name)
 }
 
 /// A parsed lesson address.
@@ -221,11 +169,12 @@ pub fn text(address: &str) -> Option<String> {
 pub fn cards() -> Vec<LessonCard> {
     let heads = manifest::parse(lessons::cards()).unwrap_or_default();
     let heads: Vec<&Json> = heads.iter().filter_map(|head| head.value.get("metadata")).collect();
-    names().filter_map(|name| card(name, &heads)).collect()
+    course::entries().iter().filter_map(|entry| card(entry, &heads)).collect()
 }
 
 /// Builds a lesson's card from the metadata of the lesson and its translations.
-fn card(name: &str, heads: &[&Json]) -> Option<LessonCard> {
+fn card(entry: &course::Entry, heads: &[&Json]) -> Option<LessonCard> {
+    let name = entry.name.as_str();
     let text = |head: &Json, field: &str| head.get(field).and_then(Json::as_str).map(str::to_owned);
     let matching = heads.iter().filter(|head| text(head, "name").as_deref() == Some(name));
     let (others, matching): (Vec<&Json>, Vec<&Json>) =
@@ -238,8 +187,9 @@ fn card(name: &str, heads: &[&Json]) -> Option<LessonCard> {
         title: title(head),
         minutes: head.get("minutes").and_then(Json::as_i64).unwrap_or(5) as u32,
         concepts: concepts.iter().filter_map(Json::as_str).map(str::to_owned).collect(),
-        incident: INCIDENTS.contains(&name),
-        number: number(name),
+        incident: entry.incident,
+        track: entry.track.clone(),
+        number: entry.number,
         languages: others
             .iter()
             .filter_map(|head| Some((text(head, "language")?, title(head))))
@@ -276,7 +226,7 @@ mod tests {
             let known = name.split('@').next();
             assert!(
                 names().any(|name| Some(name) == known),
-                "{file}.yaml isn't in COURSE or INCIDENTS"
+                "{file}.yaml isn't in content/course.yaml"
             );
             let mut lesson = lesson(name).unwrap_or_else(|| panic!("{file} cannot be read"));
             if !language.is_empty() {
@@ -294,7 +244,7 @@ mod tests {
 
     #[test]
     fn lesson_ids_are_unique() {
-        let mut numbers: Vec<u32> = names().map(number).collect();
+        let mut numbers: Vec<u32> = course::entries().iter().map(|entry| entry.number).collect();
         numbers.sort();
         numbers.dedup();
         assert_eq!(numbers.len(), names().count());

@@ -6,10 +6,12 @@
 //! A suffix turns inline code into a control: `{run}` runs the command, `{copy}` copies it, and `{do}` performs an action
 //! that has no command, as in `` `Unplug kube-scheduler`{do} ``.
 
+pub(crate) mod yaml;
+
 use std::ops::Range;
 
-use protocol::{Block, Span};
-use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+use protocol::{Block, Span, YamlToken};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
 use crate::actions;
 
@@ -31,6 +33,10 @@ pub(crate) fn spans(text: &str) -> Vec<Span> {
     let runs = blocks(text).into_iter().flat_map(|block| match block {
         Block::Heading(text) => vec![vec![Span::Strong(text)]],
         Block::Code(text) => vec![vec![Span::Code(text)]],
+        Block::Yaml(tokens, _) => {
+            let code = tokens.into_iter().filter(|(token, _)| *token != YamlToken::Callout);
+            vec![vec![Span::Code(code.map(|(_, text)| text).collect())]]
+        }
         Block::Paragraph(spans) => vec![spans],
         Block::List(items) | Block::Numbered(_, items) => items,
     });
@@ -67,9 +73,8 @@ impl<'a> Builder<'a> {
         let source = &self.source[range.clone()];
         match event {
             Event::Start(Tag::Heading { .. }) => self.block(Block::Heading(inner_text(events))),
-            Event::Start(Tag::CodeBlock(_)) => {
-                let code = inner_text(events);
-                self.block(Block::Code(code.strip_suffix('\n').unwrap_or(&code).to_owned()));
+            Event::Start(Tag::CodeBlock(kind)) => {
+                self.block(code_block(&kind, &inner_text(events)))
             }
             Event::Start(Tag::List(first)) => {
                 self.end_run();
@@ -176,6 +181,17 @@ impl<'a> Builder<'a> {
     }
 }
 
+/// Creates a code block, highlighted if it is marked as YAML.
+fn code_block(kind: &CodeBlockKind<'_>, code: &str) -> Block {
+    let code = code.strip_suffix('\n').unwrap_or(code);
+    match kind {
+        CodeBlockKind::Fenced(info) if matches!(info.split(' ').next(), Some("yaml" | "yml")) => {
+            Block::Yaml(yaml::highlight(code), None)
+        }
+        _ => Block::Code(code.to_owned()),
+    }
+}
+
 /// Consumes the rest of the element that just started, and returns its text. Spans don't nest, so nested emphasis keeps
 /// its asterisks.
 fn inner_text(events: &mut Events<'_>) -> String {
@@ -212,6 +228,7 @@ mod tests {
             let each = spans.iter().map(|span| match span {
                 Span::Text(text) => text.clone(),
                 Span::Strong(text) => format!("<b {text}>"),
+                Span::Term(text, definition) => format!("<dfn {text} {definition}>"),
                 Span::Emphasis(text) => format!("<i {text}>"),
                 Span::Link(text, address) => format!("<a {text} {address}>"),
                 Span::Code(text) => format!("<c {text}>"),
@@ -236,6 +253,7 @@ mod tests {
                     )
                 }
                 Block::Code(text) => format!("C {text}"),
+                Block::Yaml(tokens, _) => format!("Y {}", tokens[0].1),
             })
             .collect::<Vec<_>>();
         assert_eq!(shown.join(" | "), expected, "{text:?}");
@@ -304,6 +322,11 @@ mod tests {
     fn nested_blocks_are_flattened() {
         check("1. a\n   ```\n   b\n   ```\n2. c\n   - d", "1 a | C b | 2 c/d");
         check("> a\n\n- b\n\n  c\n- d", "P a | L b c/d");
+    }
+
+    #[test]
+    fn only_blocks_marked_as_yaml_are_highlighted() {
+        check("```yaml\nkind: Pod # (1)\n```\n1. a\n\n```sh\nb: c\n```", "Y kind | 1 a | C b: c");
     }
 
     proptest! {

@@ -2,6 +2,7 @@
 
 mod choices;
 mod progress;
+mod render;
 mod step;
 
 use std::rc::Rc;
@@ -12,7 +13,6 @@ use protocol::{LessonCard, LessonState};
 use crate::catalog;
 use crate::check::Lack;
 use crate::file::Scenario;
-use crate::markdown;
 use crate::world::World;
 use step::OpenStep;
 
@@ -195,9 +195,9 @@ impl Session {
         LessonState {
             card: card(&self.scenario),
             at: self.at as u32,
-            steps: shown.map(|(step, opened)| opened.state(step, now)).collect(),
+            steps: shown.map(|(step, opened)| opened.state(&self.scenario, step, now)).collect(),
             count: self.scenario.steps.len() as u32,
-            next: markdown::blocks(&self.scenario.next),
+            next: render::blocks(&self.scenario, &self.scenario.next),
             done: self.is_done(),
             aims: Vec::new(),
             effort: (0, 0),
@@ -207,13 +207,15 @@ impl Session {
 
 /// Builds a lesson's summary card.
 pub(crate) fn card(scenario: &Scenario) -> LessonCard {
+    let entry = catalog::entry(&scenario.name);
     LessonCard {
         name: scenario.name.to_string(),
         title: scenario.title.to_string(),
         minutes: scenario.minutes,
         concepts: scenario.concepts.iter().map(|c| c.to_string()).collect(),
-        incident: catalog::INCIDENTS.contains(&&*scenario.name),
-        number: catalog::number(&scenario.name),
+        incident: entry.is_some_and(|entry| entry.incident),
+        track: entry.map(|entry| entry.track.clone()).unwrap_or_default(),
+        number: entry.map_or(0, |entry| entry.number),
         languages: Vec::new(),
     }
 }

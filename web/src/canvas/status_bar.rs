@@ -41,6 +41,8 @@ pub struct StatusBarProps {
     pub grid_options: GridOptions,
     /// The diagram's zoom state.
     pub zoom: Zoom,
+    /// Whether to hide the summary, because it would give away the answer to a lesson step.
+    pub hide_diagnosis: bool,
 }
 
 /// Renders the status bar.
@@ -59,7 +61,9 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
         <div class="says">
             <Chooser view={props.view} board={props.board.clone()} />
             <p>
-                if !answer.text.is_empty() {
+                if props.hide_diagnosis {
+                    <span class="quiet">{ t!("web-lesson-diagnosis-hidden") }</span>
+                } else if !answer.text.is_empty() {
                     <Symbol mark={answer.mark} /><span>{ &answer.text }</span>
                 }
             </p>

@@ -6,6 +6,7 @@ mod lesson;
 mod progress;
 mod prose;
 mod record;
+mod tracks;
 
 use std::rc::Rc;
 
@@ -55,6 +56,8 @@ pub fn Learn(props: &LearnProps) -> Html {
         (Some(lesson), class) => html! {
             <Lesson lesson={lesson.clone()} selected={props.selected.clone()} {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
         },
+        // The worker hasn't sent the lessons yet.
+        (None, _) if lessons.is_empty() => Html::default(),
         (None, _) => html! { <Course {lessons} is_viewing={props.is_viewing} /> },
     }
 }

@@ -3,13 +3,12 @@
 use api::json::Json;
 use api::selector::Selector;
 use base::{Duration, Instant, Str};
-use protocol::{CheckState, Prediction, Quiz, StepState};
+use protocol::{CheckState, Prediction, StepState};
 
-use super::{LessonProgress, choices};
+use super::{LessonProgress, choices, render};
 use crate::actions;
 use crate::check::{Check, Goal, Lack, Progress, Verdict};
-use crate::file::{Predict, PredictionAnswer, Step};
-use crate::markdown;
+use crate::file::{Predict, PredictionAnswer, Scenario, Step};
 use crate::world::{Change, Query, World};
 
 /// The learner's progress in one step.
@@ -179,7 +178,7 @@ impl OpenStep {
             .collect()
     }
 
-    pub fn state(&self, step: &Step, now: Instant) -> StepState {
+    pub fn state(&self, lesson: &Scenario, step: &Step, now: Instant) -> StepState {
         let checks = step.checks.iter().zip(&self.progress).map(|(check, progress)| CheckState {
             text: check.describe(),
             done: progress.done && (self.checked || !check.keep),
@@ -187,20 +186,21 @@ impl OpenStep {
             why: progress.why.clone(),
         });
         let hints =
-            self.hints(step, now).into_iter().map(|at| markdown::spans(&step.hints[at].text));
+            self.hints(step, now).into_iter().map(|at| render::spans(lesson, &step.hints[at].text));
         StepState {
             name: step.name.to_string(),
-            text: markdown::blocks(&step.text),
+            text: render::blocks(lesson, &step.text),
             checks: checks.collect(),
             hints: hints.collect(),
             predict: step.predict.as_ref().map(|predict| self.prediction(predict)),
-            failed: step.failed.as_ref().filter(|_| self.failed).map(|f| markdown::spans(&f.text)),
+            failed: step
+                .failed
+                .as_ref()
+                .filter(|_| self.failed)
+                .map(|f| render::spans(lesson, &f.text)),
             solution: step.solution.iter().map(actions::remedy).collect(),
-            quiz: step.quiz.as_ref().map(|quiz| Quiz {
-                ask: quiz.ask.to_string(),
-                options: quiz.options.iter().map(|option| option.to_string()).collect(),
-                answered: self.answered.map(|option| (option as u32, option == quiz.answer)),
-            }),
+            quiz: step.quiz.as_ref().map(|quiz| render::quiz(lesson, quiz, self.answered)),
+            hide_diagnosis: step.hide_diagnosis && !self.is_done(step),
             done: self.is_done(step),
         }
     }

@@ -169,3 +169,16 @@ fn a_scenario_without_steps_is_no_session() {
     let bare = Scenario::bare(Default::default(), 1, lit!(""));
     assert!(Session::start(Rc::new(bare), at(0)).is_none());
 }
+
+#[test]
+fn the_diagnosis_is_hidden_until_the_step_is_complete() {
+    let lesson = LESSON.replace("- name: kill\n", "- name: kill\n  hideDiagnosis: true\n");
+    let mut session = Session::start(Rc::new(Scenario::parse(&lesson).unwrap()), at(0)).unwrap();
+    let is_hidden = |session: &Session| session.state(at(9)).steps[0].hide_diagnosis;
+    for second in 2..9 {
+        session.look(&world(second, 3, Some(1)));
+    }
+    assert!(is_hidden(&session), "the quiz is still open");
+    session.answer(1);
+    assert!(!is_hidden(&session));
+}

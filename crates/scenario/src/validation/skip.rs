@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn every_step_of_the_course_can_be_reached() {
-        for (name, _) in catalog::COURSE {
+        for name in catalog::lesson_names() {
             let lesson = Rc::new(catalog::lesson(name).unwrap());
             let last = lesson.steps.len() - 1;
             assert!(last == 0 || way_to(&lesson, last).is_some(), "{name}");

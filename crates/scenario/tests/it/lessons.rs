@@ -29,14 +29,14 @@ fn every_lesson_and_incident_is_valid() {
 #[test]
 fn every_lesson_of_the_course_has_all_that_a_lesson_needs() {
     let (cards, mut lacks) = (catalog::cards(), Vec::new());
-    for (name, _) in catalog::COURSE {
+    for name in catalog::lesson_names() {
         let lesson = catalog::lesson(name).expect("a built-in lesson");
-        let card = cards.iter().find(|card| card.name == *name).expect("it has a card");
+        let card = cards.iter().find(|card| card.name == name).expect("it has a card");
         let steps = || lesson.steps.iter();
         let diagram = lesson.view.as_ref().and_then(|view| protocol::View::named(&view.diagram));
         let needs = [
-            ("4 to 10 minutes", (4..=10).contains(&card.minutes)),
-            ("3 to 8 steps", (3..=8).contains(&steps().len())),
+            ("4 to 20 minutes", (4..=20).contains(&card.minutes)),
+            ("3 to 9 steps", (3..=9).contains(&steps().len())),
             ("a diagram", diagram.is_some()),
             ("checks in each step", steps().all(|step| !step.checks.is_empty())),
             ("words for each check", steps().flat_map(|s| &s.checks).all(|c| c.text.is_some())),

@@ -41,7 +41,7 @@ fn links(name: &'static str) -> (usize, usize) {
 
 #[test]
 fn question_and_answer_links_stay_short() {
-    let all: Vec<_> = catalog::INCIDENTS.iter().map(|name| (*name, links(name))).collect();
+    let all: Vec<_> = catalog::incident_names().map(|name| (name, links(name))).collect();
     for (name, (question, answer)) in &all {
         println!("{name}: question {question}, answer {answer} characters");
     }

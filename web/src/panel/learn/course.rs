@@ -1,19 +1,19 @@
 //! The lesson list: the course, the incidents, practice exams and the user's progress.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, LessonCard, LessonCommand, StatusIcon};
+use protocol::{Command, LessonCard, LessonCommand};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::exam::{self, Exam};
-use super::{progress, record, tell};
+use super::tracks::LessonList;
+use super::{progress, record};
+use crate::language;
 use crate::page::{Action, Bus, Dialog};
 use crate::panel::dialogs::Copy;
-use crate::roving_tabindex::move_focus;
-use crate::status_icon::Symbol;
-use crate::{autosave, language};
 
 /// The available exam lengths, in incidents.
 const EXAMS: [usize; 3] = [3, 5, 10];
@@ -28,41 +28,87 @@ pub struct CourseProps {
     pub is_viewing: bool,
 }
 
+/// A tab of the lesson list.
+#[derive(Clone, Copy, PartialEq)]
+enum Tab {
+    Lessons,
+    Incidents,
+    Exam,
+}
+
+thread_local! {
+    /// The open tab. It outlives the component, so that leaving an incident or exam returns to its tab.
+    static TAB: Cell<Tab> = const { Cell::new(Tab::Lessons) };
+}
+
 /// Renders the lesson list.
 #[component]
 pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
+    let render = use_force_update();
+    let list = LessonList { bus: &bus, done: &done, is_viewing: props.is_viewing };
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
-    let row = |card: &&LessonCard| {
-        card_row(card, done.contains(&card.name), &bus.language, (&bus, props.is_viewing))
+    let tab = |tab: Tab, title: &'static str, cards: &[&LessonCard]| {
+        let (is_open, render) = (TAB.get() == tab, render.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            TAB.set(tab);
+            render.force_update();
+        });
+        html! {
+            <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
+                { title }
+                if !cards.is_empty() {
+                    <small>{ format!(" {}/{}", list.count_done(cards), cards.len()) }</small>
+                }
+            </button>
+        }
     };
-    let record = record::begin(&bus);
-    let teach = {
-        let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(Some(Dialog::Teach))))
+    let content = match TAB.get() {
+        Tab::Lessons => list.tracks(&course),
+        Tab::Incidents => incident_lists(&list, &incidents),
+        Tab::Exam => html! { <Exams lessons={props.lessons.clone()} /> },
     };
-    let today = incidents.get(today() % incidents.len().max(1));
+    let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(Some(Dialog::Teach)));
     html! {
-        <div class="body">
-            <h2>{ t!("web-course-title") }</h2>
-            <Languages lessons={props.lessons.clone()} />
-            <ol class="cards" onkeydown={Callback::from(move_focus)}>{ for course.iter().map(row) }</ol>
-            if let Some(card) = today {
-                <h2>{ t!("web-course-daily") }</h2>
-                <ul class="cards">{ row(card) }</ul>
-                <Exams lessons={props.lessons.clone()} />
-                <h2>{ t!("web-course-incidents") }</h2>
-                <ol class="cards" onkeydown={Callback::from(move_focus)}>{ for incidents.iter().map(row) }</ol>
-            }
-            <ProgressTransfer lessons={props.lessons.clone()} {done} />
-            <h2>{ t!("web-course-create") }</h2>
-            <p>{ t!("web-course-create-note") }</p>
-            <p><button type="button" class="button soft" onclick={record}>{ t!("web-course-record") }</button></p>
-            <h2>{ t!("web-course-teachers") }</h2>
-            <p class="row"><button type="button" class="button soft" onclick={teach}>{ t!("web-course-teach") }</button></p>
+        <div class="body course">
+            { list.banner(&course) }
+            <div class="course-bar">
+                <div class="tabs" role="group" aria-label={t!("web-course-title")}>
+                    { tab(Tab::Lessons, t!("web-course-tab-lessons"), &course) }
+                    { tab(Tab::Incidents, t!("web-course-tab-incidents"), &incidents) }
+                    { tab(Tab::Exam, t!("web-course-exam"), &[]) }
+                </div>
+                <Languages lessons={props.lessons.clone()} />
+            </div>
+            <div class="course-grid">{ content }</div>
+            <div class="course-grid">
+                <ProgressTransfer lessons={props.lessons.clone()} done={done.clone()} />
+                <section>
+                    <h2>{ t!("web-course-create") }</h2>
+                    <p>{ t!("web-course-create-note") }</p>
+                    <p><button type="button" class="button soft" onclick={record::begin(&bus)}>{ t!("web-course-record") }</button></p>
+                </section>
+                <section>
+                    <h2>{ t!("web-course-teachers") }</h2>
+                    <p><button type="button" class="button soft" onclick={teach}>{ t!("web-course-teach") }</button></p>
+                </section>
+            </div>
         </div>
+    }
+}
+
+/// Renders the incident of the day and the list of all incidents.
+fn incident_lists(list: &LessonList<'_>, incidents: &[&LessonCard]) -> Html {
+    let daily = incidents.get(today() % incidents.len().max(1));
+    html! {
+        <section class="course-wide">
+            <h2>{ t!("web-course-daily") }</h2>
+            { list.rows(daily.copied().as_slice()) }
+            <h2>{ t!("web-course-incidents") }</h2>
+            { list.rows(incidents) }
+        </section>
     }
 }
 
@@ -98,45 +144,6 @@ fn Languages(props: &LanguagesProps) -> Html {
     }
 }
 
-fn card_row(
-    card: &LessonCard,
-    done: bool,
-    language: &str,
-    (bus, is_viewing): (&Bus, bool),
-) -> Html {
-    let said = card.languages.iter().find(|(code, _)| code == language);
-    let title = said.map_or(&card.title, |(_, title)| title);
-    let address = match said {
-        Some((language, _)) => format!("{}.{language}", card.name),
-        None => card.name.clone(),
-    };
-    let onclick =
-        if is_viewing { tell(bus, LessonCommand::Start(address)) } else { open(bus, &address) };
-    // Hide an incident's concepts, which would give away the cause.
-    let about =
-        if card.incident { String::new() } else { format!(", {}", card.concepts.join(", ")) };
-    html! {
-        <li>
-            <button type="button" class="card" {onclick}>
-                <Symbol mark={if done { StatusIcon::Ready } else { StatusIcon::Pending }} />
-                <span>{ title }<small>{ t!("web-course-minutes", count = card.minutes) + &about }</small></span>
-                if done {
-                    <span class="unseen">{ t!("web-done") }</span>
-                }
-            </button>
-        </li>
-    }
-}
-
-/// Returns a click handler that navigates to a lesson's URL, so that saved work is restored and the
-/// browser's Back button works.
-fn open(bus: &Bus, address: &str) -> Callback<MouseEvent> {
-    let (hash, back) = (format!("{}{address}", autosave::LESSON), tell(bus, LessonCommand::Return));
-    Callback::from(
-        move |event| if autosave::hash() == hash { back.emit(event) } else { autosave::go(&hash) },
-    )
-}
-
 /// Renders the buttons that start an exam, and the result of the last one.
 #[component]
 fn Exams(props: &CourseProps) -> Html {
@@ -154,14 +161,14 @@ fn Exams(props: &CourseProps) -> Html {
         html! { <button type="button" {onclick}>{ count }</button> }
     };
     html! {
-        <>
+        <section class="course-wide">
             <h2>{ t!("web-course-exam") }</h2>
             <p class="row">{ t!("web-course-exam-note") }
                 <span class="choice">{ for EXAMS.into_iter().map(begin) }</span></p>
             if let Some(exam) = last {
                 <p class="quiet">{ t!("web-course-exam-last", solved = exam.solved, total = exam.names.len(), time = exam::span(exam.took)) }</p>
             }
-        </>
+        </section>
     }
 }
 
@@ -191,11 +198,11 @@ fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
     };
     let code = progress::code(&props.lessons, &props.done);
     html! {
-        <>
+        <section>
             <h2>{ t!("web-course-transfer") }</h2>
             <p class="row"><code>{ code.clone() }</code><Copy text={code} label={t!("web-course-copy")} /></p>
             <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={wrong.to_string()} /></label>
             <p class="problem" role="status">{ if *wrong { t!("web-course-invalid") } else { "" } }</p>
-        </>
+        </section>
     }
 }

@@ -148,6 +148,7 @@ mod tests {
             minutes: 4,
             concepts: Vec::new(),
             incident: at > 4,
+            track: String::new(),
             number: at,
             languages: Vec::new(),
         };

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    ClassLink, GoalMarker, Key, LessonCommand, LessonState, Prediction, Quiz, StatusIcon, StepState,
+    ClassLink, GoalMarker, Key, LessonCommand, LessonState, Prediction, Quiz, Span, StatusIcon,
+    StepState,
 };
 use yew::prelude::*;
 
@@ -92,7 +93,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </div>
             <div class="body prose" tabindex="0" role="region" aria-label={t!("web-lesson-step")}>
-                { for step.text.iter().map(prose::block) }
+                { for step.text.iter().map(|block| prose::block(block, &bus)) }
                 { step.predict.as_ref().map(|p| prediction(p, props.selected.as_ref(), &bus)).unwrap_or_default() }
                 { checks(step) }
                 { goal_legend(&lesson.aims) }
@@ -109,7 +110,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 if lesson.done {
                     <p class="done" role="status"><Symbol mark={StatusIcon::Ready} /><strong>{ t!("web-lesson-complete") }</strong></p>
                     if let Some(words) = effort(lesson.effort) { <p class="quiet">{ words }</p> }
-                    { for lesson.next.iter().map(prose::block) }
+                    { for lesson.next.iter().map(|block| prose::block(block, &bus)) }
                 }
                 if let Some(code) = props.submission.clone().filter(|_| props.class.is_some()) {
                     <SubmissionCode {code} />
@@ -221,14 +222,14 @@ fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
 }
 
 fn question(quiz: &Quiz, bus: &Bus) -> Html {
-    let option = |(at, option): (usize, &String)| {
-        let chosen = quiz.answered.filter(|(index, _)| *index as usize == at);
+    let option = |(at, option): &(u32, Vec<Span>)| {
+        let chosen = quiz.answered.filter(|(index, _)| index == at);
         let mark =
             chosen.map(|(_, right)| if right { StatusIcon::Ready } else { StatusIcon::Failed });
         html! {
             <button type="button" class="button soft" aria-pressed={chosen.is_some().to_string()}
-                onclick={tell(bus, LessonCommand::Answer(at as u32))}>
-                { mark.map(|mark| html! { <Symbol {mark} /> }).unwrap_or_default() }{ option }
+                onclick={tell(bus, LessonCommand::Answer(*at))}>
+                { mark.map(|mark| html! { <Symbol {mark} /> }).unwrap_or_default() }<span>{ prose::line(option) }</span>
             </button>
         }
     };
@@ -239,9 +240,13 @@ fn question(quiz: &Quiz, bus: &Bus) -> Html {
     };
     html! {
         <fieldset>
-            <legend>{ &quiz.ask }</legend>
-            { for quiz.options.iter().enumerate().map(option) }
-            <p role="status">{ said }</p>
+            <legend>{ prose::line(&quiz.ask) }</legend>
+            { for quiz.options.iter().map(option) }
+            <p role="status">
+                if !said.is_empty() {
+                    <strong>{ said }</strong>{ " " }{ prose::line(&quiz.explanation) }
+                }
+            </p>
         </fieldset>
     }
 }

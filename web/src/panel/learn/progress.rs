@@ -75,6 +75,7 @@ mod tests {
             minutes: 5,
             concepts: Vec::new(),
             incident: false,
+            track: String::new(),
             number,
             languages: Vec::new(),
         };

@@ -1,14 +1,15 @@
 //! Renders lesson text, including buttons for the commands and faults in it.
 
 use i18n::t;
-use protocol::{Block, Remedy, Span, UserAction};
+use protocol::{Block, Remedy, Span, UserAction, YamlToken};
 use yew::prelude::*;
 
+use crate::canvas::focus;
 use crate::clipboard::copy;
-use crate::page::Bus;
+use crate::page::{Action, Bus};
 
 /// Renders a heading, paragraph, list or code block.
-pub fn block(block: &Block) -> Html {
+pub fn block(block: &Block, bus: &Bus) -> Html {
     match block {
         Block::Heading(text) => html! { <h3>{ text }</h3> },
         Block::Paragraph(spans) => html! { <p>{ line(spans) }</p> },
@@ -21,8 +22,43 @@ pub fn block(block: &Block) -> Html {
         Block::Numbered(from, items) => html! {
             <ol start={from.to_string()}>{ for items.iter().map(|item| html! { <li>{ line(item) }</li> }) }</ol>
         },
-        Block::Code(text) => html! { <pre>{ text }</pre> },
+        Block::Code(text) => html! { <pre tabindex="0">{ text }</pre> },
+        Block::Yaml(tokens, file) => yaml(tokens, file.as_deref(), bus),
     }
+}
+
+/// Renders highlighted YAML, with a button that opens it in the editor. A starter file is opened through
+/// the terminal, so that commands see the user's edits.
+fn yaml(tokens: &[(YamlToken, String)], file: Option<&str>, bus: &Bus) -> Html {
+    let token = |(token, text): &(YamlToken, String)| {
+        let class = match token {
+            YamlToken::Plain => return html! { text },
+            YamlToken::Key => "yaml-key",
+            YamlToken::Comment => "quiet",
+            YamlToken::Callout => "callout",
+        };
+        html! { <span {class}>{ text }</span> }
+    };
+    let onclick = {
+        let (bus, text) = (bus.clone(), without_callouts(tokens));
+        let command = file.map(|name| UserAction::Run(format!("nano {name}")));
+        Callback::from(move |_: MouseEvent| match &command {
+            Some(command) => bus.perform(command),
+            None => bus.act.emit(Action::Edit(text.clone())),
+        })
+    };
+    html! {
+        <div class="manifest">
+            <p><span class="mono quiet">{ file.unwrap_or("YAML") }</span><button type="button" class="button" {onclick}>{ t!("web-lesson-open-editor") }</button></p>
+            <pre tabindex="0">{ for tokens.iter().map(token) }</pre>
+        </div>
+    }
+}
+
+/// Returns the text of a YAML block for the editor.
+fn without_callouts(tokens: &[(YamlToken, String)]) -> String {
+    let code = tokens.iter().filter(|(token, _)| *token != YamlToken::Callout);
+    code.map(|(_, text)| text.as_str()).chain(["\n"]).collect()
 }
 
 /// Renders inline spans.
@@ -34,6 +70,15 @@ fn span(span: &Span) -> Html {
     match span {
         Span::Text(text) => html! { text },
         Span::Strong(text) => html! { <strong>{ text }</strong> },
+        // The style sheet shows the description on hover or focus, and Escape closes it.
+        Span::Term(text, definition) => {
+            let onkeydown = Callback::from(|event: KeyboardEvent| {
+                if event.key() == "Escape" {
+                    focus(".lesson .prose");
+                }
+            });
+            html! { <dfn tabindex="0" aria-description={definition.clone()} {onkeydown}>{ text }</dfn> }
+        }
         Span::Emphasis(text) => html! { <em>{ text }</em> },
         Span::Link(text, address) => html! {
             <a href={address.clone()} title={address.clone()} target="_blank" rel="noopener noreferrer">{ text }</a>
@@ -88,5 +133,20 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
     };
     html! {
         <button type="button" class={classes!("run", ran.then_some("ran"))} {title} {onclick}>{ &props.words }</button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_editor_gets_comments_but_no_callouts() {
+        use YamlToken::*;
+        let tokens = [(Key, "a"), (Plain, ": b "), (Comment, "# c"), (Callout, "1")];
+        assert_eq!(
+            without_callouts(&tokens.map(|(token, text)| (token, text.into()))),
+            "a: b # c\n"
+        );
     }
 }

@@ -1,0 +1,73 @@
+# The built-in lessons and incidents, in the order in which the Learn page lists them.
+#
+# Each entry is `NAME: ID`, for the file content/lessons/NAME.yaml or content/incidents/NAME.yaml.
+# Progress codes store the IDs, so never change or reuse one. Lessons and incidents are numbered
+# separately: give a new one the lowest unused ID.
+#
+# A track's title and summary are in content/locales/*/web-learn.ftl. A track without lessons isn't shown.
+tracks:
+- track: fundamentals
+  lessons:
+    self-heal: 0
+    pods: 10
+    labels: 9
+    deployment: 11
+    service: 16
+    configmap: 18
+    namespace: 21
+- track: workloads
+  lessons:
+    daemonset: 12
+    statefulset: 13
+    job: 14
+    cronjob: 15
+- track: networking
+  lessons:
+    kube-proxy: 8
+    ingress: 17
+- track: storage
+  lessons:
+    storage: 20
+    secret: 19
+- track: security
+  lessons: {}
+- track: scheduling
+  lessons:
+    scheduler: 5
+    kubelet: 7
+- track: architecture
+  lessons:
+    cluster: 1
+    api-server: 2
+    etcd: 3
+    etcd-members: 22
+    controller-manager: 4
+    cloud-controller-manager: 6
+    digitalocean: 23
+incidents:
+  training-waits: 0
+  crashes-again: 1
+  nothing-new-starts: 2
+  error-page: 3
+  one-too-many: 4
+  uploads-waits: 5
+  connection-refused: 6
+  old-greeting: 7
+  no-such-host: 8
+  forbidden-in-prod: 9
+  half-rolled-out: 10
+  nobody-answers: 11
+  vanished: 12
+  killed-again: 13
+  moved-client: 14
+  never-done: 15
+  created-but-empty: 16
+  dark-node: 17
+  does-not-scale: 18
+  no-backup: 19
+  runs-without-visitors: 20
+  fourth-pod: 21
+  where-is-the-data: 22
+  does-not-start: 23
+  will-not-go: 24
+  never-the-same: 25
