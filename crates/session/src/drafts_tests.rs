@@ -55,3 +55,21 @@ fn an_editor_file_does_not_overwrite_a_terminal_file() {
     page.writes("web.yaml", "from yesterday\n");
     assert_eq!(page.prints("cat web.yaml"), "mine\n");
 }
+
+#[test]
+fn a_starter_file_can_be_edited_and_is_there_after_a_replay() {
+    let file = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}\n\
+                files: {note.txt: \"one\\n\", base/note.txt: \"two\\n\"}\n";
+    let mut page = Page::open(Start::File(file.into()));
+    page.pass(2_000.0);
+    assert_eq!(page.prints("cat note.txt base/*"), "one\ntwo\n");
+    page.finish("nano base/note.txt");
+    assert_eq!(page.edited, "two\n");
+    page.writes("base/note.txt", "three\n");
+    assert_eq!(page.prints("cat base/note.txt"), "three\n");
+
+    page.send(Command::Share { from_start: false });
+    let mut other = Page::open(Start::Share(page.fragment.clone()));
+    other.until("the end of the link", |other| other.repeated.is_some());
+    assert_eq!(other.prints("cat note.txt base/note.txt"), "one\nthree\n");
+}
