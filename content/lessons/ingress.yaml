@@ -2,9 +2,9 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: ingress
-  title: Ingress with HTTP and HTTPS
-  minutes: 7
-  concepts: [Ingress, Ingress controller, TLS]
+  title: "Ingress: route HTTP and HTTPS traffic"
+  minutes: 20
+  concepts: [Ingress, Ingress controller, IngressClass, TLS]
 cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
 seed: 17
 outside:
@@ -95,115 +95,366 @@ manifests: |
         - path: /
           pathType: Prefix
           backend: {service: {name: web, port: {number: 80}}}
+files:
+  shop.yaml: |
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: shop
+    spec:
+      ingressClassName: traefik
+      rules:
+      - host: shop.example
+        http:
+          paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service: {name: web, port: {number: 80}}
+  blog-app.yaml: |
+    apiVersion: v1
+    kind: Namespace
+    metadata:
+      name: blog
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: blog
+      namespace: blog
+    spec:
+      replicas: 1
+      selector:
+        matchLabels: {app: blog}
+      template:
+        metadata:
+          labels: {app: blog}
+        spec:
+          terminationGracePeriodSeconds: 2
+          containers:
+          - name: blog
+            image: hashicorp/http-echo:1.0
+            args: ["-text=welcome to the blog", "-listen=:8080"]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: blog
+      namespace: blog
+    spec:
+      selector: {app: blog}
+      ports:
+      - port: 80
+        targetPort: 8080
+  blog-ingress.yaml: |
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: blog
+    spec:
+      ingressClassName: nginx
+      rules:
+      - host: blog.example
+        http:
+          paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service: {name: blog, port: {number: 80}}
+glossary:
+  Ingress: An object with rules that route external HTTP and HTTPS requests to Services by hostname and path.
+  Ingress controller: A reverse proxy that watches Ingress objects and routes requests according to their rules.
+  IngressClass: A cluster-scoped object that names the controller responsible for the Ingresses that refer to it.
+  backend: The Service and port that a rule sends requests to.
+  TLS: The protocol that encrypts HTTPS connections and lets the client verify the server's certificate.
 view: {diagram: ingress, focus: ingress/shop}
 steps:
 - name: class
   text: |
-    # Rules need somebody who follows them
+    # An Ingress needs a controller
 
-    An **Ingress** is a list of rules: which address leads to which Service. It does nothing by itself. A program has to
-    read it and take the requests, an **ingress controller**.
+    One load balancer per Service gets expensive, and a Service can't see URLs. An **Ingress** lets many Services share one
+    address by routing at layer 7, on the hostname and path of each HTTP request.
 
-    The Ingress shop asks for a controller called traefik. See which there is, and ask for that:
+    An Ingress is only configuration. An **Ingress controller**, a reverse proxy that you install separately, handles the
+    requests. This is `shop.yaml`, which is already applied:
 
-    - `kubectl get ingressclasses`{run}
-    - `kubectl patch ingress shop -p '{"spec":{"ingressClassName":"nginx"}}'`{run}
-    - `curl http://shop.example/`{run}
+    ```yaml
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: shop
+    spec:
+      ingressClassName: traefik  # (1)
+      rules:
+      - host: shop.example  # (2)
+        http:
+          paths:
+          - path: /  # (3)
+            pathType: Prefix
+            backend:  # (4)
+              service: {name: web, port: {number: 80}}
+    ```
+
+    1. The name of an **IngressClass**, which in turn names a controller.
+    2. The rule applies to requests with this `Host` header.
+    3. With `Prefix`, this path and every path below it match.
+    4. The **backend** is a Service and one of its ports.
+
+    The shop returns 404. Compare the Ingress's CLASS with the classes that exist:
+
+    - `curl -i http://shop.example/`{run}
+    - `kubectl get ingresses,ingressclasses`{run}
+
+    Correct the file with `nano shop.yaml`{run}, then run `kubectl apply -f shop.yaml`{run} and repeat the request.
   checks:
   - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example, times: 2}
-    text: shop.example answers
-    why: Nobody serves it yet.
+    text: shop.example responds with 200
+    why: No controller is serving this Ingress yet.
   hints:
-  - {after: 60s, text: "`kubectl patch ingress shop -p '{\"spec\":{\"ingressClassName\":\"nginx\"}}'`{run}"}
-  solution: ["kubectl patch ingress shop -p '{\"spec\":{\"ingressClassName\":\"nginx\"}}'"]
+  - {after: 60s, text: "Is there an IngressClass named `traefik`?"}
+  - {after: 120s, text: "Set `spec.ingressClassName` to `nginx`, and apply the file."}
+  solution:
+  - apply: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: shop
+      spec:
+        ingressClassName: nginx
+        rules:
+        - host: shop.example
+          http:
+            paths:
+            - path: /
+              pathType: Prefix
+              backend:
+                service: {name: web, port: {number: 80}}
 - name: path
   text: |
-    # One address, two Services
+    # Your turn: route a path
 
-    The cart of the shop is a Service of its own. It shall be found at `/cart`. So far that path leads to web, which has
-    no such page:
+    The shopping cart has its own Service, `cart`, on port 80. For now, every path goes to `web`, which has no such page:
 
     - `curl -i http://shop.example/cart`{run}
 
-    Add a rule. `Prefix` means this path and all below it:
+    Change the Ingress so that `/cart` and everything below it go to `cart`. All other paths must still go to `web`.
 
-    - `kubectl patch ingress shop --type=json -p '[{"op":"add","path":"/spec/rules/0/http/paths/-","value":{"path":"/cart","pathType":"Prefix","backend":{"service":{"name":"cart","port":{"number":80}}}}}]'`{run}
-
-    Ask again. The first line of the answer has changed.
+    When several paths match a request, the longest one wins, regardless of their order. Once your rule works, the 404
+    turns into a 503. You'll fix that next.
+  predict: {ask: "With the new rule, which Service gets a request for /cartoon?", pick: service, answer: web}
   checks:
-  - request: {get: "http://ingress-nginx-controller.ingress-nginx/cart", host: shop.example, status: 503}
-    text: /cart leads to the Service cart
-    why: It still leads to web.
+  - script: "for p in cart cart/help; do curl -s http://shop.example/$p | grep -qE '503|your cart' || exit 1; done"
+    text: /cart and /cart/help are routed to cart
+    why: At least one of them still goes to web.
+  - expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{http: {paths: [{backend: {service: {name: cart}}}]}}]}}
+    text: The cart Service is a backend
+    why: No rule refers to a Service named cart.
   - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example}
     keep: true
-    text: The first page comes from web
+    text: The home page still responds
   hints:
-  - {after: 90s, text: "Run the long line above. You can also write the rule by hand: `kubectl edit ingress shop`{run}"}
+  - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{http: {paths: [{path: /cart, pathType: Exact}]}}]}}}
+    text: "An `Exact` path matches only `/cart` itself. Which `pathType` also matches `/cart/help`?"
+  - {after: 90s, text: "Which list in `shop.yaml` needs a second entry: `rules` or `paths`?"}
+  - {after: 180s, text: "Copy the entry under `paths`, then change its `path` and the Service name."}
   solution:
-  - "kubectl patch ingress shop --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/rules/0/http/paths/-\",\"value\":{\"path\":\"/cart\",\"pathType\":\"Prefix\",\"backend\":{\"service\":{\"name\":\"cart\",\"port\":{\"number\":80}}}}}]'"
-  quiz:
-    ask: First you got 404, now 503. What does 503 tell you here?
-    options:
-    - A rule is found, but no pod stands behind its Service.
-    - There is no rule for this path.
-    - The ingress controller has stopped.
-    answer: 0
-- name: pods
-  text: |
-    # Give the cart a pod
-
-    Look what the Service lacks, and put it right:
-
-    - `kubectl get deployments`{run}
-  predict: {ask: "Somebody asks for shop.example/cart/help. Which Service will answer? Select it.", pick: service, answer: cart}
-  checks:
-  - request: {get: "http://ingress-nginx-controller.ingress-nginx/cart", host: shop.example, times: 2}
-    text: The cart answers
-    why: It has no pod that is ready.
-  hints:
-  - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {run: cart}}}}
-    text: "This pod says `run=cart`, and the Service looks for `app=cart`. The Deployment cart makes pods with that label."
-  - {after: 45s, text: Nobody has asked for pods of cart.}
-  - {after: 90s, text: "`kubectl scale deployment cart --replicas=1`{run}"}
-  solution: [kubectl scale deployment cart --replicas=1]
-  wrong:
-  - {run: "kubectl run cart --image=nginx:1.27", hint: This pod says}
-- name: https
-  text: |
-    # Close the envelope
-
-    With HTTP everybody on the way can read along. HTTPS prevents that. For it the controller needs a **certificate**,
-    which says that it speaks for shop.example. One lies in a Secret. Tell the Ingress to use it:
-
-    - `kubectl get secrets`{run}
-    - `kubectl patch ingress shop -p '{"spec":{"tls":[{"hosts":["shop.example"],"secretName":"shop-tls"}]}}'`{run}
-
-    Then ask as before:
-
-    - `curl -i http://shop.example/`{run}
-  checks:
-  - expect:
+  - apply: |
       apiVersion: networking.k8s.io/v1
       kind: Ingress
-      metadata: {name: shop}
-      spec: {tls: [{hosts: [shop.example], secretName: shop-tls}]}
-    text: The Ingress uses the certificate
-    why: It names none for shop.example.
-  - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example, status: 308}
-    text: Whoever asks with HTTP is sent to HTTPS
-    why: HTTP is answered as before.
-  hints:
-  - {after: 60s, text: "`kubectl patch ingress shop -p '{\"spec\":{\"tls\":[{\"hosts\":[\"shop.example\"],\"secretName\":\"shop-tls\"}]}}'`{run}"}
-  solution: ["kubectl patch ingress shop -p '{\"spec\":{\"tls\":[{\"hosts\":[\"shop.example\"],\"secretName\":\"shop-tls\"}]}}'"]
+      metadata:
+        name: shop
+      spec:
+        ingressClassName: nginx
+        rules:
+        - host: shop.example
+          http:
+            paths:
+            - path: /
+              pathType: Prefix
+              backend:
+                service: {name: web, port: {number: 80}}
+            - path: /cart
+              pathType: Prefix
+              backend:
+                service: {name: cart, port: {number: 80}}
+  alternatives:
+  - ["kubectl create ingress cart --class=nginx --rule='shop.example/cart*=cart:80'"]
+  wrong:
+  - {run: "kubectl create ingress cart --class=nginx --rule='shop.example/cart=cart:80'", hint: An `Exact` path}
   quiz:
-    ask: How far does the encryption reach?
-    options:
-    - It reaches from the visitor to the ingress controller.
-    - It reaches from the visitor into the pod.
-    - It covers only passwords.
-    answer: 0
-next: |
-  Take the controller away, and ask for the shop: `kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0`{run}
+    ask: Which request matches the Prefix path /cart?
+    options: [GET /cartoon, GET /cart/42, GET /shop/cart]
+    answer: 1
+    explain:
+    - Prefix compares whole path segments, and cartoon is a different segment from cart.
+    - The first segment is cart, and anything may follow it.
+    - A prefix has to match from the start of the path.
+- name: pods
+  hideDiagnosis: true
+  text: |
+    # Diagnose a 503
 
-  ingress-nginx has had no new versions since March 2026, not even to close security holes. Choose another controller for
-  a cluster of your own. New features come to the **Gateway API**, not to Ingress.
+    The rule matches, but the cart returns a 503:
+
+    - `curl -i http://shop.example/cart`{run}
+
+    Follow the request from the Ingress to the Service to the Pods. Find the cause and fix it.
+  checks:
+  - request: {get: "http://ingress-nginx-controller.ingress-nginx/cart", host: shop.example, times: 2}
+    text: /cart responds with 200
+    why: "{good} of {times} requests succeeded."
+  hints:
+  - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {run: cart}}}}
+    text: "Your Pod has the label `run=cart`, but the Service selects `app=cart`. Which workload should create those Pods?"
+  - {after: 60s, text: "Does the backend have endpoints? `kubectl describe ingress shop`{run}"}
+  - {after: 120s, text: "Look at the number of replicas: `kubectl get deployments`{run}"}
+  solution: [kubectl scale deployment cart --replicas=1]
+  alternatives:
+  - [kubectl scale deployment cart --replicas=3]
+  wrong:
+  - {run: "kubectl run cart --image=nginx:1.27", hint: Your Pod has}
+  quiz:
+    ask: What does a 503 from this Ingress controller usually mean?
+    options:
+    - A rule matched, but its backend has no ready Pods.
+    - No rule matched the hostname and path of the request.
+    - The Ingress controller's own Pod has stopped running.
+    answer: 0
+    explain:
+    - The controller has a route but no endpoint to send the request to.
+    - A request that matches no rule gets a 404.
+    - A stopped controller sends no HTTP response at all, so the connection fails.
+- name: https
+  text: |
+    # Your turn: serve HTTPS
+
+    Plain HTTP can be read in transit. To serve HTTPS, the controller needs a **TLS** certificate for the hostname, stored
+    in a Secret of type `kubernetes.io/tls` in the Ingress's namespace. You refer to it like this:
+
+    ```
+    spec:
+      tls:
+      - hosts: [HOSTNAME]
+        secretName: SECRET
+    ```
+
+    A suitable Secret already exists. Find it, and make the Ingress use it for `shop.example`.
+
+    Compare the certificate's subject before and after. `-k` skips verification, because curl doesn't trust this private CA:
+
+    - `curl -skv https://shop.example/ 2>&1 | grep subject`{run}
+    - `curl -i http://shop.example/`{run}
+
+    Afterward, HTTP requests get a 308 redirect to HTTPS. That's a default of ingress-nginx, not a feature of Ingress.
+  checks:
+  - script: "curl -skv https://shop.example/ 2>&1 | grep -q 'subject: CN=shop.example'"
+    text: HTTPS uses the certificate for shop.example
+    why: The controller still presents its default certificate.
+  hints:
+  - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {tls: [{secretName: shop}]}}}
+    text: "There is no Secret named `shop`, so the controller falls back to its default certificate."
+  - {after: 60s, text: "Which Secret has the right type? `kubectl get secrets`{run}"}
+  - {after: 150s, text: "Add `tls` next to `rules`, with the host `shop.example` and `secretName: shop-tls`."}
+  solution:
+  - apply: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: shop
+      spec:
+        ingressClassName: nginx
+        tls:
+        - hosts: [shop.example]
+          secretName: shop-tls
+        rules:
+        - host: shop.example
+          http:
+            paths:
+            - path: /
+              pathType: Prefix
+              backend:
+                service: {name: web, port: {number: 80}}
+            - path: /cart
+              pathType: Prefix
+              backend:
+                service: {name: cart, port: {number: 80}}
+  alternatives:
+  - [kubectl delete ingress shop, "kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80,tls=shop-tls' --rule='shop.example/cart*=cart:80'"]
+  wrong:
+  - {run: "kubectl patch ingress shop -p '{\"spec\":{\"tls\":[{\"hosts\":[\"shop.example\"],\"secretName\":\"shop\"}]}}'", hint: There is no Secret}
+  quiz:
+    ask: Which traffic is encrypted now?
+    options:
+    - From the client to the Ingress controller
+    - From the client all the way to the web Pods
+    - From the Ingress controller to the web Pods
+    answer: 0
+    explain:
+    - The controller terminates TLS, which is how it can read the path.
+    - The Pods don't have the certificate, and they receive plain HTTP.
+    - That hop is plain HTTP unless you configure the controller and the application for TLS.
+- name: host
+  hideDiagnosis: true
+  text: |
+    # Diagnose a second site
+
+    Another team wants to serve `blog.example` from the same address. Apply their files. The name isn't in DNS yet, so
+    set the `Host` header yourself:
+
+    - `kubectl apply -f blog-app.yaml -f blog-ingress.yaml`{run}
+    - `curl -i -H 'Host: blog.example' http://172.18.0.11/`{run}
+
+    You get another 503, but this time the Pod is ready and its Service has an endpoint. Make the blog respond without
+    changing `blog-app.yaml`.
+  checks:
+  - script: "curl -s -H 'Host: blog.example' http://172.18.0.11/ | grep -q 'welcome to the blog'"
+    text: blog.example serves the blog
+    why: The request doesn't reach the blog Pod.
+  hints:
+  - when: {script: "kubectl get ingress blog && kubectl get ingress blog -n blog"}
+    text: "Two Ingresses now claim `blog.example`, and the older one wins. Delete the one in `default`."
+  - {after: 90s, text: "What does the Backends column show? `kubectl describe ingress blog`{run}"}
+  - {after: 150s, text: "Compare the namespaces: `kubectl get ingresses,services -A`{run}"}
+  - {after: 240s, text: "An Ingress can only refer to Services in its own namespace. Delete it, set `metadata.namespace`, and apply it again."}
+  solution:
+  - kubectl apply -f blog-app.yaml
+  - kubectl delete ingress blog --ignore-not-found
+  - apply: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: blog
+        namespace: blog
+      spec:
+        ingressClassName: nginx
+        rules:
+        - host: blog.example
+          http:
+            paths:
+            - path: /
+              pathType: Prefix
+              backend:
+                service: {name: blog, port: {number: 80}}
+  alternatives:
+  - [kubectl apply -f blog-app.yaml, kubectl apply -n blog -f blog-ingress.yaml]
+  wrong:
+  - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; kubectl apply -n blog -f blog-ingress.yaml", hint: Two Ingresses}
+next: |
+  # Recap
+
+  - An **Ingress** routes HTTP requests to Services in its own namespace, by hostname and path.
+  - `ingressClassName` names an **IngressClass**. Without a matching **Ingress controller**, nothing happens.
+  - The controller terminates **TLS** with a certificate from a Secret.
+  - For a 404 from the controller, check the class, host and path. For a 503, check the **backend** and its endpoints.
+
+  Every site depends on the controller. To see that, stop it and request the shop again:
+  `kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0`{run}
+
+  The ingress-nginx project was retired in March 2026 and gets no more security fixes, so choose another controller for
+  your own clusters. The Ingress API is stable but frozen. New features go into the Gateway API, the subject of the next lesson.
+
+  In the Kubernetes documentation:
+
+  - [Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/)
+  - [Ingress Controllers](https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/)

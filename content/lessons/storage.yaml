@@ -2,9 +2,9 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: storage
-  title: Volumes and claims
-  minutes: 7
-  concepts: [PersistentVolume, PersistentVolumeClaim, StorageClass]
+  title: "Persistent storage: PVs, PVCs and StorageClasses"
+  minutes: 20
+  concepts: [PersistentVolume, PersistentVolumeClaim, StorageClass, Access mode, Reclaim policy]
 cluster: {nodes: 2, provider: none, addons: [dns, storage]}
 seed: 21
 manifests: |
@@ -46,88 +46,350 @@ manifests: |
           image: redis:7
           volumeMounts:
           - {name: data, mountPath: /data}
+files:
+  orders-pvc.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: orders
+    spec:
+      storageClassName: standard
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 10Gi
+  uploads.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: uploads
+    spec:
+      replicas: 1
+      strategy: {type: Recreate}
+      selector:
+        matchLabels: {app: uploads}
+      template:
+        metadata:
+          labels: {app: uploads}
+        spec:
+          terminationGracePeriodSeconds: 2
+          containers:
+          - name: uploads
+            image: nginx:1.27
+            volumeMounts:
+            - {name: files, mountPath: /uploads}
+          volumes:
+          - name: files
+            emptyDir: {}
+  reports.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: reports
+    spec:
+      storageClassName: gp3
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: reports
+    spec:
+      replicas: 1
+      strategy: {type: Recreate}
+      selector:
+        matchLabels: {app: reports}
+      template:
+        metadata:
+          labels: {app: reports}
+        spec:
+          terminationGracePeriodSeconds: 2
+          containers:
+          - name: reports
+            image: nginx:1.27
+            volumeMounts:
+            - {name: data, mountPath: /reports}
+          volumes:
+          - name: data
+            persistentVolumeClaim: {claimName: reports}
+glossary:
+  PersistentVolume: A cluster-scoped object that represents a piece of storage whose lifetime is independent of any Pod.
+  PersistentVolumeClaim: A namespaced request for storage with a size, access modes and a StorageClass.
+  StorageClass: An object that describes a type of storage and names the provisioner that creates it.
+  dynamic provisioning: Creating a PersistentVolume automatically to satisfy a claim.
+  access mode: How a volume can be mounted, such as read-write by one node or by many.
+  reclaim policy: What happens to a PersistentVolume and its data after its claim is deleted.
 view: {diagram: storage}
 steps:
 - name: claim
   text: |
-    # A claim that waits
+    # Request storage
 
-    What a container writes is lost when it ends. To keep data, a pod needs a disk, a **PersistentVolume**. It asks for
-    one with a **claim**: so much room, for so many nodes.
+    Files that a container writes are lost when it restarts. Data that must outlive a Pod belongs on a
+    **PersistentVolume** (PV). You request one with a **PersistentVolumeClaim** (PVC), like this existing one:
 
-    Two claims are here, orders and notes. Both are **Pending**:
+    ```yaml
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: orders
+    spec:
+      storageClassName: standard  # (1)
+      accessModes: [ReadWriteOnce]  # (2)
+      resources:
+        requests:
+          storage: 10Gi  # (3)
+    ```
 
-    - `kubectl describe pvc orders`{run}
+    1. The **StorageClass** names a provisioner, usually a Container Storage Interface (CSI) driver, that creates PVs on
+       demand. That's **dynamic provisioning**. Omit the field to get the default class.
+    2. The **access mode**. ReadWriteOnce allows read-write mounts on one node, ReadWriteMany on many nodes, and
+       ReadWriteOncePod in one Pod.
+    3. The minimum size.
 
-    That is no error. A disk is made where it is needed, so the cluster waits for a pod that uses the claim. Start the
-    pod of orders:
+    Both PVCs are Pending. Look at the class's VOLUMEBINDINGMODE:
+
+    - `kubectl get pvc,storageclass`{run}
+
+    With `WaitForFirstConsumer`, provisioning waits for a Pod, so that the volume is created where the Pod can run. With
+    `Immediate`, the API's default, a PVC that stays Pending has a problem. Start the Pod that uses `orders`:
 
     - `kubectl scale deployment orders --replicas=1`{run}
-  predict: {ask: "Which claim will still wait then? Select it.", pick: persistentvolumeclaim, answer: notes}
+    - `kubectl get pvc,pv`{run}
+  predict: {ask: "Which PVC will still be Pending afterward?", pick: persistentvolumeclaim, answer: notes}
   checks:
   - expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: orders}, status: {phase: Bound}}
-    text: The claim orders has a disk
-    why: "It is {phase}."
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}, status: {readyReplicas: 1}}
-    text: Its pod runs
-    why: No pod of orders runs.
+    text: The orders PVC is Bound
+    why: "The PVC is {phase}."
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}, status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}}
+    text: The orders Pod is ready
+    why: No orders Pod is ready yet.
   hints:
-  - {after: 60s, text: "`kubectl scale deployment orders --replicas=1`{run}"}
+  - {after: 60s, text: "The events show what the PVC is waiting for: `kubectl describe pvc orders`{run}"}
   solution: [kubectl scale deployment orders --replicas=1]
 - name: keep
   text: |
-    # Lose the pod, keep the data
+    # Replace the Pod, keep the data
 
-    Write something, delete the pod, and ask the new one:
+    The Pod refers to the PVC in a volume, and its Redis container mounts that volume:
+
+    ```
+    spec:
+      volumes:
+      - name: data
+        persistentVolumeClaim: {claimName: orders}
+      containers:
+      - name: redis
+        volumeMounts:
+        - {name: data, mountPath: /data}
+    ```
+
+    Store an order and delete the Pod. When its replacement is ready, read the order back:
 
     - `kubectl exec deploy/orders -- redis-cli set table-1 soup`{run}
     - `kubectl delete pod -l app=orders`{run}
     - `kubectl exec deploy/orders -- redis-cli get table-1`{run}
   checks:
   - history: {event: Deleted, kind: Pod, selector: app=orders}
-    text: The pod of orders was deleted
-    why: It was not deleted yet.
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}, status: {readyReplicas: 1}}
-    hold: 2s
-    keep: true
-    text: A pod of orders runs
-    why: None is ready.
+    text: The orders Pod was deleted
+    why: The original Pod is still running.
+  - script: "kubectl exec deploy/orders -- redis-cli get table-1 | grep -q soup"
+    text: Redis has the order
+    why: No running Pod returns soup for table-1.
   hints:
-  - {after: 60s, text: "`kubectl delete pod -l app=orders`{run}"}
+  - {after: 60s, text: "Run the commands in order. If the last one fails, wait a few seconds for the new Pod."}
   solution:
   - kubectl exec deploy/orders -- redis-cli set table-1 soup
   - kubectl delete pod -l app=orders
+  quiz:
+    ask: Can two Pods mount the same ReadWriteOnce volume at the same time?
+    options:
+    - Yes, if they run on the same node.
+    - No, it's limited to a single Pod.
+    - Yes, if they're in the same Deployment.
+    answer: 0
+    explain:
+    - ReadWriteOnce limits the volume to one node, not to one Pod.
+    - That's what ReadWriteOncePod does.
+    - A Deployment's Pods can run on different nodes, and access modes don't consider owners.
+- name: write
+  text: |
+    # Your turn: make uploads persistent
+
+    The Deployment in `uploads.yaml` stores files in an `emptyDir` volume. That survives container restarts, but it's
+    deleted with the Pod.
+
+    Create a 2Gi ReadWriteOnce PVC named `uploads`. Then run `nano uploads.yaml`{run}, make the Deployment use your PVC
+    for `/uploads`, and apply it.
+  checks:
+  - expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: uploads}, status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 2Gi}}}
+    text: The uploads PVC is bound to a 2Gi volume
+    why: The PVC is missing, is still Pending, or has another size or access mode.
+  - expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {labels: {app: uploads}}
+      spec: {volumes: [{persistentVolumeClaim: {claimName: uploads}}], containers: [{volumeMounts: [{mountPath: /uploads}]}]}
+      status: {phase: Running}
+    text: A running uploads Pod mounts the PVC
+    why: No running uploads Pod uses the PVC for /uploads.
+  hints:
+  - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: uploads}}, spec: {volumes: [{emptyDir: {}, name: files, persistentVolumeClaim: null}]}}}
+    text: "The Pod still uses `emptyDir`. Replace that line with a reference to the PVC."
+  - {after: 90s, text: "Which fields of `orders-pvc.yaml` would you change for the new PVC?"}
+  - {after: 180s, text: "The volume needs `persistentVolumeClaim.claimName`, as in the previous step. The mount can stay as it is."}
+  solution:
+  - apply: |
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: uploads
+      spec:
+        storageClassName: standard
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 2Gi
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: uploads
+      spec:
+        replicas: 1
+        strategy: {type: Recreate}
+        selector:
+          matchLabels: {app: uploads}
+        template:
+          metadata:
+            labels: {app: uploads}
+          spec:
+            terminationGracePeriodSeconds: 2
+            containers:
+            - name: uploads
+              image: nginx:1.27
+              volumeMounts:
+              - {name: files, mountPath: /uploads}
+            volumes:
+            - name: files
+              persistentVolumeClaim: {claimName: uploads}
+  alternatives:
+  - - "sed 's/emptyDir: {}/persistentVolumeClaim: {claimName: uploads}/' uploads.yaml | kubectl apply -f -"
+    - "sed 's/orders/uploads/; s/10Gi/2Gi/; /storageClassName/d' orders-pvc.yaml | kubectl apply -f -"
+  wrong:
+  - {run: kubectl apply -f uploads.yaml, hint: The Pod still uses}
+- name: diagnose
+  hideDiagnosis: true
+  text: |
+    # Diagnose a Pending Pod
+
+    This manifest works on a colleague's cluster, but here its Pod never starts:
+
+    - `kubectl apply -f reports.yaml`{run}
+    - `kubectl get pods -l app=reports`{run}
+
+    Find the cause, and get the Pod running with persistent storage.
+  checks:
+  - expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: reports}, status: {phase: Bound}}
+    text: The reports PVC is Bound
+    why: The PVC has no volume.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: reports}, status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}}
+    text: The reports Pod is ready
+    why: No reports Pod is ready yet.
+  hints:
+  - when: {expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: reports}, status: {phase: Pending}}}
+    after: 60s
+    text: "The Pod is waiting for its PVC. What is the PVC waiting for? `kubectl describe pvc reports`{run}"
+  - {after: 150s, text: "Compare `storageClassName` with `kubectl get storageclass`{run}"}
+  - {after: 210s, text: "You can't change a PVC's class. Delete the PVC, correct the file, and apply it again."}
+  solution:
+  - kubectl delete pvc reports --ignore-not-found
+  - apply: |
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: reports
+      spec:
+        storageClassName: standard
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 1Gi
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: reports
+      spec:
+        replicas: 1
+        strategy: {type: Recreate}
+        selector:
+          matchLabels: {app: reports}
+        template:
+          metadata:
+            labels: {app: reports}
+          spec:
+            terminationGracePeriodSeconds: 2
+            containers:
+            - name: reports
+              image: nginx:1.27
+              volumeMounts:
+              - {name: data, mountPath: /reports}
+            volumes:
+            - name: data
+              persistentVolumeClaim: {claimName: reports}
+  alternatives:
+  - - kubectl apply -f reports.yaml
+    - apply: |
+        apiVersion: v1
+        kind: PersistentVolume
+        metadata: {name: reports}
+        spec:
+          storageClassName: gp3
+          accessModes: [ReadWriteOnce]
+          capacity: {storage: 1Gi}
+          hostPath: {path: /mnt/reports}
+  wrong:
+  - {run: "kubectl apply -f reports.yaml; kubectl rollout restart deployment reports", hint: The Pod is waiting}
 - name: retain
   text: |
-    # And if the claim goes?
+    # Protect the data from deletion
 
-    Each volume has a rule for the day when its claim is deleted. It stands in the column RECLAIM POLICY:
+    A PV's **reclaim policy** decides what happens when its PVC is deleted. `Delete` removes the PV and its data. `Retain`
+    keeps both. A dynamically provisioned PV inherits the policy from its StorageClass:
 
     - `kubectl get pv`{run}
 
-    `Delete` means that the disk goes with the claim. You want to keep the orders. So choose `Retain`:
-
-    - `kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`{run}
+    Find the PV that's bound to `orders`, and use `kubectl edit` to make it survive the deletion of its PVC.
   checks:
-  - expect: {apiVersion: v1, kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Retain}}
-    text: The volume stays when its claim goes
-    why: It would be deleted with its claim.
+  - expect: {apiVersion: v1, kind: PersistentVolume, spec: {claimRef: {name: orders}, persistentVolumeReclaimPolicy: Retain}}
+    text: The orders PV has the Retain policy
+    why: The PV would be deleted along with its PVC.
   hints:
-  - {after: 60s, text: "`kubectl patch $(kubectl get pv -o name) -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'`{run}"}
-  solution: ["kubectl patch $(kubectl get pv -o name) -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'"]
+  - {after: 60s, text: "Which PV has `default/orders` in the CLAIM column? Pass its name to `kubectl edit pv`."}
+  - {after: 120s, text: "The field is `spec.persistentVolumeReclaimPolicy`."}
+  solution:
+  - |-
+    kubectl get pv $(kubectl get pvc orders -o jsonpath='{.spec.volumeName}') -o yaml | sed 's/Policy: Delete/Policy: Retain/' | kubectl replace -f -
+  alternatives:
+  - ["kubectl patch $(kubectl get pv -o name) -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'"]
   failed:
-    when: {expect: {apiVersion: v1, kind: PersistentVolume}, atLeast: 0, atMost: 0}
-    text: The volume is gone for good, and the orders with it.
+    when: {expect: {apiVersion: v1, kind: PersistentVolume, spec: {claimRef: {name: orders}}}, atLeast: 0, atMost: 0}
+    text: The PV was deleted along with its PVC, and the orders are lost.
   wrong:
   - {run: "kubectl delete deployment,pvc orders", failed: true}
 - name: delete
   text: |
-    # Delete the claim
+    # Delete the PVC
 
     - `kubectl delete pvc orders --wait=false`{run}
     - `kubectl get pvc`{run}
 
-    It is to be deleted, and still there: a pod uses it. Let the pod go:
+    The PVC stays Terminating, because the `kubernetes.io/pvc-protection` finalizer keeps it while a Pod uses it. Stop the
+    Pod, and watch the PV's status change to Released:
 
     - `kubectl scale deployment orders --replicas=0`{run}
     - `kubectl get pv`{run}
@@ -135,26 +397,74 @@ steps:
   - expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: orders}}
     atLeast: 0
     atMost: 0
-    text: The claim is gone
-    why: It is still there.
-  - expect: {apiVersion: v1, kind: PersistentVolume, status: {phase: Released}}
-    text: The volume is still there, without a claim
-    why: "The volume is {phase}."
+    text: The orders PVC is deleted
+    why: The PVC still exists.
+  - expect: {apiVersion: v1, kind: PersistentVolume, spec: {claimRef: {name: orders}}, status: {phase: Released}}
+    text: Its PV is Released
+    why: The PV isn't Released yet.
   hints:
   - when: {ran: kubectl delete pvc}
     after: 10s
-    text: "A claim stays as long as a pod uses it: `kubectl scale deployment orders --replicas=0`{run}"
-  - {after: 90s, text: "First `kubectl delete pvc orders --wait=false`{run}, then `kubectl scale deployment orders --replicas=0`{run}"}
+    text: "A PVC isn't removed while a Pod uses it. Scale the Deployment to zero."
+  - {after: 90s, text: "Delete the PVC first, then scale `orders` to zero replicas."}
   solution:
   - kubectl delete pvc orders --wait=false
   - kubectl scale deployment orders --replicas=0
   wrong:
-  - {run: kubectl delete pvc orders --wait=false, hint: A claim stays}
+  - {run: kubectl delete pvc orders --wait=false, hint: A PVC isn't removed}
   quiz:
-    ask: You make a claim called orders again. Does it get this volume?
+    ask: If you created a new PVC named orders now, which volume would it get?
     options:
-    - It does, since the name is the same.
-    - It does not. Somebody has to look through the old data and free the volume first.
-    - It does, after a day.
+    - The Released PV, because the names match
+    - A new, empty PV from the StorageClass
+    - The Released PV, after its data is erased
     answer: 1
-next: "Free the volume: `kubectl patch $(kubectl get pv -o name) --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/claimRef\"}]'`{run}"
+    explain:
+    - The PV's claimRef also holds the old PVC's UID, which a new PVC doesn't have.
+    - A Released PV can't be bound again until an administrator makes it available.
+    - With Retain, Kubernetes never erases the data.
+- name: recover
+  text: |
+    # Your turn: recover the orders
+
+    A Released PV still points to its old PVC in `spec.claimRef`. Without that field, it becomes Available, and a PVC with a
+    matching class, size and access mode can bind to it. A PVC can also request one specific PV with `spec.volumeName`.
+
+    Bring `orders` back with its data. The PVC's manifest is in `orders-pvc.yaml`. You're done when this prints `soup`:
+
+    - `kubectl exec deploy/orders -- redis-cli get table-1`{run}
+  checks:
+  - script: "kubectl exec deploy/orders -- redis-cli get table-1 | grep -q soup"
+    text: Redis has the order again
+    why: No running Pod returns soup for table-1.
+  hints:
+  - when: {expect: {apiVersion: v1, kind: PersistentVolume, spec: {claimRef: {name: orders}}}, atLeast: 2}
+    text: "Your PVC got a new, empty PV. Scale to zero, delete the PVC, and make the old PV Available first."
+  - {after: 90s, text: "Is the PV Available yet? Remove the whole `claimRef` block with `kubectl edit pv` and the PV's name."}
+  - {after: 180s, text: "Once the PV is Available, apply `orders-pvc.yaml` and scale the Deployment to one replica."}
+  solution:
+  - |-
+    kubectl get pv $(kubectl get pv | awk '/Released/ {print $1}') -o json | jq 'del(.spec.claimRef)' | kubectl replace -f -
+  - kubectl apply -f orders-pvc.yaml
+  - kubectl scale deployment orders --replicas=1
+  alternatives:
+  - - |-
+      kubectl patch pv $(kubectl get pv | awk '/Released/ {print $1}') -p '{"spec":{"claimRef":{"uid":null}}}'
+    - kubectl apply -f orders-pvc.yaml
+    - kubectl scale deployment orders --replicas=1
+  wrong:
+  - {run: "kubectl apply -f orders-pvc.yaml; kubectl scale deployment orders --replicas=1", hint: Your PVC got}
+next: |
+  # Recap
+
+  - A Pod mounts a **PersistentVolumeClaim**, which binds to one **PersistentVolume**. Both outlive the Pod.
+  - A **StorageClass** enables **dynamic provisioning**. With `WaitForFirstConsumer`, a PVC is Pending until a Pod uses it.
+  - The **access mode** ReadWriteOnce means one node, not one Pod.
+  - The **reclaim policy** `Delete` destroys the data when the PVC is deleted. `Retain` keeps it, but isn't a backup.
+  - When a Pod with a PVC is Pending, read the PVC's events.
+
+  In the Kubernetes documentation:
+
+  - [Persistent Volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/)
+  - [Storage Classes](https://kubernetes.io/docs/concepts/storage/storage-classes/)
+  - [Volumes](https://kubernetes.io/docs/concepts/storage/volumes/)
