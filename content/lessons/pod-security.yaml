@@ -478,8 +478,6 @@ steps:
 
     Find out which request is being rejected. Then fix `api.yaml` so that both replicas run. The application works as any
     user, and the namespace must stay `restricted`.
-
-    On a real cluster, the `warn` label would also give you a warning about the Deployment. The simulator only warns about Pods.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: api, namespace: shop}, status: {readyReplicas: 2, updatedReplicas: 2, replicas: 2}}
     hold: 2s
