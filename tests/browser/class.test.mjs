@@ -303,13 +303,13 @@ test("a talk goes from one named moment to the next, and one key leads back from
   await keys(page, "PageDown");
   await told.getByText("More are asked for").waitFor();
   await page.getByRole("img", { name: "Bookmark 1 of 2" }).waitFor();
-  // The clock may still be on its way there.
-  const time = () => page.getByLabel("Cluster time").textContent();
-  let there = await time();
-  for (let before; before !== there; there = await time()) {
-    before = there;
-    await page.waitForTimeout(2_000);
-  }
+  // The clock may still be seeking. The saved bookmarks start with the time of the first one, in microseconds.
+  const reached = () => {
+    const bookmark = parseInt(localStorage.getItem("tour").split("\n")[1], 10) / 1e6;
+    const text = document.querySelector(".time").textContent;
+    return Math.abs(text.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) - bookmark) < 0.1 && text;
+  };
+  const there = await (await page.waitForFunction(reached)).jsonValue();
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   // Another diagram, and time that passes there.
   await keys(page, "4", "Space");

@@ -123,7 +123,7 @@ test("ten figures load the model once, run only while visible, and move nothing"
 });
 
 test("a figure is a picture with words until it is touched; then keys are its own until Escape", async () => {
-  const body = `<orrery-cluster src="#lesson/service@3">Requests go to <b>ready</b> pods.</orrery-cluster>`;
+  const body = `<orrery-cluster src="#lesson/service">Requests go to <b>ready</b> pods.</orrery-cluster>`;
   const address = await site({ pages: { "index.html": article(body) } });
   const { page, context, errors } = await visit(address);
   const button = page.getByRole("button", { name: "Run this figure: Requests go to ready pods." });
