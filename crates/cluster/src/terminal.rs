@@ -545,6 +545,10 @@ impl<'a> Shells<'a> {
 }
 
 impl Host for Shells<'_> {
+    fn ends_when_full(&self) -> bool {
+        false
+    }
+
     fn knows(&self, name: &str) -> bool {
         name == "watch" || kubectl::knows(name)
     }

@@ -6,12 +6,15 @@ use crate::files::{MISSING, join};
 use crate::parse::{Piece, Var, Word};
 use crate::process::{Process, Value};
 use crate::text::{
-    ArithmeticVariables, fits, has_wildcard, literal, replace, strip, sum, unquoted,
+    ArithmeticVariables, EXPANSION_BYTES_MAX, fits, has_wildcard, literal, replace, strip, sum,
+    unquoted, zero_padded,
 };
 use crate::vm::World;
 
 /// The maximum number of words that a command can expand to.
 const WORDS_MAX: usize = 20_000;
+/// The maximum number of brace groups that are expanded in one word, which bounds the recursion.
+const BRACES_MAX: usize = 200;
 
 /// Gives arithmetic expansion access to a process's variables.
 pub(crate) struct ProcessVariables<'a>(pub &'a mut Process);
@@ -69,8 +72,19 @@ impl Process {
                 }
                 piece => out.push_str(&self.values(piece, world).join(" ")),
             }
+            if self.is_too_large(out.len()) {
+                return String::new();
+            }
         }
         out
+    }
+
+    /// Returns whether an expansion of this size exceeds the limit, which is a fatal error.
+    fn is_too_large(&mut self, bytes: usize) -> bool {
+        if bytes > EXPANSION_BYTES_MAX {
+            self.fatal_error("expansion", "result too large (the limit is 64 MiB)");
+        }
+        bytes > EXPANSION_BYTES_MAX
     }
 
     /// Expands a word to a glob pattern, escaping its quoted parts.
@@ -147,10 +161,14 @@ impl Process {
                     let text = self.text(word, world);
                     Some(sum(&text, &mut ProcessVariables(self)))
                 };
-                // Positional parameters are numbered from 1.
-                let first = number(0).unwrap_or(0) - i64::from(var.index.is_none());
-                let count = number(1).unwrap_or(i64::MAX).max(0) as usize;
-                values = values.into_iter().skip(first.max(0) as usize).take(count).collect();
+                let first = match number(0).unwrap_or(0) {
+                    first if first < 0 => first + values.len() as i64,
+                    // Positional parameters are numbered from 1.
+                    first => (first - i64::from(var.index.is_none())).max(0),
+                };
+                let count = usize::try_from(number(1).unwrap_or(i64::MAX).max(0));
+                let rest = values.into_iter().skip(usize::try_from(first).unwrap_or(usize::MAX));
+                values = rest.take(count.unwrap_or(usize::MAX)).collect();
             }
             Some('-' | '+' | '=' | '?') => {
                 let value = (!values.is_empty()).then(|| join_all(&values));
@@ -215,7 +233,8 @@ impl Process {
             '/' | 'G' | 'B' | 'E' => {
                 let pattern = self.pattern(&var.args[0], world);
                 let other = var.args.get(1).map(|word| self.text(word, world)).unwrap_or_default();
-                replace(&value, op, &pattern, &other)
+                let replaced = replace(&value, op, &pattern, &other);
+                if self.is_too_large(replaced.len()) { String::new() } else { replaced }
             }
             'U' => value.to_uppercase(),
             'L' => value.to_lowercase(),
@@ -241,7 +260,7 @@ impl Process {
 
     /// Expands words to fields, with field splitting and globbing.
     pub(crate) fn fields(&mut self, words: &[Word], world: &mut World<'_>) -> Vec<String> {
-        let mut out = Vec::new();
+        let (mut out, mut bytes) = (Vec::new(), 0);
         let separators = self.get("IFS").unwrap_or(base::lit!(" \t\n"));
         for word in words {
             let mut fields = Fields::default();
@@ -282,19 +301,23 @@ impl Process {
                         }
                     }
                 }
+                if self.is_too_large(bytes + fields.bytes + fields.open.len()) {
+                    return Vec::new();
+                }
             }
             fields.end();
-            let patterns = fields.done.into_iter();
-            let patterns =
-                patterns.flat_map(|p| if self.flags.bash { braces(&p) } else { vec![p] });
-            for pattern in patterns.collect::<Vec<_>>() {
-                if out.len() >= WORDS_MAX {
+            let bash = self.flags.bash;
+            for pattern in
+                fields.done.into_iter().flat_map(|p| if bash { braces(&p) } else { vec![p] })
+            {
+                bytes += pattern.len();
+                if out.len() >= WORDS_MAX || bytes > EXPANSION_BYTES_MAX {
                     self.fatal_error("sh", "Argument list too long");
                     return Vec::new();
                 }
                 if has_wildcard(&pattern) && !self.flags.no_glob {
                     let found = self.glob(&pattern, world);
-                    if !found.is_empty() {
+                    if !found.is_empty() || self.flags.null_glob {
                         out.extend(found);
                         continue;
                     }
@@ -368,8 +391,8 @@ impl Process {
                 for (key, word) in words {
                     match key {
                         Some(key) => {
-                            let value = self.text(word, world);
-                            list.push((key.as_str().into(), value.into()));
+                            let (key, value) = (self.text(key, world), self.text(word, world));
+                            list.push((key.into(), value.into()));
                         }
                         None => {
                             for value in self.fields(std::slice::from_ref(word), world) {
@@ -390,11 +413,14 @@ struct Fields {
     done: Vec<String>,
     open: String,
     some: bool,
+    /// The total size of `done`.
+    bytes: usize,
 }
 
 impl Fields {
     fn end(&mut self) {
         if std::mem::take(&mut self.some) {
+            self.bytes += self.open.len();
             self.done.push(std::mem::take(&mut self.open));
         }
     }
@@ -404,9 +430,13 @@ impl Fields {
     fn split(&mut self, text: &str, separators: &str) {
         let mut after_mark = false;
         for c in text.chars() {
+            if self.done.len() > WORDS_MAX {
+                // The caller rejects this many words.
+                return;
+            }
             if !separators.contains(c) {
-                // A backslash that comes from a variable is a literal, not an escape.
-                self.open.extend((c == '\\').then_some('\\').into_iter().chain([c]));
+                // A backslash or brace that comes from a variable is a literal.
+                self.open.extend(matches!(c, '\\' | '{').then_some('\\').into_iter().chain([c]));
                 self.some = true;
                 after_mark = false;
             } else if c.is_whitespace() {
@@ -439,7 +469,7 @@ fn part(text: &str, from: i64, len: Option<i64>) -> String {
     let from = if from < 0 { (count + from).max(0) } else { from.min(count) };
     let end = match len {
         Some(len) if len < 0 => (count + len).max(from),
-        Some(len) => (from + len).min(count),
+        Some(len) => from.saturating_add(len).min(count),
         None => count,
     };
     chars[from as usize..end as usize].iter().collect()
@@ -451,6 +481,9 @@ fn braces(pattern: &str) -> Vec<String> {
     let Some(open) = pattern.find('{').filter(|at| !pattern[..*at].ends_with(['\\', '$'])) else {
         return whole();
     };
+    if pattern.matches('{').count() > BRACES_MAX {
+        return whole();
+    }
     let (mut depth, mut cuts, mut close) = (0, vec![open], None);
     for (at, c) in pattern.char_indices().skip_while(|(at, _)| *at < open) {
         match c {
@@ -478,20 +511,29 @@ fn braces(pattern: &str) -> Vec<String> {
     let (head, tail) = (&pattern[..open], &pattern[close + 1..]);
     let tails = braces(tail);
     let each = parts.iter().flat_map(|part| braces(part));
-    each.flat_map(|part| tails.iter().map(move |tail| format!("{head}{part}{tail}")))
-        .take(WORDS_MAX)
-        .collect()
+    let words = each.flat_map(|part| tails.iter().map(move |tail| format!("{head}{part}{tail}")));
+    // Stop just past the limits, so that the caller reports them.
+    let mut bytes = 0;
+    let within = |word: &String| {
+        let before = bytes;
+        bytes += word.len();
+        before <= EXPANSION_BYTES_MAX
+    };
+    words.take(WORDS_MAX + 1).take_while(within).collect()
 }
 
 fn range(text: &str) -> Option<Vec<String>> {
     let mut ends = text.split("..");
     let (first, last) = (ends.next()?, ends.next()?);
     if let (Ok(a), Ok(b)) = (first.parse::<i64>(), last.parse::<i64>()) {
-        let step = ends.next().and_then(|s| s.parse::<i64>().ok()).unwrap_or(1).abs().max(1);
-        let count = ((b - a).abs() / step).min(WORDS_MAX as i64);
-        let width = if first.starts_with('0') { first.len() } else { 1 };
+        let step = ends.next().and_then(|s| s.parse::<i64>().ok()).unwrap_or(1);
+        let (a, b, step) = (i128::from(a), i128::from(b), i128::from(step).abs().max(1));
+        let count = ((b - a).abs() / step).min(WORDS_MAX as i128);
+        let width = if first.starts_with('0') { first.len().min(1_000) } else { 1 };
         let sign = if b < a { -step } else { step };
-        return Some((0..=count).map(|i| format!("{:0width$}", a + i * sign)).collect());
+        return Some(
+            (0..=count).map(|i| zero_padded(&(a + i * sign).to_string(), width)).collect(),
+        );
     }
     let letter = |text: &str| text.chars().next().filter(|_| text.len() == 1);
     let (a, b) = (letter(first)?, letter(last)?);

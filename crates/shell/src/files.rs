@@ -4,7 +4,8 @@
 //! Known deviations:
 //! - Only the permissions of a file and its parent directory are checked, not those of other
 //!   ancestors.
-//! - A file stores at most its last 256 KiB. Further bytes only count toward its size.
+//! - A file stores at most 1 MiB. A larger write fails. A file that outgrows the limit through appends, such as a
+//!   log, loses its oldest lines, which still count toward its size.
 
 use std::ops::Bound;
 use std::sync::Arc;
@@ -205,7 +206,7 @@ const FULL: Why = "No space left on device";
 const IS_DIR: Why = "Is a directory";
 
 /// The maximum number of bytes stored per file.
-const BYTES_MAX: usize = 256 * 1024;
+pub(crate) const FILE_BYTES_MAX: usize = 1 << 20;
 const LINKS_MAX: usize = 16;
 const FILES_MAX: usize = 20_000;
 
@@ -336,8 +337,12 @@ impl<'a> Files<'a> {
             return Ok(());
         }
         let (path, old) = self.place(path);
-        if path == "/dev/full" || text.len() as u64 + more > self.free {
-            return Err(FULL);
+        let released = old.as_ref().filter(|node| !add && !node.is_dir()).map_or(0, Node::size);
+        let needed = more.saturating_add(crate::bytes::len(text) as u64);
+        let free = self.free.saturating_add(released).checked_sub(needed);
+        let free = free.filter(|_| path != "/dev/full").ok_or(FULL)?;
+        if text.len() > FILE_BYTES_MAX {
+            return Err("File too large");
         }
         let mut node = match old {
             Some(node) if node.is_dir() => return Err(IS_DIR),
@@ -354,16 +359,18 @@ impl<'a> Files<'a> {
         };
         let mut full = format!("{old}{text}");
         let mut counted = counted + more;
-        if full.len() > BYTES_MAX {
+        if full.len() > FILE_BYTES_MAX {
             // Drop the oldest lines.
-            let cut = full.ceil_char_boundary(full.len() - BYTES_MAX / 2);
+            let cut = full.ceil_char_boundary(full.len() - FILE_BYTES_MAX / 2);
             let cut = full[cut..].find('\n').map_or(cut, |at| cut + at + 1);
             counted += cut as u64;
             full.drain(..cut);
         }
         node.kind = Kind::File(full.into(), counted);
         node.time = self.now;
-        self.put(&path, node)
+        self.put(&path, node)?;
+        self.free = free;
+        Ok(())
     }
 
     /// Builds a new node owned by the current user. Fails if the parent directory doesn't allow it.
@@ -471,7 +478,13 @@ impl<'a> Files<'a> {
             None => (&mut *self.own, path[1..].to_string(), under),
         };
         let inside = format!("{key}/");
-        tree.retain(|name, _| *name != key.as_str() && !name.starts_with(&inside));
+        tree.retain(|name, node| {
+            let stays = *name != key.as_str() && !name.starts_with(&inside);
+            if !stays && !node.is_dir() {
+                self.free = self.free.saturating_add(node.size());
+            }
+            stays
+        });
         if under {
             tree.insert(key.into(), Node::new(Kind::Gone, 0));
         }

@@ -7,7 +7,9 @@ use std::sync::Arc;
 
 use crate::lex::{BOTH, Lexer, Raw, Token, is_name, quoted};
 
-pub use code::{Assign, Code, Fork, Part, Piece, Redirect, Script, Simple, Target, Var, Word};
+pub use code::{
+    Assign, Code, Fork, Part, Piece, Redirect, Script, Simple, Startup, Target, Var, Word,
+};
 pub use socket::CONNECT;
 
 /// Compiles a script. The error is a syntax error as a shell would print it.
@@ -21,7 +23,7 @@ pub fn compile(text: &str) -> Result<Arc<Script>, String> {
 pub fn command<S: AsRef<str>>(words: &[S]) -> Arc<Script> {
     let word = |word: &S| vec![Piece::Text(word.as_ref().to_string(), true)];
     let simple = Simple { words: words.iter().map(word).collect(), ..Simple::default() };
-    Arc::new(Script { code: vec![Code::Run(Arc::new(simple))], slots: 0 })
+    Arc::new(Script { code: vec![Code::Run(Arc::new(simple))], ..Script::default() })
 }
 
 fn compile_into(text: &str, out: &mut Script, depth: usize) -> Result<(), String> {
@@ -217,6 +219,8 @@ impl Parser<'_> {
             not = !not;
         }
         let begin = self.here();
+        let compound =
+            matches!(self.plain(), Some("if" | "while" | "until" | "for" | "case" | "{"));
         let mut start = self.emit(Code::Nop);
         self.command()?;
         let mut piped = false;
@@ -237,6 +241,9 @@ impl Parser<'_> {
         if not {
             self.tested(begin);
             self.emit(Code::Not);
+        } else if compound && !piped {
+            // The commands inside are checked individually. A failure that is exempt there stays exempt.
+            self.emit(Code::Nop);
         } else {
             self.emit(Code::Check);
         }
@@ -524,16 +531,8 @@ impl Parser<'_> {
         let value = match value.pop() {
             Some(Raw::List(words)) => {
                 let mut list = Vec::new();
-                for mut word in words {
-                    let mut key = None;
-                    if let Some(Raw::Text(text, false)) = word.first_mut()
-                        && let Some((subscript, rest)) =
-                            text.strip_prefix('[').and_then(|text| text.split_once("]="))
-                    {
-                        key = Some(subscript.to_string());
-                        *text = rest.to_string();
-                    }
-                    list.push((key, self.compile_word(word)?));
+                for word in words {
+                    list.push(self.array_element(word)?);
                 }
                 Err(list)
             }
@@ -543,6 +542,21 @@ impl Parser<'_> {
             }
         };
         Ok(Assign { name, index, add, value })
+    }
+
+    /// Compiles `value` or `[key]=value` in an array literal.
+    fn array_element(&mut self, word: Vec<Raw>) -> Result<(Option<Word>, Word), String> {
+        let mut named = word.clone();
+        if let Some(Raw::Text(text, false)) = named.first_mut()
+            && text.starts_with('[')
+        {
+            // With a name in front, this is an assignment to an element.
+            text.insert(0, '_');
+            if let Some(RawAssignment { index: Some(key), value, .. }) = assignment(&named) {
+                return Ok((Some(self.compile_word(key)?), self.compile_word(value)?));
+            }
+        }
+        Ok((None, self.compile_word(word)?))
     }
 
     fn function(&mut self) -> Result<(), String> {

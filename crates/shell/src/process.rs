@@ -20,6 +20,17 @@ pub enum Value {
     Gone,
 }
 
+impl Value {
+    /// Returns the bytes that the value uses.
+    pub(crate) fn memory(&self) -> usize {
+        match self {
+            Value::Text(text) => text.len(),
+            Value::List(list) => list.iter().map(|(key, value)| key.len() + value.len() + 32).sum(),
+            Value::Gone => 0,
+        }
+    }
+}
+
 /// A shell variable.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variable {
@@ -32,7 +43,7 @@ pub struct Variable {
 }
 
 /// Shell options, most of which `set` controls.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Flags {
     /// `-e`: exit when a command fails.
     pub exit: bool,
@@ -44,6 +55,12 @@ pub struct Flags {
     pub no_glob: bool,
     /// `-o pipefail`: a pipeline fails if any of its commands fails.
     pub pipefail: bool,
+    /// `-a`: export every variable that is assigned.
+    pub export_all: bool,
+    /// `inherit_errexit`: bash keeps `-e` inside command substitutions.
+    pub inherit_exit: bool,
+    /// `nullglob`: a glob without matches expands to nothing.
+    pub null_glob: bool,
     /// Whether the shell is bash instead of sh.
     pub bash: bool,
     /// Whether the shell prints a prompt.
@@ -184,7 +201,16 @@ pub struct Process {
     pub(crate) partial: String,
     pub(crate) prompted: bool,
     pub(crate) random: u32,
+    /// The value of `$0`, if it isn't the shell's name.
+    pub(crate) script_name: Option<Str>,
+    /// Whether the current command couldn't write its output.
+    pub(crate) write_failed: bool,
+    /// Whether [`VARIABLE_BYTES_MAX`] applies.
+    pub(crate) limits_variables: bool,
 }
+
+/// The maximum size of a variable, unless the host enforces a memory limit.
+const VARIABLE_BYTES_MAX: usize = 1 << 20;
 
 /// The maximum depth of the call stack.
 pub(crate) const FRAMES_MAX: usize = 512;
@@ -229,6 +255,9 @@ impl Process {
             partial: String::new(),
             prompted: false,
             random: pid.wrapping_mul(7_919),
+            script_name: None,
+            write_failed: false,
+            limits_variables: false,
         }
     }
 
@@ -311,8 +340,11 @@ impl Process {
             "$" => self.pid.to_string().into(),
             "!" => self.job.to_string().into(),
             "#" => self.args.len().to_string().into(),
-            "-" => base::lit!("hs"),
-            "0" => self.name.split(' ').next().unwrap_or("sh").into(),
+            "-" => self.flags.letters().into(),
+            "0" => match &self.script_name {
+                Some(name) => name.clone(),
+                None => self.name.split(' ').next().unwrap_or("sh").into(),
+            },
             "RANDOM" => (self.random >> 8 & 0x7fff).to_string().into(),
             "PPID" => self.parent.to_string().into(),
             _ => match name.parse::<usize>() {
@@ -333,6 +365,9 @@ impl Process {
     }
 
     pub(crate) fn put(&mut self, name: &str, value: Value) {
+        if self.limits_variables && value.memory() > VARIABLE_BYTES_MAX {
+            return self.fatal_error(name, "value too large (the limit is 1 MiB)");
+        }
         let exported = self.env.contains_key(name);
         let vars = Arc::make_mut(&mut self.vars);
         match vars.get_mut(name) {
@@ -342,6 +377,9 @@ impl Process {
                 (old, value) => *old = value,
             },
             None => drop(vars.insert(name.into(), Variable { value, exported, map: false })),
+        }
+        if let Some(var) = vars.get_mut(name).filter(|_| self.flags.export_all) {
+            var.exported = true;
         }
     }
 
@@ -407,14 +445,12 @@ impl Process {
         env
     }
 
-    /// Returns the bytes used by variables and buffered input.
+    /// Returns the bytes used by variables, large arguments and buffered input.
     pub(crate) fn memory(&self) -> usize {
-        let of = |value: &Value| match value {
-            Value::Text(text) => text.len(),
-            Value::List(list) => list.iter().map(|(key, value)| key.len() + value.len() + 32).sum(),
-            Value::Gone => 0,
-        };
-        self.vars.values().map(|var| of(&var.value)).sum::<usize>()
+        let args = self.frames.iter().map(|frame| &frame.args).chain([&self.args]);
+        let args = args.map(|args| args.iter().map(|arg| arg.len()).sum::<usize>());
+        self.vars.values().map(|var| var.value.memory()).sum::<usize>()
+            + args.filter(|bytes| *bytes >= crate::vm::LARGE).sum::<usize>()
             + self.running.as_ref().map_or(0, |running| running.input.len())
     }
 

@@ -246,6 +246,9 @@ impl Processes {
                 self.list[at].wait = Wait::Child(pid, None);
             }
             Fork::Capture(slot) => {
+                // Unlike other shells, bash turns `-e` off in a command substitution.
+                let flags = &mut self.list[child].flags;
+                flags.exit &= !flags.bash || flags.inherit_exit;
                 let pipe = self.new_pipe();
                 self.list[child].redirect(1, Handle::Into(pipe));
                 self.list[at].parts = vec![pid];
@@ -299,10 +302,13 @@ impl Processes {
             matches!(word.as_str(), "export" | "local" | "readonly" | "declare" | "typeset")
         });
         let declares = declares.is_some();
-        let (mut vars, mut added) = (Vec::<(Str, Str)>::new(), 0);
+        let (mut vars, mut added) = (Vec::<(Str, Str)>::new(), words.iter().map(String::len).sum());
         for assign in &simple.assign {
             let value = process.value(assign, world);
-            added += if let Value::Text(text) = &value { text.len() } else { 0 };
+            if process.fault.is_some() {
+                return;
+            }
+            added += value.memory();
             if words.is_empty() || declares {
                 let word = words.first().map(String::as_str);
                 if matches!(word, Some("local" | "declare" | "typeset")) {

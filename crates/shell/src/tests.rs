@@ -1,5 +1,8 @@
 //! Runs scripts and checks their output.
 
+mod limits;
+mod options;
+
 use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
@@ -14,6 +17,8 @@ use crate::{Act, Ask, Host, Processes, Start, Terminal, World, command, compile}
 struct TestHost {
     text: String,
     asked: Vec<u64>,
+    /// Whether to behave like the browser's terminal instead of a container.
+    is_terminal: bool,
 }
 
 impl Host for TestHost {
@@ -29,6 +34,10 @@ impl Host for TestHost {
             },
             _ => return None,
         })
+    }
+
+    fn ends_when_full(&self) -> bool {
+        !self.is_terminal
     }
 
     fn print(&mut self, _: u32, _: u8, text: &str) {
@@ -72,7 +81,9 @@ impl Harness {
     }
 
     fn with<R>(&mut self, act: impl FnOnce(&mut Processes, &mut World<'_>) -> R) -> R {
-        let files = Files::of(&mut self.root, self.now);
+        let disk: u64 = if self.host.is_terminal { 1 << 20 } else { 1 << 40 };
+        let free = disk.saturating_sub(crate::files::size(&self.root));
+        let files = Files { free, ..Files::of(&mut self.root, self.now) };
         let mut world = World {
             now: self.now,
             files,

@@ -1,5 +1,21 @@
 //! Glob patterns and shell arithmetic.
 
+/// The maximum size of an expanded word or command line.
+pub(crate) const EXPANSION_BYTES_MAX: usize = 64 << 20;
+
+/// Parses a count. One that is too large saturates, so that the result doesn't depend on the pointer width.
+pub(crate) fn count(text: &str) -> Option<usize> {
+    let digits = text.strip_prefix('+').unwrap_or(text);
+    let valid = !digits.is_empty() && digits.bytes().all(|c| c.is_ascii_digit());
+    valid.then(|| digits.parse().unwrap_or(usize::MAX))
+}
+
+/// Pads a number with zeros after its sign. Unlike `format!`, this accepts any width.
+pub(crate) fn zero_padded(number: &str, width: usize) -> String {
+    let (sign, digits) = number.split_at(usize::from(number.starts_with('-')));
+    [sign, &"0".repeat(width.saturating_sub(number.len())), digits].concat()
+}
+
 /// Returns whether `text` matches a glob pattern with `*`, `?` and `[…]`. A backslash escapes the
 /// next character.
 pub fn fits(pattern: &str, text: &str) -> bool {
@@ -29,16 +45,93 @@ fn one(p: &[char], i: usize, c: char) -> Option<usize> {
         '?' => Some(i + 1),
         '\\' if i + 1 < p.len() => (p[i + 1] == c).then_some(i + 2),
         '[' => {
-            let mut end = i + 2;
-            // A character class such as `[:digit:]` has its own closing bracket.
-            while *p.get(end)? != ']' || p[end - 1] == ':' && p[i + 1..end - 1].contains(&':') {
-                end += 1;
-            }
+            let end = closing_bracket(p, i)?;
             let set = &p[i + 1..end];
             let not = matches!(set.first(), Some('!' | '^'));
             (in_set(&set[usize::from(not)..], c) != not).then_some(end + 1)
         }
         d => (*d == c).then_some(i + 1),
+    }
+}
+
+/// Returns the index of the `]` that closes the bracket expression at `i`.
+fn closing_bracket(p: &[char], i: usize) -> Option<usize> {
+    let mut end = i + 2;
+    // A character class such as `[:digit:]` has its own closing bracket.
+    while *p.get(end)? != ']' || p[end - 1] == ':' && p[i + 1..end - 1].contains(&':') {
+        end += 1;
+    }
+    Some(end)
+}
+
+/// A glob pattern that is matched against the start or the end of a text, in one pass.
+struct Anchored {
+    pattern: Vec<char>,
+    /// The index of each element of the pattern, in matching order.
+    elements: Vec<usize>,
+}
+
+/// The result of [`Anchored::scan`].
+struct Scan {
+    /// The length of the match in bytes.
+    length: Option<usize>,
+    /// Whether a `*` was reached. If that gives no match, no later start in the text does either.
+    reached_star: bool,
+}
+
+impl Anchored {
+    fn new(pattern: &str, from_end: bool) -> Anchored {
+        let pattern: Vec<char> = pattern.chars().collect();
+        let (mut elements, mut at) = (Vec::new(), 0);
+        while let Some(c) = pattern.get(at) {
+            elements.push(at);
+            at = 1 + match c {
+                '\\' => at + 1,
+                '[' => closing_bracket(&pattern, at).unwrap_or(at),
+                _ => at,
+            };
+        }
+        if from_end {
+            elements.reverse();
+        }
+        Anchored { pattern, elements }
+    }
+
+    /// Finds the shortest or longest match at the start of `text`.
+    fn scan(&self, mut text: impl Iterator<Item = char>, longest: bool) -> Scan {
+        let is_star =
+            |state: usize| self.elements.get(state).is_some_and(|at| self.pattern[*at] == '*');
+        let mut scan = Scan { length: None, reached_star: false };
+        // Each state is a number of matched elements. The states are in ascending order.
+        let (mut states, mut length) = (vec![0], 0);
+        while !states.is_empty() {
+            while let Some(star) =
+                states.iter().position(|state| is_star(*state) && !states.contains(&(state + 1)))
+            {
+                // A `*` can match anything that an earlier state can.
+                let state = states[star];
+                states.splice(..=star, [state, state + 1]);
+                scan.reached_star = true;
+            }
+            if states.last() == Some(&self.elements.len()) {
+                scan.length = Some(length);
+                if !longest {
+                    break;
+                }
+            }
+            let Some(c) = text.next() else { break };
+            length += c.len_utf8();
+            states.retain_mut(|state| {
+                if is_star(*state) {
+                    return true;
+                }
+                let element = self.elements.get(*state);
+                *state += 1;
+                element.is_some_and(|at| one(&self.pattern, *at, c).is_some())
+            });
+            states.dedup();
+        }
+        scan
     }
 }
 
@@ -102,48 +195,47 @@ pub fn has_wildcard(pattern: &str) -> bool {
 /// Implements `${name#pattern}` and related forms. `op` is `#` or `H` for the shortest or longest
 /// prefix, `%` or `P` for the shortest or longest suffix.
 pub fn strip(value: &str, op: char, pattern: &str) -> String {
-    let mut cuts: Vec<usize> = value.char_indices().map(|(at, _)| at).collect();
-    cuts.push(value.len());
-    if matches!(op, 'H' | '%') {
-        cuts.reverse();
+    let (from_end, longest) = (matches!(op, '%' | 'P'), matches!(op, 'H' | 'P'));
+    let pattern = Anchored::new(pattern, from_end);
+    if from_end {
+        value[..value.len() - pattern.scan(value.chars().rev(), longest).length.unwrap_or(0)].into()
+    } else {
+        value[pattern.scan(value.chars(), longest).length.unwrap_or(0)..].into()
     }
-    for at in cuts {
-        let (head, tail) = value.split_at(at);
-        match op {
-            '#' | 'H' if fits(pattern, head) => return tail.to_string(),
-            '%' | 'P' if fits(pattern, tail) => return head.to_string(),
-            _ => {}
-        }
-    }
-    value.to_string()
 }
 
 /// Implements `${name/pattern/other}` with longest matches. `op` is `/` for the first match, `G`
 /// for all, `B` for a prefix, `E` for a suffix.
 pub fn replace(value: &str, op: char, pattern: &str, other: &str) -> String {
-    let mut out = String::new();
-    let mut at = 0;
-    while at <= value.len() && !pattern.is_empty() {
-        let rest = &value[at..];
-        let ends = (0..=rest.len()).rev().filter(|end| *end > 0 && rest.is_char_boundary(*end));
-        let hit = |end: &usize| (op != 'E' || *end == rest.len()) && fits(pattern, &rest[..*end]);
-        if let Some(end) = { ends }.find(hit) {
-            out.push_str(other);
-            at += end;
-            if op != 'G' {
-                break;
+    let pattern = Anchored::new(pattern, op == 'E');
+    if op == 'E' {
+        let length = pattern.scan(value.chars().rev(), true).length;
+        return length
+            .map_or(value.into(), |length| [&value[..value.len() - length], other].concat());
+    }
+    if op == 'B' {
+        let length = pattern.scan(value.chars(), true).length;
+        return length.map_or(value.into(), |length| [other, &value[length..]].concat());
+    }
+    let (mut out, mut rest) = (String::new(), value);
+    while let Some(c) = rest.chars().next().filter(|_| out.len() <= EXPANSION_BYTES_MAX) {
+        let scan = pattern.scan(rest.chars(), true);
+        match scan.length.filter(|length| *length > 0) {
+            Some(length) => {
+                out.push_str(other);
+                rest = &rest[length..];
+                if op != 'G' {
+                    break;
+                }
             }
-        } else {
-            let Some(c) = rest.chars().next() else { break };
-            if op == 'B' {
-                break;
+            None if scan.reached_star => break,
+            None => {
+                out.push(c);
+                rest = &rest[c.len_utf8()..];
             }
-            out.push(c);
-            at += c.len_utf8();
         }
     }
-    out.push_str(value.get(at..).unwrap_or_default());
-    out
+    out + rest
 }
 
 /// The variables that an arithmetic expression can read and write.
@@ -193,6 +285,9 @@ const OPS: &[(&str, u8)] = &[
     ("/", 10),
     ("%", 10),
 ];
+const DEPTH_MAX: usize = 256;
+/// The maximum nesting of array indexes, each of which is evaluated recursively.
+const INDEX_DEPTH_MAX: usize = 8;
 const ASSIGNS: &[&str] = &["+=", "-=", "*=", "/=", "%="];
 
 impl Evaluator<'_> {
@@ -211,10 +306,6 @@ impl Evaluator<'_> {
 
     fn level(&mut self, floor: u8) -> i64 {
         self.depth += 1;
-        if self.depth > 128 {
-            self.at = self.text.len();
-            return 0;
-        }
         let mut left = self.atom();
         loop {
             self.space();
@@ -240,7 +331,19 @@ impl Evaluator<'_> {
         left
     }
 
+    /// Evaluates an operand. Nesting beyond [`DEPTH_MAX`] ends the expression.
     fn atom(&mut self) -> i64 {
+        if self.depth > DEPTH_MAX {
+            self.at = self.text.len();
+            return 0;
+        }
+        self.depth += 1;
+        let value = self.operand();
+        self.depth -= 1;
+        value
+    }
+
+    fn operand(&mut self) -> i64 {
         if self.eat("(") {
             let value = self.level(0);
             self.eat(")");
@@ -249,7 +352,7 @@ impl Evaluator<'_> {
         for (op, by) in [("++", 1), ("--", -1)] {
             if self.eat(op) {
                 let name = self.name();
-                let value = self.numbers.get(&name) + by;
+                let value = self.numbers.get(&name).wrapping_add(by);
                 self.numbers.set(&name, value);
                 return value;
             }
@@ -310,19 +413,25 @@ impl Evaluator<'_> {
             }
             self.at = (self.at + 1).min(self.text.len());
         }
-        String::from_utf8_lossy(&self.text[start..self.at]).into_owned()
+        let name = String::from_utf8_lossy(&self.text[start..self.at]);
+        if name.matches('[').count() > INDEX_DEPTH_MAX { String::new() } else { name.into_owned() }
     }
 }
 
 /// Parses an integer literal: `12`, `0x1f`, `017` or `2#101`.
 fn number(text: &str) -> i64 {
     let (base, digits) = match text.split_once('#') {
-        Some((base, digits)) => (base.parse().unwrap_or(10), digits),
+        Some((base, digits)) => (base.parse().unwrap_or(10_u32), digits),
         None if text.starts_with("0x") => (16, &text[2..]),
         None if text.starts_with('0') && text.len() > 1 => (8, &text[1..]),
         None => (10, text),
     };
-    i64::from_str_radix(digits, base.clamp(2, 36)).unwrap_or(0)
+    // As in bash, a literal that is too large wraps around.
+    let base = base.clamp(2, 36);
+    let push = |value: i64, c: char| {
+        Some(value.wrapping_mul(base.into()).wrapping_add(c.to_digit(base)?.into()))
+    };
+    digits.chars().try_fold(0, push).unwrap_or(0)
 }
 
 fn apply(op: &str, left: i64, right: i64) -> i64 {
@@ -343,8 +452,14 @@ fn apply(op: &str, left: i64, right: i64) -> i64 {
         "+" => left.wrapping_add(right),
         "-" => left.wrapping_sub(right),
         "*" => left.wrapping_mul(right),
-        "**" => left.wrapping_pow(right.clamp(0, 64) as u32),
-        "/" => left.checked_div(right).unwrap_or(0),
+        "**" => left.wrapping_pow(right.clamp(0, u32::MAX.into()) as u32),
+        "/" => {
+            if right == 0 {
+                0
+            } else {
+                left.wrapping_div(right)
+            }
+        }
         _ => left.checked_rem(right).unwrap_or(0),
     }
 }
@@ -378,6 +493,28 @@ mod tests {
         assert_eq!(replace("a-b-c", '/', "-", "+"), "a+b-c");
         assert_eq!(replace("a-b-c", 'G', "-", ""), "abc");
         assert_eq!(replace("a-b-c", 'E', "-c", "!"), "a-b!");
+    }
+
+    #[test]
+    fn stripping_agrees_with_whole_matches() {
+        let mut rng = base::Rng::stream(1, "globs");
+        let mut draw = |parts: &[&str], most: u64| -> String {
+            (0..rng.below(most)).map(|_| parts[rng.below(parts.len() as u64) as usize]).collect()
+        };
+        for _ in 0..5_000 {
+            let pattern = draw(&["a", "b", "*", "*", "?", "[!a]", "\\*"], 6);
+            let text = draw(&["a", "b", "*"], 8);
+            let heads = || (0..=text.len()).filter(|at| fits(&pattern, &text[..*at]));
+            let tails = || (0..=text.len()).filter(|at| fits(&pattern, &text[*at..]));
+            for (op, want) in [
+                ('#', &text[heads().min().unwrap_or(0)..]),
+                ('H', &text[heads().max().unwrap_or(0)..]),
+                ('%', &text[..tails().max().unwrap_or(text.len())]),
+                ('P', &text[..tails().min().unwrap_or(text.len())]),
+            ] {
+                assert_eq!(strip(&text, op, &pattern), want, "{text} {op} {pattern}");
+            }
+        }
     }
 
     struct Four(i64);

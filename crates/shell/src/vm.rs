@@ -5,6 +5,7 @@
 //!   shell.
 //! - A busy loop runs about 20,000 instructions per virtual second.
 
+mod memory;
 mod pipes;
 mod signals;
 mod world;
@@ -13,11 +14,12 @@ use std::sync::Arc;
 
 use base::{BTreeMap, Duration, Instant, Str};
 
-use crate::files::Files;
+use crate::files::{FILE_BYTES_MAX, Files};
 use crate::parse::Script;
 use crate::process::{Env, Flags, Handle, Process, Variable, Wait};
 use crate::terminal::{Key, Terminal};
 
+pub(crate) use memory::LARGE;
 pub use signals::number;
 pub(crate) use signals::signal_name;
 pub use world::{Act, Ask, Host, World};
@@ -87,6 +89,8 @@ pub struct Processes {
     /// If the instruction budget runs out, the processes pause at least until this time. The host
     /// uses it for CPU throttling.
     pub throttled: Instant,
+    /// When to run again because the budget ran out while a blocked process may have been able to continue.
+    resume: Option<Instant>,
 }
 
 /// The number of instructions per run. When it runs out, all processes pause for [`REST`].
@@ -97,8 +101,6 @@ pub const REST: Duration = Duration::millis(500);
 const SLICE: usize = 256;
 pub(crate) const PROCESSES_MAX: usize = 64;
 const PIPE_MAX: usize = 64 * 1024;
-/// The cap on the real memory that one process table may use, in bytes.
-const MEMORY_MAX: u64 = 16 << 20;
 
 /// The result of reading from a file descriptor.
 pub(crate) enum ReadResult {
@@ -115,6 +117,8 @@ impl Processes {
         let (script, args) = start.script.unwrap_or_default();
         let mut process = Process::new(self.last, script, args, start.env);
         process.started = now;
+        process.flags = process.script.startup.flags;
+        process.script_name = process.script.startup.name.clone();
         process.flags.bash = start.name.split(' ').next().is_some_and(|sh| sh.ends_with("bash"));
         process.name = start.name;
         process.cwd = start.cwd;
@@ -182,9 +186,12 @@ impl Processes {
                 self.reap();
             }
         }
+        self.resume = None;
         if budget == 0 {
             self.busy = self.busy + REST;
-            let rest = Wait::Until(self.throttled.max(world.now + REST));
+            let resume = self.throttled.max(world.now + REST);
+            let rest = Wait::Until(resume);
+            self.resume = self.list.iter().any(Process::lives).then_some(resume);
             for process in &mut self.list {
                 let goes_on = match process.wait {
                     Wait::Ready => true,
@@ -210,7 +217,7 @@ impl Processes {
             };
             until.into_iter().chain(process.deadline.map(|(at, _)| at))
         });
-        moments.min()
+        moments.chain(self.resume).min()
     }
 
     /// Runs a process for one time slice. Returns false if it is blocked.
@@ -218,6 +225,7 @@ impl Processes {
         if !self.wakes(at, world) {
             return false;
         }
+        self.list[at].limits_variables = !world.host.ends_when_full();
         for _ in 0..SLICE {
             if self.list[at].wait != Wait::Ready || *budget == 0 || self.full {
                 break;
@@ -226,6 +234,7 @@ impl Processes {
                 Some(running) => self.tool(at, running, world),
                 None => self.step(at, world),
             }
+            self.kill_if_full(at, world);
             *budget = budget.saturating_sub(1 + std::mem::take(&mut self.work));
         }
         true
@@ -452,6 +461,7 @@ impl Processes {
         };
         self.print(at, 1, out, world);
         self.print(at, 2, err, world);
+        self.kill_if_full(at, world);
         if let Some(status) = status.filter(|_| self.list[at].wait == Wait::Host(id)) {
             self.list[at].wait = Wait::Ready;
             self.finish(at, status);
@@ -467,7 +477,8 @@ impl Processes {
         if process.running.take().is_some() {
             process.shut();
         }
-        process.status = status;
+        let write_failed = std::mem::take(&mut process.write_failed);
+        process.status = if write_failed && status == 0 { 1 } else { status };
         process.wait = Wait::Ready;
         let full = self.list[at].streams.iter().find_map(|(_, handle)| match handle {
             Handle::Into(pipe) if self.crowded(*pipe) => Some(*pipe),
@@ -499,24 +510,31 @@ impl Processes {
                 self.pipes.entry(pipe).or_default().push_str(text);
                 self.account_memory(text.len(), world);
             }
-            Handle::File(path) => {
-                if let Err(why) = world.files.write(&path, text, true)
-                    && stream != 2
-                {
-                    self.print(at, 2, &format!("sh: write error: {why}\n"), world);
-                }
-            }
+            Handle::File(path) => self.append(at, stream, &path, text, world),
         }
     }
 
-    /// Accounts for `added` bytes and checks the memory limit.
-    pub(crate) fn account_memory(&mut self, added: usize, world: &World<'_>) {
-        if added < 16 * 1024 {
-            return;
+    /// Appends a process's output to a file. A failure makes the current command fail.
+    fn append(&mut self, at: usize, stream: u8, path: &str, text: &str, world: &mut World<'_>) {
+        let before =
+            world.files.node(path).map_or(0, |node| node.text().map_or(0, |old| old.len()));
+        // An append copies the file.
+        self.work += before / LARGE;
+        let message = match world.files.write(path, text, true) {
+            Err(why) => {
+                self.list[at].write_failed |= stream != 2;
+                format!("sh: write error: {why}\n")
+            }
+            Ok(()) if before + text.len() > FILE_BYTES_MAX => {
+                format!(
+                    "sh: {path}: dropped the oldest lines; the simulator stores 1 MiB of a file\n"
+                )
+            }
+            Ok(()) => return,
+        };
+        if stream != 2 {
+            self.print(at, 2, &message, world);
         }
-        let processes: usize = self.list.iter().map(Process::memory).sum();
-        let pipes: usize = self.pipes.values().map(String::len).sum();
-        self.full |= (processes + pipes) as u64 > world.memory.min(MEMORY_MAX);
     }
 
     /// Forks a process. Returns `None` if the process table is full.

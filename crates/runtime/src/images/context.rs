@@ -17,8 +17,8 @@ use crate::image::{Image, ImageRegistry, Reference};
 use crate::program::{Program, quoted};
 use crate::rootfs;
 use crate::server::Server;
+use crate::shell::Script;
 use crate::shell::vm::Env;
-use crate::shell::{Script, compile};
 use crate::spec::{container_of, is_sidecar};
 
 /// Read-only filesystem access for image programs.
@@ -214,7 +214,7 @@ impl ImageContext {
             let head = text.lines().next().unwrap_or_default();
             if head.ends_with("sh") || head.contains("sh ") {
                 let args = words[1..].iter().map(Str::from).collect();
-                return Some(match compile(text) {
+                return Some(match ::shell::commands::script_file(first, text) {
                     Ok(script) => Act::Runs(script, args),
                     Err(why) => ends(0, format!("{why}\n"), 2),
                 });
@@ -332,11 +332,8 @@ fn script(name: &str, words: &[String]) -> Option<Program> {
     if !matches!(name, "sh" | "bash" | "ash" | "dash" | "zsh") {
         return None;
     }
-    let flag = |word: &String| word.starts_with('-') && word.ends_with('c') && word.len() < 6;
-    let flag = words.iter().position(flag)?;
-    let text = words.get(flag + 1).cloned().unwrap_or_default();
-    Some(match compile(&text) {
-        Ok(script) => Program::Script(script, words.iter().skip(flag + 3).map(Str::from).collect()),
+    Some(match ::shell::commands::inline_script(&words[1..])? {
+        Ok((script, args)) => Program::Script(script, args),
         Err(message) => {
             let prints = format!("{message}\n").into();
             Program::Task { takes: Duration::millis(5), prints, code: 2 }

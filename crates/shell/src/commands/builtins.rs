@@ -24,8 +24,9 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             cx.out = if cx.has('n') { "1048576\n" } else { "unlimited\n" }.into();
             Step::Done(0)
         }
-        ":" | "ulimit" | "umask" | "hash" | "shopt" | "times" | "disown" | "bg" | "enable"
-        | "complete" => Step::Done(0),
+        ":" | "ulimit" | "umask" | "hash" | "times" | "disown" | "bg" | "enable" | "complete" => {
+            Step::Done(0)
+        }
         CONNECT if !cx.process.flags.bash || !cx.world.host.knows(CONNECT) => {
             cx.err = format!("sh: can't create {}: nonexistent directory\n", first?);
             Step::Done(1)
@@ -98,6 +99,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             Step::Done(i32::from(!enough))
         }
         "set" => set(cx),
+        "shopt" => super::options::shopt(cx),
         "let" => {
             let values = cx.args.iter().map(|text| sum(text, &mut ProcessVariables(cx.process)));
             Step::Done(i32::from(values.last().unwrap_or(0) == 0))
@@ -217,33 +219,7 @@ fn set(cx: &mut Cx<'_, '_>) -> Step {
         cx.out = all.iter().map(|(name, value)| format!("{name}='{value}'\n")).collect();
         return Step::Done(0);
     }
-    let mut args = cx.args.iter();
-    while let Some(arg) = args.next() {
-        let on = arg.starts_with('-');
-        if !on && !arg.starts_with('+') || *arg == "--" {
-            let first = (*arg != "--").then_some(arg);
-            cx.process.args = first.into_iter().chain(args).map(|arg| Str::from(*arg)).collect();
-            return Step::Done(0);
-        }
-        let flags = &mut cx.process.flags;
-        for letter in arg.chars().skip(1) {
-            match letter {
-                'e' => flags.exit = on,
-                'u' => flags.unset = on,
-                'x' => flags.trace = on,
-                'f' => flags.no_glob = on,
-                'o' => match args.next().copied() {
-                    Some("pipefail") => flags.pipefail = on,
-                    Some("errexit") => flags.exit = on,
-                    Some("nounset") => flags.unset = on,
-                    Some("xtrace") => flags.trace = on,
-                    _ => {}
-                },
-                _ => {}
-            }
-        }
-    }
-    Step::Done(0)
+    super::options::set(cx)
 }
 
 fn trap(cx: &mut Cx<'_, '_>) -> Step {
@@ -298,7 +274,7 @@ fn read(cx: &mut Cx<'_, '_>) -> Step {
                 cx.err = prompt.to_string();
             }
         } else if let Some(seconds) = wait {
-            return Step::Later(Duration::micros((seconds * 1e6) as i64), 142);
+            return Step::Later(Duration::micros((seconds.clamp(0.0, 1e10) * 1e6) as i64), 142);
         }
         return Step::Line(stream);
     }

@@ -166,7 +166,17 @@ pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
         {
             continue;
         }
-        for (path, node) in below(cx, &source) {
+        if target == source {
+            cx.err += &format!("{}: '{from}' and '{to}' are the same file\n", cx.name);
+            continue;
+        }
+        let nodes = below(cx, &source);
+        // A move needs no space, although it copies first.
+        let files = nodes.iter().filter(|(_, node)| moves && !node.is_dir());
+        let lent: u64 = files.map(|(_, node)| node.size()).sum();
+        cx.world.files.free += lent;
+        let errors = cx.err.len();
+        for (path, node) in nodes {
             let place = format!("{target}{}", &path[source.len()..]);
             let done = match &node.kind {
                 Kind::Dir if cx.world.files.is_dir(&place) => Ok(()),
@@ -193,9 +203,13 @@ pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
                 }
             });
         }
-        if moves && let Err(why) = cx.world.files.remove(&source) {
+        if moves
+            && cx.err.len() == errors
+            && let Err(why) = cx.world.files.remove(&source)
+        {
             cx.err += &format!("mv: can't rename '{from}': {why}\n");
         }
+        cx.world.files.free = cx.world.files.free.saturating_sub(lent);
     }
     cx.ended()
 }
@@ -353,8 +367,9 @@ pub(super) fn readlink(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
+    const FAILED: i64 = 2;
     let append = cx.has('a') || cx.running.state > 0;
-    cx.running.state = 1;
+    cx.running.state = cx.running.state.max(1);
     let text = std::mem::take(&mut cx.running.input);
     for path in cx.plain() {
         let full = cx.path(&path);
@@ -367,10 +382,11 @@ pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
         };
         if let Err(why) = done {
             cx.fail(&path, why);
+            cx.running.state = FAILED;
         }
     }
     cx.out = text;
-    if cx.running.ended { cx.ended() } else { Step::More }
+    if cx.running.ended { Step::Done(i32::from(cx.running.state == FAILED)) } else { Step::More }
 }
 
 /// Parses a size such as `10M`, `1G` or `512`.
@@ -425,7 +441,11 @@ pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
                 status = 1;
             }
         }
-        None => cx.out = if endless { "\0".repeat(total.min(1 << 20) as usize) } else { text },
+        None if endless => match super::output::zeros(cx, total) {
+            Step::Done(code) => status = code,
+            more => return more,
+        },
+        None => cx.out = text.get(..total as usize).unwrap_or(&text).into(),
     }
     let (whole, rest) = (total / block, u64::from(total % block > 0));
     let seconds = total as f64 / 1.2e9;
@@ -449,7 +469,7 @@ pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
     paths.retain(|path| *path != text);
     each(cx, &paths, |cx, path| {
         let old = cx.world.files.read(path).unwrap_or_default();
-        let kept = old.get(..(wanted as usize).min(old.len())).unwrap_or_default();
+        let kept = old.get(..wanted.min(old.len() as u64) as usize).unwrap_or_default();
         cx.world.files.write_more(path, kept, wanted - kept.len() as u64, false)
     })
 }

@@ -136,7 +136,7 @@ impl Predicates<'_> {
         let compare = |size: i64, unit: i64| {
             let number =
                 value.trim_start_matches(['+', '-']).trim_end_matches(|c: char| c.is_alphabetic());
-            let number = number.parse::<i64>().unwrap_or(0) * unit;
+            let number = number.parse::<i64>().unwrap_or(0).saturating_mul(unit);
             match value.chars().next() {
                 Some('+') => size > number,
                 Some('-') => size < number,

@@ -8,9 +8,11 @@ mod disk;
 mod find;
 mod gzip;
 mod listing;
+mod options;
 mod output;
 mod system;
 
+pub use options::{Launch, inline_script, script_file};
 pub use output::formatted as date;
 
 use std::cell::Cell;
@@ -53,8 +55,8 @@ pub(crate) enum Step {
     /// Run a script in a child process, with an optional timeout and the exit status to use if it
     /// expires.
     Child(Arc<Script>, Vec<Str>, Option<(Duration, i32)>),
-    /// Start a child shell that reads commands from stdin.
-    Reads,
+    /// Start a child shell that reads commands from stdin. The script is empty and only carries the options.
+    Reads(Launch),
     /// Read one line from this file descriptor, leaving the rest unread.
     Line(u8),
     /// Exit the process with this status.
@@ -258,6 +260,9 @@ impl Processes {
             if !self.list[at].lives() {
                 return;
             }
+            if self.list[at].write_failed && matches!(step, Step::More | Step::Again(_)) {
+                return self.done(at, running, ("", ""), 1, world);
+            }
             let wait = match step {
                 Step::More => match self.take(at, 0, false) {
                     (ReadResult::Text(text), ends) => {
@@ -296,9 +301,9 @@ impl Processes {
                     Wait::Until(world.now + after)
                 }
                 Step::Child(script, args, limit) => {
-                    return self.child(at, running, Some((script, args)), limit, world);
+                    return self.child(at, running, (script, args), false, limit, world);
                 }
-                Step::Reads => return self.child(at, running, None, None, world),
+                Step::Reads(launch) => return self.child(at, running, launch, true, None, world),
                 _ => match self.list[at].wait.clone() {
                     // The host or a job sets the wait state itself.
                     Wait::Ready => Wait::Signal,
@@ -333,12 +338,13 @@ impl Processes {
         self.finish(at, status);
     }
 
-    /// Starts a child process that runs a script or reads commands from stdin.
+    /// Starts a child process that runs a script and then, with `reads`, commands from stdin.
     fn child(
         &mut self,
         at: usize,
         running: Box<Running>,
-        script: Option<(Arc<Script>, Vec<Str>)>,
+        (script, args): Launch,
+        reads: bool,
         limit: Option<(Duration, i32)>,
         world: &mut World<'_>,
     ) {
@@ -358,22 +364,17 @@ impl Processes {
         let kept = child.vars.iter().filter(|(name, var)| var.exported || *name == "PS1");
         child.vars = Arc::new(kept.map(|(name, var)| (name.clone(), var.clone())).collect());
         (child.functions, child.aliases) = Default::default();
-        child.flags = Default::default();
+        child.flags = script.startup.flags;
+        child.script_name = script.startup.name.clone();
+        child.quiet = false;
         child.flags.bash = words.first().is_some_and(|word| word.ends_with("bash"));
         child.name = words.join(" ").into();
         child.loops.clear();
         child.deadline = limit.map(|(time, status)| (world.now + time, status));
         child.pc = 0;
-        match script {
-            Some((script, args)) => {
-                child.slots = vec![Str::new(); script.slots];
-                (child.script, child.args) = (script, args);
-            }
-            None => {
-                (child.script, child.args) = Default::default();
-                (child.reads, child.flags.prompts) = (true, tty);
-            }
-        }
+        child.slots = vec![Str::new(); script.slots];
+        (child.script, child.args) = (script, args);
+        (child.reads, child.flags.prompts) = (reads, reads && tty);
         let pid = child.pid;
         self.list[at].parts = vec![pid];
         self.list[at].wait = Wait::Child(pid, None);
@@ -418,7 +419,7 @@ impl Processes {
         } else if let Some((_, tool)) = TOOLS.iter().find(|(known, _)| *known == name) {
             tool(&mut cx)
         } else if is_shell(name) {
-            shell(&mut cx)
+            options::shell(&mut cx)
         } else if tools::knows(name) {
             text_tool(&mut cx)
         } else if let Some(script) = script(name).and_then(|text| compile(text).ok()) {
@@ -519,7 +520,12 @@ fn program(path: &str, words: &[String], cx: &mut Cx<'_, '_>) -> Option<Step> {
     if line.first().is_some_and(|word| word.ends_with("/env")) {
         line.remove(0);
     }
-    line.push(full);
+    // A shell script sees its path as it was typed, in `$0`.
+    line.push(if line.first().is_some_and(|word| word.ends_with("sh")) {
+        path.into()
+    } else {
+        full
+    });
     line.extend_from_slice(&words[1..]);
     Some(Step::Becomes(line))
 }
@@ -528,44 +534,6 @@ fn in_path(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
     let path = cx.process.get("PATH")?;
     let mut places = path.split(':').map(|dir| format!("{dir}/{name}"));
     places.find(|place| cx.world.files.read(place).is_some_and(|text| !text.is_empty()))
-}
-
-/// Implements `sh`, `sh -c TEXT` and `sh FILE`.
-fn shell(cx: &mut Cx<'_, '_>) -> Step {
-    let mut flags = String::new();
-    let mut at = 0;
-    while let Some(flag) = cx.args.get(at).filter(|arg| arg.starts_with(['-', '+'])) {
-        at += 1 + usize::from(matches!(*flag, "-o" | "+o" | "-O"));
-        flags += flag.trim_start_matches('-');
-        if flag.ends_with('c') && !flag.starts_with("--") {
-            break;
-        }
-    }
-    let prefix = if flags.contains('e') { "set -e\n" } else { "" };
-    let args: Vec<Str> = cx.args.iter().skip(at).map(|arg| Str::from(*arg)).collect();
-    let text = if flags.contains('c') {
-        args.first().cloned().unwrap_or_default()
-    } else {
-        match args.first() {
-            None => return Step::Reads,
-            Some(path) => match cx.load(path) {
-                Ok(text) => text,
-                Err(why) => {
-                    cx.err = format!("sh: can't open '{path}': {why}\n");
-                    return Step::Done(2);
-                }
-            },
-        }
-    };
-    // With `-c`, the argument after the script is `$0`.
-    let skip = if flags.contains('c') { 2 } else { 1 };
-    match compile(&format!("{prefix}{text}")) {
-        Ok(script) => Step::Child(script, args.into_iter().skip(skip).collect(), None),
-        Err(why) => {
-            cx.err = format!("{why}\n");
-            Step::Done(2)
-        }
-    }
 }
 
 /// Runs one of the text tools in [`crate::tools`].
@@ -651,7 +619,7 @@ impl Process {
 /// Returns a script with one command for each list of words.
 pub(crate) fn commands(lists: &[Vec<String>]) -> Arc<Script> {
     let code = lists.iter().flat_map(|words| command(words).code.clone()).collect();
-    Arc::new(Script { code, slots: 0 })
+    Arc::new(Script { code, ..Script::default() })
 }
 
 /// Returns the time to show for a file: its modification time, or the image's build time.

@@ -6,7 +6,7 @@ use base::{Duration, Instant};
 
 use super::{Cx, Step, read_text, text_tool};
 use crate::process::Handle;
-use crate::text::{ArithmeticVariables, sum};
+use crate::text::{ArithmeticVariables, count, sum, zero_padded};
 use crate::tools::unescape;
 
 pub(super) fn echo(cx: &mut Cx<'_, '_>) -> Step {
@@ -27,8 +27,10 @@ pub(super) fn echo(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// The maximum field width.
-const WIDTH_MAX: usize = 4_096;
+/// The maximum number of decimal places.
+const PLACES_MAX: usize = 4_096;
+/// The maximum output of `printf`.
+const OUTPUT_BYTES_MAX: usize = 1 << 20;
 
 pub(super) fn printf(cx: &mut Cx<'_, '_>) -> Step {
     let mut args = cx.args.clone();
@@ -72,8 +74,12 @@ pub(super) fn printf(cx: &mut Cx<'_, '_>) -> Step {
             let kind = part[end..].chars().next().unwrap_or('s');
             out.push_str(&padded(&form, kind, take()));
             out.push_str(part.get(end + 1..).unwrap_or_default());
+            if out.len() > OUTPUT_BYTES_MAX {
+                cx.err = "printf: output too large (the limit is 1 MiB)\n".into();
+                return Step::Done(1);
+            }
         }
-        if rest.is_empty() || rest.len() == before || out.len() > 1 << 20 {
+        if rest.is_empty() || rest.len() == before {
             break;
         }
     }
@@ -90,8 +96,8 @@ fn padded(form: &str, kind: char, value: &str) -> String {
     let form = form.trim_start_matches(['-', '+', ' ', '#']);
     let zeros = form.starts_with('0');
     let (width, precision) = form.split_once('.').unwrap_or((form, ""));
-    let width = width.parse::<usize>().unwrap_or(0).min(WIDTH_MAX);
-    let precise = precision.parse::<usize>().ok().map(|p| p.min(WIDTH_MAX));
+    let width = count(width).unwrap_or(0).min(OUTPUT_BYTES_MAX + 1);
+    let precise = count(precision);
     let number = || match value.strip_prefix(['\'', '"']) {
         Some(rest) => rest.chars().next().map_or(0, |c| i64::from(u32::from(c))),
         None => sum(value, &mut ExprVariables),
@@ -103,17 +109,18 @@ fn padded(form: &str, kind: char, value: &str) -> String {
         'o' => format!("{:o}", number()),
         'f' | 'g' | 'e' => {
             let value = value.trim().parse::<f64>().unwrap_or(0.0);
-            format!("{value:.*}", precise.unwrap_or(6))
+            format!("{value:.*}", precise.unwrap_or(6).min(PLACES_MAX))
         }
         'c' => value.chars().take(1).collect(),
         'b' => unescape(value),
         'q' => value.replace(' ', "\\ "),
         _ => value.chars().take(precise.unwrap_or(usize::MAX)).collect(),
     };
+    let missing = width.saturating_sub(text.chars().count());
     match (left, zeros && kind != 's') {
-        (true, _) => format!("{text:<width$}"),
-        (_, true) => format!("{text:0>width$}"),
-        _ => format!("{text:>width$}"),
+        (true, _) => text + &" ".repeat(missing),
+        (_, true) => zero_padded(&text, width),
+        _ => " ".repeat(missing) + &text,
     }
 }
 
@@ -184,8 +191,14 @@ pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
 /// Parses a date such as `@1700000000`, `2026-01-02 03:04:05`, `19 Apr 2012 11:14:00`, `5 minutes
 /// ago`, `+1 day` or `yesterday`.
 fn parse_date(text: &str, now: Instant) -> Option<Instant> {
+    /// The Unix times of the years 1 to 9999.
+    const SECONDS: std::ops::Range<i64> = -62_135_596_800..253_402_300_800;
     if let Some(seconds) = text.strip_prefix('@') {
-        return Some(Instant(seconds.parse::<i64>().ok()?.checked_mul(1_000_000)?));
+        return seconds
+            .parse::<i64>()
+            .ok()
+            .filter(|s| SECONDS.contains(s))
+            .map(|s| Instant(s * 1_000_000));
     }
     let day = Duration::mins(24 * 60);
     match text {
@@ -354,10 +367,16 @@ pub(super) fn head(cx: &mut Cx<'_, '_>) -> Step {
     let device = cx.args.iter().any(|arg| matches!(*arg, "/dev/zero" | "/dev/urandom"));
     let count = cx.value("-c").and_then(|text| super::disk::bytes(&text)).filter(|_| device);
     let Some(count) = count.filter(|count| *count > 4_096) else { return text_tool(cx) };
+    zeros(cx, count)
+}
+
+/// Writes `count` zero bytes to stdout, over several steps if necessary.
+pub(super) fn zeros(cx: &mut Cx<'_, '_>, count: u64) -> Step {
     match cx.process.stream(1) {
+        Handle::Null => Step::Done(0),
         Handle::File(path) => {
             if let Err(why) = cx.world.files.write_more(&path, "", count, true) {
-                cx.err = format!("head: write error: {why}\n");
+                cx.err = format!("{}: write error: {why}\n", cx.name);
             }
             cx.ended()
         }

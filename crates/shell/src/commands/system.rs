@@ -5,11 +5,14 @@ use base::{Duration, Str};
 use super::{Cx, Step, commands, is_shell, knows, script};
 use crate::parse::command;
 
+/// About 300 years.
+const SLEEP_MICROS_MAX: i64 = 10_000_000_000_000_000;
+
 pub(super) fn sleep(cx: &mut Cx<'_, '_>) -> Step {
     let mut total = Duration::ZERO;
     for arg in cx.args.clone() {
         match parse_duration(arg) {
-            Some(time) => total = total + time,
+            Some(time) => total = Duration(total.0.saturating_add(time.0).min(SLEEP_MICROS_MAX)),
             None if matches!(arg, "infinity" | "inf") => return Step::RunsForever,
             None => {
                 cx.err = format!("sleep: invalid number '{arg}'\n");
@@ -186,6 +189,12 @@ pub(super) fn instead(cx: &mut Cx<'_, '_>) -> Step {
     let mut at = 0;
     while cx.args.get(at).is_some_and(|arg| arg.starts_with('-')) {
         at += 1 + usize::from(takes(cx.args[at]));
+    }
+    while cx.name == "sudo"
+        && let Some((name, value)) = cx.args.get(at).and_then(|arg| arg.split_once('='))
+    {
+        cx.running.vars.push((name.into(), value.into()));
+        at += 1;
     }
     match cx.args.get(at..) {
         Some(rest) if !rest.is_empty() => {

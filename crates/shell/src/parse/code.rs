@@ -3,12 +3,23 @@
 use std::sync::Arc;
 
 /// A compiled script.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Script {
     /// The instructions. Jump offsets are relative to the jump itself.
     pub code: Vec<Code>,
     /// The number of slots for the output of command substitutions.
     pub slots: usize,
+    /// The settings of a shell that is started to run this script.
+    pub startup: Startup,
+}
+
+/// The settings that a shell takes from its command line.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Startup {
+    /// The value of `$0`, if it isn't the shell's name.
+    pub name: Option<base::Str>,
+    /// The shell options.
+    pub flags: crate::process::Flags,
 }
 
 /// One instruction.
@@ -96,7 +107,7 @@ pub struct Assign {
     /// Whether the value is appended (`+=`).
     pub add: bool,
     /// `Ok` for a scalar, `Err` for the elements of an array literal with their optional keys.
-    pub value: Result<Word, Vec<(Option<String>, Word)>>,
+    pub value: Result<Word, Vec<(Option<Word>, Word)>>,
 }
 
 /// One redirection.

@@ -75,6 +75,10 @@ pub(super) fn awk(given: &mut Invocation<'_>) -> Result<Done, Done> {
     if let Some(why) = awk.regex_error {
         return Err(Done::fail(format!("awk: bad regex: {why}\n"), 2));
     }
+    if awk.steps > STEPS_MAX || awk.out.len() > BYTES_MAX {
+        let why = "awk: the program exceeded the simulator's limit on steps or size\n";
+        return Ok(Done { out: awk.out, ..Done::fail(why, 2) });
+    }
     Ok(Done {
         out: awk.out,
         status: awk.status.max(i32::from(!missing.is_empty())),
@@ -306,7 +310,14 @@ impl Awk {
             }
             Expr::And(a, b) => truth(self.holds(a) && self.holds(b)),
             Expr::Or(a, b) => truth(self.holds(a) || self.holds(b)),
-            Expr::Join(a, b) => Value::Text(self.eval(a).text() + &self.eval(b).text()),
+            Expr::Join(a, b) => {
+                let text = self.eval(a).text() + &self.eval(b).text();
+                if text.len() > BYTES_MAX {
+                    self.steps = STEPS_MAX + 1;
+                    return Value::Text(String::new());
+                }
+                Value::Text(text)
+            }
             Expr::Sum(op, a, b) => {
                 let (a, b) = (self.eval(a).number(), self.eval(b).number());
                 Value::Number(sum(*op, a, b))

@@ -8,6 +8,9 @@ pub(super) const FLAGS: &str = "i=ignore-case y v=invert-match c=count n=line-nu
     L=files-without-match h=no-filename H=with-filename s=no-messages m:=max-count A:=after-context \
     B:=before-context C:=context e:=regexp a=text";
 
+/// The name of the empty group that stands for `\K`, where the reported match starts.
+const KEEP: &str = "_keep";
+
 pub(super) fn grep(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let named: Vec<String> = given
         .flags
@@ -56,11 +59,11 @@ pub(super) fn grep(given: &mut Invocation<'_>) -> Result<Done, Done> {
         let mut shown = 0;
         for (i, hit) in hits.iter().enumerate() {
             let start = hit.saturating_sub(before).max(shown);
-            if after + before > 0 && shown > 0 && start > shown {
+            if after.max(before) > 0 && shown > 0 && start > shown {
                 out += "--\n";
             }
             let next = hits.get(i + 1).copied().unwrap_or(lines.len());
-            let end = (hit + after + 1).min(next).min(lines.len());
+            let end = (hit + 1).saturating_add(after).min(next).min(lines.len());
             for (at, line) in lines.iter().enumerate().take(end).skip(start) {
                 let mark = if at == *hit { ':' } else { '-' };
                 let number =
@@ -89,7 +92,12 @@ fn compile(given: &Invocation<'_>, pattern: &str) -> Result<Regex, Done> {
         let quoted: String = pattern.chars().flat_map(quote).collect();
         return around(given, &quoted, true, fold);
     }
-    let extended = given.has('E') || given.has('P') || given.name == "egrep";
+    if given.has('P') {
+        // Splitting at `\\` keeps an escaped backslash from being read as the start of `\K`.
+        let parts = pattern.split("\\\\").map(|part| part.replace("\\K", &format!("(?<{KEEP}>)")));
+        return around(given, &parts.collect::<Vec<_>>().join("\\\\"), true, fold);
+    }
+    let extended = given.has('E') || given.name == "egrep";
     around(given, pattern, extended, fold)
 }
 
@@ -118,7 +126,12 @@ fn around(
 fn parts<'a>(wanted: &[Regex], line: &'a str) -> Vec<&'a str> {
     let (mut parts, mut at) = (Vec::new(), 0);
     loop {
-        let found = wanted.iter().filter_map(|regex| regex.find_from(line, at)?[0]);
+        let found = wanted.iter().filter_map(|regex| {
+            let groups = regex.find_from(line, at)?;
+            let keep = regex.group_names().position(|name| name == Some(KEEP));
+            let (start, end) = groups[0]?;
+            Some((keep.and_then(|group| groups[group]).map_or(start, |(kept, _)| kept), end))
+        });
         // Take the leftmost match, and the longest one on a tie.
         let Some((start, end)) = found.min_by_key(|(start, end)| (*start, usize::MAX - end)) else {
             return parts;

@@ -121,7 +121,8 @@ pub(super) fn shuf(given: &mut Invocation<'_>) -> Result<Done, Done> {
             };
             // Sample a large range by drawing one number from each of `RANGE_MAX` intervals.
             let step = high.saturating_sub(low) / RANGE_MAX + 1;
-            let drawn = (low..=high).step_by(step as usize);
+            let drawn = (0..RANGE_MAX)
+                .map_while(|i| low.checked_add(i * step).filter(|from| *from <= high));
             let drawn = drawn.map(|from| from + chance.below(step).min(high - from));
             (drawn.map(|number| number.to_string()).collect(), String::new())
         }

@@ -50,6 +50,10 @@ impl Done {
 /// A callback that reads a file. The name `-` is stdin.
 pub type Read<'a> = &'a dyn Fn(&str) -> Option<String>;
 
+/// The maximum output of the tools that can print more than they read.
+const OUTPUT_BYTES_MAX: usize = 8 << 20;
+const TOO_LARGE: &str = "output too large (the limit is 8 MiB)";
+
 type Tool = fn(&mut Invocation<'_>) -> Result<Done, Done>;
 
 /// Each tool's name, flags and function. A flag with `:` takes a value, and its long name may
@@ -79,7 +83,7 @@ const TOOLS: &[(&str, &str, Tool)] = &[
     (
         "jq",
         "r=raw-output c=compact-output e=exit-status n=null-input s=slurp j=join-output S=sort-keys \
-            C=color-output M=monochrome-output a=ascii-output R=raw-input",
+            C=color-output M=monochrome-output R=raw-input",
         jq::jq,
     ),
     ("md5sum", "c=check", dump::sum),
@@ -223,10 +227,8 @@ impl<'a> Invocation<'a> {
 
     fn number(&self, letter: char) -> Result<Option<usize>, Done> {
         let Some(text) = self.value(letter) else { return Ok(None) };
-        match text.trim_start_matches(['+', '-']).parse() {
-            Ok(number) => Ok(Some(number)),
-            Err(_) => Err(self.fail(format!("invalid number '{text}'"))),
-        }
+        let number = crate::text::count(text.trim_start_matches(['+', '-']));
+        number.map(Some).ok_or_else(|| self.fail(format!("invalid number '{text}'")))
     }
 
     fn fail(&self, text: impl std::fmt::Display) -> Done {

@@ -3,7 +3,7 @@
 //! Known deviations:
 //! - No hold space, labels or branches. `N` joins two lines.
 
-use super::{Done, Invocation, unescape};
+use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE};
 use crate::regex::Regex;
 
 struct Command {
@@ -40,9 +40,6 @@ enum Action {
     Block(usize),
 }
 
-/// The maximum number of output lines.
-const LINES_MAX: usize = 200_000;
-
 pub(super) fn sed(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let named: Vec<&str> = given
         .flags
@@ -64,29 +61,41 @@ pub(super) fn sed(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let quiet = given.has('n');
     let (texts, missing) = given.texts(from);
     let mut done = super::ended(String::new(), missing);
-    if given.has('i') {
-        let edited =
-            texts.into_iter().map(|(name, text)| (name.to_string(), edit(&commands, &text, quiet)));
-        done.files = edited.collect();
+    let edited = |text: &str| edit(&commands, text, quiet).ok_or_else(|| given.fail(TOO_LARGE));
+    if let Some(suffix) = given.value('i') {
+        for (name, text) in texts {
+            let new = edited(&text)?;
+            if !suffix.is_empty() {
+                done.files.push((format!("{name}{suffix}"), text));
+            }
+            done.files.push((name.to_string(), new));
+        }
+    } else if given.has('s') {
+        done.out = texts.iter().map(|(_, text)| edited(text)).collect::<Result<_, _>>()?;
     } else {
-        let text: String = texts.into_iter().map(|(_, text)| text).collect();
-        done.out = edit(&commands, &text, quiet);
+        done.out = edited(&texts.into_iter().map(|(_, text)| text).collect::<String>())?;
     }
     Ok(done)
 }
 
-fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
+/// Runs the commands on a text. Returns `None` if the output is too large.
+fn edit(commands: &[Command], text: &str, quiet: bool) -> Option<String> {
     let lines: Vec<&str> = text.lines().collect();
     let mut out: Vec<String> = Vec::new();
     // Whether each command's address range is active.
-    let mut within = vec![false; commands.len()];
-    let mut at = 0;
-    while at < lines.len() && out.len() < LINES_MAX {
+    let from_zero = |command: &Command| matches!(command.from, Some(Address::Line(0)));
+    let mut within: Vec<bool> = commands.iter().map(from_zero).collect();
+    let (mut at, mut bytes) = (0, 0);
+    while at < lines.len() {
+        let printed = out.len();
         let mut line = lines[at].to_string();
         let (mut behind, mut deleted, mut quit) = (Vec::new(), false, false);
         let mut pc = 0;
         while let Some(command) = commands.get(pc) {
             pc += 1;
+            if line.len() > OUTPUT_BYTES_MAX {
+                return None;
+            }
             let hits = applies(command, &mut within[pc - 1], at + 1, lines.len(), &line);
             match &command.act {
                 Action::Block(long) if !hits => pc += long,
@@ -111,7 +120,10 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
                 Action::Text('a', text) => behind.push(text.clone()),
                 Action::Text('i', text) => out.push(text.clone()),
                 Action::Text(_, text) => {
-                    out.push(text.clone());
+                    // A range is replaced once, at its end.
+                    if !within[pc - 1] {
+                        out.push(text.clone());
+                    }
                     deleted = true;
                     break;
                 }
@@ -148,6 +160,10 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
             out.push(line);
         }
         out.append(&mut behind);
+        bytes += out[printed..].iter().map(|line| line.len() + 1).sum::<usize>();
+        if bytes > OUTPUT_BYTES_MAX {
+            return None;
+        }
         if quit {
             break;
         }
@@ -155,7 +171,7 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
     }
     let end =
         if out.is_empty() || (!text.ends_with('\n') && at >= lines.len()) { "" } else { "\n" };
-    out.join("\n") + end
+    Some(out.join("\n") + end)
 }
 
 fn applies(command: &Command, within: &mut bool, number: usize, last: usize, line: &str) -> bool {
@@ -268,26 +284,24 @@ impl Parser {
             'q' => Action::Quit,
             '=' => Action::Number,
             'N' => Action::Join,
-            'a' | 'i' | 'c' => {
-                self.skip("\\ \t\n");
-                let rest = self.text[self.at..].iter().take_while(|c| **c != '\n');
-                let text: String = rest.collect();
-                self.at += text.chars().count();
-                Action::Text(name, unescape(&text))
-            }
+            'a' | 'i' | 'c' => Action::Text(name, self.text_argument()),
             's' | 'y' => {
                 let Some(mark) = self.next() else { return Err("unterminated `s' command".into()) };
                 let (what, with) = (self.until(mark)?, self.until(mark)?);
                 if name == 'y' {
                     return Ok(Action::Map(what, with));
                 }
-                let (mut first, mut all, mut print, mut fold) = (1, false, false, false);
+                let (mut first, mut all, mut print, mut fold) = (0_usize, false, false, false);
                 while let Some(flag) = self.text.get(self.at).filter(|c| !" ;\n}".contains(**c)) {
                     match flag {
                         'g' => all = true,
                         'p' => print = true,
                         'i' | 'I' => fold = true,
-                        digit if digit.is_ascii_digit() => first = *digit as usize - '0' as usize,
+                        digit if digit.is_ascii_digit() => {
+                            first = first
+                                .saturating_mul(10)
+                                .saturating_add(*digit as usize - '0' as usize)
+                        }
                         _ => return Err("unknown option to `s'".into()),
                     }
                     self.at += 1;
@@ -297,6 +311,27 @@ impl Parser {
             }
             other => return Err(format!("unknown command: `{other}'")),
         })
+    }
+
+    /// Reads the text of `a`, `i` or `c`. As in GNU sed, blanks after a backslash are kept.
+    fn text_argument(&mut self) -> String {
+        self.skip(" \t");
+        if self.text.get(self.at) == Some(&'\\') {
+            self.at += 1;
+            self.at += usize::from(self.text.get(self.at) == Some(&'\n'));
+        }
+        let mut text = String::new();
+        while let Some(c) = self.next().filter(|c| *c != '\n') {
+            text.extend(match c {
+                '\\' => self.next().map(|c| match c {
+                    'n' => '\n',
+                    't' => '\t',
+                    c => c,
+                }),
+                c => Some(c),
+            });
+        }
+        text
     }
 
     fn regex(&self, pattern: &[char], fold: bool) -> Result<Regex, String> {

@@ -72,7 +72,7 @@ fn key(spec: &str, defaults: &Key) -> Option<Key> {
     let (from, to) = spec.split_once(',').unwrap_or((spec, ""));
     let field = |text: &str| {
         let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
-        text[..digits].parse::<usize>().ok()
+        crate::text::count(&text[..digits])
     };
     let letters: String = spec.chars().filter(char::is_ascii_alphabetic).collect();
     let base = if letters.is_empty() { defaults.clone() } else { Key::default().with(&letters) };
@@ -170,7 +170,7 @@ pub(super) fn uniq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (skip, most) = (given.number('f')?.unwrap_or(0), given.number('w')?.unwrap_or(usize::MAX));
     let (text, missing) = given.text(0);
     let key = |line: &str| {
-        let rest = if skip == 0 { line } else { part(line, (skip + 1, 0), None) };
+        let rest = if skip == 0 { line } else { part(line, (skip.saturating_add(1), 0), None) };
         let rest: String = rest.chars().take(most).collect();
         if given.has('i') { rest.to_lowercase() } else { rest }
     };

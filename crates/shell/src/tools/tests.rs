@@ -96,6 +96,13 @@ fn cut_and_tr_take_and_change_characters() {
 fn sed_edits_lines() {
     check("sed 's/Running/up/; s/Pending/down/'", "Running Pending\n", "up down\n");
     check("sed -n 2p", "a\nb\n", "b\n");
+    check(r"sed '/a/a\  b: 1'", "a\n", "a\n  b: 1\n");
+    check(r"sed 'i \ \ b\nc'", "a\n", "  b\nc\na\n");
+    check("sed 'a\\\n  b\\\n  c'", "a\n", "a\n  b\n  c\n");
+    check("sed '1,2c   x'", "a\nb\nc\n", "x\nc\n");
+    check("sed 0,/a/s/a/b/", "a\na\n", "b\na\n");
+    check("sed s/a/b/10", "aaaaaaaaaaa\n", "aaaaaaaaaba\n");
+    check("sed -s -n '$p' - list", "a\n", "a\napple 3\n");
     check("sed 1d", "a\nb\n", "b\n");
     check("sed -E 's/([a-z]+)-([0-9]+)/\\2-\\1/g'", "web-1 db-22\n", "1-web 22-db\n");
     check("sed 's#/#:#g'", "a/b/c\n", "a:b:c\n");
@@ -131,7 +138,11 @@ fn awk_picks_fields_and_sums() {
     );
     check("awk -v n=2 'NR==n {print; exit}'", "a\nb\nc\n", "b\n");
     check("awk '{ if ($1 % 2) print \"odd\"; else print \"even\" }'", "1\n2\n", "odd\neven\n");
-    check("awk 'BEGIN { while (1) i++ }'", "", "");
+    check(
+        "awk 'BEGIN { while (1) i++ }'",
+        "",
+        "awk: the program exceeded the simulator's limit on steps or size\n(2)",
+    );
     check("awk '{print $1'", "a\n", "awk: unexpected end of program\n(2)");
 }
 
@@ -233,4 +244,23 @@ fn files_are_compared() {
     check("cmp list -", other, "list - differ: char 13, line 2\n(1)");
     check("comm -12 list -", "pear 3\n", "pear 3\n");
     check("fold -w 2", "abcde\n", "ab\ncd\ne\n");
+}
+
+#[test]
+fn grep_reports_a_match_from_its_keep_mark() {
+    check(r"grep -oP 'nginx:\K[0-9.]+'", "nginx:1.27 nginx:2\n", "1.27\n2\n");
+    check(r"grep -oP 'a\\K'", "a\\K\n", "a\\K\n");
+}
+
+#[test]
+fn seq_is_exact() {
+    check(
+        "seq 9223372036854775806 9223372036854775807",
+        "",
+        "9223372036854775806\n9223372036854775807\n",
+    );
+    check("seq -s , -0.2 0.1 0.1", "", "-0.2,-0.1,0.0,0.1\n");
+    check("seq -w 10 -4 1", "", "10\n06\n02\n");
+    check("seq 2 5 1", "", "");
+    check("seq 1e12", "", "seq: output too large (the limit is 8 MiB)\n(1)");
 }

@@ -1,9 +1,10 @@
 //! `cut`, `tr`, `column`, `paste`, `base64`, `seq`, `basename` and `dirname`.
 
-use super::{Done, Invocation, ended, unescape};
+use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE, ended, unescape};
 use crate::regex::CLASSES;
+use crate::text::{count, zero_padded};
 
-/// The length at which lines, number sequences and character sets are truncated.
+/// The length at which a `tr` set is truncated.
 const LENGTH_MAX: usize = 100_000;
 
 pub(super) fn cut(given: &mut Invocation<'_>) -> Result<Done, Done> {
@@ -36,8 +37,8 @@ pub(super) fn cut(given: &mut Invocation<'_>) -> Result<Done, Done> {
 /// Parses a `cut` range such as `3`, `2-4`, `-4` or `2-`.
 fn range(text: &str) -> Option<(usize, usize)> {
     let (from, to) = text.split_once('-').unwrap_or((text, text));
-    let from = if from.is_empty() { 1 } else { from.parse().ok().filter(|n| *n > 0)? };
-    let to = if to.is_empty() { usize::MAX } else { to.parse().ok()? };
+    let from = if from.is_empty() { 1 } else { count(from).filter(|n| *n > 0)? };
+    let to = if to.is_empty() { usize::MAX } else { count(to)? };
     Some((from, to))
 }
 
@@ -111,7 +112,10 @@ pub(super) fn column(given: &mut Invocation<'_>) -> Result<Done, Done> {
     };
     let widths: Vec<usize> = (0..rows.iter().map(Vec::len).max().unwrap_or(0)).map(width).collect();
     let row = |row: &Vec<String>| {
-        let cells = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}  "));
+        let cells = row
+            .iter()
+            .zip(&widths)
+            .map(|(cell, width)| cell.clone() + &" ".repeat(width + 2 - cell.chars().count()));
         cells.collect::<String>().trim_end().to_string() + "\n"
     };
     Ok(ended(rows.iter().map(row).collect(), missing))
@@ -188,26 +192,46 @@ pub(super) fn base64(given: &mut Invocation<'_>) -> Result<Done, Done> {
 }
 
 pub(super) fn seq(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    let numbers: Vec<Option<f64>> = given.words.iter().map(|word| word.parse().ok()).collect();
-    let (first, step, last) = match numbers.as_slice() {
-        [Some(last)] => (1.0, 1.0, *last),
-        [Some(first), Some(last)] => (*first, 1.0, *last),
-        [Some(first), Some(step), Some(last)] if *step != 0.0 => (*first, *step, *last),
+    let decimals = |word: &&str| word.split_once('.').map_or(0, |(_, fraction)| fraction.len());
+    let places = given.words.iter().map(decimals).max().unwrap_or(0);
+    let numbers: Option<Vec<i128>> = given.words.iter().map(|word| scaled(word, places)).collect();
+    let one = scaled("1", places);
+    let (first, step, last) = match (numbers.as_deref(), one) {
+        (Some(&[last]), Some(one)) => (one, one, last),
+        (Some(&[first, last]), Some(one)) => (first, one, last),
+        (Some(&[first, step, last]), Some(_)) if step != 0 => (first, step, last),
         _ => return Err(given.fail("invalid number")),
     };
-    let places =
-        given.words.iter().filter_map(|word| word.split_once('.')).map(|(_, f)| f.len()).max();
-    let places = places.unwrap_or(0);
-    let count =
-        (((last - first) / step + 1e-9).floor() + 1.0).clamp(0.0, LENGTH_MAX as f64) as usize;
-    let texts = (0..count).map(|i| format!("{:.places$}", first + i as f64 * step));
-    let mut texts: Vec<String> = texts.collect();
-    if given.has('w') {
-        let width = texts.iter().map(String::len).max().unwrap_or(0);
-        texts.iter_mut().for_each(|text| *text = format!("{text:0>width$}"));
+    let length = ((last - first) * step.signum()).div_euclid(step.abs()) + 1;
+    let text = |number: i128| {
+        let mut text = zero_padded(&number.to_string(), places + 1 + usize::from(number < 0));
+        if places > 0 {
+            text.insert(text.len() - places, '.');
+        }
+        text
+    };
+    let width = if given.has('w') { text(first).len().max(text(last).len()) } else { 0 };
+    let separator = unescape(given.value('s').unwrap_or("\n"));
+    let mut out = String::new();
+    for i in 0..length {
+        out += &zero_padded(&text(first + i * step), width);
+        out += if i + 1 < length { &separator } else { "\n" };
+        if out.len() > OUTPUT_BYTES_MAX || length > OUTPUT_BYTES_MAX as i128 / 2 {
+            return Err(given.fail(TOO_LARGE));
+        }
     }
-    let mark = unescape(given.value('s').unwrap_or("\n"));
-    Ok(Done::ok(if texts.is_empty() { String::new() } else { texts.join(&mark) + "\n" }))
+    Ok(Done::ok(out))
+}
+
+/// Parses a decimal number exactly, as a multiple of 10 to the power of `-places`. At most 30 digits are accepted.
+fn scaled(word: &str, places: usize) -> Option<i128> {
+    let (digits, exponent) = word.split_once(['e', 'E']).unwrap_or((word, "0"));
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let shift = u32::try_from(places - fraction.len()).ok()?.checked_add(exponent.parse().ok()?)?;
+    let number: i128 = [whole, fraction].concat().parse().ok()?;
+    number
+        .checked_mul(10_i128.checked_pow(shift)?)
+        .filter(|number| number.unsigned_abs() < 10_u128.pow(30))
 }
 
 pub(super) fn basename(given: &mut Invocation<'_>) -> Result<Done, Done> {

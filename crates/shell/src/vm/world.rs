@@ -27,6 +27,12 @@ pub trait Host {
     fn lacks(&self, _name: &str, _files: &Files<'_>) -> bool {
         false
     }
+    /// Returns whether the host ends all processes once [`Processes::full`] is set, as a container's OOM kill does.
+    ///
+    /// If not, variables have a size limit, and only the process that runs out of memory is killed.
+    fn ends_when_full(&self) -> bool {
+        true
+    }
     /// Starts a command. Returns `None` if it doesn't exist.
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act>;
     /// Writes to a terminal. Stream 1 is stdout and 2 is stderr.
