@@ -7,8 +7,14 @@
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
 /// Files that are loaded lazily, because only commands and the editor read them.
-pub const LATER: [&str; 5] =
-    ["elsewhere.txt", "examples.txt", "fields.txt", "templates.yaml", "values.txt"];
+pub const LATER: [&str; 6] = [
+    "elsewhere.txt",
+    "examples.txt",
+    "fields.txt",
+    "kubectl-help.txt",
+    "templates.yaml",
+    "values.txt",
+];
 
 #[cfg(not(all(target_family = "wasm", feature = "external-assets")))]
 mod here {

@@ -48,7 +48,7 @@ const WANTS: &[(&str, Expects)] = &[
 ];
 
 /// The subcommands of each command that has any.
-const SUBCOMMANDS: &[(&str, &str)] = &[
+pub(crate) const SUBCOMMANDS: &[(&str, &str)] = &[
     (
         "create",
         "clusterrole clusterrolebinding configmap cronjob deployment ingress job namespace poddisruptionbudget \

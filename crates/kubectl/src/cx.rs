@@ -22,7 +22,7 @@ pub(crate) const OBJECTS_MAX: usize = 10_000;
 /// The API server's address in connection errors.
 const SERVER: &str = "kubernetes.default:6443";
 
-/// The maximum output of a command, in bytes. The rest is dropped with a notice.
+/// The maximum output of a command, in bytes. The rest is dropped with a notice, and the command fails.
 pub(crate) const OUTPUT_BYTES_MAX: usize = 1 << 20;
 
 pub(crate) const JSON: &str = "application/json";
@@ -67,8 +67,9 @@ impl Out {
         }
     }
 
+    /// Returns whether output was dropped because of [`OUTPUT_BYTES_MAX`].
     pub fn is_full(&self) -> bool {
-        self.total >= OUTPUT_BYTES_MAX
+        self.total > OUTPUT_BYTES_MAX
     }
 
     pub fn take(&mut self) -> Vec<(u8, String)> {

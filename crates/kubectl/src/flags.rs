@@ -66,6 +66,12 @@ pub(crate) const GLOBAL: &[Flag] = &[
 /// Flags that are accepted wherever `-f` is.
 const WITH_FILES: &[Flag] = &[text("kustomize").short('k')];
 
+/// Returns the flags that a command with these definitions accepts, apart from the global ones.
+pub(crate) fn specific(flags: &'static [Flag]) -> impl Iterator<Item = &'static Flag> + Clone {
+    let has = |long: &str| flags.iter().any(|flag| flag.long == long);
+    flags.iter().chain(if has("filename") && !has("kustomize") { WITH_FILES } else { &[] })
+}
+
 /// A parsed command line.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Args {
@@ -86,10 +92,8 @@ impl Args {
         let mut args = Args { command: command.into(), ..Args::default() };
         let cut = words.iter().position(|word| word == "--").unwrap_or(words.len());
         args.after_dashes = words.get(cut + 1..).map(<[String]>::to_vec);
-        let takes_files = flags.iter().any(|flag| flag.long == "filename");
         let find = |name: lexopt::Arg<'_>| {
-            let mut all =
-                flags.iter().chain(GLOBAL).chain(WITH_FILES.iter().filter(|_| takes_files));
+            let mut all = specific(flags).chain(GLOBAL);
             match name {
                 lexopt::Arg::Long(long) => all.find(|f| f.long == long),
                 lexopt::Arg::Short(short) => all.find(|f| f.short == Some(short)),

@@ -70,7 +70,7 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
             }
             path => match cx.server.file(path) {
                 Some(text) => texts.push((text, path.into())),
-                None => texts.extend(folder(cx, path)?),
+                None => texts.extend(folder(cx, path, args.is("recursive"))?),
             },
         }
     }
@@ -91,20 +91,22 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
     Ok((objects, failures))
 }
 
-/// Reads the manifests in a directory, sorted by file name.
-fn folder(cx: &mut Cx<'_>, path: &str) -> Result<Vec<(String, String)>> {
-    let names = cx.server.folder(path);
-    if names.is_empty() {
+/// Reads the manifests in a directory, sorted by file name, and optionally those in its subdirectories.
+fn folder(cx: &mut Cx<'_>, path: &str, recursive: bool) -> Result<Vec<(String, String)>> {
+    if cx.server.folder(path).is_empty() {
         return fail(format!("the path \"{path}\" does not exist"));
     }
-    let names = names
-        .into_iter()
-        .filter(|name| [".yaml", ".yml", ".json"].iter().any(|end| name.ends_with(end)));
-    let texts = names.filter_map(|name| {
-        let path = format!("{}/{name}", path.trim_end_matches('/'));
-        cx.server.file(&path).map(|text| (text, path))
-    });
-    Ok(texts.collect())
+    let (mut texts, mut pending) = (Vec::new(), vec![path.to_string()]);
+    while let Some(entry) = pending.pop() {
+        if recursive || entry == path {
+            let names = cx.server.folder(&entry).into_iter().rev();
+            pending.extend(names.map(|name| format!("{}/{name}", entry.trim_end_matches('/'))));
+        }
+        if [".yaml", ".yml", ".json"].iter().any(|end| entry.ends_with(end)) {
+            texts.extend(cx.server.file(&entry).map(|text| (text, entry)));
+        }
+    }
+    Ok(texts)
 }
 
 /// Returns the bundled equivalent of the manifest at a URL: an example from the Kubernetes

@@ -118,6 +118,7 @@ impl Session {
 
     fn progress(&mut self, next: Option<Instant>) -> Progress {
         let done = match self.state {
+            State::Done(0) if self.out.is_full() => Some(1),
             State::Done(code) => Some(code),
             _ => None,
         };
@@ -157,4 +158,20 @@ fn fail(cx: &mut Cx<'_>, failure: &Failure) -> i32 {
     let text = failure.text();
     cx.eprint(&text);
     failure.code()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cx::OUTPUT_BYTES_MAX;
+
+    #[test]
+    fn truncated_output_fails_the_command() {
+        let mut session = Session { state: State::Done(0), ..Session::start(Call::default()) };
+        session.out.push(1, &"a".repeat(OUTPUT_BYTES_MAX));
+        assert_eq!(session.progress(None).done, Some(0));
+        session.out.push(1, "b");
+        let progress = session.progress(None);
+        assert_eq!((progress.done, progress.text().trim()), (Some(1), "… output truncated"));
+    }
 }

@@ -31,7 +31,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     match args.words.first().map(String::as_str) {
         Some("can-i") => can_i(cx, args),
         Some("whoami") => whoami(cx),
-        None => super::help::of(cx, &COMMAND),
+        None => super::help::of(cx, &COMMAND, &[]),
         Some(other) => fail(format!("unknown command \"{other}\" for \"kubectl auth\"")),
     }
 }

@@ -24,7 +24,9 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let Some((sub, names)) = args.words.split_first() else { return super::help::of(cx, &COMMAND) };
+    let Some((sub, names)) = args.words.split_first() else {
+        return super::help::of(cx, &COMMAND, &[]);
+    };
     let (condition, reason, done) = match sub.as_str() {
         "approve" => ("Approved", "KubectlApprove", "approved"),
         "deny" => ("Denied", "KubectlDeny", "denied"),

@@ -46,7 +46,9 @@ const FLAGS: &[Flag] = &[
 const FILE: &str = "~/.kube/config";
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let Some((sub, names)) = args.words.split_first() else { return super::help::of(cx, &COMMAND) };
+    let Some((sub, names)) = args.words.split_first() else {
+        return super::help::of(cx, &COMMAND, &[]);
+    };
     let name = names.first().map(String::as_str);
     let said = match sub.as_str() {
         "current-context" if cx.home.context().is_empty() => {
@@ -193,7 +195,7 @@ fn contexts(cx: &Cx<'_>, args: &Args, names: &[String]) -> Result<String> {
 }
 
 fn view(cx: &Cx<'_>, args: &Args) -> Result<String> {
-    let mut config = cx.home.shown(args.is("raw"));
+    let mut config = cx.home.shown(args.is("raw") || args.is("flatten"));
     if args.is("minify") {
         let current = cx.home.context().to_string();
         let context = cx.home.named("contexts", &current).cloned().unwrap_or_default();

@@ -1,11 +1,15 @@
-//! `help`, `version`, `completion` and `--help`. The help texts are shorter than upstream's.
+//! `help`, `options`, `version`, `completion` and `--help`. The help texts are our own, not upstream's.
+
+mod page;
+#[cfg(test)]
+mod tests;
 
 use std::fmt::Write as _;
 
 use super::{COMMANDS, Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
-use crate::flags::{Args, Flag, GLOBAL, Takes, switch, text};
+use crate::flags::{Args, switch, text};
 use crate::json_ext::JsonExt;
 use crate::text::output::document;
 use crate::text::tab::Tabs;
@@ -13,9 +17,20 @@ use crate::text::tab::Tabs;
 pub(crate) const COMMAND: Command = Command {
     name: "help",
     brief: "Help about any command",
-    usage: "kubectl help [COMMAND]",
+    usage: "kubectl help [COMMAND [SUBCOMMAND]]",
     flags: &[],
     run: help,
+};
+
+pub(crate) const OPTIONS: Command = Command {
+    name: "options",
+    brief: "List the flags that every command accepts",
+    usage: "kubectl options",
+    flags: &[],
+    run: |cx, _| {
+        cx.print(&page::global_options());
+        Ok(Outcome::Done)
+    },
 };
 
 pub(crate) const VERSION: Command = Command {
@@ -30,7 +45,7 @@ fn help(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     match args.words.first() {
         None => overview(cx),
         Some(name) => match super::find(name) {
-            Some(command) => of(cx, command),
+            Some(command) => of(cx, command, &args.words[1..]),
             None => fail(format!("unknown command \"{name}\" for \"kubectl\"")),
         },
     }
@@ -60,30 +75,10 @@ pub(crate) fn overview(cx: &mut Cx<'_>) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Prints a command's `--help`.
-pub(crate) fn of(cx: &mut Cx<'_>, command: &Command) -> Result<Outcome> {
-    let mut text = format!("{}.\n\nUsage:\n", command.brief);
-    for line in command.usage.lines() {
-        let _ = writeln!(text, "  {}", line.trim());
-    }
-    for (head, flags) in [("\nOptions:\n", command.flags), ("\nGlobal options:\n", GLOBAL)] {
-        if !flags.is_empty() {
-            text.push_str(head);
-            flags.iter().for_each(|flag| line(flag, &mut text));
-        }
-    }
-    cx.print(&text);
+/// Prints the `--help` of a command, or of the subcommand that `words` start with.
+pub(crate) fn of(cx: &mut Cx<'_>, command: &Command, words: &[String]) -> Result<Outcome> {
+    cx.print(&page::find(command, words).render(command));
     Ok(Outcome::Done)
-}
-
-fn line(flag: &Flag, out: &mut String) {
-    let short = flag.short.map_or("    ".to_string(), |short| format!("-{short}, "));
-    let value = match flag.takes {
-        Takes::Switch => String::new(),
-        Takes::Text => "=VALUE".into(),
-        Takes::Optional(default) => format!("[={default}]"),
-    };
-    let _ = writeln!(out, "  {short}--{}{value}", flag.long);
 }
 
 /// `kubectl completion`. It prints nothing, because the terminal has built-in tab completion.

@@ -38,6 +38,7 @@ mod set;
 mod stream;
 mod taint;
 mod top;
+mod unsupported;
 mod wait;
 mod watch;
 mod yq;
@@ -145,6 +146,7 @@ pub(crate) const COMMANDS: &[&Command] = &[
     &discover::VERSIONS,
     &config::COMMAND,
     &help::VERSION,
+    &help::OPTIONS,
     &help::COMMAND,
 ];
 
@@ -225,8 +227,9 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     let mut args = Args::parse(command.name, command.flags, &rest)?;
     args.stdin = call.stdin.clone();
     if args.is("help") {
-        return help::of(cx, command);
+        return help::of(cx, command, &args.words);
     }
+    unsupported::check(&args)?;
     // In commands such as `create rolebinding`, `--user` isn't a kubeconfig user.
     let names_user = matches!(name, "create" | "set" | "config");
     cx.place = place(cx, &args, !names_user)?;

@@ -42,6 +42,10 @@ struct Options {
     follows: bool,
     file: Option<String>,
     format: String,
+    /// The value of `--max-time`, in milliseconds.
+    max_time_ms: Option<u64>,
+    /// The value of `--connect-timeout`, in milliseconds.
+    connect_timeout_ms: Option<u64>,
     /// The values of `--resolve NAME:PORT:ADDRESS`.
     resolve: Vec<String>,
     /// The request body's parts, each with the flag that gave it.
@@ -111,6 +115,8 @@ fn read(name: &str, words: &[String]) -> Options {
                     options.file = Some(value).filter(|file| file != "-");
                 }
                 (_, "-w" | "--write-out") => options.format = shell::tools::unescape(&value),
+                ("curl", "-m" | "--max-time") => options.max_time_ms = millis(&value),
+                ("curl", "--connect-timeout") => options.connect_timeout_ms = millis(&value),
                 (_, "--resolve") => options.resolve.push(value),
                 (_, "-k" | "--insecure" | "--no-check-certificate") => {
                     options.question.trust = Trust::AnyCertificate;
@@ -157,6 +163,25 @@ fn read(name: &str, words: &[String]) -> Options {
         options.question.method = method.into();
     }
     options
+}
+
+/// Parses a time limit in seconds. Zero means no limit.
+fn millis(seconds: &str) -> Option<u64> {
+    seconds.parse::<f64>().ok().map(|seconds| (seconds * 1e3) as u64).filter(|ms| *ms > 0)
+}
+
+/// Returns a request's error code and message, taking the user's time limits into account.
+fn error_of(reply: &Reply, options: &Options) -> Option<(i32, String)> {
+    let connect_ms = options.max_time_ms.into_iter().chain(options.connect_timeout_ms).min();
+    match (&reply.error, connect_ms, options.max_time_ms) {
+        (Some((28, why)), Some(ms), _) if why.starts_with("Connection timed out") => {
+            Some((28, format!("Connection timed out after {ms} milliseconds")))
+        }
+        (None, _, Some(ms)) if reply.took.as_secs_f64() * 1e3 > ms as f64 => {
+            Some((28, format!("Operation timed out after {ms} milliseconds with 0 bytes received")))
+        }
+        (error, ..) => error.clone(),
+    }
 }
 
 fn has_type(headers: &[(Str, Str)]) -> bool {
@@ -310,7 +335,7 @@ fn one(
 ) -> Result<Reply> {
     options.resolve.iter().for_each(|given| resolve(&mut question, given));
     let reply = ask(cx, &question, &mut options.told);
-    if let Some((code, why)) = reply.error {
+    if let Some((code, why)) = error_of(&reply, options) {
         if !options.silent || options.errors {
             cx.eprint(&format!("{name}: ({code}) {why}\n"));
         }
@@ -495,5 +520,21 @@ mod tests {
         check("curl -XPOST -d x=1 web", "POST web 0 x=1");
         check("wget -qO- web", "GET web 0 s");
         check("wget http://web", "GET http://web 0 index.html");
+    }
+
+    #[test]
+    fn curl_reports_its_own_time_limit() {
+        let error = |reply: &Reply, flag: &str| {
+            error_of(reply, &read("curl", &[flag.into()])).map(|error| error.1)
+        };
+        let why = "Connection timed out after 30000 milliseconds";
+        let dropped = Reply { error: Some((28, why.into())), ..Reply::default() };
+        assert_eq!(error(&dropped, "-m2").unwrap(), "Connection timed out after 2000 milliseconds");
+        assert_eq!(error(&dropped, "-m0").unwrap(), why);
+        let slow = Reply { took: base::Duration::secs(3), ..Reply::default() };
+        assert!(
+            error(&slow, "--max-time=0.5").unwrap().starts_with("Operation timed out after 500 ")
+        );
+        assert_eq!(error(&slow, "--connect-timeout=1"), None);
     }
 }

@@ -31,7 +31,7 @@ const FLAGS: &[Flag] = &[
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let Some((sub, words)) = args.words.split_first() else {
-        return super::help::of(cx, &COMMAND);
+        return super::help::of(cx, &COMMAND, &[]);
     };
     let mut args = args.clone();
     args.words = words.to_vec();

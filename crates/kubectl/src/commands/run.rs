@@ -32,6 +32,8 @@ const FLAGS: &[Flag] = &[
     switch("command"),
     switch("expose"),
     switch("rm"),
+    switch("wait"),
+    text("timeout"),
     switch("stdin").short('i'),
     switch("tty").short('t'),
     switch("attach"),
@@ -70,6 +72,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.is("rm") && !attaches {
         return usage("run", "--rm should only be used for attached containers");
     }
+    let timeout = args.duration("timeout")?.unwrap_or(base::Duration::ZERO);
     let format = Format::of(args)?;
     let made = submit(cx, args, pod(args, name, image)?, dry_run, "kubectl-run")?;
     let mut said = output::changed(&format, &made, &dry_run.note("created"))?;
@@ -85,7 +88,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let tty = args.is("tty") && input == Input::Terminal;
     let (namespace, pod) = (made.text("metadata.namespace").to_string(), name.clone());
     let to = StreamTarget { namespace, pod, container: name.clone(), input, tty };
-    Ok(Outcome::Follow(Box::new(Attached::new(to, args.is("rm"), true))))
+    let mut attached = Attached::new(to, args.is("rm"), true);
+    attached.deletion_timeout = args.is("wait").then_some(timeout);
+    Ok(Outcome::Follow(Box::new(attached)))
 }
 
 fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {

@@ -67,7 +67,7 @@ struct Wording {
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let Some((sub, rest)) = args.words.split_first() else {
-        return super::help::of(cx, &COMMAND);
+        return super::help::of(cx, &COMMAND, &[]);
     };
     let args = args.with_words(rest.to_vec());
     match sub.as_str() {

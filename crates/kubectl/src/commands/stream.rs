@@ -123,6 +123,8 @@ const POLL_INTERVAL: Duration = Duration::millis(250);
 /// The state of attaching to a container.
 #[derive(Clone, Debug)]
 enum State {
+    /// Waiting until the deadline, if any, for the Pod to disappear. Also holds the exit code.
+    Deleting(Option<base::Instant>, i32),
     /// Waiting for the container to start, until this deadline.
     Starts(Option<Instant>),
     Open(Stream),
@@ -138,12 +140,14 @@ pub(super) struct Attached {
     removes: bool,
     /// Whether the command waits for the Pod to terminate and takes its exit code.
     whole: bool,
+    /// How long to wait for the removed Pod to disappear. Zero means no limit, and `None` doesn't wait.
+    pub deletion_timeout: Option<base::Duration>,
     state: State,
 }
 
 impl Attached {
     pub fn new(to: StreamTarget, removes: bool, whole: bool) -> Attached {
-        Attached { to, removes, whole, state: State::Starts(None) }
+        Attached { to, removes, whole, deletion_timeout: None, state: State::Starts(None) }
     }
 
     fn pod(&self, cx: &mut Cx<'_>) -> Result<Json> {
@@ -162,10 +166,15 @@ impl Attached {
 
     fn end(&mut self, cx: &mut Cx<'_>, code: i32) -> Result<Pause> {
         let (namespace, name) = (self.to.namespace.clone(), self.to.pod.clone());
-        let status = self.pod(cx).map(|pod| logs::status_of(&pod, &self.to.container));
-        let ended = status.unwrap_or_default().look("state.terminated").clone();
+        let pod = self.pod(cx).unwrap_or_default();
+        let ended = logs::status_of(&pod, &self.to.container).look("state.terminated").clone();
         if self.removes {
-            let options = object([("propagationPolicy", "Background".into())]);
+            let mut options = object([("propagationPolicy", "Background".into())]);
+            // Upstream waits until the kubelet reports that the Pod has ended, and the API server removes such a Pod at
+            // once. The only container has exited, so this gives the same result without the wait.
+            if pod.text("spec.restartPolicy") == "Never" && pod.list("spec.containers").len() == 1 {
+                options.set("gracePeriodSeconds", 0_i64);
+            }
             let path = resource::path(&resource::known("pods"), &namespace, &name);
             cx.delete(&path, &options)?;
             cx.print(&format!("pod \"{name}\" deleted from {namespace} namespace\n"));
@@ -177,18 +186,35 @@ impl Attached {
         }
         let code =
             if self.whole && ended.has("exitCode") { ended.int("exitCode") as i32 } else { code };
-        if code == 0 {
-            return Ok(Pause::Over);
-        }
-        if self.whole {
+        if code != 0 && self.whole {
             cx.eprint(&format!("pod {namespace}/{name} terminated ({})\n", ended.text("reason")));
         }
-        Err(Failure::Code(code))
+        let Some(timeout) = self.deletion_timeout.filter(|_| self.removes) else {
+            return exit(code);
+        };
+        self.close(cx);
+        self.state =
+            State::Deleting((timeout > base::Duration::ZERO).then(|| cx.now + timeout), code);
+        self.step(cx)
     }
+}
+
+fn exit(code: i32) -> Result<Pause> {
+    if code == 0 { Ok(Pause::Over) } else { Err(Failure::Code(code)) }
 }
 
 impl Follow for Attached {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
+        if let State::Deleting(deadline, code) = self.state {
+            return match self.pod(cx) {
+                Err(failure) if failure.is_not_found() => exit(code),
+                Err(failure) => Err(failure),
+                Ok(_) if deadline.is_some_and(|at| cx.now >= at) => {
+                    fail("timed out waiting for the condition")
+                }
+                Ok(_) => Ok(Pause::Until(cx.now + POLL_INTERVAL)),
+            };
+        }
         if let State::Open(stream) = &mut self.state {
             return match stream.step(cx)? {
                 Some(code) => self.end(cx, code),

@@ -46,7 +46,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let what = match args.words.first().map(String::as_str) {
         Some("node" | "nodes" | "no") => nodes,
         Some("pod" | "pods" | "po") => pods,
-        None => return super::help::of(cx, &COMMAND),
+        None => return super::help::of(cx, &COMMAND, &[]),
         Some(other) => return fail(format!("unknown command \"{other}\" for \"kubectl top\"")),
     };
     if !matches!(args.text("sort-by"), None | Some("" | "cpu" | "memory")) {

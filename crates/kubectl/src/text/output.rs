@@ -23,9 +23,27 @@ pub(crate) enum Format {
     Yaml,
     Kyaml,
     Name,
-    JsonPath(Template),
+    JsonPath(JsonPath),
     GoTemplate(GoTemplate),
     Columns(Columns),
+}
+
+/// The template of `-o jsonpath` or `-o jsonpath-as-json`.
+#[derive(Clone, Debug)]
+pub(crate) struct JsonPath {
+    template: Template,
+    as_json: bool,
+}
+
+impl JsonPath {
+    /// Renders the template. As JSON, it must be a single path, and its results form an array.
+    pub fn print(&self, object: &Json) -> std::result::Result<String, String> {
+        if self.as_json {
+            Ok(document(&Json::Array(self.template.find(object)?), false))
+        } else {
+            self.template.print(object)
+        }
+    }
 }
 
 const ALLOWED: &str = "custom-columns,custom-columns-file,go-template,go-template-file,json,\
@@ -53,16 +71,16 @@ impl Format {
             "yaml" => Format::Yaml,
             "kyaml" => Format::Kyaml,
             "name" => Format::Name,
-            "jsonpath" if template.is_empty() => {
+            "jsonpath" | "jsonpath-as-json" if template.is_empty() => {
                 return fail("template format specified but no template given");
             }
-            "jsonpath" => {
+            "jsonpath" | "jsonpath-as-json" => {
                 let mut parsed = match Template::parse(template) {
                     Ok(parsed) => parsed,
                     Err(why) => return fail(format!("error parsing jsonpath {template}, {why}")),
                 };
                 parsed.allow_missing = true;
-                Format::JsonPath(parsed)
+                Format::JsonPath(JsonPath { template: parsed, as_json: name != "jsonpath" })
             }
             "custom-columns" if template.is_empty() => {
                 return fail("custom-columns format specified but no custom columns given");
@@ -171,5 +189,17 @@ pub(crate) fn templated(template: &GoTemplate, document: &Json) -> Result<String
     match template.print(document) {
         Ok(text) => Ok(text),
         Err(why) => fail(format!("error executing template: {why}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn prints_jsonpath_results_as_json() {
+        let format = Format::parse("jsonpath-as-json", "{.items[*].a}").unwrap();
+        let list = Json::parse(br#"{"items": [{"a": "x"}, {"a": 2}]}"#).unwrap();
+        assert_eq!(changed(&format, &list, "").unwrap(), "[\n    \"x\",\n    2\n]\n");
     }
 }
