@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: crashes-again
-  title: "The api crashes again and again. I have restarted it twice."
+  title: "The api container restarts again and again, and never stays ready."
   minutes: 5
   concepts: [Pod, logs]
 opens: 66s
@@ -61,23 +61,34 @@ manifests: |
       emptyDir: {}
     - name: settings
       configMap: {name: settings}
+symptom:
+- script: test "$(kubectl get pod {app} -o jsonpath='{.status.containerStatuses[0].restartCount}')" -ge 2
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The pod is called **{app}**, its container **api**. Find out what it lacks, and give it that.
+    The container `api` runs in the Pod `{app}`. Find out what it's missing, and provide that. Don't delete the Pod.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {containerStatuses: [{name: api, ready: true}]}}
     hold: 15s
-    text: api runs and stays up
-    why: It does not run.
+    text: The api container stays ready
+    why: The container isn't ready.
   hints:
-  - {after: 60s, text: "CrashLoopBackOff is what Kubernetes does about it, not the cause. The cause is in the last words of the container: `kubectl logs {app} -c api --previous`{run}"}
-  - {after: 150s, text: "It looks for the name {needs.name}, and no Service is called so: `kubectl create service clusterip {needs.name} --tcp={needs.port}`"}
+  - {after: 60s, text: "CrashLoopBackOff only means that the kubelet is waiting to restart the container. What happened just before the last restart?"}
+  - {after: 120s, text: "Read the events in `kubectl describe pod {app}`{run} and the previous container's logs: `kubectl logs {app} -c api --previous`{run}"}
+  - {after: 180s, text: "The application looks up `{needs.name}` in DNS, and no Service has that name: `kubectl create service clusterip {needs.name} --tcp={needs.port}`"}
   failed:
     when: {expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}}, atLeast: 0, atMost: 0}
-    text: The pod is gone. It had no owner, so nobody makes it anew.
+    text: The Pod is gone. No controller manages it, so it won't be recreated.
   solution: ["kubectl create service clusterip {needs.name} --tcp={needs.port}"]
+  alternatives:
+  - ["kubectl expose pod {app} --name={needs.name} --port={needs.port} --selector=app={needs.name}"]
   wrong:
   - {run: "kubectl delete pod {app} --wait=false", failed: true}
 next: |
-  An empty log belongs to the container that has just started; `--previous` shows the one that crashed.
+  **Cause:** the application couldn't resolve the Service `{needs.name}`, so its liveness probe failed and the kubelet restarted it. Here
+  the DNS name is enough. A real application would also need Pods behind that Service.
+
+  **How to find it:** the events say why a container was restarted, and `kubectl logs --previous` shows what it printed before that.
+
+  Read more: [Debug running Pods](https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: created-but-empty
-  title: "kubectl said created. There is not one pod."
+  title: "kubectl said that my Deployment was created, but there isn't a single Pod."
   minutes: 4
   concepts: [ServiceAccount, ReplicaSet]
 opens: 25s
@@ -31,21 +31,33 @@ manifests: |
         containers:
         - name: nginx
           image: nginx:1.27
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}}
+- {expect: {apiVersion: v1, kind: Pod}, atLeast: 0, atMost: 0}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The Deployment **{app}** wants {size.all} pods. Find out why they are refused, and put that right.
+    The Deployment `{app}` should have {size.all} replicas. Find out why it has none, and fix it.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: "{size.all}"}}
-    text: "{size.all} pods of {app} are ready"
-    why: "{readyReplicas} are."
+    text: "{size.all} {app} Pods are ready"
+    why: "Ready: {readyReplicas} of {size.all}."
   hints:
-  - {after: 60s, text: "The Deployment was accepted. Its pods are written by a ReplicaSet, and that notes the answer it got: `kubectl describe replicaset`{run}"}
-  - {after: 150s, text: "The pods are to run as the ServiceAccount {account}, which does not exist: `kubectl create serviceaccount {account}`"}
+  - {after: 60s, text: "A Deployment doesn't create Pods directly. What does, and where would it report an error?"}
+  - {after: 120s, text: "Read the events in `kubectl describe replicaset`{run}."}
+  - {after: 180s, text: "The Pod template has `serviceAccountName: {account}`, and that ServiceAccount doesn't exist: `kubectl create serviceaccount {account}`. The next retry can take a few minutes."}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: "{size.more}"}}}
-    text: More pods are asked for now, and all of them are refused.
+    text: More replicas won't help, because each Pod is rejected for the same reason. Scale back to {size.all}.
   solution: ["kubectl create serviceaccount {account}"]
+  alternatives:
+  - ["kubectl set serviceaccount deployment {app} default"]
   wrong:
-  - {run: "kubectl scale deployment {app} --replicas={size.more}", hint: More pods}
+  - {run: "kubectl scale deployment {app} --replicas={size.more}", hint: More replicas}
 next: |
-  What was accepted is a wish. Whether it can be fulfilled is seen later, and said where it failed.
+  **Cause:** the Pod template named the ServiceAccount `{account}`, which didn't exist. The API server accepted the Deployment, but
+  admission rejected each Pod.
+
+  **How to find it:** when Pods are missing rather than Pending, look for `FailedCreate` events on the ReplicaSet.
+
+  Read more: [Configure ServiceAccounts for Pods](https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/)

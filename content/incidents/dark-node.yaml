@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: dark-node
-  title: "A node went dark two minutes ago. Its pods are still listed."
+  title: "Only four of our six replicas are ready, but kubectl lists all six Pods as Running."
   minutes: 4
   concepts: [Node, kubelet]
 opens: 2m
@@ -58,22 +58,37 @@ manifests: |
         - name: busybox
           image: busybox:1.36
           command: [sh, -c, "while true; do wget -q -O /dev/null http://{app}/; sleep 1; done"]
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {replicas: 6, readyReplicas: 4}}
+- script: test "$(kubectl get pods -l app={app} | grep -c Running)" -eq 6
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    A third of the requests to **{app}** find nobody. Find the node, and bring it back.
+    The Deployment is `{app}`. Find out what its two unready Pods have in common, and restore the cluster's full capacity.
   checks:
-  - expect: {apiVersion: v1, kind: Node, metadata: {name: "{node}"}, status: {conditions: [{type: Ready, status: "True"}]}}
+  - expect: {apiVersion: v1, kind: Node, status: {conditions: [{type: Ready, status: "True"}]}}
+    atLeast: 3
     hold: 2s
-    text: All nodes are ready
-    why: One does not answer.
+    text: The cluster is back at full capacity
+    why: Some capacity is still unavailable.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 6}}
+    text: Six {app} Pods are ready
+    why: "Ready: {readyReplicas} of 6."
   hints:
-  - {after: 60s, text: "`kubectl get nodes`{run} says which one has fallen silent, and no more is known of it. Its pods stay where they are for five minutes, as it might come back."}
-  - {after: 150s, text: "Its machine has no power: `Switch on {node}`{do}"}
+  - {after: 60s, text: "Which component reports a Pod's status? What would you see if it stopped reporting?"}
+  - {after: 120s, text: "Compare `kubectl get pods -A -o wide`{run} with `kubectl get nodes`{run}."}
+  - {after: 180s, text: "`{node}` is NotReady because it has lost power: `Switch on {node}`{do}"}
   - when: {expect: {apiVersion: v1, kind: Node, metadata: {name: "{node}"}}, atLeast: 0, atMost: 0}
-    text: Now the cluster has forgotten the node. The machine is still dark.
+    text: Deleting the Node object gets its Pods replaced sooner, but the machine is still off.
   solution: [{mend: {node: "{node}"}}]
   wrong:
-  - {run: "kubectl delete node {node} --wait=false", hint: Now the cluster}
+  - {run: "kubectl delete node {node} --wait=false", hint: Deleting the Node}
 next: |
-  Pods tolerate a silent node for 300 seconds. `tolerationSeconds` in the pod makes that shorter.
+  **Cause:** `{node}` lost power. Its Pods were marked not ready and stopped getting Service traffic, but they still showed Running, the
+  last status that the kubelet reported. By default, they're evicted 300 seconds after the node becomes unreachable.
+
+  **How to find it:** run `kubectl get nodes`, then `kubectl get pods -A -o wide` to see what else is affected. This cluster started with
+  both CoreDNS Pods on `node-2`, so losing that node also breaks DNS.
+
+  Read more: [Taints and tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)

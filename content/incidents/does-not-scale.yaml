@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: does-not-scale
-  title: "The shop is slow, and the autoscaler does nothing."
+  title: "The autoscaler shows CPU usage as unknown, and never adds a Pod."
   minutes: 4
   concepts: [HorizontalPodAutoscaler, requests]
 opens: 60s
@@ -53,22 +53,37 @@ manifests: |
       resource:
         name: cpu
         target: {type: Utilization, averageUtilization: 60}
+symptom:
+- script: kubectl get hpa {app} | grep -q unknown
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 2}}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The autoscaler **{app}** is to keep the pods of the same name at 60 % of their processor. Find out what holds it back.
+    The HorizontalPodAutoscaler (HPA) `{app}` should keep the Pods of the Deployment `{app}` at 60% CPU utilization. Get it working.
   checks:
   - expect: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: "{app}"}, status: {conditions: [{type: ScalingActive, status: "True"}]}}
     hold: 5s
-    text: The autoscaler knows how busy the pods are
-    why: It does not.
+    text: The HPA can calculate a replica count
+    why: Its ScalingActive condition isn't True.
   hints:
-  - {after: 60s, text: "It says so itself: `kubectl describe hpa {app}`{run}"}
-  - {after: 150s, text: "{spot.cause}"}
-  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 4}}}
-    text: Four pods help today. The autoscaler is as blind as before.
+  - {after: 60s, text: "Which workload is the HPA measuring? And 60% of what?"}
+  - {after: 120s, text: "Read the conditions and events in `kubectl describe hpa {app}`{run}."}
+  - {after: 180s, text: "Check two fields. The HPA's `scaleTargetRef.name` must be `{app}` (`kubectl edit hpa {app}`{run}), and the container needs `resources.requests.cpu` (`kubectl set resources --help`{run})."}
+  - when: {ran: kubectl scale}
+    text: Scaling by hand adds capacity for now, but doesn't fix the HPA.
   solution: ["{spot.repair}"]
+  alternatives:
+  - - kubectl set resources deployment {app} --requests=cpu=200m
+    - kubectl delete hpa {app}
+    - kubectl autoscale deployment {app} --min=2 --max=8 --cpu=60%
   wrong:
-  - {run: "kubectl scale deployment {app} --replicas=4", hint: Four pods}
+  - {run: "kubectl scale deployment {app} --replicas=4", hint: Scaling by hand}
 next: |
-  An autoscaler needs three things: figures, requests to compare them with, and some minutes before it scales down.
+  **Cause:** the HPA couldn't calculate utilization, which is CPU usage divided by the CPU request. It needs a `scaleTargetRef` that exists
+  and a CPU request on each container, and one of those was missing.
+
+  **How to find it:** in `kubectl describe hpa`, `FailedGetScale` points to the target, and `FailedGetResourceMetric` to requests or
+  metrics.
+
+  Read more: [Horizontal Pod autoscaling](https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/)

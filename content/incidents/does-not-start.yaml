@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: does-not-start
-  title: "The new pod does not start. I have waited for ten minutes."
+  title: "My new Pod does not start, no matter how long I wait."
   minutes: 3
   concepts: [images, Pod]
 opens: 40s
@@ -25,23 +25,36 @@ manifests: |
     containers:
     - name: {app}
       image: {image.wrong}
+symptom:
+- expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {phase: Pending}}
+- script: kubectl get pod {app} | grep -qE 'ErrImagePull|ImagePullBackOff'
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The pod is called **{app}**. Find out what it waits for, and put that right.
+    Find out what the Pod `{app}` is waiting for, and fix it without deleting the Pod.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {containerStatuses: [{ready: true}]}}
     hold: 2s
-    text: "{app} runs"
-    why: It does not run.
+    text: "{app} is running"
+    why: Its container hasn't started.
   hints:
-  - {after: 60s, text: "ImagePullBackOff passes by itself if the registry was busy. What did it answer? `kubectl describe pod {app}`{run}"}
-  - {after: 150s, text: "There is no image {image.wrong}. Read it letter by letter, and the number behind it, too. `kubectl set image pod/{app} {app}=NAME` names another one."}
+  - {after: 60s, text: "What does the kubelet have to download before it can start a container? Did that work?"}
+  - {after: 120s, text: "The registry's error is in the events: `kubectl describe pod {app}`{run}"}
+  - {after: 180s, text: "The `image` is `{image.wrong}`. Check the name and the tag for typos, then run `kubectl set image pod/{app} {app}=IMAGE`."}
   failed:
     when: {expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}}, atLeast: 0, atMost: 0}
-    text: The pod is gone. It had no owner, so nobody makes it anew.
+    text: The Pod is gone. No controller manages it, so it won't be recreated.
   solution: ["kubectl set image pod/{app} {app}={image.right}"]
+  alternatives:
+  - ["kubectl get pod {app} -o yaml | sed 's/{image.wrong}/{image.right}/' | kubectl apply -f -"]
   wrong:
   - {run: "kubectl delete pod {app} --wait=false --grace-period=1", failed: true}
 next: |
-  A wrong name, a missing tag and a missing password look alike until one reads the event.
+  **Cause:** `{image.wrong}` was a typo for `{image.right}`. The pull failed with ErrImagePull, and the Pod showed ImagePullBackOff between
+  retries.
+
+  **How to find it:** a wrong name, a missing tag and missing credentials all have the same status. Read the registry's error in the Pod's
+  events.
+
+  Read more: [Images](https://kubernetes.io/docs/concepts/containers/images/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: error-page
-  title: "shop.example shows an error page, though all pods of the shop are fine."
+  title: "shop.example shows an error page, even though all its Pods are ready."
   minutes: 4
   concepts: [Ingress]
 opens: 40s
@@ -70,21 +70,36 @@ manifests: |
         - path: /
           pathType: Prefix
           backend: {service: {name: {spot.service}, port: {number: {spot.port}}}}
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 2}}
+- script: |
+    curl -s -H 'Host: shop.example' http://ingress-nginx-controller.ingress-nginx/ | grep -qE '404|503'
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The Ingress is called **{app}**. Find out why it does not lead to the shop, and put that right.
+    The Ingress `{app}` should route `shop.example` to the `{app}` Pods. Find out why it doesn't, and fix it.
   checks:
   - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example, times: 3}
-    text: shop.example answers through the ingress controller
-    why: "{good} of {times} requests were answered."
+    text: shop.example responds through the Ingress controller
+    why: "{good} of {times} requests succeeded."
   hints:
-  - {after: 60s, text: "{spot.look}"}
-  - {after: 150s, text: "{spot.cause}"}
+  - {after: 60s, text: "An Ingress refers to an IngressClass, a Service and a Service port. Do all three exist?"}
+  - {after: 120s, text: "Compare `kubectl describe ingress {app}`{run} with `kubectl get ingressclasses,services`{run}."}
+  - {after: 180s, text: "The Ingress has `ingressClassName: {spot.class}` and the backend `{spot.service}:{spot.port}`. It needs `nginx` and `{app}:80`: `kubectl edit ingress {app}`{run}"}
   - when: {history: {event: Added, kind: Pod, selector: "app={app}"}}
-    text: The pods were fine. The request does not even come to them.
+    text: The Pods were healthy. Requests fail before they reach one.
   solution: ["{spot.repair}"]
+  alternatives:
+  - - kubectl delete ingress {app}
+    - kubectl create ingress {app} --class=nginx --rule='shop.example/*={app}:80'
   wrong:
-  - {run: "kubectl rollout restart deployment {app}", hint: The pods were fine}
+  - {run: "kubectl rollout restart deployment {app}", hint: The Pods were healthy}
 next: |
-  A request needs a controller that serves the class, a rule for its address, and a Service with ready pods behind that.
+  **Cause:** the Ingress referred to something that didn't exist. It had the class `{spot.class}` and the backend
+  `{spot.service}:{spot.port}`, and needed `nginx` and `{app}:80`. The API server doesn't check these references.
+
+  **How to find it:** with this controller, 404 means that no rule matched, so check the class, host and path. 503 means that the backend
+  has no endpoints, so check the Service name and port.
+
+  Read more: [Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/)

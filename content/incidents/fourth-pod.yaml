@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: fourth-pod
-  title: "I asked for four pods in shop-dev. Three run, and the Deployment does not say why."
+  title: "I scaled to four replicas in shop-dev. Three Pods are running, and the fourth never appears."
   minutes: 5
   concepts: [ResourceQuota, ReplicaSet]
 opens: 40s
@@ -169,24 +169,37 @@ manifests: |
         containers:
         - name: nginx
           image: nginx:1.27
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}", namespace: shop-dev}, spec: {replicas: 4}, status: {replicas: 3, readyReplicas: 3}}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The Deployment is called **{app}**. Let its fourth pod in. **db** belongs to somebody else: leave it alone.
+    Get the fourth Pod of the Deployment `{app}` running. You administer the namespace `shop-dev`, but `db` belongs to another team, so leave it alone.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}", namespace: shop-dev}, status: {readyReplicas: 4}}
-    text: "Four pods of {app} are ready"
-    why: "{readyReplicas} are."
+    text: "Four {app} Pods are ready"
+    why: "Ready: {readyReplicas} of 4."
   - expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop-dev}, status: {readyReplicas: 1}}
     keep: true
-    text: db runs
+    text: db is still running
+    why: The db Pod isn't ready.
   hints:
-  - {after: 60s, text: "A Deployment asks, its ReplicaSet makes the pods, and that was refused: `kubectl describe replicaset -n shop-dev`{run}"}
-  - {after: 150s, text: "The namespace is full. {room.full}: `kubectl describe quota -n shop-dev`{run}. Make more room in the quota, with `kubectl edit quota room -n shop-dev` or `kubectl patch`."}
+  - {after: 60s, text: "The fourth Pod isn't Pending: it was never created. What can limit the Pods in one namespace?"}
+  - {after: 120s, text: "Read the events in `kubectl describe replicaset -n shop-dev`{run}, then compare Used and Hard in `kubectl describe quota -n shop-dev`{run}."}
+  - {after: 180s, text: "One value in the ResourceQuota's `spec.hard` is used up. Raise it: `kubectl edit quota room -n shop-dev`{run}. The next retry can take a few minutes."}
   - when: {expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop-dev}, spec: {replicas: 0}}}
-    text: There is room now, at the cost of somebody's database.
+    text: That frees some quota, but it stops the other team's database. Scale `db` back to 1.
   solution: ["kubectl patch resourcequota room -n shop-dev -p '{\"spec\":{\"hard\":{room.more}}}'"]
+  alternatives:
+  - - kubectl delete quota room -n shop-dev
+    - kubectl create quota larger -n shop-dev --hard=pods=10,requests.cpu=8,requests.memory=8G
   wrong:
-  - {run: kubectl scale statefulset db -n shop-dev --replicas=0, hint: There is room now}
+  - {run: kubectl scale statefulset db -n shop-dev --replicas=0, hint: That frees some quota}
 next: |
-  An error is told where it happened. Follow the owners down: Deployment, ReplicaSet, pod.
+  **Cause:** a fourth `{app}` Pod would have exceeded the namespace's ResourceQuota, so the API server rejected it. Scaling succeeded
+  because the quota is checked when each Pod is created.
+
+  **How to find it:** go from the Deployment to its ReplicaSet. The `FailedCreate` event says "exceeded quota" and names the resource.
+
+  Read more: [Resource quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)

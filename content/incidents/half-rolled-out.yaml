@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: half-rolled-out
-  title: "The new version has been rolling out for an hour. What now?"
+  title: "The rollout is stuck. Old Pods are still running, and the new ones never become ready."
   minutes: 4
   concepts: [Deployment, rollout]
 opens: 60s
@@ -38,22 +38,37 @@ manifests: |
         containers:
         - name: nginx
           image: nginx:1.26
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {updatedReplicas: 2, unavailableReplicas: 2}}
+- {expect: {apiVersion: v1, kind: Pod, status: {phase: Pending}}, atLeast: 2}
+- {expect: {apiVersion: v1, kind: Pod, status: {phase: Running}}, atLeast: 3}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The shop still answers: old pods of **{app}** are there. Bring the Deployment to rest, with {size} pods of one version.
+    Find out why the rollout of `{app}` has stalled. Get the Deployment to {size} ready Pods, all of the same revision.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {updatedReplicas: "{size}", readyReplicas: "{size}", replicas: "{size}"}}
     hold: 2s
-    text: "{size} pods of one version are ready"
-    why: "{updatedReplicas} have the wanted version, {readyReplicas} are ready."
+    text: "{size} Pods of one revision are ready"
+    why: "Up to date: {updatedReplicas}. Ready: {readyReplicas}."
   hints:
-  - {after: 60s, text: "Which pods do not start, and why? `kubectl get pods`{run}, `kubectl describe pods`{run}"}
-  - {after: 150s, text: "{spot.cause} Go back to the version before with `kubectl rollout undo deployment {app}`, or ask for something that exists."}
-  - when: {history: {event: Deleted, kind: Pod, selector: "app={app}", atLeast: "{size}"}}
-    text: Among these pods were those that answered. Deleting changes nothing of what the Deployment asks for.
+  - {after: 60s, text: "A rolling update waits for its new Pods. What are they waiting for, and what changed in this revision?"}
+  - {after: 120s, text: "Find a new Pod with `kubectl get pods`{run}, then read its events with `kubectl describe pod NAME`."}
+  - {after: 180s, text: "Check `image` and `resources.requests` in the Pod template. Correct the wrong one, or roll back with `kubectl rollout undo deployment {app}`."}
+  - when: {ran: kubectl delete pod}
+    text: Deleted Pods are recreated from the same templates. Deleting the old ones also removes the only Pods that work.
   solution: ["kubectl rollout undo deployment {app}"]
+  alternatives:
+  - - kubectl set image deployment/{app} nginx=nginx:1.28
+    - kubectl set resources deployment/{app} --requests=memory=64Mi
   wrong:
-  - {run: "kubectl delete pod -l app={app} --wait=false", hint: Among these pods}
+  - {run: "kubectl delete pod -l app={app} --wait=false", hint: Deleted Pods are recreated}
 next: |
-  A rollout stops by itself where new pods do not become ready. It never takes the last old ones away.
+  **Cause:** the last change, `{spot.run}`, produced Pods that couldn't start. Kubernetes doesn't roll back automatically.
+  `maxUnavailable: 1` kept all but one of the old Pods running. With the `Recreate` strategy, or a `maxUnavailable` of 100%, none would have
+  been left.
+
+  **How to find it:** read the events of a new Pod, and compare revisions with `kubectl rollout history --revision`.
+
+  Read more: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: killed-again
-  title: "The training is killed every few seconds, and the node has six gigabytes free."
+  title: "Our training container keeps getting killed, even though its node has plenty of free memory."
   minutes: 6
   concepts: [limits, Pod]
 opens: 40s
@@ -42,24 +42,35 @@ manifests: |
       image: nginx:1.27
       resources:
         requests: {cpu: 100m, memory: 64Mi}
+symptom:
+- expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {containerStatuses: [{lastState: {terminated: {reason: OOMKilled}}}]}}
+- {expect: {apiVersion: v1, kind: Node, status: {conditions: [{type: MemoryPressure, status: "False"}]}}, atLeast: 3}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The pod is called **{app}**. Give it what it needs, without starting it anew.
+    Find out why the container in the Pod `{app}` is killed, and give it what it needs without deleting the Pod.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {containerStatuses: [{ready: true}]}}
     hold: 20s
-    text: "{app} runs and is not killed"
-    why: It does not run.
+    text: "{app} keeps running"
+    why: Its container isn't running.
   hints:
-  - {after: 60s, text: "Who killed it, and why? `kubectl describe pod {app}`{run}"}
-  - {after: 150s, text: "It may take {memory.limit} and wants {memory.wants}. A limit counts for the container, however much the node has left. `kubectl patch pod {app} --subresource=resize` changes it in place."}
+  - {after: 60s, text: "Apart from the node's capacity, what restricts how much memory a container can use?"}
+  - {after: 120s, text: "Compare Last State, Limits and Args in `kubectl describe pod {app}`{run}."}
+  - {after: 180s, text: "The process allocates {memory.wants}, but `resources.limits.memory` is {memory.limit}. Resize the Pod in place: `kubectl patch pod {app} --subresource=resize -p '{\"spec\":{\"containers\":[{\"name\":\"{app}\",\"resources\":{\"limits\":{\"memory\":\"SIZE\"}}}]}}'`"}
   failed:
     when: {expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}}, atLeast: 0, atMost: 0}
-    text: The pod is gone, and nobody makes it anew.
+    text: The Pod is gone. No controller manages it, so it won't be recreated.
   solution:
   - "kubectl patch pod {app} --subresource=resize -p '{\"spec\":{\"containers\":[{\"name\":\"{app}\",\"resources\":{\"limits\":{\"memory\":\"{memory.enough}\"}}}]}}'"
   wrong:
   - {run: "kubectl delete pod {app} --wait=false", failed: true}
 next: |
-  Requests reserve room on a node; limits end those who take more. OOMKilled says nothing about the node.
+  **Cause:** the container needed more than its memory limit of {memory.limit}, so the kernel killed it. The limit applies however much
+  memory the node has free. A CPU limit is different: it throttles a container and doesn't kill it.
+
+  **How to find it:** Last State in `kubectl describe pod` shows OOMKilled and exit code 137. A container can also be OOMKilled when the
+  node runs out of memory, so check both.
+
+  Read more: [Resource management for Pods and containers](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)

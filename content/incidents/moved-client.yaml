@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: moved-client
-  title: "We moved the client to a namespace of its own. Since then it finds nobody."
+  title: "We moved the client to its own namespace, and now it fails with \"bad address\"."
   minutes: 5
   concepts: [DNS, Namespace]
 opens: 70s
@@ -47,23 +47,32 @@ manifests: |
     selector: {app: {app}}
     ports:
     - port: 80
+symptom:
+- script: (kubectl logs client -n {space}; kubectl logs client -n {space} --previous) 2>&1 | grep -q 'bad address'
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The client lives in **{space}** and asks for `http://{app}/`, which cannot be changed. Let the name lead to the Service
-    **{app}** in default.
+    The Pod `client` in the namespace `{space}` calls `http://{app}/`, and you can't change that URL.
+    Make it reach the Service `{app}` in the namespace `default`.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: client, namespace: "{space}"}, status: {containerStatuses: [{ready: true}]}}
     hold: 10s
-    text: "The client finds {app} and stays up"
-    why: It does not run.
+    text: "The client reaches {app} and keeps running"
+    why: The client isn't running. After a fix, its next restart can take a few minutes.
   hints:
-  - {after: 60s, text: "What did it say last? `kubectl logs client -n {space} --previous`{run}. A short name is looked for in the asking pod's own namespace."}
-  - {after: 150s, text: "A Service of type ExternalName is another name for something: `kubectl create service externalname --help`{run}. The full name of the other one is {app}.default.svc.cluster.local."}
+  - {after: 60s, text: "In which namespace does DNS look up a short name such as `{app}`?"}
+  - {after: 120s, text: "Read `kubectl logs client -n {space} --previous`{run}, then see where the Service is with `kubectl get services -A`{run}."}
+  - {after: 180s, text: "Create a Service `{app}` of type ExternalName in `{space}`, with `externalName: {app}.default.svc.cluster.local`: `kubectl create service externalname --help`{run}"}
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: "{app}", namespace: "{space}"}, spec: {type: ClusterIP}}}
-    text: "The name leads somewhere now, but a Service finds pods of its own namespace only, and there are none of {app}."
+    text: "The name resolves now, but a selector matches Pods only in the Service's own namespace."
   solution: ["kubectl create service externalname {app} -n {space} --external-name={app}.default.svc.cluster.local"]
   wrong:
-  - {run: "kubectl create service clusterip {app} -n {space} --tcp=80", hint: The name leads}
+  - {run: "kubectl create service clusterip {app} -n {space} --tcp=80", hint: The name resolves}
 next: |
-  `{app}.default` works from everywhere in the cluster, `{app}` only from its own namespace.
+  **Cause:** a short Service name resolves only in the client's own namespace. From `{space}`, the name is `{app}.default` or
+  `{app}.default.svc.cluster.local`. If you can't change the client, an ExternalName Service provides a DNS alias.
+
+  **How to find it:** "bad address" and "no such host" are DNS errors. Compare the namespaces of the client and the Service.
+
+  Read more: [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)

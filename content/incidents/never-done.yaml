@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: never-done
-  title: "The report was ready after five seconds. The Job still runs."
+  title: "The report finished after five seconds, but its Job is still running."
   minutes: 5
   concepts: [Job, sidecar]
 opens: 40s
@@ -27,19 +27,45 @@ manifests: |
           command: [sh, -c, "sleep 5; echo done"]
         - name: {helper}
           image: nginx:1.27
+files:
+  job.yaml: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: {job}
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+          - name: {job}
+            image: busybox:1.36
+            command: [sh, -c, "sleep 5; echo done"]
+          - name: {helper}
+            image: nginx:1.27
+symptom:
+- expect: {apiVersion: batch/v1, kind: Job, metadata: {name: "{job}"}, status: {active: 1}}
+- expect: {apiVersion: v1, kind: Pod, status: {containerStatuses: [{name: "{job}", state: {terminated: {exitCode: 0}}}]}}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    Find out what the Job **{job}** waits for. Make it anew in such a way that it ends, and keep its **{helper}**.
+    Find out what the Job `{job}` is waiting for, and recreate it so that it completes. The report needs the `{helper}` container
+    while it runs. The manifest is in `job.yaml`.
   checks:
   - expect: {apiVersion: batch/v1, kind: Job, metadata: {name: "{job}"}, status: {succeeded: 1}}
-    text: "{job} is done"
-    why: It still runs.
+    text: "The Job {job} is complete"
+    why: None of its Pods has succeeded.
+  - script: kubectl get job {job} -o json | jq -e '.spec.template.spec | (.containers + (.initContainers // [])) | any(.name == "{helper}")'
+    keep: true
+    text: The Job still has its {helper} container
+    why: The Job or the container is missing.
   hints:
-  - {after: 60s, text: "A Job is done when its pod is, and a pod when all its containers are: `kubectl get pods`{run}"}
-  - {after: 150s, text: "The container {helper} never ends. As an init container with `restartPolicy: Always` it is a sidecar: it starts first, and nobody waits for its end. The template of a Job cannot be changed, so delete the old one first."}
+  - {after: 60s, text: "A Job completes when its Pod succeeds. When does a Pod with two containers succeed?"}
+  - {after: 120s, text: "Compare the State of the two containers in `kubectl describe pods`{run}."}
+  - {after: 180s, text: "Make `{helper}` a sidecar: in `nano job.yaml`{run}, move it to `initContainers` and give it `restartPolicy: Always`. A Job's template is immutable, so delete the Job before you apply the file."}
   - when: {history: {event: Deleted, kind: Pod, selector: "job-name={job}"}}
-    text: Its next pod has the same two containers, unless the Job is another one.
+    text: A new Pod behaves the same way unless you recreate the Job with a different template.
   solution:
   - kubectl delete job {job}
   - apply: |
@@ -55,6 +81,11 @@ steps:
             containers:
             - {name: {job}, image: "busybox:1.36", command: [sh, -c, "sleep 5; echo done"]}
   wrong:
-  - {run: "kubectl delete pod -l job-name={job} --wait=false", hint: Its next pod}
+  - {run: "kubectl delete pod -l job-name={job} --wait=false", hint: A new Pod behaves}
 next: |
-  Ordinary init containers run one after the other, before all else. Only those that always restart run beside the others.
+  **Cause:** a Pod succeeds only when all its regular containers have exited, and `{helper}` never exits. A sidecar is an init container
+  with `restartPolicy: Always`. It starts first, and the kubelet stops it when the regular containers are done.
+
+  **How to find it:** the Job's Pod shows 1/2 under READY, with one container Completed and the other Running.
+
+  Read more: [Sidecar containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)

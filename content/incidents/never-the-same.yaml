@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: never-the-same
-  title: "The new site does not answer. Last time it was something else."
+  title: "We just deployed a new site, and it doesn't respond."
   minutes: 5
   concepts: [Service, Deployment]
 opens: 40s
@@ -37,20 +37,36 @@ manifests: |
     selector: {app: {app}, tier: {spot.tier}}
     ports:
     - {port: 80, targetPort: {spot.port}}
+symptom:
+- expect: {apiVersion: v1, kind: Service, metadata: {name: "{app}"}}
+- script: |
+    kubectl run probe --image=busybox:1.36 --restart=Never --rm -i -- wget -q -T 2 -O /dev/null http://{app}/ 2>&1 | grep -qi refused
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The site is at `http://{app}/`. Find out why it does not answer, and repair it.
+    The site is at `http://{app}/`. Find out why it doesn't respond, and fix it.
 
-    Another number behind the name in the address, such as `never-the-same~7`, breaks something else.
+    This incident has several possible causes. For another one, add a number to its name in the page's URL, as in `never-the-same~7`.
   checks:
   - request: {get: "http://{app}/", times: 6, distinctPods: 2}
-    text: The site answers, from more than one pod
-    why: "{good} of {times} requests were answered."
+    text: The site responds from more than one Pod
+    why: "{good} of {times} requests succeeded."
   hints:
-  - {after: 60s, text: "Follow a request: the name leads to a Service, the Service to pods, a pod to its program. `{spot.look}`{run} shows where the way ends."}
-  - {after: 150s, text: "Compare `kubectl get deployment,service,pods -o wide --show-labels`{run} word by word: labels, ports, image."}
+  - {after: 60s, text: "Are the Pods ready? Does the Service have endpoints? Do they have the right port?"}
+  - {after: 120s, text: "Start with `{spot.look}`{run}."}
+  - {after: 180s, text: "Check three fields in `kubectl get deployment,service {app} -o yaml`{run}: `image` must be `nginx:1.27`, the Service's `selector` must match the Pod labels, and `targetPort` must be 80."}
   solution:
   - kubectl set image deployment/{app} site=nginx:1.27
   - "kubectl patch service {app} -p '{\"spec\":{\"selector\":{\"tier\":\"front\"},\"ports\":[{\"port\":80,\"targetPort\":80}]}}'"
-next: A request is only as good as the last link of its way. Whoever knows the way finds the gap.
+  alternatives:
+  - - kubectl set image deployment/{app} site=nginx:1.27
+    - kubectl delete service {app}
+    - kubectl expose deployment {app} --port=80
+next: |
+  **Cause:** one of three values was wrong. The site had the image `{spot.image}`, the selector `tier={spot.tier}` and `targetPort`
+  {spot.port}. It needed `nginx:1.27`, `tier=front` and 80.
+
+  **How to find it:** check in the same order each time: Pod status, then the Service's endpoints, then its `targetPort`.
+
+  Read more: [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)

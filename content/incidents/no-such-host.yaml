@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: no-such-host
-  title: "We allowed the client to talk to one Service. Now it says bad address."
+  title: "We restricted the client to one Service, and now it fails with \"bad address\"."
   minutes: 6
   concepts: [NetworkPolicy, DNS]
 opens: 60s
@@ -62,25 +62,55 @@ manifests: |
     - name: client
       image: busybox:1.36
       command: [sh, -c, "while wget -q -T 5 -O /dev/null http://{app}/; do sleep 1; done; exit 1"]
+symptom:
+- script: (kubectl logs client; kubectl logs client --previous) 2>&1 | grep -q 'bad address'
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The client asks for `http://{app}/`. The policy is called **{policy}**. Keep it, and make it allow what the client needs.
+    The Pod `client` calls `http://{app}/`. Keep the NetworkPolicy `{policy}`, and allow only what the client needs.
   checks:
   - request: {get: "http://{app}/", from: client, times: 2}
-    text: "client reaches http://{app}/"
-    why: "{good} of {times} requests were answered."
-  - expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: "{policy}"}}
+    text: "The client reaches http://{app}/"
+    why: "{good} of {times} requests succeeded."
+  - expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: "{policy}"}, spec: {policyTypes: [Egress]}}
     keep: true
-    text: "The policy {policy} is there"
+    text: "The NetworkPolicy {policy} still restricts egress"
+    why: The policy is missing or no longer covers egress.
+  - expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {egress: [{to: null, ports: null}]}}
+    atLeast: 0
+    atMost: 0
+    keep: true
+    text: No rule allows all egress
+    why: An empty egress rule allows every destination and port.
   hints:
-  - {after: 60s, text: "Before the client talks to {app}, it talks to somebody else: who tells it the address? `kubectl logs client --previous`{run}"}
-  - {after: 150s, text: "Whoever names one way out closes all others, also that to the cluster's DNS. Add a rule that allows port 53, UDP and TCP: `kubectl edit networkpolicy {policy}`{run}"}
+  - {after: 60s, text: "Before the client can connect to `{app}`, it needs an IP address. Where does it get one?"}
+  - {after: 120s, text: "Read `kubectl logs client --previous`{run}, then see what's allowed in `kubectl describe networkpolicy {policy}`{run}."}
+  - {after: 180s, text: "The policy blocks DNS. Add an `egress` rule for port 53, both UDP and TCP: `kubectl edit networkpolicy {policy}`{run}"}
   - when: {expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: "{policy}"}}, atLeast: 0, atMost: 0}
-    text: "Now the client may talk to everybody. That is not what the policy was for."
+    text: "Without the policy, the client can connect to anything. Recreate it, or start over."
   solution:
   - "kubectl patch networkpolicy {policy} --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/egress/-\",\"value\":{\"ports\":[{\"port\":53,\"protocol\":\"UDP\"},{\"port\":53,\"protocol\":\"TCP\"}]}}]'"
+  alternatives:
+  - - apply: |
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: allow-dns}
+        spec:
+          podSelector:
+            matchLabels: {app: client}
+          policyTypes: [Egress]
+          egress:
+          - to:
+            - namespaceSelector:
+                matchLabels: {kubernetes.io/metadata.name: kube-system}
+            ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
   wrong:
-  - {run: "kubectl delete networkpolicy {policy}", hint: Now the client may}
+  - {run: "kubectl delete networkpolicy {policy}", hint: Without the policy}
 next: |
-  Without a policy everything is allowed. The first policy for a direction forbids all that it does not name.
+  **Cause:** the policy allowed egress to the `{app}` Pods but not to DNS. Once an egress policy selects a Pod, that Pod can open only the
+  connections that some policy allows. Policies are additive, and Pods that no policy selects are unaffected.
+
+  **How to find it:** if names stop resolving after a policy change, check that egress to port 53 is allowed.
+
+  Read more: [Network policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/)

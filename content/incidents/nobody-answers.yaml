@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: nobody-answers
-  title: "All pods of the shop are green, and nobody can open it."
+  title: "The site's Pods are all ready, but nobody can open it."
   minutes: 4
   concepts: [Service, labels]
 opens: 30s
@@ -41,20 +41,33 @@ manifests: |
     selector: {spot.selector}
     ports:
     - port: 80
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 3}}
+- script: "! curl -sf -m 3 http://{app}/"
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The shop is at `http://{app}/`. Find out why it does not answer, and repair it.
+    The site is at `http://{app}/`. Find out why it doesn't respond, and fix it.
   checks:
   - request: {get: "http://{app}/", times: 6, distinctPods: 2}
-    text: The shop answers, from more than one pod
-    why: "{good} of {times} requests were answered."
+    text: The site responds from more than one Pod
+    why: "{good} of {times} requests succeeded."
   hints:
-  - {after: 60s, text: "A Service finds its pods by their labels. Which pods does it have? `kubectl get endpointslices`{run}"}
-  - {after: 150s, text: "`kubectl get pods --show-labels`{run} shows what the pods say, `kubectl describe service {app}`{run} what the Service looks for. A pod needs all of it."}
+  - {after: 60s, text: "How does a Service choose its Pods? Has this one found any?"}
+  - {after: 120s, text: "Check `kubectl get endpointslices`{run}, then compare `kubectl describe service {app}`{run} with `kubectl get pods --show-labels`{run}."}
+  - {after: 180s, text: "A Pod must have every label in the Service's `selector`. Change the selector to just `app: {app}`: `kubectl edit service {app}`{run}"}
   - when: {history: {event: Added, kind: Pod, selector: "app={app}"}}
-    text: New pods say the same as the old ones. The Service still looks for somebody else.
+    text: New Pods get their labels from the Pod template. Do those labels match the Service's selector?
   solution: ["kubectl patch service {app} -p '{\"spec\":{\"selector\":{spot.right}}}'"]
+  alternatives:
+  - ["kubectl set selector service {app} app={app}"]
   wrong:
-  - {run: "kubectl rollout restart deployment {app}", hint: New pods}
-next: A Service exists as soon as it is written; it answers when its selector fits pods that are ready.
+  - {run: "kubectl rollout restart deployment {app}", hint: New Pods}
+next: |
+  **Cause:** the Service's selector, `{spot.selector}`, didn't match the Pods' labels, so the Service had no endpoints. The API server
+  accepts a selector that matches nothing.
+
+  **How to find it:** check the Service's EndpointSlice. If it's empty, try the selector with `kubectl get pods -l`.
+
+  Read more: [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)

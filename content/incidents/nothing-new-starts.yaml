@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: nothing-new-starts
-  title: "The shop runs, but since this morning nothing new starts."
+  title: "The site is still up, but no new Pod starts when we scale it."
   minutes: 4
   concepts: [scheduler, control plane]
 opens: 40s
@@ -86,21 +86,33 @@ manifests: |
         - name: busybox
           image: busybox:1.36
           command: [sh, -c, "while true; do wget -q -O /dev/null http://{app}/; sleep 1; done"]
+symptom:
+- part: {name: "{spot.part}", is: stopped}
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 4}, status: {readyReplicas: 3}}
+- request: {get: "http://{app}/", times: 3}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    Four pods of **{app}** are wanted, and only three run. Find out why, and put that right.
+    The Deployment `{app}` should have four replicas, but only three are running. Find out why, and fix it.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 4}}
-    text: "Four pods of {app} are ready"
-    why: "{readyReplicas} are."
+    text: "Four {app} Pods are ready"
+    why: "Ready: {readyReplicas} of 4."
   hints:
-  - {after: 60s, text: "{spot.look}"}
-  - {after: 150s, text: "{spot.cause} Select it on the stage, or `Plug in {spot.part}`{do}"}
+  - {after: 60s, text: "One component creates a Pod, another assigns it to a node, and a third starts it. How far did the fourth Pod get?"}
+  - {after: 120s, text: "Run `kubectl get deployments,replicasets,pods -o wide`{run}. A ReplicaSet that wasn't scaled points to the controller manager. A Pending Pod with no events points to the scheduler."}
+  - {after: 180s, text: "`{spot.part}` isn't running. Select it in the diagram, or `Plug in {spot.part}`{do}"}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 3}}}
-    text: Now nobody asks for the fourth pod. The next one that is needed will wait again.
+    text: Scaling back only hides the problem. The next new Pod won't start either.
   solution: [{mend: {component: "{spot.part}"}}]
   wrong:
-  - {run: "kubectl scale deployment {app} --replicas=3", hint: Now nobody asks}
+  - {run: "kubectl scale deployment {app} --replicas=3", hint: Scaling back}
 next: |
-  Each part of the control plane does one thing. What runs goes on without it; what is new waits.
+  **Cause:** `{spot.part}` was down. Running Pods kept serving traffic, but a new Pod needs the controller manager to create it and the
+  scheduler to assign it to a node.
+
+  **How to find it:** follow the change from Deployment to ReplicaSet to Pod to node. The first step that's missing tells you which
+  component to check.
+
+  Read more: [Kubernetes components](https://kubernetes.io/docs/concepts/overview/components/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: old-greeting
-  title: "I changed the greeting in the ConfigMap. The shop still has the old one."
+  title: "I changed the greeting in the ConfigMap, but the application still has the old one."
   minutes: 4
   concepts: [ConfigMap, Deployment]
 opens: 2m
@@ -57,26 +57,38 @@ manifests: |
               configMapKeyRef: {name: {app}, key: greeting}
           volumeMounts:
           - {name: settings, mountPath: /etc/{app}}
+symptom:
+- expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: "{app}"}, data: {greeting: Good evening}}
+- script: kubectl exec deploy/{app} -- env | grep -q 'GREETING=Good day'
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The pods of **{app}** read the greeting as a variable. Bring all {size} up to date, without an interruption.
+    The `{app}` Pods get their greeting from the ConfigMap `{app}`. Make all {size} of them use the new value, preferably without downtime.
   checks:
   - history: {event: Deleted, kind: Pod, selector: "app={app}", atLeast: "{size}"}
-    text: No pod with the old greeting is left
-    why: "{count} of {atLeast} were replaced."
+    text: No Pod has the old greeting
+    why: "Updated: {count} of {atLeast}."
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: "{size}"}}
     hold: 2s
     keep: true
-    text: "{size} pods are ready"
-    why: "{readyReplicas} are."
+    text: "{size} Pods are ready"
+    why: "Ready: {readyReplicas} of {size}."
   hints:
-  - {after: 60s, text: "The file in the pods is new, the variable is not: `kubectl exec deploy/{app} -- env`{run}"}
-  - {after: 150s, text: "A variable is read when a container starts. `kubectl rollout restart deployment {app}` replaces all pods, one after the other."}
+  - {after: 60s, text: "A container can get a ConfigMap key as a file or as an environment variable. Which of those can change while it runs?"}
+  - {after: 120s, text: "Compare `kubectl exec deploy/{app} -- env`{run} with `kubectl exec deploy/{app} -- cat /etc/{app}/greeting`{run}."}
+  - {after: 180s, text: "`GREETING` is set under `env`, once, when the container starts. Replace the Pods gradually with `kubectl rollout restart deployment {app}`."}
   - when: {history: {event: Modified, kind: ConfigMap, name: "{app}"}}
-    text: However often it is changed, pods that run do not read their variables again.
+    text: Editing the ConfigMap again won't change the environment of a running container.
   solution: ["kubectl rollout restart deployment {app}"]
+  alternatives:
+  - ["kubectl set env deployment/{app} CONFIG_VERSION=2"]
   wrong:
-  - {run: "kubectl patch configmap {app} -p '{\"data\":{\"greeting\":\"Good night\"}}'", hint: However often}
+  - {run: "kubectl patch configmap {app} -p '{\"data\":{\"greeting\":\"Good night\"}}'", hint: Editing the ConfigMap}
 next: |
-  Many teams write a hash of the ConfigMap into the pod template, so that a change of one restarts the other.
+  **Cause:** environment variables are set when a container starts, and editing a ConfigMap doesn't trigger a rollout. Many teams put a hash
+  of the ConfigMap in the Pod template, so that each change does.
+
+  **How to find it:** compare the ConfigMap with the output of `env` in a running container.
+
+  Read more: [ConfigMaps](https://kubernetes.io/docs/concepts/configuration/configmap/)

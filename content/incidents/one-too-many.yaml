@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: one-too-many
-  title: "We pay for four pods, and five run. The fifth cannot be scaled away."
+  title: "The Deployment has four replicas, but five of its Pods seem to be running."
   minutes: 4
   concepts: [labels, Deployment]
 opens: 40s
@@ -65,29 +65,40 @@ manifests: |
         containers:
         - name: redis
           image: redis:7
+symptom:
+- expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {replicas: 4}}
+- {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {tier: front}}, status: {phase: Running}}, atLeast: 5, atMost: 5}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The Deployment **{app}** wants four, but five pods say **tier=front**. Make it four again, without a moment in which
-    fewer answer.
+    The Deployment `{app}` has four replicas, but five Pods have the label `tier=front`. Get back to four without scaling the Deployment down.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {tier: front}}}
     atLeast: 4
     atMost: 4
     hold: 3s
-    text: Four pods say tier=front
-    why: There are {count}.
+    text: Four Pods have the label tier=front
+    why: "Found: {count}."
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 4}}
     keep: true
-    text: "Four pods of the Deployment {app} are ready"
-    why: "{readyReplicas} are."
+    text: "The Deployment {app} has four ready Pods"
+    why: "Ready: {readyReplicas} of 4."
   hints:
-  - {after: 60s, text: "A Deployment knows its pods by their labels, not by their names: `kubectl get pods --show-labels`{run}"}
-  - {after: 150s, text: "One pod says app={stray}. To {app} it is a stranger, so a new one took its place. Delete it, or give it its label back."}
+  - {after: 60s, text: "All five Pods have similar names. Is that how a ReplicaSet counts its Pods?"}
+  - {after: 120s, text: "Compare `kubectl get pods --show-labels`{run} with the selector in `kubectl get replicasets -o wide`{run}."}
+  - {after: 180s, text: "One Pod has the label `app={stray}`, so the ReplicaSet no longer manages it. Delete that Pod, or change its label back."}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 3}}}
-    text: "Now {app} has three pods, and the stranger still runs."
+    text: "Now `{app}` has only three replicas, and the extra Pod is still running. Scale back to 4."
   solution: ["kubectl delete pod -l app={stray} --wait=false"]
+  alternatives:
+  - ["kubectl label pod -l app={stray} app={app} --overwrite"]
   wrong:
   - {run: "kubectl scale deployment {app} --replicas=3", hint: Now}
 next: |
-  Taking the label off a pod is a good way to look at it in peace: it gets no more requests, and another one works in its place.
+  **Cause:** one Pod was relabeled `app={stray}`, so the ReplicaSet released it and created a replacement. That's a useful way to isolate a
+  Pod for debugging, but you have to delete the Pod afterward.
+
+  **How to find it:** use `kubectl get pods --show-labels`. The unmanaged Pod also has no `ownerReferences`.
+
+  Read more: [ReplicaSet](https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: runs-without-visitors
-  title: "The new pod has been running for an hour, and nobody visits it."
+  title: "The new Pod is Running, but it never becomes ready."
   minutes: 5
   concepts: [Pod, probes]
 opens: 30s
@@ -32,23 +32,32 @@ manifests: |
     volumes:
     - name: {map.name}
       configMap: {name: {map.name}, optional: true}
+symptom:
+- expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {phase: Running, conditions: [{type: Ready, status: "False"}]}}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    The pod is called **{app}**. Find out why it is not ready, and what would make it so.
+    Find out why the Pod `{app}` isn't ready, and fix it without deleting the Pod.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {containerStatuses: [{ready: true}]}}
     hold: 2s
     text: "{app} is ready"
-    why: It runs, but is not ready.
+    why: The Pod is running but not ready.
   hints:
-  - {after: 60s, text: "Two questions are asked of it again and again. Which one does it answer with no? `kubectl describe pod {app}`{run}"}
-  - {after: 150s, text: "The readiness probe looks for the file /etc/{map.name}/{map.key}. It comes from the ConfigMap {map.name}, which does not exist: make it, with a key {map.key}. The pod sees it within a minute or so."}
+  - {after: 60s, text: "This container has two probes. Which one decides whether it's ready, and what does that probe test?"}
+  - {after: 120s, text: "Read Readiness, Volumes and the events in `kubectl describe pod {app}`{run}."}
+  - {after: 180s, text: "The `readinessProbe` reads `/etc/{map.name}/{map.key}`, which comes from a missing ConfigMap. Create the ConfigMap `{map.name}` with the key `{map.key}`. The file appears in about a minute."}
   failed:
     when: {expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}}, atLeast: 0, atMost: 0}
-    text: The pod is gone. It had no owner, so nobody makes it anew.
+    text: The Pod is gone. No controller manages it, so it won't be recreated.
   solution: ["kubectl create configmap {map.name} --from-literal={map.key}=yes"]
   wrong:
   - {run: "kubectl delete pod {app} --wait=false --grace-period=1", failed: true}
 next: |
-  A failed liveness probe starts the container anew. A failed readiness probe only keeps requests away.
+  **Cause:** the readiness probe read a file from the ConfigMap `{map.name}`, which didn't exist. The volume is `optional`, so the container
+  started anyway. A failed readiness probe keeps Service traffic away from a Pod, but doesn't restart the container.
+
+  **How to find it:** for a Running Pod with 0/1 under READY, read the "Readiness probe failed" event.
+
+  Read more: [Liveness, readiness and startup probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)

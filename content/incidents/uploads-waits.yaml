@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: uploads-waits
-  title: "The upload service has been starting for an hour."
+  title: "The Pod of our upload service is stuck in Pending. The other applications started fine."
   minutes: 5
   concepts: [PersistentVolumeClaim, StorageClass]
 opens: 60s
@@ -153,26 +153,46 @@ manifests: |
           image: redis:7
           volumeMounts:
           - {name: data, mountPath: /data}
+symptom:
+- expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: "{app}"}}, status: {phase: Pending}}
+- {expect: {apiVersion: apps/v1, kind: Deployment, status: {readyReplicas: 1}}, atLeast: 2}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    Its Deployment and its claim are called **{app}**. Find out what it waits for, and provide that.
+    The Deployment is `{app}`. Find out what its Pod is waiting for, and provide that.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 1}}
-    text: "{app} is ready"
-    why: It still waits for its disk.
+    text: "The {app} Pod is ready"
+    why: The Deployment has no ready Pod.
   hints:
-  - {after: 60s, text: "Two claims are Pending, and only one of them is in trouble: `kubectl get pvc`{run}, `kubectl describe pvc {app}`{run}"}
-  - {after: 150s, text: "{app} asks for the class {class}, which does not exist. cache is fine: its class waits until a pod needs the disk. Make a StorageClass {class} with the provisioner rancher.io/local-path: `kubectl get storageclass standard -o yaml`{run} is a good start."}
+  - {after: 60s, text: "What does this Pod need besides CPU and memory before it can be scheduled?"}
+  - {after: 120s, text: "Two PersistentVolumeClaims are Pending in `kubectl get pvc`{run}, but only one has a problem. Compare the events in `kubectl describe pvc {app}`{run} and `kubectl describe pvc cache`{run}."}
+  - {after: 180s, text: "The PVC has `storageClassName: {class}`, and that StorageClass doesn't exist. Create it with the provisioner from `kubectl get storageclass standard -o yaml`{run}."}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 0}}}
-    text: Nobody asks for the service now.
+    text: With zero replicas, there's no Pending Pod, but the application is still down. Scale back to 1.
   solution:
   - apply: |
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: {name: {class}}
       provisioner: rancher.io/local-path
+  alternatives:
+  - - apply: |
+        apiVersion: v1
+        kind: PersistentVolume
+        metadata: {name: {app}}
+        spec:
+          storageClassName: {class}
+          capacity: {storage: 5Gi}
+          accessModes: [ReadWriteMany]
+          nfs: {server: nfs.example, path: /exports/{app}}
   wrong:
-  - {run: "kubectl scale deployment {app} --replicas=0", hint: Nobody asks}
+  - {run: "kubectl scale deployment {app} --replicas=0", hint: With zero replicas}
 next: |
-  A claim that waits for its first pod is no error. One whose class does not exist waits for ever.
+  **Cause:** the PVC named the StorageClass `{class}`, which didn't exist. Such a PVC stays Pending until you create that class, or a
+  matching PersistentVolume with the same `storageClassName`. On a real cluster, ReadWriteMany also needs shared storage such as NFS.
+
+  **How to find it:** read the PVC's events. `WaitForFirstConsumer`, as on `cache`, is normal for a PVC that no Pod uses yet.
+
+  Read more: [Persistent volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: where-is-the-data
-  title: "We scaled the database down for the night. Is the data of its last pod lost?"
+  title: "We scaled the database down, and its last Pod is gone. Did we lose that Pod's data?"
   minutes: 4
   concepts: [StatefulSet, PersistentVolumeClaim]
 opens: 65s
@@ -65,25 +65,35 @@ manifests: |
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 10G}}
+symptom:
+- expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: "{app}"}, spec: {replicas: "{size.less}"}}
+- {expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}-{size.less}"}}, atLeast: 0, atMost: 0}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    Bring **{app}** back to {size.all} pods, with all their data.
+    Bring the StatefulSet `{app}` back to {size.all} Pods, each with its original data.
   checks:
   - expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: "{app}"}, status: {readyReplicas: "{size.all}"}}
-    text: "{size.all} pods of {app} are ready"
-    why: "{readyReplicas} are."
+    text: "{size.all} {app} Pods are ready"
+    why: "Ready: {readyReplicas} of {size.all}."
   - expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: "data-{app}-{size.less}"}, status: {phase: Bound}}
     keep: true
-    text: "{app}-{size.less} has its old disk"
+    text: "{app}-{size.less} has its original volume"
   hints:
-  - {after: 60s, text: "Pods of a StatefulSet go, their claims stay: `kubectl get pvc`{run}"}
-  - {after: 150s, text: "{app}-{size.less} takes its old disk when it comes back under its old name: `kubectl scale statefulset {app} --replicas={size.all}`"}
+  - {after: 60s, text: "Where does a StatefulSet's Pod store its data? Is that deleted with the Pod?"}
+  - {after: 120s, text: "Compare `kubectl get pods`{run} with `kubectl get pvc`{run}."}
+  - {after: 180s, text: "The PVC `data-{app}-{size.less}` still exists, and a Pod with the old name will mount it. Raise `replicas`: `kubectl scale statefulset {app} --replicas={size.all}`"}
   failed:
     when: {expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: "data-{app}-{size.less}"}}, atLeast: 0, atMost: 0}
-    text: "The claim was the way to the data of {app}-{size.less}. A new pod gets a new, empty disk."
+    text: "You deleted the PVC of {app}-{size.less}, so a new Pod would get an empty volume. The old PersistentVolume is retained, but it would have to be bound again by hand."
   solution: ["kubectl scale statefulset {app} --replicas={size.all}"]
   wrong:
   - {run: "kubectl delete pvc data-{app}-{size.less} --wait=false", failed: true}
 next: |
-  `persistentVolumeClaimRetentionPolicy` can say that claims go with their pods. Without it they stay.
+  **Cause:** scaling down deleted the Pod but not its PersistentVolumeClaim, so no data was lost. A StatefulSet keeps its PVCs unless
+  `persistentVolumeClaimRetentionPolicy` says to delete them.
+
+  **How to find it:** `kubectl get pvc` lists one PVC for each Pod, including the Pods that were scaled away.
+
+  Read more: [StatefulSets](https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata:
   name: will-not-go
-  title: "I deleted a pod half an hour ago. It is still there."
+  title: "I deleted a Pod. Its grace period is over, and it's still there."
   minutes: 4
   concepts: [finalizers, Pod]
 opens: 40s
@@ -37,23 +37,35 @@ manifests: |
       image: nginx:1.27
       resources:
         requests: {cpu: 100m, memory: 64Mi}
+symptom:
+- script: kubectl get pod {app} -o json | jq -e .metadata.deletionTimestamp
+- expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}, status: {containerStatuses: [{ready: false}]}}
 steps:
 - name: repair
+  hideDiagnosis: true
   text: |
-    It is called **{app}** and waits for something that nobody needs any more. Let it go.
+    The Pod `{app}` was managed by a tool that has since been uninstalled, and there's nothing left to clean up. Finish deleting it.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}}
     atLeast: 0
     atMost: 0
-    text: "{app} is gone"
-    why: It is still there.
+    text: "The Pod {app} is deleted"
+    why: The Pod still exists.
   hints:
-  - {after: 60s, text: "Something has to be done before it may go. What, stands in its metadata: `kubectl get pod {app} -o yaml`{run}"}
-  - {after: 150s, text: "Whoever wrote the finalizer {duty} was to take it off, and does not run any more. Take it off yourself, with `kubectl edit pod {app}` or `kubectl patch`."}
+  - {after: 60s, text: "The container has stopped. What can make the API server keep an object that's marked for deletion?"}
+  - {after: 120s, text: "Read `metadata` in `kubectl get pod {app} -o yaml`{run}."}
+  - {after: 180s, text: "No controller is left to remove `{duty}` from `metadata.finalizers`. Remove it yourself: `kubectl edit pod {app}`{run}"}
   - when: {ran: "kubectl delete pod {app}"}
-    text: It was deleted already. Doing it again, even by force, takes no finalizer off.
+    text: The Pod is already marked for deletion. Deleting it again doesn't help, even with `--force`.
   solution: ["kubectl patch pod {app} --type=json -p '[{\"op\":\"remove\",\"path\":\"/metadata/finalizers\"}]'"]
+  alternatives:
+  - ["kubectl get pod {app} -o json | jq '.metadata.finalizers = []' | kubectl replace -f -"]
   wrong:
-  - {run: "kubectl delete pod {app} --force --grace-period=0 --wait=false", hint: It was deleted already}
+  - {run: "kubectl delete pod {app} --force --grace-period=0 --wait=false", hint: The Pod is already}
 next: |
-  A finalizer is a promise that somebody cleans up first. Before one takes it off, one does what it stands for.
+  **Cause:** the Pod had the finalizer `{duty}`, and the controller that should have removed it was gone. The API server keeps an object
+  until it has no finalizers. Before you remove one by hand, make sure that its cleanup is done.
+
+  **How to find it:** look for `deletionTimestamp` and `finalizers` in the object's metadata.
+
+  Read more: [Finalizers](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
