@@ -9,6 +9,7 @@ tracks:
 - track: fundamentals
   lessons:
     self-heal: 0
+    first-manifest: 24
     pods: 10
     labels: 9
     deployment: 11
@@ -17,24 +18,37 @@ tracks:
     namespace: 21
 - track: workloads
   lessons:
+    probes: 25
+    resources: 26
+    rollout-strategies: 27
     daemonset: 12
     statefulset: 13
     job: 14
     cronjob: 15
+    autoscaling: 28
 - track: networking
   lessons:
+    dns: 29
     kube-proxy: 8
     ingress: 17
+    gateway-api: 30
+    network-policy: 31
 - track: storage
   lessons:
     storage: 20
     secret: 19
+    kustomize: 32
+    custom-resources: 33
 - track: security
-  lessons: {}
+  lessons:
+    rbac: 34
+    pod-security: 35
 - track: scheduling
   lessons:
     scheduler: 5
+    affinity: 36
     kubelet: 7
+    node-maintenance: 37
 - track: architecture
   lessons:
     cluster: 1
@@ -71,3 +85,13 @@ incidents:
   does-not-start: 23
   will-not-go: 24
   never-the-same: 25
+  restart-storm: 26
+  drain-stuck: 27
+  preempted: 28
+  jobs-pile-up: 29
+  release-empties-service: 30
+  replicas-reset: 31
+  one-zone: 32
+  policy-too-wide: 33
+  quota-blocks-pods: 34
+  expired-certificate: 35

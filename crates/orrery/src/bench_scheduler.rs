@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use scheduler::bench::{Load, Wish};
+use scheduler::bench::{Load, Constraints};
 
 /// Arguments of `orrery bench scheduler`.
 #[derive(clap::Args)]
@@ -31,7 +31,7 @@ pub fn main(args: &Args) {
         println!("|--|--:|--:|--:|--:|");
     }
     for (nodes, pods) in one.unwrap_or_else(|| TABLE.to_vec()) {
-        for (name, wish) in Wish::ALL {
+        for (name, wish) in Constraints::ALL {
             let mut load = Load::new(args.seed, nodes, pods, wish);
             let start = Instant::now();
             let done = load.run();
