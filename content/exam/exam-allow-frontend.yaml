@@ -104,7 +104,7 @@ steps:
     - Traffic to other Pods isn't affected.
   hideDiagnosis: true
   checks:
-  - text: The policy applies to the {app} Pods and names port 80
+  - text: The policy has an ingress rule for port 80
     expect:
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
