@@ -34,9 +34,10 @@ const LINKS_MAX: usize = 80;
 const ALL_LENGTH_MAX: usize = 1_000_000;
 /// The URL fragment prefix of a lesson.
 pub const LESSON: &str = "#lesson/";
-/// The URL fragment prefix, followed by a number, of a cluster that was opened from a lesson's URL.
+/// The URL fragment prefix of a cluster that the user created while a lesson's URL was open. A
+/// number follows it.
 pub const OWN: &str = "#own/";
-/// Storage key of the run that another one replaced at the same URL.
+/// Storage key of the previous run, saved when a new run replaces it at the same URL.
 const BEFORE: &str = "run-before";
 /// Storage key of the replaced run on a class link, saved together with its [`key`].
 const BEFORE_OF_STUDENT: &str = "run-before-of-student";
@@ -77,7 +78,7 @@ struct State {
     is_suspended: bool,
     /// Whether the simulator crashed.
     stopped: bool,
-    /// The student was already told that the run no longer fits in the LMS.
+    /// Whether the student has been warned that the run is too large to save in the LMS.
     lms_warned: bool,
 }
 
@@ -187,12 +188,12 @@ impl Autosave {
         }));
     }
 
-    /// Saves the current run before it's replaced. `is_other` means that the next run isn't the one
-    /// that the URL names. Exam incidents aren't saved; only the pre-exam run is.
+    /// Saves the current run before it's replaced. `is_other` is true if the next run differs from
+    /// the one in the URL. Exam incidents aren't saved; only the run from before the exam is.
     fn leave(&self, ask: &impl Fn(), is_other: bool) -> Option<SaveSlot> {
         let mut state = self.0.borrow_mut();
         let (before, now) = (std::mem::replace(&mut state.address, key()), key());
-        // One student is never offered a way back to another student's run.
+        // Never offer to restore a different student's run.
         let is_other_student = before != now && fragment_of(&before) == fragment_of(&now);
         state.timer = None;
         state.needs_new_url = is_other && now.starts_with(LESSON) && !is_figure();
@@ -323,12 +324,12 @@ fn fragment_of(key: &str) -> &str {
     key.split_once(OWNER_SEPARATOR).map_or(key, |(hash, _)| hash)
 }
 
-/// Assigns class runs that older releases saved by URL alone to their students. Call it before
-/// anything reads a saved run.
+/// Migrates class runs from older releases, which saved them per URL instead of per student. Call
+/// it before anything reads a saved run.
 ///
-/// Those releases stored one name, for the class link that was opened last. That link's run goes to
-/// that name, and all others stay [`unclaimed`]. An LMS student takes over the run saved under their
-/// name only if the LMS has an earlier attempt by them, because names aren't unique.
+/// Those releases stored one name, for the class link that was opened last. That link's run is
+/// assigned to that name, and all others stay [`unclaimed`]. An LMS student gets the run saved
+/// under their name only if the LMS has an earlier attempt by them, because names aren't unique.
 pub fn migrate() {
     if storage::get(MIGRATED).is_none() {
         if let Some((hash, name)) = student::last_entered() {

@@ -93,7 +93,8 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
             let (act, worker, pacer) = (act.clone(), worker.clone(), pacer.clone());
             let (autosave, visit) = (autosave.clone(), visit.clone());
             Callback::from(move |report: Option<String>| {
-                // Starting fresh while viewing another user's cluster returns to the user's own.
+                // If another user's cluster is being viewed, "Start fresh" returns to the current
+                // user's cluster.
                 if report.is_none() && autosave.is_suspended() {
                     return visit.emit(None);
                 }
@@ -199,7 +200,7 @@ fn start(
                 }
                 Message::Crashed { .. } => autosave.stopped(),
                 Message::Lesson(Some(lesson)) => {
-                    // Goal markers count as hints.
+                    // Disabling hints also hides the diagram's goal markers.
                     if hints_disabled(&lesson.card.name) {
                         lesson.aims.clear();
                     }

@@ -9,9 +9,9 @@ use protocol::{Frame, Speed};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// A frame that takes longer than this is slow. It's followed by a pause of five times its
-/// duration, and of at least 20 display refreshes, so that 19 of 20 refreshes are on time on any
-/// machine. Animations keep running during the pause.
+/// The threshold for a slow frame. After one, the page pauses for five times its duration, and for
+/// at least 20 display refreshes, so that at most one refresh in 20 is late. Animations keep
+/// running during the pause.
 const SLOW_FRAME_MS: f64 = 30.0;
 const PAUSE_MIN_MS: f64 = 350.0;
 /// Pause multiplier for large diagrams, where a slow frame delays two refreshes: one for layout and

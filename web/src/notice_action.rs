@@ -17,7 +17,7 @@ pub enum NoticeAction {
     Anew,
     /// Shows the crash report.
     Report,
-    /// Views a saved class run whose student is unknown. Holds its share link.
+    /// Opens a saved class run that isn't assigned to any student. Holds its share link.
     Unclaimed(String),
 }
 

@@ -375,7 +375,7 @@ pub enum Action {
     Resumed(Option<terminal::Screen>),
     /// The current run is being replaced. Holds where it was saved.
     Replaced(SaveSlot),
-    /// Shows the named user's cluster, or returns to the user's own for `None`.
+    /// Shows the named user's cluster, or the current user's if `None`.
     Guest(Option<AttrValue>),
     /// Switches to a diagram.
     Show(View),
@@ -422,11 +422,12 @@ pub enum Action {
     Presentation(Presentation),
     /// Goes to the bookmark with this index, or to the present for `None`.
     Visit(Option<usize>),
-    /// Records that a command moved away from the time being shown.
+    /// Records that a command changed the displayed time or state, so it no longer matches the
+    /// current bookmark.
     Moved,
     /// Bookmarks the time being shown.
     Name,
-    /// Bookmarks every milestone of the current branch.
+    /// Adds a bookmark at every milestone on the current branch's timeline.
     BookmarkAll,
 }
 
@@ -441,7 +442,7 @@ pub struct Bus {
     pub run: Callback<String>,
     /// Starts a new worker. Given a crash log, it replays the run up to just before the crash.
     pub restart: Callback<Option<String>>,
-    /// Pauses the user's cluster and shows another user's, or returns for `None`.
+    /// Pauses the current user's cluster and shows another user's. `None` switches back.
     pub visit: Callback<Option<Guest>>,
     /// The code of the interface language, empty for English. Components that use this context
     /// render again when it changes.

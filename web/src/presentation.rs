@@ -66,8 +66,8 @@ impl Presentation {
         next.filter(|at| *at < self.bookmarks.len())
     }
 
-    /// Encodes the bookmarks for a URL. `is_there` selects those on the branch that the link
-    /// replays.
+    /// Encodes the bookmarks for a URL, including only those for which `is_there` returns true (the
+    /// ones on the shared branch).
     pub fn write(&self, is_there: impl Fn(&Bookmark) -> bool) -> String {
         let moment = |named: &Bookmark| {
             let focus = escape(named.focus.as_deref().unwrap_or_default());

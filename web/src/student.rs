@@ -3,7 +3,7 @@
 
 use crate::{autosave, lms, storage};
 
-/// Storage key of the last name entered, saved after the class link that it was entered for.
+/// Storage key of the last name that a student entered, stored together with its class link.
 const STORAGE_KEY: &str = "pupil";
 
 /// Returns the student's name for the open class link, or `None` if the page has to ask for it.

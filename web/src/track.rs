@@ -17,7 +17,8 @@ const STEP: [u64; 18] = [
 ];
 /// The smallest tick interval when the whole run is shown, in seconds.
 const WHOLE_STEP: u64 = 20;
-/// A milestone gets no label if a later label is closer than this fraction of the scale.
+/// The minimum distance between milestone labels, as a fraction of the timeline's width. Of two
+/// closer labels, only the later one is shown.
 const LABEL_SHARE: f64 = 0.14;
 
 /// The kinds that the Workloads filter matches. The next two lists are for Network and Data.

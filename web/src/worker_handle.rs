@@ -39,7 +39,7 @@ struct Suspension {
 impl Suspension {
     /// Buffers a message while suspended. Returns it if it should be delivered now.
     fn route(&self, message: Message) -> Option<Message> {
-        // The link that saves the run is always delivered immediately.
+        // Autosave messages are never buffered.
         let keeps = matches!(message, Message::Time(TimeMessage::Kept { .. }));
         if let Some(buffered) = self.buffered.borrow_mut().as_mut().filter(|_| !keeps) {
             buffered.push(message);

@@ -68,8 +68,8 @@ fn files(scenario: &Scenario) -> Result<Files> {
     Ok(files)
 }
 
-/// Returns the lesson's starter files. They get their own directory, because one may be named like a
-/// generated file.
+/// Returns the lesson's starter files. They go in a separate directory to avoid name conflicts with
+/// generated files.
 fn starter_files(scenario: &Scenario) -> Vec<(String, String)> {
     scenario.files.iter().map(|(name, text)| (format!("files/{name}"), text.to_string())).collect()
 }

@@ -62,7 +62,7 @@ pub fn describe(command: &Command) -> String {
     text.chars().take(DESCRIPTION_CHARS_MAX).collect()
 }
 
-/// Returns all user actions, as far back as the API server's write ledger reaches.
+/// Returns all user actions that are still covered by the API server's record of recent writes.
 pub fn all(cluster: &Cluster) -> Vec<UserAction> {
     let command =
         |trigger| if let Trigger::Command(number) = trigger { Some(number) } else { None };

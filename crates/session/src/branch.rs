@@ -134,8 +134,8 @@ impl Run {
         Some((LessonState { aims, effort, ..session.state(now) }, session.next_look(now)))
     }
 
-    /// Displays the historical copy `then`. As time advances, it replays the log entries in `left`
-    /// up to `end`.
+    /// Displays `then`, a copy of the cluster at an earlier time. As time advances, the copy
+    /// replays the log entries in `left` up to `end`.
     pub fn show(&mut self, then: Cluster, left: VecDeque<Entry>, end: Instant) {
         let cluster = std::mem::replace(&mut self.cluster, then);
         let copy_feed = self.feed.of_copy();
@@ -157,8 +157,8 @@ impl Run {
         self.views.discard_pending();
     }
 
-    /// Advances the displayed copy one sample toward `until` and updates the diagrams. Returns true
-    /// once it gets there.
+    /// Advances the displayed historical cluster by one sampling interval and updates the diagrams.
+    /// Returns true once it reaches `until`.
     pub fn advance_to(&mut self, until: Instant) -> bool {
         let next = until.min(self.cluster.now() + SAMPLE_INTERVAL);
         while self.step_before(next) {}
@@ -180,8 +180,8 @@ impl Run {
         self.turn(memory);
     }
 
-    /// Makes the displayed copy of branch `of` a new live branch. Returns the IDs of the terminal
-    /// commands that stay behind on the previous branch.
+    /// Starts a new live branch from the displayed point in the history of branch `of`. Returns the
+    /// IDs of the terminal commands that remain on the previous branch.
     pub fn fork(&mut self, of: BranchId, name: &str) -> Vec<u32> {
         let branch_state = self
             .branch_state(of)
@@ -240,7 +240,7 @@ impl Run {
     }
 
     /// Records the last command as a user action if it is a fault or wrote anything after
-    /// `revision`. Returns its log position if Follow can trace it.
+    /// `revision`. Returns its log position if its effects can be traced in Follow mode.
     pub fn record_action(&mut self, revision: i64) -> Option<u32> {
         let action = actions::last(&self.cluster, revision)?;
         let number = (!action.is_fault()).then_some(action.number);

@@ -191,7 +191,8 @@ fn a_student_has_one_row_for_multiple_submissions() {
         all.into_iter().map(|graded| (graded.done, graded.notes.join(" "))).collect::<Vec<_>>()
     };
     assert_eq!(rows(&[&second, &first, &second]), [(2, String::new())]);
-    // A note flags a possible namesake, or a rejected submission that may have had more progress.
+    // A note flags two students who may share a name, or a rejected submission that may have had
+    // more progress.
     let other = hand_in(&mut complete_self_heal("Anna", 0), "Anna");
     assert_eq!(rows(&[&other, &first]), [(1, String::new())]);
     let mut page = complete_self_heal("Anna", 0);

@@ -43,7 +43,7 @@ impl Comparison {
     /// exist.
     fn open(run: &Run, with: BranchId, of: BranchId, views: &[Subscription]) -> Option<Comparison> {
         let parted = run.parted(with, of);
-        // One of the two has a checkpoint at the fork, unless it was pruned.
+        // One of the two branches has a checkpoint at the fork, unless it was pruned.
         let begun = [with, of].into_iter().find_map(|id| run.past.kept_at(id, parted)).cloned();
         let seek = || run.past.seek(run.live(), of, parted);
         let mut cluster = begun.or_else(|| Some(seek()?.finish()))?;
@@ -105,7 +105,7 @@ impl Comparison {
         let others = only_other.first.iter().map(|one| row(one, String::new(), sides("", exists)));
         let fields = differ.first.iter().flat_map(|object| {
             let name = (object.kind, object.key.clone());
-            // A node's image list follows from its Pods, and would add many rows.
+            // Skip a node's image list, which is derived from its Pods and would add many rows.
             let sent = object
                 .fields
                 .iter()
@@ -223,7 +223,7 @@ impl Host {
         comparison.views.frame(&ClusterFacts(&comparison.feed, &comparison.cluster)).0
     }
 
-    /// Makes the next frame carry the comparison diagram in full.
+    /// Makes the next frame contain the whole comparison diagram instead of only its changes.
     pub(crate) fn reopen_comparison_views(&mut self) {
         if let Some(comparison) = &mut self.comparison {
             comparison.views.subscribe(&[]);

@@ -106,7 +106,8 @@ impl Feed {
         }
     }
 
-    /// Returns a feed for a historical copy, which may not have the watches on custom kinds yet.
+    /// Returns a feed for a copy of the cluster at an earlier time, when custom kinds may not have
+    /// been watched yet.
     pub fn of_copy(&self) -> Feed {
         let watches = self.watches.iter().take(KINDS.len()).copied().collect();
         Feed { watches, definitions: 0, ..self.clone() }
@@ -317,7 +318,7 @@ pub fn kind_named(kind: &str) -> Option<&'static KindInfo> {
     api::KINDS.iter().copied().rfind(|info| info.kind == kind)
 }
 
-/// Converts a write ledger record to the view model's type.
+/// Converts the API server's record of a write to the view model's type.
 pub fn write(record: &WriteRecord) -> Write {
     Write {
         revision: record.revision,

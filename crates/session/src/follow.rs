@@ -1,4 +1,5 @@
-//! The Follow feature: pauses the clock at each hop that a command or request caused.
+//! Follow mode: steps through the effects of a command or request, pausing the clock at each step
+//! (a hop).
 //!
 //! Following a command restores the cluster from just before it. One copy runs ahead to find the
 //! hops, and another is displayed and steps through them. The live cluster waits, then catches up
@@ -134,8 +135,8 @@ impl Host {
         self.request_refresh();
     }
 
-    /// Stops following. The live cluster resumes from the displayed time, or from its own if that
-    /// is later.
+    /// Stops following. The live cluster resumes from the displayed time or its own current time,
+    /// whichever is later.
     pub(crate) fn end_follow(&mut self, wall: f64) {
         let (Some(run), Some(following)) = (&mut self.run, self.following.take()) else { return };
         if following.before.is_some() {

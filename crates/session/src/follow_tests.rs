@@ -289,7 +289,7 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
     }
     page.follow(FollowCommand::End);
     assert!(page.story.is_none());
-    // Reading the time runs one more time slice.
+    // Querying the displayed time runs one more time slice, so allow for a small advance.
     assert!((live..=live + 80_000).contains(&page.at()), "nothing of what came later is lost");
     page.pass(1_000.0);
     let frame = page.frame.as_ref().unwrap();

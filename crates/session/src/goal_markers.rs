@@ -8,7 +8,7 @@ use viewmodel::{component_key, key_of, kind_of};
 /// Maximum number of goal markers shown.
 const MARKERS_MAX: usize = 12;
 
-/// Returns the markers for `lacks`, skipping unknown kinds.
+/// Returns a diagram marker for each unmet check in `lacks`, skipping unknown kinds.
 pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
     let info = |kind: &str| api::KINDS.iter().copied().find(|info| info.kind == kind);
     let to_marker = |lack: &Lack| {

@@ -22,10 +22,11 @@ use crate::sliced_seek::SlicedSeek;
 const CANCEL_AFTER_MS: f64 = 200.0;
 /// Milliseconds between progress updates.
 const PROGRESS_MS: f64 = 100.0;
-/// How much time before the target is replayed through the diagrams.
+/// The lead-in: the period before a seek's target that is replayed with the diagrams attached, so
+/// that they show recent activity.
 const LEAD_IN: Duration = Duration::secs(4);
-/// The same lead-in for a time range: a Pod that terminated just before it can still cause failed
-/// requests in it.
+/// The lead-in before a selected time range. A Pod that terminated just before the range can still
+/// cause requests to fail within it.
 const RANGE_LEAD_IN: Duration = Duration::secs(1);
 /// The resolution of virtual time.
 const TICK: Duration = Duration::micros(1);
@@ -60,11 +61,11 @@ pub(crate) struct SeekTask {
 
 /// What to do at a seek's target.
 pub(crate) enum Purpose {
-    /// Display it.
+    /// Display the cluster at the target time.
     Look,
     /// Show this time range in the Pod timeline.
     TimeRange(Range<Instant>),
-    /// Fork there to undo this action.
+    /// Start a new branch at the target time to undo this action.
     Undo(UserAction),
 }
 
@@ -76,7 +77,7 @@ impl HistoryView {
 }
 
 impl SeekTask {
-    /// Starts a seek to `goal` whose lead-in starts at `from`.
+    /// Starts a seek to `goal`. The diagrams are updated starting at time `from`.
     fn begin(
         run: &Run,
         target: Target,
@@ -191,7 +192,7 @@ impl Host {
             || self.comparison.as_ref().is_some_and(|comparison| comparison.seek.is_some())
     }
 
-    /// Returns whether a seek is in its second phase, replaying the lead-in through the diagrams.
+    /// Returns whether a seek is in its second phase, which updates the diagrams as it replays.
     pub(crate) fn is_replaying_lead_in(&self) -> bool {
         let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
         task.is_some_and(|task| task.seek.is_none())
@@ -214,8 +215,8 @@ impl Host {
         }
     }
 
-    /// Completes the current phase: displays the copy after the first, or ends the seek after the
-    /// second.
+    /// Completes the current phase of a seek. The first phase ends by displaying the historical
+    /// cluster, and the second ends the seek.
     fn finish_seek_phase(&mut self, wall: f64) {
         let (Some(run), Some(history_view)) = (&mut self.run, &mut self.history_view) else {
             return;
@@ -268,7 +269,7 @@ impl Host {
     }
 }
 
-/// Advances the displayed copy toward `to` for one time slice. Returns true once it gets there.
+/// Advances the displayed historical cluster for one time slice. Returns true once it reaches `to`.
 fn advance_to(run: &mut Run, to: Instant, clock: &dyn Fn() -> f64) -> bool {
     let begun = clock();
     while !run.advance_to(to) {

@@ -590,7 +590,8 @@ impl CommandContext<'_> {
         self.printed();
     }
 
-    /// Executes a cluster input, and notifies the page if it made a change that Follow can trace.
+    /// Executes a cluster input, and notifies the page if it made a change that can be traced in
+    /// Follow mode.
     pub(crate) fn change(&mut self, input: Input, line: Option<u32>) {
         let revision = self.run.cluster.server().revision();
         self.run.cluster.command(input);

@@ -12,7 +12,8 @@ use crate::host_tests::Page;
 const CLIENTS: usize = 40;
 const REQUESTS: usize = 100;
 
-/// A Service's only Pod is replaced under load, and nodes learn of it 1.5 seconds later.
+/// A scenario that replaces a Service's only Pod under load, while nodes update their iptables
+/// rules 1.5 seconds late.
 const RACE: &str = "
 apiVersion: orrery.dev/v1
 kind: Scenario

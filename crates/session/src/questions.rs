@@ -64,20 +64,21 @@ impl QuestionThread {
         if self.said.says.is_some() { &self.done } else { &log[self.shared(log)..] }
     }
 
-    /// Returns how many leading entries of `log` precede the question. This is fewer than `before`
-    /// if the user forked earlier.
+    /// Returns how many leading entries of `log` precede the question. This is less than
+    /// `before.len()` if the user branched before the question was asked.
     fn shared(&self, log: &[Entry]) -> usize {
         self.before.iter().zip(log).take_while(|(one, other)| one == other).count()
     }
 
-    /// Returns the question with its position in `log`, for a new link.
+    /// Returns the question and its position in `log`, to include in a new share link.
     fn placed(&self, log: &[Entry], says: Option<Str>) -> Talk {
         let done = self.shared(log);
         let at = log.get(done).map_or(self.at, |next| next.at.min(self.at));
         Talk { asked: Some((at - Instant::START, done as u32)), says, ..self.said.clone() }
     }
 
-    /// Returns whether the replay without the answer's commands is still to come.
+    /// Returns whether a second replay is still needed. An answer link is replayed twice, with and
+    /// without the answer's commands, so that the results can be compared.
     pub fn compares_next(&self) -> bool {
         !self.done.is_empty() && self.with.is_none()
     }

@@ -11,7 +11,7 @@ use protocol::{FollowState, Key, Message};
 use crate::feed;
 use crate::host::{CommandContext, sender};
 
-/// Number of recent requests that Follow can trace.
+/// The number of recent request traces kept for Follow mode.
 const KEPT_MAX: usize = 30;
 /// The diagram key of the sender for requests from the terminal itself.
 const TERMINAL: &str = "client/kubectl";

@@ -32,8 +32,8 @@ impl Run {
         self.branch_state.session = self.last_lesson().cloned();
     }
 
-    /// Stores the state to restore after the replay. Until then, all actions since the lesson
-    /// opened count as this user's.
+    /// Stores the state to restore after the replay. Until then, every action since the lesson
+    /// opened is attributed to the current user.
     pub(crate) fn expect(&mut self, pending_restore: PendingRestore) {
         self.pending_restore = pending_restore;
         if let Some(session) = &mut self.branch_state.session {

@@ -41,7 +41,7 @@ pub struct Run {
     pub branch_state: BranchState,
     /// The state of the other branches.
     pub(crate) others: BTreeMap<BranchId, BranchState>,
-    /// The redo stack: branches that Undo left, oldest first.
+    /// The redo stack: branches that were abandoned by an undo, oldest first.
     pub undone: Vec<BranchId>,
     /// The view model of the diagrams.
     pub views: Views,
@@ -262,7 +262,8 @@ impl Run {
         Ok(run)
     }
 
-    /// Replaces the run's source with one that starts the same cluster.
+    /// Replaces the scenario that this run was created from. The new one must produce the same
+    /// initial cluster.
     pub fn set_origin(&mut self, origin: Origin) {
         self.origin = origin;
     }
@@ -398,7 +399,7 @@ impl Run {
     /// matched.
     pub fn finish_opening(&mut self) -> Option<Message> {
         self.names = None;
-        // An answer replays twice, the second time without its actions.
+        // An answer link is replayed twice, the second time without the answer's commands.
         if !self.talk.as_ref().is_some_and(QuestionThread::compares_next) {
             self.opening_link = None;
         }
@@ -409,7 +410,8 @@ impl Run {
         Some(Message::Repeated { moment: self.moment(), same })
     }
 
-    /// Skips the link's trace check, because the user has changed the run.
+    /// Skips verifying that the replay matches the share link, because the user has changed the
+    /// run.
     pub fn skip_link_check(&mut self) {
         self.expected_trace = None;
     }

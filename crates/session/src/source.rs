@@ -14,7 +14,7 @@ use viewmodel::{Infra, Source, Write};
 use crate::actions::describe;
 use crate::feed::{infra, write};
 
-/// Maximum number of write ledger records to search.
+/// Maximum number of recent API writes to search.
 pub const LOOK_BACK: usize = 50_000;
 /// Maximum number of container log lines shown.
 const LINES_MAX: usize = 20;

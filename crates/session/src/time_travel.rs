@@ -124,9 +124,9 @@ impl Host {
         }
     }
 
-    /// Tries a command in the historical view, and returns true if it was read-only and has been
-    /// answered. Otherwise makes a cluster live for the caller to run it on, forking if the command
-    /// changes something.
+    /// Tries a command on the historical cluster, and returns true if it was read-only and has
+    /// completed. Otherwise, the caller must run it on the live cluster, which is a new branch if
+    /// the command changes something.
     pub(crate) fn try_read_only(&mut self, command: &Command, wall: f64) -> bool {
         self.finish_seek(wall);
         let Some(input) = input(command) else {
@@ -169,7 +169,7 @@ impl Host {
         fresh.any(|write| write.cause.trigger == Trigger::Command(number))
     }
 
-    /// Makes the displayed copy of branch `of` a new live branch.
+    /// Starts a new live branch from the displayed point in the history of branch `of`.
     pub(crate) fn fork(&mut self, of: BranchId, name: &str, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let ended = run.fork(of, name);

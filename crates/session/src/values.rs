@@ -70,9 +70,9 @@ pub fn resolve_column(object: Option<&Object>, field: &str) -> String {
     }
 }
 
-/// Returns the object and field behind a name on the page: a summary row, a condition, a container
-/// or a count. A count is named by its text, such as `2 of 3`, or by `Ready`. Returns `None` if no
-/// field holds the value.
+/// Returns the object and field that hold a value shown on the page: a summary row, a condition, a
+/// container or a count. For a count, `name` is its text, such as `2 of 3`, or `Ready`. Returns
+/// `None` if no field holds the value.
 pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, String)> {
     let kind = object.info().singular;
     if counts::numbers(name).nth(1).is_some()

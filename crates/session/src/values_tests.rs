@@ -1,4 +1,4 @@
-//! Checks that clicking a value asks Why? about the field that holds it.
+//! Checks that clicking a value on the page explains the object field that holds it.
 
 use api::schema::Ty;
 use protocol::{Clock, Command, Speed, Start, TimeCommand, Value};

@@ -1,5 +1,5 @@
-//! The Why? explanation: formats each link of the causal chain from [`history::RunHistory::why`] as a
-//! sentence.
+//! The inspector's "Why?" tab: formats each entry of the causal chain from
+//! [`history::RunHistory::why`] as a sentence.
 
 use api::json::Json;
 use cluster::Cluster;
@@ -66,7 +66,7 @@ impl Host {
     }
 }
 
-/// Formats a link of the chain. The last link also names the root cause.
+/// Formats one entry of the causal chain. The last entry also names the root cause.
 fn line(cluster: &Cluster, link: &Link) -> Cause {
     let change = describe_write(link);
     let action = |number| cluster.command_of(number).map(describe).unwrap_or_default();
@@ -83,11 +83,11 @@ fn line(cluster: &Cluster, link: &Link) -> Cause {
     Cause { at: micros(at), text, said, about: Some(key_of(link.place.kind, &link.place.key)) }
 }
 
-/// Describes the write of a link as a sentence without the final period.
+/// Describes the write behind an entry of the causal chain, as a sentence without the final period.
 fn describe_write(link: &Link) -> String {
     let place = &link.place;
     let object = format!("{} {}", place.kind.kind, place.key.name);
-    // "kubectl set" would read as a command.
+    // Avoid the sentence "kubectl set …", which would look like a command.
     let actor = match link.who.starts_with("kubectl") {
         true => t!("provenance-actor-command").into(),
         false => who(&link.who),

@@ -28,7 +28,7 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
 /// File contents by relative path.
 type Files = BTreeMap<String, Vec<u8>>;
 
-/// How much time to spend on making the page small.
+/// The build mode, which trades build time for download size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     /// For development: larger and slower, but quick to build.

@@ -156,7 +156,7 @@ fn replay(settings: &Settings, recording: &Recording) -> Result<Outcome> {
     Ok(compare_all(recording, &server, &answers, &snapshots))
 }
 
-/// Waits for the same second of the minute as in the recording, so that CronJobs fire between the
+/// Waits until the wall clock's seconds match the recording's, so that CronJobs fire between the
 /// same commands.
 fn wait_for_second(recorded: f64) {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs_f64();

@@ -51,7 +51,8 @@ pub fn check() -> Result<()> {
     Ok(())
 }
 
-/// Returns `None` for lessons, still pictures and icons, which are fetched one at a time.
+/// Returns when the browser downloads a file, or `None` for lessons, still images and icons, which
+/// are fetched individually.
 fn phase_of(name: &str) -> Option<Phase> {
     let startup =
         ["index.html", "page-", "start-", "texts-", "web-", "web_bg-", "worker-", "worker_bg-"];

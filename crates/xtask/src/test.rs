@@ -39,14 +39,14 @@ const STEPS: &[Step] = &[
     Step { name: "trunk", quick: false, run: trunk::check },
 ];
 
-/// What a step adds to the summary.
+/// The results that a test step adds to the summary.
 #[derive(Default)]
 struct Report {
     /// Whether `--quick` was given.
     quick: bool,
-    /// The test runners' own totals.
+    /// The summary lines printed by the test runners.
     totals: Vec<String>,
-    /// What could not run, and why.
+    /// The skipped tests, each with the reason.
     skipped: Vec<String>,
 }
 
@@ -145,7 +145,7 @@ fn cargo(args: &[&str]) -> Result<()> {
     process::run(&mut process::cargo(args))
 }
 
-/// Leaves out advisories, which need the network and change without a commit.
+/// Runs cargo-deny. Skips advisories, which need the network and can change without a commit.
 fn deny() -> Result<()> {
     tools::cargo_deny()?;
     cargo(&["deny", "check", "--hide-inclusion-graph", "licenses", "bans", "sources"])

@@ -17,8 +17,8 @@ struct Tool {
     flags: &'static [&'static str],
 }
 
-/// The version must equal that of the `wasm-bindgen` crate. Not `--locked`, because this release's
-/// lock file names a yanked crate.
+/// The wasm-bindgen CLI, whose version must match the `wasm-bindgen` crate. It's installed without
+/// `--locked`, because its lock file names a yanked crate.
 const WASM_BINDGEN: Tool = Tool {
     package: "wasm-bindgen-cli",
     binary: "wasm-bindgen",
@@ -90,7 +90,7 @@ pub fn wasm_opt() -> Result<()> {
     node_packages()
 }
 
-/// Returns whether the package was installed. Callers have a slower fallback.
+/// Tries to install a package from conda-forge, and returns whether it succeeded.
 fn install_from_conda_forge(package: &str) -> bool {
     let Some(micromamba) = process::find(&["micromamba"]) else { return false };
     let prefix = process::tools_dir().join("conda");

@@ -21,7 +21,7 @@ use crate::frame_pacing::now_ms;
 /// compositor layer.
 const DOTS_MAX: usize = 24;
 const LEG_MS: f64 = 420.0;
-/// How long a label travels: slowly enough to be read.
+/// The duration of a label's animation, long enough for the label to be read.
 const MARKER_MS: f64 = 1300.0;
 const STILL_MS: f64 = 1200.0;
 /// The distance between checks of whether a path is behind another shape.

@@ -115,8 +115,8 @@ fn use_scroll_into_view(layer: NodeRef, selected: Option<Key>) {
     });
 }
 
-/// Hit-tests items that have no element of their own (grid cells and batched chips). Returns the
-/// item's key and tooltip.
+/// Hit-tests items that have no DOM element, such as grid cells and small items merged into one
+/// path. Returns the item's key and tooltip.
 fn batched_item_at(scene: &Scene, event: &MouseEvent) -> Option<(Key, String)> {
     let target = event.target_dyn_into::<Element>()?;
     let point = || {
@@ -135,7 +135,7 @@ fn batched_item_at(scene: &Scene, event: &MouseEvent) -> Option<(Key, String)> {
     cells.at(x, y).map(|cell| (cell.key.into(), cell.name().into()))
 }
 
-/// Returns a pointer handler that sets the tooltip for grid cells and batched chips.
+/// Returns a pointer handler that sets the tooltip for items that have no DOM element.
 fn batched_tooltip(scene: Rc<Scene>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         if let Some((_, words)) = batched_item_at(&scene, &event) {

@@ -152,7 +152,7 @@ impl Page {
         differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
     }
 
-    /// Carries the current notice's navigation button over to `notice`, unless it has its own.
+    /// Copies the current notice's navigation button to `notice`, unless `notice` already has one.
     fn with_navigation(&self, notice: Notice) -> Notice {
         let before = self.notice.as_ref().and_then(|notice| notice.back.clone());
         Notice { back: notice.back.clone().or(before), ..notice }
@@ -252,8 +252,8 @@ impl Page {
         }
     }
 
-    /// Opens the selected object's diagram. During a lesson, presentation, comparison or Follow,
-    /// the diagram stays, and only refocuses if it suits the object.
+    /// Opens the selected object's diagram. During a lesson, presentation or comparison, or in
+    /// Follow mode, keeps the current diagram and focuses it on the object if possible.
     fn closer(&mut self) {
         let free = self.screen == Screen::Play && self.story.is_none() && self.compared.is_none();
         if let Some(view) = self
@@ -460,7 +460,8 @@ impl Reducible for Page {
             Action::Visit(at) => page.visit(at),
             Action::Moved => {
                 page.moved = true;
-                // A plain notice was about the previous time. Keep notices that have a button.
+                // Dismiss a notice without a button, because it describes the previously displayed
+                // time.
                 page.notice.take_if(|notice| notice.back.is_none() && notice.undo.is_none());
             }
             Action::Name => page.name(),

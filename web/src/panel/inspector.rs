@@ -20,8 +20,8 @@ use crate::status_icon::Symbol;
 pub use welcome::{Welcome, deletable};
 pub use why::Run;
 
-/// The maximum number of action buttons in the footer. The fault menu has the other destructive
-/// ones.
+/// The maximum number of action buttons in the footer. Other destructive actions are in the fault
+/// menu.
 const ACTIONS_MAX: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -266,7 +266,8 @@ fn row(fact: &Fact, bus: &Bus) -> Html {
     html! { <><dt>{ &fact.name }</dt><dd>{ link(&fact.value, &fact.link, bus) }</dd></> }
 }
 
-/// Renders a value as a button that shows who set it. `stop` makes it the tab stop of its list.
+/// Renders a value as a button that shows who set it. If `stop` is true, the button is its list's
+/// tab stop.
 pub fn value(text: &str, key: &Key, value: Value, stop: bool, bus: &Bus) -> Html {
     let (bus, key) = (bus.clone(), key.clone());
     let onclick = Callback::from(move |_: MouseEvent| bus.who(&key, &value));

@@ -28,7 +28,7 @@ pub use screen::{Screen, TerminalAction};
 pub struct TerminalProps {
     /// The terminal's tabs and output.
     pub screen: Rc<Screen>,
-    /// The result of [`elsewhere`].
+    /// A label for each command that ran later or on another branch. See [`elsewhere`].
     pub elsewhere: Vec<Option<&'static str>>,
 }
 

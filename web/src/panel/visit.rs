@@ -35,7 +35,7 @@ pub fn turn(page: Page, name: Option<AttrValue>) -> Page {
         Some(name) => {
             let (version, lessons, panels) =
                 (page.version.clone(), page.lessons.clone(), page.panels);
-            // Going straight to another student keeps the original state to return to.
+            // When switching directly to another student, keep the teacher's saved page state.
             let home = home.unwrap_or_else(|| Rc::new(page));
             let guest = Some(Visit { name, home });
             Page { version, lessons, panels, draft, guest, ..Page::default() }

@@ -144,7 +144,7 @@ fn is_admin(host: &Shared, request: &HttpRequest) -> bool {
     user.is_ok_and(|user| user.groups.iter().any(|group| group == "system:masters"))
 }
 
-/// Reads a request body. Of an oversized one, keeps only enough to show that it exceeds the limit.
+/// Reads a request body. If it's oversized, keeps only enough to show that it exceeds the limit.
 async fn read(mut body: Incoming) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut length = 0;
@@ -304,7 +304,7 @@ pub struct Log {
 impl Drop for Watch {
     fn drop(&mut self) {
         // The client disconnected or the watch timed out. If the host is already borrowed, it
-        // notices this itself.
+        // detects the closed watch later.
         if let Ok(mut host) = self.host.try_borrow_mut() {
             host.watches.remove(&self.id);
             host.cluster.close_external_watch(self.id);

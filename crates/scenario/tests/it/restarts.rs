@@ -101,7 +101,8 @@ impl Run {
         last.is_none_or(runs) && !later
     }
 
-    /// Stops `part` at `moment` for `away`, and returns the first difference from the baseline.
+    /// Stops the component `part` at `moment` and restarts it after the duration `away`. Returns
+    /// the first difference from the baseline.
     fn restarted(&self, part: ComponentKind, moment: Instant, away: Duration) -> Option<String> {
         let before = self.checkpoints.iter().rev().find(|(at, ..)| *at <= moment)?;
         let (mut cluster, back) = (before.2.clone(), moment + away);

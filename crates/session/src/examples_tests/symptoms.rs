@@ -27,7 +27,7 @@ use viewmodel::Views;
 use super::{Header, STEP, each, fits};
 use crate::feed::{ClusterFacts, Feed};
 
-/// Maximum number of Why? queries to reach the cause.
+/// Maximum number of "Why?" queries allowed to reach the root cause.
 const CLICKS_MAX: usize = 3;
 
 /// The observed value that an example asks about.
@@ -147,9 +147,9 @@ fn is_cause(head: &Header<'_>, link: &Link) -> bool {
     }
 }
 
-/// Reruns without a link's root cause until the summary is no longer `says`. Returns what was
-/// removed and the new summary. For a cause in the initial manifests, removes the field first, then
-/// each enclosing field in turn.
+/// Reruns the scenario without the root cause in `link`, until the diagram's summary differs from
+/// `says`. Returns what was removed and the new summary. For a cause in the initial manifests,
+/// removes the field first, then each enclosing field in turn.
 fn without(scenario: &Scenario, run: &Watched, link: &Link, says: &str) -> Option<String> {
     let gone = |what: &str, mut other: Watched, is_fork: bool| {
         let Answer { text: said, mark, .. } = other.says(scenario);
@@ -219,8 +219,8 @@ fn remove(value: &mut Json, steps: &[Step]) -> bool {
     }
 }
 
-/// Queries Why? from the symptom until it reaches the cause, then verifies that cause. Returns a
-/// description of the result.
+/// Repeats "Why?" queries from the symptom until they reach the root cause, then verifies that
+/// cause. Returns a description of the result.
 fn trace(text: &str, head: &Header<'_>) -> Result<String, String> {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}"));
     let (symptom, says) = (Symptom::read(head), head.get("says"));

@@ -1,5 +1,4 @@
-//! Maps a count in a diagram, such as `2 of 3`, to a field of the object or of one that contributes
-//! to it.
+//! Maps a count in a diagram, such as `2 of 3`, to the object field that it's derived from.
 
 use api::core::v1::{Pod, ResourceQuota};
 use api::discovery::v1::EndpointSlice;

@@ -77,7 +77,8 @@ fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
     })
 }
 
-/// Optimizes both binaries, splits the worker, and orders what loads first for compression.
+/// Optimizes both binaries, splits the worker, and reorders the functions of the startup modules to
+/// improve compression.
 fn shrink(files: &mut Files, tool: &Path) -> Result<()> {
     tools::wasm_opt()?;
     let (page, worker) = std::thread::scope(|scope| {

@@ -13,9 +13,9 @@ use crate::process;
 
 /// The two modules of a split binary.
 pub struct Modules {
-    /// What a cluster needs to start and run.
+    /// The module with the code that a cluster needs to start and run.
     pub first: Vec<u8>,
-    /// Everything else.
+    /// The module with the remaining code, which loads in the background.
     pub rest: Vec<u8>,
 }
 

@@ -24,7 +24,8 @@ pub fn browser(report: &mut Report) -> Result<()> {
     report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_URL", &server.url))
 }
 
-/// Lists the files itself, because Node 20 takes no globs and later versions take no directories.
+/// Creates a `node --test` command for the tests in `dirs`. Files are listed explicitly, because
+/// Node 20 doesn't accept globs and later versions don't accept directories.
 pub fn test_runner(dirs: &[&str]) -> Result<Command> {
     tools::node_packages()?;
     let mut files = Vec::new();

@@ -65,7 +65,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
     // Only the quiz is left, and it may be scrolled out of view.
     let asked = !step.done && step.quiz.is_some() && step.checks.iter().all(|check| check.done);
-    // Once there is a code, its Copy button becomes the primary one.
+    // Once a submission code exists, its Copy button becomes the primary button.
     let asks = lesson.done && props.submission.is_none();
     let shown = *helped == Some(at);
     let help = {

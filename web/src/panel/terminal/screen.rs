@@ -37,11 +37,12 @@ pub struct Block {
 /// A command and its output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// The command's ID, or 0 for an echo.
+    /// The command's ID, or 0 if it's only displayed (see `echo`).
     pub id: u32,
-    /// The command as typed, or the equivalent of a click.
+    /// The command as typed, or the command that corresponds to a UI action.
     pub line: String,
-    /// Whether the command is only displayed, as the equivalent of a click.
+    /// Whether the command is only displayed to illustrate a UI action, and didn't run in the
+    /// terminal.
     pub echo: bool,
     /// The output so far.
     pub blocks: Vec<Rc<Block>>,
@@ -51,7 +52,8 @@ pub struct Entry {
     pub reads: bool,
     /// The exit code, or `None` while the command is running.
     pub code: Option<i32>,
-    /// What its Follow button follows: its change, or else its last request.
+    /// The target of the command's Follow button: the change that it made, or else its last
+    /// request.
     pub follow: Option<FollowCommand>,
     /// When the command was entered, or `None` if that was in another run.
     pub when: Option<When>,
@@ -167,7 +169,7 @@ impl Screen {
         }
     }
 
-    /// Sets what a command's Follow button follows. A change takes precedence over a request.
+    /// Sets the target of a command's Follow button. A change takes precedence over a request.
     pub fn leads(&mut self, id: u32, what: FollowCommand) {
         for tab in &mut self.tabs {
             let Some(at) = tab.entries.iter().position(|entry| entry.id == id) else { continue };
@@ -233,7 +235,7 @@ impl Screen {
 }
 
 impl Entry {
-    /// Appends output, turning each mention into a link.
+    /// Appends output, turning the object names and values in `mentions` into links.
     fn print(&mut self, text: &str, mentions: &[Mention]) {
         let mut at = 0;
         for mention in mentions {

@@ -81,7 +81,8 @@ fn action(text: &str) -> Option<(&str, &str)> {
     Some((name, rest))
 }
 
-/// Rewrites Killercoda's code actions as those of a lesson. Unsupported content stays as text and is added to `left`.
+/// Converts Killercoda's code actions to the lesson syntax. Unsupported content stays as text and
+/// is added to `skipped`.
 fn converted(text: &str, skipped: &mut Vec<String>) -> String {
     let text = normalize_fences(text);
     let (mut out, mut copied) = (String::new(), 0);
