@@ -24,9 +24,18 @@ const BROKEN = {
   },
 };
 
+/** Runs before the page's scripts, and exposes the simulator's worker so that a test can seek to an exact time. */
+function exposeWorker() {
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (...values) {
+    globalThis.__worker = this;
+    return postMessage.apply(this, values);
+  };
+}
+
 let opened;
 before(async () => {
-  opened = await play("", { reducedMotion: "reduce" });
+  opened = await play("", { reducedMotion: "reduce", init: exposeWorker });
 });
 after(async () => {
   assertQuiet(opened);
@@ -46,10 +55,14 @@ function like(sentence) {
   return `^${plain.replace(/…/g, ".*").replace(/\d+/g, "\\d+")}$`;
 }
 
-/** Lets time fly until the diagram says a sentence, and slows it down at once. What is said for some seconds only would be
- * missed so, as a busy page looks only every second or two: the nearer the moment `after`, the slower time passes. */
+/**
+ * Speeds up the clock until the diagram says a sentence, then returns to 1×. Some sentences show for only a few seconds
+ * around the time `after`, so the clock slows down near it. If a busy page still misses the sentence, this seeks back to
+ * that time.
+ */
 async function says(page, sentence, after = "") {
-  const reached = ([pattern, due]) => {
+  const reached = (state) => {
+    const { pattern, due } = state;
     const speed = document.querySelector("#speed");
     const pass = (label) => {
       speed.value = [...speed.options].find((option) => option.label === label).value;
@@ -58,12 +71,20 @@ async function says(page, sentence, after = "") {
     const said = document.querySelector(".stage .says p")?.textContent ?? "";
     if (new RegExp(pattern).test(said)) return pass("1×");
     const seconds = document.querySelector("output.time").textContent.split(":").reduce((all, part) => 60 * all + Number(part), 0);
+    // The clock may still show the previous cluster's time, so only a clock that was seen before `due` has passed it.
+    if (seconds < due) state.wasEarly = true;
+    if (state.wasEarly && seconds > due + 10 && !state.sought) {
+      state.sought = true;
+      globalThis.__worker.postMessage({ Time: { Go: { branch: null, at: due * 1e6 } } });
+    }
+    if (state.sought) return false;
     const fitting = `${[64, 16].find((times) => due - seconds > 2.5 * times) ?? 4}×`;
     if (speed.selectedOptions[0].label !== fitting) pass(fitting);
     return false;
   };
-  const due = /^\d+s$/.test(after) ? parseInt(after, 10) : Infinity;
-  await page.waitForFunction(reached, [like(sentence), due], { polling: "raf", timeout: 2 * LIVE_MS_MAX }).catch(async () => {
+  const [, minutes = 0, seconds = 0] = /^(?:(\d+)m)?(?:(\d+)s)?$/.exec(after);
+  const due = after ? 60 * minutes + Number(seconds) : Infinity;
+  await page.waitForFunction(reached, { pattern: like(sentence), due }, { polling: "raf", timeout: 2 * LIVE_MS_MAX }).catch(async () => {
     const said = await page.locator(".stage .says p").textContent();
     assert.fail(`it does not say ${JSON.stringify(sentence)}, but ${JSON.stringify(said)}`);
   });
