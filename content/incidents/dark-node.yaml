@@ -78,7 +78,7 @@ steps:
   hints:
   - {after: 60s, text: "Which component reports a Pod's status? What would you see if it stopped reporting?"}
   - {after: 120s, text: "Compare `kubectl get pods -A -o wide`{run} with `kubectl get nodes`{run}."}
-  - {after: 180s, text: "`{node}` is NotReady because it has lost power: `Switch on {node}`{do}"}
+  - {after: 180s, text: "`{node}` is NotReady because it has lost power: `Power on {node}`{do}"}
   - when: {expect: {apiVersion: v1, kind: Node, metadata: {name: "{node}"}}, atLeast: 0, atMost: 0}
     text: Deleting the Node object gets its Pods replaced sooner, but the machine is still off.
   solution: [{mend: {node: "{node}"}}]

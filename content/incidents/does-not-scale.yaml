@@ -86,4 +86,4 @@ next: |
   **How to find it:** in `kubectl describe hpa`, `FailedGetScale` points to the target, and `FailedGetResourceMetric` to requests or
   metrics.
 
-  Read more: [Horizontal Pod autoscaling](https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/)
+  Read more: [Horizontal Pod autoscaling](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)

@@ -45,7 +45,7 @@ steps:
 - name: repair
   hideDiagnosis: true
   text: |
-    The site is at `http://{app}/`. Find out why it doesn't respond, and fix it.
+    Inside the cluster, the site is at `http://{app}/`. Find out why it doesn't respond, and fix it.
 
     This incident has several possible causes. For another one, add a number to its name in the page's URL, as in `never-the-same~7`.
   checks:

@@ -48,7 +48,7 @@ steps:
 - name: repair
   hideDiagnosis: true
   text: |
-    The site is at `http://{app}/`. Find out why it doesn't respond, and fix it.
+    Inside the cluster, the site is at `http://{app}/`. Find out why it doesn't respond, and fix it.
   checks:
   - request: {get: "http://{app}/", times: 6, distinctPods: 2}
     text: The site responds from more than one Pod

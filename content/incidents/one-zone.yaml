@@ -92,7 +92,7 @@ steps:
   hints:
   - {after: 60s, text: "Two zones are healthy. Why isn't there a `{app}` Pod in either of them?"}
   - {after: 120s, text: "Compare `kubectl get pods -o wide`{run} with `kubectl get nodes -L topology.kubernetes.io/zone`{run}, then read the Pod template in `kubectl get deployment {app} -o yaml`{run}."}
-  - {after: 180s, text: "The `nodeSelector` requires `{pin}`. Remove it, and add `topologySpreadConstraints` with the `topologyKey` `topology.kubernetes.io/zone`: `kubectl edit deployment {app}`{run}"}
+  - {after: 180s, text: "The `nodeSelector` requires `{pin}`. Remove it, and add `topologySpreadConstraints` with the `topologyKey` `topology.kubernetes.io/zone` and `nodeTaintsPolicy: Honor`, so that the failed zone doesn't count: `kubectl edit deployment {app}`{run}"}
   - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: "{app}"}}, status: {conditions: [{type: PodScheduled, status: "False"}]}}}
     text: A new Pod is Pending because the scheduler can't find a node for it. `kubectl get events`{run} gives the reason.
   solution:

@@ -52,7 +52,7 @@ steps:
 - name: repair
   hideDiagnosis: true
   text: |
-    The site is at `http://{app}/`. The release upgrades it to `nginx:1.28`, which has a security fix.
+    Inside the cluster, the site is at `http://{app}/`. The release upgrades it to `nginx:1.28`, which has a security fix.
     Bring the site back with the new image.
   checks:
   - request: {get: "http://{app}/", times: 6}

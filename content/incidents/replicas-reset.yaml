@@ -106,4 +106,4 @@ next: |
 
   **How to find it:** `kubectl diff` shows the change before it happens, and the Deployment's events show a scale-down at each deploy.
 
-  Read more: [Horizontal Pod autoscaling](https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/)
+  Read more: [Horizontal Pod autoscaling](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)

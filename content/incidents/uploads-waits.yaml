@@ -191,7 +191,8 @@ steps:
   - {run: "kubectl scale deployment {app} --replicas=0", hint: With zero replicas}
 next: |
   **Cause:** the PVC named the StorageClass `{class}`, which didn't exist. Such a PVC stays Pending until you create that class, or a
-  matching PersistentVolume with the same `storageClassName`. On a real cluster, ReadWriteMany also needs shared storage such as NFS.
+  matching PersistentVolume with the same `storageClassName`. The simulator accepts the local-path provisioner here. On a real cluster,
+  that provisioner needs `volumeBindingMode: WaitForFirstConsumer`, and ReadWriteMany needs shared storage such as NFS.
 
   **How to find it:** read the PVC's events. `WaitForFirstConsumer`, as on `cache`, is normal for a PVC that no Pod uses yet.
 

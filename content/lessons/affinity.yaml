@@ -201,7 +201,7 @@ steps:
   solution: [kubectl apply -f db.yaml, kubectl label node node-1 storage=hdd, kubectl label node node-3 storage=nvme]
   quiz:
     ask: You remove the label from the node. What happens to the db Pod?
-    options: [It's evicted and becomes Pending., It keeps running there., It moves to the closest match.]
+    options: [It's evicted and becomes Pending., It keeps running on the same node., It moves to the closest match.]
     answer: 1
     explain:
     - The rule applies only when a Pod is scheduled, so only a replacement would be Pending.
@@ -482,7 +482,7 @@ steps:
   - {run: "sed s/DoNotSchedule/ScheduleAnyway/ web.yaml | kubectl apply -f -", hint: "`ScheduleAnyway` hides"}
   quiz:
     ask: Three zones have 2, 2 and 1 matching Pods, and maxSkew is 1. Where can the next Pod go?
-    options: [Into any of the three zones, Only into the third zone, Into either of the first two]
+    options: [Into any of the three zones, Only into the zone that has one Pod, Into either of the first two]
     answer: 1
     explain:
     - In the first or second zone, it would make the skew 3 − 1 = 2.

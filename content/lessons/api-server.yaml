@@ -116,6 +116,8 @@ steps:
     - `kubectl get pods --as=ann`{run}
 
     Compare the errors. Only one of them names a user.
+
+    On a real cluster, a valid client certificate in your kubeconfig takes precedence over `--token`.
   checks:
   - ran: kubectl --token
     text: You sent an invalid token
@@ -210,7 +212,7 @@ steps:
     options:
     - Its request is raised to 200m in place.
     - It's evicted and recreated with 200m.
-    - It keeps its request of 100m.
+    - It keeps its original request of 100m.
     answer: 2
     explain:
     - Admission isn't a control loop, so it doesn't revisit stored objects.
@@ -310,7 +312,7 @@ steps:
     ask: kubectl printed "deployment.apps/web configured". What does that prove?
     options:
     - The new Pods have passed admission.
-    - The new spec is stored in etcd.
+    - The new spec has been stored in etcd.
     - The objects that it refers to exist.
     answer: 1
     explain:

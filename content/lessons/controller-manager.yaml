@@ -164,7 +164,7 @@ steps:
     options:
     - Scale to ten Pods, and then back to six
     - Stay at three Pods until the next change
-    - Go straight from three Pods to six
+    - Scale straight from three Pods to six Pods
     answer: 2
     explain:
     - There's no queue of commands to replay.

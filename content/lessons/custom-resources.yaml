@@ -176,7 +176,7 @@ steps:
   quiz:
     ask: On a real cluster, a custom resource is accepted, but nothing happens. What do you check first?
     options:
-    - That its operator is running
+    - That its operator is up and running
     - That its CRD has been installed
     - That the scheduler has assigned it to a node
     answer: 0

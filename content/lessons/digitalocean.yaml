@@ -200,7 +200,7 @@ steps:
     ask: How do you write a claim that works on both providers?
     options:
     - Set storageClassName to an empty string.
-    - Leave out the storageClassName field.
+    - Leave out the storageClassName field entirely.
     - List both classes in storageClassName.
     answer: 1
     explain:

@@ -188,7 +188,7 @@ steps:
   - "kubectl exec client -- curl -s $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}')"
   quiz:
     ask: Which source address does the web Pod see?
-    options: [The IP of the client's node, The IP of the client Pod, The cluster IP of the Service]
+    options: [The IP of the client's node, The IP of the client Pod itself, The cluster IP of the Service]
     answer: 1
     explain:
     - Traffic between Pods isn't translated to a node address, though traffic that leaves the cluster usually is.

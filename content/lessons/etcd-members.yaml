@@ -185,8 +185,8 @@ steps:
   text: |
     # Partition the network
 
-    In a **network partition**, every member is running but they can't all reach each other. Leave etcd-1 alone with the
-    API server, and put the other two on the far side:
+    In a **network partition**, every member is running but they can't all reach each other. Keep only etcd-1 on the
+    API server's side, and put the other two on the far side:
 
     - `Partition etcd-2`{do}
     - `Partition etcd-3`{do}
@@ -207,7 +207,7 @@ steps:
     ask: etcd-1 is running and has a copy of the data. Why doesn't it accept writes?
     options:
     - It discards its data when it loses contact with the leader.
-    - The other two could be committing different writes.
+    - The other two members could be committing different writes.
     - Only an administrator can promote it to be the leader.
     answer: 1
     explain:

@@ -85,8 +85,8 @@ steps:
   text: |
     # Watch for changes
 
-    Components don't poll, and they don't talk to etcd. Each one lists the objects it cares about from the API server,
-    then opens a **watch** to receive every later change. Open one yourself and leave it running:
+    Only the API server talks to etcd, and the other components don't poll for changes. Each one lists the objects it cares about,
+    then opens a **watch** on the API server to receive every later change. Open one yourself and leave it running:
 
     - `kubectl get pods --watch`{run}
 

@@ -197,7 +197,7 @@ steps:
   text: |
     # Create a Gateway
 
-    Ingress covers hostnames and paths. Anything else needs controller-specific annotations, and ingress-nginx, a widely
+    Ingress covers hostnames, paths and TLS. Anything else needs controller-specific annotations, and ingress-nginx, a widely
     used controller, was retired in March 2026. The Gateway API is the successor, with one kind for each role:
 
     - A **GatewayClass**, from the infrastructure provider, names a controller.
@@ -466,7 +466,8 @@ steps:
 
     - `openssl req -x509 -nodes -newkey rsa:2048 -keyout tls.key -out tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example`{run}
 
-    Store it in a TLS Secret. Then add a second listener to `front`, for HTTPS on port 443. A listener names its Secret like this:
+    Store the certificate and its key in a Secret with `kubectl create secret tls`.
+    Then add a second listener to `front`, for HTTPS on port 443. A listener names its Secret like this:
 
     ```
     tls:
@@ -527,7 +528,7 @@ steps:
     ask: What happens to plain HTTP requests for the shop now?
     options:
     - They're redirected to HTTPS automatically.
-    - They're served just as before.
+    - They're still served over HTTP, as before.
     - They're rejected by the HTTP listener.
     answer: 1
     explain:

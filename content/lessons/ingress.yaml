@@ -317,7 +317,7 @@ steps:
   quiz:
     ask: What does a 503 from this Ingress controller usually mean?
     options:
-    - A rule matched, but its backend has no ready Pods.
+    - A rule matched, but its backend Service has no ready Pods.
     - No rule matched the hostname and path of the request.
     - The Ingress controller's own Pod has stopped running.
     answer: 0

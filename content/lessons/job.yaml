@@ -130,8 +130,8 @@ steps:
   text: |
     # Work that finishes
 
-    A Deployment restarts a container whenever it exits, which is wrong for a migration or a report. A **Job** runs Pods
-    to completion: it retries until the process exits with code 0, and then stops.
+    In a Deployment's Pods, the kubelet restarts a container whenever it exits, which is wrong for a migration or a report.
+    A **Job** runs Pods to completion: it retries until the process exits with code 0, and then stops.
 
     ```yaml
     apiVersion: batch/v1
@@ -250,7 +250,7 @@ steps:
   text: |
     # Diagnose: stuck at 5/6
 
-    One index keeps failing. The Job retries it with a growing delay: 10 seconds, then 20, then 40, up to six minutes.
+    One index keeps failing. The Job retries it with a growing delay: 10 seconds, then 20, then 40, up to ten minutes.
     This Job sets `backoffLimit: 8`, so it fails for good after eight retries.
 
     Find out why the Pods fail, and fix the cause before the retries run out. You can't change the command of a running
@@ -303,7 +303,7 @@ steps:
     ask: You've fixed the command in late.yaml. How do you run the Job again?
     options:
     - Apply the file, which starts a new rollout.
-    - Delete the Job, then apply the file.
+    - Delete the failed Job, then apply the file.
     - Delete the failed Pods to reset the count.
     answer: 1
     explain:

@@ -144,7 +144,7 @@ steps:
     ask: Where is the Pod for a new connection chosen?
     options:
     - In the kube-proxy process on the client's node
-    - In the kernel of the client's node
+    - In the kernel of the node that runs the client
     - In the DNS server, when the name is resolved
     answer: 1
     explain:

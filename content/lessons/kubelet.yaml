@@ -96,8 +96,8 @@ steps:
     The control plane only writes objects. On each node, the **kubelet** turns the Pods assigned to it into containers:
     isolated processes started from an image.
 
-    The kubelet calls the **container runtime** through CRI, the Container Runtime Interface. The runtime pulls the image,
-    has a CNI plugin set up the Pod's network, and starts the process. CSI drivers mount any persistent volumes.
+    The kubelet calls the **container runtime** through CRI, the Container Runtime Interface. The runtime has a CNI plugin
+    set up the Pod's network, pulls the image, and starts the process. CSI drivers mount any persistent volumes.
 
     Terminate the main process of the `web` Pod, then read the RESTARTS column:
 
@@ -300,7 +300,7 @@ steps:
     options:
     - Service traffic has to pass through the kubelet.
     - The control plane has paused the node's containers.
-    - The web Service has no ready endpoints left.
+    - The web Service no longer has any ready endpoints.
     answer: 2
     explain:
     - The kubelet isn't in the path of traffic, which is why requests succeeded until the node was NotReady.

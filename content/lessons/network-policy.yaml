@@ -274,7 +274,7 @@ steps:
     options:
     - The policy with the more specific selector wins.
     - The policy that was applied most recently wins.
-    - One policy that allows it is enough.
+    - One policy that allows the connection is enough.
     answer: 2
     explain:
     - Policies have no precedence, however specific they are.

@@ -147,7 +147,8 @@ steps:
     # Cordon a node
 
     All three nodes need a kernel update and a reboot. If you simply turned one off, its Pods would stop abruptly, and by
-    default they'd only be replaced after more than five minutes. It's better to move them first.
+    default they'd only be replaced after more than five minutes. It's better to evict them first, so that their controllers
+    replace them right away.
 
     Start with a **cordon**, which marks the node as unschedulable. Then add Pods, and see where they run:
 
@@ -226,7 +227,7 @@ steps:
   quiz:
     ask: When will web Pods run on node-1 again?
     options:
-    - When new Pods need to be scheduled
+    - The next time that new Pods have to be scheduled
     - When the scheduler next rebalances the nodes
     - As soon as the evicted Pods have restarted
     answer: 0

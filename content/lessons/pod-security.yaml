@@ -460,7 +460,7 @@ steps:
   - {run: kubectl label namespace shop pod-security.kubernetes.io/audit=restricted, hint: The `audit` mode}
   quiz:
     ask: The existing api Pod violates the new level. What happens to it?
-    options: [It's evicted after a grace period., It keeps running as it is., It's restarted with safe defaults.]
+    options: [It's evicted after a grace period., It keeps running without any changes., It's restarted with safe defaults.]
     answer: 1
     explain:
     - Pod Security admission checks API requests, and never evicts Pods.

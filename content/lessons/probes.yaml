@@ -228,7 +228,7 @@ steps:
     options:
     - The kubelet restarts the container.
     - The Pod is evicted from its node.
-    - The Pod just gets no traffic.
+    - The Pod runs but gets no Service traffic.
     answer: 2
     explain:
     - Only a failed liveness or startup probe restarts a container.

@@ -260,8 +260,8 @@ steps:
   text: |
     # Your turn: cluster-scoped resources
 
-    A **ClusterRole** belongs to no namespace, so you can reuse it. Kubernetes includes `view`, `edit`, `admin` and
-    `cluster-admin`. The binding decides where the permissions apply:
+    A **ClusterRole** has `rules` like a Role, but belongs to no namespace, so you can reuse it. Kubernetes includes `view`,
+    `edit`, `admin` and `cluster-admin`. The binding decides where the permissions apply:
 
     - A RoleBinding grants them in its own namespace only.
     - A **ClusterRoleBinding** grants them in all namespaces, and for cluster-scoped resources such as nodes.
@@ -305,7 +305,8 @@ steps:
     # Your turn: give a Pod an identity
 
     Every Pod runs as a **ServiceAccount**, named in `spec.serviceAccountName`. By default, the kubelet mounts a short-lived
-    token for it, which clients in the Pod send to the API server.
+    token for it, which clients in the Pod send to the API server. `kubectl create serviceaccount` adds an account. In a
+    binding's `subjects`, you refer to it with `kind: ServiceAccount`, a `name` and a `namespace`.
 
     The `monitor` Pod lists Pods every 15 seconds. Look at its token directory, and at the user name in its errors:
 

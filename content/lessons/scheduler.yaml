@@ -452,7 +452,7 @@ steps:
     ask: You keep the node selector but remove the toleration. What happens to the next report Pod?
     options:
     - It runs on node-3, because it selects that node.
-    - It stays Pending, because no node passes.
+    - It stays Pending, because no node passes filtering.
     - It falls back to one of the untainted nodes.
     answer: 1
     explain:

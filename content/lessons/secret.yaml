@@ -352,7 +352,7 @@ steps:
     ask: You change the token in payment-api. What happens to the mounted file?
     options:
     - It keeps the old value until the Pod is replaced.
-    - The kubelet updates it after a short delay.
+    - The kubelet updates its contents after a short delay.
     - The kubelet restarts the container to update it.
     answer: 1
     explain:

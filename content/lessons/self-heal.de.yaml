@@ -194,5 +194,5 @@ next: |
   - [Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)
   - [ReplicaSet](https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/)
 
-  Noch ein Experiment: Schalte mit `Switch off node-1`{do} einen ganzen Node aus. Pods darauf werden standardmäßig nach etwa
+  Noch ein Experiment: Schalte mit `Power off node-1`{do} einen ganzen Node aus. Pods darauf werden standardmäßig nach etwa
   sechs Minuten ersetzt, stell die Uhr also schneller. Weiter geht es mit **Dein erstes Manifest**.

@@ -403,5 +403,5 @@ next: |
   - [Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)
   - [ReplicaSet](https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/)
 
-  One more experiment: take down a whole node with `Switch off node-1`{do}. By default, any Pods on it are replaced after
+  One more experiment: take down a whole node with `Power off node-1`{do}. By default, any Pods on it are replaced after
   about six minutes, so speed up the clock. Then continue with **Your first manifest**.

@@ -45,7 +45,7 @@ steps:
   text: |
     # Lies das Manifest
 
-    Das ist das Manifest von `api`, mit ausgeschriebenen Standardwerten:
+    Das ist das Manifest von `api`, mit zwei ausgeschriebenen Standardwerten:
 
     ```yaml
     apiVersion: v1

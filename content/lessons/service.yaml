@@ -143,7 +143,7 @@ steps:
   text: |
     # Read the manifest
 
-    This is the manifest of `api`, with its defaults written out:
+    This is the manifest of `api`, with two of its defaults written out:
 
     ```yaml
     apiVersion: v1
