@@ -42,8 +42,7 @@ steps:
   text: |
     In the namespace `{ns}`, the Service `{app}` routes to the Deployment `{app}-blue`.
 
-    - Create the Deployment `{app}-green` with 2 replicas of `nginx:1.28`. Its Pods have the labels `app={app}` and
-      `slot=green`.
+    - Create the Deployment `{app}-green` with 2 replicas of `nginx:1.28`. Its Pods have the labels `app={app}` and `slot=green`.
     - Switch the Service to the green Pods only.
     - Scale `{app}-blue` to zero, but keep it for a rollback.
   hideDiagnosis: true

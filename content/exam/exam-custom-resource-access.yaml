@@ -43,8 +43,7 @@ steps:
     An add-on installed the kind `{crd.kind}` in this cluster.
 
     - Write the full name of its CustomResourceDefinition to `~/crd.txt`.
-    - In the namespace `support`, create the {crd.kind} `main`, with the target `media` and 30 days. Look up the field names in
-      its schema.
+    - In the namespace `support`, create the {crd.kind} `main`, with the target `media` and 30 days. Look up the field names in its schema.
     - Create the Role `{crd.plural}-reader` there, which allows `get` and `list` on this resource.
   hideDiagnosis: true
   checks:

@@ -23,8 +23,7 @@ steps:
     Reserve the node `{pool.node}` for one team.
 
     - Give it the label `pool={pool.name}`, and the taint `pool={pool.name}` with the effect `NoSchedule`.
-    - In the namespace `{ns}`, run the Pod `{pool.name}` with the image `nginx:1.27`. It tolerates the taint, and uses a
-      node selector to run only on nodes with that label.
+    - In the namespace `{ns}`, run the Pod `{pool.name}` with the image `nginx:1.27`. It tolerates the taint, and uses a node selector to run only on nodes with that label.
   hideDiagnosis: true
   checks:
   - text: The node has the label and the taint

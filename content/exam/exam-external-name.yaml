@@ -55,8 +55,7 @@ steps:
     Applications in the namespace `default` expect to reach `http://{app}/`, but that Service runs in the namespace `{ns}`.
 
     - In `default`, create a Service named `{app}` that is only a DNS alias for the Service in `{ns}`.
-    - In `{ns}`, create the Service `{app}-pods` on port 80. Its DNS name resolves to the IP addresses of the `{app}` Pods
-      themselves.
+    - In `{ns}`, create the Service `{app}-pods` on port 80. Its DNS name resolves to the IP addresses of the `{app}` Pods themselves.
   hideDiagnosis: true
   checks:
   - text: The alias is an ExternalName Service

@@ -42,8 +42,7 @@ steps:
     The container of the Deployment `{app.name}` in the namespace `orchard` keeps restarting.
 
     - Write the reason for its last termination, as Kubernetes reports it, to `~/reason.txt`.
-    - Set the limit that causes this to the smallest of `128Mi`, `256Mi`, `512Mi` and `1Gi` that works. Don't change the
-      command or its arguments.
+    - Set the limit that causes this to the smallest of `128Mi`, `256Mi`, `512Mi` and `1Gi` that works. Don't change the command or its arguments.
   hideDiagnosis: true
   checks:
   - text: reason.txt has the reason

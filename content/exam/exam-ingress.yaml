@@ -123,5 +123,5 @@ steps:
   solution:
   - kubectl create ingress site -n {ns} --class=nginx --rule="{host}/api*=api:8080" --rule="{host}/*=web:80"
 next: |
-  An Ingress backend names a port of the Service, not of the container, and the longest matching path wins. In `kubectl
-  create ingress`, a trailing `*` selects `pathType: Prefix`.
+  An Ingress backend names a port of the Service, not of the container, and the longest matching path wins. In
+  `kubectl create ingress`, a trailing `*` selects `pathType: Prefix`.

@@ -79,5 +79,5 @@ steps:
     EOF
   - kubectl apply -k ~/prod
 next: |
-  An overlay lists its base under `resources` and describes only the differences. Preview the result with `kubectl
-  kustomize`, and apply it with `kubectl apply -k`.
+  An overlay lists its base under `resources` and describes only the differences. Preview the result with
+  `kubectl kustomize`, and apply it with `kubectl apply -k`.

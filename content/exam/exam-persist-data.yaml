@@ -100,7 +100,6 @@ steps:
           spec:
             volumes:
             - name: data
-              emptyDir: null
               persistentVolumeClaim: {claimName: {app.name}-data}
             containers:
             - name: app

@@ -75,5 +75,5 @@ steps:
             env:
             - {name: TZ, value: UTC}
 next: |
-  `kubectl run` can set the labels, port and environment of a Pod in one command. For other fields, add `--dry-run=client
-  -o yaml` and edit the result.
+  `kubectl run` can set the labels, port and environment of a Pod in one command. For other fields, add
+  `--dry-run=client -o yaml` and edit the result.

@@ -36,8 +36,7 @@ steps:
     Limit what the namespace `payroll` can use.
 
     - The ResourceQuota `team` allows {limit.pods} Pods, and CPU requests of {limit.cpu} cores in total.
-    - The LimitRange `defaults` gives containers that set no resources a CPU request of `100m` and a memory limit of
-      `256Mi`.
+    - The LimitRange `defaults` gives containers that set no resources a CPU request of `100m` and a memory limit of `256Mi`.
     - The Pod of the existing Deployment `web` gets these defaults. Don't add resources to its Pod template.
   hideDiagnosis: true
   checks:

@@ -73,7 +73,7 @@ steps:
       spec:
         replicas: 2
         minReadySeconds: {app.wait}
-        strategy: {type: Recreate, rollingUpdate: null}
+        strategy: {type: Recreate}
         selector:
           matchLabels: {app: {app.name}}
         template:

@@ -72,5 +72,5 @@ steps:
   alternatives:
   - ['kubectl set image deployment/{app} -n cedar app=nginx:1.27', 'echo nginx:1.82 > ~/bad-image.txt']
 next: |
-  Without `--to-revision`, `kubectl rollout undo` returns to the previous revision, which is also broken here. `kubectl
-  get replicasets -o wide` shows the image of each revision and which one still has ready Pods.
+  Without `--to-revision`, `kubectl rollout undo` returns to the previous revision, which is also broken here.
+  `kubectl get replicasets -o wide` shows the image of each revision and which one still has ready Pods.

@@ -65,7 +65,7 @@ steps:
       data: {token: c2xhdGUtOTAwMA==}
   - text: The running container has the new token
     script: kubectl exec -n maple deploy/{app.name} -- env | grep API_TOKEN=slate-9000
-  - text: The variable still comes from the Secret
+  - text: API_TOKEN still comes from the Secret
     expect:
       apiVersion: apps/v1
       kind: Deployment

@@ -99,5 +99,5 @@ steps:
               volumeMounts:
               - {name: db, mountPath: /etc/db, readOnly: true}
 next: |
-  `secretKeyRef` puts one key into an environment variable, and a `secret` volume turns each key into a file. `kubectl
-  create secret` does the base64 encoding for you.
+  `secretKeyRef` puts one key into an environment variable, and a `secret` volume turns each key into a file.
+  `kubectl create secret` does the base64 encoding for you.

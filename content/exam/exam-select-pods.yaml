@@ -81,8 +81,7 @@ steps:
   text: |
     Work with the Pods in the namespace `orchard`.
 
-    - Write the names of the Pods that have `env={env.name}` and whose `tier` isn't `cache` to `~/pods.txt`. Write one name
-      per line, in alphabetical order, with nothing else.
+    - Write the names of the Pods that have `env={env.name}` and whose `tier` isn't `cache` to `~/pods.txt`. Write one name per line, in alphabetical order, with nothing else.
     - Add the annotation `owner=platform` to every Pod with `tier=cache`, and to no others.
   hideDiagnosis: true
   checks:

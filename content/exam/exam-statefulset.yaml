@@ -22,8 +22,7 @@ steps:
     `app={app}`.
 
     - A headless Service named `{app}`, with port 6379, gives each Pod a stable DNS name.
-    - Each Pod gets its own 1Gi ReadWriteOnce volume from the default StorageClass. Name the claim template `data`, and
-      mount it at `/data`.
+    - Each Pod gets its own 1Gi ReadWriteOnce volume from the default StorageClass. Name the claim template `data`, and mount it at `/data`.
   hideDiagnosis: true
   checks:
   - text: The headless Service selects the Pods

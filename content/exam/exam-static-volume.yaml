@@ -22,8 +22,7 @@ steps:
   text: |
     Provision storage by hand.
 
-    - The PersistentVolume `{vol.name}` has {vol.size}, the access mode ReadWriteOnce, the StorageClass name `manual` and
-      the host path `/srv/{vol.name}`.
+    - The PersistentVolume `{vol.name}` has {vol.size}, the access mode ReadWriteOnce, the StorageClass name `manual` and the host path `/srv/{vol.name}`.
     - The PersistentVolumeClaim `{vol.name}` in the namespace `{ns}` is bound to it.
     - The Pod `{vol.name}` in that namespace runs `nginx:1.27` and mounts the claim at `/data`.
   hideDiagnosis: true
