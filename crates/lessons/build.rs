@@ -8,26 +8,34 @@ mod parts;
 
 /// The lesson directories, relative to this crate.
 const FOLDERS: [&str; 2] = ["../../content/lessons", "../../content/incidents"];
+/// The directory of exam tasks. They have no cards.
+const TASKS: &str = "../../content/exam";
+/// The list of exam tasks.
+const EXAM: &str = "../../content/exam.yaml";
 /// The directory of archived lesson editions, which may not exist.
 const PUBLISHED: &str = "../../content/archive";
 /// The list of tracks, lessons and incidents.
 const COURSE: &str = "../../content/course.yaml";
 
 fn main() {
-    for folder in FOLDERS.into_iter().chain([PUBLISHED, COURSE]) {
+    for folder in FOLDERS.into_iter().chain([PUBLISHED, COURSE, TASKS, EXAM]) {
         println!("cargo::rerun-if-changed={folder}");
     }
     // Read at run time, so a build script copied from another checkout reads this checkout's files.
     let home = PathBuf::from(std::env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));
     let course = std::fs::read_to_string(home.join(COURSE)).expect("the course file is readable");
+    let exam = std::fs::read_to_string(home.join(EXAM)).expect("the exam file is readable");
     // The cards are part of the page's first download, so leave out the comments.
     let mut cards: String = course
         .lines()
+        .chain(["---"])
+        .chain(exam.lines())
         .filter(|line| !line.starts_with('#'))
         .flat_map(|line| [line, "\n"])
         .collect();
     let mut list = String::from("&[\n");
-    let all = FOLDERS.iter().chain([&PUBLISHED]).flat_map(|folder| files(&home.join(folder)));
+    let all =
+        FOLDERS.iter().chain([&PUBLISHED, &TASKS]).flat_map(|folder| files(&home.join(folder)));
     for path in all {
         let text = std::fs::read_to_string(&path).expect("failed to read a lesson");
         let read = |base: &str| std::fs::read_to_string(path.with_file_name(base));
@@ -37,7 +45,9 @@ fn main() {
             true => format!("edition: {name}\n"),
             false => parts::head(&text),
         };
-        writeln!(cards, "---\n{card}").expect("writing to a String cannot fail");
+        if !path.starts_with(home.join(TASKS)) {
+            writeln!(cards, "---\n{card}").expect("writing to a String cannot fail");
+        }
         writeln!(list, "({name:?}, {text:?}),").expect("writing to a String cannot fail");
     }
     let out = PathBuf::from(std::env::var("OUT_DIR").expect("cargo sets it"));

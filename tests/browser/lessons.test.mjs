@@ -167,19 +167,6 @@ test("code blocks keep their height in a step that scrolls, and a manifest witho
   assert.doesNotMatch(await page.locator(".editor textarea").inputValue(), /\(1\)/);
 });
 
-test("an exam has a clock and no solutions, and tells how it went", async () => {
-  const { page } = await play();
-  await press(page, "Learn");
-  await click(page, "Practice exam");
-  await click(page, /^3$/);
-  for (const [at, words] of ["Skip incident", "Skip incident", "End exam"].entries()) {
-    await page.getByRole("timer").filter({ hasText: `${at + 1} of 3` }).waitFor();
-    assert.equal(await button(page, "Solution").count(), 0);
-    await click(page, words);
-  }
-  await page.getByText(/^Last attempt: 0 of 3/).waitFor();
-});
-
 test("what is not on the stage is foretold in the panel, and the keyboard stays there", async () => {
   const { page } = await open("#lesson/secret@2/2");
   page.setDefaultTimeout(SOLVED_MS_MAX);

@@ -30,7 +30,7 @@ use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
 use crate::panel::history::HistoryBanner;
 use crate::panel::inspector::{Inspector, deletable};
-use crate::panel::learn::Learn;
+use crate::panel::learn::{Learn, exam};
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::question::QuestionBar;
 use crate::panel::sidebar::Sidebar;
@@ -51,6 +51,7 @@ pub fn App() -> Html {
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     use_bench(&page);
+    exam::use_saved_checks(&page);
     use_global_handlers(&bus);
     use_theme(page.screen);
     use_present_mode(&page, &bus);
@@ -121,7 +122,7 @@ pub fn App() -> Html {
                     <Sidebar view={page.view} />
                     <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
-                        <Learn lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
+                        <Learn exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
                             recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} />
                     </section>
                     if let Some(look) = page.look.clone() {

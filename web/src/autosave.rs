@@ -28,8 +28,8 @@ const LENGTH_MAX: usize = 200_000;
 const LINK_RUN_KEY: &str = "run-of-link";
 /// Storage key of the terminal output that belongs to the most recent lesson or link.
 pub const TERMINAL_OF_LINK: &str = "terminal-of-link";
-/// The maximum number of saved lesson and link runs. It exceeds the number of lessons.
-const LINKS_MAX: usize = 80;
+/// The maximum number of saved lesson and link runs. It fits all lessons, incidents and one exam.
+const LINKS_MAX: usize = 120;
 /// The maximum total length of those runs.
 const ALL_LENGTH_MAX: usize = 1_000_000;
 /// The URL fragment prefix of a lesson.
@@ -66,8 +66,6 @@ struct State {
     address: String,
     /// Whether the run has changes worth saving.
     has_changes: bool,
-    /// Whether the run is an exam incident.
-    is_exam: bool,
     /// Whether the next run needs a new `#own/` URL.
     needs_new_url: bool,
     /// Where to save each link that was requested from the worker, in request order.
@@ -135,11 +133,7 @@ impl Autosave {
             Command::Record(RecordCommand::Write { .. }) => self.leave(&ask, true),
             Command::Apply { yaml } if is_file(yaml) => self.leave(&ask, true),
             Command::Lesson(LessonCommand::Anew) => self.leave(&ask, false),
-            Command::Lesson(LessonCommand::Start(_)) => {
-                let left = self.leave(&ask, true);
-                self.0.borrow_mut().is_exam = true;
-                left
-            }
+            Command::Lesson(LessonCommand::Start(_)) => self.leave(&ask, true),
             Command::Lesson(LessonCommand::Leave | LessonCommand::Return)
             | Command::Record(RecordCommand::Revise(_)) => {
                 self.progressed(ask);
@@ -189,7 +183,7 @@ impl Autosave {
     }
 
     /// Saves the current run before it's replaced. `is_other` is true if the next run differs from
-    /// the one in the URL. Exam incidents aren't saved; only the run from before the exam is.
+    /// the one in the URL.
     fn leave(&self, ask: &impl Fn(), is_other: bool) -> Option<SaveSlot> {
         let mut state = self.0.borrow_mut();
         let (before, now) = (std::mem::replace(&mut state.address, key()), key());
@@ -197,8 +191,7 @@ impl Autosave {
         let is_other_student = before != now && fragment_of(&before) == fragment_of(&now);
         state.timer = None;
         state.needs_new_url = is_other && now.starts_with(LESSON) && !is_figure();
-        let was_exam = std::mem::take(&mut state.is_exam);
-        let has_changes = std::mem::take(&mut state.has_changes) && !(was_exam && before == now);
+        let has_changes = std::mem::take(&mut state.has_changes);
         state.replaced = has_changes.then(|| before.clone());
         let left = if before == now && !state.needs_new_url {
             SaveSlot::Before
@@ -371,9 +364,13 @@ pub fn forget() {
     if class::link().is_some() {
         lms::save_run("");
     }
-    let hash = key();
-    let has_run = |name: &String| storage::get(name).is_some_and(|kept| of(&hash, &kept).is_some());
-    storage_keys(&hash).filter(has_run).for_each(|name| storage::set(&name, ""));
+    forget_at(&key());
+}
+
+/// Deletes the run in local storage that was saved under the [`key`] `hash`.
+pub fn forget_at(hash: &str) {
+    let has_run = |name: &String| storage::get(name).is_some_and(|kept| of(hash, &kept).is_some());
+    storage_keys(hash).filter(has_run).for_each(|name| storage::set(&name, ""));
 }
 
 /// Navigates to a URL fragment or [`key`], which restores the run saved there.

@@ -16,7 +16,7 @@ use crate::frame_pacing::FramePacer;
 use crate::language;
 use crate::notice_action::NoticeAction;
 use crate::page::{Action, Bus, Notice, Page, Phase};
-use crate::panel::learn::hints_disabled;
+use crate::panel::learn::{exam, hints_disabled};
 use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::Guest;
 use crate::panel::{bookmarks, class};
@@ -199,7 +199,12 @@ fn start(
                     let _ = save_text("orrery-run.txt", "text/plain", text);
                 }
                 Message::Crashed { .. } => autosave.stopped(),
+                Message::ExamDrawn(text) => exam::begin(text),
                 Message::Lesson(Some(lesson)) => {
+                    // A summary that reappears would reveal that an exam task is solved.
+                    if exam::task_index(&lesson.card.name).is_some() {
+                        lesson.steps.iter_mut().for_each(|step| step.hide_diagnosis = true);
+                    }
                     // Disabling hints also hides the diagram's goal markers.
                     if hints_disabled(&lesson.card.name) {
                         lesson.aims.clear();

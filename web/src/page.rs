@@ -274,6 +274,8 @@ pub struct Page {
     pub lessons: Rc<Vec<LessonCard>>,
     /// The current lesson.
     pub lesson: Option<Rc<LessonState>>,
+    /// The results of the last exam.
+    pub exam_results: Rc<Vec<protocol::ExamSection>>,
     /// The lesson being recorded.
     pub recording: Option<Recording>,
     /// The submission code, once the worker has created it.
@@ -343,6 +345,7 @@ impl Default for Page {
             written: None,
             requests: Requests::default(),
             lessons: Rc::default(),
+            exam_results: Rc::default(),
             lesson: None,
             recording: None,
             submission: None,

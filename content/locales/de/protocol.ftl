@@ -72,3 +72,15 @@ summary-current = Vorhanden
 summary-up-to-date = Aktuell
 summary-strategy = Strategie
 summary-type = Typ
+
+exam-domain = { $domain ->
+    [design] Anwendungen entwerfen und bauen
+    [deployment] Anwendungen ausrollen
+    [observability] Observability und Wartung
+    [configuration] Konfiguration und Sicherheit
+    [networking] Services und Netzwerk
+    [storage] Speicher
+    [troubleshooting] Fehlersuche
+    [scheduling] Workloads und Scheduling
+   *[architecture] Cluster-Architektur
+}

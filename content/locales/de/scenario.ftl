@@ -137,3 +137,15 @@ grade-edited-state = Die Abgabe wurde verändert: Ihre Befehle führen nicht zum
 grade-edited-step = Die Abgabe wurde verändert: Ihre Befehle erreichen den angegebenen Schritt nicht.
 grade-step-failed = Der Schritt ließ sich nicht mehr abschließen.
 grade-quiz-wrong = Die Frage wurde nicht richtig beantwortet.
+
+exam-score = Dein Ergebnis: { $percent } %
+exam-time = Du hast { $time } von { $minutes } Min. gebraucht.
+exam-earlier = In einer früheren Version von Orrery gelöste Incidents: { $solved } von { $total }.
+exam-domain-score = { $title }: { $percent } %
+exam-task-score = Aufgabe { $number }: { $title } · { $percent } % (Gewicht { $weight })
+exam-unavailable = Diese Aufgabe konnte nicht geladen werden und ist deshalb nicht bewertet. Prüfe deine Verbindung und lade die Seite neu.
+exam-checks = Prüfpunkte
+exam-check-passed = Erfüllt:
+exam-check-failed = Nicht erfüllt:
+exam-check-violated = Musste erfüllt bleiben, daher 0 Punkte für die Aufgabe:
+exam-solution = Lösung

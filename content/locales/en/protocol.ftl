@@ -72,3 +72,15 @@ summary-current = Current
 summary-up-to-date = Up to date
 summary-strategy = Strategy
 summary-type = Type
+
+exam-domain = { $domain ->
+    [design] Application design and build
+    [deployment] Application deployment
+    [observability] Observability and maintenance
+    [configuration] Configuration and security
+    [networking] Services and networking
+    [storage] Storage
+    [troubleshooting] Troubleshooting
+    [scheduling] Workloads and scheduling
+   *[architecture] Cluster architecture
+}

@@ -137,3 +137,15 @@ grade-edited-state = The submission was edited: its commands don't produce the s
 grade-edited-step = The submission was edited: its commands don't reach the step it claims.
 grade-step-failed = The step could no longer be completed.
 grade-quiz-wrong = The question wasn't answered correctly.
+
+exam-score = Your score: { $percent }%
+exam-time = You used { $time } of { $minutes } min.
+exam-earlier = Incidents solved in an earlier version of Orrery: { $solved } of { $total }.
+exam-domain-score = { $title }: { $percent }%
+exam-task-score = Task { $number }: { $title } · { $percent }% (weight { $weight })
+exam-unavailable = This task couldn't be downloaded, so it isn't scored. Check your connection and reload the page.
+exam-checks = Checks
+exam-check-passed = Passed:
+exam-check-failed = Failed:
+exam-check-violated = Had to stay true, so the task scores 0:
+exam-solution = Solution

@@ -1,5 +1,5 @@
 //! The built-in lessons: the files in `content/lessons` and `content/incidents`, and their archived
-//! editions in `content/archive`.
+//! editions in `content/archive`. The exam tasks in `content/exam` are served the same way.
 //!
 //! Native builds embed them. The browser worker is built with the `external-assets` feature and
 //! fetches each lesson when it is opened. It gets the metadata for the lesson cards from the
@@ -64,6 +64,11 @@ pub fn course() -> &'static str {
     cards().split("\n---\n").next().unwrap_or_default()
 }
 
+/// Returns `content/exam.yaml` without its comments. It is the second document of [`cards`].
+pub fn exam() -> &'static str {
+    cards().split("\n---\n").nth(1).unwrap_or_default()
+}
+
 use std::sync::OnceLock;
 
 /// A function that fetches a lesson by name.
@@ -82,14 +87,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_lesson_has_a_card() {
+    fn every_lesson_has_a_card_unless_it_is_an_exam_task() {
         for (name, text) in all() {
             assert_eq!(lesson(name).as_deref(), Some(*text));
             let card = match name.contains('@') {
                 true => format!("{EDITION}{name}\n"),
                 false => head(text),
             };
-            assert!(cards().contains(&card), "{name}");
+            let is_task = exam().contains(&format!("name: {name},"));
+            assert_eq!(cards().contains(&card), !is_task, "{name}");
         }
         assert_eq!(lesson("none"), None);
     }

@@ -142,6 +142,17 @@ pub enum Command {
     Link(LinkCommand),
     /// Controls the current lesson.
     Lesson(LessonCommand),
+    /// Draws the tasks of a practice exam.
+    DrawExam {
+        /// The relative share of each of [`EXAM_DOMAINS`](crate::EXAM_DOMAINS).
+        mix: Vec<u32>,
+        /// The time limit.
+        minutes: u32,
+        /// The start time in Unix seconds, which is also the seed.
+        began: u32,
+    },
+    /// Scores an [`Exam`](crate::Exam), given as text.
+    ScoreExam(String),
     /// Controls the recording of a new lesson.
     Record(RecordCommand),
     /// Replays and grades the submissions in a text. Needs no running cluster.

@@ -10,6 +10,7 @@
 mod class;
 mod command;
 mod editor;
+mod exam;
 mod follow;
 mod grid;
 mod inspect;
@@ -25,6 +26,7 @@ mod view;
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
+pub use exam::{EXAM_DOMAINS, Exam, ExamSection, ExamTask, exam_domain_title};
 pub use follow::{FollowCommand, FollowState, Stop};
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
 pub use inspect::{

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Answer, ClassReport, EditorMessage, FollowState, Found, Grid, Inspection, Key, LessonCard,
-    LessonState, Micros, Op, Recording, Requests, Subscription, Talk, TerminalMessage, TimeMessage,
-    Trace, View,
+    Answer, ClassReport, EditorMessage, ExamSection, FollowState, Found, Grid, Inspection, Key,
+    LessonCard, LessonState, Micros, Op, Recording, Requests, Subscription, Talk, TerminalMessage,
+    TimeMessage, Trace, View,
 };
 
 /// How fast virtual time passes.
@@ -142,6 +142,10 @@ pub enum Message {
         /// The diagram to show first, if the scenario names one.
         show: Option<Subscription>,
     },
+    /// A new [`Exam`](crate::Exam), as text.
+    ExamDrawn(String),
+    /// The results of an exam: the summary, then one section per task.
+    ExamResults(Vec<ExamSection>),
     /// The requested cluster could not be created, for example from a damaged link. The default
     /// cluster runs instead.
     Refused {

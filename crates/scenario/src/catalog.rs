@@ -10,12 +10,14 @@
 //! links from the first release refer to.
 
 mod course;
+mod tasks;
 
 use api::json::Json;
 use base::Str;
 use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
+pub(crate) use tasks::{Task, tasks};
 
 /// Returns the names of all built-in lessons and incidents.
 pub fn names() -> impl Iterator<Item = &'static str> {
@@ -30,6 +32,11 @@ pub fn lesson_names() -> impl Iterator<Item = &'static str> {
 /// Returns the names of the incidents (troubleshooting exercises), in order.
 pub fn incident_names() -> impl Iterator<Item = &'static str> {
     course::entries().iter().filter(|entry| entry.incident).map(|entry| entry.name.as_str())
+}
+
+/// Returns the names of the exam tasks. They load like lessons, but aren't among [`names`].
+pub fn task_names() -> impl Iterator<Item = &'static str> {
+    tasks().iter().map(|task| task.name.as_str())
 }
 
 /// Returns the course's entry for a lesson, or `None` if it isn't built in.
@@ -154,7 +161,7 @@ pub fn texts(address: &str) -> Option<String> {
 /// Returns the lesson file for `address`, with the variant number prepended if it has one.
 pub fn text(address: &str) -> Option<String> {
     let address = Address::parse(address)?;
-    let name = names().find(|name| *name == address.name)?;
+    let name = names().chain(task_names()).find(|name| *name == address.name)?;
     let text = match address.edition {
         Some(edition) => lessons::lesson(&format!("{name}@{edition}"))?,
         None => lessons::lesson(name)?,
@@ -225,8 +232,8 @@ mod tests {
             let (name, language) = file.split_once('.').unwrap_or((file, ""));
             let known = name.split('@').next();
             assert!(
-                names().any(|name| Some(name) == known),
-                "{file}.yaml isn't in content/course.yaml"
+                names().chain(task_names()).any(|name| Some(name) == known),
+                "{file}.yaml isn't in content/course.yaml or content/exam.yaml"
             );
             let mut lesson = lesson(name).unwrap_or_else(|| panic!("{file} cannot be read"));
             if !language.is_empty() {

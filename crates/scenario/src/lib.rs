@@ -14,6 +14,7 @@ mod actions;
 pub mod catalog;
 mod check;
 mod class;
+pub mod exam;
 mod file;
 mod import;
 mod link;

@@ -189,6 +189,15 @@ impl Host {
             Command::Find(text) => {
                 self.out.extend(self.run.as_ref().map(|run| Message::Found(run.views.find(&text))));
             }
+            Command::DrawExam { mix, minutes, began } => {
+                let exam = scenario::exam::draw(&mix, minutes, began);
+                self.out.push(Message::ExamDrawn(exam.to_string()));
+            }
+            Command::ScoreExam(text) => {
+                let results =
+                    protocol::Exam::parse(&text).map(|exam| scenario::exam::results(&exam));
+                self.out.push(Message::ExamResults(results.unwrap_or_default()));
+            }
             Command::Grade(text) => self.grade(&text),
             Command::Translation(catalogs) => self.set_translation(&catalogs),
             Command::Follow(command) => self.follow(command, wall),

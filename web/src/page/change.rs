@@ -71,7 +71,7 @@ impl Page {
             }
             Message::Refused { reason } => {
                 self.notice = Some(Notice::bad(reason));
-                self.left = None;
+                (self.left, self.resumed) = (None, false);
             }
             Message::Notice { text } => self.notice = Some(self.with_navigation(Notice::of(text))),
             Message::Repeated { moment, same } => {
@@ -133,6 +133,8 @@ impl Page {
                 self.lesson = lesson.map(|lesson| Rc::new(*lesson));
                 self.aim();
             }
+            Message::ExamDrawn(_) => self.exam_results = Rc::default(),
+            Message::ExamResults(results) => self.exam_results = Rc::new(results),
             Message::Recording(recording) => self.recording = recording,
             Message::HandIn { code } => self.submission = Some(Rc::from(code)),
             // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own

@@ -171,6 +171,7 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
     }
     let open = if tabs.iter().any(|(has, _)| *has == *tab) { *tab } else { Tab::Why };
     let part = match open {
+        Tab::Why if super::learn::exam::is_running() => html! { t!("web-exam-no-why") },
         Tab::Why => why::why(inspection, &bus),
         Tab::Summary => summary(inspection, &bus),
         Tab::Yaml => yaml(inspection, &bus),

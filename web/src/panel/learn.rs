@@ -1,7 +1,7 @@
 //! The Learn panel, which shows the lesson list, the current lesson or the recorder.
 
 mod course;
-mod exam;
+pub mod exam;
 mod lesson;
 mod progress;
 mod prose;
@@ -10,7 +10,7 @@ mod tracks;
 
 use std::rc::Rc;
 
-use protocol::{Command, Key, LessonCard, LessonCommand, LessonState, Recording};
+use protocol::{Command, ExamSection, Key, LessonCard, LessonCommand, LessonState, Recording};
 use yew::prelude::*;
 
 use crate::page::Bus;
@@ -25,6 +25,8 @@ use record::Record;
 pub struct LearnProps {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// The results of the last exam.
+    pub exam_results: Rc<Vec<ExamSection>>,
     /// The current lesson.
     pub lesson: Option<Rc<LessonState>>,
     /// The selected object.
@@ -58,15 +60,15 @@ pub fn Learn(props: &LearnProps) -> Html {
         },
         // The worker hasn't sent the lessons yet.
         (None, _) if lessons.is_empty() => Html::default(),
-        (None, _) => html! { <Course {lessons} is_viewing={props.is_viewing} /> },
+        (None, _) => {
+            html! { <Course {lessons} exam_results={props.exam_results.clone()} is_viewing={props.is_viewing} /> }
+        }
     }
 }
 
 /// Returns whether hints are disabled for a lesson, by an exam or by the class link.
 pub fn hints_disabled(name: &str) -> bool {
-    let exam = exam::Exam::load();
-    exam.is_some_and(|exam| exam.now() == Some(name))
-        || class::link().is_some_and(|link| link.locks.hints)
+    exam::task_index(name).is_some() || class::link().is_some_and(|link| link.locks.hints)
 }
 
 /// Returns a click handler that sends a lesson command.

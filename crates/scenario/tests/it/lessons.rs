@@ -1,4 +1,4 @@
-//! Validates every built-in lesson and incident: the solutions work, and no step passes without
+//! Validates every built-in lesson, incident and exam task: the solutions work, and no step passes without
 //! action. `LESSON=WORD` limits this to lessons with that word in their name.
 
 use std::sync::Mutex;
@@ -8,7 +8,7 @@ use scenario::{catalog, validate};
 #[test]
 fn every_lesson_and_incident_is_valid() {
     let only = std::env::var("LESSON").unwrap_or_default();
-    let names = catalog::names().filter(|name| name.contains(&only));
+    let names = catalog::names().chain(catalog::task_names()).filter(|name| name.contains(&only));
     let (left, findings) = (Mutex::new(names.collect::<Vec<_>>()), Mutex::new(Vec::new()));
     let work = || {
         loop {

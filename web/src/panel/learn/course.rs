@@ -4,25 +4,24 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, LessonCard, LessonCommand};
+use protocol::{ExamSection, LessonCard};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::exam::{self, Exam};
+use super::exam::{self, ExamPanel};
 use super::tracks::LessonList;
 use super::{progress, record};
 use crate::language;
 use crate::page::{Action, Bus, Dialog};
 use crate::panel::dialogs::Copy;
 
-/// The available exam lengths, in incidents.
-const EXAMS: [usize; 3] = [3, 5, 10];
-
 /// Properties of [`Course`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CourseProps {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// The results of the last exam.
+    pub exam_results: Rc<Vec<ExamSection>>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     #[prop_or_default]
     pub is_viewing: bool,
@@ -38,7 +37,12 @@ enum Tab {
 
 thread_local! {
     /// The open tab. It outlives the component, so that leaving an incident or exam returns to its tab.
-    static TAB: Cell<Tab> = const { Cell::new(Tab::Lessons) };
+    static TAB: Cell<Tab> = Cell::new(if exam::unfinished().is_some() { Tab::Exam } else { Tab::Lessons });
+}
+
+/// Makes the lesson list open on the exam tab.
+pub fn open_exam_tab() {
+    TAB.set(Tab::Exam);
 }
 
 /// Renders the lesson list.
@@ -68,7 +72,9 @@ pub fn Course(props: &CourseProps) -> Html {
     let content = match TAB.get() {
         Tab::Lessons => list.tracks(&course),
         Tab::Incidents => incident_lists(&list, &incidents),
-        Tab::Exam => html! { <Exams lessons={props.lessons.clone()} /> },
+        Tab::Exam => {
+            html! { <section class="course-wide"><ExamPanel at={None::<usize>} results={props.exam_results.clone()} /></section> }
+        }
     };
     let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(Some(Dialog::Teach)));
     html! {
@@ -141,34 +147,6 @@ fn Languages(props: &LanguagesProps) -> Html {
         |code: String| language::button(&code, if code.is_empty() { "en" } else { &code }, &bus);
     html! {
         <p class="row">{ t!("web-course-language") }<span class="choice">{ for all.into_iter().map(choice) }</span></p>
-    }
-}
-
-/// Renders the buttons that start an exam, and the result of the last one.
-#[component]
-fn Exams(props: &CourseProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let last = Exam::load().filter(|exam| exam.now().is_none());
-    let begin = |count: usize| {
-        let (send, lessons) = (bus.send.clone(), props.lessons.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let exam = Exam::draw(&lessons, count, exam::seconds());
-            exam.save();
-            let first =
-                exam.now().map(|name| Command::Lesson(LessonCommand::Start(name.to_owned())));
-            first.into_iter().for_each(|first| send.emit(first));
-        });
-        html! { <button type="button" {onclick}>{ count }</button> }
-    };
-    html! {
-        <section class="course-wide">
-            <h2>{ t!("web-course-exam") }</h2>
-            <p class="row">{ t!("web-course-exam-note") }
-                <span class="choice">{ for EXAMS.into_iter().map(begin) }</span></p>
-            if let Some(exam) = last {
-                <p class="quiet">{ t!("web-course-exam-last", solved = exam.solved, total = exam.names.len(), time = exam::span(exam.took)) }</p>
-            }
-        </section>
     }
 }
 

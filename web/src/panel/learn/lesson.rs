@@ -9,7 +9,7 @@ use protocol::{
 };
 use yew::prelude::*;
 
-use super::exam::{Exam, ExamFooter};
+use super::exam::{self, ExamPanel};
 use super::{progress, prose, tell};
 use crate::canvas::focus;
 use crate::page::Bus;
@@ -61,7 +61,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
         at if at == lesson.at => "here",
         _ => "",
     };
-    let exam = Exam::load().filter(|exam| exam.now() == Some(&name));
+    let exam = exam::task_index(&name);
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
     // Only the quiz is left, and it may be scrolled out of view.
     let asked = !step.done && step.quiz.is_some() && step.checks.iter().all(|check| check.done);
@@ -78,7 +78,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <div class="head">
                 if props.class.is_some() {
                     <StudentBadge name={crate::student::name().unwrap_or_default()} onleave={props.onleave.clone()} />
-                } else {
+                } else if exam.is_none() {
                     <button type="button" class="button back" onclick={tell(&bus, LessonCommand::Leave)}>{ format!("‹ {}", t!("web-lesson-all")) }</button>
                 }
                 if at > 0 && exam.is_none() {
@@ -95,9 +95,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <div class="body prose" tabindex="0" role="region" aria-label={t!("web-lesson-step")}>
                 { for step.text.iter().map(|block| prose::block(block, &bus)) }
                 { step.predict.as_ref().map(|p| prediction(p, props.selected.as_ref(), &bus)).unwrap_or_default() }
-                { checks(step) }
+                { if exam.is_none() { checks(step) } else { Html::default() } }
                 { goal_legend(&lesson.aims) }
-                if let Some(why) = &step.failed {
+                if let Some(why) = step.failed.as_ref().filter(|_| exam.is_none()) {
                     <p class="hint failed" role="alert">{ prose::line(why) }</p>
                 }
                 if exam.is_none() && !locks.hints {
@@ -107,7 +107,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 if shown && exam.is_none() && !locks.solution {
                     { for step.solution.iter().map(|remedy| html! { <p>{ prose::remedy(remedy) }</p> }) }
                 }
-                if lesson.done {
+                if lesson.done && exam.is_none() {
                     <p class="done" role="status"><Symbol mark={StatusIcon::Ready} /><strong>{ t!("web-lesson-complete") }</strong></p>
                     if let Some(words) = effort(lesson.effort) { <p class="quiet">{ words }</p> }
                     { for lesson.next.iter().map(|block| prose::block(block, &bus)) }
@@ -117,8 +117,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </div>
             <div class="actions">
-                if let Some(exam) = exam {
-                    <ExamFooter {exam} solved={lesson.done} />
+                if exam.is_some() {
+                    <ExamPanel at={exam} results={Rc::new(Vec::new())} />
                 } else {
                     if at + 1 < lesson.count {
                         <button type="button" class="button primary" disabled={!step.done}
