@@ -180,6 +180,14 @@ service-label-external-client = externer Client
 shared-label-now = jetzt
 shared-label-no-pod = kein Pod
 shared-label-no-selector = kein Selector
+shared-label-more-services = { $count ->
+    [one] +1 weiterer Service
+   *[other] +{ $count } weitere Services
+}
+shared-label-more-workloads = { $count ->
+    [one] +1 weiterer Workload
+   *[other] +{ $count } weitere Workloads
+}
 shared-label-more = und { $count } weitere
 shared-label-no-ip-yet = noch keine IP
 shared-label-no-ip = keine IP-Adresse

@@ -58,6 +58,12 @@ cluster-view-node-down-evicting = { $name } ist ausgefallen: Seine Pods werden i
 cluster-view-nodes-down = { $name } und weitere Nodes sind ausgefallen.
 cluster-view-no-pods = Es laufen noch keine Pods.
 cluster-view-no-endpoints = Service { $name } hat keine bereiten Endpoints.
+cluster-view-port-closed = Service { $name } hat targetPort { $port }, aber dort lauscht kein Pod.
+cluster-view-service-port-closed = Port { $port } geschlossen
+cluster-view-not-ready = { $count ->
+    [one] 1 Pod läuft, ist aber nicht bereit.
+   *[other] { $count } Pods laufen, sind aber nicht bereit.
+}
 cluster-view-healthy = Der Cluster entspricht dem gewünschten Zustand.
 cluster-view-starting = { $starting ->
     [one] { $starting } Pod startet.

@@ -58,6 +58,14 @@ namespace-view-quota-full = { $name } hat seine ResourceQuota für { $resource }
 namespace-view-elsewhere = Der Namespace { $name } hat keine Pods, aber { $other } hat { $pods }.
 namespace-view-list = Ressourcen auflisten
 namespace-view-empty = Der Namespace { $name } hat keine Pods.
+namespace-view-failing = { $failing ->
+    [one] 1 Pod von { $pods } im Namespace { $name } schlägt fehl.
+   *[other] { $failing } von { $pods } Pods im Namespace { $name } schlagen fehl.
+}
+namespace-view-worker-nodes = { $count ->
+    [one] 1 Worker-Node
+   *[other] { $count } Worker-Nodes
+}
 namespace-view-pods = Der Namespace { $name } hat { $pods ->
     [one] 1 Pod
    *[other] { $pods } Pods

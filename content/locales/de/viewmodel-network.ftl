@@ -97,6 +97,12 @@ network-policy-view-nothing-denied = Aller Traffic ist erlaubt: { $policies ->
 } nichts.
 network-policy-view-two-policies = { $first } und { $second }
 network-policy-view-policies = { $count } NetworkPolicies
+network-policy-view-sample-allowed = Nur { $groups } der Workloads wurden geprüft. Ihr Traffic ist erlaubt.
+network-policy-view-sample-denied = { $count ->
+    [one] Mindestens 1 Verbindung wird durch { $by } blockiert.
+   *[other] Mindestens { $count } Verbindungen werden durch { $by } blockiert.
+}
+network-policy-view-ports-denied = Bei { $count } von { $total } Verbindungen sind Ports durch { $by } blockiert.
 network-policy-view-some-denied = { $count } von { $total } Verbindungen { $count ->
     [one] wird
    *[other] werden

@@ -173,6 +173,14 @@ service-label-external-client = external client
 shared-label-now = now
 shared-label-no-pod = no Pod
 shared-label-no-selector = no selector
+shared-label-more-services = { $count ->
+    [one] +1 more Service
+   *[other] +{ $count } more Services
+}
+shared-label-more-workloads = { $count ->
+    [one] +1 more workload
+   *[other] +{ $count } more workloads
+}
 shared-label-more = and { $count } more
 shared-label-no-ip-yet = no IP yet
 shared-label-no-ip = no IP address

@@ -58,6 +58,12 @@ cluster-view-node-down-evicting = { $name } is down: its Pods will be evicted in
 cluster-view-nodes-down = { $name } and other nodes are down.
 cluster-view-no-pods = No Pods are running yet.
 cluster-view-no-endpoints = Service { $name } has no ready endpoints.
+cluster-view-port-closed = Service { $name } has targetPort { $port }, but its Pods don't listen there.
+cluster-view-service-port-closed = port { $port } closed
+cluster-view-not-ready = { $count ->
+    [one] 1 Pod is running but not ready.
+   *[other] { $count } Pods are running but not ready.
+}
 cluster-view-healthy = The cluster matches the desired state.
 cluster-view-starting = { $starting ->
     [one] { $starting } Pod is starting.

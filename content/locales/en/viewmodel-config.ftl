@@ -58,6 +58,14 @@ namespace-view-quota-full = { $name } has used up its ResourceQuota for { $resou
 namespace-view-elsewhere = The namespace { $name } has no Pods, but { $other } has { $pods }.
 namespace-view-list = List its resources
 namespace-view-empty = The namespace { $name } has no Pods.
+namespace-view-failing = { $failing ->
+    [one] 1 Pod of { $pods } in the namespace { $name } is failing.
+   *[other] { $failing } of { $pods } Pods in the namespace { $name } are failing.
+}
+namespace-view-worker-nodes = { $count ->
+    [one] 1 worker node
+   *[other] { $count } worker nodes
+}
 namespace-view-pods = The namespace { $name } has { $pods ->
     [one] 1 Pod
    *[other] { $pods } Pods

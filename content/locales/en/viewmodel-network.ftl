@@ -97,6 +97,12 @@ network-policy-view-nothing-denied = All traffic is allowed: { $policies ->
 } nothing.
 network-policy-view-two-policies = { $first } and { $second }
 network-policy-view-policies = { $count } NetworkPolicies
+network-policy-view-sample-allowed = Only { $groups } of the workloads could be checked. Their traffic is allowed.
+network-policy-view-sample-denied = { $count ->
+    [one] At least 1 connection is denied by { $by }.
+   *[other] At least { $count } connections are denied by { $by }.
+}
+network-policy-view-ports-denied = Some ports of { $count } of { $total } connections are denied by { $by }.
 network-policy-view-some-denied = { $count } of { $total } connections { $count ->
     [one] is
    *[other] are

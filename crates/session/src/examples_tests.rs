@@ -17,6 +17,7 @@
 //! the fixes, and writes each diagram to `DIR/NAME.svg` and, at phone width, to
 //! `DIR/narrow/NAME.svg`.
 
+mod large_application;
 mod layout_stability;
 mod summaries;
 mod symptoms;
@@ -75,6 +76,7 @@ struct Page {
     view: View,
     board: Board,
     printed: String,
+    log: Vec<protocol::LogLine>,
     code: Option<i32>,
 }
 
@@ -87,6 +89,7 @@ impl Page {
             view: View::Cluster,
             board: Board::default(),
             printed: String::new(),
+            log: Vec::new(),
             code: None,
         };
         page.host.handle(Command::Boot { start: Start::File(text.into()) }, &|| 0.0, &|| 0.0);
@@ -115,6 +118,7 @@ impl Page {
             match message {
                 Message::Frame(frame) => {
                     self.at = Duration::micros(frame.at as i64);
+                    self.log.extend(frame.log.iter().cloned());
                     for view in frame.views.iter().filter(|view| view.view == self.view) {
                         self.board.apply(view);
                     }

@@ -524,6 +524,7 @@ impl Host {
         let clock = self.playback.state();
         let clock = ClockState { playing: clock.playing && self.following.is_none(), ..clock };
         log.append(&mut self.announced);
+        base::sort::by_key(&mut log, |line| line.at);
         let requests = comparison::requests(&run.cluster);
         let comparison = self.comparison_frame();
         let quiet =

@@ -20,6 +20,23 @@ pub fn pod_state(pod: &Pod) -> State {
     State { mark, word, note }
 }
 
+/// Returns whether a Pod with this icon has failed or can't start its containers.
+pub fn is_failing(mark: StatusIcon) -> bool {
+    matches!(mark, StatusIcon::CrashLoop | StatusIcon::Failed)
+}
+
+/// Returns the status of a Pod that is failing, unschedulable, or running but not ready. Cheap for
+/// Pods that are ready or have only just been created.
+pub fn pod_problem(pod: &Pod) -> Option<State> {
+    let status = &pod.status;
+    if condition(pod, "Ready") || (status.conditions.is_empty() && status.phase == "Pending") {
+        return None;
+    }
+    let state = pod_state(pod);
+    let waits = matches!(state.mark, StatusIcon::NotReady | StatusIcon::Pending);
+    (waits || is_failing(state.mark)).then_some(state)
+}
+
 /// Formats a restart count: `1 restart`, `3 restarts`.
 pub fn restarts_text(count: i32) -> String {
     t!("object-status-restarts", count)

@@ -87,6 +87,38 @@ fn places<'a>(
     (all, beyond.collect())
 }
 
+/// Returns how urgently an item should be shown: 0 if it has no problem, 2 if it is failing.
+fn severity(item: &Item) -> u8 {
+    match item.state.mark {
+        StatusIcon::CrashLoop | StatusIcon::Failed => 2,
+        StatusIcon::NotReady | StatusIcon::Pending => 1,
+        _ => 0,
+    }
+}
+
+/// Assigns positions like [`places`], but a child with a problem replaces a healthier one instead
+/// of being left out.
+fn places_by_severity<'a>(
+    board: &'a Board,
+    parent: Option<&str>,
+    kinds: &[Kind],
+    most: usize,
+) -> (Vec<Option<&'a Rc<Item>>>, Vec<&'a Rc<Item>>) {
+    let (mut shown, mut hidden) = places(board, parent, kinds, most);
+    for item in &mut hidden {
+        let healthiest = shown.iter_mut().flatten().min_by_key(|shown| severity(shown));
+        if let Some(place) = healthiest.filter(|place| severity(place) < severity(item)) {
+            std::mem::swap(place, item);
+        }
+    }
+    (shown, hidden)
+}
+
+/// Returns the number of objects of one sort, such as `services`, that the worker left out.
+fn omitted(board: &Board, what: &str) -> usize {
+    board.item(&format!("omitted/{what}")).map_or(0, |more| more.rank as usize)
+}
+
 /// Lays out a diagram.
 pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     let full = goals::with_outlines(board);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::{MARGIN, TOP, fact, places};
+use super::{MARGIN, TOP, fact, omitted, places_by_severity, severity};
 use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
@@ -31,7 +31,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let w = size.w - 2.0 * MARGIN - side - 24.0;
     let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&namespace.key), kind).collect() };
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
-    let (workloads, hidden) = places(board, Some(&namespace.key), &kinds, FOLDERS_MAX);
+    let (workloads, hidden) = places_by_severity(board, Some(&namespace.key), &kinds, FOLDERS_MAX);
     let rows = workloads.len().div_ceil(2).max(1) as f64;
     let needed = rows * FOLDER.1 + 260.0;
     let h = needed.max(size.h - TOP - 28.0);
@@ -43,7 +43,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // Distribute spare height between the rows and inside the workload boxes.
     let extra = h - needed;
     let (above, more) = ((extra * 0.2).floor(), (extra * 0.3 / rows).floor());
-    services_and_ingresses(&mut scene, &namespace, &of, (&workloads, w, above));
+    let hidden_services =
+        services_and_ingresses(&mut scene, &namespace, &of, (&workloads, w, above));
+    let left_out = left_out(board, hidden.len(), hidden_services);
     let top = TOP + 178.0 + above;
     let half = (w - 44.0) / 2.0;
     for item in hidden {
@@ -62,6 +64,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.painter().text(MARGIN + w / 2.0, top + 60.0, t!("namespace-label-empty"), "t15 q m");
     }
     let foot = TOP + 12.0 + h;
+    if !left_out.is_empty() {
+        scene.painter().fitted(MARGIN + 16.0, foot - 90.0, w - 32.0, &left_out, "t13 b");
+    }
     quota_bars(&mut scene, &of(Kind::Quota), (MARGIN + 16.0, foot - 84.0, w - 32.0));
     let answer = &board.answer;
     let room = w - 40.0 - answer.help.len() as f64 * 150.0;
@@ -82,14 +87,29 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
+/// Returns the counts of the workloads and Services that aren't drawn, given how many of the
+/// board's items had no space. Empty if all are drawn.
+pub fn left_out(board: &Board, workloads: usize, services: usize) -> String {
+    let workloads = workloads + omitted(board, "workloads");
+    let services = services + omitted(board, "services");
+    let mut counts = Vec::new();
+    if workloads > 0 {
+        counts.push(t!("shared-label-more-workloads", count = workloads));
+    }
+    if services > 0 {
+        counts.push(t!("shared-label-more-services", count = services));
+    }
+    counts.join(" · ")
+}
+
 /// Draws Ingresses and Services above the workloads that they route to, and a count for each other
-/// kind.
+/// kind. Returns the number of Services that had no space.
 fn services_and_ingresses<'a>(
     scene: &mut Scene,
     namespace: &Item,
     of: &dyn Fn(Kind) -> Vec<&'a Slot>,
     (workloads, w, extra): (&[Option<&Rc<Item>>], f64, f64),
-) {
+) -> usize {
     let top = TOP + extra;
     const GATE: (f64, f64) = (116.0, 132.0);
     let half = (w - 44.0) / 2.0;
@@ -99,7 +119,15 @@ fn services_and_ingresses<'a>(
         MARGIN + 24.0 + (spot / each) as f64 * (half + 12.0) + (spot % each) as f64 * GATE.1
     };
     let mut spots: Vec<Option<&str>> = vec![None; 2 * each];
-    let services = of(Kind::Service);
+    let mut services = of(Kind::Service);
+    if services.len() > spots.len() {
+        // Keep the broken Services, and those of the workloads that are drawn.
+        let place = |item: &Item| {
+            let leads = |to: &Rc<Item>| item.edges.iter().any(|tie| tie.to == to.key);
+            workloads.iter().position(|place| place.is_some_and(leads)).unwrap_or(FOLDERS_MAX)
+        };
+        base::sort::by_key(&mut services, |seat| (severity(&seat.item) == 0, place(&seat.item)));
+    }
     for seat in &services {
         let item = &seat.item;
         let leads = |to: &Rc<Item>| item.edges.iter().any(|tie| tie.to == to.key);
@@ -116,7 +144,8 @@ fn services_and_ingresses<'a>(
         }
         scene.item(item, [x, top + 116.0, GATE.0, 40.0, 4.0], "service", |painter| {
             painter.gate(0.0, 0.0, GATE.0, 32.0, 12.0, 8.0);
-            painter.text(58.0, 24.5, named("Service", &item.label, 104.0), "t13 b m");
+            let class = if severity(item) > 0 { "t13 b m badt" } else { "t13 b m" };
+            painter.text(58.0, 24.5, named("Service", &item.label, 104.0), class);
         });
     }
     let mut arches = vec![false; spots.len()];
@@ -153,6 +182,7 @@ fn services_and_ingresses<'a>(
             painter.text(32.0, 18.0, fit(&item.label, 98.0, "t13"), "t13");
         });
     }
+    services.len() - spots.iter().flatten().count()
 }
 
 /// Returns `KIND NAME` if that fits in `room`, otherwise only the name.
@@ -295,7 +325,7 @@ pub fn other_namespaces(
     /// The extra height for showing a Service with the same name.
     const SAME_NAME_H: f64 = 40.0;
     const CLUSTER_SCOPED_H: f64 = 126.0;
-    let (mut y, mut hidden) = (top, 0);
+    let (mut y, mut hidden) = (top, omitted(board, "namespaces"));
     // Namespaces without Pods are only counted.
     let empty = |seat: &&&Slot| board.children(Some(&seat.item.key), Kind::Pod).next().is_none();
     let (empty, full): (Vec<&&Slot>, Vec<&&Slot>) = others.iter().partition(empty);

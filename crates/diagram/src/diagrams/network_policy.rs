@@ -9,7 +9,7 @@ use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::tall::{EDGE, acts};
-use super::{MARGIN, TOP, WIDE};
+use super::{MARGIN, TOP, WIDE, omitted};
 use crate::board::{Board, Slot};
 use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
@@ -114,7 +114,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         false => t!("network-policy-label-legend"),
     };
     let [x, y, w, h] = panel;
-    let room = if tall { w } else { x - MARGIN - 16.0 };
+    let mut room = if tall { w } else { x - MARGIN - 16.0 };
+    if let count @ 1.. = omitted(board, "workloads") {
+        let more = t!("shared-label-more-workloads", count);
+        let (right, width) = (grid.left + room, width_of(&more, "t12 b"));
+        scene.painter().text(right, foot + 18.0, more, "t12 b e");
+        room -= width + 12.0;
+    }
     scene.painter().fitted(grid.left, foot + 18.0, room, key, "t12 q");
     scene.painter().rect(x, y, w, h, 12.0, "trayf");
     match chosen {
@@ -310,6 +316,9 @@ fn policies(scene: &mut Scene, board: &Board, [x, top, panel_w]: [f64; 3]) {
     let (left, w) = (x + 16.0, panel_w - 32.0);
     let seats: Vec<&Slot> = board.children(None, Kind::Object).collect();
     scene.painter().text(left, top + 32.0, "NetworkPolicies", "t20 b");
+    if let Some(more) = board.item("omitted/policies") {
+        scene.painter().text(left + w, top + 32.0, fit(&more.label, 90.0, "t12"), "t12 q e");
+    }
     if seats.is_empty() {
         scene.painter().text(left, top + 56.0, t!("network-policy-label-none"), "t13 q");
     }

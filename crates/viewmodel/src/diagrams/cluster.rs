@@ -1,7 +1,7 @@
 //! The cluster diagram: the control plane, nodes, Pods and Services, updated incrementally.
 //!
 //! The page draws a few hundred Pods at most. In a larger cluster, each node shows an equal share
-//! and a count of the rest. A Pod that is shown stays shown for its lifetime.
+//! and a count of the rest. A Pod that is shown stays shown, unless a failing Pod needs its place.
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
@@ -10,13 +10,14 @@ use i18n::t;
 use protocol::{Answer, Count, Edge, Gauge, Item, Kind, StatusIcon};
 
 use super::config::spoken;
+use super::service_health::Problem;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
 use crate::external;
 use crate::infra::{Component, Infra, Member};
-use crate::item::{component_key, fact, of_object, of_pod, plain, state};
+use crate::item::{component_key, fact, of_object, of_pod, omitted, plain, state};
 use crate::order::counted;
-use crate::status::{is_down, node_state, pod_state, running};
+use crate::status::{is_down, is_failing, node_state, pod_state, running};
 use crate::world::{ChangedObject, World};
 
 /// The key of the item that holds unscheduled Pods.
@@ -41,8 +42,8 @@ pub struct Cluster {
     dirty_pods: BTreeSet<Key>,
     dirty_nodes: BTreeSet<Str>,
     services_changed: bool,
-    /// The name of a Service without ready endpoints.
-    without_endpoints: Option<Str>,
+    /// The first user Service that can't deliver traffic.
+    broken_service: Option<(Str, Problem)>,
     infra_changed: bool,
     /// Whether the initial scan of all objects is done.
     begun: bool,
@@ -94,7 +95,7 @@ impl Default for Cluster {
             dirty_pods: BTreeSet::new(),
             dirty_nodes: BTreeSet::new(),
             services_changed: true,
-            without_endpoints: None,
+            broken_service: None,
             infra_changed: true,
             begun: false,
             is_starting: false,
@@ -159,7 +160,7 @@ impl Diagram for Cluster {
             self.update_node(world, &name, canvas);
         }
         if std::mem::take(&mut self.services_changed) {
-            self.without_endpoints = services(world, canvas);
+            self.update_services(cx, canvas);
         }
         if cx.traffic.has_external() {
             canvas.put(external::item(cx.traffic.external_per_second(cx.now)));
@@ -270,11 +271,25 @@ impl Cluster {
         }
         let limit = self.limit(&now.room);
         let room = self.by_node.entry(now.room.clone()).or_default();
+        let is_full = room.shown.len() >= limit || self.shown >= PODS_MAX;
+        let mut replaced = None;
+        if is_full && is_failing(now.status.0) && !room.shown.contains(key) {
+            let is_ready = |key: &&Key| {
+                self.known.get(*key).is_some_and(|pod| pod.status.0 == StatusIcon::Ready)
+            };
+            replaced = room.shown.iter().find(is_ready).cloned();
+        }
+        if let Some(ready) = &replaced {
+            canvas.remove(&pod_key(ready));
+            room.shown.remove(ready);
+            room.hidden.insert(ready.clone());
+            self.shown -= 1;
+        }
         room.asked.cpu += now.ask.cpu;
         room.asked.memory += now.ask.memory;
         if !room.shown.contains(key) {
             by_node.insert(now.room.clone());
-            if room.shown.len() >= limit || self.shown >= PODS_MAX {
+            if is_full && replaced.is_none() {
                 room.hidden.insert(key.clone());
                 return canvas.remove(&pod_key(key));
             }
@@ -283,6 +298,40 @@ impl Cluster {
             self.shown += 1;
         }
         canvas.put(pod_item(pod, &now.room, now.ask));
+    }
+
+    /// Draws the Services: broken ones first, system Services last, and a count of the rest.
+    fn update_services(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
+        let is_system =
+            |key: &Key| key.namespace.starts_with("kube-") || &*key.name == "kubernetes";
+        let all = cx.world.all::<Service>();
+        let all: Vec<_> = all.map(|(key, one)| (key, one, Problem::of(cx, key, one))).collect();
+        let mut broken = all.iter().filter(|(key, ..)| !is_system(key));
+        self.broken_service =
+            broken.find_map(|(key, _, problem)| Some((key.name.clone(), (*problem)?)));
+        // A process can start listening without a change to any API object.
+        self.services_changed =
+            all.iter().any(|(.., problem)| matches!(problem, Some(Problem::ClosedPort(_))));
+        let rank = |key: &Key, problem: &Option<Problem>| match problem {
+            _ if is_system(key) => 2,
+            Some(_) => 0,
+            None => 1,
+        };
+        let order = (0..3).flat_map(|wanted| {
+            all.iter().filter(move |(key, _, problem)| rank(key, problem) == wanted)
+        });
+        let shown = order.take(SERVICES_MAX);
+        let mut shown: Vec<Item> =
+            shown.map(|(key, one, problem)| service_item(cx.world, key, one, *problem)).collect();
+        shown.extend(omitted("services", all.len() - shown.len()));
+        let gone: Vec<String> = canvas
+            .keys()
+            .filter(|key| key.starts_with("service/") || key.starts_with("omitted/"))
+            .filter(|key| !shown.iter().any(|item| item.key == **key))
+            .cloned()
+            .collect();
+        gone.iter().for_each(|key| canvas.remove(key));
+        shown.into_iter().for_each(|item| canvas.put(item));
     }
 
     /// Moves a Pod from the count of its old status to that of its new one.
@@ -303,15 +352,20 @@ impl Cluster {
         }
     }
 
-    /// Returns the most frequent Pod statuses, in descending order.
+    /// Returns the counts of Pod statuses: failures, then the most frequent.
     fn counts(&self) -> Vec<Count> {
         let counts = self.counts.iter().map(|((mark, word), &number)| Count {
             mark: *mark,
-            word: word.clone(),
+            word: match (mark, word.as_str()) {
+                (StatusIcon::NotReady, "Running") => t!("object-status-not-ready").into(),
+                _ => word.clone(),
+            },
             number,
         });
         let mut counts: Vec<Count> = counts.collect();
-        base::sort::by_key(&mut counts, |count| std::cmp::Reverse(count.number));
+        base::sort::by_key(&mut counts, |count| {
+            (!is_failing(count.mark), std::cmp::Reverse(count.number))
+        });
         counts.truncate(COUNTS_MAX);
         counts
     }
@@ -357,9 +411,10 @@ impl Cluster {
         let starting = of(&[StatusIcon::Creating]) as usize;
         match (waiting, crashing, starting) {
             (0, 0, 0) if all == 0 => says(t!("cluster-view-no-pods")),
-            (0, 0, 0) => match &self.without_endpoints {
-                Some(name) => marked(StatusIcon::NotReady, t!("cluster-view-no-endpoints", name)),
-                None => says(t!("cluster-view-healthy")),
+            (0, 0, 0) => match (&self.broken_service, of(&[StatusIcon::NotReady]) as usize) {
+                (Some((name, problem)), _) => problem.summary(name),
+                (None, 0) => says(t!("cluster-view-healthy")),
+                (None, count) => marked(StatusIcon::NotReady, t!("cluster-view-not-ready", count)),
             },
             (0, 0, _) => marked(StatusIcon::Creating, t!("cluster-view-starting", starting)),
             (_, 0, _) => marked(StatusIcon::Pending, t!("cluster-view-pending", waiting)),
@@ -501,48 +556,21 @@ fn rounded(number: f64) -> String {
     text.strip_suffix(".0").map_or(text.clone(), str::to_owned)
 }
 
-/// Draws the Services, system Services last. Returns the first user Service without ready
-/// endpoints.
-fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
-    let is_system = |key: &Key| key.namespace.starts_with("kube-") || &*key.name == "kubernetes";
-    let all = || world.all::<Service>();
-    let order =
-        all().filter(|(key, _)| !is_system(key)).chain(all().filter(|(key, _)| is_system(key)));
-    let shown: Vec<Item> = order
-        .take(SERVICES_MAX)
-        .map(|(key, service)| {
-            let (ready, all) = endpoints(world, key);
-            let status = match (ready, service.spec.selector.is_empty()) {
-                (0, false) => state(StatusIcon::NotReady, t!("cluster-view-service-no-endpoints")),
-                _ => state(StatusIcon::Plain, ""),
-            };
-            let address = match (service.spec.cluster_ip.as_str(), service.spec.ports.first()) {
-                ("", _) => service.spec.external_name.to_string(),
-                ("None", _) => "headless".into(),
-                (address, Some(port)) => format!("{address}:{}", port.port),
-                (address, None) => address.into(),
-            };
-            let ready = t!("cluster-view-endpoints-ready", ready, all);
-            // The layout reads the first fact.
-            let facts = vec![
-                fact(t!("cluster-view-address"), address),
-                fact(t!("cluster-view-ready"), ready),
-            ];
-            Item { state: status, facts, ..of_object(service, key) }
-        })
-        .collect();
-    let gone: Vec<String> = canvas
-        .keys()
-        .filter(|key| key.starts_with("service/"))
-        .filter(|key| !shown.iter().any(|item| item.key == **key))
-        .cloned()
-        .collect();
-    gone.iter().for_each(|key| canvas.remove(key));
-    let without_endpoints = all()
-        .filter(|(key, _)| !is_system(key))
-        .find(|(key, service)| !service.spec.selector.is_empty() && endpoints(world, key).0 == 0);
-    shown.into_iter().for_each(|item| canvas.put(item));
-    without_endpoints.map(|(key, _)| key.name.clone())
+fn service_item(world: &World, key: &Key, service: &Service, problem: Option<Problem>) -> Item {
+    let (ready, all) = endpoints(world, key);
+    let status = problem.map_or_else(|| state(StatusIcon::Plain, ""), Problem::state);
+    let address = match (service.spec.cluster_ip.as_str(), service.spec.ports.first()) {
+        ("", _) => service.spec.external_name.to_string(),
+        ("None", _) => "headless".into(),
+        (address, Some(port)) => format!("{address}:{}", port.port),
+        (address, None) => address.into(),
+    };
+    // The layout reads the first fact.
+    let mut facts = vec![fact(t!("cluster-view-address"), address)];
+    if service.spec.type_ != "ExternalName" {
+        facts.push(fact(t!("cluster-view-ready"), t!("cluster-view-endpoints-ready", ready, all)));
+    }
+    Item { state: status, facts, ..of_object(service, key) }
 }
 
 /// Returns the number of ready endpoints of a Service, and the total.

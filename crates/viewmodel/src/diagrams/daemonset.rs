@@ -31,7 +31,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         .filter(|(_, pod)| !pod.spec.node_name.is_empty())
         .map(|(_, pod)| (pod.spec.node_name.clone(), pod))
         .collect();
-    let mut nodes: Vec<(&Key, &Node)> = world.all::<Node>().take(NODES_MAX).collect();
+    let mut nodes: Vec<(&Key, &Node)> = world.all::<Node>().collect();
     base::sort::by(&mut nodes, |a, b| counted(&a.0.name, &b.0.name));
     let mut others: BTreeMap<Str, Vec<&Pod>> = BTreeMap::new();
     if nodes.len() <= DETAILED_NODES_MAX {
@@ -46,7 +46,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         }
     }
     let (mut items, mut have, mut ready, mut tainted) = (vec![], 0, 0, None);
-    for (name, node) in &nodes {
+    for (i, (name, node)) in nodes.iter().enumerate() {
         let powered = world.infra.machine(&name.name).powered;
         let mut item = of_object(*node, name);
         item.state = node_state(node, powered);
@@ -72,10 +72,13 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
                 item.state.note = t!("daemonset-view-no-pod").into();
             }
         }
+        have += usize::from(pod.is_some());
+        ready += usize::from(pod.is_some_and(|pod| pod_state(pod).mark == StatusIcon::Ready));
+        if i >= NODES_MAX {
+            continue;
+        }
         items.push(item);
         if let Some(pod) = pod {
-            have += 1;
-            ready += usize::from(pod_state(pod).mark == StatusIcon::Ready);
             let tie = Edge { to: head.key.clone(), word: String::new(), live: true };
             items.push(Item { parent: Some(node_key.clone()), edges: vec![tie], ..of_pod(pod) });
         }

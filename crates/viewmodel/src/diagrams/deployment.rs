@@ -179,8 +179,14 @@ fn revision(set: &ReplicaSet) -> i64 {
     set.metadata.annotations.get(REVISION).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
+/// Returns a template's images as `name:tag`, without the registry and repository path.
 fn images(template: &PodTemplateSpec) -> String {
-    let images: Vec<&str> = template.spec.containers.iter().map(|c| c.image.as_str()).collect();
+    let images: Vec<&str> = template
+        .spec
+        .containers
+        .iter()
+        .filter_map(|c| c.image.as_str().rsplit('/').next())
+        .collect();
     images.join(", ")
 }
 

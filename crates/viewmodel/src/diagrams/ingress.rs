@@ -43,8 +43,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             let tls = certificates.iter().any(|known| known.covers(&request.host));
             probe::call(to, HttpRequest { tls, ..request })
         };
-        let shown = path_rules.iter().take(PATHS_MAX);
-        calls.extend(shown.map(|path_rule| ask(probe::request(path_rule, to))));
+        calls.extend(path_rules.iter().map(|path_rule| ask(probe::request(path_rule, to))));
         let tls_hosts = certificates.first().map_or("", |known| known.host());
         calls.push(probe::call(to, HttpRequest::get(probe::host(tls_hosts, to), "/")));
         calls.push(ask(HttpRequest::get(probe::host("", to), "/")));
@@ -55,11 +54,13 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     let mut items = Vec::new();
     let (mut found, mut legs) = (Vec::new(), Vec::new());
-    for (i, path_rule) in path_rules.iter().take(PATHS_MAX).enumerate() {
+    for (i, path_rule) in path_rules.iter().enumerate() {
         let probe_result = traces.get(i).map(|trace| probe::probe_result(cx, path_rule, trace));
-        let row = row(cx.world, &head.key, path_rule, probe_result.as_ref());
-        legs.push(row.iter().map(|item| item.key.clone()).collect::<Vec<protocol::Key>>());
-        items.extend(row);
+        if i < PATHS_MAX {
+            let row = row(cx.world, &head.key, path_rule, probe_result.as_ref());
+            legs.push(row.iter().map(|item| item.key.clone()).collect::<Vec<protocol::Key>>());
+            items.extend(row);
+        }
         found.extend(probe_result);
     }
     // Animate a request to the first failing path, or to the first path if all of them work.

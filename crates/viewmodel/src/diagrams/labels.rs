@@ -13,8 +13,6 @@ use crate::item::{fact, of_object, of_pod, state};
 
 /// The maximum number of Pods shown.
 const PODS_MAX: usize = 200;
-/// The maximum number of Pods matched against the selector.
-const SCANNED_MAX: usize = 5_000;
 /// The label that distinguishes the Pods of a Deployment's revisions.
 const HASH: &str = "pod-template-hash";
 
@@ -51,7 +49,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     };
     head.facts.push(fact("summary", summary));
     let (mut items, mut matched, mut all, mut left) = (Vec::new(), 0, 0, None);
-    for (key, pod) in world.within::<Pod>(&about.key.namespace).take(SCANNED_MAX) {
+    for (key, pod) in world.within::<Pod>(&about.key.namespace) {
         let labels = &pod.metadata.labels;
         let fits = selector.matches(|key| labels.get(key).map(|value| value.as_str()));
         all += 1;

@@ -22,6 +22,7 @@ mod pod;
 mod race;
 mod rbac;
 mod service;
+mod service_health;
 mod statefulset;
 mod storage;
 
@@ -302,6 +303,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &[
             "Pod",
             "Service",
+            "EndpointSlice",
             "Deployment",
             "StatefulSet",
             "DaemonSet",

@@ -7,6 +7,8 @@
 mod describe;
 mod peers;
 
+use std::ops::Range;
+
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use base::Str;
@@ -15,12 +17,14 @@ use network::{Payload, Trace, What};
 use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon};
 
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
-use crate::item::{fact, of_object, plain, state};
+use crate::item::{fact, of_object, omitted, plain, state};
 use crate::traffic::Refusal;
 use peers::Peer;
 
 /// The maximum number of NetworkPolicies listed.
 const POLICIES_MAX: usize = 6;
+/// The maximum number of Pod groups in the matrix.
+const GROUPS_SHOWN: usize = 8;
 
 /// The probe results for connections from one peer to another.
 struct Pair {
@@ -39,6 +43,11 @@ impl Pair {
         asked.find_map(|(_, by)| by.as_ref())
     }
 
+    /// Returns the policies that deny the first denied port.
+    fn any_denied(&self) -> Option<&Str> {
+        self.ports.iter().find_map(|(_, by)| by.as_ref())
+    }
+
     /// Returns the denying policies if every port is denied.
     fn fully_denied(&self) -> Option<&Str> {
         let first = self.ports.first()?.1.as_ref();
@@ -49,11 +58,23 @@ impl Pair {
 /// Builds the items and summary of the NetworkPolicy diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let space = &cx.about.key.name;
-    let peers = peers::all(cx.world, space);
+    let (mut peers, complete) = peers::all(cx.world, space);
+    let first_group = peers.iter().take_while(|peer| peer.item.kind != Kind::Pod).count();
+    let groups = peers.len() - first_group;
+    // Without policies nothing is denied, so only the groups that are shown need probes.
+    if cx.world.keys("NetworkPolicy").next().is_none() {
+        peers.truncate(first_group + GROUPS_SHOWN);
+    }
     let pairs = pairs(cx, &peers);
-    let (chosen, answer) = answer(cx, &peers, &pairs);
-    let mut items: Vec<Item> = peers.iter().map(|end| end.item.clone()).collect();
+    let (chosen, answer) = answer(cx, &peers, &pairs, complete);
+    let mut shown: Vec<usize> = (0..first_group).collect();
+    shown.extend(shown_groups(first_group..peers.len(), &pairs, chosen));
+    let mut items: Vec<Item> = shown.iter().map(|peer| peers[*peer].item.clone()).collect();
+    items.extend(omitted("workloads", groups.saturating_sub(GROUPS_SHOWN)));
     for (i, pair) in pairs.iter().enumerate() {
+        if !shown.contains(&pair.from) || !shown.contains(&pair.to) {
+            continue;
+        }
         let mut item = cell(&peers, pair);
         if chosen == Some(i) {
             item.state.mark = StatusIcon::Failed;
@@ -61,12 +82,34 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         }
         items.push(item);
     }
+    items.extend(omitted(
+        "policies",
+        cx.world.within::<NetworkPolicy>(space).skip(POLICIES_MAX).count(),
+    ));
     let policies = cx.world.within::<NetworkPolicy>(space).take(POLICIES_MAX);
     items.extend(
         policies
             .map(|(key, policy)| Item { facts: describe::facts(policy), ..of_object(policy, key) }),
     );
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
+}
+
+/// Chooses the Pod groups for the matrix. If they don't all fit, the ends of the `chosen` pair come
+/// first, then the groups with the most denied connections. The last place goes to the group with
+/// the fewest, which is usually the one that a policy allows.
+fn shown_groups(groups: Range<usize>, pairs: &[Pair], chosen: Option<usize>) -> Vec<usize> {
+    let mut denials = vec![0; groups.end];
+    let mut groups: Vec<usize> = groups.collect();
+    if groups.len() > GROUPS_SHOWN {
+        for (i, pair) in pairs.iter().enumerate().filter(|(_, pair)| pair.any_denied().is_some()) {
+            let weight = if chosen == Some(i) { pairs.len() } else { 1 };
+            denials[pair.from] += weight;
+            denials[pair.to] += weight;
+        }
+        base::sort::by_key(&mut groups, |group| std::cmp::Reverse(denials[*group]));
+        groups.drain(GROUPS_SHOWN - 1..groups.len() - 1);
+    }
+    groups
 }
 
 /// Probes every pair of peers, omitting the pairs that have no route.
@@ -133,7 +176,7 @@ fn cell(peers: &[Peer], pair: &Pair) -> Item {
             &t!("network-policy-view-connection", from = from.label, to = to.label),
         )
     };
-    let by = pair.ports.iter().find_map(|(_, by)| by.as_ref());
+    let by = pair.any_denied();
     item.state.note = by.map_or_else(String::new, ToString::to_string);
     if !open.is_empty() && open.len() < pair.ports.len() {
         item.facts.push(fact("allowed ports", open.join(", ")));
@@ -150,7 +193,7 @@ fn cell(peers: &[Peer], pair: &Pair) -> Item {
 /// verdicts `allowed` and `denied` are untranslated keys.
 fn direction_verdicts(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec<protocol::Fact> {
     let space = &cx.about.key.name;
-    let by = pair.ports.iter().find_map(|(_, by)| by.as_ref());
+    let by = pair.any_denied();
     let egress_allowed = by.is_none_or(|by| !by.starts_with("egress"));
     let calls = peers::calls(&peers[pair.from], &peers[pair.to], pair.from == pair.to);
     let beyond = cx.facts.tries(calls.get(..1).unwrap_or_default(), false);
@@ -190,8 +233,14 @@ fn direction_verdicts(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> V
 }
 
 /// Returns the summary, and the index of the pair that it describes. Blocked DNS takes priority,
-/// then a recently denied connection, then the number of denied pairs.
-fn answer(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<usize>, Answer) {
+/// then a recently denied connection, then the number of denied pairs. `complete` is whether the
+/// peers cover all Pods.
+fn answer(
+    cx: &DiagramContext<'_>,
+    peers: &[Peer],
+    pairs: &[Pair],
+    complete: bool,
+) -> (Option<usize>, Answer) {
     let dns_denied =
         pairs.iter().position(|pair| peers[pair.to].is_dns() && pair.fully_denied().is_some());
     if let Some(at) = dns_denied {
@@ -212,19 +261,24 @@ fn answer(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<us
     }
     let space = &cx.about.key.name;
     let groups = peers.iter().filter(|end| end.item.kind == Kind::Pod).count();
-    let fully_denied: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
-    let text = match (groups, cx.world.within::<NetworkPolicy>(space).count(), fully_denied.len()) {
+    let mut denials: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
+    let only_some_ports = denials.is_empty();
+    if only_some_ports {
+        denials.extend(pairs.iter().filter_map(Pair::any_denied));
+    }
+    let text = match (groups, cx.world.within::<NetworkPolicy>(space).count(), denials.len()) {
         (0, ..) => return (None, says(t!("network-policy-view-no-pods", space))),
         (_, 0, 0) => {
             let text = t!("network-policy-view-none");
             return (None, Answer { help: vec![deny_all(space)], ..says(text) });
         }
+        (.., 0) if !complete => t!("network-policy-view-sample-allowed", groups),
         (_, policies, 0) => {
             t!("network-policy-view-nothing-denied", policies)
         }
         (.., ways) => {
             let mut by: Vec<String> =
-                fully_denied.iter().flat_map(|by| describe::names(by, space)).collect();
+                denials.iter().flat_map(|by| describe::names(by, space)).collect();
             base::sort::naturally(&mut by);
             by.dedup();
             let by = match by.as_slice() {
@@ -232,7 +286,12 @@ fn answer(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<us
                 [first, second] => t!("network-policy-view-two-policies", first, second),
                 all => t!("network-policy-view-policies", count = all.len()),
             };
-            t!("network-policy-view-some-denied", count = ways, total = pairs.len(), by)
+            let (count, total) = (ways, pairs.len());
+            match only_some_ports {
+                _ if !complete => t!("network-policy-view-sample-denied", count, by),
+                true => t!("network-policy-view-ports-denied", count, total, by),
+                false => t!("network-policy-view-some-denied", count, total, by),
+            }
         }
     };
     (None, says(text))

@@ -26,7 +26,14 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let (mut waits, mut misses) = (Vec::new(), Vec::new());
     let claims = || world.all::<PersistentVolumeClaim>();
     let bound = claims().filter(|(_, claim)| claim.status.phase == "Bound").count();
-    for (key, claim) in claims().take(CLAIMS_MAX) {
+    let mut all: Vec<_> = claims().collect();
+    if all.len() > CLAIMS_MAX {
+        base::sort::by_key(&mut all, |(_, claim)| claim.status.phase == "Bound");
+    }
+    for (i, (key, claim)) in all.into_iter().enumerate() {
+        if i >= CLAIMS_MAX && claim.status.phase == "Bound" {
+            break;
+        }
         let volume = world.get::<PersistentVolume>(&Key::new("", claim.spec.volume_name.clone()));
         let mut item = of_object(claim, key);
         item.facts.push(fact("request", requested_size(claim)));
@@ -39,6 +46,9 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             StatusIcon::Pending => waits.push(key),
             StatusIcon::Failed => misses.push((key, is_class_missing(world, claim))),
             _ => {}
+        }
+        if i >= CLAIMS_MAX {
+            continue;
         }
         let parent_key = item.key.clone();
         items.push(item);

@@ -3,11 +3,12 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{Dimensions, TILES_FROM};
 use crate::board::Board;
-use crate::diagrams::{fact_at, places};
+use crate::diagrams::{fact_at, omitted, places_by_severity};
 use crate::painter::Painter;
 use crate::scene::{Figure, Scene};
 use crate::text::width_of;
@@ -127,9 +128,13 @@ fn services(
     let (room, y) = (right - left, top + HEIGHT - SERVICE_H);
     let cols = (room / if form.narrow { SERVICE_W.1 } else { SERVICE_W.0 }).floor();
     let w = room / cols;
-    let (shown, hidden) = places(board, None, &[Kind::Service], cols as usize);
+    let (shown, hidden) = places_by_severity(board, None, &[Kind::Service], cols as usize);
     let Some(last) = shown.iter().flatten().next_back() else { return };
     hidden.iter().for_each(|item| scene.stand_in(&item.key, &last.key));
+    let count = hidden.len() + omitted(board, "services");
+    if count > 0 {
+        scene.painter().text(right, y - 5.0, t!("shared-label-more-services", count), "t12 q e");
+    }
     // All Services share one box, connected to the bus by one line.
     let hook = match uplinks {
         // Connect between two nodes. A straight line would suggest that a Service belongs to one
@@ -157,7 +162,7 @@ fn services(
     }
 }
 
-/// Draws a Service's name, and below it the address or a warning that it has no endpoints.
+/// Draws a Service's name, and below it the address or its problem.
 fn service(painter: &mut Painter, item: &Item, w: f64) {
     const INSET: f64 = 10.0;
     const KIND: &str = "Service";

@@ -6,7 +6,8 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::super::namespace::{other_namespaces, quota_bars, rejected_pods};
+use super::super::namespace::{left_out, other_namespaces, quota_bars, rejected_pods};
+use super::super::{places_by_severity, severity};
 use super::{EDGE, START, acts, why};
 use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
@@ -29,15 +30,25 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let w = size.w - 2.0 * EDGE;
     let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&namespace.key), kind).collect() };
-    let workloads: Vec<&Slot> =
-        [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter().flat_map(of).collect();
-    let shown = &workloads[..workloads.len().min(FOLDERS_MAX)];
+    let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
+    let (shown, hidden) = places_by_severity(board, Some(&namespace.key), &kinds, FOLDERS_MAX);
+    let shown: Vec<&Rc<Item>> = shown.into_iter().flatten().collect();
+    let mut services = of(Kind::Service);
+    let take_service = |workload: &&Rc<Item>| {
+        let leads = |gate: &&Slot| gate.item.edges.iter().any(|tie| tie.to == workload.key);
+        services.iter().position(leads).map(|at| services.remove(at))
+    };
+    let gates: Vec<Option<&Slot>> = shown.iter().map(take_service).collect();
+    let (broken, services): (Vec<&Slot>, Vec<&Slot>) =
+        services.into_iter().partition(|gate| severity(&gate.item) > 0);
+    let left_out = left_out(board, hidden.len(), services.len());
     let grid = PodGrid::of(w - 24.0);
     let things = [Kind::Ingress, Kind::ConfigMap, Kind::Secret, Kind::CronJob];
-    let things: Vec<&Slot> = things.into_iter().flat_map(of).collect();
+    let things: Vec<&Slot> = things.into_iter().flat_map(of).chain(broken).collect();
     let folders = START + 42.0 + things.len().div_ceil(3) as f64 * 30.0;
-    let heights: Vec<f64> = shown.iter().map(|seat| grid.height(board, &seat.item)).collect();
+    let heights: Vec<f64> = shown.iter().map(|item| grid.height(board, item)).collect();
     let limits_y = folders + heights.iter().map(|h| h + 10.0).sum::<f64>().max(30.0) + 2.0;
+    let limits_y = limits_y + if left_out.is_empty() { 0.0 } else { 20.0 };
     let foot = limits_y + 66.0;
     scene.item(&namespace, [EDGE, START, w, foot - START, 4.0], "plotitem", |painter| {
         painter.plot(0.0, 0.0, w, foot - START);
@@ -46,17 +57,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     });
     object_counts(&mut scene, &things, (START + 38.0, w));
     let mut y = folders;
-    let mut services = of(Kind::Service);
-    for (seat, h) in shown.iter().zip(heights) {
-        let leads = |gate: &&Slot| gate.item.edges.iter().any(|tie| tie.to == seat.item.key);
-        let gate = services.iter().position(leads).map(|at| services.remove(at));
-        folder(&mut scene, board, &seat.item, (grid, [EDGE + 12.0, y, w - 24.0, h]));
+    for ((item, gate), h) in shown.iter().zip(gates).zip(heights) {
+        folder(&mut scene, board, item, (grid, [EDGE + 12.0, y, w - 24.0, h]));
         if let Some(gate) = gate {
             service(&mut scene, &gate.item, (EDGE + w - 24.0, y));
         }
         y += h + 10.0;
     }
-    let hidden = workloads[shown.len()..].iter().map(|seat| &seat.item);
+    if !left_out.is_empty() {
+        scene.painter().fitted(EDGE + 12.0, limits_y - 10.0, w - 24.0, &left_out, "t12 b");
+    }
     for item in hidden {
         scene.stand_in(&item.key, &namespace.key);
         board
@@ -64,7 +74,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             .for_each(|pod| scene.stand_in(&pod.item.key, &namespace.key));
     }
     services.iter().for_each(|gate| scene.stand_in(&gate.item.key, &namespace.key));
-    if workloads.is_empty() {
+    if shown.is_empty() {
         scene.painter().text(
             EDGE + w / 2.0,
             folders + 18.0,
@@ -165,7 +175,7 @@ fn service(scene: &mut Scene, item: &Rc<Item>, (right, y): (f64, f64)) {
     });
 }
 
-/// Draws the Ingresses and the counts of other kinds, three per row.
+/// Draws the Ingresses, the counts of other kinds and the broken Services, three per row.
 fn object_counts(scene: &mut Scene, things: &[&Slot], (y, w): (f64, f64)) {
     let each = (w - 24.0) / 3.0;
     for (i, seat) in things.iter().enumerate() {
@@ -177,7 +187,13 @@ fn object_counts(scene: &mut Scene, things: &[&Slot], (y, w): (f64, f64)) {
             |painter| {
                 painter.rect(0.0, 0.0, each - 4.0, 26.0, 4.0, "hit");
                 painter.glyph(glyph_of(item.kind), 0.0, 2.0, 22.0);
-                painter.fitted(28.0, 17.5, each - 34.0, &item.label, "t12");
+                painter.fitted(
+                    28.0,
+                    17.5,
+                    each - 34.0,
+                    &item.label,
+                    if severity(item) > 0 { "t12 badt" } else { "t12" },
+                );
             },
         );
     }

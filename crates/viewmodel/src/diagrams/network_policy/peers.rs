@@ -12,8 +12,9 @@ use crate::diagrams::{Subject, ingress};
 use crate::item::{fact, key_of, of_pod, plain, short_name};
 use crate::world::World;
 
-/// The maximum number of Pod groups, including those in other namespaces.
-const GROUPS_MAX: usize = 8;
+/// The maximum number of Pod groups probed, including those in other namespaces. The number of
+/// probes grows with its square.
+const GROUPS_MAX: usize = 64;
 /// The maximum number of Pods examined in this namespace, and again in the whole cluster.
 const PODS_MAX: usize = 2_000;
 /// The maximum number of ports probed per group.
@@ -60,8 +61,10 @@ impl Peer {
     }
 }
 
-/// Returns the peers for a namespace: external hosts, DNS, and then the Pod groups.
-pub fn all(world: &World, space: &str) -> Vec<Peer> {
+/// Returns the peers for a namespace: external hosts, DNS, and then the Pod groups. Also returns
+/// whether they cover all Pods, which they don't in a very large cluster.
+pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
+    let mut complete = world.keys("Pod").nth(PODS_MAX).is_none();
     let mut peers = vec![outside()];
     peers.extend(dns(world));
     let fixed = peers.len();
@@ -87,13 +90,13 @@ pub fn all(world: &World, space: &str) -> Vec<Peer> {
             None if peers.len() - fixed < GROUPS_MAX => {
                 peers.push(group_of(world, space, (key, pod, ip), labels, workload));
             }
-            None => {}
+            None => complete = false,
         }
     }
     for end in &mut peers[fixed..] {
         end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
     }
-    peers
+    (peers, complete)
 }
 
 /// Returns the item key and name of a Pod's top-level owner, or of the Pod if it has no owner.
