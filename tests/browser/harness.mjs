@@ -93,6 +93,7 @@ export async function open(query = "", options = {}) {
     reducedMotion,
     offline,
   });
+  context.setDefaultTimeout(LIVE_MS_MAX);
   const page = await context.newPage();
   // No browser asks for a projector: somebody has chosen it before.
   if (isPalette) await page.addInitScript(() => localStorage.setItem("theme", "projector"));
