@@ -60,8 +60,8 @@ check-no-client = no client Pod to send the request from
 ## Actions in a step's solution
 
 solution-apply = Apply the manifests
-solution-node-off = Switch off { $node }
-solution-node-on = Switch on { $node }
+solution-node-off = Power off { $node }
+solution-node-on = Power on { $node }
 solution-partition = Partition { $node }
 solution-reconnect = Reconnect { $node }
 solution-unplug = Unplug { $name }

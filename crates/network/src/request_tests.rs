@@ -294,7 +294,7 @@ fn a_proxying_load_balancer_applies_snat_and_source_ranges() {
     let end = "dial tcp 203.0.113.9:80: i/o timeout";
     let trace = check(&mut lab, outside(), "203.0.113.9", 80, end);
     let last = trace.hops.last().unwrap().what.to_string();
-    assert!(last.starts_with("load balancer 203.0.113.9:80 does not let"), "{last}");
+    assert!(last.starts_with("load balancer 203.0.113.9:80 blocks"), "{last}");
 }
 
 #[test]

@@ -20,9 +20,9 @@ fn open_step(page: &Page) -> bool {
     page.lesson.as_ref().is_some_and(|lesson| lesson.steps[lesson.at as usize].done)
 }
 
-/// Completes the first `steps` steps of the self-healing lesson.
+/// Completes the first `steps` steps of an archived three-step edition of the self-healing lesson.
 fn complete_self_heal(name: &str, steps: u32) -> Page {
-    let mut page = open_as_student("lesson/self-heal", name);
+    let mut page = open_as_student("lesson/self-heal@4", name);
     for step in 0..steps {
         if step > 0 {
             page.send(Command::Lesson(LessonCommand::Next));
@@ -143,7 +143,7 @@ fn lesson_progress_survives_a_reload() {
 #[test]
 fn starting_at_a_later_step_keeps_predictions_and_counts_from_there() {
     let predict = |page: &Page| page.lesson.as_ref().unwrap().steps[2].predict.clone().unwrap();
-    let mut page = arrived(Start::Share("#lesson/self-heal/3".into()));
+    let mut page = arrived(Start::Share("#lesson/self-heal@4/3".into()));
     page.send(Command::Lesson(LessonCommand::Again));
     page.pass(500.0);
     page.send(Command::Lesson(LessonCommand::Predict(predict(&page).choices[4].clone())));

@@ -16,7 +16,7 @@ fn group() -> cluster::NodeGroup {
     cluster::NodeGroup::from_json(&given, cluster::Provider::Aws).expect("it is a group")
 }
 
-const WEB: &str = include_str!("../../../../content/lessons/self-heal.yaml");
+const WEB: &str = include_str!("../../../../content/archive/self-heal@4.yaml");
 
 fn check_round_trip(share: Share) -> usize {
     let link = share.to_fragment();
@@ -232,8 +232,8 @@ fn lessons_have_a_short_form() {
     assert_eq!(parse_fragment("#lesson/self-heal/2"), lesson("self-heal", 2));
     assert_eq!(parse_fragment("lesson/self-heal"), lesson("self-heal", 1));
     assert_eq!(parse_fragment("#lesson/self-heal/"), lesson("self-heal", 1));
-    check_error("#lesson/self-heal/99", "the link is invalid: self-heal has steps 1 to 3");
-    check_error("#lesson/self-heal/x", "the link is invalid: self-heal has steps 1 to 3");
+    check_error("#lesson/self-heal/99", "the link is invalid: self-heal has steps 1 to 6");
+    check_error("#lesson/self-heal/x", "the link is invalid: self-heal has steps 1 to 6");
     check_error("#lesson/selfheal/1", "there is no lesson \"selfheal\"; did you mean self-heal?");
     check_error("#lesson/quantum", "there is no lesson \"quantum\"");
 }
