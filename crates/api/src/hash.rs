@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - The order of fields is checked against recorded hashes for common Pods; rare volume kinds are
-//! not.
+//!   not.
 
 mod dump;
 mod shapes;

@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use scheduler::bench::{Load, Constraints};
+use scheduler::bench::{Constraints, Load};
 
 /// Arguments of `orrery bench scheduler`.
 #[derive(clap::Args)]

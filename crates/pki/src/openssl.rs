@@ -125,14 +125,14 @@ impl<'a> Call<'a> {
         Ok(())
     }
 
-    fn from_seed(&mut self, count: usize) -> Vec<u8> {
+    fn random_bytes(&mut self, count: usize) -> Vec<u8> {
         (0..count).map(|_| self.env.rng.below(256) as u8).collect()
     }
 }
 
 fn rand(call: &mut Call<'_>) -> Result<(), String> {
     let count = call.value("").and_then(|count| count.parse().ok()).filter(|n| *n <= RANDOM_MAX);
-    let bytes = call.from_seed(count.ok_or("rand: name a number of bytes, 4096 at most\n")?);
+    let bytes = call.random_bytes(count.ok_or("rand: name a number of bytes, 4096 at most\n")?);
     let text = match call.has("base64") {
         true => crate::wrapped(&bytes),
         false => bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n",

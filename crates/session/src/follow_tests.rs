@@ -241,7 +241,10 @@ fn follows_a_request_from_dns_to_the_response() {
     let story =
         follow("http://nobody/", &["requests", "has no address for nobody", "no such host"]);
     assert!(story.stops[1..].iter().all(|stop| stop.tone == Tone::Failed));
-    follow("http://web:81/", &["requests", "resolves web to ", "No host has the address", "i/o timeout"]);
+    follow(
+        "http://web:81/",
+        &["requests", "resolves web to ", "No host has the address", "i/o timeout"],
+    );
 }
 
 #[test]

@@ -354,13 +354,7 @@ pub fn other_namespaces(
             if !same_name.is_empty() {
                 painter.gate(20.0, 40.0, 84.0, 28.0, 10.0, 7.0);
                 painter.text(62.0, 61.5, fit(same_name, 62.0, "t13 b"), "t13 b m");
-                painter.fitted(
-                    118.0,
-                    61.5,
-                    w - 132.0,
-                    &t!("namespace-label-same-name").to_owned(),
-                    "t12 q",
-                );
+                painter.fitted(118.0, 61.5, w - 132.0, t!("namespace-label-same-name"), "t12 q");
             }
         });
         for pod in pods {

@@ -5,8 +5,8 @@ use anyhow::{Result, ensure};
 use super::Report;
 use crate::{cases, process, tidy, tools};
 
-/// The module of each crate's integration tests that holds exhaustive tests, which `--quick` skips.
-const SLOW_TESTS: &[&str] = &[];
+/// Filters for the tests that take a minute or more, which `--quick` skips.
+const SLOW_TESTS: &[&str] = &["every_lesson_and_incident_is_valid", "restarts::", "real_kubectl::"];
 
 /// Runs the native tests of the whole workspace, with cargo-nextest if it is installed.
 ///
