@@ -72,9 +72,13 @@ test("watch a change hop by hop, by mouse", async () => {
   await page.locator(".hello .run").click();
   await page.locator(".typed .follow").click();
   await page.locator(".hold .ticket", { hasText: "delete web ·" }).waitFor();
-  const clock = await page.getByLabel("Cluster time").textContent();
-  await page.waitForTimeout(400);
-  assert.equal(await page.getByLabel("Cluster time").textContent(), clock, "the clock holds");
+  // The clock may show the followed moment a frame after the diagram does. A running clock never reads the same twice.
+  const times = [await page.getByLabel("Cluster time").textContent()];
+  do {
+    await page.waitForTimeout(400);
+    times.push(await page.getByLabel("Cluster time").textContent());
+  } while (times.at(-1) !== times.at(-2) && times.length < 10);
+  assert.equal(times.at(-1), times.at(-2), `the clock holds: ${times}`);
   inOrder(await hops(page, () => page.locator("#next-hop").click()), REBORN);
   // The clock goes on at the speed that it had, and nothing was lost.
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();

@@ -14,7 +14,7 @@ const DAY: i64 = 86_400;
 
 /// Generates a key and writes it to the command's output.
 pub(super) fn key(call: &mut Call<'_>) -> Result<Key, String> {
-    let key = Key::from_seed(&call.from_seed(32));
+    let key = Key::from_seed(&call.random_bytes(32));
     let is_beside = ["newkey", "new", "x509"].iter().any(|flag| call.has(flag));
     call.put(if is_beside { "keyout" } else { "out" }, key.to_pem())?;
     Ok(key)
@@ -79,7 +79,7 @@ fn certify(call: &mut Call<'_>, request: &Request, is_authority: bool) -> Result
         true => authority(call)?,
         false => Signer { name: request.subject.clone(), key: Some(request.key_der.clone()) },
     };
-    let (serial, now) = (call.from_seed(19), call.env.now);
+    let (serial, now) = (call.random_bytes(19), call.env.now);
     let not_after = now + Duration::secs(days * DAY);
     let terms = Terms { serial: &serial, not_before: now, not_after, usages: &[] };
     call.put("out", to_pem(&signed(request, &terms, is_authority, &signer), CERTIFICATE))
