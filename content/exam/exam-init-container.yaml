@@ -88,9 +88,9 @@ steps:
             initContainers:
             - name: prepare
               image: busybox:1.36
-              command: [sh, -c, echo {app} is up > /work/index.html]
+              command: [sh, -c, echo {app} is up > /scratch/index.html]
               volumeMounts:
-              - {name: html, mountPath: /work}
+              - {name: html, mountPath: /scratch}
             containers:
             - name: app
               image: nginx:1.27

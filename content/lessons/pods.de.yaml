@@ -147,7 +147,7 @@ steps:
 
     Baue aus der Vorlage einen neuen Pod `shop`: `nano shop.yaml`{run}
 
-    Sein Init-Container schreibt eine Seite nach `/work/index.html`, und nginx liefert aus, was in `/usr/share/nginx/html` liegt.
+    Sein Init-Container schreibt eine Seite nach `/scratch/index.html`, und nginx liefert aus, was in `/usr/share/nginx/html` liegt.
     Noch haben die beiden Container aber keine gemeinsamen Dateien. Ändere das Manifest so, dass nginx diese Seite ausliefert,
     und wende es an.
 
@@ -163,7 +163,7 @@ steps:
   hints:
   - Bekommst du noch die Startseite von nginx? Beide Container müssen dasselbe Volume mounten, jeder unter dem Pfad, den er benutzt.
   - Wie hat der erste Pod `shop` seine Logs geteilt? Sieh dir `volumes` und `volumeMounts` in Schritt 1 an.
-  - Deklariere ein `emptyDir` unter `spec.volumes`. Mounte es in `render` unter `/work` und in `nginx` unter `/usr/share/nginx/html`.
+  - Deklariere ein `emptyDir` unter `spec.volumes`. Mounte es in `render` unter `/scratch` und in `nginx` unter `/usr/share/nginx/html`.
   quiz:
     ask: Wann gehen die Daten in einem emptyDir-Volume verloren?
     options:

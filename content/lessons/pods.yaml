@@ -67,7 +67,7 @@ files:
       initContainers:
       - name: render
         image: busybox:1.36
-        command: [sh, -c, "mkdir -p /work; echo We are open > /work/index.html"]
+        command: [sh, -c, "mkdir -p /scratch; echo We are open > /scratch/index.html"]
       containers:
       - name: nginx
         image: nginx:1.27
@@ -290,7 +290,7 @@ steps:
 
     Build a new `shop` Pod from the starter file: `nano shop.yaml`{run}
 
-    Its init container writes a page to `/work/index.html`, and nginx serves whatever is in `/usr/share/nginx/html`. But the
+    Its init container writes a page to `/scratch/index.html`, and nginx serves whatever is in `/usr/share/nginx/html`. But the
     two containers don't share any files yet. Change the manifest so that nginx serves that page, and apply it.
 
     To test the Pod:
@@ -315,7 +315,7 @@ steps:
     after: 20s
     text: Do you still get the nginx welcome page? Both containers must mount the same volume, each at the path that it uses.
   - {after: 90s, text: "How did the first `shop` Pod share its logs? Look at `volumes` and `volumeMounts` in step 1."}
-  - {after: 180s, text: "Declare one `emptyDir` under `spec.volumes`. Mount it at `/work` in `render` and at `/usr/share/nginx/html` in `nginx`."}
+  - {after: 180s, text: "Declare one `emptyDir` under `spec.volumes`. Mount it at `/scratch` in `render` and at `/usr/share/nginx/html` in `nginx`."}
   solution:
   - kubectl delete pod shop --ignore-not-found
   - apply: |
@@ -328,10 +328,10 @@ steps:
         initContainers:
         - name: render
           image: busybox:1.36
-          command: [sh, -c, "mkdir -p /work; echo We are open > /work/index.html"]
+          command: [sh, -c, "mkdir -p /scratch; echo We are open > /scratch/index.html"]
           volumeMounts:
           - name: pages
-            mountPath: /work
+            mountPath: /scratch
         containers:
         - name: nginx
           image: nginx:1.27
@@ -354,8 +354,8 @@ steps:
         initContainers:
         - name: render
           image: busybox:1.36
-          command: [sh, -c, "mkdir -p /work; echo We are open > /work/index.html"]
-          volumeMounts: [{name: html, mountPath: /work}]
+          command: [sh, -c, "mkdir -p /scratch; echo We are open > /scratch/index.html"]
+          volumeMounts: [{name: html, mountPath: /scratch}]
         containers:
         - name: nginx
           image: nginx:1.27
