@@ -120,7 +120,7 @@ mod tests {
         let deed = UserAction::Fault(Broken::Plug("part/kubelet/node-2".into()));
         check(TimelineEvent::Fix(kubelet), "Plug in kubelet on node-2", Some(deed));
         let deed = UserAction::Fault(Broken::NodeOff("node/node-1".into()));
-        check(TimelineEvent::Fail(Fault::Node("node-1".into())), "Switch off node-1", Some(deed));
+        check(TimelineEvent::Fail(Fault::Node("node-1".into())), "Power off node-1", Some(deed));
         check(
             TimelineEvent::Run("kubectl get pods".into()),
             "kubectl get pods",

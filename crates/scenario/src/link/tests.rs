@@ -102,7 +102,7 @@ fn a_start_can_be_written_as_a_file() {
             Scenario::parse(&origin.file()).unwrap_or_else(|e| panic!("{e}\n{}", origin.file()));
         assert_eq!((file.cluster, file.seed, file.manifests), (cluster, 7, manifests.clone()));
     }
-    assert_eq!(Origin::Lesson(lit!("self-heal")).file(), WEB);
+    assert_eq!(Origin::Lesson(lit!("self-heal@4")).file(), WEB);
 }
 
 #[test]

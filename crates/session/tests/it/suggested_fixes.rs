@@ -182,7 +182,7 @@ fn nodes_that_are_tainted_or_cordoned() {
     let taint = "kubectl taint nodes --all only=gpu:NoSchedule\nkubectl run p --image=nginx";
     check(taint, "pod/default/p", "untolerated taint", READY);
     let cordon = "kubectl cordon node-1 node-2 node-3\nkubectl run p --image=nginx";
-    check(cordon, "pod/default/p", "cordoned (all", READY);
+    check(cordon, "pod/default/p", "cordoned (3 nodes)", READY);
 }
 
 #[test]
