@@ -88,6 +88,7 @@ web-course-copy = Fortschrittscode kopieren
 web-course-enter = Fortschrittscode eingeben
 web-course-invalid = Dieser Fortschrittscode ist ungültig. Prüfe ihn auf Tippfehler.
 
+web-exam-results = Prüfungsergebnis
 web-exam-new = Neue Übungsprüfung
 web-exam-note = Du bekommst etwa eine Aufgabe pro 7 Minuten, ohne Hinweise und Lösungen. Jede Aufgabe wird so bewertet, wie du sie verlässt. Warte also, bis deine Änderungen wirken.
 web-exam-preset = Lehrplan

@@ -81,7 +81,7 @@ web-welcome-components-note = Sie halten deine Pods am Laufen.
 web-welcome-nodes = Große Kästen sind Nodes.
 web-welcome-nodes-note = Auf diesen Rechnern laufen die Pods.
 web-welcome-start = Weitere Einstiege
-web-welcome-lesson = Lektion starten (6 Minuten)
+web-welcome-lesson = Erste Lektion starten
 web-welcome-broken = Defektes Deployment reparieren
 web-welcome-yaml = Eigenes YAML anwenden
 

@@ -85,6 +85,7 @@ web-course-copy = Copy progress code
 web-course-enter = Enter a progress code
 web-course-invalid = That progress code isn't valid. Check it for typos.
 
+web-exam-results = Exam results
 web-exam-new = New practice exam
 web-exam-note = You get about one task per 7 minutes, without hints or solutions. Each task is scored as you leave it, so wait until your changes have taken effect.
 web-exam-preset = Curriculum

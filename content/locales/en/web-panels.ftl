@@ -81,7 +81,7 @@ web-welcome-components-note = They keep your Pods running.
 web-welcome-nodes = Large boxes are nodes.
 web-welcome-nodes-note = Pods run on these machines.
 web-welcome-start = Other ways to start
-web-welcome-lesson = Take a six-minute lesson
+web-welcome-lesson = Take the first lesson
 web-welcome-broken = Fix a broken Deployment
 web-welcome-yaml = Apply your own YAML
 

@@ -153,7 +153,10 @@ pub fn ExamPanel(props: &ExamPanelProps) -> Html {
             </details>
         }
     };
-    props.results.iter().enumerate().map(section).chain([setup_form(&setup, &bus)]).collect()
+    let heading = (!props.results.is_empty())
+        .then(|| html! { <h2 class="unseen">{ t!("web-exam-results") }</h2> });
+    let results = props.results.iter().enumerate().map(section);
+    heading.into_iter().chain(results).chain([setup_form(&setup, &bus)]).collect()
 }
 
 /// Ends the exam and shows its results.
