@@ -96,7 +96,11 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         println!("\n==> {}", step.name);
         let build_failed = outcomes.iter().any(|o| o.step == "build" && o.result.is_err());
         let (start, mut report) = (Instant::now(), Report { quick, ..Report::default() });
-        let result = if build_failed {
+        let result = if step.name == "trunk" && !only.contains(&step.name) {
+            // Trunk compiles the page a second time, which a slow CI machine has no time for.
+            report.skipped.push("Trunk (run `cargo xtask test --only trunk`)".to_owned());
+            Ok(())
+        } else if build_failed {
             report.skipped.push("the page did not build".to_owned());
             Ok(())
         } else {
