@@ -15,7 +15,7 @@ pub fn clients(report: &mut Report) -> Result<()> {
     report.run(node.env("ORRERY", process::native_binary("orrery")))
 }
 
-/// Tests the page in `dist/` in Chromium, one test file per core.
+/// Tests the page in `dist/` in Chromium.
 pub fn browser(report: &mut Report) -> Result<()> {
     process::build_native(&["--bin=orrery"])?;
     let server = Server::for_tests(false)?;
@@ -36,9 +36,8 @@ pub fn test_runner(dirs: &[&str]) -> Result<Command> {
     }
     files.retain(|path| path.to_string_lossy().ends_with(".test.mjs"));
     files.sort();
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let mut node = process::command("node");
-    node.args(["--test", "--test-reporter=spec", &format!("--test-concurrency={cores}")])
-        .args(files);
+    // One page keeps two cores busy, and running files in parallel makes input tests flaky.
+    node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]).args(files);
     Ok(node)
 }
