@@ -15,7 +15,7 @@ async function edit() {
   await field.waitFor();
   await field.press("Control+a");
   await field.press("Delete");
-  return { ...opened, field, text: () => field.evaluate((dom) => [...dom.querySelectorAll(".cm-line")].map((l) => l.innerText.trimEnd()).join("\n")) };
+  return { ...opened, field, text: () => field.evaluate((dom) => [...dom.querySelectorAll(".cm-line")].map((l) => [...l.childNodes].filter((node) => !node.matches?.(".differs") && !node.querySelector?.(".differs")).map((node) => node.textContent).join("").trimEnd()).join("\n")) };
 }
 
 /** Pastes as a person does. */
