@@ -2,6 +2,8 @@
 
 ## Shared by all diagrams: short Pod statuses, legends and lesson goals.
 
+drawing-overflow = +{ $hidden } weitere
+drawing-overflow-failing = +{ $hidden } weitere, { $failing } fehlerhaft
 drawing-pod-starting = Startet
 drawing-pod-not-ready = nicht bereit
 drawing-legend-write = API-Schreibzugriff

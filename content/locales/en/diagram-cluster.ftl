@@ -2,6 +2,8 @@
 
 ## Shared by all diagrams: short Pod statuses, legends and lesson goals.
 
+drawing-overflow = +{ $hidden } more
+drawing-overflow-failing = +{ $hidden } more, { $failing } failing
 drawing-pod-starting = Starting
 drawing-pod-not-ready = not ready
 drawing-legend-write = API write

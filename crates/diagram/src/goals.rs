@@ -56,6 +56,7 @@ fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
         state,
         rank: 0,
         seat: None,
+        model: protocol::Model::None,
         gauges: Vec::new(),
         tags: Vec::new(),
         spans: Vec::new(),

@@ -18,6 +18,7 @@ pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
         state: State::default(),
         rank: 0,
         seat: None,
+        model: protocol::Model::None,
         gauges: vec![],
         tags: vec![],
         spans: vec![],

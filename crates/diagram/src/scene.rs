@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use base::BTreeMap;
-use protocol::{Item, Kind, Pulse, Tone};
+use protocol::{Item, Kind, Overflow, Pulse, Tone};
 
 use crate::cells::Cells;
 use crate::painter::{Class, Painter, Shape};
@@ -25,6 +25,8 @@ pub struct Figure {
     pub item: Option<Rc<Item>>,
     /// The command that a click runs in the terminal.
     pub run: Option<String>,
+    /// The objects that a "+N more" button stands for.
+    pub overflow: Option<Overflow>,
     /// The left edge.
     pub x: f64,
     /// The top edge.
@@ -129,7 +131,18 @@ impl Scene {
         self.index.insert(Rc::from(item.key.as_str()), self.parts.len());
         let item = Some(item.clone());
         let class = class.into();
-        let figure = Figure { item, run: None, x, y, w, h, r, class, shapes: painter.shapes };
+        let figure = Figure {
+            item,
+            run: None,
+            overflow: None,
+            x,
+            y,
+            w,
+            h,
+            r,
+            class,
+            shapes: painter.shapes,
+        };
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
@@ -141,8 +154,38 @@ impl Scene {
         painter.rect(0.0, 0.0, w, H, 8.0, "act");
         painter.text(w / 2.0, 18.5, crate::text::fit(label, w - 12.0, "t13 b"), "t13 b m acc");
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
-        let figure =
-            Figure { item: None, run, x, y, w, h: H, r: 8.0, class, shapes: painter.shapes };
+        let figure = Figure {
+            item: None,
+            run,
+            overflow: None,
+            x,
+            y,
+            w,
+            h: H,
+            r: 8.0,
+            class,
+            shapes: painter.shapes,
+        };
+        self.parts.push(Part::Figure(Rc::new(figure)));
+    }
+
+    /// Draws a "+N more" button, which opens the Resources table. Draws nothing if no object is
+    /// left out.
+    pub fn more(&mut self, [x, y, w, h]: [f64; 4], overflow: Overflow) {
+        let Overflow { hidden, failing, .. } = overflow;
+        if hidden == 0 {
+            return;
+        }
+        self.flush();
+        let (label, class) = match failing {
+            0 => (i18n::t!("drawing-overflow", hidden), "t12 b m acc"),
+            _ => (i18n::t!("drawing-overflow-failing", hidden, failing), "t12 b m badt"),
+        };
+        let mut painter = Painter::default();
+        painter.rect(0.0, 0.0, w, h, 8.0, "act");
+        painter.fitted(w / 2.0, h / 2.0 + 4.0, w - 8.0, &label, class);
+        let (overflow, class, shapes) = (Some(overflow), Class::Borrowed("press"), painter.shapes);
+        let figure = Figure { item: None, run: None, overflow, x, y, w, h, r: 8.0, class, shapes };
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
@@ -155,8 +198,18 @@ impl Scene {
         painter.text(w - 8.0, 16.5, label, "t12 b e acc");
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
         let (x, y) = (right + 8.0 - w, base - 16.5);
-        let figure =
-            Figure { item: None, run, x, y, w, h: H, r: 4.0, class, shapes: painter.shapes };
+        let figure = Figure {
+            item: None,
+            run,
+            overflow: None,
+            x,
+            y,
+            w,
+            h: H,
+            r: 4.0,
+            class,
+            shapes: painter.shapes,
+        };
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 

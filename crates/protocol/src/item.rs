@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Fact, Micros};
+use crate::{Fact, Micros, Model};
 
 /// Identifies an item across all diagrams: `node/node-1`, `pod/default/web-7d4b9-abcde`,
 /// `part/etcd`.
@@ -198,6 +198,8 @@ pub struct Item {
     pub facts: Vec<Fact>,
     /// Edges to other items.
     pub edges: Vec<Edge>,
+    /// The data that only one diagram needs.
+    pub model: Model,
 }
 
 /// The kind of traffic that a [`Pulse`] represents, which determines its color.

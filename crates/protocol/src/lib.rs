@@ -17,6 +17,7 @@ mod inspect;
 mod item;
 mod lesson;
 mod message;
+pub mod model;
 mod talk;
 mod terminal;
 mod time;
@@ -43,6 +44,7 @@ pub use message::{
     AppliedLine, Choice, ClockState, Frame, LogLine, Message, Moment, Problem, Reset, Speed,
     ViewFrame,
 };
+pub use model::{Listing, Model, Overflow};
 pub use talk::{LinkCommand, Reply, Talk};
 pub use terminal::{Completion, Mention, TerminalCommand, TerminalMessage};
 pub use time::{

@@ -129,6 +129,7 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         state: state(StatusIcon::Plain, ""),
         rank: 0,
         seat: None,
+        model: protocol::Model::None,
         gauges: Vec::new(),
         tags: Vec::new(),
         spans: Vec::new(),

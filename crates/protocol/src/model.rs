@@ -1,0 +1,50 @@
+//! Typed view models: the data that one diagram needs beyond the common fields of an item.
+//!
+//! Each diagram has a submodule with its own types. A layout reads those types and never parses
+//! display text.
+
+use serde::{Deserialize, Serialize};
+
+/// The diagram-specific data of an [`Item`](crate::Item).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
+pub enum Model {
+    /// The item has only the common fields.
+    #[default]
+    None,
+    /// Objects that the worker counted but didn't send.
+    Overflow(Overflow),
+    // Cluster and Pods.
+
+    // Workloads.
+
+    // Networking and storage.
+
+    // Configuration and access.
+
+    // The application map.
+}
+
+/// Objects that a diagram counts but doesn't draw. Shown as a "+N more" button.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Overflow {
+    /// The number of objects left out.
+    pub hidden: u32,
+    /// How many of them have a problem.
+    pub failing: u32,
+    /// The table that the button opens.
+    pub listing: Listing,
+}
+
+/// Selects the objects that the Resources table lists.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Listing {
+    /// The kind, such as `Pod`.
+    pub kind: String,
+    /// The namespace. Empty for all namespaces.
+    pub namespace: String,
+    /// A label selector, as `kubectl get -l` takes it. Empty for all objects.
+    pub selector: String,
+    /// Text that each row must contain, such as a node name. Empty for all rows.
+    pub filter: String,
+}
