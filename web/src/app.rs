@@ -19,6 +19,7 @@ use crate::page::{
 use crate::panel::announce::Announce;
 use crate::panel::bookmarks;
 use crate::panel::bottom_panel::BottomPanel;
+use crate::panel::browser::Browser;
 use crate::panel::compare::{ComparedCanvas, Differences};
 use crate::panel::count::counted;
 use crate::panel::crash::Crash;
@@ -142,6 +143,7 @@ pub fn App() -> Html {
                     <BottomPanel bottom_tab={page.bottom_tab} panels={page.panels} is_comparing={page.compared.is_some()}>
                         <Terminal screen={page.terminal.clone()} {elsewhere} />
                         <Editor draft={page.draft.clone()} applied={page.applied.clone()} change={page.edited} />
+                        <Browser state={page.browser.clone()} open={page.bottom_tab == BottomTab::Browser && !page.panels.bottom_collapsed} />
                         <Traffic board={cluster} traces={page.traces.clone()} requests={page.requests} />
                         <Events track={page.track.clone()} at={page.at} branch={page.look.as_ref().map(|look| look.branch)}
                             filter={page.filter} selected={page.selected.clone()}

@@ -36,6 +36,7 @@ mod worker_handle;
 
 i18n::catalog!(
     "..",
+    "web-browser",
     "web-page",
     "web-panels",
     "web-diagram",

@@ -15,6 +15,7 @@ use yew::{AttrValue, Callback};
 use crate::autosave::SaveSlot;
 use crate::board::Board;
 use crate::notice_action::NoticeAction;
+use crate::panel::browser::BrowserState;
 use crate::panel::crash::Report;
 use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
@@ -42,6 +43,8 @@ pub enum BottomTab {
     Terminal,
     /// The YAML editor.
     Editor,
+    /// A web page served by the cluster.
+    Browser,
     /// Traced HTTP requests.
     Traffic,
     /// The event log.
@@ -250,6 +253,8 @@ pub struct Page {
     pub draft: Draft,
     /// The result of the editor's last apply.
     pub applied: Option<Rc<Applied>>,
+    /// The Browser tab's state.
+    pub browser: Rc<BrowserState>,
     /// Traced requests, newest first.
     pub traces: Rc<VecDeque<Rc<Trace>>>,
     /// Recent events, oldest first.
@@ -334,6 +339,7 @@ impl Default for Page {
             terminal: Rc::default(),
             draft: Draft::default(),
             applied: None,
+            browser: Rc::default(),
             traces: Rc::default(),
             log: Rc::default(),
             logged: 0,

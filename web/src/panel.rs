@@ -3,6 +3,7 @@
 pub mod announce;
 pub mod bookmarks;
 pub mod bottom_panel;
+pub mod browser;
 pub mod class;
 pub mod compare;
 pub mod count;

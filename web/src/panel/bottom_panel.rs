@@ -27,6 +27,7 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
     let tabs = [
         (BottomTab::Terminal, "dock-terminal", t!("web-terminal")),
         (BottomTab::Editor, "dock-editor", t!("web-panel-editor")),
+        (BottomTab::Browser, "dock-browser", t!("browser-tab")),
         (BottomTab::Traffic, "dock-traffic", t!("web-panel-traffic")),
         (BottomTab::Events, "dock-events", t!("web-panel-events")),
         (BottomTab::Differences, "dock-differences", t!("web-differences")),
