@@ -170,7 +170,7 @@ async function lanes(page) {
       return Math.round(performance.now() - begun);
     });
   const first = await shown("Show Pod timeline");
-  await page.locator(".rail .lens.open").click();
+  await page.locator(".rail").getByRole("button", { name: "Service", exact: true }).click();
   await page.waitForTimeout(1000);
   return `${first} ms with the replay of their commands, ${await shown("Pod timeline")} ms to draw them`;
 }

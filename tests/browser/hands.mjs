@@ -15,10 +15,11 @@ export async function more(page, words) {
   await page.locator("#more").getByRole("button", { name: words }).click();
 }
 
-/** Opens a diagram from the rail; on a phone that is one of the sheets below the stage. */
+/** Opens a diagram from the sidebar, or from the menu or phone tab that replaces it. */
 export async function diagram(page, name) {
   const press = (words) => page.getByRole("button", { name: words, exact: true }).first().click();
   if (page.viewportSize().width < 768) await press("Diagrams");
+  else if (await page.locator("#diagrams").isVisible()) await page.locator("#diagrams > summary").click();
   await press(name);
 }
 
@@ -64,7 +65,7 @@ export async function clock(page) {
 /** Where a second of the run stands on the timeline, in pixels of the window. At first the line shows 140 seconds. */
 export async function place(page, second) {
   const box = await page.getByRole("slider", { name: "Time" }).boundingBox();
-  return { x: box.x + (box.width * second) / 140, y: box.y + 30 };
+  return { x: box.x + (box.width * second) / 140, y: box.y + 23 };
 }
 
 /**

@@ -49,7 +49,7 @@ const SCREENS = {
   keys: (page) => more(page, "Shortcuts"),
   find: async (page) => {
     await page.keyboard.press("Escape");
-    await press(page, "Find");
+    await press(page, "Find an object or view");
     await page.getByRole("dialog").getByRole("combobox").fill("web");
     await page.getByRole("option", { name: /Service/ }).waitFor();
   },

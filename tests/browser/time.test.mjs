@@ -168,9 +168,9 @@ test("a value in the terminal tells who wrote it", async () => {
 test("a drag along the times chooses a stretch, which opens as lanes", async () => {
   const { page, at } = await scaled();
   const [from, to] = [await place(page, at - 2), await place(page, await clock(page))];
-  await page.mouse.move(from.x, from.y + 32);
+  await page.mouse.move(from.x, from.y + 18);
   await page.mouse.down();
-  await page.mouse.move(to.x, to.y + 32, { steps: 4 });
+  await page.mouse.move(to.x, to.y + 18, { steps: 4 });
   await page.mouse.up();
   await press(page, "Show Pod timeline");
   await page.getByRole("application", { name: /^Pod timeline diagram/ }).waitFor();

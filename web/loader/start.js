@@ -24,6 +24,14 @@ function cleared({ type, data, currentTarget }) {
   if (type === "message" && ["Loaded", "Ready", "Lesson"].some((first) => first in data)) return;
   for (const event of ["message", "error"]) currentTarget.removeEventListener(event, cleared);
   requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById("still")?.remove()));
+  font ??= loadFont().catch(() => {});
+}
+
+let font;
+/** Adds Inter once the cluster is live, so that it doesn't delay the start. Until then, text uses a system font. */
+async function loadFont() {
+  const bytes = await (await fetched(FILES.font)).arrayBuffer();
+  document.fonts.add(new FontFace("Inter Variable", bytes, { weight: "100 900", display: "swap" }));
 }
 
 /** Names hold a hash: what the browser has is right, whatever the server says, and ten figures of an article ask once. */

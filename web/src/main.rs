@@ -15,6 +15,7 @@ mod display;
 mod field;
 mod figure;
 mod frame_pacing;
+mod icon;
 mod import;
 mod keys;
 mod language;
@@ -39,6 +40,7 @@ i18n::catalog!(
     "web-browser",
     "web-page",
     "web-panels",
+    "web-workbench",
     "web-diagram",
     "web-timeline",
     "web-share",

@@ -1,18 +1,18 @@
 //! Estimates text widths, accurately enough to shorten text before it overflows.
 
-/// The widths of the characters from space to `~` in Helvetica and metric-compatible fonts, in
-/// thousandths of the font size. The other fonts in the stack are at most a few percent wider.
+/// The widths of the characters from space to `~` in Inter, in thousandths of the font size. The
+/// fallback fonts are narrower, except for `1`, which has its width in Helvetica here.
 const WIDTHS: [u16; 95] = [
-    278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278, 556, 556, 556,
-    556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722, 667,
-    611, 778, 722, 278, 500, 667, 556, 833, 722, 778, 667, 778, 722, 667, 611, 722, 667, 944, 667,
-    667, 611, 278, 278, 278, 469, 556, 333, 556, 556, 500, 556, 556, 278, 556, 556, 222, 222, 500,
-    222, 833, 556, 556, 556, 556, 333, 500, 278, 556, 500, 722, 500, 500, 500, 334, 260, 334, 584,
+    281, 288, 466, 633, 642, 982, 644, 300, 365, 365, 501, 662, 288, 460, 288, 360, 631, 556, 610,
+    618, 646, 593, 620, 566, 619, 620, 288, 302, 662, 662, 662, 511, 966, 690, 654, 730, 722, 601,
+    590, 746, 743, 269, 571, 672, 565, 903, 753, 765, 639, 765, 644, 642, 646, 744, 690, 985, 682,
+    679, 629, 365, 360, 365, 471, 456, 323, 562, 612, 571, 612, 583, 370, 613, 591, 242, 242, 549,
+    242, 876, 591, 600, 612, 612, 376, 528, 327, 591, 562, 818, 546, 562, 552, 426, 333, 426, 662,
 ];
-/// The safety factor for fonts that are wider than the table.
-const SAFETY: f64 = 1.01;
+/// The `letter-spacing` of diagram text in stage.css, as a fraction of the font size.
+const TRACKING: f64 = -0.015;
 /// The width factor for bold text.
-const BOLD: f64 = 1.06;
+const BOLD: f64 = 1.045;
 /// The width of a monospace character, as a fraction of the font size.
 const MONO: f64 = 0.602;
 
@@ -29,8 +29,8 @@ pub fn width_of(text: &str, class: &str) -> f64 {
     if has("mono") {
         return text.chars().map(|c| if c.is_ascii() { MONO } else { 1.0 }).sum::<f64>() * size;
     }
-    let units: f64 = text.chars().map(units_of).sum();
-    units * size * SAFETY * if has("b") { BOLD } else { 1.0 }
+    let units: f64 = text.chars().map(|c| units_of(c) + TRACKING).sum();
+    units * size * if has("b") { BOLD } else { 1.0 }
 }
 
 fn units_of(c: char) -> f64 {
@@ -113,16 +113,16 @@ mod tests {
     }
     #[test]
     fn the_end_of_a_pod_stays() {
-        check("storefront ·x7k2p", 80.0, "storef…·x7k2p");
+        check("storefront ·x7k2p", 82.0, "storef…·x7k2p");
     }
     #[test]
     fn the_end_of_a_name_stays() {
-        check("gke-cluster-default-pool-node-12", 90.0, "gke-clus…de-12");
+        check("gke-cluster-default-pool-node-12", 94.0, "gke-clus…de-12");
     }
     #[test]
     fn the_beginning_of_a_workload_stays() {
         assert_eq!(begin("metrics-server", 90.0, "t12"), "metrics-server");
-        assert_eq!(begin("ingress-nginx-controller", 90.0, "t12"), "ingress-nginx-…");
+        assert_eq!(begin("ingress-nginx-controller", 94.0, "t12"), "ingress-nginx-…");
     }
     #[test]
     fn a_tiny_width_keeps_what_fits() {
@@ -132,7 +132,7 @@ mod tests {
     }
     #[test]
     fn sentences_break_between_words() {
-        let all = lines("the disk is made where the pod will run", 100.0, "t12", 3);
+        let all = lines("the disk is made where the pod will run", 104.0, "t12", 3);
         assert_eq!(all, ["the disk is made", "where the pod will", "run"]);
         assert_eq!(lines("one two three four five six", 40.0, "t12", 1).len(), 1);
     }

@@ -25,6 +25,9 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
      worker-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
      img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
+/// The npm package that provides the page's font.
+const FONT_PACKAGE: &str = "node_modules/@fontsource-variable/inter";
+
 /// File contents by relative path.
 type Files = BTreeMap<String, Vec<u8>>;
 
@@ -80,11 +83,14 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     for (name, ..) in site::ICONS {
         files.insert(name.to_owned(), std::fs::read(root.join("web/icons").join(name))?);
     }
+    let font = |name: &str| std::fs::read(root.join(FONT_PACKAGE).join(name)).context(FONT_PACKAGE);
+    files.insert("inter.woff2".to_owned(), font("files/inter-latin-wght-normal.woff2")?);
     files.extend(translations()?);
     let late: Vec<_> = lessons::all().iter().copied().chain(assets::later()).collect();
     let pack: site::Pack = if mode == Mode::Quick { |_, text| Ok(text) } else { editor::minify };
     let build_id = site::finish(&mut files, page, &startup_data(), &late, pack)?;
     files.extend(figures::for_articles(mode)?);
+    files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
     println!("built {build_id}: {} files", files.len());
     Ok(files)
 }

@@ -61,7 +61,7 @@ fn phase_of(name: &str) -> Option<Phase> {
     if startup.iter().any(|prefix| name.starts_with(prefix)) {
         return Some(Phase::Startup);
     }
-    [".js", ".wasm", ".ftl"]
+    [".js", ".wasm", ".ftl", ".woff2"]
         .iter()
         .any(|extension| name.ends_with(extension))
         .then_some(Phase::Later)

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::about;
 use crate::board::Board;
+use crate::icon::{self, icon};
 use crate::page::Bus;
 
 /// How many nodes the menu lists when none is selected.
@@ -52,7 +53,7 @@ pub fn Faults(props: &FaultsProps) -> Html {
     };
     html! {
         <details class="menu" id="faults">
-            <summary class="button harm more"><span>{ t!("web-faults-menu") }<span class="wide">{ " " }{ t!("web-faults-menu-suffix") }</span></span></summary>
+            <summary class="button harm more">{ icon(icon::BOLT) }<span>{ t!("web-faults-menu") }<span class="wide">{ " " }{ t!("web-faults-menu-suffix") }</span></span></summary>
             <div class="popup faults">
                 { for props.groups.iter().map(|group| html! {
                     <section key={group.title.clone()}>

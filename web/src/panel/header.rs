@@ -5,6 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use yew::prelude::*;
 
+use crate::icon::{self, icon};
 use crate::language::{self, LANGUAGES};
 use crate::page::{Action, Bus, Dialog, Screen};
 use crate::panel::faults::{Faults, Group};
@@ -50,8 +51,8 @@ pub fn Header(props: &HeaderProps) -> Html {
     html! {
         <header class="header">
             <h1 class="brand">
-                <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true">
-                    <circle class="sun" r="3" /><circle r="8.5" /><circle class="planet" cx="6" cy="-6" r="2.75" />
+                <svg viewBox="-12 -12 24 24" width="24" height="24" aria-hidden="true">
+                    <circle class="sun" r="3.2" /><circle r="9" /><circle class="planet" cx="6.5" cy="-6.3" r="3.2" />
                 </svg>
                 { "Orrery" }
             </h1>
@@ -61,12 +62,14 @@ pub fn Header(props: &HeaderProps) -> Html {
                 { tab(Screen::Present, t!("web-header-present")) }
             </nav>
             <span class="space"></span>
-            <button type="button" class="button plain wide" onclick={dialog(Dialog::Fidelity)}>
+            <button type="button" class="button plain version wide" onclick={dialog(Dialog::Fidelity)}>
                 { t!("web-header-version", version = props.version) }
             </button>
-            <button type="button" class="button wide" title="Ctrl-K" onclick={dialog(Dialog::Find)}>{ t!("web-find") }</button>
+            <button type="button" class="button plain search wide" aria-keyshortcuts="Control+K" onclick={dialog(Dialog::Find)}>
+                { icon(icon::SEARCH) }{ t!("web-header-search") }<kbd aria-hidden="true">{ "Ctrl K" }</kbd>
+            </button>
             <Faults groups={props.faults.clone()} />
-            <button type="button" class="button soft" onclick={share}>{ t!("web-header-share") }</button>
+            <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
             <More outline={props.outline} stopped={props.stopped} />
         </header>
     }

@@ -1,69 +1,144 @@
-//! The sidebar, which lists the diagrams in course order, in groups with an icon each.
+//! The list of all diagrams, as a sidebar or as a menu above the diagram. Its order never changes.
 
-use i18n::t;
-use protocol::View;
+use i18n::{Message, msg, t};
+use protocol::{StatusIcon, View};
 use yew::prelude::*;
 
+use crate::app::close_menus;
+use crate::icon::{self, icon};
 use crate::page::{Action, Bus};
+use crate::status_icon::Symbol;
+
+/// A diagram's name and icon.
+type Entry = (&'static str, &'static str);
+
+/// The sections of the list, each with its heading.
+const SECTIONS: [(Option<Message>, &[Entry]); 5] = [
+    (None, &[("application", icon::APPLICATION), ("resources", icon::TABLE)]),
+    (
+        Some(msg!("web-sidebar-cluster")),
+        &[
+            ("cluster", icon::COMPONENT),
+            ("dense", icon::NODE),
+            ("shelf", icon::BARS),
+            ("namespace", icon::NAMESPACE),
+        ],
+    ),
+    (
+        Some(msg!("web-sidebar-workloads")),
+        &[
+            ("pod", icon::POD),
+            ("race", icon::TIMELINE),
+            ("deployment", icon::DEPLOYMENT),
+            ("statefulset", icon::STATEFUL_SET),
+            ("daemonset", icon::DAEMON_SET),
+            ("job", icon::JOB),
+            ("cronjob", icon::CLOCK),
+            ("autoscaler", icon::GAUGE),
+        ],
+    ),
+    (
+        Some(msg!("web-sidebar-networking")),
+        &[
+            ("service", icon::SERVICE),
+            ("ingress", icon::INGRESS),
+            ("reach", icon::FENCE),
+            ("labels", icon::TAG),
+        ],
+    ),
+    (
+        Some(msg!("web-sidebar-config")),
+        &[
+            ("configmap", icon::FILE),
+            ("secret", icon::LOCK),
+            ("storage", icon::VOLUME),
+            ("rights", icon::KEY),
+        ],
+    ),
+];
 
 /// Properties of [`Sidebar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SidebarProps {
     /// The current diagram.
     pub view: View,
+    /// The diagrams that get a problem badge.
+    #[prop_or_default]
+    pub failing: Vec<View>,
 }
 
-/// Renders the sidebar. Only the current group lists its diagrams.
+/// Renders the sidebar and the menu. The style sheet shows one of them.
 #[component]
 pub fn Sidebar(props: &SidebarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let here = props.view.row().group;
-    let show = |view: View| {
-        let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::Show(view)))
+    let is_open = use_state_eq(|| false);
+    let ontoggle = {
+        let is_open = is_open.setter();
+        Callback::from(move |event: Event| {
+            is_open.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"))
+        })
     };
-    let group = |name: &'static str| {
-        let open = name == here;
-        let members: Vec<_> = View::of_group(name).collect();
-        let Some(first) = members.first() else { return Html::default() };
-        html! {
-            <li key={name} class={classes!(open.then_some("open"))}>
-                <button type="button" class={classes!("lens", open.then_some("open"))} onclick={show(first.view)}
-                    title={first.asks.text()} aria-pressed={(first.view == props.view).to_string()}>
-                    { silhouette(name) }{ name }
-                </button>
-                if open && members.len() > 1 {
-                    <ul>{ for members.iter().skip(1).map(|row| html! {
-                        <li key={row.name}><button type="button" onclick={show(row.view)} title={row.asks.text()}
-                            class={classes!("further", (row.view == props.view).then_some("open"))}
-                            aria-pressed={(row.view == props.view).to_string()}>{ row.title.text() }</button></li>
-                    }) }</ul>
-                }
-            </li>
-        }
-    };
+    let row = props.view.row();
+    let current =
+        SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| entry.0 == row.name);
     html! {
-        <nav class="rail" aria-label={t!("web-diagrams")}><ul>{ for View::groups().map(group) }</ul></nav>
+        <>
+            <nav class="rail" aria-label={t!("web-diagrams")}>{ list(props, &bus) }</nav>
+            <div class="diagram-bar">
+                <details class="menu" id="diagrams" {ontoggle}>
+                    <summary class="more">
+                        { icon(current.map_or("", |entry| entry.1)) }{ t!("web-sidebar-menu", title = row.title.text()) }
+                    </summary>
+                    if *is_open {
+                        <div class="popup">{ list(props, &bus) }</div>
+                    }
+                </details>
+            </div>
+        </>
     }
 }
 
-/// Renders a group's icon.
-fn silhouette(group: &str) -> Html {
-    let strokes = match group {
-        "Cluster" => {
-            "M3 7h22M8 7V3M20 7V3M8 7v4M20 7v4M5 11h6a2 2 0 0 1 2 2v3a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2v-3a2 2 0 0 1 2-2zM17 11h6a2 2 0 0 1 2 2v3a2 2 0 0 1-2 2h-6a2 2 0 0 1-2-2v-3a2 2 0 0 1 2-2z"
-        }
-        "Pod" => "M9 4h10a6 6 0 0 1 0 12H9A6 6 0 0 1 9 4zM12 8v4M16 8v4",
-        "Deployment" => "M3 17V3h8l2 3h12v11zM8 11.5h12",
-        "Service" => "M5 17V3M23 17V3M2 3h24M5 8h18",
-        "Ingress" => "M4 17v-5a10 9 0 0 1 20 0v5M10 17v-4a4 4 0 0 1 8 0v4",
-        "Storage" => {
-            "M6 5c0-1.4 3.6-2.5 8-2.5S22 3.6 22 5s-3.6 2.5-8 2.5S6 6.4 6 5zM6 5v10c0 1.4 3.6 2.5 8 2.5s8-1.1 8-2.5V5"
-        }
-        "Config" => "M8 2h8l4 4v12H8zM16 2v4h4M11 10h6M11 14h6",
-        "Jobs" => "M4 4h9M10 10h9M16 16h8",
-        "Namespace" => "M3 3h22v14H3zM3 7.5h9V3",
-        _ => "M8 10h.01M14 10h.01M20 10h.01",
+fn list(props: &SidebarProps, bus: &Bus) -> Html {
+    let button = |&(name, path): &Entry| {
+        let view = View::named(name)?;
+        let (row, is_open, is_failing) =
+            (view.row(), view == props.view, props.failing.contains(&view));
+        let act = bus.act.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            close_menus();
+            act.emit(Action::Show(view));
+        });
+        Some(html! {
+            <li><button type="button" class={classes!("lens", is_open.then_some("open"))} {onclick} title={row.asks.text()}
+                aria-pressed={is_open.to_string()} aria-description={is_failing.then_some(t!("web-sidebar-failing"))}>
+                { icon(path) }<span>{ row.title.text() }</span>
+                if is_failing {
+                    <Symbol mark={StatusIcon::CrashLoop} />
+                }
+            </button></li>
+        })
     };
-    html! { <svg viewBox="0 0 28 20" width="28" height="20" aria-hidden="true"><path d={strokes} /></svg> }
+    html! {
+        <div class="diagram-list">{ for SECTIONS.iter().map(|(heading, entries)| html! {
+            <div>
+                if let Some(heading) = heading {
+                    <h2>{ heading.text() }</h2>
+                }
+                <ul>{ for entries.iter().filter_map(button) }</ul>
+            </div>
+        }) }</div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lists_every_diagram_once() {
+        for row in View::groups().flat_map(View::of_group) {
+            let entries = SECTIONS.iter().flat_map(|(_, entries)| *entries);
+            assert_eq!(entries.filter(|entry| entry.0 == row.name).count(), 1, "{}", row.name);
+        }
+    }
 }

@@ -19,10 +19,10 @@ const PAGE: i64 = 10;
 /// How many other branches are drawn. The newest are chosen.
 const BRANCHES_MAX: usize = 2;
 /// The y position of the first other branch, and the spacing between branches, in pixels.
-const ROWS: (usize, usize) = (42, 8);
-/// The y position where the tick labels start. Dragging there selects a range without Shift, which
+const ROWS: (usize, usize) = (34, 8);
+/// The height of the tick labels at the bottom. Dragging there selects a range without Shift, which
 /// touch screens lack.
-const TIMES: f64 = 54.0;
+const TIMES: f64 = 16.0;
 /// The tooltip shows an event within this fraction of the slider's width from the pointer.
 const NEAR: f64 = 0.006;
 /// The shortest range that can be zoomed to.
@@ -84,7 +84,9 @@ pub fn Slider(props: &SliderProps) -> Html {
                 return;
             }
             let row = f64::from(event.client_y()) - room.top();
-            if event.shift_key() || if begins { row >= TIMES } else { chosen.is_some() } {
+            if event.shift_key()
+                || if begins { row >= room.height() - TIMES } else { chosen.is_some() }
+            {
                 let from = chosen.filter(|_| !begins).map_or(at, |(from, _)| from);
                 return chosen.set(Some((from, at)));
             }
@@ -243,9 +245,9 @@ fn Marks(props: &MarksProps) -> Html {
         let selected_event = line.about.is_some() && line.about == *selected;
         let pod = line.about.as_deref().is_some_and(|about| about.starts_with("pod/"));
         let (from, long) = match (selected_event, pod) {
-            (true, _) => (20, 8),
-            (_, true) => (24, 4),
-            _ => (32, 4),
+            (true, _) => (14, 8),
+            (_, true) => (19, 3),
+            _ => (26, 3),
         };
         let (d, last) = &mut marks[if selected_event { 1 } else { 2 * usize::from(line.warning) }];
         let x = scale.share(line.at) * 1_000.0;
@@ -267,7 +269,7 @@ fn Marks(props: &MarksProps) -> Html {
     let fork = |(row, id): (usize, u32)| {
         let (from, branch) = (track.parted(*shown, id), track.branch(id)?);
         let x = |at| scale.share(at).clamp(0.0, 1.0) * 1_000.0;
-        let d = format!("M{:.1} 30L{:.1} {row}H{:.1}", x(from), x(from) + 4.0, x(branch.end));
+        let d = format!("M{:.1} 24L{:.1} {row}H{:.1}", x(from), x(from) + 4.0, x(branch.end));
         Some((d, row, branch))
     };
     let forks: Vec<_> = others(track, *shown).filter_map(fork).collect();

@@ -147,6 +147,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let texts = add(files, "texts.txt", texts.as_bytes().to_vec());
     let editor = rename(files, "editor.js")?;
     let figure = rename(files, "figure.js")?;
+    let font = rename(files, "inter.woff2")?;
     let update = add(files, "update.js", UPDATE.into());
     let catalogs: Vec<String> =
         files.keys().filter(|name| name.starts_with(LOCALES)).cloned().collect();
@@ -158,7 +159,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let late = add_late(files, late);
     let names = json!({
         "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
-        "update": update, "languages": languages,
+        "update": update, "languages": languages, "font": font,
     });
     let script = replace_once(START, "\"FILES\"", &names.to_string())?;
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
@@ -237,6 +238,7 @@ mod tests {
             "icon-192.png",
             "icon-512.png",
             "icon-mask.png",
+            "inter.woff2",
             "locales/de.ftl",
             "web.js",
             "web/page.css",

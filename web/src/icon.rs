@@ -1,0 +1,36 @@
+//! Line icons for the page's controls, as SVG paths in a 24 by 24 box.
+
+use yew::prelude::*;
+
+pub const APPLICATION: &str = "M2 9h6v6H2zM16 3h6v6h-6zM16 15h6v6h-6zM8 12h4M16 6h-4v12h4";
+pub const BARS: &str = "M3 5h18v5H3zM3 14h18v5H3zM14 5v5M9 14v5";
+pub const BOLT: &str = "M13 2 5 14h6l-1 8 9-12h-6z";
+pub const CLOCK: &str = "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM12 7v5l3 2";
+pub const COMPONENT: &str = "M2 5h20v14H2zM6 10h6M6 14h9M18 9v.1";
+pub const DAEMON_SET: &str = "M2 4h20v4H2zM5 8v7M12 8v7M19 8v7M2 15h20v5H2zM8.5 15v5M15.5 15v5";
+pub const DEPLOYMENT: &str = "M2 7h8l2 3h10v11H2zM7 3h7l2 3h6M6 15.5h4M14 15.5h4";
+pub const FENCE: &str =
+    "M3 21V6l2-3 2 3v15zM10 21V6l2-3 2 3v15zM17 21V6l2-3 2 3v15zM7 12h3M14 12h3";
+pub const FILE: &str = "M4 2h11l5 5v15H4zM8 10h8M8 14h8M8 18h5";
+pub const GAUGE: &str = "M2 18a10 10 0 0 1 20 0zM12 18l5-7";
+pub const INGRESS: &str = "M2 21v-9a10 10 0 0 1 20 0v9h-5v-9a5 5 0 0 0-10 0v9z";
+pub const JOB: &str = "M2 5h14l6 7-6 7H2zM6 12l3 3 5-6";
+pub const KEY: &str = "M12 12a5 5 0 1 0-10 0 5 5 0 0 0 10 0h10v4M18 12v4M7 12v.1";
+pub const LINK: &str =
+    "M10 14a4 4 0 0 0 6 0l4-4a4 4 0 0 0-6-6l-1 1M14 10a4 4 0 0 0-6 0l-4 4a4 4 0 0 0 6 6l1-1";
+pub const LOCK: &str = "M4 10h16v11H4zM8 10V7a4 4 0 0 1 8 0v3M12 14v3";
+pub const NAMESPACE: &str = "M3 8V3h5M16 3h5v5M21 16v5h-5M8 21H3v-5M7 8h5";
+pub const NODE: &str = "M4 4v11M20 4v11M2 15h20v5H2z";
+pub const POD: &str = "M7 6h10a5 6 0 0 1 0 12H7A5 6 0 0 1 7 6zM8 10v4M12 10v4M16 10v4";
+pub const SEARCH: &str = "M10 4a6 6 0 1 0 0 13 6 6 0 0 0 0-13zM15 15l6 6";
+pub const SERVICE: &str = "M1 5h22M3 5v15h3v-9h12v9h3V5M3 8h18";
+pub const STATEFUL_SET: &str = "M2 5h8l2 3h10v13H2zM7 17v-1M12 17v-3M17 17v-5";
+pub const TABLE: &str = "M3 4h18v16H3zM3 10h18M3 15h18M9 4v16";
+pub const TAG: &str = "M3 4h9l9 9-8 8-10-9zM8 8v.1";
+pub const TIMELINE: &str = "M3 6h9M8 12h10M14 18h7";
+pub const VOLUME: &str = "M3 6c0-4 18-4 18 0S3 10 3 6v12c0 4 18 4 18 0V6";
+
+/// Renders a decorative icon in the current text color.
+pub fn icon(path: &'static str) -> Html {
+    html! { <svg class="glyph" viewBox="0 0 24 24" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
+}
