@@ -106,11 +106,23 @@ impl Painter {
         self.path(format!("M{} {}H{}", n(x1), n(y), n(x2)), class);
     }
 
-    /// Draws a polyline.
+    /// Draws a polyline, with its right angles rounded.
     pub fn line(&mut self, points: &[(f64, f64)], class: impl Into<Class>) {
+        const RADIUS: f64 = 8.0;
         let mut d = String::new();
-        for (i, (x, y)) in points.iter().enumerate() {
-            d.push_str(&format!("{}{} {}", if i == 0 { 'M' } else { 'L' }, n(*x), n(*y)));
+        for (i, &(x, y)) in points.iter().enumerate() {
+            let (from, to) = (points[i.saturating_sub(1)], *points.get(i + 1).unwrap_or(&(x, y)));
+            let turns = (from.0 == x && to.1 == y) || (from.1 == y && to.0 == x);
+            let length = |(px, py): (f64, f64)| (px - x).abs() + (py - y).abs();
+            let r = if turns { RADIUS.min(length(from).min(length(to)) / 2.0) } else { 0.0 };
+            let toward = |(px, py): (f64, f64)| {
+                format!("{} {}", n(x + (px - x).clamp(-r, r)), n(y + (py - y).clamp(-r, r)))
+            };
+            d.push(if i == 0 { 'M' } else { 'L' });
+            d.push_str(&toward(from));
+            if r > 0.0 {
+                d.push_str(&format!("Q{} {} {}", n(x), n(y), toward(to)));
+            }
         }
         self.path(d, class);
     }

@@ -183,7 +183,10 @@ impl Scene {
         };
         let mut painter = Painter::default();
         painter.rect(0.0, 0.0, w, h, 8.0, "act");
-        painter.fitted(w / 2.0, h / 2.0 + 4.0, w - 8.0, &label, class);
+        // A narrow button keeps the number, and its color still shows that objects are failing.
+        let labels = [label, i18n::t!("drawing-overflow", hidden), format!("+{hidden}")];
+        let label = labels.iter().find(|label| width_of(label, class) <= w - 8.0);
+        painter.fitted(w / 2.0, h / 2.0 + 4.0, w - 4.0, label.unwrap_or(&labels[2]), class);
         let (overflow, class, shapes) = (Some(overflow), Class::Borrowed("press"), painter.shapes);
         let figure = Figure { item: None, run: None, overflow, x, y, w, h, r: 8.0, class, shapes };
         self.parts.push(Part::Figure(Rc::new(figure)));
@@ -227,6 +230,44 @@ impl Scene {
     /// Returns the total width of the buttons for a summary's suggested commands.
     pub fn help_w(answer: &protocol::Answer) -> f64 {
         answer.help.iter().map(|help| crate::text::width_of(&help.label, "t13 b") + 40.0).sum()
+    }
+
+    /// Draws a summary's explanation and buttons from `y` down, between `left` and `right`. They
+    /// share a line if they fit. Returns the bottom y.
+    pub fn footer(
+        &mut self,
+        answer: &protocol::Answer,
+        [left, right]: [f64; 2],
+        mut y: f64,
+    ) -> f64 {
+        const LINE: f64 = 18.0;
+        const ROW: f64 = 36.0;
+        let (w, buttons) = (right - left, Scene::help_w(answer));
+        let mut x = left;
+        if buttons > 0.0 && !answer.why.is_empty() && width_of(&answer.why, "t13") + buttons <= w {
+            self.painter.text(left, y + 18.5, answer.why.as_str(), "t13");
+            x += width_of(&answer.why, "t13") + 12.0;
+        } else if !answer.why.is_empty() {
+            for line in crate::text::lines(&answer.why, w, "t13", 3) {
+                self.painter.text(left, y + 13.0, line, "t13");
+                y += LINE;
+            }
+            y += 6.0;
+        }
+        for help in &answer.help {
+            let button_w = (width_of(&help.label, "t13 b") + 28.0).min(w);
+            if x > left && x + button_w > right {
+                (x, y) = (left, y + ROW);
+            }
+            self.act(x, y, button_w, &help.label, &help.line);
+            x += button_w + 8.0;
+        }
+        if answer.help.is_empty() { y } else { y + ROW }
+    }
+
+    /// Returns the height that [`Scene::footer`] needs at width `w`.
+    pub fn footer_h(answer: &protocol::Answer, w: f64) -> f64 {
+        Scene::default().footer(answer, [0.0, w], 0.0)
     }
 
     /// Makes the figure of `by` represent the item `key`, which is not drawn.

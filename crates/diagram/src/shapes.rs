@@ -6,10 +6,12 @@ use crate::marks::mark_name;
 use crate::painter::{Painter, n};
 use crate::text::{begin, fit, width_of};
 
-/// The size of a chip, the compact icon used when there are many Pods.
-pub const CHIP: (f64, f64) = (22.0, 14.0);
+/// The size of a chip, the status dot that stands for a Pod when there is no space for its name.
+pub const CHIP: (f64, f64) = (14.0, 14.0);
 /// The horizontal and vertical distance between adjacent chips.
-pub const CHIP_PITCH: (f64, f64) = (25.0, 18.0);
+pub const CHIP_PITCH: (f64, f64) = (22.0, 18.0);
+/// The height of a card's header band.
+pub const BAND: f64 = 26.0;
 
 /// Options for drawing a Pod.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,42 +36,90 @@ impl Painter {
         self.rect(x, y, w, h, h / 2.0, format!("pod p-{}{selected}", mark_name(mark)));
         // Use less padding in small capsules, to leave space for the name.
         let [pad, size, gap, end] = match w {
-            _ if h > 36.0 => [14.0, 16.0, 7.0, 12.0],
-            140.0.. => [11.0, 16.0, 7.0, 8.0],
-            _ => [8.0, 14.0, 4.0, 6.0],
+            140.0.. if h >= 30.0 => [11.0, 14.0, 6.0, 10.0],
+            _ => [7.0, 14.0, 4.0, 7.0],
         };
         self.mark(mark, x + pad, y + (h - size) / 2.0, size);
         let tx = x + pad + size + gap;
         let room = x + w - tx - end;
-        let two = look.word.is_some() && h >= 40.0;
-        let base = if two { y + h / 2.0 - 3.0 } else { y + h / 2.0 + 4.5 };
+        let two = look.word.is_some() && h >= 34.0;
+        let base = if two { y + h / 2.0 - 2.5 } else { y + h / 2.0 + 4.5 };
         match item.label.split_once(" ·").filter(|_| look.short) {
-            Some((name, _)) => self.text(tx, base, begin(name, room, "t13 b"), "t13 b"),
+            Some((name, _)) => self.text(tx, base, begin(name, room, "t12 b"), "t12 b"),
             None => self.pod_name(tx, base, room, &item.label, look.tail),
         }
         if let Some(word) = look.word.filter(|_| two) {
-            let class = if look.bad { "t12 badt" } else { "t12 q" };
-            self.text(tx, y + h / 2.0 + 13.0, fit(word, room, "t12"), class);
+            let class = match mark {
+                StatusIcon::NotReady => "t12 warnt",
+                _ if look.bad => "t12 badt",
+                _ => "t12 q",
+            };
+            self.text(tx, y + h / 2.0 + 11.5, fit(word, room, "t12"), class);
         }
     }
 
     /// Draws a Pod name such as `web ·x5tc4`, with the workload bold and the suffix muted. If both
-    /// don't fit, the suffix is dropped.
+    /// don't fit, the workload is shortened. The suffix is dropped if too little of it would remain.
     pub fn pod_name(&mut self, x: f64, y: f64, room: f64, label: &str, tail: bool) {
-        match label.split_once('·') {
-            Some((_, id)) if tail => {
-                self.text(x, y, fit(&format!("·{id}"), room, "t13 b"), "t13 b");
-            }
-            Some((name, id)) => {
-                let (name, id) = (name.trim_end(), format!("·{id}"));
-                if width_of(name, "t13 b") + 3.0 + width_of(&id, "t12") <= room {
-                    self.words(x, y, 3.0, &[(name, "t13 b"), (&id, "t12 q")]);
-                } else {
-                    self.text(x, y, begin(name, room, "t13 b"), "t13 b");
-                }
-            }
-            None => self.text(x, y, fit(label, room, "t13 b"), "t13 b"),
+        /// The width of about twelve characters.
+        const NAME_MIN: f64 = 84.0;
+        let Some((name, id)) = label.split_once('·') else {
+            return self.fitted(x, y, room, label, "t12 b");
+        };
+        let (name, id) = (name.trim_end(), format!("·{id}"));
+        let left = room - 3.0 - width_of(&id, "t12");
+        if tail {
+            self.fitted(x, y, room, &id, "t12 b");
+        } else if left >= width_of(name, "t12 b").min(NAME_MIN) {
+            self.words(x, y, 3.0, &[(&begin(name, left, "t12 b"), "t12 b"), (&id, "t12 q")]);
+        } else {
+            self.text(x, y, begin(name, room, "t12 b"), "t12 b");
         }
+    }
+
+    /// Draws a white card with a header band `band` high, or none if that is 0. A problem in `mark`
+    /// colors the border and the band.
+    pub fn card(&mut self, [x, y, w, h]: [f64; 4], band: f64, mark: StatusIcon) {
+        let tone = match mark {
+            StatusIcon::CrashLoop | StatusIcon::Failed => " bad",
+            StatusIcon::NotReady | StatusIcon::Pending => " warn",
+            _ => "",
+        };
+        self.rect(x, y + 1.5, w, h, 8.0, "shade");
+        self.rect(x, y, w, h, 8.0, format!("card{tone}"));
+        if band > 0.0 {
+            let (left, low, side) = (n(x + 0.7), n(y + band), n(band - 8.0));
+            let across = n(w - 16.0);
+            let d = format!(
+                "M{left} {low}v-{side}a7.3 7.3 0 0 1 7.3 -7.3h{across}a7.3 7.3 0 0 1 7.3 7.3v{side}z"
+            );
+            self.path(d, format!("cardband{tone}"));
+        }
+    }
+
+    /// Draws a title such as "Service **web**" after a 16 px icon, with its baseline at `y`. The
+    /// kind is dropped if the name needs the space. Returns the width used.
+    pub fn title(
+        &mut self,
+        [x, y, w]: [f64; 3],
+        glyph: &'static str,
+        kind: &str,
+        name: &str,
+    ) -> f64 {
+        const ICON: f64 = 22.0;
+        self.glyph(glyph, x, y - 12.5, 16.0);
+        let both = ICON + width_of(kind, "t12") + 5.0 + width_of(name, "t13 b");
+        if !kind.is_empty() && both <= w {
+            self.words(x + ICON, y, 5.0, &[(kind, "t12 q"), (name, "t13 b")]);
+            return both;
+        }
+        self.fitted(x + ICON, y, w - ICON, name, "t13 b");
+        w.min(ICON + width_of(name, "t13 b"))
+    }
+
+    /// Draws a tray, the rounded background of a group of objects.
+    pub fn group(&mut self, [x, y, w, h]: [f64; 4]) {
+        self.rect(x, y, w, h, 12.0, "tray");
     }
 
     /// Draws a status icon.
@@ -102,32 +152,26 @@ impl Painter {
         self.glyph_as(format!("c-{name}"), x, y, size, "");
     }
 
-    /// Draws a node as an open box. Its footer, `lip` high, is for the name and gauges.
+    /// Draws a node as a tray. Its footer, `lip` high, is for the name and gauges.
     pub fn tray(&mut self, x: f64, y: f64, w: f64, h: f64, lip: f64) {
-        let (l, r, t, b, low) = (n(x + 4.0), n(x + w - 4.0), n(y), n(y + h - lip), n(y + h));
-        self.path(format!("M{l} {t}H{r}V{b}H{l}Z"), "tray");
-        self.path(format!("M{l} {t}V{b}M{r} {t}V{b}"), "wall");
-        let (left, right, corner) = (n(x), n(x + w), n(y + h - 8.0));
-        let (in_left, in_right) = (n(x + 8.0), n(x + w - 8.0));
-        self.path(
-            format!(
-                "M{left} {b}H{right}V{corner}Q{right} {low} {in_right} {low}H{in_left}Q{left} {low} {left} {corner}Z"
-            ),
-            "lip",
-        );
+        self.group([x, y, w, h]);
+        let (left, top, side, across) = (n(x), n(y + h - lip), n(lip - 12.0), n(w - 24.0));
+        let d =
+            format!("M{left} {top}v{side}a12 12 0 0 0 12 12h{across}a12 12 0 0 0 12 -12v-{side}z");
+        self.path(d, "lip");
     }
 
     /// Draws a bar filled to the fraction `share`.
     pub fn gauge(&mut self, x: f64, y: f64, w: f64, h: f64, share: f64) {
-        self.rect(x, y, w, h, 2.0, "well");
-        self.rect(x, y, w * share.clamp(0.0, 1.0), h, 2.0, "fill");
+        self.rect(x, y, w, h, 3.0, "well");
+        self.rect(x, y, w * share.clamp(0.0, 1.0), h, 3.0, "fill");
     }
 
     /// Draws a component as a solid box with its name, its role, and an indicator light while it
     /// runs.
     pub fn machine(&mut self, at: [f64; 4], name: &str, does: &str, runs: bool) {
         let [x, y, w, h] = at;
-        self.rect(x, y, w, h, 4.0, if runs { "machine" } else { "machine off" });
+        self.rect(x, y, w, h, 8.0, if runs { "machine" } else { "machine off" });
         self.plate(at, name, does, runs);
     }
 
@@ -151,27 +195,24 @@ impl Painter {
         }
     }
 
-    /// Draws a Service as a gate: a beam on two posts.
+    /// Draws a Service as a card on two short posts.
     pub fn gate(&mut self, x: f64, y: f64, w: f64, h: f64, post: f64, drop: f64) {
-        let (l, r, top, foot, under) = (n(x), n(x + w), n(y + 8.0), n(y + h + drop), n(y + h));
-        let (out_l, out_r, high) = (n(x - 4.0), n(x + w + 4.0), n(y));
-        let (in_l, in_r) = (n(x + post), n(x + w - post));
-        self.path(
-            format!(
-                "M{out_l} {high}H{out_r}V{top}H{r}V{foot}H{in_r}V{under}H{in_l}V{foot}H{l}V{top}H{out_l}Z"
-            ),
-            "gate",
-        );
+        for left in [x + 8.0, x + w - 8.0 - post] {
+            self.rect(left, y + h - 4.0, post, drop + 4.0, 3.0, "lipf");
+        }
+        self.card([x, y, w, h], 0.0, StatusIcon::Plain);
     }
 
-    /// Draws an Ingress as an arch.
+    /// Draws an Ingress as a card whose top corners have the radius `bend`.
     pub fn arch(&mut self, x: f64, y: f64, w: f64, h: f64, bend: f64) {
-        let (l, r, mid, top, low) = (n(x), n(x + w), n(x + w / 2.0), n(y), n(y + h));
-        let bend = n(y + bend);
-        self.path(
-            format!("M{l} {low}V{bend}Q{l} {top} {mid} {top}Q{r} {top} {r} {bend}V{low}Z"),
-            "arch",
+        let bend = bend.min(20.0).min(w / 2.0).min(h - 8.0);
+        let (left, top, r, side) = (n(x), n(y + bend), n(bend), n(h - bend - 8.0));
+        let (above, below) = (n(w - 2.0 * bend), n(w - 16.0));
+        let d = format!(
+            "M{left} {top}a{r} {r} 0 0 1 {r} -{r}h{above}a{r} {r} 0 0 1 {r} {r}v{side}\
+             a8 8 0 0 1 -8 8h-{below}a8 8 0 0 1 -8 -8z"
         );
+        self.path(d, "arch");
     }
 
     /// Draws a workload as a folder. Its tab, `tab` wide, is for the kind and name.
@@ -248,18 +289,9 @@ impl Painter {
         }
     }
 
-    /// Draws a namespace as a rectangle with marked corners.
+    /// Draws a namespace as a tray.
     pub fn plot(&mut self, x: f64, y: f64, w: f64, h: f64) {
-        const K: f64 = 18.0;
-        self.rect(x, y, w, h, 4.0, "plot");
-        let (l, r, top, low) = (n(x), n(x + w), n(y), n(y + h));
-        let (in_l, in_r, in_t, in_b) = (n(x + K), n(x + w - K), n(y + K), n(y + h - K));
-        self.path(
-            format!(
-                "M{l} {in_t}V{top}H{in_l}M{in_r} {top}H{r}V{in_t}M{r} {in_b}V{low}H{in_r}M{in_l} {low}H{l}V{in_b}"
-            ),
-            "stake",
-        );
+        self.group([x, y, w, h]);
     }
 
     /// Draws a numbered badge.

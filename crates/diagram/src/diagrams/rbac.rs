@@ -47,7 +47,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let (r, foot) = (x + COLUMN, FIRST - 8.0 + h);
         let y = FIRST - 8.0;
         painter.path(format!("M{x:.1} {:.1}V{y:.1}H{:.1}M{:.1} {y:.1}H{r:.1}V{:.1}M{r:.1} {:.1}V{foot:.1}H{:.1}M{:.1} {foot:.1}H{x:.1}V{:.1}",
-            y + 16.0, x + 18.0, r - 18.0, y + 16.0, foot - 16.0, r - 18.0, x + 18.0, foot - 16.0), "stake");
+            y + 16.0, x + 18.0, r - 18.0, y + 16.0, foot - 16.0, r - 18.0, x + 18.0, foot - 16.0), "edge hair");
     }
     let ends = ends(&rows, left);
     for seat in &rows {
