@@ -72,6 +72,9 @@ test("a task keeps its cluster and earns partial credit", async () => {
 
   await press(page, "Play");
   await page.locator(`.stage [data-key="pod/${namespace}/${name}"]`).first().click();
+  await press(page, "Why?");
+  await page.getByText("Explanations are off during an exam.").waitFor();
+  await press(page, "Problems");
   await page.getByText("Explanations are off during an exam.").waitFor();
   await press(page, "Learn");
   await endExam(page);

@@ -34,6 +34,7 @@ use crate::panel::inspector::{Inspector, deletable};
 use crate::panel::learn::{Learn, exam};
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::question::QuestionBar;
+use crate::panel::resources::Resources;
 use crate::panel::sidebar::Sidebar;
 use crate::panel::terminal::{self, Terminal};
 use crate::panel::traffic::Traffic;
@@ -129,8 +130,12 @@ pub fn App() -> Html {
                     if let Some(look) = page.look.clone() {
                         <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                     }
-                    <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()}
-                        playing={page.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.spotlight} grid_options={page.grid_options} />
+                    if let Some(listing) = page.resources.clone() {
+                        <Resources {listing} table={page.table.clone()} selected={page.selected.clone()} />
+                    } else {
+                        <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()} problems={page.shown_problems().total}
+                            playing={page.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.spotlight} grid_options={page.grid_options} />
+                    }
                     if page.compared.is_some() {
                         <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} />
                     }
@@ -138,7 +143,8 @@ pub fn App() -> Html {
                     <MobileTabs {sheet} learning={page.screen == Screen::Learn} />
                     <Inspector selected={page.selected.clone()} item={selected.and_then(|key| page.item(key))}
                         inspection={page.inspection.clone()} written={page.written.clone()} panels={page.panels}
-                        closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view)}
+                        side={page.side.clone()} diagnosis={page.diagnosis()} now_s={page.at / 1_000_000}
+                        closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.resources.is_some())}
                         suggested_pod={if page.selected.is_none() { deletable(&cluster) } else { None }} />
                     <BottomPanel bottom_tab={page.bottom_tab} panels={page.panels} is_comparing={page.compared.is_some()}>
                         <Terminal screen={page.terminal.clone()} {elsewhere} />

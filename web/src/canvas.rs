@@ -5,6 +5,7 @@ mod animation;
 mod draw;
 mod export;
 mod highlight;
+mod overflow;
 mod spotlight;
 mod status_bar;
 mod table;
@@ -63,6 +64,9 @@ pub struct CanvasProps {
     /// Whether to hide the summary, because it would give away the answer to a lesson step.
     #[prop_or_default]
     pub hide_diagnosis: bool,
+    /// The number of problems to announce in the status bar.
+    #[prop_or_default]
+    pub problems: u32,
     /// Whether to shrink the diagram until all of it fits.
     #[prop_or_default]
     pub whole: bool,
@@ -153,8 +157,11 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     }
                 </div>
             }
+            if !props.whole {
+                { overflow::overflow_links(&scene, &bus) }
+            }
             <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} grid_options={props.grid_options} zoom={larger}
-                hide_diagnosis={props.hide_diagnosis} />
+                hide_diagnosis={props.hide_diagnosis} problems={props.problems} />
         </section>
     }
 }

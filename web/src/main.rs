@@ -41,6 +41,7 @@ i18n::catalog!(
     "web-page",
     "web-panels",
     "web-workbench",
+    "web-problems",
     "web-diagram",
     "web-timeline",
     "web-share",

@@ -1,6 +1,7 @@
 //! The page state and the actions that change it.
 
 mod change;
+mod side;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -22,6 +23,7 @@ use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
 use crate::storage;
 use crate::track::{Filter, Track};
+pub use side::{Diagnosis, Intent, SideState, SideTab};
 
 /// The state of the simulator worker.
 #[derive(Clone, Debug, PartialEq)]
@@ -227,6 +229,12 @@ pub struct Page {
     pub awaiting_selection: bool,
     /// The grouping and coloring of the grid view.
     pub grid_options: GridOptions,
+    /// The state of the right panel, and the cluster's problems.
+    pub side: SideState,
+    /// The objects that the Resources view lists, while it replaces the diagram.
+    pub resources: Option<protocol::Listing>,
+    /// The visible rows of the Resources view.
+    pub table: Rc<protocol::ResourceTable>,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
     /// Reports of the crashes that the simulator was restarted after, oldest first.
@@ -326,6 +334,9 @@ impl Default for Page {
             selected: None,
             awaiting_selection: false,
             grid_options: GridOptions::default(),
+            side: SideState::default(),
+            resources: None,
+            table: Rc::default(),
             found: None,
             reports: Vec::new(),
             inspection: None,
@@ -392,6 +403,21 @@ pub enum Action {
     Focus(View, Key),
     /// Selects an object, or clears the selection.
     Select(Option<Key>),
+    /// Selects an object from a list, without leaving the current diagram.
+    Open(Key, Intent),
+    /// Switches to a diagram and focuses it on an object, without changing the right panel.
+    ShowObject(View, Key),
+    /// Opens a tab of the right panel.
+    SideTab(SideTab),
+    /// Opens the Resources view, or returns to the diagram.
+    Resources(Option<protocol::Listing>),
+    /// Sets the filters of the Resources view.
+    FilterResources {
+        /// The label selector.
+        selector: String,
+        /// The text that rows must contain.
+        filter: String,
+    },
     /// Opens the diagram that best shows the selected object.
     OpenDiagram,
     /// Changes the grouping or coloring of the grid view.

@@ -104,10 +104,11 @@ pub struct Track {
 }
 
 impl Track {
-    /// Appends an event to the running branch.
+    /// Adds an event to the running branch, in order of time. An event can arrive a frame after a
+    /// later one.
     pub fn note(&mut self, line: &LogLine) {
         let lines = self.lines.entry(self.runs).or_default();
-        lines.push_back(Rc::new(line.clone()));
+        lines.insert(lines.partition_point(|other| other.at <= line.at), Rc::new(line.clone()));
         if lines.len() > LINES_MAX {
             lines.pop_front();
         }
@@ -251,6 +252,13 @@ mod tests {
             [(2, 15), (2, 16), (0, 90)].map(|(of, at)| track.is_on(0, of, at)),
             [true, false, true]
         );
+    }
+
+    #[test]
+    fn events_stay_sorted_by_time() {
+        let mut track = Track::default();
+        [10, 0, 30, 20].iter().for_each(|at| track.note(&line(*at, "pod/a", false)));
+        assert_eq!(track.lines(0).map(|line| line.at).collect::<Vec<_>>(), [0, 10, 20, 30]);
     }
 
     #[test]

@@ -55,6 +55,7 @@ use ledger::{Ledger, WriteRecord};
 pub use needs::Needs;
 pub use options::{Authorization, Options, ServiceRange};
 use registry::Row;
+pub use table::printer::{TableColumn, table_cells, table_columns};
 pub use verbs::FieldOrder;
 use watch::Hub;
 pub use watch::WatchId;

@@ -122,6 +122,8 @@ pub enum Command {
     Inspect(Option<Key>),
     /// Searches for objects by name, kind, label or status.
     Find(String),
+    /// Selects the rows of the Resources table to send. `None` closes the table.
+    Resources(Option<crate::ResourceQuery>),
     /// Sends one network request and traces it.
     Request {
         /// The sender: a client or a Pod.

@@ -3,7 +3,7 @@
 use i18n::t;
 use serde::{Deserialize, Serialize};
 
-use crate::{Answer, Fault, Key, Kind, Micros, State};
+use crate::{Answer, Fault, Key, Kind, Listing, Micros, State};
 
 /// A name-value pair for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -168,6 +168,8 @@ pub struct Found {
     pub hits: Vec<Hit>,
     /// The number of further matches.
     pub more: u32,
+    /// The table that lists the matches of the kind that has the most.
+    pub listing: Listing,
 }
 
 /// One search result.

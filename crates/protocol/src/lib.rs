@@ -18,6 +18,8 @@ mod item;
 mod lesson;
 mod message;
 pub mod model;
+mod problems;
+mod resources;
 mod talk;
 mod terminal;
 mod time;
@@ -45,6 +47,8 @@ pub use message::{
     ViewFrame,
 };
 pub use model::{Listing, Model, Overflow};
+pub use problems::{ClusterProblem, Impact, ProblemList};
+pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use talk::{LinkCommand, Reply, Talk};
 pub use terminal::{Completion, Mention, TerminalCommand, TerminalMessage};
 pub use time::{

@@ -174,6 +174,10 @@ pub enum Message {
     Inspection(Box<Inspection>),
     /// Search results.
     Found(Found),
+    /// The cluster's problems. Sent whenever they change.
+    Problems(crate::ProblemList),
+    /// The visible part of the Resources table. Sent whenever it changes.
+    Resources(Box<crate::ResourceTable>),
     /// The trace of a network request.
     Trace(Box<Trace>),
     /// A user action changed the cluster, and Follow can step through its effects.

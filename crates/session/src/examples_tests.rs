@@ -19,6 +19,8 @@
 
 mod large_application;
 mod layout_stability;
+mod problems;
+mod resources;
 mod summaries;
 mod symptoms;
 mod time_ranges;
@@ -78,6 +80,8 @@ struct Page {
     printed: String,
     log: Vec<protocol::LogLine>,
     code: Option<i32>,
+    problems: protocol::ProblemList,
+    table: protocol::ResourceTable,
 }
 
 impl Page {
@@ -91,6 +95,8 @@ impl Page {
             printed: String::new(),
             log: Vec::new(),
             code: None,
+            problems: Default::default(),
+            table: Default::default(),
         };
         page.host.handle(Command::Boot { start: Start::File(text.into()) }, &|| 0.0, &|| 0.0);
         let mut shown = None;
@@ -129,6 +135,8 @@ impl Page {
                     self.printed.push_str(&text);
                     self.code = code;
                 }
+                Message::Problems(problems) => self.problems = problems,
+                Message::Resources(table) => self.table = *table,
                 Message::Crashed { message, .. } => panic!("the simulator crashed: {message}"),
                 _ => {}
             }

@@ -241,6 +241,11 @@ impl Facts for ClusterFacts<'_> {
         item.take(most).map(write).collect()
     }
 
+    fn custom_objects(&self) -> Vec<api::Object> {
+        let (kinds, source) = (self.1.server().custom_kinds(), ClusterSource(self.1));
+        kinds.into_iter().flat_map(|kind| source.select(kind, "", &Default::default())).collect()
+    }
+
     fn certificate(&self, secret: &Key) -> Option<network::Certificate> {
         self.1.certificate_in(secret)
     }

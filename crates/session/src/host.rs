@@ -57,6 +57,8 @@ pub struct Host {
     refreshed_ms: f64,
     refreshed_revision: i64,
     pub(crate) inspection: Option<Inspection>,
+    /// The Resources table, while the page shows it.
+    pub(crate) resources: Option<crate::resources::OpenTable>,
     /// The lesson state last sent to the page, and when to evaluate it next.
     pub(crate) lesson: Option<LessonState>,
     pub(crate) lesson_due: Option<Instant>,
@@ -112,6 +114,7 @@ impl Default for Host {
             refreshed_ms: 0.0,
             refreshed_revision: 0,
             inspection: None,
+            resources: None,
             lesson: None,
             lesson_due: None,
             boots: 0,
@@ -189,6 +192,7 @@ impl Host {
             Command::Find(text) => {
                 self.out.extend(self.run.as_ref().map(|run| Message::Found(run.views.find(&text))));
             }
+            Command::Resources(query) => self.query_resources(query),
             Command::DrawExam { mix, minutes, began } => {
                 let exam = scenario::exam::draw(&mix, minutes, began);
                 self.out.push(Message::ExamDrawn(exam.to_string()));
@@ -280,6 +284,7 @@ impl Host {
         // A view that is reopened is sent in full.
         run.views.subscribe(&[]);
         run.views.subscribe(&self.views);
+        run.views.retranslate_problems();
         self.reopen_comparison_views();
         (self.inspection, self.lesson) = (None, None);
         self.send_branches();
@@ -435,12 +440,15 @@ impl Host {
         if wall - self.refreshed_ms >= REFRESH_MS {
             self.refreshed_ms = wall;
             self.refresh();
+            self.send_resources();
         }
         self.frame(wall);
+        let is_scanning = self.run.as_ref().is_some_and(|run| run.views.has_pending_problems());
         match (behind || seeking, due) {
             (true, _) => Next::Now,
             (_, Some(_)) => Next::In(self.idle_ms(wall)),
             (_, None) if self.frame_needed || self.in_flight => Next::In(PAUSE_MS as i32),
+            _ if is_scanning && !self.views.is_empty() => Next::In(REFRESH_MS as i32),
             _ => Next::Never,
         }
     }
@@ -515,7 +523,9 @@ impl Host {
         if self.in_flight || self.views.is_empty() {
             return;
         }
+        run.views.set_wall_clock(wall);
         let (views, mut log) = run.frame();
+        self.out.extend(run.views.take_problems().map(Message::Problems));
         if run.copy_ends().is_some() {
             // The page already has the log lines of replayed history.
             log.clear();

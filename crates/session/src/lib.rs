@@ -44,6 +44,7 @@ mod questions;
 #[cfg(test)]
 mod questions_tests;
 mod requests;
+mod resources;
 mod resume;
 mod run;
 mod sliced_seek;

@@ -64,6 +64,11 @@ pub trait Facts {
         Vec::new()
     }
 
+    /// Returns the objects of all custom kinds.
+    fn custom_objects(&self) -> Vec<api::Object> {
+        Vec::new()
+    }
+
     /// Returns the TLS certificate in a Secret.
     fn certificate(&self, _secret: &Key) -> Option<Certificate> {
         None

@@ -1,8 +1,9 @@
 //! Object search. Scans all objects once and keeps only the best matches.
 
-use api::Object;
 use api::object::Key;
-use protocol::{Found, Hit, StatusIcon};
+use api::{KindInfo, Object};
+use base::BTreeMap;
+use protocol::{Found, Hit, Listing, StatusIcon};
 
 use crate::inspect::{place, state_of};
 use crate::item::key_of;
@@ -32,8 +33,10 @@ pub fn find(world: &World, text: &str) -> Found {
         labels.iter().all(has) && words.iter().all(|word| matches_word(world, key, object, word))
     };
     let (mut best, mut count) = (Vec::<(&Key, &Object)>::new(), 0);
+    let mut by_kind: BTreeMap<&'static KindInfo, u32> = BTreeMap::new();
     for found in world.kinds().flat_map(|kind| world.all_of(kind)).filter(fits) {
         count += 1;
+        *by_kind.entry(found.1.info()).or_default() += 1;
         best.insert(best.partition_point(|(key, _)| key.name.len() <= found.0.name.len()), found);
         best.truncate(HITS_MAX);
     }
@@ -43,10 +46,29 @@ pub fn find(world: &World, text: &str) -> Found {
         place: place(object.info().kind, &key.namespace, ""),
         state: state_of(object, &world.infra),
     };
+    let largest = by_kind.into_iter().max_by_key(|(_, count)| *count);
     Found {
+        listing: largest.map(|(kind, _)| listing(kind, &labels, &words)).unwrap_or_default(),
         text: text.into(),
         more: count - best.len() as u32,
         hits: best.iter().map(hit).collect(),
+    }
+}
+
+/// Converts a search to the table of its matches of one kind.
+fn listing(kind: &KindInfo, labels: &[(&str, &str)], words: &[String]) -> Listing {
+    let requirement = |(name, value): &(&str, &str)| match value.is_empty() {
+        true => name.to_string(),
+        false => format!("{name}={value}"),
+    };
+    let is_kind =
+        |word: &&str| [kind.singular, kind.plural].contains(word) || kind.short.contains(word);
+    let words: Vec<&str> = words.iter().map(String::as_str).filter(|word| !is_kind(word)).collect();
+    Listing {
+        kind: kind.kind.into(),
+        namespace: String::new(),
+        selector: labels.iter().map(requirement).collect::<Vec<_>>().join(","),
+        filter: words.join(" "),
     }
 }
 

@@ -20,7 +20,7 @@ pub use causes::who;
 
 use crate::changes::micros;
 use crate::infra::Infra;
-use crate::item::{kind_of, reference, short_name, state, subject_of};
+use crate::item::{kind_of, reference, short_name, state};
 use crate::status::{node_state, pod_state};
 
 /// The maximum number of Events listed.
@@ -103,8 +103,9 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
         _ => key.to_owned(),
     };
     let (info, object_key) = reference(&key).or_else(|| {
-        let subject = subject_of(&key)?;
-        Some((source.defined(key.split('/').next()?)?, subject.key))
+        let (singular, rest) = key.split('#').next()?.split_once('/')?;
+        let (namespace, name) = rest.split_once('/').unwrap_or(("", rest));
+        Some((source.defined(singular)?, ObjectKey::new(namespace, name)))
     })?;
     let Some(object) = source.object(info, &object_key) else {
         let text = t!("inspect-deleted", kind = info.kind);

@@ -21,6 +21,8 @@ mod memory;
 mod order;
 mod pod_lifecycles;
 mod probes;
+mod problems;
+mod resources;
 mod status;
 mod story;
 mod trace;
@@ -40,6 +42,7 @@ pub use item::{
 };
 pub use pod_lifecycles::LifecycleEvent;
 pub use probes::{Probe, Probed};
+pub use resources::{Column, TableSource};
 pub use status::pod_state;
 pub use story::{ChangeTracker, of_request};
 pub use trace::{bare, trace};
@@ -53,5 +56,6 @@ i18n::catalog!(
     "viewmodel-cluster",
     "viewmodel-inspector",
     "viewmodel-why",
+    "viewmodel-problems",
     "viewmodel-follow"
 );

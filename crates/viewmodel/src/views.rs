@@ -25,6 +25,8 @@ use crate::item::{key_of_subject, subject_of};
 use crate::memory::Memory;
 use crate::pod_lifecycles::{LifecycleEvent, PodLifecycles};
 use crate::probes::Probed;
+use crate::problems::Problems;
+use crate::resources::{Resources, TableSource};
 use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{changes, external, write_markers};
@@ -38,6 +40,8 @@ pub struct Views {
     world: World,
     traffic: Traffic,
     pod_lifecycles: PodLifecycles,
+    problems: Problems,
+    resources: Resources,
     /// The subscribed diagrams, sorted by [`View`].
     open: Vec<Open>,
     choices_changed: bool,
@@ -71,6 +75,7 @@ impl Views {
     pub fn change(&mut self, now: Instant, event: &WatchEvent) {
         self.now = now;
         let Some((touched, before)) = self.world.apply(now, event) else { return };
+        self.problems.touched(&self.world, &touched);
         let after = self.world.object(touched.kind, &touched.key);
         self.pod_lifecycles.note(now, event.revision, before.as_ref(), after);
         let line = match touched.kind {
@@ -231,12 +236,15 @@ impl Views {
         for (change, object) in events {
             let event = WatchEvent { change, object, revision: 0 };
             if let Some((touched, _)) = self.world.apply(now, &event) {
+                self.problems.touched(&self.world, &touched);
                 self.open.iter_mut().for_each(|open| open.diagram.touched(&touched));
             }
         }
         self.world.memory = then.memory.until(now);
         self.pod_lifecycles = then.pod_lifecycles.until(now);
         self.traffic.turn(now);
+        self.problems.invalidate(false);
+        self.close_resources();
         self.now = now;
         self.choices_changed = true;
         for open in &mut self.open {
@@ -260,6 +268,7 @@ impl Views {
     pub fn set_infra(&mut self, infra: Infra) {
         if self.world.infra != infra {
             self.world.infra = infra;
+            self.problems.invalidate(true);
             for open in &mut self.open {
                 open.diagram.infra();
                 open.dirty = true;
@@ -285,6 +294,40 @@ impl Views {
         crate::find::find(&self.world, text)
     }
 
+    /// Returns the cluster's problems, if [`Views::frame`] found that they changed.
+    pub fn take_problems(&mut self) -> Option<protocol::ProblemList> {
+        self.problems.take()
+    }
+
+    /// Returns whether the problems need another frame to catch up with the cluster.
+    pub fn has_pending_problems(&self) -> bool {
+        self.problems.is_pending()
+    }
+
+    /// Sets the wall-clock time, by which costly scans for problems are spaced out.
+    pub fn set_wall_clock(&mut self, wall_ms: f64) {
+        self.problems.wall_ms = Some(wall_ms);
+    }
+
+    /// Describes the problems again, after a change of language.
+    pub fn retranslate_problems(&mut self) {
+        self.problems.invalidate(true);
+    }
+
+    /// Returns a window of the Resources table.
+    pub fn resources(
+        &mut self,
+        query: &protocol::ResourceQuery,
+        source: &dyn TableSource,
+    ) -> protocol::ResourceTable {
+        self.resources.window(query, source, &self.world)
+    }
+
+    /// Discards the index of the Resources table.
+    pub fn close_resources(&mut self) {
+        self.resources = Resources::default();
+    }
+
     /// Replaces the subscriptions. A newly subscribed diagram is sent in full in the next frame.
     pub fn subscribe(&mut self, wanted: &[Subscription]) {
         self.open.retain(|open| wanted.iter().any(|s| s.view == open.entry.view));
@@ -308,6 +351,11 @@ impl Views {
     pub fn frame(&mut self, facts: &dyn Facts) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let fewer = self.traffic.forget(self.now);
         self.pod_lifecycles.follow(self.now, &self.world, facts);
+        let worst = self.world.worst_problem.clone();
+        self.problems.refresh(&mut self.world, facts, self.now);
+        if worst != self.world.worst_problem {
+            self.refresh(View::Cluster);
+        }
         let choices_changed = std::mem::take(&mut self.choices_changed);
         let mut frames = Vec::new();
         for open in &mut self.open {

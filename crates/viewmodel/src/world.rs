@@ -19,6 +19,8 @@ pub struct World {
     pub infra: Infra,
     /// Recent history.
     pub memory: Memory,
+    /// The status line for the most serious entry of the Problems list, if there is one.
+    pub worst_problem: Option<protocol::Answer>,
     objects: BTreeMap<&'static str, BTreeMap<Key, Object>>,
     /// The objects that each controller owns, by the owner's kind and key.
     owned: HashMap<(&'static str, Key), BTreeSet<(&'static str, Key)>>,
@@ -104,6 +106,11 @@ impl World {
     /// Returns the kinds that have had at least one object.
     pub fn kinds(&self) -> impl Iterator<Item = &'static str> {
         self.objects.keys().copied()
+    }
+
+    /// Returns the number of objects of a kind.
+    pub fn count(&self, kind: &str) -> usize {
+        self.objects.get(kind).map_or(0, |objects| objects.len())
     }
 
     /// Returns the keys of all objects of a kind, in order.

@@ -40,7 +40,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     let layer = use_node_ref();
     let dom = use_mut_ref(SceneDom::default);
     {
-        let layer = layer.clone();
+        let (layer, dom) = (layer.clone(), dom.clone());
         use_effect_with(scene.clone(), move |scene| {
             if let Some(layer) = layer.cast::<Element>() {
                 // If a DOM call fails, the diagram goes stale, but the object tree stays current.
@@ -59,6 +59,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             }
         })
     };
+    let bus = use_context::<crate::page::Bus>();
     let onclick = {
         let (select, run) = (props.select.clone(), props.run.clone());
         let (scene, closer) = (scene.clone(), props.closer.clone());
@@ -72,6 +73,10 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             }
             let Some(hit) = hit(&event) else { return };
             event.stop_propagation();
+            let listing = dom.borrow().listing_of(&hit);
+            if let (Some(bus), Some(_)) = (&bus, &listing) {
+                return bus.act.emit(crate::page::Action::Resources(listing));
+            }
             match (hit.get_attribute("data-run"), hit.get_attribute("data-key")) {
                 (Some(line), _) => run.emit(line),
                 (None, Some(key)) => take(key),
@@ -190,6 +195,14 @@ struct RenderedPart {
 }
 
 impl SceneDom {
+    /// Returns the table that an element opens, if it's a "+N more" button.
+    fn listing_of(&self, element: &Element) -> Option<protocol::Listing> {
+        match &self.drawn.iter().find(|drawn| drawn.element == *element)?.part {
+            Part::Figure(figure) => Some(figure.overflow.as_ref()?.listing.clone()),
+            _ => None,
+        }
+    }
+
     /// Updates the layer to show `parts`.
     fn draw(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
         if !self.drawn.iter().map(|drawn| name(&drawn.part)).eq(parts.iter().map(name)) {

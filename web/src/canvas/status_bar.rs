@@ -10,7 +10,9 @@ use yew::prelude::*;
 use super::export;
 use super::zoom::Zoom;
 use crate::display::kind;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, SideTab};
+use crate::panel::problems::action_button;
+use crate::panel::resources;
 use crate::select::Select;
 use crate::status_icon::Symbol;
 
@@ -43,6 +45,8 @@ pub struct StatusBarProps {
     pub zoom: Zoom,
     /// Whether to hide the summary, because it would give away the answer to a lesson step.
     pub hide_diagnosis: bool,
+    /// The number of problems in the whole cluster.
+    pub problems: u32,
 }
 
 /// Renders the status bar.
@@ -67,11 +71,10 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
                     <Symbol mark={answer.mark} /><span>{ &answer.text }</span>
                 }
             </p>
-            <ul class="counts">
-                { for answer.counts.iter().map(|count| html! {
-                    <li><Symbol mark={count.mark} />{ format!("{} {}", count.number, count.word) }</li>
-                }) }
-            </ul>
+            if props.problems > 0 {
+                { action_button("to-problems", &t!("web-problems-count", total = props.problems), Action::SideTab(SideTab::Problems), &bus) }
+            }
+            <ul class="counts">{ for answer.counts.iter().map(|count| count_button(count, props, &bus)) }</ul>
             if props.view == View::Dense {
                 { grid_options(props.grid_options, &bus) }
             }
@@ -85,6 +88,21 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
                 }
             </details>
         </div>
+    }
+}
+
+/// Renders a count. A count of failures opens Problems, and any other opens Resources.
+fn count_button(count: &protocol::Count, props: &StatusBarProps, bus: &Bus) -> Html {
+    use StatusIcon::{CrashLoop, Failed, NotReady, Pending};
+    let is_problem =
+        props.problems > 0 && matches!(count.mark, CrashLoop | Failed | NotReady | Pending);
+    let bus = bus.clone();
+    let onclick = move |_| match is_problem {
+        true => bus.act.emit(Action::SideTab(SideTab::Problems)),
+        false => resources::open(&bus, resources::show_all("Pod")),
+    };
+    html! {
+        <li><button type="button" {onclick}><Symbol mark={count.mark} />{ format!("{} {}", count.number, count.word) }</button></li>
     }
 }
 

@@ -54,6 +54,9 @@ impl Page {
                 self.lessons = Rc::new(lessons);
                 // Clear all state that belonged to the previous cluster.
                 self.boards.clear();
+                self.side =
+                    super::SideState { has_acted: self.side.has_acted, ..Default::default() };
+                self.resources = None;
                 self.focus.clear();
                 self.selected = None;
                 self.inspection = None;
@@ -97,8 +100,11 @@ impl Page {
                     }
                     let before = self.inspection.take();
                     self.inspection = Some(Rc::new(last_known(*inspection, before.as_deref())));
+                    self.edit_requested();
                 }
             }
+            Message::Problems(problems) => self.side.problems = Rc::new(problems),
+            Message::Resources(table) => self.table = Rc::new(*table),
             Message::Found(found) => self.found = Some(Rc::new(found)),
             Message::Trace(trace) => {
                 let traces = Rc::make_mut(&mut self.traces);
@@ -106,15 +112,21 @@ impl Page {
                 traces.truncate(TRACES_MAX);
             }
             Message::Changed { line: Some(id), number } => {
+                self.side.has_acted = true;
                 Rc::make_mut(&mut self.terminal).leads(id, FollowCommand::Change(Some(number)));
             }
             Message::Asked { line, number } => {
                 Rc::make_mut(&mut self.terminal).leads(line, FollowCommand::Request(number));
             }
-            Message::Changed { line: None, number } => self.edited = Some(number),
+            Message::Changed { line: None, number } => {
+                (self.edited, self.side.has_acted) = (Some(number), true)
+            }
             Message::Follow(story) => {
                 // Hops are animated between components, which only the cluster view shows.
-                if story.is_some() && self.story.is_none() && self.view != View::Cluster {
+                if story.is_some()
+                    && self.story.is_none()
+                    && (self.view != View::Cluster || self.resources.is_some())
+                {
                     self.show(View::Cluster);
                 }
                 self.story = story.map(|story| Rc::new(*story));
@@ -241,12 +253,13 @@ impl Page {
             (self.inspection, self.written) = (None, None);
         }
         (self.selected, self.awaiting_selection) = (key.clone(), false);
+        (self.side.tab, self.side.request) = (None, None);
         let Some(key) = key else { return };
         self.sheet = MobilePanel::Why;
         let has_cell = matches!(View::fitting(&key), Some(View::Shelf | View::Pod));
         if has_cell && self.view == View::Dense {
             self.focus.insert(self.view, key);
-        } else if self.board(self.view).item(&key).is_none() {
+        } else if self.resources.is_none() && self.board(self.view).item(&key).is_none() {
             self.awaiting_selection = self.inspection.is_none();
             if self.inspection.as_ref().is_some_and(|seen| !seen.gone) {
                 self.closer();
@@ -296,6 +309,7 @@ impl Page {
 
     fn show(&mut self, view: View) {
         (self.view, self.awaiting_selection) = (view, false);
+        self.resources = None;
         // The worker resolves the selection to an object that this diagram can show.
         self.focus.extend(self.selected.clone().map(|key| (view, key)));
         if let Some(board) = self.boards.get_mut(&view) {
@@ -309,7 +323,7 @@ impl Page {
         let Some(named) = self.presentation.now().cloned() else { return };
         self.moved = false;
         self.focus.extend(named.focus.map(|focus| (named.view, focus)));
-        self.view = named.view;
+        (self.view, self.resources) = (named.view, None);
         (self.selected, self.inspection, self.spotlight) = (None, None, false);
     }
 
@@ -340,6 +354,12 @@ impl Page {
         self.bottom_tab = bottom_tab;
         self.panels.bottom_collapsed = false;
         self.sheet = MobilePanel::BottomTab;
+    }
+
+    fn edit_requested(&mut self) {
+        if let Some(yaml) = self.take_requested_yaml() {
+            self.edit("", &yaml);
+        }
     }
 
     fn edit(&mut self, name: &str, text: &str) {
@@ -404,6 +424,24 @@ impl Reducible for Page {
                 page.focus.insert(view, key);
             }
             Action::Select(key) => page.select(key),
+            Action::Open(key, intent) => {
+                page.open_object(key, intent);
+                page.edit_requested();
+            }
+            Action::ShowObject(view, key) => {
+                page.show(view);
+                page.focus.insert(view, key);
+            }
+            Action::SideTab(tab) => page.open_side_tab(tab),
+            Action::Resources(listing) => {
+                page.table = listing.as_ref().map_or_else(Rc::default, |_| page.table.clone());
+                page.resources = listing;
+            }
+            Action::FilterResources { selector, filter } => {
+                if let Some(listing) = &mut page.resources {
+                    (listing.selector, listing.filter) = (selector, filter);
+                }
+            }
             Action::OpenDiagram => page.closer(),
             Action::GridOptions(grid_options) => page.grid_options = grid_options,
             Action::BottomTab(bottom_tab) => page.open_bottom_tab(bottom_tab),

@@ -75,6 +75,10 @@ pub fn Find(props: &FindProps) -> Html {
             event.prevent_default();
         })
     };
+    let list_all = |listing: &protocol::Listing| {
+        let action = Action::Resources(Some(listing.clone()));
+        go.reform(move |_| action.clone())
+    };
     let any = !results.is_empty();
     html! {
         <div class="find">
@@ -91,6 +95,9 @@ pub fn Find(props: &FindProps) -> Html {
                 }) }
             </ul>
             <p class="quiet" role="status">{ found.map(|found| status_text(found, any)).unwrap_or_default() }</p>
+            if let Some(listing) = found.filter(|found| found.more > 0).map(|found| found.listing.clone()) {
+                <button type="button" class="link" onclick={list_all(&listing)}>{ t!("web-resources-from-find", kind = listing.kind) }</button>
+            }
         </div>
     }
 }

@@ -1,5 +1,5 @@
-//! The inspector: an explanation of the selected object's status, and its summary, YAML, events and
-//! logs.
+//! The right panel. One tab lists the cluster's problems. The other is the inspector: an explanation
+//! of the selected object's status, and its summary, YAML, events and logs.
 
 mod welcome;
 mod why;
@@ -12,8 +12,9 @@ use yew::prelude::*;
 
 use crate::about;
 use crate::display::{kind, moment};
-use crate::page::{Action, Bus, PanelLayout};
+use crate::page::{Action, Bus, Diagnosis, Intent, PanelLayout, SideState, SideTab};
 use crate::panel::faults;
+use crate::panel::problems::{Problems, off_text};
 use crate::roving_tabindex::move_focus;
 use crate::status_icon::Symbol;
 
@@ -48,17 +49,44 @@ pub struct InspectorProps {
     pub closer: bool,
     /// The Pod that the welcome panel suggests deleting.
     pub suggested_pod: Option<AttrValue>,
+    /// The open tab and the cluster's problems.
+    pub side: SideState,
+    /// Whether problems and explanations may be shown.
+    pub diagnosis: Diagnosis,
+    /// The simulated time being shown, in seconds.
+    pub now_s: u64,
     /// Which panels are collapsed.
     pub panels: PanelLayout,
 }
 
-/// Renders the inspector, or the welcome panel if nothing is selected.
+/// Renders the right panel. With nothing selected, the inspector shows the welcome panel.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
-    crate::language::use_language();
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let (side, diagnosis) = (&props.side, props.diagnosis);
+    let total = if diagnosis == Diagnosis::Shown { side.problems.total } else { 0 };
+    let lists_problems =
+        props.selected.is_none() && diagnosis == Diagnosis::Shown && (side.has_acted || total > 0);
+    let open =
+        side.tab.unwrap_or(if lists_problems { SideTab::Problems } else { SideTab::Inspector });
+    let tab = |tab: SideTab, label: &'static str, count: u32| {
+        html! {
+            <button type="button" class={classes!("tab", (tab == open).then_some("open"))} aria-pressed={(tab == open).to_string()}
+                onclick={bus.act.reform(move |_| Action::SideTab(tab))}>
+                { label }
+                if count > 0 {
+                    { " " }<span class="problem-count">{ count }</span>
+                }
+            </button>
+        }
+    };
     let body = match (&props.inspection, &props.item, &props.selected) {
+        _ if open == SideTab::Problems => {
+            html! { <Problems list={side.problems.clone()} {diagnosis} now_s={props.now_s} /> }
+        }
         (Some(inspection), ..) => {
-            html! { <ObjectDetails inspection={inspection.clone()} written={props.written.clone()} closer={props.closer} /> }
+            html! { <ObjectDetails inspection={inspection.clone()} written={props.written.clone()} closer={props.closer}
+            {diagnosis} request={side.request} /> }
         }
         (None, Some(item), _) => html! { <ComponentDetails item={item.clone()} /> },
         (None, None, Some(key)) => heading(
@@ -71,6 +99,10 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     html! {
         <aside class="inspector" id="inspector" aria-label={t!("web-inspector-label")} tabindex="-1">
             <Handle panels={props.panels} />
+            <div class="tabs side-tabs" role="group" aria-label={t!("web-problems-tabs")}>
+                { tab(SideTab::Problems, t!("web-problems"), total) }
+                { tab(SideTab::Inspector, t!("web-inspector-label"), 0) }
+            </div>
             { body }
         </aside>
     }
@@ -148,13 +180,22 @@ struct ObjectDetailsProps {
     inspection: Rc<Inspection>,
     closer: bool,
     written: Option<Rc<Written>>,
+    diagnosis: Diagnosis,
+    request: Option<(u32, Intent)>,
 }
 
 /// Renders the tabs and actions for an API object.
 #[component]
 fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let tab = use_state(|| Tab::Why);
+    let usual = if props.diagnosis == Diagnosis::Shown { Tab::Why } else { Tab::Summary };
+    let tab = use_state_eq(|| usual);
+    let setter = tab.setter();
+    use_effect_with(props.request, move |request| match request {
+        Some((_, Intent::Why)) => setter.set(Tab::Why),
+        Some((_, Intent::Events)) => setter.set(Tab::Events),
+        _ => {}
+    });
     let inspection = &props.inspection;
     let mut tabs = vec![(Tab::Why, t!("web-inspector-why").to_owned())];
     if !inspection.summary.is_empty() {
@@ -163,7 +204,7 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
     if !inspection.yaml.is_empty() {
         tabs.push((Tab::Yaml, "YAML".into()));
     }
-    if !inspection.events.is_empty() {
+    if !inspection.events.is_empty() || matches!(props.request, Some((_, Intent::Events))) {
         tabs.push((Tab::Events, t!("web-inspector-events", count = inspection.events.len())));
     }
     if !inspection.logs.is_empty() {
@@ -171,10 +212,11 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
     }
     let open = if tabs.iter().any(|(has, _)| *has == *tab) { *tab } else { Tab::Why };
     let part = match open {
-        Tab::Why if super::learn::exam::is_running() => html! { t!("web-exam-no-why") },
+        Tab::Why if props.diagnosis.is_off() => html! { off_text(props.diagnosis) },
         Tab::Why => why::why(inspection, &bus),
         Tab::Summary => summary(inspection, &bus),
         Tab::Yaml => yaml(inspection, &bus),
+        Tab::Events if inspection.events.is_empty() => html! { t!("web-problems-no-events") },
         Tab::Events => events(inspection),
         Tab::Log => html! {
             { for inspection.logs.iter().map(|log| html! {

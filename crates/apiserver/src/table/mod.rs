@@ -12,6 +12,7 @@ mod config;
 mod format;
 mod network;
 mod pod;
+pub(crate) mod printer;
 mod resource;
 mod storage;
 mod workload;

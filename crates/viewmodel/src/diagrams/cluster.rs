@@ -403,6 +403,9 @@ impl Cluster {
                 return marked(StatusIcon::Failed, t!("cluster-view-nodes-down", name));
             }
         }
+        if let Some(problem) = &world.worst_problem {
+            return problem.clone();
+        }
         let of = |marks: &[StatusIcon]| -> u32 {
             let counts = self.counts.iter().filter(|((mark, _), _)| marks.contains(mark));
             counts.map(|(_, number)| number).sum()

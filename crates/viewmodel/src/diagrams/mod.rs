@@ -22,7 +22,7 @@ mod pod;
 mod race;
 mod rbac;
 mod service;
-mod service_health;
+pub(crate) mod service_health;
 mod statefulset;
 mod storage;
 

@@ -6,7 +6,9 @@ use i18n::t;
 use protocol::{Answer, State, StatusIcon};
 
 use super::{ADDON, DiagramContext, marked};
+use crate::facts::Facts;
 use crate::item::state;
+use crate::world::World;
 
 /// The number of ready Pods per EndpointSlice that are checked for a listening process.
 const SAMPLE: usize = 3;
@@ -24,6 +26,11 @@ impl Problem {
     /// Returns a Service's problem. Kubernetes manages no endpoints for an ExternalName Service or
     /// one without a selector, so these have none.
     pub fn of(cx: &DiagramContext<'_>, key: &Key, service: &Service) -> Option<Problem> {
+        Problem::find(cx.world, cx.facts, key, service)
+    }
+
+    /// Like [`Problem::of`], for callers that aren't drawing a diagram.
+    pub fn find(world: &World, facts: &dyn Facts, key: &Key, service: &Service) -> Option<Problem> {
         let spec = &service.spec;
         if spec.type_ == "ExternalName" || spec.selector.is_empty() {
             return None;
@@ -33,17 +40,19 @@ impl Problem {
         let is_addon = key.namespace.starts_with("kube-") || key.namespace == ADDON;
         let checks_ports = spec.cluster_ip != "None" && !is_addon;
         let mut problem = Some(Problem::NoEndpoints);
-        for slice in cx.world.slices_of(key) {
+        for slice in world.slices_of(key) {
             let ready = slice.endpoints.iter().filter(|end| end.conditions.ready != Some(false));
-            if ready.clone().next().is_none() {
+            // A slice has no ports if its Pods lack the named targetPort.
+            if ready.clone().next().is_none() || (slice.ports.is_empty() && !spec.ports.is_empty())
+            {
                 continue;
             }
             let is_closed = |port: &u16| {
                 ready.clone().take(SAMPLE).all(|end| {
                     let pod = end.target_ref.as_ref().and_then(|target| {
-                        cx.world.get::<Pod>(&Key::new(key.namespace.clone(), target.name.clone()))
+                        world.get::<Pod>(&Key::new(key.namespace.clone(), target.name.clone()))
                     });
-                    pod.is_some_and(|pod| cx.facts.is_closed(pod, *port))
+                    pod.is_some_and(|pod| facts.is_closed(pod, *port))
                 })
             };
             let proxied = slice.ports.iter().filter(|_| checks_ports);

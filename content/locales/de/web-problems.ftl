@@ -1,0 +1,33 @@
+### The Problems list and the Resources view.
+
+web-problems = Probleme
+web-problems-tabs = Rechter Bereich
+web-problems-count = { $total ->
+    [one] 1 Problem
+   *[other] { $total } Probleme
+}
+web-problems-none = Keine Probleme
+web-problems-none-note = Fehlschlagende Pods, Services ohne Endpoints und andere Probleme erscheinen hier mit ihrer Ursache.
+web-problems-hidden = In diesem Schritt sind Erklärungen ausgeschaltet, damit du die Ursache selbst findest.
+web-problems-more = { $more ->
+    [one] 1 weiteres Problem ist nicht aufgeführt.
+   *[other] { $more } weitere Probleme sind nicht aufgeführt.
+}
+web-problems-more-impacts = und { $more } weitere
+web-problems-edit = Ändern
+web-problems-no-events = Dieses Objekt hat keine Events.
+
+web-resources = Ressourcen
+web-resources-kinds = Kinds
+web-resources-all-namespaces = Alle Namespaces
+web-resources-filter = Filter
+web-resources-selector = Labels
+web-resources-wide = Breit
+web-resources-close = Diagramm zeigen
+web-resources-total = { $total ->
+    [0] Kein Objekt passt.
+    [one] 1 Objekt
+   *[other] { $total } Objekte
+}
+web-resources-overflow = { $hidden } weitere unter Ressourcen auflisten: { $listing }
+web-resources-from-find = Treffer vom Kind { $kind } unter Ressourcen auflisten

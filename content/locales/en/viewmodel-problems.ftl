@@ -1,0 +1,68 @@
+### The Problems list and the Resources table.
+
+## Titles. Those that Kubernetes provides, such as ImagePullBackOff, aren't translated.
+
+problem-summary = { $object }: { $title }.
+problem-component-on-node = { $component } on { $node }
+problem-stopped = Not running
+problem-unreachable = Unreachable
+problem-powered-off = Powered off
+problem-kubelet-stopped = kubelet not running
+problem-stuck = Stuck in Terminating
+problem-stuck-in = Stuck in { $word }
+problem-readiness = Readiness probe failing
+problem-unready = Running but not ready
+problem-pods-not-created = Pods not created
+problem-no-endpoints = No endpoints
+problem-target-port = Wrong targetPort
+problem-missing-backend = Missing backend
+problem-no-controller = No Ingress controller
+problem-no-certificate = Missing TLS Secret
+
+## Causes.
+
+problem-api-server = kubectl and the controllers can't read or change objects. Running Pods keep running.
+problem-etcd = This etcd member takes no part in writes. Without a quorum of members, the API server can't store changes.
+problem-scheduler = New Pods stay Pending. Running Pods keep running.
+problem-controller-manager = No controller reconciles: lost Pods aren't replaced, and rollouts and endpoints don't change.
+problem-cloud = Cloud resources, such as load balancers and nodes, aren't created or updated.
+problem-kube-proxy = The node's iptables rules no longer follow changes to Services and endpoints.
+problem-progress-deadline = The rollout made no progress within progressDeadlineSeconds ({ $seconds } s).
+problem-scaled-to-zero = The selector matches the Pods of Deployment { $name }, which is scaled to 0.
+problem-port-closed = The Service's targetPort is { $port }, but its Pods don't listen there.
+problem-no-service = The backend Service { $name } doesn't exist.
+problem-no-port = The backend Service { $name } has no port { $port }.
+problem-no-class = IngressClass { $name } doesn't exist, so no controller serves this Ingress.
+problem-unserved = No Ingress controller has published an address for this Ingress. Check that one is installed and that ingressClassName names its class.
+problem-no-secret = The TLS Secret { $name } doesn't exist.
+
+## Impacts.
+
+problem-impact-own-pods = { $count ->
+    [one] 1 Pod is affected
+   *[other] { $count } Pods are affected
+}
+problem-impact-pod = { $object } is affected
+problem-impact-pods = { $count ->
+    [one] 1 Pod of { $object } is affected
+   *[other] { $count } Pods of { $object } are affected
+}
+problem-impact-missing-pods = { $count ->
+    [one] 1 Pod is missing
+   *[other] { $count } Pods are missing
+}
+problem-impact-rollout = { $ready ->
+    [0] The rollout is stalled, with no Pod ready
+    [one] The rollout is stalled, with 1 Pod ready
+   *[other] The rollout is stalled, with { $ready } Pods ready
+}
+problem-impact-metrics = HPA { $name } has no metrics
+problem-impact-autoscaling = { $kind } { $name } isn't autoscaled
+problem-impact-service = Service { $name } has no ready endpoints
+problem-impact-caller = { $caller } depends on { $name }
+problem-impact-route = { $object } routes to a failing Service
+
+## The Resources table.
+
+resources-unknown-kind = The cluster has no kind { $kind }. Choose one from the list.
+resources-bad-selector = The label selector isn't valid: { $error }

@@ -1,0 +1,33 @@
+### The Problems list and the Resources view.
+
+web-problems = Problems
+web-problems-tabs = Right panel
+web-problems-count = { $total ->
+    [one] 1 problem
+   *[other] { $total } problems
+}
+web-problems-none = No problems
+web-problems-none-note = Failing Pods, Services without endpoints and other problems appear here, each with its cause.
+web-problems-hidden = Explanations are off in this step, so that you can find the cause yourself.
+web-problems-more = { $more ->
+    [one] 1 more problem isn't listed.
+   *[other] { $more } more problems aren't listed.
+}
+web-problems-more-impacts = and { $more } more
+web-problems-edit = Edit
+web-problems-no-events = This object has no Events.
+
+web-resources = Resources
+web-resources-kinds = Kinds
+web-resources-all-namespaces = All namespaces
+web-resources-filter = Filter
+web-resources-selector = Labels
+web-resources-wide = Wide
+web-resources-close = Show diagram
+web-resources-total = { $total ->
+    [0] No objects match.
+    [one] 1 object
+   *[other] { $total } objects
+}
+web-resources-overflow = List { $hidden } more in Resources: { $listing }
+web-resources-from-find = List the { $kind } matches in Resources

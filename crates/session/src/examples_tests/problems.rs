@@ -1,0 +1,293 @@
+//! Checks the Problems list: one case per kind of problem, and none for a healthy application.
+
+use base::Duration;
+use protocol::{Command, Fault, View};
+
+use super::summaries::app;
+use super::{Page, fits};
+
+const HEALTHY: &str = "The cluster matches the desired state.";
+
+/// A shop with the usual harmless oddities: a slow start, an init container, an ExternalName, a
+/// headless and a selector-less Service, an unused PVC, a finished Job and an idle CronJob.
+const SHOP: &str = r#"
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: front}
+spec:
+  selector: {matchLabels: {app: front}}
+  template:
+    metadata: {labels: {app: front}}
+    spec:
+      initContainers: [{name: wait, image: busybox, command: [sleep, "20"]}]
+      containers:
+      - name: front
+        image: nginx:1.27
+        env: [{name: API_ADDR, value: "web:80"}]
+        ports: [{name: http, containerPort: 80}]
+        readinessProbe: {httpGet: {port: http}, initialDelaySeconds: 40}
+---
+{apiVersion: v1, kind: Service, metadata: {name: front}, spec: {selector: {app: front}, ports: [{port: 8080, targetPort: http}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: peers}, spec: {clusterIP: None, selector: {app: front}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: bank}, spec: {type: ExternalName, externalName: bank.example}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: legacy}, spec: {ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: spare}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+---
+{apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: m, image: busybox, command: [sleep, "5"]}]}}}}
+---
+{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "* * * * *", jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: r, image: busybox, command: [date]}]}}}}}}
+"#;
+
+/// Opens a cluster with the Deployment and Service `web`, and further manifests.
+pub(super) fn open(more: &str) -> Page {
+    let manifests = app("web", 80) + more.trim();
+    let manifests = manifests.trim_end().trim_end_matches("---").trim_end().replace('\n', "\n  ");
+    Page::open(&format!(
+        "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: shop, title: Shop}}\n\
+         cluster: {{nodes: 2}}\nseed: 1\nview: {{diagram: cluster}}\nmanifests: |\n  {manifests}\n"
+    ))
+}
+
+fn running() -> Page {
+    let mut page = open("");
+    page.until(Duration::secs(20));
+    page
+}
+
+/// Formats the list as `title | object | cause | impact; impact`, one problem per line.
+fn listed(page: &Page) -> String {
+    let lines = page.problems.problems.iter().map(|problem| {
+        let impacts: Vec<&str> = problem.impacts.iter().map(|one| one.text.as_str()).collect();
+        [&*problem.title, &problem.object, &problem.cause, &impacts.join("; ")].join(" | ")
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// Waits until `want` is the only problem, and checks that the status line gives no all-clear.
+fn expect(page: &mut Page, want: &str) {
+    let is_listed = |page: &Page| page.problems.total == 1 && fits(&listed(page), want);
+    assert!(page.waits(Duration::secs(150), is_listed), "lists {:?}, not {want:?}", listed(page));
+    page.until(page.at + Duration::secs(1));
+    assert_ne!(page.answer().text, HEALTHY);
+    assert_eq!(page.problems.count(page.problems.problems[0].view), 1);
+}
+
+fn check(lines: &[&str], want: &str) -> Page {
+    let mut page = running();
+    lines.iter().for_each(|line| page.run(line).unwrap());
+    expect(&mut page, want);
+    page
+}
+
+pub(super) fn apply(yaml: &str) -> String {
+    format!("echo '{yaml}' | kubectl apply -f -")
+}
+
+/// Returns a command that changes the Pod template of `web`.
+fn template(spec: &str) -> String {
+    format!(r#"kubectl patch deployment web -p '{{"spec":{{"template":{{"spec":{spec}}}}}}}'"#)
+}
+
+fn container(fields: &str) -> String {
+    template(&format!(r#"{{"containers":[{{"name":"web",{fields}}}]}}"#))
+}
+
+#[test]
+fn a_healthy_application_has_no_problem_while_it_starts_rolls_out_and_scales() {
+    let mut page = open(SHOP);
+    let stays_clear = |page: &mut Page, seconds| {
+        let found = page.waits(Duration::secs(seconds), |page| page.problems.total > 0);
+        assert!(!found, "at {:?}: {}", page.at, listed(page));
+    };
+    stays_clear(&mut page, 90);
+    page.run("kubectl rollout restart deployment").unwrap();
+    page.run("kubectl scale deployment web --replicas=5").unwrap();
+    stays_clear(&mut page, 130);
+}
+
+#[test]
+fn a_bad_image_stalls_a_rollout_until_it_is_undone() {
+    let mut page = check(
+        &["kubectl set image deployment/web web=ngnix:1.27"],
+        "ImagePullBackOff | Deployment web | The image ngnix:1.27 can't be pulled. … | \
+         1 Pod is affected; The rollout is stalled, with 2 Pods ready",
+    );
+    assert_eq!(page.answer().text, "Deployment web: ImagePullBackOff.");
+    assert_eq!(page.problems.by_view, [(View::Deployment, 1)]);
+    page.run("kubectl rollout undo deployment/web").unwrap();
+    assert!(page.waits(Duration::secs(20), |page| page.problems == Default::default()));
+}
+
+#[test]
+fn failing_pods_are_merged_and_their_service_and_callers_are_impacts() {
+    let mut page = open(SHOP);
+    page.until(Duration::secs(20));
+    page.run(r#"kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'"#).unwrap();
+    page.run(&container(r#""command":["sh","-c","sleep 3; exit 1"]"#)).unwrap();
+    expect(
+        &mut page,
+        "CrashLoopBackOff | Deployment web | Container web exits with code 1… | 2 Pods are affected; \
+         Service web has no ready endpoints; front depends on web",
+    );
+    page.until(page.at + Duration::secs(30));
+    assert!(!page.waits(Duration::secs(90), |page| page.problems.total != 1), "{}", listed(&page));
+}
+
+#[test]
+fn a_failing_readiness_probe() {
+    let probe = container(r#""readinessProbe":{"tcpSocket":{"port":81}}"#);
+    check(&[&probe], "Readiness probe failing | Deployment web | The Pod's readiness probe fails…");
+}
+
+#[test]
+fn a_missing_secret() {
+    let from = container(r#""envFrom":[{"secretRef":{"name":"keys"}}]"#);
+    check(&[&from], "CreateContainerConfigError | Deployment web | …Secret keys doesn't exist…");
+}
+
+#[test]
+fn a_missing_volume_source() {
+    let volume = template(
+        r#"{"volumes":[{"name":"v","configMap":{"name":"site"}}],"containers":[{"name":"web","volumeMounts":[{"name":"v","mountPath":"/v"}]}]}"#,
+    );
+    check(&[&volume], "FailedMount | Deployment web | …ConfigMap site doesn't exist…");
+}
+
+#[test]
+fn an_unschedulable_pod() {
+    let huge = "kubectl set resources deployment web --requests=cpu=900";
+    check(&[huge], "FailedScheduling | Deployment web | …insufficient CPU…");
+}
+
+#[test]
+fn a_quota_that_blocks_a_replica_set() {
+    check(
+        &["kubectl create quota few --hard=pods=3", "kubectl scale deployment web --replicas=5"],
+        "FailedCreate | Deployment web | …ResourceQuota few is used up… | 2 Pods are missing",
+    );
+}
+
+#[test]
+fn a_job_that_admission_rejects() {
+    let enforce = "kubectl label namespace default pod-security.kubernetes.io/enforce=restricted";
+    check(&[enforce, "kubectl create job once --image=busybox"], "Pods not created | Job once | …");
+}
+
+#[test]
+fn a_rollout_that_misses_its_deadline() {
+    let deadline = r#"kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":10}}'"#;
+    let gated = template(r#"{"schedulingGates":[{"name":"example.com/wait"}]}"#);
+    check(&[deadline, &gated], "ProgressDeadlineExceeded | Deployment web | …(10 s). | ");
+}
+
+#[test]
+fn a_selector_that_matches_nothing() {
+    let selector = "kubectl set selector service web app=wbe";
+    check(&[selector], "No endpoints | Service web | …no Pod matches the selector app=wbe…");
+}
+
+#[test]
+fn a_service_whose_deployment_is_scaled_to_zero() {
+    check(&["kubectl scale deployment web --replicas=0"], "No endpoints | Service web | …to 0. | ");
+}
+
+#[test]
+fn a_wrong_target_port() {
+    let port = |port| {
+        format!(
+            r#"kubectl patch service web -p '{{"spec":{{"ports":[{{"port":80,"targetPort":{port}}}]}}}}'"#
+        )
+    };
+    check(&[&port("5005")], "Wrong targetPort | Service web | …targetPort is 5005…");
+    check(&[&port(r#""https""#)], "No endpoints | Service web | …a port named https…");
+}
+
+#[test]
+fn an_ingress_with_a_missing_backend() {
+    let mut page = running();
+    page.run("kubectl create ingress shop --rule=shop.example/*=wbe:80").unwrap();
+    page.run("kubectl create ingress shop2 --class=none --rule=shop.example/*=web:81").unwrap();
+    page.until(page.at + Duration::secs(6));
+    for want in [
+        "Missing backend | Ingress shop | The backend Service wbe doesn't exist.",
+        "Missing backend | Ingress shop2 | The backend Service web has no port 81.",
+        "No Ingress controller | Ingress shop2 | IngressClass none doesn't exist",
+    ] {
+        assert!(listed(&page).contains(want), "{want:?} isn't in {}", listed(&page));
+    }
+}
+
+#[test]
+fn a_pending_claim_explains_its_pods() {
+    let claim = apply(
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: fast, \
+         accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}",
+    );
+    let volume =
+        template(r#"{"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"data"}}]}"#);
+    check(
+        &[&claim, &volume],
+        "Pending | PersistentVolumeClaim data | StorageClass fast doesn't exist… | 1 Pod of Deployment web…",
+    );
+}
+
+#[test]
+fn a_failed_job() {
+    let job = apply(
+        "{apiVersion: batch/v1, kind: Job, metadata: {name: once}, spec: {backoffLimit: 1, template: {spec: \
+         {restartPolicy: Never, containers: [{name: a, image: busybox, command: [sh, -c, exit 2]}]}}}}",
+    );
+    check(&[&job], "BackoffLimitExceeded | Job once | …exited with code 2…");
+}
+
+#[test]
+fn an_autoscaler_without_metrics() {
+    check(
+        &["kubectl autoscale deployment web --min=2 --max=4 --cpu=50%"],
+        "FailedGetResourceMetric | HorizontalPodAutoscaler web | … | Deployment web isn't autoscaled",
+    );
+}
+
+#[test]
+fn a_node_that_is_down_explains_its_pods() {
+    let mut page = running();
+    page.send(Command::Fault(Fault::NodeOff("node/node-2".into())));
+    expect(&mut page, "Powered off | Node node-2 | The node is powered off…");
+    expect(&mut page, "NotReady | Node node-2 | … | …Pod of … is affected…");
+}
+
+#[test]
+fn a_stopped_scheduler_explains_pending_pods() {
+    let mut page = running();
+    page.send(Command::Fault(Fault::Unplug("part/kube-scheduler".into())));
+    page.run("kubectl scale deployment web --replicas=4").unwrap();
+    expect(&mut page, "Not running | kube-scheduler | … | 2 Pods of Deployment web are affected");
+}
+
+#[test]
+fn a_stuck_finalizer() {
+    let held = apply(
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: old, finalizers: [example.com/keep]}}",
+    );
+    check(
+        &[&held, "kubectl delete configmap old --wait=false"],
+        "Stuck in Terminating | ConfigMap old | …finalizer example.com/keep…",
+    );
+}
+
+#[test]
+fn the_list_is_bounded_and_the_total_is_not() {
+    let service = |i| {
+        format!(
+            "{{apiVersion: v1, kind: Service, metadata: {{name: s{i}}}, spec: {{selector: {{a: b}}, ports: [{{port: 80}}]}}}}\n---\n"
+        )
+    };
+    let mut page = open(&(0..70).map(service).collect::<String>());
+    page.until(Duration::secs(20));
+    assert_eq!((page.problems.total, page.problems.count(View::Service)), (70, 70));
+    assert_eq!(page.problems.problems.len(), 50);
+}

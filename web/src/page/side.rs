@@ -1,0 +1,110 @@
+//! The state of the right panel: which tab is open, and whether it may show a diagnosis.
+
+use std::rc::Rc;
+
+use protocol::{Key, ProblemList};
+
+use super::{MobilePanel, Page};
+use crate::panel::learn::exam;
+
+/// A tab of the right panel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SideTab {
+    /// The list of problems.
+    Problems,
+    /// The selected object, or the introduction.
+    Inspector,
+}
+
+/// What the user wants to do with an object that they open from a list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Intent {
+    /// See it in the inspector.
+    Inspect,
+    /// Read the explanation of its status.
+    Why,
+    /// Read its Events.
+    Events,
+    /// Edit its YAML.
+    Edit,
+}
+
+/// Whether the page may say what is wrong.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Diagnosis {
+    /// Problems, badges and explanations are shown.
+    Shown,
+    /// In an incident, they are shown only when the user opens them.
+    OnRequest,
+    /// The current lesson step hides them.
+    Hidden,
+    /// An exam is running.
+    Exam,
+}
+
+impl Diagnosis {
+    /// Returns whether the diagnosis is unavailable, even on request.
+    pub fn is_off(self) -> bool {
+        matches!(self, Diagnosis::Hidden | Diagnosis::Exam)
+    }
+}
+
+/// The state behind the right panel.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SideState {
+    /// The cluster's problems. Use [`Page::shown_problems`] for anything that the user didn't open.
+    pub problems: Rc<ProblemList>,
+    /// The tab that the user chose. Cleared when the selection changes.
+    pub tab: Option<SideTab>,
+    /// Whether the user has changed the cluster, which ends the introduction.
+    pub has_acted: bool,
+    /// The latest request for an inspector tab, numbered so that it can be repeated.
+    pub request: Option<(u32, Intent)>,
+}
+
+impl Page {
+    /// Returns whether the page may say what is wrong.
+    pub fn diagnosis(&self) -> Diagnosis {
+        let lesson = self.lesson.as_deref();
+        let step = lesson.and_then(|lesson| lesson.steps.last());
+        match () {
+            () if exam::is_running() => Diagnosis::Exam,
+            () if step.is_some_and(|step| step.hide_diagnosis) => Diagnosis::Hidden,
+            () if lesson.is_some_and(|lesson| lesson.card.incident) => Diagnosis::OnRequest,
+            () => Diagnosis::Shown,
+        }
+    }
+
+    /// Returns the problems for badges and counts. Empty while they would give away an answer.
+    pub fn shown_problems(&self) -> Rc<ProblemList> {
+        let is_shown = self.side.problems.total > 0 && self.diagnosis() == Diagnosis::Shown;
+        if is_shown { self.side.problems.clone() } else { Rc::default() }
+    }
+
+    /// Opens a tab of the right panel, and reveals the panel.
+    pub(super) fn open_side_tab(&mut self, tab: SideTab) {
+        self.side.tab = Some(tab);
+        (self.panels.inspector_collapsed, self.sheet) = (false, MobilePanel::Why);
+    }
+
+    /// Selects an object without leaving the current diagram.
+    pub(super) fn open_object(&mut self, key: Key, intent: Intent) {
+        if self.selected.as_ref() != Some(&key) {
+            (self.inspection, self.written) = (None, None);
+        }
+        (self.selected, self.awaiting_selection) = (Some(key), false);
+        self.side.request = Some((self.side.request.map_or(0, |(number, _)| number + 1), intent));
+        self.open_side_tab(if intent == Intent::Edit {
+            SideTab::Problems
+        } else {
+            SideTab::Inspector
+        });
+    }
+
+    /// Returns the YAML to edit, once the object that the user wants to edit has arrived.
+    pub(super) fn take_requested_yaml(&mut self) -> Option<String> {
+        let inspection = self.inspection.as_ref()?;
+        self.side.request.take_if(|(_, intent)| *intent == Intent::Edit)?;
+        Some(inspection.yaml.clone())
+    }
+}

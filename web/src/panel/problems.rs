@@ -1,0 +1,100 @@
+//! The Problems list: each problem with its cause, its impact and what to do next.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{ClusterProblem, Key, ProblemList, StatusIcon};
+use yew::prelude::*;
+
+use crate::page::{Action, Bus, Diagnosis, Intent};
+use crate::status_icon::Symbol;
+
+/// Properties of [`Problems`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ProblemsProps {
+    /// The cluster's problems.
+    pub list: Rc<ProblemList>,
+    /// Whether they may be shown.
+    pub diagnosis: Diagnosis,
+    /// The simulated time being shown, in seconds.
+    pub now_s: u64,
+}
+
+/// Renders the list, or says why it's empty.
+#[component]
+pub fn Problems(props: &ProblemsProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let ProblemList { total, problems, .. } = &*props.list;
+    let more = total - problems.len() as u32;
+    html! {
+        <div class="problems" tabindex="0" role="region" aria-label={t!("web-problems")}>
+            if props.diagnosis.is_off() {
+                <p class="quiet">{ off_text(props.diagnosis) }</p>
+            } else if *total == 0 {
+                <h2 class="all-clear"><Symbol mark={StatusIcon::Ready} />{ t!("web-problems-none") }</h2>
+                <p class="quiet">{ t!("web-problems-none-note") }</p>
+            } else {
+                <ul>{ for problems.iter().map(|problem| card(problem, props.now_s, &bus)) }</ul>
+                if more > 0 {
+                    <p class="quiet">{ t!("web-problems-more", more) }</p>
+                }
+            }
+        </div>
+    }
+}
+
+/// Says why there is no diagnosis.
+pub fn off_text(diagnosis: Diagnosis) -> &'static str {
+    match diagnosis {
+        Diagnosis::Exam => t!("web-exam-no-why"),
+        _ => t!("web-problems-hidden"),
+    }
+}
+
+/// Renders a button that dispatches an action.
+pub fn action_button(class: &'static str, label: &str, action: Action, bus: &Bus) -> Html {
+    html! { <button type="button" {class} onclick={bus.act.reform(move |_| action.clone())}>{ label }</button> }
+}
+
+fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
+    let open = |class, label: &str, key: &Key, intent| {
+        action_button(class, label, Action::Open(key.clone(), intent), bus)
+    };
+    let ClusterProblem { key, evidence, view, more_impacts: more, .. } = problem;
+    let mut actions =
+        vec![open("soft", t!("web-inspector-why"), evidence.as_ref().unwrap_or(key), Intent::Why)];
+    if let Some(evidence) = evidence {
+        actions.push(open("", t!("web-problems-edit"), key, Intent::Edit));
+        actions.push(open("", "Events", evidence, Intent::Events));
+    }
+    actions.push(action_button("", t!("web-diagram"), Action::ShowObject(*view, key.clone()), bus));
+    let impacts = problem.impacts.iter();
+    html! {
+        <li key={problem.id.as_str()} class="problem">
+            <div class="title">
+                <Symbol mark={problem.mark} /><h2>{ &problem.title }</h2>
+                <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
+            </div>
+            { open("link object", &problem.object, key, Intent::Inspect) }
+            <p>{ &problem.cause }</p>
+            if !problem.impacts.is_empty() {
+                <ul class="impacts">
+                    { for impacts.map(|impact| html! { <li>{ open("link", &impact.text, &impact.key, Intent::Inspect) }</li> }) }
+                    if *more > 0 {
+                        <li class="quiet">{ t!("web-problems-more-impacts", more) }</li>
+                    }
+                </ul>
+            }
+            <div class="next">{ for actions }</div>
+        </li>
+    }
+}
+
+/// Formats an age in its two largest units: `36s`, `1m 24s`, `3h 5m`.
+fn age(seconds: u64) -> String {
+    match seconds {
+        0..60 => format!("{seconds}s"),
+        60..3_600 => format!("{}m {}s", seconds / 60, seconds % 60),
+        _ => format!("{}h {}m", seconds / 3_600, seconds / 60 % 60),
+    }
+}
