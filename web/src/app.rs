@@ -121,7 +121,8 @@ pub fn App() -> Html {
                     if presenting {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
-                    <Sidebar view={page.view} />
+                    <Sidebar view={page.view} shows_resources={page.resources.is_some()}
+                        failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
                     <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
                         <Learn exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}

@@ -18,6 +18,7 @@ web-problems-edit = Ändern
 web-problems-no-events = Dieses Objekt hat keine Events.
 
 web-resources = Ressourcen
+web-resources-question = Welche Objekte gibt es?
 web-resources-kinds = Kinds
 web-resources-all-namespaces = Alle Namespaces
 web-resources-filter = Filter

@@ -18,6 +18,7 @@ web-problems-edit = Edit
 web-problems-no-events = This object has no Events.
 
 web-resources = Resources
+web-resources-question = Which objects exist?
 web-resources-kinds = Kinds
 web-resources-all-namespaces = All namespaces
 web-resources-filter = Filter

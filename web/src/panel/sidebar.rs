@@ -7,14 +7,18 @@ use yew::prelude::*;
 use crate::app::close_menus;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus};
+use crate::panel::resources;
 use crate::status_icon::Symbol;
 
 /// A diagram's name and icon.
 type Entry = (&'static str, &'static str);
 
+/// The name of the one entry that isn't a diagram.
+const RESOURCES: &str = "resources";
+
 /// The sections of the list, each with its heading.
 const SECTIONS: [(Option<Message>, &[Entry]); 5] = [
-    (None, &[("application", icon::APPLICATION), ("resources", icon::TABLE)]),
+    (None, &[("application", icon::APPLICATION), (RESOURCES, icon::TABLE)]),
     (
         Some(msg!("web-sidebar-cluster")),
         &[
@@ -65,6 +69,9 @@ pub struct SidebarProps {
     /// The diagrams that get a problem badge.
     #[prop_or_default]
     pub failing: Vec<View>,
+    /// Whether the Resources view replaces the diagram.
+    #[prop_or_default]
+    pub shows_resources: bool,
 }
 
 /// Renders the sidebar and the menu. The style sheet shows one of them.
@@ -78,16 +85,17 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             is_open.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"))
         })
     };
-    let row = props.view.row();
-    let current =
-        SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| entry.0 == row.name);
+    let row = shown(props).map(View::row);
+    let (name, title) =
+        row.map_or((RESOURCES, t!("web-resources")), |row| (row.name, row.title.text()));
+    let current = SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| entry.0 == name);
     html! {
         <>
             <nav class="rail" aria-label={t!("web-diagrams")}>{ list(props, &bus) }</nav>
             <div class="diagram-bar">
                 <details class="menu" id="diagrams" {ontoggle}>
                     <summary class="more">
-                        { icon(current.map_or("", |entry| entry.1)) }{ t!("web-sidebar-menu", title = row.title.text()) }
+                        { icon(current.map_or("", |entry| entry.1)) }{ t!("web-sidebar-menu", title) }
                     </summary>
                     if *is_open {
                         <div class="popup">{ list(props, &bus) }</div>
@@ -98,20 +106,32 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     }
 }
 
+/// Returns the diagram on screen, or `None` for the Resources view.
+fn shown(props: &SidebarProps) -> Option<View> {
+    (!props.shows_resources).then_some(props.view)
+}
+
 fn list(props: &SidebarProps, bus: &Bus) -> Html {
     let button = |&(name, path): &Entry| {
-        let view = View::named(name)?;
-        let (row, is_open, is_failing) =
-            (view.row(), view == props.view, props.failing.contains(&view));
+        let view = View::named(name);
+        let (title, question, action) = match view {
+            Some(view) => (view.row().title.text(), view.row().asks.text(), Action::Show(view)),
+            None if name == RESOURCES => {
+                (t!("web-resources"), t!("web-resources-question"), resources::show_all("Pod"))
+            }
+            None => return None,
+        };
+        let is_open = view == shown(props);
+        let is_failing = view.is_some_and(|view| props.failing.contains(&view));
         let act = bus.act.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             close_menus();
-            act.emit(Action::Show(view));
+            act.emit(action.clone());
         });
         Some(html! {
-            <li><button type="button" class={classes!("lens", is_open.then_some("open"))} {onclick} title={row.asks.text()}
+            <li><button type="button" class={classes!("lens", is_open.then_some("open"))} {onclick} title={question}
                 aria-pressed={is_open.to_string()} aria-description={is_failing.then_some(t!("web-sidebar-failing"))}>
-                { icon(path) }<span>{ row.title.text() }</span>
+                { icon(path) }<span>{ title }</span>
                 if is_failing {
                     <Symbol mark={StatusIcon::CrashLoop} />
                 }
