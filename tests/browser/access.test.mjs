@@ -206,6 +206,7 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   await tabTo("Editor", "Shift+Tab");
   await page.keyboard.press("Enter");
   await tabTo("YAML");
+  await page.locator(".cm-focused").waitFor();
   await key("Control+A");
   await page.keyboard.insertText("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: typed\n");
   await key("Control+Enter");

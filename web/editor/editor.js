@@ -11,6 +11,7 @@ import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } f
 import { Files } from "./files.js";
 import { colours, look } from "./look.js";
 import { asking, checking, comparing, completing, explaining } from "./model.js";
+import { releaseTab } from "./tab-focus.js";
 import style from "./editor.css";
 
 /**
@@ -98,6 +99,7 @@ export function dress(field, before, worker) {
   });
   const view = new EditorView({ state: begin(field.value), root });
   files.open(field.value, field.value !== before || Number(field.dataset.draft) > 0, field.dataset.name);
+  releaseTab(view);
   root.append(files.bar, view.dom);
   field.after(host);
   field.parentElement.classList.add("dressed");

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Interval;
 use i18n::t;
 use protocol::{Command, Start, Value, View};
 use wasm_bindgen::JsCast;
@@ -15,6 +16,7 @@ use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::page::{
     Action, BottomTab, Bus, Dialog, MobilePanel, Notice, Page, PanelLayout, Phase, Screen,
+    is_window_wide,
 };
 use crate::panel::announce::Announce;
 use crate::panel::bookmarks;
@@ -55,6 +57,7 @@ pub fn App() -> Html {
     use_bench(&page);
     exam::use_saved_checks(&page);
     use_global_handlers(&bus);
+    use_notice_expiry(&page, &bus);
     use_theme(page.screen);
     use_present_mode(&page, &bus);
     use_saved_bookmarks(&page);
@@ -84,8 +87,10 @@ pub fn App() -> Html {
             }
         })
     };
-    let PanelLayout { bottom_collapsed, inspector_collapsed, height } = page.panels;
-    let style = height.map(|height| format!("--dock-wish: {height}px"));
+    let PanelLayout { bottom_collapsed, inspector_collapsed, maximized, .. } = page.panels;
+    let is_workbench = page.is_workbench();
+    // The layout, for the components that have a workbench control.
+    let workbench = is_workbench.then_some(page.panels);
     let (screen, sheet) = match page.screen {
         Screen::Play => ("playing", page.sheet),
         Screen::Learn => ("learning", page.sheet),
@@ -94,8 +99,11 @@ pub fn App() -> Html {
     let class = classes!(
         "desk",
         screen,
-        bottom_collapsed.then_some("dock-folded"),
-        inspector_collapsed.then_some("side-folded"),
+        is_workbench.then_some("workbench"),
+        (bottom_collapsed && !is_workbench).then_some("dock-folded"),
+        (inspector_collapsed && !is_workbench && page.screen != Screen::Learn)
+            .then_some("side-folded"),
+        page.inspects().then_some("inspects"),
         (page.bottom_tab == BottomTab::Editor).then_some("edits"),
         mobile_panel_class(sheet),
         page.look.is_some().then_some("past"),
@@ -111,17 +119,17 @@ pub fn App() -> Html {
                 ((page.talk.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
                 {onkeydown} onclick={Callback::from(close_other_menus)}>
                 <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups}
-                    stopped={!page.reports.is_empty()} />
+                    stopped={!page.reports.is_empty()} {workbench} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
                     <VisitBar name={visit.name.clone()} />
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
                     <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                 }
-                <main {class} {style}>
+                <main {class} style={page.panels.style()} data-maximized={maximized.filter(|_| is_workbench).map(|pane| pane.name())}>
                     if presenting {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
-                    <Sidebar view={page.view} shows_resources={page.resources.is_some()}
+                    <Sidebar view={page.view} {workbench} shows_resources={page.resources.is_some()}
                         failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
                     <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
@@ -144,17 +152,22 @@ pub fn App() -> Html {
                     <MobileTabs {sheet} learning={page.screen == Screen::Learn} />
                     <Inspector selected={page.selected.clone()} item={selected.and_then(|key| page.item(key))}
                         inspection={page.inspection.clone()} written={page.written.clone()} panels={page.panels}
-                        side={page.side.clone()} diagnosis={page.diagnosis()} now_s={page.at / 1_000_000}
+                        side={page.shown_side()} diagnosis={page.diagnosis()} now_s={page.at / 1_000_000}
                         closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.resources.is_some())}
                         suggested_pod={if page.selected.is_none() { deletable(&cluster) } else { None }} />
-                    <BottomPanel bottom_tab={page.bottom_tab} panels={page.panels} is_comparing={page.compared.is_some()}>
+                    <BottomPanel bottom_tab={if is_workbench { page.details_tab } else { page.bottom_tab }} panels={page.panels}
+                        screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
+                        is_comparing={page.compared.is_some()}>
                         <Terminal screen={page.terminal.clone()} {elsewhere} />
                         <Editor draft={page.draft.clone()} applied={page.applied.clone()} change={page.edited} />
-                        <Browser state={page.browser.clone()} open={page.bottom_tab == BottomTab::Browser && !page.panels.bottom_collapsed} />
+                        <Browser state={page.browser.clone()} open={page.shows(BottomTab::Browser)} />
                         <Traffic board={cluster} traces={page.traces.clone()} requests={page.requests} />
                         <Events track={page.track.clone()} at={page.at} branch={page.look.as_ref().map(|look| look.branch)}
                             filter={page.filter} selected={page.selected.clone()}
-                            open={page.bottom_tab == BottomTab::Events && !page.panels.bottom_collapsed} />
+                            open={page.shows(BottomTab::Events)} />
+                        // The right panel covers these two tabs when it has something to show.
+                        <p></p>
+                        <p class="quiet placeholder">{ t!("web-workbench-select") }</p>
                         if let Some(compared) = page.compared.clone() {
                             <Differences {compared} {names} />
                         }
@@ -233,6 +246,26 @@ pub fn notice(page: &Page, bus: &Bus) -> Html {
             <button type="button" class="button" onclick={dismiss}>{ t!("web-close") }</button>
         </div>
     }
+}
+
+/// Dismisses a notice at the end of its lifetime, unless it has the pointer or the focus.
+#[hook]
+pub fn use_notice_expiry(page: &Page, bus: &Bus) {
+    let act = bus.act.clone();
+    use_effect_with(page.notice.clone(), move |notice| {
+        let expire = move || {
+            let document = web_sys::window().and_then(|window| window.document());
+            if document
+                .and_then(|d| d.query_selector(".toast:is(:hover, :focus-within)").ok()?)
+                .is_none()
+            {
+                act.emit(Action::Dismiss);
+            }
+        };
+        let timer =
+            notice.as_ref().and_then(Notice::lifetime_ms).map(|ms| Interval::new(ms, expire));
+        move || drop(timer)
+    });
 }
 
 fn mobile_panel_class(sheet: MobilePanel) -> &'static str {
@@ -373,6 +406,8 @@ fn use_global_handlers(bus: &Bus) {
             .send
             .emit(Command::Boot { start: left.map_or_else(start_from_url, Start::Share) });
     });
+    let act = bus.act.clone();
+    use_window_event("resize", move |_| act.emit(Action::Resized(is_window_wide())));
     import::use_import(bus);
 }
 

@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::{Action, Command, Stop, UserAction};
 use yew::prelude::*;
 
-use crate::app::{notice, use_window_event};
+use crate::app::{notice, use_notice_expiry, use_window_event};
 use crate::canvas::Canvas;
 use crate::connection::{start_from_url, use_bus, use_commands};
 use crate::display::moment;
@@ -26,6 +26,7 @@ pub fn Figure() -> Html {
     let page = use_reducer(Page::default);
     let bus = use_bus(&page);
     use_commands(&page, &bus);
+    use_notice_expiry(&page, &bus);
     let send = bus.send.clone();
     use_window_event("hashchange", move |_| send.emit(Command::Boot { start: start_from_url() }));
     let (view, board) = (page.view, page.board(page.view));

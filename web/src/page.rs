@@ -1,6 +1,7 @@
 //! The page state and the actions that change it.
 
 mod change;
+mod layout;
 mod side;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -21,8 +22,8 @@ use crate::panel::crash::Report;
 use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
-use crate::storage;
 use crate::track::{Filter, Track};
+pub use layout::{Divider, Pane, PanelLayout, is_window_wide};
 pub use side::{Diagnosis, Intent, SideState, SideTab};
 
 /// The state of the simulator worker.
@@ -53,6 +54,10 @@ pub enum BottomTab {
     Events,
     /// The differences between two branches.
     Differences,
+    /// The list of problems, which is a tab only in the workbench.
+    Problems,
+    /// The inspector, which is a tab only in the workbench.
+    Inspector,
 }
 
 /// The page's mode, chosen in the header.
@@ -77,49 +82,6 @@ pub enum MobilePanel {
     Diagrams,
     /// The lesson panel.
     Lessons,
-}
-
-/// Which panels are collapsed, and the height of the bottom panel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PanelLayout {
-    /// Whether the bottom panel is collapsed to a single prompt line.
-    pub bottom_collapsed: bool,
-    /// Whether the inspector is collapsed.
-    pub inspector_collapsed: bool,
-    /// The height of the bottom panel in pixels, if the user resized it.
-    pub height: Option<u16>,
-}
-
-impl Default for PanelLayout {
-    fn default() -> PanelLayout {
-        PanelLayout { bottom_collapsed: true, inspector_collapsed: false, height: None }
-    }
-}
-
-impl PanelLayout {
-    /// Loads the layout from local storage.
-    pub fn load() -> PanelLayout {
-        let is = |name: &str| storage::get(name).map(|value| value == "folded");
-        let usual = PanelLayout::default();
-        PanelLayout {
-            bottom_collapsed: is("dock").unwrap_or(usual.bottom_collapsed),
-            inspector_collapsed: is("inspector").unwrap_or(usual.inspector_collapsed),
-            height: storage::get("dock-height").and_then(|height| height.parse().ok()),
-        }
-    }
-
-    /// Saves the layout in local storage.
-    pub fn save(self) {
-        for (name, folded) in
-            [("dock", self.bottom_collapsed), ("inspector", self.inspector_collapsed)]
-        {
-            storage::set(name, if folded { "folded" } else { "open" });
-        }
-        storage::set(
-            "dock-height",
-            &self.height.map(|height| height.to_string()).unwrap_or_default(),
-        );
-    }
 }
 
 /// A modal dialog.
@@ -165,6 +127,12 @@ impl Notice {
     /// Creates an informational notice.
     pub fn of(text: impl Into<String>) -> Notice {
         Notice { bad: false, text: text.into(), undo: None, back: None }
+    }
+
+    /// Returns how long the notice is shown. Errors stay, and so does the only way back to a saved run.
+    pub fn lifetime_ms(&self) -> Option<u32> {
+        let stays = self.bad || self.back.as_ref().is_some_and(|back| *back != NoticeAction::Anew);
+        (!stays).then_some(if self.undo.is_some() || self.back.is_some() { 60_000 } else { 20_000 })
     }
 }
 
@@ -243,6 +211,8 @@ pub struct Page {
     pub inspection: Option<Rc<Inspection>>,
     /// The open tab of the bottom panel.
     pub bottom_tab: BottomTab,
+    /// The open tab below the workbench's diagram.
+    pub details_tab: BottomTab,
     /// The current mode.
     pub screen: Screen,
     /// The panel shown below the diagram on a phone.
@@ -341,6 +311,7 @@ impl Default for Page {
             reports: Vec::new(),
             inspection: None,
             bottom_tab: BottomTab::Terminal,
+            details_tab: BottomTab::Inspector,
             screen: Screen::Play,
             sheet: MobilePanel::Why,
             panels: PanelLayout::default(),
@@ -430,6 +401,8 @@ pub enum Action {
     MobilePanel(MobilePanel),
     /// Collapses, expands or resizes panels.
     SetLayout(PanelLayout),
+    /// The window was resized. Holds whether it has room for the workbench.
+    Resized(bool),
     /// Opens or closes the object tree.
     ObjectTree(bool),
     /// Opens or closes a dialog.
@@ -492,6 +465,12 @@ impl Bus {
         self.act.emit(Action::Select(Some(key.clone())));
         let (key, value) = (key.clone(), value.clone());
         self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
+    }
+
+    /// Applies and saves a layout.
+    pub fn set_layout(&self, panels: PanelLayout) {
+        panels.save();
+        self.act.emit(Action::SetLayout(panels));
     }
 
     /// Runs a command or injects a fault.

@@ -29,3 +29,4 @@ pub mod teach;
 pub mod terminal;
 pub mod traffic;
 pub mod visit;
+pub mod workbench;

@@ -120,6 +120,7 @@ web-lesson-effort = Mit { $count ->
    *[other] { $count } Befehlen
 } gelöst. Die kürzeste Lösung braucht { $shortest }.
 web-lesson-invariant = muss erfüllt bleiben
+web-lesson-passing = { $count } von { $total } erfüllt
 web-lesson-checks = Prüfungen
 web-lesson-missing = Markiert ein fehlendes Objekt
 web-lesson-wrong = Markiert ein Objekt, das du ändern musst

@@ -117,6 +117,7 @@ web-lesson-effort = Solved in { $count ->
    *[other] { $count } commands
 }. The shortest solution takes { $shortest }.
 web-lesson-invariant = must stay true
+web-lesson-passing = { $count } of { $total } passing
 web-lesson-checks = Checks
 web-lesson-missing = Marks a missing object
 web-lesson-wrong = Marks an object that needs a change

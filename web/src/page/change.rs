@@ -43,7 +43,7 @@ impl Page {
                             Some(NoticeAction::To(_) | NoticeAction::Unclaimed(_))
                         )
                     });
-                    Rc::make_mut(&mut self.terminal).forget_moments();
+                    Rc::make_mut(&mut self.terminal).clear_all();
                 }
                 self.phase = Phase::Running;
                 if let Some(left) = self.left.take() {
@@ -194,7 +194,13 @@ impl Page {
                 track.set(runs, all);
                 track.undo = undo;
             }
-            TimeMessage::Look(look) => self.look = look,
+            TimeMessage::Look(look) => {
+                // In the past, Undo would revert an action that hasn't happened yet.
+                self.notice.take_if(|notice| {
+                    notice.undo.is_some() && look.is_some() && self.look.is_none()
+                });
+                self.look = look;
+            }
             TimeMessage::Written(written) => {
                 self.panels.inspector_collapsed = false;
                 self.written =
@@ -202,7 +208,9 @@ impl Page {
             }
             TimeMessage::Compared(compared) => {
                 if compared.is_some() && self.compared.is_none() {
-                    self.open_bottom_tab(BottomTab::Differences);
+                    (self.bottom_tab, self.sheet) =
+                        (BottomTab::Differences, MobilePanel::BottomTab);
+                    self.panels.bottom_collapsed = false;
                     self.inspector_was_collapsed =
                         Some(std::mem::replace(&mut self.panels.inspector_collapsed, true));
                 } else if compared.is_none() && self.bottom_tab == BottomTab::Differences {
@@ -256,6 +264,7 @@ impl Page {
         (self.side.tab, self.side.request) = (None, None);
         let Some(key) = key else { return };
         self.sheet = MobilePanel::Why;
+        self.details_tab = BottomTab::Inspector;
         let has_cell = matches!(View::fitting(&key), Some(View::Shelf | View::Pod));
         if has_cell && self.view == View::Dense {
             self.focus.insert(self.view, key);
@@ -348,12 +357,6 @@ impl Page {
     fn named(&self, branch: u32, at: Micros) -> Bookmark {
         let (view, name) = (self.view, name_of(&self.track, branch, at));
         Bookmark { branch, at, view, focus: self.focus.get(&view).cloned(), name }
-    }
-
-    fn open_bottom_tab(&mut self, bottom_tab: BottomTab) {
-        self.bottom_tab = bottom_tab;
-        self.panels.bottom_collapsed = false;
-        self.sheet = MobilePanel::BottomTab;
     }
 
     fn edit_requested(&mut self) {
@@ -453,6 +456,7 @@ impl Reducible for Page {
             }
             Action::MobilePanel(sheet) => page.sheet = sheet,
             Action::SetLayout(panels) => page.panels = panels,
+            Action::Resized(is_wide) => page.panels.is_wide = is_wide,
             Action::ObjectTree(open) => page.outline = open,
             Action::Dialog(dialog) => {
                 // Keep the share link when going from the Share dialog to the Teach dialog.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Key, ProblemList};
 
-use super::{MobilePanel, Page};
+use super::{BottomTab, MobilePanel, Page};
 use crate::panel::learn::exam;
 
 /// A tab of the right panel.
@@ -85,6 +85,34 @@ impl Page {
     pub(super) fn open_side_tab(&mut self, tab: SideTab) {
         self.side.tab = Some(tab);
         (self.panels.inspector_collapsed, self.sheet) = (false, MobilePanel::Why);
+        if self.is_workbench() {
+            self.open_bottom_tab(match tab {
+                SideTab::Problems => BottomTab::Problems,
+                SideTab::Inspector => BottomTab::Inspector,
+            });
+        }
+    }
+
+    /// Returns the right panel's state. In the workbench, the tabs below the diagram choose its tab.
+    pub fn shown_side(&self) -> SideState {
+        let tab = match self.details_tab {
+            _ if !self.is_workbench() => self.side.tab,
+            BottomTab::Problems => Some(SideTab::Problems),
+            _ => Some(SideTab::Inspector),
+        };
+        SideState { tab, ..self.side.clone() }
+    }
+
+    /// Returns whether the right panel has something to show in a lesson or in the workbench, where
+    /// it has no introduction.
+    pub fn inspects(&self) -> bool {
+        match self.is_workbench() {
+            true => {
+                self.shows(BottomTab::Problems)
+                    || (self.shows(BottomTab::Inspector) && self.selected.is_some())
+            }
+            false => self.side.tab == Some(SideTab::Problems) || self.selected.is_some(),
+        }
     }
 
     /// Selects an object without leaving the current diagram.

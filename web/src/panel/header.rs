@@ -7,9 +7,10 @@ use yew::prelude::*;
 
 use crate::icon::{self, icon};
 use crate::language::{self, LANGUAGES};
-use crate::page::{Action, Bus, Dialog, Screen};
+use crate::page::{Action, Bus, Dialog, PanelLayout, Screen};
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
+use crate::panel::workbench;
 use crate::theme::{self, Theme};
 
 /// Properties of [`Header`].
@@ -23,6 +24,8 @@ pub struct HeaderProps {
     pub outline: bool,
     /// Whether the simulator has crashed before.
     pub stopped: bool,
+    /// The layout, if the workbench is open.
+    pub workbench: Option<PanelLayout>,
     /// The sections of the fault menu.
     pub faults: Rc<Vec<Group>>,
 }
@@ -68,6 +71,9 @@ pub fn Header(props: &HeaderProps) -> Html {
             <button type="button" class="button plain search wide" aria-keyshortcuts="Control+K" onclick={dialog(Dialog::Find)}>
                 { icon(icon::SEARCH) }{ t!("web-header-search") }<kbd aria-hidden="true">{ "Ctrl K" }</kbd>
             </button>
+            if let Some(panels) = props.workbench {
+                { workbench::toggle(panels, props.screen, true, &bus) }
+            }
             <Faults groups={props.faults.clone()} />
             <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
             <More outline={props.outline} stopped={props.stopped} />

@@ -119,10 +119,7 @@ fn Handle(props: &HandleProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let folded = props.panels.inspector_collapsed;
     let panels = PanelLayout { inspector_collapsed: !folded, ..props.panels };
-    let onclick = Callback::from(move |_: MouseEvent| {
-        panels.save();
-        bus.act.emit(Action::SetLayout(panels));
-    });
+    let onclick = Callback::from(move |_: MouseEvent| bus.set_layout(panels));
     html! {
         <button type="button" class="handle" {onclick} aria-expanded={(!folded).to_string()}
             aria-label={if folded { t!("web-inspector-expand") } else { t!("web-inspector-collapse") }}><i></i></button>

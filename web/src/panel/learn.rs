@@ -3,6 +3,7 @@
 mod course;
 pub mod exam;
 mod lesson;
+mod orbits;
 mod progress;
 mod prose;
 mod record;

@@ -5,9 +5,11 @@ use protocol::{StatusIcon, View};
 use yew::prelude::*;
 
 use crate::app::close_menus;
+use crate::canvas::focus;
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, Pane, PanelLayout};
 use crate::panel::resources;
+use crate::panel::workbench::maximize;
 use crate::status_icon::Symbol;
 
 /// A diagram's name and icon.
@@ -66,6 +68,8 @@ const SECTIONS: [(Option<Message>, &[Entry]); 5] = [
 pub struct SidebarProps {
     /// The current diagram.
     pub view: View,
+    /// The layout, if the workbench is open.
+    pub workbench: Option<PanelLayout>,
     /// The diagrams that get a problem badge.
     #[prop_or_default]
     pub failing: Vec<View>,
@@ -91,16 +95,19 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     let current = SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| entry.0 == name);
     html! {
         <>
-            <nav class="rail" aria-label={t!("web-diagrams")}>{ list(props, &bus) }</nav>
+            <nav class="rail" aria-label={t!("web-diagrams")}>{ list(props, false, &bus) }</nav>
             <div class="diagram-bar">
                 <details class="menu" id="diagrams" {ontoggle}>
                     <summary class="more">
                         { icon(current.map_or("", |entry| entry.1)) }{ t!("web-sidebar-menu", title) }
                     </summary>
                     if *is_open {
-                        <div class="popup">{ list(props, &bus) }</div>
+                        <div class="popup">{ list(props, true, &bus) }</div>
                     }
                 </details>
+                if let Some(panels) = props.workbench {
+                    { maximize(Pane::Diagram, panels, &bus) }
+                }
             </div>
         </>
     }
@@ -111,7 +118,7 @@ fn shown(props: &SidebarProps) -> Option<View> {
     (!props.shows_resources).then_some(props.view)
 }
 
-fn list(props: &SidebarProps, bus: &Bus) -> Html {
+fn list(props: &SidebarProps, is_menu: bool, bus: &Bus) -> Html {
     let button = |&(name, path): &Entry| {
         let view = View::named(name);
         let (title, question, action) = match view {
@@ -126,6 +133,10 @@ fn list(props: &SidebarProps, bus: &Bus) -> Html {
         let act = bus.act.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             close_menus();
+            // The menu's buttons disappear with it.
+            if is_menu {
+                focus("#diagrams > summary");
+            }
             act.emit(action.clone());
         });
         Some(html! {

@@ -12,8 +12,10 @@ use protocol::{Command, TerminalCommand, Value};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::canvas::focus;
+use crate::clipboard::copy;
+use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Page};
-use crate::panel::dialogs::Copy;
 use crate::panel::follow::Follow;
 use crate::panel::inspector::value;
 use crate::roving_tabindex::move_focus;
@@ -28,30 +30,51 @@ pub use screen::{Screen, TerminalAction};
 pub struct TerminalProps {
     /// The terminal's tabs and output.
     pub screen: Rc<Screen>,
-    /// A label for each command that ran later or on another branch. See [`elsewhere`].
-    pub elsewhere: Vec<Option<&'static str>>,
+    /// The labels of the commands in each tab on screen. See [`elsewhere`].
+    pub elsewhere: Vec<Labels>,
 }
 
-/// Returns a label for each command in the open tab that isn't in the history being shown, because
+/// An optional label for each command of a tab.
+type Labels = Vec<Option<&'static str>>;
+
+/// Returns a label for each command on screen that isn't in the history being shown, because
 /// it ran later or on another branch.
-pub fn elsewhere(page: &Page) -> Vec<Option<&'static str>> {
+pub fn elsewhere(page: &Page) -> Vec<Labels> {
     let (branch, now) = page.shown();
     let word = |(of, at): When| match page.track.is_on(branch, of, at) {
         true => (page.look.is_some() && at > now).then_some(t!("web-terminal-later")),
         false => Some(t!("web-terminal-other-branch")),
     };
-    page.terminal.tab().entries.iter().map(|entry| entry.when.and_then(word)).collect()
+    let labels = |at: usize| {
+        page.terminal.tabs[at].entries.iter().map(|entry| entry.when.and_then(word)).collect()
+    };
+    page.terminal.shown().into_iter().map(labels).collect()
 }
 
 /// Output auto-scrolls while the user is within this many pixels of the bottom.
 const NEAR: i32 = 12;
 
-/// Renders the terminal's output, prompt and tabs.
+/// Renders the open tab, and the second one of a split.
 #[component]
 pub fn Terminal(props: &TerminalProps) -> Html {
+    let shell = |(at, elsewhere): (usize, &Labels)| html! { <Shell screen={props.screen.clone()} {at} elsewhere={elsewhere.clone()} /> };
+    html! { <div class="terminal">{ for props.screen.shown().into_iter().zip(&props.elsewhere).map(shell) }</div> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ShellProps {
+    screen: Rc<Screen>,
+    /// The index of the tab.
+    at: usize,
+    elsewhere: Labels,
+}
+
+/// Renders one tab's output and prompt. The open tab also has the terminal's buttons.
+#[component]
+fn Shell(props: &ShellProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let (scroll, follows) = (use_node_ref(), use_mut_ref(|| true));
-    let tab = props.screen.tab().clone();
+    let (tab, is_open) = (props.screen.tabs[props.at].clone(), props.at == props.screen.open);
     {
         let (scroll, follows) = (scroll.clone(), follows.clone());
         use_effect_with(tab.clone(), move |_| {
@@ -87,7 +110,23 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     let reads = tab.entries.iter().rev().find(|entry| entry.reads).map(|entry| entry.id);
     let act = |act: TerminalAction| {
         let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| bus.act.emit(Action::Terminal(act.clone())))
+        Callback::from(move |_: MouseEvent| {
+            bus.act.emit(Action::Terminal(act.clone()));
+            focus("#command");
+        })
+    };
+    let open = Action::Terminal(TerminalAction::Open(props.at));
+    let onfocusin = (!is_open).then(|| bus.act.reform(move |_: FocusEvent| open.clone()));
+    // A click on the empty space below the prompt focuses it.
+    let onclick = act(TerminalAction::Open(props.at)).filter_reform(|event: MouseEvent| {
+        event.target_dyn_into::<Element>()?.matches(".shell").ok()?.then_some(event)
+    });
+    let onclick = Callback::from(move |event| {
+        onclick.emit(event);
+    });
+    let (field, output) = match is_open {
+        true => ("command", t!("web-terminal-output").to_owned()),
+        false => ("other-command", t!("web-terminal-output-of", number = tab.number)),
     };
     let stop = {
         let (send, running) = (bus.send.clone(), running.clone());
@@ -99,16 +138,16 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     };
     let (context, namespace) = &props.screen.place;
     html! {
-        <div class="terminal">
+        <div class={classes!("shell", is_open.then_some("open"))} {onfocusin} {onclick}>
             <div class="scroll" ref={scroll} {onscroll} ondblclick={Callback::from(whole_name)} tabindex="0"
-                role="region" aria-label={t!("web-terminal-output")}>
+                role="region" aria-label={output}>
                 { for tab.entries.iter().enumerate().map(|(i, entry)| html! {
-                    <CommandOutput key={i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
+                    <CommandOutput key={tab.dropped + i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
                 }) }
             </div>
             <div class="prompt">
                 if reads.is_none() {
-                    <label for="command">
+                    <label for={field}>
                         <span class="place" title={t!("web-terminal-context", context, namespace)}>
                             if !context.is_empty() {
                                 <span class="context">{ format!("{context}:") }</span>
@@ -119,19 +158,47 @@ pub fn Terminal(props: &TerminalProps) -> Html {
                         <span class="unseen">{ t!("web-terminal-command") }</span>
                     </label>
                 } else {
-                    <label class="unseen" for="command">{ t!("web-terminal-stdin") }</label>
+                    <label class="unseen" for={field}>{ t!("web-terminal-stdin") }</label>
                 }
-                <Input choices={props.screen.choices.clone()} {reads} running={running.clone()} {sends} />
+                <Input id={field} choices={props.screen.choices.clone()} {reads} running={running.clone()} {sends} />
                 if !running.is_empty() {
                     <button type="button" onclick={stop}>{ t!("web-terminal-stop") }</button>
                 }
-                if !tab.entries.is_empty() {
-                    <Copy text={transcript(&tab.entries)} label={t!("web-copy")} />
-                    <button type="button" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
+                if is_open {
+                    <div class="terminal-tools">
+                        if !tab.entries.is_empty() {
+                            <CopyOutput tab={tab.clone()} />
+                            <button type="button" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
+                        }
+                        <button type="button" class="button icon split" aria-label={t!("web-terminal-split")} title={t!("web-terminal-split")}
+                            aria-pressed={props.screen.beside.is_some().to_string()} onclick={act(TerminalAction::Split)}>{ icon(icon::SPLIT) }</button>
+                    </div>
+                    { tabs(&props.screen, &act) }
                 }
-                { tabs(&props.screen, &act) }
             </div>
         </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct CopyOutputProps {
+    tab: Rc<screen::Tab>,
+}
+
+/// Renders the button that copies a tab. The text is built on click, because it can be long.
+#[component]
+fn CopyOutput(props: &CopyOutputProps) -> Html {
+    crate::language::use_language();
+    let copied = use_state(|| None::<Rc<screen::Tab>>);
+    let (tab, set_copied) = (props.tab.clone(), copied.setter());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        set_copied.set(copy(&transcript(&tab.entries)).then(|| tab.clone()))
+    });
+    html! {
+        <>
+            <span role="status">{ if copied.as_ref() == Some(&props.tab) { t!("web-copied") } else { "" } }</span>
+            <button type="button" {onclick}>{ t!("web-copy") }</button>
+        </>
     }
 }
 
@@ -196,7 +263,7 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
                 <div class="quiet">{ t!("web-terminal-dropped", rows = entry.dropped) }</div>
             }
             if !entry.blocks.is_empty() {
-                <pre onkeydown={Callback::from(move_focus)} class={classes!(entry.code.is_some_and(|code| code != 0).then_some("failed"))}>
+                <pre onkeydown={Callback::from(move_focus)} class={classes!(entry.code.is_some_and(|code| code != 0).then_some("failed"), entry.is_table().then_some("table"))}>
                     { for entry.blocks.iter().enumerate().skip(hidden).map(|(i, block)| html! {
                         <Rows key={entry.dropped / BLOCK_ROWS + i} block={block.clone()} />
                     }) }

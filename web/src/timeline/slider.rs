@@ -25,6 +25,8 @@ const ROWS: (usize, usize) = (34, 8);
 const TIMES: f64 = 16.0;
 /// The tooltip shows an event within this fraction of the slider's width from the pointer.
 const NEAR: f64 = 0.006;
+/// The number of places for a milestone marker across the slider.
+const SLOTS: f64 = 300.0;
 /// The shortest range that can be zoomed to.
 const ZOOM_MIN: Micros = 2_000_000;
 
@@ -260,7 +262,12 @@ fn Marks(props: &MarksProps) -> Html {
     let [quiet, selected_event, bad] = marks.map(|(d, _)| d);
     let milestones = track.branch(*shown).map_or(&[][..], |branch| &branch.milestones);
     let labels = scale.labeled(milestones);
-    let milestones = milestones.iter().zip(labels).filter(|(milestone, _)| has(milestone.at));
+    // Draw one unlabeled marker per slot, so that a long history adds no more elements.
+    let mut last = None;
+    let milestones = milestones.iter().zip(labels).filter(|(milestone, label)| {
+        let slot = Some(((scale.share(milestone.at) * SLOTS) as u32, milestone.sort));
+        has(milestone.at) && (std::mem::replace(&mut last, slot) != slot || *label)
+    });
     let sort = |sort| match sort {
         Sort::UserAction => "deed",
         Sort::Fault => "deed fault",

@@ -51,9 +51,10 @@ pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
     let render = use_force_update();
-    let list = LessonList { bus: &bus, done: &done, is_viewing: props.is_viewing };
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
+    let next = course.iter().copied().find(|card| !done.contains(&card.name));
+    let list = LessonList { bus: &bus, done: &done, next, is_viewing: props.is_viewing };
     let tab = |tab: Tab, title: &'static str, cards: &[&LessonCard]| {
         let (is_open, render) = (TAB.get() == tab, render.clone());
         let onclick = Callback::from(move |_: MouseEvent| {

@@ -81,16 +81,19 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 } else if exam.is_none() {
                     <button type="button" class="button back" onclick={tell(&bus, LessonCommand::Leave)}>{ format!("‹ {}", t!("web-lesson-all")) }</button>
                 }
-                if at > 0 && exam.is_none() {
-                    <button type="button" class="button anew" onclick={tell(&bus, LessonCommand::Anew)}
-                        title={t!("web-lesson-restart-hint")}>{ t!("web-lesson-restart") }</button>
-                }
-                <h2>{ &lesson.card.title }</h2>
                 if lesson.count > 1 {
                     <p class="steps" role="img" aria-label={t!("web-lesson-position", number = at + 1, count = lesson.count)}>
+                        <span>{ t!("web-lesson-position", number = at + 1, count = lesson.count) }</span>
                         { for (0..lesson.count).map(|at| html! { <i class={place(at)}></i> }) }
                     </p>
                 }
+                <div class="lesson-title">
+                    <h2>{ &lesson.card.title }</h2>
+                    if at > 0 && exam.is_none() {
+                        <button type="button" class="button anew" onclick={tell(&bus, LessonCommand::Anew)}
+                            title={t!("web-lesson-restart-hint")}>{ t!("web-lesson-restart") }</button>
+                    }
+                </div>
             </div>
             <div class="body prose" tabindex="0" role="region" aria-label={t!("web-lesson-step")}>
                 { for step.text.iter().map(|block| prose::block(block, &bus)) }
@@ -120,6 +123,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 if exam.is_some() {
                     <ExamPanel at={exam} results={Rc::new(Vec::new())} />
                 } else {
+                    if asked {
+                        <button type="button" class="button soft" onclick={to_question}>{ t!("web-lesson-answer") }</button>
+                    } else if !step.done && !locks.solution {
+                        <button type="button" class="button outlined" onclick={help} aria-expanded={shown.to_string()}>{ t!("web-lesson-solution") }</button>
+                    }
+                    <button type="button" class="button plain" onclick={tell(&bus, LessonCommand::Again)}
+                        title={t!("web-lesson-reset-hint")}>{ t!("web-lesson-reset") }</button>
+                    <span class="space"></span>
                     if at + 1 < lesson.count {
                         <button type="button" class="button primary" disabled={!step.done}
                             onclick={tell(&bus, LessonCommand::Next)}>{ t!("web-lesson-next") }</button>
@@ -130,13 +141,6 @@ pub fn Lesson(props: &LessonProps) -> Html {
                         <button type="button" class={classes!("button", asks.then_some("primary"))}
                             onclick={class::hand_in(&bus, link)}>{ t!("web-lesson-submit") }</button>
                     }
-                    if asked {
-                        <button type="button" class="button soft" onclick={to_question}>{ t!("web-lesson-answer") }</button>
-                    } else if !step.done && !locks.solution {
-                        <button type="button" class="button" onclick={help} aria-expanded={shown.to_string()}>{ t!("web-lesson-solution") }</button>
-                    }
-                    <button type="button" class="button" onclick={tell(&bus, LessonCommand::Again)}
-                        title={t!("web-lesson-reset-hint")}>{ t!("web-lesson-reset") }</button>
                 }
             </div>
         </>
@@ -150,15 +154,28 @@ fn effort((count, shortest): (u32, u32)) -> Option<String> {
 }
 
 fn checks(step: &StepState) -> Html {
+    let passes = |check: &protocol::CheckState| check.done || check.kept;
     let check = |check: &protocol::CheckState| {
-        let (mark, word) = match (check.done, check.kept) {
-            (true, _) => (StatusIcon::Ready, t!("web-done")),
-            (_, true) => (StatusIcon::Ready, t!("web-lesson-invariant")),
-            _ => (StatusIcon::Creating, &*check.why),
+        let word = match (check.done, check.kept) {
+            (true, _) => t!("web-done"),
+            (_, true) => t!("web-lesson-invariant"),
+            _ => &*check.why,
         };
-        html! { <li><Symbol {mark} /><span>{ &check.text }</span><span class="quiet">{ word }</span></li> }
+        html! {
+            <li>
+                <i class={classes!("check-mark", passes(check).then_some("done"))}></i>
+                <span>{ &check.text }</span><span class={if check.done { "unseen" } else { "quiet" }}>{ word }</span>
+            </li>
+        }
     };
-    html! { <ul class="checks" aria-label={t!("web-lesson-checks")}>{ for step.checks.iter().map(check) }</ul> }
+    let (count, total) =
+        (step.checks.iter().filter(|check| passes(check)).count(), step.checks.len());
+    html! {
+        <div class="task" hidden={total == 0}>
+            <p><b>{ t!("web-lesson-checks") }</b><span class="quiet note">{ t!("web-lesson-passing", count, total) }</span></p>
+            <ul class="checks" aria-label={t!("web-lesson-checks")}>{ for step.checks.iter().map(check) }</ul>
+        </div>
+    }
 }
 
 /// Renders the legend for the step's goal markers. The style sheet hides entries that the current

@@ -1,14 +1,15 @@
 //! The course's tracks with their progress, and the banner that suggests the next lesson.
 
 use i18n::t;
-use protocol::{LessonCard, LessonCommand, StatusIcon};
+use protocol::{LessonCard, LessonCommand};
 use yew::prelude::*;
 
+use super::orbits::orbits;
 use super::tell;
 use crate::autosave;
+use crate::icon::{self, icon};
 use crate::page::Bus;
 use crate::roving_tabindex::move_focus;
-use crate::status_icon::Symbol;
 
 /// Renders lessons along with the user's progress.
 pub struct LessonList<'a> {
@@ -16,6 +17,8 @@ pub struct LessonList<'a> {
     pub bus: &'a Bus,
     /// The names of the completed lessons.
     pub done: &'a [String],
+    /// The first lesson of the course that isn't completed.
+    pub next: Option<&'a LessonCard>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     pub is_viewing: bool,
 }
@@ -30,15 +33,25 @@ impl LessonList<'_> {
         self.done.contains(&card.name)
     }
 
+    /// Returns the CSS class for a lesson's progress.
+    fn state(&self, card: &LessonCard) -> &'static str {
+        match self.next {
+            _ if self.is_done(card) => "done",
+            Some(next) if next.name == card.name => "here",
+            _ => "",
+        }
+    }
+
     /// Renders the first lesson that isn't completed, and the overall progress.
     pub fn banner(&self, course: &[&LessonCard]) -> Html {
         let (done, total) = (self.count_done(course), course.len());
-        let next = course.iter().find(|card| !self.is_done(card)).map(|card| {
+        let next = self.next.map(|card| {
             let (title, onclick) = self.title_and_handler(card);
             html! {
                 <div>
                     <p>{ t!("web-course-next", track = &card.track) }</p>
                     <h2>{ title }</h2>
+                    <p class="concepts">{ card.concepts.join(" · ") }</p>
                     <button type="button" class="button" {onclick}>{ t!("web-course-open") }</button>
                 </div>
             }
@@ -46,7 +59,8 @@ impl LessonList<'_> {
         html! {
             <div class="course-banner">
                 { next.unwrap_or_default() }
-                <p><b>{ format!("{done} / {total}") }</b>{ t!("web-course-completed") }</p>
+                { orbits(course, &|card| self.state(card)) }
+                <p><b><span>{ done }</span>{ format!(" / {total}") }</b>{ t!("web-course-completed") }</p>
             </div>
         }
     }
@@ -60,13 +74,15 @@ impl LessonList<'_> {
         let (track, done, total) = (&cards[0].track, self.count_done(cards), cards.len());
         let minutes: u32 =
             cards.iter().filter(|card| !self.is_done(card)).map(|card| card.minutes).sum();
-        let segment =
-            |card: &&LessonCard| html! { <i class={self.is_done(card).then_some("done")}></i> };
+        let segment = |card: &&LessonCard| html! { <i class={self.state(card)}></i> };
         html! {
             <section>
-                <h2>{ t!("web-course-track", track) }</h2>
-                <p>{ t!("web-course-track-summary", track) }</p>
-                <p class="quiet note">{ t!("web-course-track-progress", done, total, minutes) }</p>
+                <div class="track-title">
+                    { icon(track_icon(track)) }
+                    <h2>{ t!("web-course-track", track) }</h2>
+                    <p class="quiet note">{ t!("web-course-track-progress", done, total, minutes) }</p>
+                </div>
+                <p class="quiet">{ t!("web-course-track-summary", track) }</p>
                 <p class="steps" aria-hidden="true">{ for cards.iter().map(segment) }</p>
                 { self.rows(cards) }
             </section>
@@ -91,8 +107,8 @@ impl LessonList<'_> {
         };
         html! {
             <li>
-                <button type="button" class="card" title={concepts} {onclick}>
-                    <Symbol mark={if is_done { StatusIcon::Ready } else { StatusIcon::Pending }} />
+                <button type="button" class={classes!("card", self.state(card))} title={concepts} {onclick}>
+                    <i class={classes!("check-mark", self.state(card))}></i>
                     <span>{ title }</span>
                     <small>{ status }</small>
                 </button>
@@ -119,5 +135,18 @@ impl LessonList<'_> {
             false => autosave::go(&hash),
         });
         (title, onclick)
+    }
+}
+
+fn track_icon(track: &str) -> &'static str {
+    match track {
+        "fundamentals" => icon::POD,
+        "workloads" => icon::DEPLOYMENT,
+        "networking" => icon::SERVICE,
+        "storage" => icon::VOLUME,
+        "security" => icon::SHIELD,
+        "scheduling" => icon::NODE,
+        "architecture" => icon::COMPONENT,
+        _ => icon::FILE,
     }
 }

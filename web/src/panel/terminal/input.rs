@@ -1,5 +1,6 @@
 //! The terminal's input field: history, completion, search and stdin for running commands.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use i18n::t;
@@ -14,9 +15,16 @@ use crate::page::{Action, Bus};
 /// The maximum height of the field, in rows.
 const ROWS_MAX: u32 = 8;
 
+thread_local! {
+    /// The command history, which both halves of a split terminal share.
+    static HISTORY: Rc<RefCell<History>> = Rc::new(RefCell::new(History::load()));
+}
+
 /// Properties of [`Input`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputProps {
+    /// The field's element ID.
+    pub id: &'static str,
     /// The latest tab completions.
     pub choices: Rc<Choices>,
     /// The ID of the command that is waiting for input, if any.
@@ -45,7 +53,7 @@ struct Suggestions {
 pub fn Input(props: &InputProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let field = use_node_ref();
-    let past = use_mut_ref(History::load);
+    let past = HISTORY.with(Rc::clone);
     let asked = use_mut_ref(|| 0_u32);
     let suggestions = use_state_eq(Suggestions::default);
     {
@@ -102,7 +110,7 @@ pub fn Input(props: &InputProps) -> Html {
                     }) }
                 </ul>
             }
-            <textarea id="command" ref={field} rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
+            <textarea id={props.id} ref={field} rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
                 aria-description={t!("web-terminal-keys")}
                 aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
                 placeholder={hint} {oninput} {onkeydown} />
@@ -114,8 +122,8 @@ struct Keys<'a> {
     bus: &'a Bus,
     props: &'a InputProps,
     field: &'a HtmlTextAreaElement,
-    past: &'a std::cell::RefCell<History>,
-    asked: &'a std::cell::RefCell<u32>,
+    past: &'a RefCell<History>,
+    asked: &'a RefCell<u32>,
 }
 
 impl Keys<'_> {
@@ -235,7 +243,8 @@ impl Keys<'_> {
 
     /// Requests completions for the text before the cursor.
     fn ask(&self, text: &str) {
-        let id = *self.asked.borrow() + 1;
+        // The other half of a split terminal may have asked in the meantime.
+        let id = self.props.choices.id.max(*self.asked.borrow()) + 1;
         *self.asked.borrow_mut() = id;
         let line = text[..before(self.field).len()].to_string();
         self.tell(TerminalCommand::Complete { id, line });

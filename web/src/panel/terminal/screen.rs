@@ -66,6 +66,8 @@ pub struct Tab {
     pub number: u32,
     /// The commands and their output, oldest first.
     pub entries: Vec<Rc<Entry>>,
+    /// The number of commands discarded from the start. It gives each entry a stable position.
+    pub dropped: usize,
 }
 
 /// The worker's response to a tab completion request.
@@ -86,6 +88,8 @@ pub struct Screen {
     pub tabs: Vec<Rc<Tab>>,
     /// The index of the open tab.
     pub open: usize,
+    /// The index of the tab shown next to the open one, if the terminal is split.
+    pub beside: Option<usize>,
     /// The kubectl context and namespace shown in the prompt.
     pub place: (String, String),
     /// The latest tab completions.
@@ -99,6 +103,7 @@ impl Default for Screen {
         Screen {
             tabs: vec![Rc::new(first)],
             open: 0,
+            beside: None,
             place: Default::default(),
             choices: Rc::default(),
             tabs_made: 1,
@@ -120,6 +125,8 @@ pub enum TerminalAction {
     Clear,
     /// Opens a new tab.
     Add,
+    /// Shows a second tab next to the open one, or ends the split.
+    Split,
     /// Switches to the tab at this index.
     Open(usize),
     /// Closes the tab at this index, unless it's the only one.
@@ -130,6 +137,11 @@ impl Screen {
     /// Returns the open tab.
     pub fn tab(&self) -> &Rc<Tab> {
         &self.tabs[self.open]
+    }
+
+    /// Returns the indexes of the tabs on screen, in order.
+    pub fn shown(&self) -> Vec<usize> {
+        (0..self.tabs.len()).filter(|at| *at == self.open || Some(*at) == self.beside).collect()
     }
 
     /// Applies a message from the worker.
@@ -195,10 +207,25 @@ impl Screen {
                 self.tabs.push(Rc::new(Tab { number: self.tabs_made, ..Tab::default() }));
                 self.open = self.tabs.len() - 1;
             }
-            TerminalAction::Open(at) => self.open = at.min(self.tabs.len() - 1),
+            TerminalAction::Split if self.beside.is_some() => self.beside = None,
+            TerminalAction::Split => {
+                let first = self.open;
+                let other = (0..self.tabs.len()).find(|at| *at != first);
+                self.act(other.map_or(TerminalAction::Add, TerminalAction::Open), now);
+                self.beside = Some(first);
+            }
+            TerminalAction::Open(at) => {
+                let at = at.min(self.tabs.len() - 1);
+                if self.beside == Some(at) {
+                    self.beside = Some(self.open);
+                }
+                self.open = at;
+            }
             TerminalAction::Close(at) => {
                 if self.tabs.len() > 1 && at < self.tabs.len() {
                     self.tabs.remove(at);
+                    // The other half of a split takes over.
+                    self.open = self.beside.take().filter(|_| at == self.open).unwrap_or(self.open);
                     self.open = if self.open > at {
                         self.open - 1
                     } else {
@@ -218,11 +245,9 @@ impl Screen {
         }
     }
 
-    /// Clears the commands' timestamps, which are meaningless in a new run.
-    pub fn forget_moments(&mut self) {
-        for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
-            Rc::make_mut(entry).when = None;
-        }
+    /// Clears every tab, because its output describes a cluster that has been replaced.
+    pub fn clear_all(&mut self) {
+        self.tabs.iter_mut().for_each(|tab| Rc::make_mut(tab).entries.clear());
     }
 
     /// Appends a command to the open tab.
@@ -231,10 +256,18 @@ impl Screen {
         entries.push(Rc::new(entry));
         let surplus = entries.len().saturating_sub(LINES_MAX);
         entries.drain(..surplus);
+        Rc::make_mut(&mut self.tabs[self.open]).dropped += surplus;
     }
 }
 
 impl Entry {
+    /// Returns whether the output has aligned columns, which wrapping would make unreadable.
+    pub fn is_table(&self) -> bool {
+        let mut pieces = self.blocks.iter().flat_map(|block| &block.pieces).take(4);
+        let has_gap = |text: &str| text.lines().next().is_some_and(|line| line.contains("   "));
+        pieces.any(|piece| matches!(piece, Piece::Text(text) if has_gap(text)))
+    }
+
     /// Appends output, turning the object names and values in `mentions` into links.
     fn print(&mut self, text: &str, mentions: &[Mention]) {
         let mut at = 0;
@@ -340,6 +373,17 @@ mod tests {
     }
 
     #[test]
+    fn tells_tables_from_messages() {
+        for (text, is_table) in
+            [("NAME   READY\nweb    1/1\n", true), ("pod \"web\" deleted\n", false)]
+        {
+            let mut entry = Entry::default();
+            entry.print(text, &[]);
+            assert_eq!(entry.is_table(), is_table, "{text}");
+        }
+    }
+
+    #[test]
     fn invalid_mention_keeps_the_text() {
         let mut screen = Screen::default();
         run(&mut screen, 1, "x");
@@ -360,6 +404,25 @@ mod tests {
         let rows: usize = entry.blocks.iter().map(|block| block.rows).sum();
         assert_eq!(entry.dropped + rows, 60 * (BLOCK_ROWS + 1));
         assert!(entry.blocks.iter().rev().skip(1).all(|block| block.rows == BLOCK_ROWS));
+    }
+
+    #[test]
+    fn a_split_shows_two_different_tabs() {
+        let mut screen = Screen::default();
+        screen.act(TerminalAction::Split, START);
+        assert_eq!(screen.shown(), [0, 1]);
+        screen.act(TerminalAction::Open(0), START);
+        assert_eq!((screen.open, screen.shown()), (0, vec![0, 1]));
+        screen.act(TerminalAction::Close(0), START);
+        assert_eq!((screen.tab().number, screen.shown()), (2, vec![0]));
+    }
+
+    #[test]
+    fn a_command_keeps_its_position_when_older_ones_are_discarded() {
+        let mut screen = Screen::default();
+        (0..LINES_MAX as u32 + 7).for_each(|id| run(&mut screen, id, "true"));
+        let tab = screen.tab();
+        assert!((tab.dropped..).zip(&tab.entries).all(|(at, entry)| at == entry.id as usize));
     }
 
     #[test]
