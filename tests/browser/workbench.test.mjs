@@ -76,7 +76,7 @@ test("the workbench has a full terminal, and remembers resized and maximized pan
   assert.deepEqual([resized.width - usual.width, resized.height - usual.height], [100, 54]);
 });
 
-test("new and split terminals take the keyboard, and a new cluster clears them", async () => {
+test("new and split terminals take the keyboard, and an incident opens with them cleared and has an inspector", async () => {
   const opened = await play();
   const { page } = opened;
   const run = async (line) => {
@@ -93,11 +93,12 @@ test("new and split terminals take the keyboard, and a new cluster clears them",
   const output = await page.locator(".shell").evaluateAll((all) => all.map((shell) => [...shell.querySelectorAll("pre")].map((pre) => pre.textContent)));
   assert.deepEqual(output, [["first\n", "third\n"], ["second\n"]]);
 
-  await page.evaluate(() => (location.hash = "#lesson/self-heal"));
+  await press(page, "Inspector");
+  await press(page, "Troubleshoot an incident");
   await page.locator(".workbench .lesson .prose").waitFor();
   assert.equal(await page.locator(".terminal pre").count(), 0);
   await diagram(page, "Deployment");
-  await page.getByRole("treeitem", { name: /^pod default\/web-/ }).first().dispatchEvent("click");
+  await page.getByRole("treeitem", { name: /^pod default\// }).first().dispatchEvent("click");
   await page.locator(".inspector").getByRole("button", { name: "YAML" }).waitFor();
   assert.ok(await page.locator(".lesson .prose").isVisible());
   assertQuiet(opened);

@@ -68,6 +68,7 @@ export function dress(field, before, worker) {
       "aria-description": messagesOf(field)["web-editor-keys"],
       "aria-describedby": "",
       spellcheck: "false",
+      tabindex: "0",
     })),
     autocompletion({ override: [completing(ask)], activateOnCompletion: () => true }),
     explaining(ask),

@@ -82,7 +82,7 @@ web-welcome-nodes = Große Kästen sind Nodes.
 web-welcome-nodes-note = Auf diesen Rechnern laufen die Pods.
 web-welcome-start = Weitere Einstiege
 web-welcome-lesson = Erste Lektion starten
-web-welcome-broken = Defektes Deployment reparieren
+web-welcome-broken = Einen Incident lösen
 web-welcome-yaml = Eigenes YAML anwenden
 
 web-tree-label = Objekte im Cluster

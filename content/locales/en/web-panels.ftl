@@ -82,7 +82,7 @@ web-welcome-nodes = Large boxes are nodes.
 web-welcome-nodes-note = Pods run on these machines.
 web-welcome-start = Other ways to start
 web-welcome-lesson = Take the first lesson
-web-welcome-broken = Fix a broken Deployment
+web-welcome-broken = Troubleshoot an incident
 web-welcome-yaml = Apply your own YAML
 
 web-tree-label = Cluster objects

@@ -5,9 +5,13 @@ use protocol::{Kind, StatusIcon};
 use yew::prelude::*;
 
 use super::why::Run;
+use crate::autosave;
 use crate::board::Board;
 use crate::canvas::focus;
 use crate::page::{Action, BottomTab, Bus, Screen};
+
+/// The incident that the welcome panel suggests.
+const FIRST_INCIDENT: &str = "does-not-start";
 
 /// Properties of [`Welcome`].
 #[derive(Clone, PartialEq, Properties)]
@@ -28,15 +32,9 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
         });
         html! { <li><button type="button" class="button" {onclick}>{ label }</button></li> }
     };
-    let broken = {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| {
-            bus.run.emit(
-                "kubectl create deployment shop --image=nginx:nonexistent --replicas=2".into(),
-            );
-            bus.act.emit(Action::Select(Some("deployment/default/shop".into())));
-        })
-    };
+    let broken = Callback::from(|_: MouseEvent| {
+        autosave::go(&format!("{}{FIRST_INCIDENT}", autosave::LESSON))
+    });
     html! {
         <div class="body hello">
             <h2>{ t!("web-welcome-title") }</h2>
