@@ -122,7 +122,7 @@ test("a drawing is made larger, dragged, and fits again", async () => {
   await page.mouse.up();
   assert.equal(await frame.evaluate((frame) => frame.scrollLeft), before + 100);
   assert.equal(await page.locator(".drawing .ring").count(), 0, "a drag selects nothing");
-  await press(page, "200 %");
+  await press(page, "200%");
   await times(1);
   await page.mouse.move(600, 300);
   await page.keyboard.down("Control");

@@ -5,15 +5,17 @@ mod animation;
 mod draw;
 mod export;
 mod highlight;
+mod map;
 mod overflow;
 mod spotlight;
 mod status_bar;
 mod table;
+mod toolbar;
 mod zoom;
 
 use std::rc::Rc;
 
-use diagram::diagrams::TOP;
+use diagram::diagrams::{TOP, application};
 use diagram::{BATCH_FROM, Board, Scene, Size, layout, whole};
 use gloo_timers::callback::Timeout;
 use i18n::t;
@@ -32,12 +34,14 @@ pub use draw::Drawing;
 use draw::SvgDefs;
 pub use export::{save_text, still};
 use highlight::HopHighlight;
+use map::use_map;
 use spotlight::Spotlight;
 use status_bar::StatusBar;
 use table::{Table, summary};
+use toolbar::Toolbar;
 use zoom::{Zoom, use_zoom};
 
-/// The size that diagrams are designed for. A larger canvas scales them up.
+/// The size of a still image. For a projector, a larger canvas scales the diagram up from it.
 const DESIGN_SIZE: (f64, f64) = (900.0, 480.0);
 /// The maximum automatic scale.
 const ZOOM_MAX: f64 = 1.75;
@@ -75,15 +79,18 @@ pub struct CanvasProps {
     pub grid_options: GridOptions,
 }
 
-/// Renders the diagram, or its table view, above the status bar.
+/// Renders the diagram, or its table view, between the toolbar and the status bar.
 #[component]
 pub fn Canvas(props: &CanvasProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let frame = use_node_ref();
     let as_table = use_state(|| false);
     let size = use_size(frame.clone(), *as_table);
+    let map = use_map(frame.clone());
+    let is_map = props.view == View::Application;
     let drawn = use_memo(
         (
+            is_map.then(|| (map.request(), props.selected.clone())),
             props.view,
             props.board.clone(),
             *size,
@@ -91,7 +98,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             props.whole,
             bus.language.clone(),
         ),
-        |(view, board, size, presenting, is_whole, _)| {
+        |(_, view, board, size, presenting, is_whole, _)| {
+            if is_map {
+                return map.draw(props, *size);
+            }
             if *is_whole {
                 let (scene, zoom) = whole(*view, board, *size);
                 return (Rc::new(scene), zoom);
@@ -101,11 +111,27 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     );
     let larger = use_zoom(frame.clone(), props.view);
     let (scene, zoom) = (drawn.0.clone(), drawn.1 * larger.times);
+    let high = (scene.h - TOP).max(0.0);
+    let overflows = scene.w * zoom > size.w + 1.0 || high * zoom > size.h + 1.0;
+    map::use_start(&map, is_map && overflows, zoom);
+    let fit = {
+        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.1);
+        let content = Size { w: scene.w * scale, h: high * scale };
+        Callback::from(move |_: MouseEvent| {
+            map.rearrange();
+            larger.fit(content);
+        })
+    };
     // In an embedded figure, the wheel scrolls the host page.
     let onwheel = (!props.whole).then(|| larger.wheel());
     let select = {
         let bus = bus.clone();
-        Callback::from(move |key: Key| bus.act.emit(Action::Select(Some(key))))
+        Callback::from(move |key: Key| {
+            bus.act.emit(match is_map && map::is_tray(&key) {
+                true => Action::Focus(View::Application, key),
+                false => Action::Select(Some(key)),
+            })
+        })
     };
     let onkeydown = {
         let (bus, scene, props) = (bus.clone(), scene.clone(), props.clone());
@@ -116,18 +142,19 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let row = props.view.row();
     let title = row.title.text();
     let diagnosis = if props.hide_diagnosis { "" } else { props.board.answer.text.as_str() };
-    let high = (scene.h - TOP).max(0.0);
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
     html! {
         <section class="stage" aria-label={t!("web-diagram")}>
             <SvgDefs />
             <p id="stage-summary" class="unseen">{ format!("{diagnosis} {}", *sum) }</p>
+            <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} zoom={larger.clone()} {fit}
+                level={is_map.then(|| map.level.clone())} hide_diagnosis={props.hide_diagnosis} />
             if *as_table {
-                <Table scene={scene.clone()} {title} selected={props.selected.clone()} {select} />
+                <Table scene={scene.clone()} board={is_map.then(|| props.board.clone())} {title} selected={props.selected.clone()} {select} />
             } else {
-                <div class={classes!("canvas", (larger.times > 1.0).then_some("larger"))} ref={frame} tabindex="0"
-                    role="application" {onkeydown} {onwheel} onpointermove={larger.pan()}
+                <div class={classes!("canvas", overflows.then_some("larger"))} ref={frame} tabindex="0"
+                    role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}
                     aria-label={t!("web-canvas-label", title, question = row.asks.text())}
                     aria-describedby="stage-summary">
                     if props.board.is_empty() && props.board.grid.blocks.is_empty() {
@@ -160,8 +187,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             if !props.whole {
                 { overflow::overflow_links(&scene, &bus) }
             }
-            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} grid_options={props.grid_options} zoom={larger}
-                hide_diagnosis={props.hide_diagnosis} problems={props.problems} />
+            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} problems={props.problems} />
         </section>
     }
 }
@@ -173,10 +199,16 @@ fn zoom(size: Size) -> f64 {
     ((fits * 20.0).floor() / 20.0).clamp(1.0, ZOOM_MAX)
 }
 
+/// Returns whether diagrams are read from a distance. Otherwise, a larger canvas shows more instead
+/// of enlarging the diagram.
+fn is_projected(presenting: bool) -> bool {
+    presenting || found(":root[data-theme=projector]").is_some()
+}
+
 /// Lays out a diagram, and returns the scene and its display scale.
 pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Scene>, f64) {
     let at = |zoom: f64| layout(view, board, Size { w: size.w / zoom, h: size.h / zoom + TOP });
-    let usual = zoom(size);
+    let usual = if is_projected(presenting) { zoom(size) } else { 1.0 };
     let larger = PRESENT_SCALES.iter().filter(|zoom| presenting && **zoom > usual);
     let fits = |scene: &Scene, zoom: f64| {
         scene.w * zoom <= size.w + 1.0 && (scene.h - TOP) * zoom <= size.h + 1.0
@@ -243,7 +275,10 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
             {
                 return bus.act.emit(Action::Select(Some(cell.key.into())));
             }
-            scene.neighbour(selected, dx, dy)
+            match props.view {
+                View::Application => application::neighbor(scene, selected, dx, dy),
+                _ => scene.neighbour(selected, dx, dy),
+            }
         }
         Shortcut::Owner => selected
             .and_then(|key| props.board.item(key))
@@ -256,6 +291,11 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Close => return bus.act.emit(Action::Select(None)),
         Shortcut::Inspect => return focus("#inspector"),
         Shortcut::Break => return focus("#faults > summary"),
+        Shortcut::OpenDiagram
+            if props.view == View::Application && selected.is_some_and(map::is_tray) =>
+        {
+            return bus.act.emit(Action::Focus(props.view, selected.unwrap_or_default().into()));
+        }
         Shortcut::OpenDiagram => return bus.act.emit(Action::OpenDiagram),
         Shortcut::Zoom(by) => return zoom.step(by),
         Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
@@ -335,6 +375,7 @@ mod tests {
         assert_eq!(of_group(0, View::Pod), Some(View::Cluster));
         assert_eq!(of_group(0, View::Cluster), Some(View::Shelf));
         assert_eq!(of_group(0, View::Dense), Some(View::Cluster));
+        assert_eq!(of_group(8, View::Cluster), Some(View::Application));
         assert_eq!(of_group(42, View::Cluster), None);
     }
     #[test]

@@ -1,4 +1,7 @@
 ### Diagram titles, the question that each diagram answers, and empty states.
+view-application-title = Anwendung
+view-application-question = Welche Workloads rufen einander auf, und welche Aufrufe scheitern?
+view-application-empty = Hier gibt es keine Workloads. Wende deine Manifeste an oder erstelle ein Deployment.
 view-cluster-title = Cluster
 view-cluster-question = Welche Komponenten kommunizieren miteinander, und was steht still, wenn eine ausfällt?
 view-cluster-empty = Der Cluster startet…

@@ -1,4 +1,7 @@
 ### Diagram titles, the question that each diagram answers, and empty states.
+view-application-title = Application
+view-application-question = Which workloads call each other, and which calls fail?
+view-application-empty = There are no workloads here. Apply your manifests, or create a Deployment.
 view-cluster-title = Cluster
 view-cluster-question = Which components talk to each other, and what stops when one fails?
 view-cluster-empty = The cluster is starting…

@@ -168,6 +168,8 @@ pub enum Message {
         /// The errors. A document with an error is not applied at all.
         problems: Vec<Problem>,
     },
+    /// A command or an apply from the editor has created several workloads.
+    WorkloadsCreated,
     /// A response to an editor request.
     Editor(EditorMessage),
     /// The inspected object. Sent again whenever it changes.

@@ -3,6 +3,8 @@
 //! Each diagram has a submodule with its own types. A layout reads those types and never parses
 //! display text.
 
+pub mod application;
+
 use serde::{Deserialize, Serialize};
 
 /// The diagram-specific data of an [`Item`](crate::Item).
@@ -23,6 +25,7 @@ pub enum Model {
     // Configuration and access.
 
     // The application map.
+    Application(application::MapItem),
 }
 
 /// Objects that a diagram counts but doesn't draw. Shown as a "+N more" button.

@@ -39,6 +39,8 @@ pub enum View {
     Race,
     /// RBAC: the permissions of each subject.
     Rights,
+    /// The Application map: all workloads, and the calls between them.
+    Application,
 }
 
 /// The static description of a diagram.
@@ -61,7 +63,7 @@ pub struct Row {
 }
 
 /// All diagrams in course order. The diagrams of a group are adjacent.
-pub static ROWS: [Row; 20] = [
+pub static ROWS: [Row; 21] = [
     row(
         View::Cluster,
         ["cluster", "Cluster"],
@@ -222,6 +224,16 @@ pub static ROWS: [Row; 20] = [
         [msg!("view-rbac-title"), msg!("view-rbac-question"), msg!("view-rbac-empty")],
         "",
     ),
+    row(
+        View::Application,
+        ["application", "Application"],
+        [
+            msg!("view-application-title"),
+            msg!("view-application-question"),
+            msg!("view-application-empty"),
+        ],
+        "kubectl create deployment web --image=nginx --replicas=3",
+    ),
 ];
 
 const fn row(
@@ -253,7 +265,7 @@ impl View {
             "replicaset" => View::Deployment,
             "horizontalpodautoscaler" => View::Autoscaler,
             "endpointslice" => View::Service,
-            "gateway" => View::Ingress,
+            "gateway" | "httproute" => View::Ingress,
             "networkpolicy" => View::Reach,
             "resourcequota" => View::Namespace,
             "persistentvolume" | "persistentvolumeclaim" | "storageclass" => View::Storage,

@@ -23,7 +23,8 @@ const LOOKS_A_SECOND: u32 = 4;
 
 const STYLE: &str = concat!(
     include_str!("../../../web/styles/tokens.css"),
-    include_str!("../../../web/styles/stage.css")
+    include_str!("../../../web/styles/stage.css"),
+    include_str!("../../../web/styles/map.css")
 );
 
 fn main() -> Result<(), Box<dyn Error>> {

@@ -76,6 +76,20 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
     (lines, wrong.iter().map(|line| problem(line, &documents)).collect())
 }
 
+/// Counts the workload controllers that kubectl's output reports as created.
+pub fn created_workloads(printed: &str) -> usize {
+    const RESOURCES: [&str; 6] = [
+        "deployment.apps",
+        "statefulset.apps",
+        "daemonset.apps",
+        "replicaset.apps",
+        "job.batch",
+        "cronjob.batch",
+    ];
+    let created = printed.lines().filter(|line| line.ends_with(" created"));
+    created.filter_map(parse_result).filter(|(resource, _)| RESOURCES.contains(resource)).count()
+}
+
 /// Returns whether `line` starts a new error message.
 fn starts_error(line: &str) -> bool {
     ["error", "Error", "The ", "unable"].iter().any(|word| line.starts_with(word))

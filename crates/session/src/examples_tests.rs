@@ -17,6 +17,7 @@
 //! the fixes, and writes each diagram to `DIR/NAME.svg` and, at phone width, to
 //! `DIR/narrow/NAME.svg`.
 
+mod application_map;
 mod large_application;
 mod layout_stability;
 mod problems;
@@ -312,7 +313,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
 /// Returns the style sheets that diagram SVGs need.
 fn style() -> String {
     let read = |name: &str| std::fs::read_to_string(root().join("web").join(name)).unwrap();
-    read("styles/tokens.css") + &read("styles/stage.css")
+    read("styles/tokens.css") + &read("styles/stage.css") + &read("styles/map.css")
 }
 
 fn root() -> PathBuf {

@@ -627,6 +627,7 @@ impl CommandContext<'_> {
     /// Routes the output of shell sessions to the terminal or the editor.
     pub(crate) fn printed(&mut self) {
         for output in self.run.cluster.take_printed() {
+            self.count_workloads(output.session, &output.text, output.done.is_some());
             match self.run.running_commands.get_mut(&output.session) {
                 Some(OutputTarget::Line(id)) => {
                     let id = *id;
@@ -645,6 +646,20 @@ impl CommandContext<'_> {
             if output.done.is_some() {
                 self.run.running_commands.remove(&output.session);
             }
+        }
+    }
+
+    /// Tells the page when one of its commands ends after creating several workloads.
+    fn count_workloads(&mut self, session: usize, printed: &str, is_done: bool) {
+        let before = self.run.created_workloads.remove(&session).unwrap_or(0);
+        let created = before + apply::created_workloads(printed);
+        if created == 0 || !self.run.running_commands.contains_key(&session) {
+            return;
+        }
+        if !is_done {
+            self.run.created_workloads.insert(session, created);
+        } else if created > 1 {
+            self.out.push(Message::WorkloadsCreated);
         }
     }
 

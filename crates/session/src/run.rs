@@ -47,6 +47,8 @@ pub struct Run {
     pub views: Views,
     /// Running commands, by the cluster's shell session number.
     pub running_commands: BTreeMap<usize, OutputTarget>,
+    /// The number of workloads that each running command has created so far.
+    pub created_workloads: BTreeMap<usize, usize>,
     /// Commands still to replay, oldest first.
     pub replay: VecDeque<Entry>,
     /// Remaps generated object names in a link's commands while they replay.
@@ -295,6 +297,7 @@ impl Run {
             undone: Vec::new(),
             views: Views::default(),
             running_commands: BTreeMap::new(),
+            created_workloads: BTreeMap::new(),
             replay: VecDeque::new(),
             names: None,
             talk: None,

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use base::BTreeMap;
-use protocol::{Grid, Item, Key, Op, Pulse, Reset, View, ViewFrame};
+use protocol::{Choice, Grid, Item, Key, Op, Pulse, Reset, View, ViewFrame};
 
 /// The maximum number of pulses per frame. More could not be told apart.
 const PULSES_MAX: usize = 48;
@@ -27,6 +27,8 @@ pub struct Canvas {
     reset: Option<Reset>,
     grid: Option<Grid>,
     grid_update: Option<Grid>,
+    choices: Vec<Choice>,
+    choices_changed: bool,
 }
 
 impl Canvas {
@@ -42,6 +44,8 @@ impl Canvas {
             reset: Some(Reset { focus }),
             grid: None,
             grid_update: None,
+            choices: Vec::new(),
+            choices_changed: false,
         }
     }
 
@@ -130,6 +134,12 @@ impl Canvas {
         }
     }
 
+    /// Sets the choices of a cluster-wide diagram that has a filter.
+    pub fn set_choices(&mut self, choices: Vec<Choice>) {
+        self.choices_changed |= self.choices != choices;
+        self.choices = choices;
+    }
+
     /// Queues a pulse. Pulses with the same path and tone are merged and counted.
     pub fn pulse(&mut self, pulse: Pulse) {
         let same = |p: &&mut Pulse| p.path == pulse.path && p.tone == pulse.tone;
@@ -148,7 +158,7 @@ impl Canvas {
     /// Takes the changes since the last call, or returns `None` if there are none.
     pub fn take(&mut self) -> Option<ViewFrame> {
         let mut ops = self.ops();
-        let still = ops.is_empty() && self.pulses.is_empty();
+        let still = ops.is_empty() && self.pulses.is_empty() && !self.choices_changed;
         if still && self.reset.is_none() && self.grid_update.is_none() {
             return None;
         }
@@ -158,7 +168,7 @@ impl Canvas {
             reset: self.reset.take(),
             answer: None,
             grid: self.grid_update.take(),
-            choices: None,
+            choices: std::mem::take(&mut self.choices_changed).then(|| self.choices.clone()),
             ops,
         })
     }

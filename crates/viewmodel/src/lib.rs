@@ -50,6 +50,7 @@ pub use views::{HistorySnapshot, Views};
 
 i18n::catalog!(
     "../..",
+    "viewmodel-application",
     "viewmodel-workloads",
     "viewmodel-network",
     "viewmodel-config",

@@ -6,6 +6,8 @@ use api::object::Key;
 use base::{BTreeMap, Duration, Instant};
 use network::{Trace, What};
 
+use crate::diagrams::ObservedCalls;
+
 /// How long a Pod is shown as a Service's client after its last request.
 const CLIENT_STAYS: Duration = Duration::secs(30);
 /// The window over which request rates are measured.
@@ -32,6 +34,8 @@ pub struct Refusal {
 /// Recent requests and connections.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
+    /// The calls between workloads.
+    pub calls: ObservedCalls,
     refusals: VecDeque<Refusal>,
     clients: BTreeMap<Key, BTreeMap<Key, Instant>>,
     /// For each Pod that reuses a connection: the destination Pod and the time of the last request.
@@ -127,6 +131,7 @@ impl Traffic {
 
     /// Drops expired records. Returns whether a client or connection was dropped.
     pub fn forget(&mut self, now: Instant) -> bool {
+        self.calls.forget(now);
         self.recent.forget(now);
         self.visits.forget(now);
         self.refusals.retain(|refusal| now.since(refusal.at) < CLIENT_STAYS);
@@ -144,6 +149,7 @@ impl Traffic {
 
     /// Discards the requests, denials and connections after `now`.
     pub fn turn(&mut self, now: Instant) {
+        self.calls.rewind(now);
         for asked in [&mut self.recent, &mut self.visits] {
             asked.0.retain(|(at, _)| *at <= now);
         }

@@ -119,7 +119,9 @@ impl Views {
     pub fn request(&mut self, now: Instant, from: &Key, story: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, Some(from), story);
-        let Some(service) = self.service_asked(story) else { return };
+        let service = self.service_asked(story);
+        self.traffic.calls.note(&self.world, now, from, service.as_ref(), story);
+        let Some(service) = service else { return };
         let ok = matches!(story.outcome, Outcome::Answered(_));
         let new = self.traffic.note(now, from, &service, ok);
         let pod = self.world.get::<api::core::v1::Pod>(from);
@@ -391,7 +393,7 @@ impl Views {
             }
             let frame = frame.unwrap_or_else(|| empty(view));
             let choices = list.map(|list| list.iter().filter_map(choice).collect());
-            frames.push(ViewFrame { answer, choices, ..frame });
+            frames.push(ViewFrame { answer, choices: choices.or(frame.choices), ..frame });
         }
         (frames, self.changes.drain(..).collect())
     }

@@ -7,8 +7,11 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
 
 /// The page's CSS for diagrams, embedded in exported files.
-const STYLE: &str =
-    concat!(include_str!("../../styles/tokens.css"), include_str!("../../styles/stage.css"));
+const STYLE: &str = concat!(
+    include_str!("../../styles/tokens.css"),
+    include_str!("../../styles/stage.css"),
+    include_str!("../../styles/map.css")
+);
 /// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 

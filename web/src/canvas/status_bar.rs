@@ -1,32 +1,22 @@
-//! The status bar below the diagram: object chooser, summary, counts, display options and legend.
+//! The status bar below the diagram: counts and legend.
 
 use std::rc::Rc;
 
 use diagram::{Board, Scene, glyph_of, legend};
-use i18n::{Message, msg, t};
-use protocol::{ColorBy, GridOptions, Grouping, Kind, StatusIcon, View};
+use i18n::t;
+use protocol::{Kind, StatusIcon, View};
 use yew::prelude::*;
 
 use super::export;
-use super::zoom::Zoom;
 use crate::display::kind;
 use crate::page::{Action, Bus, SideTab};
 use crate::panel::problems::action_button;
 use crate::panel::resources;
-use crate::select::Select;
 use crate::status_icon::Symbol;
 
-const COLORS: [(ColorBy, Message); 4] = [
-    (ColorBy::Status, msg!("web-canvas-color-status")),
-    (ColorBy::Age, msg!("web-canvas-color-age")),
-    (ColorBy::Cpu, msg!("web-canvas-color-cpu")),
-    (ColorBy::Memory, msg!("web-canvas-color-memory")),
-];
-const GROUPS: [(Grouping, Message); 3] = [
-    (Grouping::Zone, msg!("web-canvas-group-zone")),
-    (Grouping::Owner, msg!("web-canvas-group-owner")),
-    (Grouping::Namespace, msg!("web-canvas-group-namespace")),
-];
+/// The end of a failing call: a disk with a cross cut out of it.
+const FAILING_CALL: &str =
+    "M13 7a6 6 0 1 0 12 0 6 6 0 1 0-12 0M17 4l2 2 2-2 1 1-2 2 2 2-1 1-2-2-2 2-1-1 2-2-2-2z";
 
 /// Properties of [`StatusBar`].
 #[derive(Clone, PartialEq, Properties)]
@@ -39,12 +29,6 @@ pub struct StatusBarProps {
     pub scene: Rc<Scene>,
     /// Whether the table view replaces the diagram.
     pub as_table: UseStateHandle<bool>,
-    /// The grouping and coloring of the grid view.
-    pub grid_options: GridOptions,
-    /// The diagram's zoom state.
-    pub zoom: Zoom,
-    /// Whether to hide the summary, because it would give away the answer to a lesson step.
-    pub hide_diagnosis: bool,
     /// The number of problems in the whole cluster.
     pub problems: u32,
 }
@@ -62,25 +46,12 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
     };
     let answer = &props.board.answer;
     html! {
-        <div class="says">
-            <Chooser view={props.view} board={props.board.clone()} />
-            <p>
-                if props.hide_diagnosis {
-                    <span class="quiet">{ t!("web-lesson-diagnosis-hidden") }</span>
-                } else if !answer.text.is_empty() {
-                    <Symbol mark={answer.mark} /><span>{ &answer.text }</span>
-                }
-            </p>
+        <div class="says footer">
             if props.problems > 0 {
                 { action_button("to-problems", &t!("web-problems-count", total = props.problems), Action::SideTab(SideTab::Problems), &bus) }
             }
             <ul class="counts">{ for answer.counts.iter().map(|count| count_button(count, props, &bus)) }</ul>
-            if props.view == View::Dense {
-                { grid_options(props.grid_options, &bus) }
-            }
-            if props.scene.cells.is_some() || props.zoom.times != 1.0 {
-                { props.zoom.buttons() }
-            }
+            { key(props) }
             <details class="menu legend" {ontoggle}>
                 <summary>{ t!("web-legend") }</summary>
                 if *open {
@@ -106,60 +77,40 @@ fn count_button(count: &protocol::Count, props: &StatusBarProps, bus: &Bus) -> H
     }
 }
 
-/// Renders the grid view's grouping and coloring options.
-fn grid_options(grid_options: GridOptions, bus: &Bus) -> Html {
+/// Renders the legend entries for the dots that move through a diagram.
+fn dots(view: View) -> impl Iterator<Item = Html> {
+    legend(view).into_iter().map(|(class, text)| {
+        entry(14, html! { <circle class={classes!("dot", class)} cx="7" cy="7" r="4.5" /> }, text)
+    })
+}
+
+fn entry(width: u32, symbol: Html, text: &'static str) -> Html {
+    html! { <li><svg class="key" width={width.to_string()} height="14" aria-hidden="true">{ symbol }</svg>{ text }</li> }
+}
+
+/// Renders the part of the legend that is always visible, as far as there is space.
+fn key(props: &StatusBarProps) -> Html {
+    let is_map = props.view == View::Application;
+    let line = |class: &'static str, end: &'static str, fill: &'static str, text| {
+        entry(26, html! { <><path {class} d="M1 7h18" /><path class={fill} d={end} /></> }, text)
+    };
+    let chip = |(name, text): (&'static str, &'static str)| {
+        entry(14, html! { <@{"use"} href={name} /> }, text)
+    };
+    let chips = [("#k-configmap", "ConfigMap"), ("#k-secret", "Secret"), ("#k-volume", "PVC")];
     html! {
-        <>
-            { one_of(t!("web-canvas-group"), &GROUPS, grid_options.group, bus.act.reform(move |group| Action::GridOptions(GridOptions { group, ..grid_options }))) }
-            { one_of(t!("web-canvas-color"), &COLORS, grid_options.colour, bus.act.reform(move |colour| Action::GridOptions(GridOptions { colour, ..grid_options }))) }
-        </>
+        <ul class="keys">
+            if is_map && !props.scene.ways.is_empty() {
+                { line("map-edge", "M25 7l-7-4v8z", "map-tip", t!("web-legend-call")) }
+                { line("map-edge dashed failing", FAILING_CALL, "map-end", t!("web-legend-failing-call")) }
+                { for chips.into_iter().map(chip) }
+            }
+            { for dots(props.view) }
+            if is_map && !props.board.is_empty() {
+                <li class="tip">{ t!("web-legend-open-card") }</li>
+            }
+        </ul>
     }
-}
-
-fn one_of<T: Copy + PartialEq>(
-    label: &'static str,
-    all: &'static [(T, Message)],
-    now: T,
-    take: Callback<T>,
-) -> Html {
-    let options: Vec<(AttrValue, AttrValue)> = all
-        .iter()
-        .enumerate()
-        .map(|(index, (_, label))| (index.to_string().into(), label.text().into()))
-        .collect();
-    let value = all.iter().position(|(one, _)| *one == now).unwrap_or_default().to_string();
-    let onchoose = Callback::from(move |index: String| {
-        if let Some((one, _)) = index.parse().ok().and_then(|index: usize| all.get(index)) {
-            take.emit(*one);
-        }
-    });
-    html! { <label class="sight">{ label }<Select {label} {options} {value} {onchoose} /></label> }
-}
-
-/// Renders the list that chooses which object the diagram focuses on.
-#[component]
-fn Chooser(props: &ChooserProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    if props.board.choices.len() < 2 {
-        return Html::default();
-    }
-    let view = props.view;
-    let onchoose = Callback::from(move |key: String| bus.act.emit(Action::Focus(view, key)));
-    let options =
-        props.board.choices.iter().map(|choice| {
-            (AttrValue::from(choice.key.clone()), AttrValue::from(choice.label.clone()))
-        });
-    html! {
-        <Select class="pick" label={t!("web-canvas-choose", title = view.row().title.text())}
-            options={options.collect::<Vec<_>>()}
-            value={props.board.focus.clone().unwrap_or_default()} {onchoose} />
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ChooserProps {
-    view: View,
-    board: Rc<Board>,
 }
 
 /// Renders the legend popup: kind icons, status icons, dot colors, the table toggle and the export
@@ -216,20 +167,12 @@ fn legend_popup(props: &StatusBarProps) -> Html {
             </ul>
             <ul class="plain">
                 { for marks.into_iter().map(|(mark, text)| html! { <li><Symbol {mark} />{ text }</li> }) }
-                { for legend(props.view).iter().map(|(class, text)| html! {
-                    <li>
-                        <svg class="symbol" viewBox="-7 -7 14 14" width="14" height="14" aria-hidden="true">
-                            <circle class={classes!("dot", *class)} r="4.5" />
-                        </svg>
-                        { *text }
-                    </li>
-                }) }
+                { for dots(props.view) }
             </ul>
             <div class="ways">
                 <button type="button" class="button" onclick={flip}>{ table }</button>
                 <button type="button" class="button" onclick={save(false)}>{ t!("web-canvas-save-svg") }</button>
                 <button type="button" class="button" onclick={save(true)}>{ t!("web-canvas-save-png") }</button>
-                { props.zoom.buttons() }
             </div>
         </div>
     }

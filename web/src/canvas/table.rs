@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use diagram::Scene;
+use diagram::{Board, Scene};
 use i18n::t;
 use protocol::{Grid, GridBlock, Item, Key, Kind};
 use yew::prelude::*;
@@ -17,6 +17,8 @@ use crate::status_icon::Symbol;
 pub struct TableProps {
     /// The scene to list.
     pub scene: Rc<Scene>,
+    /// The items to list instead of the drawn ones, if the diagram draws some only as counts.
+    pub board: Option<Rc<Board>>,
     /// The diagram's title.
     pub title: AttrValue,
     /// The selected object.
@@ -36,18 +38,29 @@ pub fn Table(props: &TableProps) -> Html {
         t!("web-table-parent"),
         t!("web-details"),
     ];
-    let rows = props.scene.items().map(|item| row(item, props));
+    let items: Vec<&Rc<Item>> = match &props.board {
+        Some(board) => with_children(board),
+        None => props.scene.items().collect(),
+    };
+    let rows = items.iter().map(|item| row(item, props));
     let grids = props.scene.cells.iter().map(|cells| &cells.grid);
     let blocks = grids.flat_map(|grid| grid.blocks.iter().map(|block| of_block(grid, block)));
     html! {
         <div class="scroll astable" tabindex="0" role="region" aria-label={t!("web-table-label")}>
             <table>
-                <caption>{ format!("{}. {}", props.title, summary(props.scene.items())) }</caption>
+                <caption>{ format!("{}. {}", props.title, summary(items.iter().copied())) }</caption>
                 <thead><tr>{ for head.iter().map(|word| html! { <th scope="col">{ *word }</th> }) }</tr></thead>
                 <tbody>{ for rows }{ for blocks }</tbody>
             </table>
         </div>
     }
+}
+
+/// Returns a board's top-level items, each followed by its children.
+fn with_children(board: &Board) -> Vec<&Rc<Item>> {
+    let mut items: Vec<&Rc<Item>> = board.items().collect();
+    items.sort_by_key(|item| (item.parent.as_ref().unwrap_or(&item.key), item.parent.is_some()));
+    items
 }
 
 /// Renders a row for a block of grid cells, with a count for each color.

@@ -1,20 +1,27 @@
 //! Zooming and panning of the diagram. Panning uses native scrolling, so touch and scroll bars work
 //! too.
 
+use diagram::Size;
 use i18n::t;
 use protocol::View;
 use web_sys::Element;
 use yew::prelude::*;
 
-const ZOOM_MIN: f64 = 0.5;
+use crate::icon::icon;
+
+const ZOOM_MIN: f64 = 0.25;
 const ZOOM_MAX: f64 = 8.0;
 /// The zoom factor per key press or click.
 const STEP: f64 = std::f64::consts::SQRT_2;
 
+const MINUS: &str = "M5 12h14";
+const PLUS: &str = "M5 12h14M12 5v14";
+const FIT: &str = "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5";
+
 /// The user's zoom level for the diagram.
 #[derive(Clone, PartialEq)]
 pub struct Zoom {
-    /// The zoom factor, where 1 fits the canvas.
+    /// The zoom factor, where 1 is the size that the diagram was laid out for.
     pub times: f64,
     view: View,
     frame: NodeRef,
@@ -29,7 +36,7 @@ struct ZoomRequest {
     scroll: (f64, f64),
 }
 
-/// Tracks the zoom of the diagram in `frame`. Any other diagram opens zoomed to fit.
+/// Tracks the zoom of the diagram in `frame`. Any other diagram opens at 100%.
 #[hook]
 pub fn use_zoom(frame: NodeRef, view: View) -> Zoom {
     let last = use_state(|| None::<ZoomRequest>);
@@ -45,7 +52,7 @@ pub fn use_zoom(frame: NodeRef, view: View) -> Zoom {
 }
 
 impl Zoom {
-    /// Zooms in (1), out (-1) or to fit (0), anchored on the selected item or else the center.
+    /// Zooms in (1), out (-1) or to 100% (0), anchored on the selected item or else the center.
     pub fn step(&self, by: i32) {
         let Some(frame) = self.frame.cast::<Element>() else { return };
         let stays = frame
@@ -56,6 +63,14 @@ impl Zoom {
             .get_bounding_client_rect();
         let middle = (stays.left() + stays.width() / 2.0, stays.top() + stays.height() / 2.0);
         self.to(if by == 0 { 1.0 } else { self.times * STEP.powi(by) }, middle);
+    }
+
+    /// Zooms out until content of this size, at 100%, is entirely visible.
+    pub fn fit(&self, content: Size) {
+        let Some(frame) = self.frame.cast::<Element>() else { return };
+        let room = frame.get_bounding_client_rect();
+        let fits = ((room.width() + 1.0) / content.w).min((room.height() + 1.0) / content.h);
+        self.to((fits.min(1.0) * 100.0).floor() / 100.0, (room.left(), room.top()));
     }
 
     /// Sets the zoom, keeping the content at the given viewport point in place.
@@ -83,9 +98,9 @@ impl Zoom {
         })
     }
 
-    /// Returns the handler for panning by mouse drag, or `None` unless zoomed in.
+    /// Returns the handler for panning by mouse drag.
     pub fn pan(&self) -> Option<Callback<PointerEvent>> {
-        let frame = self.frame.cast::<Element>().filter(|_| self.times > 1.0)?;
+        let frame = self.frame.cast::<Element>()?;
         Some(Callback::from(move |event: PointerEvent| {
             if event.buttons() != 1 || event.pointer_type() != "mouse" {
                 return;
@@ -100,18 +115,23 @@ impl Zoom {
         }))
     }
 
-    /// Renders the zoom out, fit and zoom in buttons.
-    pub fn buttons(&self) -> Html {
-        let button = |by: i32, label: &'static str, text: String| {
+    /// Renders the buttons that zoom out, reset the zoom, zoom in and call `fit`.
+    pub fn buttons(&self, fit: Callback<MouseEvent>) -> Html {
+        let step = |by: i32| {
             let zoom = self.clone();
-            let onclick = Callback::from(move |_: MouseEvent| zoom.step(by));
-            html! { <button type="button" title={label} aria-label={(by != 0).then_some(label)} {onclick}>{ text }</button> }
+            Callback::from(move |_: MouseEvent| zoom.step(by))
+        };
+        let button = |label: &'static str, path: &'static str, onclick: Callback<MouseEvent>| {
+            html! { <button type="button" title={label} aria-label={label} {onclick}>{ icon(path) }</button> }
         };
         html! {
             <div class="zoom" role="group" aria-label={t!("web-canvas-zoom")}>
-                { button(-1, t!("web-canvas-zoom-out"), "−".into()) }
-                { button(0, t!("web-canvas-zoom-fit"), format!("{} %", (self.times * 100.0).round() as u32)) }
-                { button(1, t!("web-canvas-zoom-in"), "+".into()) }
+                { button(t!("web-canvas-zoom-out"), MINUS, step(-1)) }
+                <button type="button" title={t!("web-canvas-zoom-reset")} onclick={step(0)}>
+                    { format!("{}%", (self.times * 100.0).round() as u32) }
+                </button>
+                { button(t!("web-canvas-zoom-in"), PLUS, step(1)) }
+                { button(t!("web-canvas-zoom-fit"), FIT, fit) }
             </div>
         }
     }

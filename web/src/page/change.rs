@@ -93,6 +93,13 @@ impl Page {
             Message::Applied { lines, problems } => {
                 self.applied = Some(Rc::new(Applied { lines, problems }));
             }
+            Message::WorkloadsCreated => {
+                let is_guided = self.lesson.is_some() || self.story.is_some();
+                if !is_guided && self.compared.is_none() && !crate::query::is_figure() {
+                    self.focus.remove(&View::Application);
+                    self.show(View::Application);
+                }
+            }
             Message::Inspection(inspection) => {
                 if self.selected.as_ref() == Some(&inspection.key) {
                     if std::mem::take(&mut self.awaiting_selection) && !inspection.gone {
@@ -320,7 +327,9 @@ impl Page {
         (self.view, self.awaiting_selection) = (view, false);
         self.resources = None;
         // The worker resolves the selection to an object that this diagram can show.
-        self.focus.extend(self.selected.clone().map(|key| (view, key)));
+        // The map's focus is its namespace filter, which a selection doesn't change.
+        let selected = self.selected.clone().filter(|_| view != View::Application);
+        self.focus.extend(selected.map(|key| (view, key)));
         if let Some(board) = self.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
         }
@@ -423,6 +432,7 @@ impl Reducible for Page {
             Action::Replaced(left) => page.left = Some(left),
             Action::Guest(name) => page = visit::turn(page, name),
             Action::Show(view) => page.show(view),
+            Action::Focus(view, key) if key.is_empty() => drop(page.focus.remove(&view)),
             Action::Focus(view, key) => {
                 page.focus.insert(view, key);
             }

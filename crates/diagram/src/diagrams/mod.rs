@@ -4,6 +4,7 @@
 //! [`TOP`] downward. Exports and the Present screen show the summary above that, and the main page
 //! shows it below the diagram.
 
+pub mod application;
 mod autoscaler;
 mod axis;
 mod cluster;
@@ -125,11 +126,12 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     let board = full.as_ref().unwrap_or(board);
     let tall = size.w < WIDE;
     let size = match view {
-        View::Cluster => size,
+        View::Application | View::Cluster => size,
         _ if tall => Size { w: size.w.max(LEAST_W), ..size },
         _ => Size { h: size.h.max(460.0), ..size },
     };
     let place: fn(&Board, Size) -> Scene = match (view, tall) {
+        (View::Application, _) => application::layout,
         (View::Cluster, _) => cluster::layout,
         (View::Dense, _) => dense::layout,
         (View::Labels, _) => labels::layout,

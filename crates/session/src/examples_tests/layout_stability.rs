@@ -49,6 +49,10 @@ pub(super) fn stability_errors(view: View, board: &Board) -> Vec<String> {
     if SIZES.into_iter().any(|size| layout(view, board, size) != layout(view, &again, size)) {
         wrong.push("the same items give another picture".into());
     }
+    // The map keeps its positions in a `MapMemory`, which its own layout tests cover.
+    if view == View::Application {
+        return wrong;
+    }
     // For each kind in each parent, add a copy of the last object.
     let objects = board.items().filter(|item| viewmodel::subject_of(&item.key).is_some());
     let last: BTreeMap<_, _> = objects.map(|item| ((&item.parent, item.kind), item)).collect();

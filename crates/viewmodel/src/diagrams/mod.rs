@@ -5,6 +5,7 @@
 //! comes from [`Facts`].
 
 mod amount;
+mod application;
 mod autoscaler;
 mod cluster;
 mod config;
@@ -36,6 +37,7 @@ use crate::pod_lifecycles::PodLifecycles;
 use crate::traffic::Traffic;
 use crate::world::{ChangedObject, World};
 
+pub use application::observed::ObservedCalls;
 pub use config::shown as settings_shown;
 pub use service::{client_key, endpoint_key, service_key};
 
@@ -169,6 +171,13 @@ const SECOND: Option<Duration> = Some(Duration::secs(1));
 
 /// The registrations of all diagrams.
 pub static ENTRIES: &[Entry] = &[
+    Entry {
+        view: View::Application,
+        about: &[],
+        reads: application::READS,
+        ticks: SECOND,
+        draws: DrawStrategy::Kept(|| Box::new(application::Application::default())),
+    },
     Entry {
         view: View::Cluster,
         about: &[],

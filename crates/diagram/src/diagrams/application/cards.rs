@@ -1,0 +1,494 @@
+//! Measures and draws the cards. A workload's card has its Services as bands on top, then its name,
+//! its Pods, its problem and its chips.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::application::{Card, MapItem, ProblemSource, Readiness, Role};
+use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
+
+use super::Level;
+use super::graph::{Body, Node};
+use crate::board::Board;
+use crate::marks::{glyph_of, mark_name};
+use crate::painter::{Painter, n};
+use crate::scene::Scene;
+use crate::text::{fit, width_of};
+
+/// The height of a band or chip row, and of a line of text.
+const BAND: f64 = 22.0;
+const LINE: f64 = 20.0;
+const COMPACT_LINE: f64 = 18.0;
+/// The most rows of bands or of chips. The last row counts the rest.
+const ROWS_MAX: usize = 3;
+/// The most Pods that a detailed card names.
+const NAMED_MAX: usize = 4;
+const PADDING: f64 = 10.0;
+const NAME: &str = "t13 b map-name";
+const SMALL_NAME: &str = "t12 b map-name";
+
+/// A card with its children, each kind with the most severe first.
+pub struct CardView<'a> {
+    pub item: &'a Rc<Item>,
+    pub card: &'a Card,
+    services: Vec<&'a Rc<Item>>,
+    pods: Vec<&'a Rc<Item>>,
+    chips: Vec<&'a Rc<Item>>,
+}
+
+/// Returns 2 for a failure, 1 for a warning and 0 otherwise.
+fn severity(item: &Item) -> u8 {
+    match item.state.mark {
+        StatusIcon::CrashLoop | StatusIcon::Failed => 2,
+        StatusIcon::NotReady | StatusIcon::Pending => 1,
+        _ => 0,
+    }
+}
+
+impl<'a> CardView<'a> {
+    /// Returns the view of an item that is a card.
+    pub fn of(board: &'a Board, item: &'a Rc<Item>) -> Option<CardView<'a>> {
+        let Model::Application(MapItem::Card(card)) = &item.model else { return None };
+        let children = |kinds: &[Kind]| {
+            let slots = kinds.iter().flat_map(|kind| board.children(Some(&item.key), *kind));
+            let mut found: Vec<&Rc<Item>> = slots.map(|slot| &slot.item).collect();
+            base::sort::by_key(&mut found, |child| 2 - severity(child));
+            found
+        };
+        let (services, pods) = (children(&[Kind::Service]), children(&[Kind::Pod]));
+        let chips = children(&[Kind::ConfigMap, Kind::Secret, Kind::Claim]);
+        Some(CardView { item, card, services, pods, chips })
+    }
+
+    /// Counts the card and those of its parts that affect the layout.
+    pub fn parts(&self) -> usize {
+        1 + self.card.calls.len() + self.services.len() + self.chips.len()
+    }
+
+    /// Returns whether the card is a workload without a Service.
+    pub fn is_client(&self) -> bool {
+        self.card.role == Role::Workload && self.services.is_empty()
+    }
+
+    /// Returns 2 if the cause of a failure is in this card, 1 for a warning, and 0 otherwise.
+    pub fn severity(&self) -> u8 {
+        let source = self.card.problem.as_ref().map(|problem| problem.source);
+        let is_stuck =
+            self.item.state.mark == StatusIcon::Pending && self.card.role == Role::Workload;
+        if source == Some(ProblemSource::Call) || is_stuck {
+            return 2;
+        }
+        let parts = self.services.iter().chain([&self.item]).map(|item| severity(item));
+        parts.max().unwrap_or(0).max(u8::from(self.card.is_failing()))
+    }
+
+    /// Returns the text and class of the line that names the card's problem.
+    fn problem(&self, level: Level) -> Option<(&'a str, &'static str)> {
+        let problem = self.card.problem.as_ref()?;
+        let is_compact = level == Level::Compact;
+        let class = match problem.source {
+            ProblemSource::Callee if is_compact => return None,
+            // The band or the Pods' icons already say it.
+            ProblemSource::Service if !is_compact => return None,
+            ProblemSource::Object
+                if !is_compact && self.item.state.mark == StatusIcon::NotReady =>
+            {
+                if self.card.role == Role::Workload {
+                    return None;
+                }
+                "t12 b warnt"
+            }
+            ProblemSource::Callee => "t12 badt",
+            _ if self.severity() == 2 => "t12 b badt",
+            _ => "t12 b warnt",
+        };
+        Some((&problem.text, class))
+    }
+
+    pub fn glyph(&self) -> &'static str {
+        let is_gateway_api = self.card.role == Role::Entry && self.card.kind != "Ingress";
+        if is_gateway_api { "k-gateway" } else { glyph_of(self.item.kind) }
+    }
+
+    fn pod_count(&self) -> usize {
+        self.card.pods.iter().map(|(_, number)| *number as usize).sum()
+    }
+
+    /// Returns the number of rows for Pods on a detailed card.
+    fn pod_rows(&self) -> usize {
+        let expected = match self.card.readiness {
+            Readiness::Ready(_) => self.card.desired as usize,
+            Readiness::Status => 0,
+        };
+        if expected > NAMED_MAX { 1 } else { self.pod_count().clamp(expected, NAMED_MAX) }
+    }
+
+    /// Returns the ready and desired Pods, or the status of a workload that has none.
+    pub fn readiness(&self, is_short: bool) -> String {
+        let desired = self.card.desired;
+        match self.card.readiness {
+            Readiness::Ready(ready) if is_short => format!("{ready}/{desired}"),
+            Readiness::Ready(ready) => t!("map-card-ready", ready, desired),
+            Readiness::Status if self.card.role != Role::Workload => String::new(),
+            Readiness::Status if severity(self.item) > 0 => String::new(),
+            Readiness::Status => self.item.state.word.clone(),
+        }
+    }
+
+    /// Returns a band's text while the Service works.
+    fn band_name(&self, service: &'a Item) -> &'a str {
+        if service.name == self.item.name { "Service" } else { &service.name }
+    }
+
+    /// Returns the class of the card's outline.
+    pub fn outline(&self) -> &'static str {
+        ["map-card", "map-card warning", "map-card failing"][usize::from(self.severity())]
+    }
+}
+
+fn port(service: &Item) -> String {
+    match service.model {
+        Model::Application(MapItem::Service { port: Some(port) }) => format!(":{port}"),
+        _ => String::new(),
+    }
+}
+
+fn pill_label(namespace: &str, name: &str, here: &str) -> String {
+    if namespace == here { name.into() } else { format!("{namespace}/{name}") }
+}
+
+/// Returns a node's width, height and anchor line. The width never depends on a status.
+pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
+    let (least, most) = match level {
+        Level::Detailed => (200.0, 240.0),
+        Level::Standard => (144.0, 208.0),
+        _ => (124.0, 184.0),
+    };
+    let view = match body {
+        Body::Lane => return (0.0, 2.0, 1.0),
+        Body::Pill { namespace, name, .. } => {
+            let w = width_of(&pill_label(namespace, name, here), "t12") + 40.0;
+            return (w.min(most).ceil(), 24.0, 12.0);
+        }
+        Body::Card(view) => view,
+    };
+    let (name, has_problem) = (&view.item.name, f64::from(u8::from(view.problem(level).is_some())));
+    let (w, h, anchor) = match view.card.role {
+        Role::Workload if level == Level::Compact => {
+            let icons = chip_icons(view).len() as f64;
+            (
+                width_of(name, SMALL_NAME) + 36.0 + 16.0 * icons,
+                42.0 + COMPACT_LINE * has_problem,
+                21.0,
+            )
+        }
+        Role::Workload => {
+            let chips = view.chips.iter().map(|chip| width_of(&chip.name, "t12") + 48.0);
+            let bands = view.services.iter().map(|service| {
+                width_of(view.band_name(service), "t12") + width_of(&port(service), "t12") + 46.0
+            });
+            let w = chips.chain(bands).fold(width_of(name, NAME) + 42.0, f64::max);
+            let top = BAND * view.services.len().min(ROWS_MAX) as f64;
+            let pods =
+                if level == Level::Detailed { LINE * view.pod_rows() as f64 + 2.0 } else { 0.0 };
+            let chips = BAND * view.chips.len().min(ROWS_MAX) as f64;
+            let anchor = if top > 0.0 { top + 13.0 } else { 24.0 };
+            (w, top + 48.0 + pods + LINE * has_problem + chips, anchor)
+        }
+        Role::Missing => (width_of(name, "t12") + 22.0, 42.0, 21.0),
+        Role::Entry | Role::Service => {
+            let kind =
+                if view.card.role == Role::Entry { width_of(&view.card.kind, "t12") } else { 0.0 };
+            let lines = view.card.lines.iter().map(|line| width_of(line, "t12") + 28.0);
+            let w = lines.fold(kind + width_of(name, SMALL_NAME) + 48.0, f64::max);
+            let h = 28.0 + 17.0 * view.card.lines.len() as f64;
+            (w, h + 17.0 * has_problem, (h / 2.0).floor())
+        }
+    };
+    let least = if view.card.role == Role::Workload { least } else { 124.0 };
+    (w.clamp(least, most).ceil(), h, anchor)
+}
+
+/// Draws a node.
+pub fn draw(scene: &mut Scene, node: &Node<'_>, here: &str, level: Level) {
+    let at @ [x, y, w, h] = [node.x, node.y - node.anchor, node.w, node.h];
+    match node.body {
+        Body::Lane => {}
+        Body::Pill { namespace, name, is_failing, .. } => {
+            let painter = scene.painter();
+            let (frame, text) =
+                if is_failing { ("map-pill failing", "t12 badt") } else { ("map-pill", "t12 q") };
+            painter.rect(x, y, w, h, 12.0, frame);
+            painter.fitted(x + 10.0, y + 16.0, w - 36.0, &pill_label(namespace, name, here), text);
+            painter.path(format!("M{} {}l6-6m-5 0h5v5", n(x + w - 18.0), n(y + 15.0)), "map-icon");
+        }
+        Body::Card(view) => match view.card.role {
+            Role::Workload if level == Level::Compact => compact(scene, view, at),
+            Role::Workload => workload(scene, view, at, level),
+            Role::Missing => missing(scene, view, at),
+            Role::Entry | Role::Service => entry(scene, view, at, level),
+        },
+    }
+}
+
+/// Draws a card's shadow and outline.
+pub fn frame(painter: &mut Painter, view: &CardView<'_>, w: f64, h: f64, radius: f64) {
+    match view.severity() {
+        2 => painter.rect(-4.0, -4.0, w + 8.0, h + 8.0, radius + 4.0, "map-glow"),
+        _ => painter.rect(-0.5, 1.0, w + 1.0, h + 1.5, radius + 1.0, "map-shadow"),
+    }
+    painter.rect(0.0, 0.0, w, h, radius, view.outline());
+}
+
+fn missing(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
+    let (outline, class) = match view.severity() {
+        0 => ("map-pill", "t12 q"),
+        _ => ("map-pill failing", "t12 b badt"),
+    };
+    scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
+        painter.rect(0.0, 0.0, w, h, 8.0, outline);
+        painter.fitted(PADDING, 17.0, w - 2.0 * PADDING, &view.item.name, "t12");
+        painter.fitted(PADDING, 34.0, w - 2.0 * PADDING, &view.item.state.word, class);
+    });
+}
+
+/// Draws an entry point or a Service that has its own card.
+fn entry(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: Level) {
+    let is_entry = view.card.role == Role::Entry;
+    let radius = if is_entry { 14.0 } else { 8.0 };
+    scene.item(view.item, [x, y, w, h, radius], "map-node", |painter| {
+        frame(painter, view, w, h, radius);
+        let kind = if is_entry { view.card.kind.as_str() } else { "" };
+        let kind_w = if is_entry { width_of(kind, "t12") + 4.0 } else { 0.0 };
+        let name = fit(&view.item.name, w - 40.0 - kind_w, SMALL_NAME);
+        let left = ((w - 20.0 - kind_w - width_of(&name, SMALL_NAME)) / 2.0).floor();
+        painter.glyph(view.glyph(), left, 7.0, 14.0);
+        let words = [(kind, "t12 q"), (name.as_str(), SMALL_NAME)];
+        painter.words(left + 20.0, 18.5, 4.0, &words[usize::from(!is_entry)..]);
+        let lines = view.card.lines.iter().map(|line| (line.as_str(), "t12 q"));
+        for (row, (line, class)) in lines.chain(view.problem(level)).enumerate() {
+            let text = fit(line, w - 16.0, class);
+            painter.text(w / 2.0, 35.5 + 17.0 * row as f64, text, format!("{class} m"));
+        }
+    });
+}
+
+/// Draws a workload at the detailed or standard level.
+fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: Level) {
+    let (top, inner) = (BAND * view.services.len().min(ROWS_MAX) as f64, w - 2.0 * PADDING);
+    let chips_top = h - 3.0 - BAND * view.chips.len().min(ROWS_MAX) as f64;
+    let readiness = view.readiness(false);
+    let dots_w = inner - width_of(&readiness, "t12") - 4.0;
+    scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
+        frame(painter, view, w, h, 8.0);
+        painter.glyph(view.glyph(), PADDING, top + 6.0, 16.0);
+        painter.fitted(PADDING + 22.0, top + 18.5, inner - 20.0, &view.item.name, NAME);
+        let class = match view.card.readiness {
+            Readiness::Ready(0) => {
+                ["t12 e q", "t12 e warnt", "t12 e badt"][usize::from(severity(view.item))]
+            }
+            _ => "t12 e q",
+        };
+        painter.text(w - PADDING, top + 38.0, readiness, class);
+        if level == Level::Detailed {
+            painter.fitted(PADDING, top + 38.0, dots_w, &view.card.kind, "t12 q");
+        }
+        if let Some((text, class)) = view.problem(level) {
+            painter.fitted(PADDING, chips_top - 6.0, inner, text, class);
+        }
+    });
+    for (row, service) in shown(&view.services).iter().enumerate() {
+        band(scene, view, service, [x, y + BAND * row as f64, w], row == 0);
+    }
+    more(scene, view, &view.services, [x + PADDING, y + top - BAND + 2.0, inner]);
+    match level {
+        Level::Detailed => named_pods(scene, view, [x + PADDING, y + top + 46.0, inner]),
+        _ => dots(scene, view, &view.pods, [x + PADDING, y + top + 27.0, dots_w], 16.0),
+    }
+    for (row, item) in shown(&view.chips).iter().enumerate() {
+        chip(scene, item, [x + PADDING, y + chips_top + BAND * row as f64, inner]);
+    }
+    more(scene, view, &view.chips, [x + PADDING, y + h - 3.0 - BAND, inner]);
+}
+
+/// Returns the bands or chips that get a row.
+fn shown<'a, 'b>(all: &'b [&'a Rc<Item>]) -> &'b [&'a Rc<Item>] {
+    if all.len() > ROWS_MAX { &all[..ROWS_MAX - 1] } else { all }
+}
+
+/// Draws the button for the bands or chips that get no row.
+fn more(scene: &mut Scene, view: &CardView<'_>, all: &[&Rc<Item>], [x, y, w]: [f64; 3]) {
+    let hidden = &all[shown(all).len()..];
+    let Some(first) = hidden.first() else { return };
+    let kind = match first.kind {
+        Kind::Service => "Service",
+        Kind::Secret => "Secret",
+        Kind::Claim => "PersistentVolumeClaim",
+        _ => "ConfigMap",
+    };
+    let listing =
+        Listing { kind: kind.into(), namespace: first.namespace.clone(), ..Listing::default() };
+    let failing = hidden.iter().filter(|item| severity(item) > 0).count() as u32;
+    scene.more([x, y, w, 18.0], Overflow { hidden: hidden.len() as u32, failing, listing });
+    hidden.iter().for_each(|item| scene.stand_in(&item.key, &view.item.key));
+}
+
+fn band(scene: &mut Scene, view: &CardView<'_>, service: &Rc<Item>, at: [f64; 3], is_first: bool) {
+    let [x, y, w] = at;
+    let (fill, class, text) = match severity(service) {
+        2 => ("map-band failing", "t12 b mk", service.state.word.as_str()),
+        1 => ("map-band warning", "t12 b warnt", service.state.word.as_str()),
+        _ => ("map-band", "t12 q", view.band_name(service)),
+    };
+    scene.item(service, [x, y, w, BAND, 6.0], fill, |painter| {
+        let (r, right) = (if is_first { 7 } else { 0 }, n(w - 0.5));
+        let d =
+            format!("M.5 22V{r}.5q0 -{r} {r} -{r}H{}q{r} 0 {r} {r}V22Z", n(w - 0.5 - f64::from(r)));
+        painter.path(d, "map-fill");
+        painter.path(format!("M.5 21.5H{right}"), "map-rule");
+        painter.path("M10 7h13v3h-2v6h-1.5v-6h-6v6H12v-6h-2z", "map-gate");
+        // A problem matters more than the port.
+        let (port, mut room) = (port(service), w - 36.0);
+        let port_w = width_of(&port, class) + 6.0;
+        if severity(service) == 0 || width_of(text, class) + port_w <= room {
+            painter.text(w - PADDING, 15.5, port, format!("{class} e"));
+            room -= port_w;
+        }
+        painter.fitted(29.0, 15.5, room, text, class);
+    });
+}
+
+fn chip(scene: &mut Scene, item: &Rc<Item>, [x, y, room]: [f64; 3]) {
+    let (outline, class) = match item.state.mark {
+        StatusIcon::Failed => ("map-chip failing", "t12 badt"),
+        StatusIcon::Pending => ("map-chip warning", "t12 warnt"),
+        StatusIcon::Off => ("map-chip absent", "t12 q strike"),
+        _ => ("map-chip", "t12 q"),
+    };
+    let name = fit(&item.name, room - 26.0, class);
+    let w = (width_of(&name, class) + 26.0).ceil();
+    scene.item(item, [x, y, w, 18.0, 4.0], "map-part", |painter| {
+        painter.rect(0.0, 0.0, w, 18.0, 4.0, outline);
+        painter.glyph(chip_glyph(item), 4.0, 3.0, 12.0);
+        painter.text(20.0, 13.0, name, class);
+    });
+}
+
+fn chip_glyph(chip: &Item) -> &'static str {
+    match (severity(chip), chip.kind) {
+        (2, _) => "m-failed",
+        (1, _) => "m-pending",
+        (_, Kind::Claim) => "k-volume",
+        (_, kind) => glyph_of(kind),
+    }
+}
+
+/// Draws the Pods of a detailed card. If there are more than rows, the last row has dots.
+fn named_pods(scene: &mut Scene, view: &CardView<'_>, [x, y, w]: [f64; 3]) {
+    let rows = view.pod_rows();
+    let named =
+        if view.pod_count() <= rows { rows } else { rows.saturating_sub(1) }.min(view.pods.len());
+    for (row, pod) in view.pods[..named].iter().enumerate() {
+        let Model::Application(MapItem::Pod { node }) = &pod.model else { continue };
+        scene.item(
+            pod,
+            [x - 3.0, y + LINE * row as f64, w + 6.0, LINE, 4.0],
+            "map-part",
+            |painter| {
+                painter.rect(0.0, 0.0, w + 6.0, LINE, 4.0, "hit");
+                painter.glyph(format!("m-{}", mark_name(pod.state.mark)), 3.0, 3.0, 14.0);
+                let node = fit(node, w * 0.35, "t12");
+                painter.fitted(23.0, 14.0, w - 28.0 - width_of(&node, "t12"), &pod.label, "t12");
+                painter.text(w + 3.0, 14.0, node, "t12 e q");
+            },
+        );
+    }
+    if named < view.pod_count() {
+        dots(scene, view, &view.pods[named..], [x, y + LINE * named as f64 + 3.0, w], 16.0);
+    }
+}
+
+/// Draws one icon for each of `pods`, or a bar for all of the card's Pods if they don't fit `w`.
+fn dots(scene: &mut Scene, view: &CardView<'_>, pods: &[&Rc<Item>], at: [f64; 3], pitch: f64) {
+    let ([x, y, w], total, side) = (at, view.pod_count(), pitch.min(14.0));
+    let glyph = |mark: StatusIcon| format!("m-{}", mark_name(mark));
+    if !pods.is_empty() && pods.len() as f64 * pitch <= w {
+        for (i, pod) in pods.iter().enumerate() {
+            let at = [x + pitch * i as f64, y, side, side, side / 2.0];
+            scene.item(pod, at, "map-part", |it| it.glyph(glyph(pod.state.mark), 0.0, 0.0, side));
+        }
+        return;
+    }
+    pods.iter().for_each(|pod| scene.stand_in(&pod.key, &view.item.key));
+    let (painter, mut left) = (scene.painter(), x);
+    if let ([(mark, _)], 1) = (&view.card.pods[..], total) {
+        return painter.glyph_as(glyph(*mark), x, y, (side, side), "map-inert");
+    }
+    // Every status gets a visible share, however few Pods have it.
+    let shared = (w.min(96.0) - 4.0 * view.card.pods.len() as f64).max(0.0);
+    for (mark, number) in &view.card.pods {
+        let part = 4.0 + shared * f64::from(*number) / total as f64;
+        let class = format!("map-inert map-bar {}", mark_name(*mark));
+        painter.rect(left, y + side / 2.0 - 4.0, part - 1.0, 8.0, 2.5, class);
+        left += part;
+    }
+}
+
+/// Returns the most severe chip of each kind.
+fn chip_icons<'a>(view: &CardView<'a>) -> Vec<&'a Rc<Item>> {
+    let first = |kind: Kind| view.chips.iter().copied().find(|chip| chip.kind == kind);
+    [Kind::Claim, Kind::Secret, Kind::ConfigMap].into_iter().filter_map(first).collect()
+}
+
+/// Draws a workload at the compact level, where one icon or port stands for all of its kind.
+fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
+    const DOTS_MAX: usize = 5;
+    let icons = chip_icons(view);
+    let port = view.services.first().map(|service| port(service)).unwrap_or_default();
+    let port_w = if view.services.is_empty() { 0.0 } else { width_of(&port, "t12").ceil() + 6.0 };
+    let dots_w = match view.pod_count() {
+        count @ 0..=DOTS_MAX => 12.0 * count as f64,
+        _ => 24.0,
+    };
+    let has_count =
+        !(1..=DOTS_MAX).contains(&view.pod_count()) || view.card.readiness == Readiness::Status;
+    scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
+        frame(painter, view, w, h, 8.0);
+        painter.glyph(view.glyph(), 8.0, 5.0, 14.0);
+        painter.fitted(
+            27.0,
+            16.0,
+            w - 33.0 - 16.0 * icons.len() as f64,
+            &view.item.name,
+            SMALL_NAME,
+        );
+        if has_count {
+            let left = 8.0 + dots_w + dots_w.min(4.0);
+            painter.fitted(left, 34.0, w - left - 5.0 - port_w, &view.readiness(true), "t12 q");
+        }
+        if let Some((text, class)) = view.problem(Level::Compact) {
+            painter.fitted(8.0, 52.0, w - 14.0, text, class);
+        }
+    });
+    dots(scene, view, &view.pods, [x + 8.0, y + 24.0, dots_w], 12.0);
+    for (i, chip) in icons.iter().enumerate() {
+        let at = [x + w - 21.0 - 16.0 * i as f64, y + 5.0, 13.0, 13.0, 3.0];
+        scene.item(chip, at, "map-part", |painter| painter.glyph(chip_glyph(chip), 0.0, 0.0, 13.0));
+    }
+    if let Some(service) = view.services.first() {
+        scene.item(
+            service,
+            [x + w - 5.0 - port_w, y + 22.0, port_w, 16.0, 4.0],
+            "map-part",
+            |painter| {
+                painter.rect(0.0, 0.0, port_w, 16.0, 4.0, "hit");
+                painter.text(port_w - 3.0, 12.0, port, "t12 e q");
+            },
+        );
+    }
+    let other_chips =
+        view.chips.iter().filter(|chip| icons.iter().all(|icon| icon.key != chip.key));
+    for item in other_chips.chain(view.services.iter().skip(1)) {
+        scene.stand_in(&item.key, &view.item.key);
+    }
+}

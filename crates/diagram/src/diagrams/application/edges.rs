@@ -1,0 +1,243 @@
+//! Routes and draws the edges. Each caller has one vertical trunk per gutter, from which its calls
+//! branch off at right angles.
+
+use protocol::model::application::CallStatus;
+
+use super::Level;
+use super::graph::{Body, Graph, Node};
+use super::order::sift;
+use crate::painter::{Painter, n};
+use crate::scene::Scene;
+
+const RADIUS: f64 = 8.0;
+/// The distance between neighboring trunks.
+const TRUNK_PITCH: f64 = 14.0;
+
+type Point = (f64, f64);
+
+/// One call's line.
+struct Route {
+    points: Vec<Point>,
+    status: CallStatus,
+    is_selected: bool,
+}
+
+/// Draws the lines, and returns their ends, which belong on top of the cards.
+pub fn draw(
+    scene: &mut Scene,
+    graph: &Graph<'_>,
+    selected: Option<&str>,
+    on_tray: bool,
+) -> Painter {
+    let landings = landings(graph);
+    let trunks = trunks(graph, &landings);
+    let halo = if on_tray { "map-halo on-tray" } else { "map-halo" };
+    let (mut ends, mut highlighted) = (Painter::default(), String::new());
+    for (at, from) in graph.nodes.iter().enumerate().filter(|(_, it)| !it.calls.is_empty()) {
+        let mut routes = Vec::new();
+        for &(to, status) in &from.calls {
+            let points = match from.is_docked {
+                true => docked(from, &graph.nodes[to]),
+                false => route(graph, (at, to), &landings, &trunks),
+            };
+            let keys = (key(from), key(&graph.nodes[to]));
+            if matches!((from.body, graph.nodes[to].body), (Body::Card(_), Body::Card(_))) {
+                scene.route_only(keys.0, keys.1, &points);
+            }
+            let is_selected = selected.is_some_and(|it| it == keys.0 || it == keys.1);
+            routes.push(Route { points, status, is_selected });
+        }
+        let lines = |wanted: &dyn Fn(&Route) -> bool| -> String {
+            routes.iter().filter(|it| wanted(it)).map(|it| rounded(&it.points)).collect()
+        };
+        let painter = scene.painter();
+        painter.path(lines(&|_| true), halo);
+        // Each broken line hides those below it, so that their dashes don't merge.
+        for route in routes.iter().filter(|route| route.status != CallStatus::Ok) {
+            painter.path(rounded(&route.points), format!("{halo} thin"));
+            painter.path(rounded(&route.points), format!("map-edge dashed {}", tone(route)));
+        }
+        let working = lines(&|route| route.status == CallStatus::Ok);
+        if !working.is_empty() && routes.iter().any(|route| route.status != CallStatus::Ok) {
+            painter.path(working.clone(), format!("{halo} thin"));
+        }
+        painter.path(working, "map-edge");
+        highlighted += &lines(&|route| route.is_selected && route.status == CallStatus::Ok);
+        routes.iter().for_each(|route| end(&mut ends, route, graph.level));
+        if !from.is_docked {
+            let common = routes.iter().map(tone).reduce(|a, b| if a == b { a } else { "" });
+            let class = format!("map-port {}", common.unwrap_or_default());
+            ends.circle(from.x + from.w + 1.0, from.y, 3.0, class);
+        }
+    }
+    scene.painter().path(highlighted, "map-edge selected");
+    ends
+}
+
+fn key<'a>(node: &Node<'a>) -> &'a str {
+    match node.body {
+        Body::Card(view) => &view.item.key,
+        Body::Pill { key, .. } => key,
+        Body::Lane => "",
+    }
+}
+
+/// Returns the class that colors a route.
+fn tone(route: &Route) -> &'static str {
+    match (route.status.is_failing(), route.is_selected) {
+        (true, true) => "failing strong",
+        (true, false) => "failing",
+        (false, true) => "selected",
+        (false, false) => "",
+    }
+}
+
+/// Returns the y coordinate at which each segment reaches its target.
+fn landings(graph: &Graph<'_>) -> Vec<f64> {
+    let (pitch, reach) = if graph.level == Level::Compact { (12.0, 10.0) } else { (18.0, 16.0) };
+    let mut arriving = vec![Vec::new(); graph.nodes.len()];
+    for (segment, (_, to)) in graph.segments.iter().enumerate() {
+        arriving[*to].push(segment);
+    }
+    let source_y = |segment: &usize| graph.nodes[graph.segments[*segment].0].y;
+    let mut landings = vec![0.0; graph.segments.len()];
+    for (node, segments) in graph.nodes.iter().zip(&mut arriving) {
+        base::sort::by_key(segments, |segment| source_y(segment) as i64);
+        let inset = (node.h / 2.0).min(9.0);
+        let (top, height) = (node.y - node.anchor + inset, node.h - 2.0 * inset);
+        let gaps = segments.len().saturating_sub(1) as f64;
+        let step = (height / gaps.max(1.0)).min(pitch);
+        let last_start = top + height - step * gaps;
+        let centered = (node.y - step * gaps / 2.0).min(last_start).max(top);
+        // Avoid a small jog by shifting all arrows, if that makes one of them straight.
+        let mut straight =
+            segments.iter().enumerate().map(|(i, it)| source_y(it) - step * i as f64);
+        let fits = |y: &f64| (y - centered).abs() <= reach && (top..=last_start).contains(y);
+        let start = straight.find(fits).unwrap_or(centered);
+        for (i, segment) in segments.iter().enumerate() {
+            landings[*segment] = start + step * i as f64;
+        }
+    }
+    landings
+}
+
+/// Returns the x coordinate of each node's trunk, in the order with the fewest crossings.
+fn trunks(graph: &Graph<'_>, landings: &[f64]) -> Vec<f64> {
+    let mut branches = vec![Vec::new(); graph.nodes.len()];
+    let mut spans: Vec<(f64, f64)> = graph.nodes.iter().map(|node| (node.y, node.y)).collect();
+    let mut right = vec![0.0; graph.columns.len()];
+    for (&(from, to), &y) in graph.segments.iter().zip(landings) {
+        branches[from].push(y);
+        spans[from] = (spans[from].0.min(y), spans[from].1.max(y));
+        right[graph.nodes[from].column] = graph.nodes[to].x;
+    }
+    let crosses = |y: f64, trunk: usize| i32::from(y > spans[trunk].0 && y < spans[trunk].1);
+    let cost = |left: usize, right: usize| {
+        let y = graph.nodes[right].y;
+        let each = branches[left]
+            .iter()
+            .map(|it| crosses(*it, right) + 9 * i32::from((it - y).abs() < 6.0));
+        each.sum::<i32>() + crosses(y, left)
+    };
+    let mut trunks = vec![0.0; graph.nodes.len()];
+    for (column, right) in right.into_iter().enumerate() {
+        let mut sources = graph.sources(column);
+        let Some(left) = sources.first().map(|at| graph.nodes[*at].x + graph.nodes[*at].w) else {
+            continue;
+        };
+        (0..2).for_each(|_| sift(&mut sources, &cost));
+        let mut slots: Vec<usize> = Vec::new();
+        for &source in &sources {
+            let (top, bottom) = spans[source];
+            let is_beside = |(other, _): &(&usize, &usize)| {
+                let (from, to) = spans[**other];
+                to > from && from < bottom + 20.0 && top < to + 20.0
+            };
+            let taken = sources.iter().zip(&slots).filter(is_beside).map(|(_, slot)| slot + 1);
+            slots.push(taken.max().unwrap_or(0));
+        }
+        let gaps = slots.iter().max().map_or(0.0, |last| *last as f64);
+        let pitch = ((right - left - 32.0) / gaps.max(1.0)).clamp(0.0, TRUNK_PITCH);
+        let first = left + ((right - left - pitch * gaps) * 0.36).max(11.0).floor();
+        for (source, slot) in sources.into_iter().zip(slots) {
+            trunks[source] = first + pitch * slot as f64;
+        }
+    }
+    trunks
+}
+
+fn route(
+    graph: &Graph<'_>,
+    (from, to): (usize, usize),
+    landings: &[f64],
+    trunks: &[f64],
+) -> Vec<Point> {
+    let (caller, target) = (&graph.nodes[from], &graph.nodes[to]);
+    let lanes = &caller.lanes[..target.column - caller.column - 1];
+    let last = lanes.last().copied().unwrap_or(from);
+    let segment = graph.segments.iter().position(|segment| *segment == (last, to));
+    let landing = segment.map_or(target.y, |segment| landings[segment]);
+    let (mut points, mut source) = (vec![(caller.x + caller.w, caller.y)], from);
+    for (next, y) in lanes.iter().map(|lane| (*lane, graph.nodes[*lane].y)).chain([(to, landing)]) {
+        if y != graph.nodes[source].y {
+            points.extend([(trunks[source], graph.nodes[source].y), (trunks[source], y)]);
+        }
+        source = next;
+    }
+    points.push((target.x - 1.0, landing));
+    points
+}
+
+fn docked(from: &Node<'_>, to: &Node<'_>) -> Vec<Point> {
+    let (x, from_top, to_top) =
+        ((to.x + to.w / 2.0).floor(), from.y - from.anchor, to.y - to.anchor);
+    match from_top < to_top {
+        true => vec![(x, from_top + from.h), (x, to_top - 1.0)],
+        false => vec![(x, from_top), (x, to_top + to.h + 1.0)],
+    }
+}
+
+/// Returns the point at `distance` from `from`, on an axis-parallel line toward `to`.
+fn toward(from: Point, to: Point, distance: f64) -> Point {
+    let share = distance / length(from, to).max(0.01);
+    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
+}
+
+fn length(a: Point, b: Point) -> f64 {
+    (a.0 - b.0).abs() + (a.1 - b.1).abs()
+}
+
+fn xy((x, y): Point) -> String {
+    format!("{} {}", n(x), n(y))
+}
+
+/// Returns the path data of a polyline with rounded corners, which stops short of its arrowhead.
+fn rounded(points: &[Point]) -> String {
+    let [first, .., before, last] = [&points[..1], points].concat()[..] else {
+        return String::new();
+    };
+    let mut d = format!("M{}", xy(first));
+    for corner in points.windows(3) {
+        let (from, at, to) = (corner[0], corner[1], corner[2]);
+        let radius = RADIUS.min(length(from, at) / 2.0).min(length(at, to) / 2.0);
+        d +=
+            &format!("L{}Q{} {}", xy(toward(at, from, radius)), xy(at), xy(toward(at, to, radius)));
+    }
+    d + "L" + &xy(toward(last, before, 5.0))
+}
+
+/// Draws an arrowhead, or a cross if the call fails.
+fn end(painter: &mut Painter, route: &Route, level: Level) {
+    let [.., before, last] = route.points[..] else { return };
+    if route.status.is_failing() {
+        let radius = if level == Level::Compact { 6.0 } else { 7.0 };
+        let (x, y) = toward(last, before, radius + 1.0);
+        painter.circle(x, y, radius, "badf");
+        painter.path(format!("M{}l5 5m0-5l-5 5", xy((x - 2.5, y - 2.5))), "map-cross");
+        return;
+    }
+    let (x, y) = toward(last, before, 7.0);
+    let (dx, dy) = if before.1 == last.1 { (0.0, 3.8) } else { (3.8, 0.0) };
+    let d = format!("M{}L{}L{}Z", xy(last), xy((x - dx, y - dy)), xy((x + dx, y + dy)));
+    painter.path(d, format!("map-tip {}", tone(route)));
+}

@@ -1,0 +1,360 @@
+//! Builds the graph of one namespace, and assigns its nodes to columns.
+//!
+//! A call that leaves the namespace or closes a cycle ends in a pill, so the graph is acyclic. A
+//! call that skips columns passes through a lane in each of them.
+
+use protocol::model::application::{CallStatus, Role};
+
+use super::Level;
+use super::cards::{self, CardView};
+use super::plan::Plan;
+use crate::scene::Size;
+
+/// The least space between two cards of a column.
+pub const GAP_MIN: f64 = 10.0;
+/// The width of a gutter that no edge crosses.
+const EMPTY_GUTTER: f64 = 20.0;
+
+/// What a node draws.
+#[derive(Clone, Copy)]
+pub enum Body<'a> {
+    Card(&'a CardView<'a>),
+    /// A reference to a card that is drawn elsewhere.
+    Pill {
+        namespace: &'a str,
+        name: &'a str,
+        key: &'a str,
+        is_failing: bool,
+    },
+    /// The space for an edge that passes through a column.
+    Lane,
+}
+
+/// A card, pill or lane.
+pub struct Node<'a> {
+    /// Identifies the node across frames.
+    pub id: String,
+    pub body: Body<'a>,
+    pub w: f64,
+    pub h: f64,
+    /// The distance from the top to the line on which edges leave.
+    pub anchor: f64,
+    pub column: usize,
+    /// The left edge, and the y coordinate of the anchor line.
+    pub x: f64,
+    pub y: f64,
+    pub calls: Vec<(usize, CallStatus)>,
+    /// The callers that are docked above and below.
+    pub docks: [Option<usize>; 2],
+    pub is_docked: bool,
+    /// The lanes of the node's calls, in consecutive columns.
+    pub lanes: Vec<usize>,
+}
+
+/// The graph of one namespace.
+pub struct Graph<'a> {
+    pub namespace: &'a str,
+    pub level: Level,
+    pub nodes: Vec<Node<'a>>,
+    /// The nodes of each column, from top to bottom. Docked nodes aren't listed.
+    pub columns: Vec<Vec<usize>>,
+    /// The parts of edges that cross one gutter, as pairs of nodes.
+    pub segments: Vec<(usize, usize)>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Visit {
+    New,
+    Open,
+    Done,
+}
+
+impl<'a> Graph<'a> {
+    /// Builds the graph of `cards`, which share a namespace. Nodes keep their column in `plan` if
+    /// their calls allow it.
+    pub fn new(
+        cards: &'a [CardView<'a>],
+        all: &'a [CardView<'a>],
+        level: Level,
+        room: Size,
+        plan: Option<&Plan>,
+    ) -> Graph<'a> {
+        let namespace = cards[0].item.namespace.as_str();
+        let (nodes, columns, segments) = Default::default();
+        let mut graph = Graph { namespace, level, nodes, columns, segments };
+        for view in cards {
+            graph.add(view.item.key.clone(), Body::Card(view));
+        }
+        let is_called = |view: &CardView| {
+            cards.iter().flat_map(|it| &it.card.calls).any(|call| call.to == view.item.key)
+        };
+        // Start at the entry points, so that a cycle is cut as far from them as possible.
+        let mut roots: Vec<usize> = (0..cards.len()).collect();
+        base::sort::by_cached_key(&mut roots, |at| is_called(&cards[*at]));
+        let (mut visits, mut finished) = (vec![Visit::New; cards.len()], Vec::new());
+        for root in roots {
+            graph.connect(root, cards, &mut visits, &mut finished);
+        }
+        for view in all.iter().filter(|view| view.item.namespace != namespace) {
+            for call in &view.card.calls {
+                let Some(to) = cards.iter().position(|it| it.item.key == call.to) else { continue };
+                let (namespace, name, key) =
+                    (&view.item.namespace, &view.item.name, &view.item.key);
+                let pill = Body::Pill { namespace, name, key, is_failing: false };
+                let from = graph.add(format!("{key}>{}", call.to), pill);
+                graph.nodes[from].calls.push((to, call.status));
+                finished.push(from);
+            }
+        }
+        graph.dock();
+        let unconnected = graph.layer(&finished, plan);
+        graph.fill(&unconnected, room, plan);
+        graph.add_lanes();
+        graph
+    }
+
+    fn add(&mut self, id: String, body: Body<'a>) -> usize {
+        let (w, h, anchor) = cards::measure(body, self.namespace, self.level);
+        let (calls, docks, lanes) = Default::default();
+        let (column, x, y, is_docked) = (0, 0.0, 0.0, false);
+        self.nodes.push(Node {
+            id,
+            body,
+            w,
+            h,
+            anchor,
+            column,
+            x,
+            y,
+            calls,
+            docks,
+            is_docked,
+            lanes,
+        });
+        self.nodes.len() - 1
+    }
+
+    /// Adds the calls that can be reached from a card, depth first. Appends each card to `finished`
+    /// after its targets.
+    fn connect(
+        &mut self,
+        from: usize,
+        cards: &'a [CardView<'a>],
+        visits: &mut [Visit],
+        finished: &mut Vec<usize>,
+    ) {
+        if visits[from] != Visit::New {
+            return;
+        }
+        visits[from] = Visit::Open;
+        for call in &cards[from].card.calls {
+            let card = cards.iter().position(|view| view.item.key == call.to);
+            let to = match card.filter(|to| visits[*to] != Visit::Open) {
+                Some(to) => {
+                    self.connect(to, cards, visits, finished);
+                    to
+                }
+                None => {
+                    let (id, is_failing) = (format!(">{}", call.to), call.status.is_failing());
+                    let (namespace, name, key) = (&call.namespace, &call.name, &call.to);
+                    let known = self.nodes.iter().position(|node| node.id == id);
+                    known.unwrap_or_else(|| {
+                        self.add(id, Body::Pill { namespace, name, key, is_failing })
+                    })
+                }
+            };
+            self.nodes[from].calls.push((to, call.status));
+        }
+        visits[from] = Visit::Done;
+        finished.push(from);
+    }
+
+    /// Counts the callers of each node, except the docked ones.
+    fn callers(&self) -> Vec<usize> {
+        let mut callers = vec![0; self.nodes.len()];
+        for (to, _) in self.nodes.iter().filter(|it| !it.is_docked).flat_map(|it| &it.calls) {
+            callers[*to] += 1;
+        }
+        callers
+    }
+
+    /// Docks an entry point above its only target and a client below it, if that saves a column.
+    fn dock(&mut self) {
+        let callers = self.callers();
+        let mut candidates = vec![[None; 2]; self.nodes.len()];
+        for (at, node) in self.nodes.iter().enumerate().filter(|(at, _)| callers[*at] == 0) {
+            let side = match node.body {
+                Body::Card(view) if view.is_client() => 1,
+                Body::Card(view) if view.card.role != Role::Entry => continue,
+                _ => 0,
+            };
+            if let [(to, _)] = node.calls[..] {
+                candidates[to][side] = Some(at);
+            }
+        }
+        for (at, docks) in candidates.into_iter().enumerate() {
+            if docks.iter().flatten().count() == callers[at] && !self.nodes[at].calls.is_empty() {
+                self.nodes[at].docks = docks;
+                docks.into_iter().flatten().for_each(|it| self.nodes[it].is_docked = true);
+            }
+        }
+    }
+
+    /// Puts each connected node in the column after its last caller. Returns the other nodes.
+    fn layer(&mut self, finished: &[usize], plan: Option<&Plan>) -> Vec<usize> {
+        let remembered = |node: &Node| plan.and_then(|plan| plan.column_of(&node.id));
+        for node in &mut self.nodes {
+            node.column = remembered(node).unwrap_or(0);
+        }
+        for &from in finished.iter().rev() {
+            let caller = &self.nodes[from];
+            let (next, calls) =
+                (caller.column + usize::from(!caller.is_docked), caller.calls.clone());
+            for (to, _) in calls {
+                self.nodes[to].column = self.nodes[to].column.max(next);
+            }
+        }
+        let (callers, mut unconnected) = (self.callers(), Vec::new());
+        for (at, callers) in callers.into_iter().enumerate() {
+            let node = &self.nodes[at];
+            let nearest = node.calls.iter().map(|(to, _)| self.nodes[*to].column).min();
+            match nearest {
+                _ if node.is_docked => continue,
+                _ if callers > 0 || remembered(node).is_some() => {}
+                Some(nearest) => self.nodes[at].column = nearest - 1,
+                None => {
+                    unconnected.push(at);
+                    continue;
+                }
+            }
+            self.put(at, self.nodes[at].column);
+        }
+        unconnected
+    }
+
+    fn put(&mut self, node: usize, column: usize) {
+        if self.columns.len() <= column {
+            self.columns.resize(column + 1, Vec::new());
+        }
+        self.columns[column].push(node);
+        for at in self.nodes[node].docks.into_iter().flatten().chain([node]) {
+            self.nodes[at].column = column;
+        }
+    }
+
+    /// Distributes unconnected nodes over the shortest columns, adding columns if they fit.
+    fn fill(&mut self, unconnected: &[usize], room: Size, plan: Option<&Plan>) {
+        let widest = unconnected.iter().map(|at| self.nodes[*at].w).fold(0.0, f64::max);
+        let spare =
+            room.w - self.size().w + if self.columns.is_empty() { EMPTY_GUTTER } else { 0.0 };
+        let fitting = self.columns.len() + (spare / (widest + EMPTY_GUTTER)) as usize;
+        let stacked: f64 = self.nodes.iter().map(|node| node.h + self.level.gap()).sum();
+        let balanced = (unconnected.len() as f64 / 1.5).sqrt().round();
+        let wanted = balanced.max((1.15 * stacked / room.h.max(1.0)).ceil()) as usize;
+        let most = self.columns.len() + unconnected.len();
+        let count = plan.map_or(wanted.min(fitting).min(most), Plan::columns);
+        self.columns.resize(count.max(self.columns.len()).max(1), Vec::new());
+        for &node in unconnected {
+            let shortest =
+                (0..self.columns.len()).min_by_key(|at| self.height(*at, GAP_MIN) as i64);
+            self.put(node, shortest.unwrap_or(0));
+        }
+    }
+
+    /// Splits the calls into segments. A caller's long calls share one lane per skipped column.
+    fn add_lanes(&mut self) {
+        for from in self.columns.concat() {
+            let (first, calls) = (self.nodes[from].column, self.nodes[from].calls.clone());
+            let last = calls.iter().map(|(to, _)| self.nodes[*to].column).max().unwrap_or(0);
+            let mut path = vec![from];
+            for column in first + 1..last {
+                let lane = self.add(format!("{}|{column}", self.nodes[from].id), Body::Lane);
+                self.put(lane, column);
+                self.segments.push((path[path.len() - 1], lane));
+                path.push(lane);
+            }
+            for (to, _) in calls {
+                self.segments.push((path[self.nodes[to].column - first - 1], to));
+            }
+            self.nodes[from].lanes = path.split_off(1);
+        }
+    }
+
+    /// Returns the space that a node needs above and below its anchor line, with its docked nodes.
+    pub fn extent(&self, node: usize) -> (f64, f64) {
+        let node = &self.nodes[node];
+        let docked = |side: usize| {
+            node.docks[side].map_or(0.0, |at| self.nodes[at].h + self.level.dock_gap())
+        };
+        (node.anchor + docked(0), node.h - node.anchor + docked(1))
+    }
+
+    /// Returns the height of a column with the given gap between its nodes.
+    pub fn height(&self, column: usize, gap: f64) -> f64 {
+        let extents = self.columns[column].iter().map(|at| self.extent(*at));
+        (extents.map(|(up, down)| up + down + gap).sum::<f64>() - gap).max(0.0)
+    }
+
+    /// Returns the width of a column's widest node.
+    pub fn width(&self, column: usize) -> f64 {
+        let nodes = self.columns[column].iter();
+        let all = nodes.flat_map(|at| self.nodes[*at].docks.into_iter().flatten().chain([*at]));
+        all.map(|at| self.nodes[at].w).fold(0.0, f64::max).ceil()
+    }
+
+    /// Returns the nodes of a column from which edges leave.
+    pub fn sources(&self, column: usize) -> Vec<usize> {
+        let is_source = |at: &usize| {
+            matches!(self.nodes[*at].body, Body::Lane) || !self.nodes[*at].calls.is_empty()
+        };
+        self.columns[column].iter().copied().filter(is_source).collect()
+    }
+
+    /// Returns the least width of the gutter after a column.
+    pub fn gutter(&self, column: usize) -> f64 {
+        let (least, step) = match self.level {
+            Level::Detailed => (64.0, 22.0),
+            Level::Standard => (44.0, 22.0),
+            _ => (32.0, 14.0),
+        };
+        match self.sources(column).len() {
+            _ if column + 1 == self.columns.len() => 0.0,
+            0 => EMPTY_GUTTER,
+            trunks => least + step * (trunks - 1).min(3) as f64,
+        }
+    }
+
+    /// Returns the least size of the graph.
+    pub fn size(&self) -> Size {
+        let columns = 0..self.columns.len();
+        let w = columns.clone().map(|at| self.width(at) + self.gutter(at)).sum();
+        let gap = if self.level == Level::Detailed { self.level.gap() } else { GAP_MIN };
+        Size { w, h: columns.map(|at| self.height(at, gap)).fold(0.0, f64::max) }
+    }
+
+    /// Returns a node's neighbors in the previous column, the next one, or both.
+    pub fn neighbors(&self, node: usize, before: bool, after: bool) -> Vec<usize> {
+        let other = |&(from, to): &(usize, usize)| match () {
+            () if before && to == node => Some(from),
+            () if after && from == node => Some(to),
+            () => None,
+        };
+        self.segments.iter().filter_map(other).collect()
+    }
+}
+
+impl Level {
+    /// Returns the usual gap between the cards of a column.
+    pub(super) fn gap(self) -> f64 {
+        match self {
+            Level::Detailed => 28.0,
+            Level::Standard => 16.0,
+            _ => 12.0,
+        }
+    }
+
+    /// Returns the gap between a card and one that is docked to it.
+    pub(super) fn dock_gap(self) -> f64 {
+        self.gap() + 14.0
+    }
+}

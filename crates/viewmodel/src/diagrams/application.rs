@@ -1,0 +1,229 @@
+//! The Application map: entry points, Services, workloads and their configuration, connected by
+//! calls.
+//!
+//! Pods are indexed as they change, and each Pod template is parsed once, so a redraw takes time in
+//! proportion to the number of workloads and not of Pods.
+
+mod addresses;
+mod calls;
+mod entries;
+mod graph;
+pub mod observed;
+mod pods;
+mod policies;
+mod references;
+mod services;
+mod workloads;
+
+use base::{BTreeMap, Instant, Str};
+use i18n::t;
+use protocol::model::application::{MapItem, ProblemSource, Role, needs_tiles};
+use protocol::{Answer, Choice, Count, Item, Kind, Listing, Model, Overflow, StatusIcon, View};
+
+use super::{ADDON, Diagram, DiagramContext, marked};
+use crate::canvas::Canvas;
+use crate::item::plain;
+use crate::world::ChangedObject;
+use graph::{Graph, Node};
+use pods::{Census, PodIndex, Rank};
+use policies::PolicyProbes;
+use references::ReferenceCache;
+
+/// The kinds whose changes trigger a redraw.
+pub const READS: &[&str] = &[
+    "Pod",
+    "Deployment",
+    "ReplicaSet",
+    "StatefulSet",
+    "DaemonSet",
+    "Job",
+    "CronJob",
+    "Service",
+    "EndpointSlice",
+    "Ingress",
+    "Gateway",
+    "HTTPRoute",
+    "ConfigMap",
+    "Secret",
+    "PersistentVolumeClaim",
+    "NetworkPolicy",
+    "Namespace",
+];
+/// The most cards sent to the page. The rest are counted by namespace.
+const CARDS_MAX: usize = 600;
+/// The most namespaces offered in the filter.
+const CHOICES_MAX: usize = 200;
+
+/// The state of the Application map.
+#[derive(Default)]
+pub struct Application {
+    pods: PodIndex,
+    references: ReferenceCache,
+    probes: PolicyProbes,
+    /// The chosen namespace, or `None` for all but the system namespaces.
+    filter: Option<Str>,
+    drawn: Option<Instant>,
+}
+
+impl Diagram for Application {
+    fn touched(&mut self, touched: &ChangedObject) {
+        match touched.kind {
+            "Pod" => self.pods.touch(&touched.key),
+            "ConfigMap" | "Secret" => self.references.invalidate(&touched.key.namespace),
+            _ => {}
+        }
+    }
+
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        let filter = chosen_namespace(cx);
+        if filter != self.filter {
+            *canvas = Canvas::new(View::Application, filter.as_deref().map(namespace_key));
+            self.filter = filter;
+        }
+        canvas.set_choices(choices(cx, self.filter.as_ref()));
+        self.pods.update(cx.world);
+        let filter = self.filter.as_deref();
+        let includes = |namespace: &str| !is_system(namespace) || filter == Some(namespace);
+        let workloads = workloads::all(cx.world, &self.pods, &includes);
+        let references = self.references.of_all(cx.world, &workloads);
+        let mut graph = Graph::new(cx, &workloads, &includes);
+        graph.add_services();
+        graph.add_entries();
+        graph.add_calls(&references, &mut self.probes);
+        let pulses = graph.pulses(self.drawn.replace(cx.now));
+        let mut nodes = graph.finish();
+        nodes.retain(|node| filter.is_none_or(|chosen| node.item.namespace == chosen));
+
+        let answer = summary(&nodes);
+        let count = nodes.iter().filter(|node| node.card.role == Role::Workload).count();
+        if needs_tiles(count, nodes.len()) {
+            nodes.iter_mut().for_each(Node::reduce_to_tile);
+        } else {
+            for node in &mut nodes {
+                let Some(index) = node.workload else { continue };
+                node.add_pods(cx.world, &workloads[index]);
+                node.add_chips(cx.world, &workloads[index], &references[index]);
+            }
+            pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
+        }
+        canvas.replace(items(nodes));
+        answer
+    }
+}
+
+/// Returns whether a namespace holds cluster components or add-ons.
+fn is_system(namespace: &str) -> bool {
+    namespace.starts_with("kube-") || namespace == ADDON
+}
+
+fn namespace_key(name: &str) -> protocol::Key {
+    format!("namespace/{name}")
+}
+
+/// Returns the namespace of the requested object, if that namespace exists.
+fn chosen_namespace(cx: &DiagramContext<'_>) -> Option<Str> {
+    let wanted = cx.wanted?;
+    let name = if wanted.kind == "Namespace" { &wanted.key.name } else { &wanted.key.namespace };
+    cx.world.object("Namespace", &api::Key::new("", name.clone())).map(|_| name.clone())
+}
+
+/// Returns the entries of the namespace filter, with system namespaces last.
+fn choices(cx: &DiagramContext<'_>, chosen: Option<&Str>) -> Vec<Choice> {
+    let mut names: Vec<&Str> =
+        cx.world.keys("Namespace").map(|key| &key.name).take(CHOICES_MAX).collect();
+    names.extend(chosen.filter(|chosen| !names.contains(chosen)));
+    base::sort::by_key(&mut names, |name| is_system(name));
+    let all = Choice { key: String::new(), label: t!("map-all-namespaces").into() };
+    let each =
+        names.iter().map(|name| Choice { key: namespace_key(name), label: name.to_string() });
+    std::iter::once(all).chain(each).collect()
+}
+
+/// Summarizes all nodes, including those that aren't sent.
+fn summary(nodes: &[Node]) -> Answer {
+    if nodes.is_empty() {
+        return marked(StatusIcon::Plain, t!("map-summary-empty"));
+    }
+    let mut census = Census::default();
+    nodes.iter().for_each(|node| census.add(&node.census));
+    let workloads = nodes.iter().filter(|node| node.card.role == Role::Workload).count();
+    let (ready, pods) = (census.of(Rank::Ready), census.live());
+    let calls = nodes.iter().map(|node| node.failing_calls).sum::<usize>();
+    let problems = nodes.iter().filter(|node| node.card.is_failing()).count();
+    let text = match (calls, problems) {
+        (0, 0) => t!("map-summary", workloads, ready, pods),
+        (0, _) => t!("map-summary-problems", workloads, ready, pods, problems),
+        _ => t!("map-summary-calls", workloads, ready, pods, calls),
+    };
+    let with_problem = nodes.iter().filter_map(|node| Some((node, node.card.problem.as_ref()?)));
+    let worst = with_problem.min_by_key(|(node, problem)| (!node.is_broken(), problem.source));
+    let is_starting = nodes.iter().any(|node| node.item.state.mark == StatusIcon::Creating);
+    let mark = match worst {
+        Some((node, _)) if node.is_broken() => StatusIcon::CrashLoop,
+        Some((_, problem)) if problem.source == ProblemSource::Call => StatusIcon::CrashLoop,
+        Some(_) => StatusIcon::NotReady,
+        None if is_starting => StatusIcon::Creating,
+        None => StatusIcon::Ready,
+    };
+    let why = worst.map(|(node, problem)| {
+        t!("map-summary-cause", kind = node.card.kind, name = node.item.name, cause = problem.text)
+    });
+    let counts = census.by_rank().map(|(rank, number)| Count {
+        mark: rank.icon(),
+        word: rank.word().into(),
+        number,
+    });
+    Answer { why: why.unwrap_or_default(), counts: counts.collect(), ..marked(mark, text) }
+}
+
+/// The totals of one namespace.
+#[derive(Default)]
+struct Totals {
+    workloads: u32,
+    pods: u32,
+    failing: u32,
+    overflow: Overflow,
+}
+
+/// Converts nodes to items. If there are too many, those with a problem are kept.
+fn items(mut nodes: Vec<Node>) -> Vec<Item> {
+    if nodes.len() > CARDS_MAX {
+        base::sort::by_key(&mut nodes, |node| !node.card.is_failing());
+    }
+    let mut namespaces: BTreeMap<String, usize> = BTreeMap::new();
+    let (mut totals, mut items) = (Vec::<Totals>::new(), Vec::new());
+    for (index, node) in nodes.into_iter().enumerate() {
+        let at = *namespaces.entry(node.item.namespace.clone()).or_insert(totals.len());
+        if at == totals.len() {
+            totals.push(Totals::default());
+        }
+        let (sums, failing) = (&mut totals[at], u32::from(node.card.is_failing()));
+        sums.workloads += u32::from(node.card.role == Role::Workload);
+        sums.pods += node.census.live();
+        sums.failing += failing;
+        if index < CARDS_MAX {
+            let model = Model::Application(MapItem::Card(Box::new(node.card)));
+            items.push(Item { model, ..node.item });
+            items.extend(node.children);
+            continue;
+        }
+        if sums.overflow.hidden == 0 {
+            let (kind, namespace) = (node.card.kind, node.item.namespace);
+            sums.overflow.listing = Listing { kind, namespace, ..Listing::default() };
+        }
+        sums.overflow.hidden += 1;
+        sums.overflow.failing += failing;
+    }
+    for (name, at) in namespaces {
+        let Totals { workloads, pods, failing, overflow } = std::mem::take(&mut totals[at]);
+        let key = namespace_key(&name);
+        let model = Model::Application(MapItem::Namespace { workloads, pods, failing });
+        items.push(Item { model, ..plain(&key, Kind::Namespace, &name) });
+        if overflow.hidden > 0 {
+            let label = t!("shared-view-more", count = overflow.hidden);
+            let more = plain(&format!("more/{key}"), Kind::More, &label);
+            items.push(Item { parent: Some(key), model: Model::Overflow(overflow), ..more });
+        }
+    }
+    items
+}

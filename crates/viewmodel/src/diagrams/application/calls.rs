@@ -1,0 +1,316 @@
+//! Adds the calls to the graph, from configured addresses and observed requests, and finds out why
+//! a call fails.
+
+use std::rc::Rc;
+
+use api::core::v1::{Pod, ServicePort};
+use api::networking::v1::NetworkPolicy;
+use api::object::Key;
+use base::{Duration, Instant, Str};
+use i18n::t;
+use network::IpAddr;
+use protocol::model::application::{Call, CallStatus, ProblemSource, Role};
+use protocol::{Pulse, StatusIcon, Tone};
+
+use super::addresses::{self, Address, Evidence};
+use super::graph::{Graph, Node};
+use super::policies::{PolicyProbes, Probe};
+use super::references::References;
+use super::services::{Backend, target_port};
+use crate::diagrams::{ADDON, Subject};
+use crate::item::{fact, state};
+
+/// How long a failed request marks its call as failing, if no cause is found.
+const FAILURE_SHOWN_FOR: Duration = Duration::secs(5);
+
+/// An edge between two nodes.
+pub struct Edge {
+    from: usize,
+    to: usize,
+    status: CallStatus,
+    /// The address that the caller uses. Empty for an edge that isn't a call.
+    address: String,
+    /// The setting that holds the address.
+    source: Option<Str>,
+    /// The time of the latest request, if one was observed.
+    observed: Option<Instant>,
+    /// The connection to check against NetworkPolicies.
+    probe: Option<Probe>,
+}
+
+impl Edge {
+    /// Creates an edge from a Service to a workload that it selects, or from a Gateway to a route.
+    pub fn structural(from: usize, to: usize) -> Edge {
+        let (status, address) = (CallStatus::Ok, String::new());
+        Edge { from, to, status, address, source: None, observed: None, probe: None }
+    }
+}
+
+/// The port of a Service that a caller uses.
+pub enum Port {
+    Any,
+    Number(u16),
+    Name(Str),
+}
+
+/// A node's use of a Service.
+pub struct Request {
+    pub from: usize,
+    pub service: Key,
+    pub port: Port,
+    /// Whether the caller is known to depend on the Service.
+    pub is_needed: bool,
+    /// The setting that holds the address.
+    pub source: Option<Str>,
+}
+
+impl Port {
+    fn matches(&self, port: &ServicePort) -> bool {
+        match self {
+            Port::Any => true,
+            Port::Number(number) => port.port == i32::from(*number),
+            Port::Name(name) => port.name == *name,
+        }
+    }
+}
+
+impl Graph<'_> {
+    /// Adds the calls of all workloads, and checks every call against NetworkPolicies.
+    pub fn add_calls(&mut self, references: &[Rc<References>], probes: &mut PolicyProbes) {
+        for (from, references) in references.iter().enumerate() {
+            for address in &references.addresses {
+                if let Some(request) = self.resolve(from, address) {
+                    self.call_service(request);
+                }
+            }
+        }
+        self.add_observed();
+        let probed: Vec<&Probe> = self.edges.iter().filter_map(|it| it.probe.as_ref()).collect();
+        let verdicts = probes.check(self.cx, &probed);
+        for (edge, verdict) in self.edges.iter_mut().filter(|it| it.probe.is_some()).zip(verdicts) {
+            edge.status = edge.status.max(verdict);
+        }
+    }
+
+    /// Returns the Service that a configured address names, if the evidence is strong enough.
+    fn resolve(&self, from: usize, address: &Address) -> Option<Request> {
+        let namespace = &self.workloads[from].id.key.namespace;
+        let (keys, is_internal) = addresses::candidates(&address.host, namespace);
+        let port = address.port.map_or(Port::Any, Port::Number);
+        let counts = |key: &Key| match self.services.get(key) {
+            // An address of the workload's own Service is its identity or its peers.
+            Some(backend) if backend.workloads.contains(&from) => false,
+            Some(backend) if address.evidence == Evidence::Port => {
+                backend.service.spec.ports.iter().any(|it| port.matches(it))
+            }
+            Some(_) => true,
+            None => {
+                is_internal && (address.evidence == Evidence::Certain || self.has_workload(key))
+            }
+        };
+        let service = keys.into_iter().find(counts)?;
+        let is_needed = self.services.contains_key(&service)
+            || self.has_workload(&service)
+            || self.is_misspelled(&service);
+        Some(Request { from, service, port, is_needed, source: Some(address.source.clone()) })
+    }
+
+    /// Returns whether a long-running workload has the name of a Service.
+    fn has_workload(&self, service: &Key) -> bool {
+        let kinds = ["Deployment", "StatefulSet", "DaemonSet"];
+        kinds.into_iter().any(|kind| self.index.contains_key(&(kind, service.clone())))
+    }
+
+    /// Returns whether a Service exists whose name differs by one typing error, or that has this
+    /// name in another namespace.
+    fn is_misspelled(&self, missing: &Key) -> bool {
+        self.services.keys().any(|key| {
+            let (a, b) = (key.name.as_bytes(), missing.name.as_bytes());
+            let prefix = a.iter().zip(b).take_while(|(x, y)| x == y).count();
+            let rest = a[prefix..].iter().rev().zip(b[prefix..].iter().rev());
+            let same = prefix + rest.take_while(|(x, y)| x == y).count();
+            let is_near = same >= 3 && a.len().max(b.len()) - same <= 2;
+            a == b || is_near && key.namespace == missing.namespace
+        })
+    }
+
+    fn add_observed(&mut self) {
+        for (caller, target, seen) in self.cx.traffic.calls.iter() {
+            let Some(from) = self.node_of(caller) else { continue };
+            let first = self.edges.len();
+            if target.kind == "Service" {
+                let port = seen.port.map_or(Port::Any, Port::Number);
+                let service = target.key.clone();
+                self.call_service(Request { from, service, port, is_needed: true, source: None });
+            } else if let Some(to) = self.node_of(target) {
+                let probe = seen.port.and_then(|port| self.probe(from, to, port));
+                let address = target.key.name.to_string();
+                self.edges.push(Edge { address, probe, ..Edge::structural(from, to) });
+            }
+            let Some(edge) = self.edges.get_mut(first) else { continue };
+            edge.observed = Some(seen.last);
+            let has_just_failed = seen.failed && self.cx.now.since(seen.last) < FAILURE_SHOWN_FOR;
+            if has_just_failed && edge.status == CallStatus::Ok {
+                edge.status = CallStatus::RequestFailed;
+            }
+        }
+    }
+
+    /// Adds an edge to a Service, or to a placeholder if the Service doesn't exist. Adds nothing
+    /// for a Service that isn't part of the graph.
+    pub fn call_service(&mut self, request: Request) {
+        let Request { from, service, port, is_needed, source } = request;
+        let address = match &port {
+            Port::Any => service.name.to_string(),
+            Port::Number(number) => format!("{}:{number}", service.name),
+            Port::Name(name) => format!("{}:{name}", service.name),
+        };
+        let (to, status, probe) = match self.services.get(&service) {
+            Some(backend) => {
+                let spec = &backend.service.spec;
+                let used = spec.ports.iter().find(|it| port.matches(it));
+                // Only kube-proxy restricts ports. Other Services merely resolve to an address.
+                let is_proxied = spec.cluster_ip != "None" && spec.type_ != "ExternalName";
+                let is_wrong = used.is_none() && is_proxied;
+                let status = if is_wrong { CallStatus::WrongPort } else { backend.status };
+                (backend.node, status, used.and_then(|it| self.probe_service(from, backend, it)))
+            }
+            None if self.cx.world.object("Service", &service).is_some() => return,
+            None if is_needed => {
+                (self.placeholder(from, &service), CallStatus::MissingService, None)
+            }
+            None => (self.placeholder(from, &service), CallStatus::Unresolved, None),
+        };
+        if status == CallStatus::MissingService {
+            self.nodes[to].item.state.mark = StatusIcon::Failed;
+        }
+        self.edges.push(Edge { from, to, status, address, source, observed: None, probe });
+    }
+
+    /// Returns the node for a missing Service, which is drawn in its first caller's namespace.
+    fn placeholder(&mut self, caller: usize, service: &Key) -> usize {
+        if let Some(at) = self.index.get(&("Service", service.clone())) {
+            return *at;
+        }
+        let namespace = self.nodes[caller].item.namespace.clone();
+        let id = Subject { kind: "Service", key: service.clone() };
+        let node = self.add(&id, Role::Missing, state(StatusIcon::Off, t!("map-missing-service")));
+        if namespace != node.item.namespace {
+            (node.item.name, node.item.namespace) = (service.to_string(), namespace);
+        }
+        self.nodes.len() - 1
+    }
+
+    fn probe_service(
+        &self,
+        from: usize,
+        backend: &Backend<'_>,
+        port: &ServicePort,
+    ) -> Option<Probe> {
+        let to = *backend.workloads.iter().find(|at| self.workloads[**at].ready_pod.is_some())?;
+        let probe = self.probe(from, to, target_port(port, self.workloads[to].spec)?)?;
+        let meta = &backend.service.metadata;
+        let name = format!("{}.{}.svc.cluster.local", meta.name, meta.namespace);
+        let name = self.nodes[from].workload.map(|_| name.into());
+        Some(Probe { is_udp: port.protocol == "UDP", name, ..probe })
+    }
+
+    /// Returns a connection from a node to a workload, if a NetworkPolicy could apply to it.
+    fn probe(&self, from: usize, to: usize, port: u16) -> Option<Probe> {
+        let world = self.cx.world;
+        let has_policy = |at: usize| {
+            world.within::<NetworkPolicy>(&self.nodes[at].item.namespace).next().is_some()
+        };
+        if !has_policy(from) && !has_policy(to) {
+            return None;
+        }
+        let ip = |pod: &Pod| pod.status.pod_ip.parse::<IpAddr>().ok();
+        let ip_of = |at: usize| {
+            let workload = self.workloads.get(at)?;
+            let pods = workload.sample.iter().filter(|_| workload.census.live() > 0);
+            let mut pods = workload.ready_pod.into_iter().chain(pods.map(|(_, key)| *key));
+            pods.find_map(|key| ip(world.get(key)?))
+        };
+        let from = match self.nodes[from].card.kind.as_str() {
+            "Ingress" => world.within::<Pod>(ADDON).find_map(|(_, pod)| ip(pod))?,
+            _ => ip_of(from)?,
+        };
+        Some(Probe { from, to: ip_of(to)?, port, is_udp: false, name: None })
+    }
+
+    /// Returns one pulse for each call with a request after `since`.
+    pub fn pulses(&self, since: Option<Instant>) -> Vec<Pulse> {
+        let is_new =
+            |edge: &&Edge| since.is_some() && edge.observed > since && edge.from != edge.to;
+        let pulse = |edge: &Edge| Pulse {
+            path: [edge.from, edge.to].map(|at| self.nodes[at].item.key.clone()).into(),
+            tone: if edge.status.is_failing() { Tone::Failed } else { Tone::Request },
+            caption: edge.address.clone(),
+            word: String::new(),
+            took: 0,
+            count: 1,
+        };
+        self.edges.iter().filter(is_new).map(pulse).collect()
+    }
+
+    /// Moves the edges into the cards of their callers, keeping the worst one for each target.
+    pub fn finish(self) -> Vec<Node> {
+        let Graph { mut nodes, mut edges, .. } = self;
+        edges.retain(|edge| edge.from != edge.to);
+        base::sort::by_key(&mut edges, |it| (it.from, it.to, std::cmp::Reverse(it.status)));
+        edges.dedup_by_key(|edge| (edge.from, edge.to));
+        for calls in edges.chunk_by(|a, b| a.from == b.from) {
+            for edge in calls {
+                let target = &nodes[edge.to].item;
+                let (namespace, name) = (target.namespace.clone(), target.name.clone());
+                let call = Call { to: target.key.clone(), namespace, name, status: edge.status };
+                let text = describe(edge, &target.name);
+                nodes[edge.from].card.calls.push(call);
+                nodes[edge.from].item.facts.push(fact(t!("map-fact-calls"), text));
+            }
+            report_failures(&mut nodes[calls[0].from], calls);
+        }
+        nodes
+    }
+}
+
+/// Counts a node's failing calls, and names their cause if it lies with the call itself.
+fn report_failures(node: &mut Node, calls: &[Edge]) {
+    let failing = calls.iter().filter(|edge| edge.status.is_failing()).count();
+    node.failing_calls = failing;
+    let Some(worst) = calls.iter().map(|edge| edge.status).max().filter(|_| failing > 0) else {
+        return;
+    };
+    if worst >= CallStatus::DnsDenied {
+        node.report(ProblemSource::Call, cause(worst).into());
+    } else {
+        node.report(ProblemSource::Callee, t!("map-calls-failing", failing, total = calls.len()));
+    }
+}
+
+/// Describes a call for tooltips and the table: its address, origin and problem.
+fn describe(edge: &Edge, target: &str) -> String {
+    let address = if edge.address.is_empty() { target } else { &edge.address };
+    let call = match (&edge.source, edge.observed) {
+        (Some(source), _) => t!("map-call-configured", address, source),
+        (None, Some(_)) => t!("map-call-observed", address),
+        (None, None) => address.to_owned(),
+    };
+    match edge.status {
+        CallStatus::Ok => call,
+        status => t!("map-call-problem", call, cause = cause(status)),
+    }
+}
+
+fn cause(status: CallStatus) -> &'static str {
+    match status {
+        CallStatus::Ok => "",
+        CallStatus::Starting | CallStatus::NoEndpoints => t!("map-no-endpoints"),
+        CallStatus::Unresolved | CallStatus::MissingService => t!("map-missing-service"),
+        CallStatus::RequestFailed => t!("map-request-failed"),
+        CallStatus::WrongTargetPort => t!("map-wrong-target-port"),
+        CallStatus::DnsDenied => t!("map-dns-denied"),
+        CallStatus::Denied => t!("map-denied"),
+        CallStatus::WrongPort => t!("map-wrong-port"),
+    }
+}

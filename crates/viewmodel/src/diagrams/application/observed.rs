@@ -1,0 +1,118 @@
+//! Remembers which workloads recently sent requests, and to what.
+
+use api::object::Key;
+use base::{BTreeMap, Duration, Instant};
+use network::trace::NoAddress;
+use network::{Outcome, Trace, What};
+
+use super::{addresses, workloads};
+use crate::diagrams::Subject;
+use crate::world::World;
+
+/// How long a call is kept after its last request.
+const KEPT_FOR: Duration = Duration::secs(60);
+/// The most calls that are kept.
+const CALLS_MAX: usize = 4_096;
+
+/// The recent calls, by caller and target. A target is a Service, which may not exist, or a
+/// workload whose Pod was called by IP address.
+#[derive(Clone, Debug, Default)]
+pub struct ObservedCalls {
+    calls: BTreeMap<(Subject, Subject), Observation>,
+    swept: Option<Instant>,
+}
+
+/// The requests from one workload to one target.
+#[derive(Clone, Copy, Debug)]
+pub struct Observation {
+    first: Instant,
+    /// The time of the latest request.
+    pub last: Instant,
+    /// The port that the latest request was sent to, if it got that far.
+    pub port: Option<u16>,
+    /// Whether the latest request failed.
+    pub failed: bool,
+}
+
+impl ObservedCalls {
+    /// Records a Pod's request. `service` is the Service whose cluster IP it was sent to.
+    pub fn note(
+        &mut self,
+        world: &World,
+        now: Instant,
+        from: &Key,
+        service: Option<&Key>,
+        trace: &Trace,
+    ) {
+        let service = service.cloned().or_else(|| named_service(world, from, trace));
+        let pod = || {
+            let (namespace, name) = trace.place.as_ref()?.pod.clone()?;
+            Some(workloads::of_pod(world, &Key::new(namespace, name)))
+        };
+        let service = service.map(|key| Subject { kind: "Service", key });
+        let Some(target) = service.or_else(pod) else { return };
+        let call = (workloads::of_pod(world, from), target);
+        let first = self.calls.get(&call).map(|seen| seen.first);
+        if first.is_none() && self.calls.len() >= CALLS_MAX {
+            return;
+        }
+        let failed = !matches!(trace.outcome, Outcome::Answered(_))
+            || trace.http().is_some_and(|response| response.status >= 500);
+        let seen =
+            Observation { first: first.unwrap_or(now), last: now, port: port(trace), failed };
+        self.calls.insert(call, seen);
+    }
+
+    /// Drops expired calls, at most once a second.
+    pub fn forget(&mut self, now: Instant) {
+        if self.swept.is_none_or(|swept| now.since(swept) >= Duration::secs(1)) {
+            self.swept = Some(now);
+            self.calls.retain(|_, seen| now.since(seen.last) < KEPT_FOR);
+        }
+    }
+
+    /// Drops what happened after `now`. A call that continued past `now` is kept, without the
+    /// result of its latest request.
+    pub fn rewind(&mut self, now: Instant) {
+        self.swept = None;
+        self.calls.retain(|_, seen| {
+            if seen.last > now {
+                *seen = Observation { last: now, port: None, failed: false, ..*seen };
+            }
+            seen.first <= now
+        });
+    }
+
+    /// Returns the calls as caller, target and observation.
+    pub fn iter(&self) -> impl Iterator<Item = (&Subject, &Subject, &Observation)> {
+        self.calls.iter().map(|((from, to), seen)| (from, to, seen))
+    }
+}
+
+/// Returns the Service that a request's hostname names: a headless or ExternalName Service, one
+/// whose lookup was blocked, or one that doesn't exist.
+fn named_service(world: &World, from: &Key, trace: &Trace) -> Option<Key> {
+    let resolved = trace.hops.iter().find_map(|hop| match &hop.what {
+        What::Resolve { name, server: Some(_), .. } => Some(name),
+        _ => None,
+    });
+    let (name, is_unknown) = match &trace.outcome {
+        Outcome::Unresolved { name, why, .. } => (name, *why == NoAddress::NoSuchHost),
+        _ => (resolved?, false),
+    };
+    let (keys, is_internal) = addresses::candidates(name, &from.namespace);
+    let exists = |key: &Key| world.object("Service", key).is_some();
+    keys.into_iter().find(|key| exists(key) || is_internal && is_unknown)
+}
+
+/// Returns the port that the client connected to.
+fn port(trace: &Trace) -> Option<u16> {
+    if matches!(trace.outcome, Outcome::Unresolved { .. }) {
+        return None;
+    }
+    let lookup = trace.hops.iter().rposition(|hop| matches!(hop.what, What::Resolve { .. }));
+    trace.hops[lookup.map_or(0, |at| at + 1)..].iter().find_map(|hop| match &hop.what {
+        What::Tables { to, .. } | What::Nowhere { to } => Some(to.port()),
+        _ => None,
+    })
+}

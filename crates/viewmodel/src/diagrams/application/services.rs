@@ -1,0 +1,160 @@
+//! Adds Services to the graph. A Service that selects exactly one workload becomes part of that
+//! workload's card, and any other gets a card of its own.
+
+use api::core::v1::{PodSpec, Service, ServicePort};
+use api::int_or_string::IntOrString;
+use api::object::Key;
+use base::{HashMap, Str};
+use i18n::t;
+use protocol::model::application::{CallStatus, MapItem, ProblemSource, Role};
+use protocol::{Item, Model, State, StatusIcon};
+
+use super::calls::Edge;
+use super::graph::{Graph, item_of};
+use super::pods::Rank;
+use super::workloads;
+use crate::diagrams::Subject;
+use crate::diagrams::service_health::Problem;
+use crate::item::{fact, state};
+
+/// The number of endpoints examined for a Service that matches no Pod template.
+const ENDPOINTS_MAX: usize = 16;
+
+/// What lies behind a Service.
+pub struct Backend<'a> {
+    pub service: &'a Service,
+    /// The node at which calls to the Service end.
+    pub node: usize,
+    /// The workloads that the Service selects.
+    pub workloads: Vec<usize>,
+    /// The status of a call to the Service, apart from problems of the caller.
+    pub status: CallStatus,
+}
+
+/// The workloads with each label, by namespace, key and value.
+type LabelIndex<'a> = HashMap<[&'a Str; 3], Vec<usize>>;
+
+impl<'a> Graph<'a> {
+    /// Adds all Services except the API server's.
+    pub fn add_services(&mut self) {
+        let mut by_label = LabelIndex::default();
+        for (at, workload) in self.workloads.iter().enumerate() {
+            for (name, value) in workload.pod_metadata.labels.iter() {
+                by_label.entry([&workload.id.key.namespace, name, value]).or_default().push(at);
+            }
+        }
+        for (key, service) in self.cx.world.all::<Service>() {
+            let is_api_server = key.namespace == "default" && key.name == "kubernetes";
+            if (self.includes)(&key.namespace) && !is_api_server {
+                let workloads = self.selected(key, service, &by_label);
+                let (status, state) = self.health(key, service, &workloads);
+                let node = self.place(key, service, &workloads, state);
+                self.services.insert(key.clone(), Backend { service, node, workloads, status });
+            }
+        }
+    }
+
+    /// Returns the workloads whose Pod template or, failing that, whose Pods a Service selects.
+    fn selected(
+        &self,
+        key: &'a Key,
+        service: &'a Service,
+        by_label: &LabelIndex<'a>,
+    ) -> Vec<usize> {
+        let selector = &service.spec.selector;
+        if selector.is_empty() || service.spec.type_ == "ExternalName" {
+            return Vec::new();
+        }
+        let with_label = selector.iter().map(|(name, value)| {
+            by_label.get(&[&key.namespace, name, value]).map_or(&[][..], Vec::as_slice)
+        });
+        let fewest = with_label.min_by_key(|workloads| workloads.len()).unwrap_or_default();
+        let matches = |at: &usize| {
+            let labels = &self.workloads[*at].pod_metadata.labels;
+            selector.iter().all(|(name, value)| labels.get(name) == Some(value))
+        };
+        let mut found: Vec<usize> = fewest.iter().copied().filter(matches).collect();
+        if found.is_empty() {
+            let endpoints = self.cx.world.slices_of(key).flat_map(|slice| &slice.endpoints);
+            for target in endpoints.take(ENDPOINTS_MAX).filter_map(|end| end.target_ref.as_ref()) {
+                let pod = Key::new(key.namespace.clone(), target.name.clone());
+                let node = self.node_of(&workloads::of_pod(self.cx.world, &pod));
+                found.extend(node.filter(|node| !found.contains(node)));
+            }
+        }
+        found
+    }
+
+    fn health(&self, key: &Key, service: &Service, selected: &[usize]) -> (CallStatus, State) {
+        let workloads = || selected.iter().map(|at| &self.workloads[*at]);
+        let is_undefined = |port| workloads().all(|it| target_port(port, it.spec).is_none());
+        let has_undefined_port =
+            !selected.is_empty() && service.spec.ports.iter().any(is_undefined);
+        let is_starting = selected.iter().any(|at| {
+            self.nodes[*at].item.state.mark == StatusIcon::Creating
+                || self.workloads[*at].census.of(Rank::Ready) > 0
+        });
+        let wrong_port = || {
+            (CallStatus::WrongTargetPort, state(StatusIcon::Failed, t!("map-wrong-target-port")))
+        };
+        match Problem::of(self.cx, key, service) {
+            _ if has_undefined_port => wrong_port(),
+            Some(Problem::ClosedPort(_)) => wrong_port(),
+            Some(Problem::NoEndpoints) if selected.is_empty() => {
+                (CallStatus::NoEndpoints, state(StatusIcon::Failed, t!("map-selects-nothing")))
+            }
+            Some(Problem::NoEndpoints) if is_starting => {
+                (CallStatus::Starting, state(StatusIcon::Creating, t!("map-no-endpoints")))
+            }
+            Some(Problem::NoEndpoints) => {
+                (CallStatus::NoEndpoints, state(StatusIcon::NotReady, t!("map-no-endpoints")))
+            }
+            None => (CallStatus::Ok, state(StatusIcon::Plain, "")),
+        }
+    }
+
+    /// Adds a Service's item, and returns the node that holds it.
+    fn place(&mut self, key: &Key, service: &Service, selected: &[usize], status: State) -> usize {
+        let ports = service.spec.ports.iter().map(|port| format!(":{}", port.port));
+        let ports = ports.collect::<Vec<_>>().join(" ");
+        let facts = vec![fact(&service.spec.type_, ports.as_str())];
+        if let [only] = *selected {
+            let node = &mut self.nodes[only];
+            if matches!(status.mark, StatusIcon::Failed | StatusIcon::NotReady) {
+                node.report(ProblemSource::Service, status.word.clone());
+            }
+            let port = service.spec.ports.first().and_then(|it| u16::try_from(it.port).ok());
+            node.children.push(Item {
+                parent: Some(node.item.key.clone()),
+                state: status,
+                model: Model::Application(MapItem::Service { port }),
+                facts,
+                ..item_of("Service", key)
+            });
+            return only;
+        }
+        let from = self.nodes.len();
+        let node = self.add(&Subject { kind: "Service", key: key.clone() }, Role::Service, status);
+        node.item.facts = facts;
+        node.card.lines.push(match service.spec.type_.as_str() {
+            "ExternalName" => service.spec.external_name.to_string(),
+            _ => format!("Service {ports}"),
+        });
+        self.edges.extend(selected.iter().map(|to| Edge::structural(from, *to)));
+        from
+    }
+}
+
+/// Returns the Pod port that a Service port routes to, or `None` if the Pod has no port of that
+/// name.
+pub fn target_port(port: &ServicePort, pod: &PodSpec) -> Option<u16> {
+    let number = match &port.target_port {
+        Some(IntOrString::Int(number)) => *number,
+        Some(IntOrString::Str(name)) => {
+            let containers = pod.containers.iter().chain(&pod.init_containers);
+            containers.flat_map(|it| &it.ports).find(|it| it.name == *name)?.container_port
+        }
+        None => port.port,
+    };
+    u16::try_from(number).ok()
+}

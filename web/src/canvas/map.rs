@@ -1,0 +1,77 @@
+//! The page's state for the Application map: the positions of its cards and the chosen level.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use diagram::diagrams::TOP;
+use diagram::diagrams::application::{self, Level, MapMemory, MapOptions};
+use diagram::{Scene, Size};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::{CanvasProps, ZOOM_MAX, is_projected};
+
+/// The least space that a map gets when it is enlarged for a projector.
+const PROJECTED_SIZE: Size = Size { w: 920.0, h: 540.0 };
+
+/// The state of the map.
+#[derive(Clone)]
+pub struct Map {
+    /// The level that the user chose, or `None` for the richest that fits.
+    pub level: UseStateHandle<Option<Level>>,
+    /// Counts the requests for a full layout.
+    rearranged: UseStateHandle<u32>,
+    memory: Rc<RefCell<MapMemory>>,
+    frame: NodeRef,
+}
+
+/// Keeps the state of the map that is drawn in `frame`.
+#[hook]
+pub fn use_map(frame: NodeRef) -> Map {
+    let (level, rearranged) = (use_state(|| None), use_state(|| 0));
+    Map { level, rearranged, memory: use_mut_ref(MapMemory::default), frame }
+}
+
+/// Scrolls a map that `overflows` the canvas to its worst problem, after each full layout.
+#[hook]
+pub fn use_start(map: &Map, overflows: bool, zoom: f64) {
+    let (frame, MapMemory { layouts, start: (x, y), .. }) =
+        (map.frame.clone(), &*map.memory.borrow());
+    let (x, y) = (x * zoom, (y - TOP) * zoom);
+    use_effect_with(*layouts, move |_| {
+        if let Some(frame) = frame.cast::<Element>().filter(|_| overflows) {
+            let (w, h) = (f64::from(frame.client_width()), f64::from(frame.client_height()));
+            frame.scroll_to_with_x_and_y(x - w / 2.0, y - h / 2.0);
+        }
+    });
+}
+
+/// Returns whether a key is that of a namespace's tray, which opens the namespace's own map.
+pub fn is_tray(key: &str) -> bool {
+    key.starts_with("namespace/") && !key.contains('#')
+}
+
+impl Map {
+    /// Returns the user's requests. The map must be drawn again when they change.
+    pub fn request(&self) -> (Option<Level>, u32) {
+        (*self.level, *self.rearranged)
+    }
+
+    /// Requests a full layout, which closes the gaps that deleted cards left.
+    pub fn rearrange(&self) {
+        self.memory.borrow_mut().clear();
+        self.rearranged.set(*self.rearranged + 1);
+    }
+
+    /// Lays out the map, and returns the scene and its display scale.
+    pub fn draw(&self, props: &CanvasProps, size: Size) -> (Rc<Scene>, f64) {
+        let larger = (size.w / PROJECTED_SIZE.w).min(size.h / PROJECTED_SIZE.h);
+        let most = if is_projected(props.presenting) { ZOOM_MAX } else { 1.0 };
+        let zoom = ((larger * 10.0).floor() / 10.0).clamp(1.0, most);
+        let room = Size { w: size.w / zoom, h: size.h / zoom + TOP };
+        let options = MapOptions { level: *self.level, selected: props.selected.as_deref() };
+        let scene = application::map(&props.board, room, options, &mut self.memory.borrow_mut());
+        let fits = (size.w / scene.w.max(1.0)).min(size.h / (scene.h - TOP).max(1.0));
+        (Rc::new(scene), if props.whole { zoom.min(fits) } else { zoom })
+    }
+}
