@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use wasm_encoder::Module;
-use wasm_encoder::reencode::{Error, Reencode};
+use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasmparser::{
-    ElementItems, ElementKind, ExternalKind, FunctionBody, GlobalType, MemoryType, Operator,
-    Parser, Payload, TableType, TypeRef,
+    Data, DataKind, ElementItems, ElementKind, ExternalKind, FunctionBody, GlobalType, MemArg,
+    MemoryType, Operator, Parser, Payload, TableType, TypeRef,
 };
 
 /// The result type of the re-encoding callbacks.
@@ -25,11 +25,39 @@ pub fn encoded(
     Ok(module.finish())
 }
 
+/// Returns the memory address of a data segment.
+pub fn address(segment: &Data) -> Result<u32> {
+    let DataKind::Active { offset_expr, .. } = &segment.kind else {
+        bail!("only active data segments are supported");
+    };
+    match offset_expr.get_operators_reader().read()? {
+        Operator::I32Const { value } => Ok(value as u32),
+        _ => bail!("data segments must have a constant offset"),
+    }
+}
+
+/// Collects the offsets of loads and stores.
+struct Offsets<'a>(&'a mut BTreeSet<u32>);
+
+impl Reencode for Offsets<'_> {
+    type Error = anyhow::Error;
+
+    fn mem_arg(
+        &mut self,
+        arg: MemArg,
+    ) -> std::result::Result<wasm_encoder::MemArg, Error<Self::Error>> {
+        self.0.insert(arg.offset as u32);
+        utils::mem_arg(self, arg)
+    }
+}
+
 /// A wasm module, parsed as far as splitting requires. Functions are identified by index, imports
 /// first.
 pub struct Binary<'a> {
     /// The number of imported functions.
     pub imported: u32,
+    /// Whether the module defines its memory, tables and globals itself.
+    pub imports_only_functions: bool,
     /// The type index of each function.
     pub types: Vec<u32>,
     /// The bodies of the functions that the module defines.
@@ -43,6 +71,8 @@ pub struct Binary<'a> {
     pub pointers: u32,
     /// The function table's entries, as (slot, function index).
     pub places: Vec<(u32, u32)>,
+    /// The data segments, as (address, bytes).
+    pub data: Vec<(u32, &'a [u8])>,
 }
 
 impl<'a> Binary<'a> {
@@ -57,6 +87,7 @@ impl<'a> Binary<'a> {
         };
         let mut binary = Self {
             imported: 0,
+            imports_only_functions: true,
             types: Vec::new(),
             bodies: Vec::new(),
             exported: BTreeSet::new(),
@@ -65,16 +96,18 @@ impl<'a> Binary<'a> {
             globals: Vec::new(),
             pointers: 0,
             places: Vec::new(),
+            data: Vec::new(),
         };
         for payload in Parser::new(0).parse_all(wasm) {
             match payload? {
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
-                        let TypeRef::Func(kind) = import?.ty else {
-                            bail!("only function imports are supported");
-                        };
-                        binary.types.push(kind);
-                        binary.imported += 1;
+                        if let TypeRef::Func(kind) = import?.ty {
+                            binary.types.push(kind);
+                            binary.imported += 1;
+                        } else {
+                            binary.imports_only_functions = false;
+                        }
                     }
                 }
                 Payload::FunctionSection(section) => {
@@ -114,6 +147,12 @@ impl<'a> Binary<'a> {
                         binary.pointers(&element.kind, element.items)?;
                     }
                 }
+                Payload::DataSection(section) => {
+                    for segment in section {
+                        let segment = segment?;
+                        binary.data.push((address(&segment)?, segment.data));
+                    }
+                }
                 Payload::CodeSectionEntry(body) => binary.bodies.push(body),
                 _ => {}
             }
@@ -145,6 +184,28 @@ impl<'a> Binary<'a> {
     /// Returns the indices of the functions that are defined rather than imported.
     pub fn defined(&self) -> std::ops::Range<u32> {
         self.imported..self.types.len() as u32
+    }
+
+    /// Returns every number in these functions that could be an address or a table slot.
+    pub fn constants(&self, functions: impl Iterator<Item = u32>) -> Result<BTreeSet<u32>> {
+        let mut constants = BTreeSet::new();
+        for function in functions {
+            let body = &self.bodies[(function - self.imported) as usize];
+            for operator in body.get_operators_reader()? {
+                match operator? {
+                    // wasm-opt can turn an addition into a subtraction, and join two words.
+                    Operator::I32Const { value } => constants.extend([value.unsigned_abs()]),
+                    Operator::I64Const { value } => {
+                        constants.extend([value as u32, (value >> 32) as u32]);
+                    }
+                    other => {
+                        let encoded = Offsets(&mut constants).instruction(other);
+                        encoded.map_err(|error| anyhow!("reading an instruction: {error:?}"))?;
+                    }
+                }
+            }
+        }
+        Ok(constants)
     }
 
     /// Returns the callees of `function`, each with its number of call sites.

@@ -4,12 +4,14 @@
 //!   writes `NAME.js` and `NAME_bg.wasm` for each file. The script has no default URL for its
 //!   binary, so the caller passes a compiled module.
 //! - `instrument FILE OUT` writes a binary that records which of its functions are called.
-//! - `split FILE CALLED FIRST REST` splits a binary into two modules. `CALLED` lists the function
-//!   indexes that an instrumented binary recorded.
+//! - `split FILE LINKED CALLED FIRST REST` splits a binary into two modules. `LINKED` is the linker
+//!   output that it was made from, with relocations. `CALLED` lists the function indexes that an
+//!   instrumented binary recorded.
 
 mod binary;
 mod instrument;
 mod split;
+mod statics;
 
 use std::path::{Path, PathBuf};
 
@@ -27,23 +29,40 @@ fn main() -> Result<()> {
             threads.into_iter().try_for_each(|thread| thread.join().expect("wasm-bindgen panicked"))
         }),
         (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
-        (Some("split"), [file, called, first, rest]) => {
+        (Some("split"), [file, linked, called, first, rest]) => {
             let called = String::from_utf8(read(called)?)?;
             let called = called.split_whitespace().map(str::parse).collect::<Result<_, _>>()?;
-            let modules = split::split(&read(file)?, &called)?;
+            let statics = statics::Statics::read(&read(linked)?)?;
+            let modules = split::split(&read(file)?, &called, &statics)?;
             write(first, &modules[0])?;
             write(rest, &modules[1])
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | split FILE CALLED FIRST REST"
+            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | split FILE LINKED CALLED FIRST REST"
         ),
     }
 }
 
 fn bindgen(file: &Path, dir: &Path) -> Result<()> {
     let mut bindgen = Bindgen::new();
-    bindgen.web(true)?.typescript(false).demangle(false).input_path(file);
+    let name = file.file_stem().unwrap_or_default().to_string_lossy();
+    let wasm = without_relocations(&read(file)?)?;
+    bindgen.web(true)?.typescript(false).demangle(false).input_bytes(&name, wasm);
     bindgen.generate(dir).with_context(|| format!("generating bindings for {}", file.display()))
+}
+
+/// Removes the linker's metadata, which is no longer valid once the code has been rewritten.
+fn without_relocations(wasm: &[u8]) -> Result<Vec<u8>> {
+    let mut module = wasm_encoder::Module::new();
+    for payload in wasmparser::Parser::new(0).parse_all(wasm) {
+        let payload = payload?;
+        let is_linker_metadata = matches!(&payload, wasmparser::Payload::CustomSection(section)
+            if section.name() == "linking" || section.name().starts_with("reloc."));
+        if let Some((id, range)) = payload.as_section().filter(|_| !is_linker_metadata) {
+            module.section(&wasm_encoder::RawSection { id, data: &wasm[range] });
+        }
+    }
+    Ok(module.finish())
 }
 
 fn read(file: &Path) -> Result<Vec<u8>> {

@@ -4,9 +4,11 @@
 //! The two share their memory, globals and function table. The primary module calls secondary
 //! functions indirectly through that table. Until the secondary module is loaded, those slots hold
 //! host stubs that load it and repeat the call, so results don't depend on when it arrives.
+//! Read-only data that only secondary functions can reach loads with them.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use anyhow::{Result, ensure};
 use wasm_encoder::reencode::{Error, Reencode, utils};
@@ -22,6 +24,7 @@ use wasmparser::{
 };
 
 use crate::binary::{Binary, Outcome, encoded};
+use crate::statics::{Deferred, Statics};
 
 /// The import module for the primary module's stubs, which are named after their table slots.
 const LATE: &str = "late";
@@ -32,9 +35,10 @@ const CALL_BYTES: usize = 4;
 const PLACE_BYTES: usize = 8;
 
 /// Returns the primary and secondary modules. `called` lists the functions needed at startup.
-pub fn split(wasm: &[u8], called: &BTreeSet<u32>) -> Result<[Vec<u8>; 2]> {
+pub fn split(wasm: &[u8], called: &BTreeSet<u32>, statics: &Statics) -> Result<[Vec<u8>; 2]> {
     let binary = Binary::read(wasm)?;
-    let cut = Cut::new(&binary, called)?;
+    ensure!(binary.imports_only_functions, "only function imports are supported");
+    let cut = Cut::new(&binary, called, statics)?;
     let half = |is_first| encoded(&mut Half { cut: &cut, is_first }, wasm);
     Ok([half(true)?, half(false)?])
 }
@@ -54,16 +58,20 @@ struct Cut<'a> {
     shared: Vec<u32>,
     /// For each of the two modules, a map from original function indices to new ones.
     numbers: [BTreeMap<u32, u32>; 2],
+    /// The data and the table slots that the primary module leaves empty.
+    deferred: Deferred,
 }
 
 impl<'a> Cut<'a> {
-    fn new(binary: &'a Binary<'a>, called: &BTreeSet<u32>) -> Result<Self> {
+    fn new(binary: &'a Binary<'a>, called: &BTreeSet<u32>, statics: &Statics) -> Result<Self> {
         let all = 0..binary.types.len() as u32;
         let calls = all.clone().map(|one| binary.calls(one)).collect::<Result<Vec<_>>>()?;
         let first = first(binary, &calls, called);
+        let constants = binary.constants(binary.defined().filter(|one| first[*one as usize]))?;
+        let deferred = statics.deferred(&constants);
         let mut places = BTreeMap::new();
         for (place, function) in &binary.places {
-            if !first[*function as usize] {
+            if !first[*function as usize] && !deferred.slots.contains(place) {
                 places.entry(*function).or_insert(*place);
             }
         }
@@ -91,7 +99,17 @@ impl<'a> Cut<'a> {
         let in_rest = shared.iter().copied().chain(defined_in(false));
         let numbers = [in_first.zip(0..).collect(), in_rest.zip(0..).collect()];
         let (placed, shared) = (placed.into_iter().collect(), shared.into_iter().collect());
-        Ok(Self { binary, places, late, placed, shared, numbers, first })
+        Ok(Self { binary, places, late, placed, shared, numbers, first, deferred })
+    }
+
+    /// Returns the deferred data, as the index of an original segment and a range of its bytes.
+    fn deferred_segments(&self) -> impl Iterator<Item = (usize, Range<usize>)> {
+        self.binary.data.iter().enumerate().flat_map(|(index, (start, bytes))| {
+            let within = |address: u32| (address.saturating_sub(*start) as usize).min(bytes.len());
+            let ranges = self.deferred.data.iter();
+            let ranges = ranges.map(move |range| within(range.start)..within(range.end));
+            ranges.filter(|range| !range.is_empty()).map(move |range| (index, range))
+        })
     }
 
     /// Returns the export name of a primary function, which is derived from its new index.
@@ -278,14 +296,14 @@ impl Reencode for Half<'_> {
         Ok(())
     }
 
-    /// The primary module fills every table slot. The secondary one overwrites the slots of its
-    /// functions.
+    /// The primary module fills the slots of its own functions, and those that it can reach with
+    /// stubs. The secondary one fills the slots of its functions.
     fn parse_element_section(
         &mut self,
         elements: &mut ElementSection,
         _: ElementSectionReader<'_>,
     ) -> Outcome {
-        let Cut { binary, places, placed, .. } = self.cut;
+        let Cut { binary, places, placed, deferred, .. } = self.cut;
         let new = placed.iter().map(|function| (places[function], *function));
         let mut run: Vec<u32> = Vec::new();
         let mut next = None;
@@ -301,7 +319,8 @@ impl Reencode for Half<'_> {
             }
         };
         for (place, function) in binary.places.iter().copied().chain(new) {
-            if !self.is_first && !self.has(function) {
+            let has_stub = self.is_first && !deferred.slots.contains(&place);
+            if !self.has(function) && !has_stub {
                 continue;
             }
             if let Some(end) = next.filter(|next| *next != place) {
@@ -315,15 +334,28 @@ impl Reencode for Half<'_> {
     }
 
     fn data_count(&mut self, count: u32) -> std::result::Result<u32, Error<Self::Error>> {
-        Ok(if self.is_first { count } else { 0 })
+        Ok(if self.is_first { count } else { self.cut.deferred_segments().count() as u32 })
     }
 
-    fn parse_data_section(
-        &mut self,
-        data: &mut DataSection,
-        section: DataSectionReader<'_>,
-    ) -> Outcome {
-        if self.is_first { utils::parse_data_section(self, data, section) } else { Ok(()) }
+    /// The primary module has zeros in place of the deferred data, which the secondary one writes.
+    fn parse_data_section(&mut self, data: &mut DataSection, _: DataSectionReader<'_>) -> Outcome {
+        let mut segments =
+            self.cut.binary.data.iter().map(|(_, bytes)| bytes.to_vec()).collect::<Vec<_>>();
+        let offset = |address: u32| ConstExpr::i32_const(address as i32);
+        for (index, range) in self.cut.deferred_segments() {
+            let bytes = &mut segments[index][range.clone()];
+            if !self.is_first {
+                let start = self.cut.binary.data[index].0 + range.start as u32;
+                data.active(0, &offset(start), bytes.iter().copied());
+            }
+            bytes.fill(0);
+        }
+        if self.is_first {
+            for ((start, _), bytes) in self.cut.binary.data.iter().zip(segments) {
+                data.active(0, &offset(*start), bytes);
+            }
+        }
+        Ok(())
     }
 
     fn parse_code_section(&mut self, code: &mut CodeSection, _: CodeSectionReader<'_>) -> Outcome {
@@ -357,6 +389,7 @@ mod tests {
     use wasmparser::Validator;
 
     use super::*;
+    use crate::statics::tests::statics;
 
     /// The function indices in [`program`].
     const LOG: u32 = 0;
@@ -366,7 +399,7 @@ mod tests {
     const SMALL: u32 = 4;
 
     /// Builds a module whose `main` calls a large and a small function. A third function is in the
-    /// table. The large one and the third call the host's `log`.
+    /// table. The large one and the third call the host's `log`. `main` refers to the second static.
     fn program() -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([], []);
@@ -407,6 +440,11 @@ mod tests {
             [(vec![LARGE, SMALL], 1), (vec![LOG, POINTED], 40), (vec![LOG], 40), (vec![], 0)]
         {
             let mut function = Function::new([]);
+            if calls.contains(&LARGE) {
+                function
+                    .instruction(&Instruction::I64Const(1150 << 32))
+                    .instruction(&Instruction::Drop);
+            }
             for _ in 0..times {
                 for call in &calls {
                     function.instruction(&Instruction::Call(*call));
@@ -425,6 +463,7 @@ mod tests {
             .section(&tables)
             .section(&memories);
         module.section(&globals).section(&exports).section(&elements).section(&code);
+        module.section(DataSection::new().active(0, &ConstExpr::i32_const(1000), [7; 400]));
         module.finish()
     }
 
@@ -437,7 +476,7 @@ mod tests {
             vec![POINTED],
             vec![MAIN, LARGE, POINTED, SMALL],
         ] {
-            let halves = split(&program(), &called.iter().copied().collect()).unwrap();
+            let halves = split(&program(), &called.iter().copied().collect(), &statics()).unwrap();
             halves.iter().for_each(|half| drop(Validator::new().validate_all(half).unwrap()));
             let [first, rest] =
                 halves.each_ref().map(|half| wasmparser::Parser::new(0).parse_all(half));
@@ -453,7 +492,7 @@ mod tests {
     fn startup_and_tiny_functions_stay_in_the_primary_module() {
         let program = program();
         let binary = Binary::read(&program).unwrap();
-        let cut = Cut::new(&binary, &[MAIN].into()).unwrap();
+        let cut = Cut::new(&binary, &[MAIN].into(), &Statics::default()).unwrap();
         assert_eq!(cut.first, [true, true, false, false, true]);
         assert_eq!(cut.places, [(LARGE, 2), (POINTED, 1)].into());
         assert_eq!(cut.shared, [LOG]);
@@ -462,7 +501,7 @@ mod tests {
 
     #[test]
     fn secondary_functions_are_imported_as_stubs() {
-        let [first, rest] = split(&program(), &[MAIN].into()).unwrap();
+        let [first, rest] = split(&program(), &[MAIN].into(), &Statics::default()).unwrap();
         let first = Binary::read(&first).unwrap();
         let late = |function: &u32| (1..first.imported).contains(function);
         assert!(first.places.iter().all(|(_, function)| late(function)), "{:?}", first.places);
@@ -478,10 +517,21 @@ mod tests {
             names.collect::<Result<Vec<_>, _>>().unwrap()
         };
         assert_eq!(
-            names(&split(&program(), &[MAIN].into()).unwrap()[0]),
+            names(&split(&program(), &[MAIN].into(), &Statics::default()).unwrap()[0]),
             ["host.log", "late.1", "late.2"]
         );
         assert_eq!(names(&rest), ["first.0", "first.table", "first.M0", "first.G0"]);
+    }
+
+    #[test]
+    fn data_and_slots_that_startup_cannot_reach_load_with_the_secondary_module() {
+        let [first, rest] = split(&program(), &[MAIN].into(), &statics()).unwrap();
+        let (first, rest) = (Binary::read(&first).unwrap(), Binary::read(&rest).unwrap());
+        assert_eq!(first.data, [(1000, &[[0; 100], [7; 100], [0; 100], [0; 100]].concat()[..])]);
+        assert_eq!(rest.data, [(1000, &[7; 100][..]), (1200, &[7; 200])]);
+        let slots =
+            |binary: &Binary| binary.places.iter().map(|(slot, _)| *slot).collect::<Vec<_>>();
+        assert_eq!((slots(&first), slots(&rest)), (vec![2], vec![1, 2]));
     }
 
     #[test]

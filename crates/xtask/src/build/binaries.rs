@@ -54,7 +54,7 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
         }
     }
     if mode == Mode::Release {
-        shrink(&mut files, &tool)?;
+        shrink(&mut files, &wasm(&"worker"), &tool)?;
     }
     Ok(files)
 }
@@ -79,7 +79,7 @@ fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
 
 /// Optimizes both binaries, splits the worker, and reorders the functions of the startup modules to
 /// improve compression.
-fn shrink(files: &mut Files, tool: &Path) -> Result<()> {
+fn shrink(files: &mut Files, linked_worker: &Path, tool: &Path) -> Result<()> {
     tools::wasm_opt()?;
     let (page, worker) = std::thread::scope(|scope| {
         let page = scope.spawn(|| {
@@ -93,7 +93,7 @@ fn shrink(files: &mut Files, tool: &Path) -> Result<()> {
     });
     files.insert("web_bg.wasm".to_owned(), page?);
     files.insert("worker_bg.wasm".to_owned(), worker?);
-    let split::Modules { first, rest } = split::worker(files, tool)?;
+    let split::Modules { first, rest } = split::worker(files, linked_worker, tool)?;
     let first = cached("worker-first", &[&first], || order::for_gzip("worker_bg.wasm", &first))?;
     files.insert("worker_bg.wasm".to_owned(), first);
     files.insert("worker_rest.wasm".to_owned(), rest);

@@ -1,8 +1,8 @@
 //! Profile-guided code splitting of the worker.
 //!
 //! `wasm-split` instruments every function, and `web/tools/rehearse.js` runs a first visit on a
-//! virtual clock. The functions that it calls form the first module; the rest loads in the
-//! background. The same binaries always give the same split.
+//! virtual clock. The functions that it calls form the first module, with the data that they can
+//! reach. The rest loads in the background. The same binaries always give the same split.
 
 use std::path::Path;
 
@@ -19,8 +19,9 @@ pub struct Modules {
     pub rest: Vec<u8>,
 }
 
-/// Splits `worker_bg.wasm`. `tool` is the `wasm-split` binary.
-pub fn worker(files: &Files, tool: &Path) -> Result<Modules> {
+/// Splits `worker_bg.wasm`. `linked` is the linker's output for it, and `tool` is the `wasm-split`
+/// binary.
+pub fn worker(files: &Files, linked: &Path, tool: &Path) -> Result<Modules> {
     println!("profiling the worker's start-up");
     let dir = process::target_dir().join("split");
     super::write_dir(files, &dir)?;
@@ -33,7 +34,8 @@ pub fn worker(files: &Files, tool: &Path) -> Result<Modules> {
     };
     run("instrument", &["worker_bg.wasm", "instrumented.wasm"])?;
     process::run(process::command("node").arg("web/tools/rehearse.js").arg(&dir))?;
-    run("split", &["worker_bg.wasm", "called.txt", "first.wasm", "rest.wasm"])?;
+    std::fs::copy(linked, dir.join("linked.wasm"))?;
+    run("split", &["worker_bg.wasm", "linked.wasm", "called.txt", "first.wasm", "rest.wasm"])?;
     Ok(Modules {
         first: std::fs::read(dir.join("first.wasm"))?,
         rest: std::fs::read(dir.join("rest.wasm"))?,

@@ -1,0 +1,256 @@
+//! Finds the read-only data and the function pointers that the primary module can reach.
+//!
+//! The linker's symbol table gives the bounds of each static, and its relocations give the pointers
+//! between statics. wasm-bindgen and wasm-opt rewrite the code, but they move neither data nor table
+//! slots. So the search starts from the constants in the final code, like a conservative garbage
+//! collector: any constant that could be an address or a slot counts as one.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use anyhow::{Context, Result, ensure};
+use wasmparser::{
+    Data, KnownCustom, Linking, Parser, Payload, RelocationEntry, RelocationType, SymbolInfo,
+};
+
+use crate::binary::address;
+
+/// wasm-opt can fold a small negative offset into an address, so a constant also counts for a static
+/// that starts up to this many bytes after it.
+const FOLDED_OFFSET_BYTES_MAX: u32 = 4;
+/// A shorter range saves less than its data segment's header costs.
+const DEFERRED_BYTES_MIN: u32 = 24;
+
+/// What a relocated word in memory points to.
+#[derive(Clone, Copy)]
+enum Pointer {
+    /// The start address of a static.
+    Data(u32),
+    /// A slot of the function table.
+    Slot(u32),
+}
+
+/// The read-only statics of a linked module. The default value has none, so nothing is deferred.
+#[derive(Default)]
+pub struct Statics {
+    /// The address ranges, in ascending order and without overlaps.
+    ranges: Vec<Range<u32>>,
+    /// The pointers in memory, by their own address.
+    pointers: BTreeMap<u32, Pointer>,
+    /// The statics that code addresses from outside their bounds, such as a lookup table indexed
+    /// from 1. Their users can't be found, so they are never deferred.
+    pinned: Vec<u32>,
+}
+
+/// The parts of a module that only its secondary half needs.
+pub struct Deferred {
+    /// The address ranges, in ascending order.
+    pub data: Vec<Range<u32>>,
+    /// The slots of the function table.
+    pub slots: BTreeSet<u32>,
+}
+
+impl Statics {
+    /// Parses the output of a linker that ran with `--emit-relocs`.
+    pub fn read(linked: &[u8]) -> Result<Self> {
+        let (mut segments, mut data_start) = (Vec::new(), 0);
+        let (mut names, mut symbols) = (Vec::new(), Vec::new());
+        let mut relocations = BTreeMap::<&str, Vec<RelocationEntry>>::new();
+        for payload in Parser::new(0).parse_all(linked) {
+            match payload? {
+                Payload::DataSection(section) => {
+                    data_start = section.range().start;
+                    segments = section.into_iter().collect::<Result<_, _>>()?;
+                }
+                Payload::CustomSection(section) => match section.as_known() {
+                    KnownCustom::Reloc(reader) => {
+                        let entries = reader.entries().into_iter().collect::<Result<_, _>>()?;
+                        relocations.insert(section.name(), entries);
+                    }
+                    KnownCustom::Linking(reader) => {
+                        for subsection in reader {
+                            match subsection? {
+                                Linking::SegmentInfo(map) => {
+                                    names = map.into_iter().collect::<Result<_, _>>()?;
+                                }
+                                Linking::SymbolTable(map) => {
+                                    symbols = map.into_iter().collect::<Result<_, _>>()?;
+                                }
+                                _ => {}
+                            }
+                        }
+                    }
+                    _ => {}
+                },
+                _ => {}
+            }
+        }
+        ensure!(!symbols.is_empty(), "the module wasn't linked with --emit-relocs");
+        let read_only = names.iter().position(|segment| segment.name == ".rodata");
+        let read_only = read_only.context("the module has no .rodata segment")?;
+        let base = address(&segments[read_only])?;
+        let bounds: Vec<_> = symbols.iter().map(|symbol| bounds(symbol, read_only, base)).collect();
+
+        let mut statics = Self { ranges: merge(bounds.iter().flatten()), ..Self::default() };
+        for entry in relocations.get("reloc.CODE").into_iter().flatten() {
+            let Some(range) = target(entry, &bounds) else { continue };
+            if !(0..range.len() as i64).contains(&entry.addend) {
+                statics.pinned.push(range.start);
+            }
+        }
+        for entry in relocations.get("reloc.DATA").into_iter().flatten() {
+            let (at, word) = word(&segments, data_start + entry.offset as usize)?;
+            let pointer = match entry.ty {
+                RelocationType::TableIndexI32 => Some(Pointer::Slot(word)),
+                _ => target(entry, &bounds).map(|range| Pointer::Data(range.start)),
+            };
+            statics.pointers.extend(pointer.map(|pointer| (at, pointer)));
+        }
+        Ok(statics)
+    }
+
+    /// Returns what code with these constants can't reach.
+    pub fn deferred(&self, constants: &BTreeSet<u32>) -> Deferred {
+        let nearby = |at: &u32| [*at, at.saturating_add(FOLDED_OFFSET_BYTES_MAX)];
+        let mut queue: Vec<_> = constants.iter().flat_map(nearby).map(Pointer::Data).collect();
+        queue.extend(constants.iter().copied().map(Pointer::Slot));
+        queue.extend(self.pinned.iter().copied().map(Pointer::Data));
+        // Mutable data always loads at startup.
+        let mutable = self.pointers.iter().filter(|(at, _)| self.index_of(**at).is_none());
+        queue.extend(mutable.map(|(_, pointer)| *pointer));
+
+        let slot = |pointer: &Pointer| match pointer {
+            Pointer::Slot(slot) => Some(*slot),
+            Pointer::Data(_) => None,
+        };
+        let mut slots: BTreeSet<u32> = self.pointers.values().filter_map(slot).collect();
+        let mut reached = vec![false; self.ranges.len()];
+        while let Some(pointer) = queue.pop() {
+            match pointer {
+                Pointer::Slot(slot) => drop(slots.remove(&slot)),
+                Pointer::Data(at) => {
+                    let Some(index) = self.index_of(at) else { continue };
+                    if !std::mem::replace(&mut reached[index], true) {
+                        let inside = self.pointers.range(self.ranges[index].clone());
+                        queue.extend(inside.map(|(_, pointer)| *pointer));
+                    }
+                }
+            }
+        }
+
+        let mut data: Vec<Range<u32>> = Vec::new();
+        for (index, range) in self.ranges.iter().enumerate().filter(|(index, _)| !reached[*index]) {
+            match data.last_mut() {
+                // Only alignment padding can lie between two statics this close together.
+                Some(last) if !reached[index - 1] && range.start - last.end < 8 => {
+                    last.end = range.end;
+                }
+                _ => data.push(range.clone()),
+            }
+        }
+        data.retain(|range| range.end - range.start >= DEFERRED_BYTES_MIN);
+        Deferred { data, slots }
+    }
+
+    fn index_of(&self, address: u32) -> Option<usize> {
+        let index = self.ranges.partition_point(|range| range.end <= address);
+        self.ranges.get(index).is_some_and(|range| range.contains(&address)).then_some(index)
+    }
+}
+
+/// Returns the address range of a symbol, if it is in the data segment that starts at `base`.
+fn bounds(symbol: &SymbolInfo, segment: usize, base: u32) -> Option<Range<u32>> {
+    let SymbolInfo::Data { symbol: Some(data), .. } = symbol else { return None };
+    let start = base + data.offset;
+    (data.index as usize == segment && data.size > 0).then_some(start..start + data.size)
+}
+
+/// Returns the read-only static that a relocation refers to, if any.
+fn target<'a>(entry: &RelocationEntry, bounds: &'a [Option<Range<u32>>]) -> Option<&'a Range<u32>> {
+    use RelocationType::{MemoryAddrI32, MemoryAddrLeb, MemoryAddrRelSleb, MemoryAddrSleb};
+    let is_address =
+        matches!(entry.ty, MemoryAddrI32 | MemoryAddrLeb | MemoryAddrSleb | MemoryAddrRelSleb);
+    bounds.get(entry.index as usize).filter(|_| is_address)?.as_ref()
+}
+
+/// Returns the memory address and the value of the data word at a file offset.
+fn word(segments: &[Data], offset: usize) -> Result<(u32, u32)> {
+    let segment = segments.iter().find(|segment| segment.range.contains(&offset));
+    let segment = segment.context("a relocation is outside the data segments")?;
+    let within = offset - (segment.range.end - segment.data.len());
+    let bytes = segment.data[within..].first_chunk().context("a relocation is cut off")?;
+    Ok((address(segment)? + within as u32, u32::from_le_bytes(*bytes)))
+}
+
+/// Sorts ranges and joins those that overlap, as strings with a common suffix do.
+fn merge<'a>(ranges: impl Iterator<Item = &'a Range<u32>>) -> Vec<Range<u32>> {
+    let mut sorted: Vec<_> = ranges.cloned().collect();
+    sorted.sort_unstable_by_key(|range| range.start);
+    sorted.dedup_by(|next, last| {
+        let overlaps = next.start < last.end;
+        if overlaps {
+            last.end = last.end.max(next.end);
+        }
+        overlaps
+    });
+    sorted
+}
+
+#[cfg(test)]
+pub mod tests {
+    use super::*;
+
+    /// Four statics of 100 bytes, from address 1000. The first points to the third, and the third to
+    /// slot 1.
+    pub fn statics() -> Statics {
+        let ranges = (10..14).map(|at| at * 100..at * 100 + 100).collect();
+        let pointers = [(1004, Pointer::Data(1200)), (1204, Pointer::Slot(1))].into();
+        Statics { ranges, pointers, pinned: Vec::new() }
+    }
+
+    fn check(statics: &Statics, constants: &[u32], data: &[(u32, u32)], slots: &[u32]) {
+        let deferred = statics.deferred(&constants.iter().copied().collect());
+        let ranges: Vec<_> = deferred.data.iter().map(|range| (range.start, range.end)).collect();
+        assert_eq!(ranges, data);
+        assert_eq!(Vec::from_iter(deferred.slots), slots);
+    }
+
+    #[test]
+    fn unreferenced_statics_and_their_slots_are_deferred() {
+        check(&statics(), &[], &[(1000, 1400)], &[1]);
+    }
+
+    #[test]
+    fn pointers_are_followed_from_any_address_in_a_static() {
+        check(&statics(), &[1050], &[(1100, 1200), (1300, 1400)], &[]);
+    }
+
+    #[test]
+    fn a_constant_just_before_a_static_keeps_it() {
+        check(&statics(), &[1299], &[(1000, 1200)], &[]);
+    }
+
+    #[test]
+    fn a_constant_keeps_the_slot_with_that_number() {
+        check(&statics(), &[1], &[(1000, 1400)], &[]);
+    }
+
+    #[test]
+    fn pinned_statics_and_targets_of_mutable_data_are_kept() {
+        let mut statics = statics();
+        statics.pinned.push(1100);
+        statics.pointers.insert(5000, Pointer::Data(1300));
+        check(&statics, &[], &[(1000, 1100), (1200, 1300)], &[1]);
+    }
+
+    #[test]
+    fn overlapping_symbols_form_one_static() {
+        assert_eq!(merge([8..12, 0..8, 4..6, 10..20].iter()), [0..8, 8..20]);
+    }
+
+    #[test]
+    fn a_module_without_relocations_is_rejected() {
+        let error = Statics::read(b"\0asm\x01\0\0\0").err().unwrap();
+        assert_eq!(error.to_string(), "the module wasn't linked with --emit-relocs");
+    }
+}
