@@ -42,7 +42,8 @@ pub use check::{Check, Goal, Lack, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
 pub use file::{
     Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
-    PredictionAnswer, Quiz, Scenario, Step, TimelineEvent, Variant, ViewSpec, WrongSolution,
+    PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
+    Variant, ViewSpec, WrongSolution,
 };
 pub use import::{ImportedCluster, copy};
 pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
@@ -57,5 +58,6 @@ pub use session::{LessonProgress, Session};
 pub use short::short;
 pub use simulation::{History, Looking};
 pub use span::{format_span, parse_span};
+pub use terminal::RunningCommand;
 pub use validation::{Finding, Validation, Way, validate, way_to};
 pub use world::{Answer, Ask, Change, ChangeKind, Query, World};

@@ -181,12 +181,15 @@ impl<'a> Builder<'a> {
     }
 }
 
-/// Creates a code block, highlighted if it is marked as YAML.
+/// Creates a code block: highlighted if it is marked as YAML, and a button if it is marked `sh run`.
 fn code_block(kind: &CodeBlockKind<'_>, code: &str) -> Block {
     let code = code.strip_suffix('\n').unwrap_or(code);
     match kind {
         CodeBlockKind::Fenced(info) if matches!(info.split(' ').next(), Some("yaml" | "yml")) => {
             Block::Yaml(yaml::highlight(code), None)
+        }
+        CodeBlockKind::Fenced(info) if info.split(' ').nth(1) == Some("run") => {
+            Block::List(vec![vec![Span::Run(code.to_owned())]])
         }
         _ => Block::Code(code.to_owned()),
     }

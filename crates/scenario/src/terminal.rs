@@ -3,8 +3,9 @@
 use cluster::{Cluster, Command};
 
 /// A running terminal command, and all terminal output since it started.
-pub(crate) struct RunningCommand {
+pub struct RunningCommand {
     number: usize,
+    /// The output so far.
     pub text: String,
 }
 

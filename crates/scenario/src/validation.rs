@@ -127,8 +127,8 @@ fn static_findings(step: &Step) -> Vec<Finding> {
     let late = step.hints.iter().any(|hint| hint.after > HINT_MAX);
     let fails = step.wrong.iter().any(|wrong| wrong.feedback == Feedback::Failed);
     let lacks = [
-        (step.checks.is_empty(), "no checks are defined".to_owned()),
-        (step.solution.is_empty(), "no solution is defined".to_owned()),
+        (step.checks.is_empty() && !step.unchecked, "no checks are defined".to_owned()),
+        (step.solution.is_empty() && !step.unchecked, "no solution is defined".to_owned()),
         (late, format!("a hint's \"after\" is longer than {}", format_span(HINT_MAX))),
         (
             !markdown::has_valid_actions(&step.text),
@@ -160,7 +160,7 @@ fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
     for step in &lesson.steps {
         let mut note = |what: String| findings.push(Finding { step: step.name.clone(), what });
         let mut seen = BTreeSet::new();
-        if thorough {
+        if thorough && !step.unchecked {
             check_initial_state(&learner, step).into_iter().for_each(&mut note);
             wait(&learner, step, &mut seen).into_iter().for_each(&mut note);
             check_wrong_solutions(&learner, step, &mut seen).into_iter().for_each(&mut note);

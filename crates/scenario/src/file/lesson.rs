@@ -34,6 +34,8 @@ pub struct Step {
     pub quiz: Option<Quiz>,
     /// Whether to hide the summary under the diagram, which would name the fault.
     pub hide_diagnosis: bool,
+    /// Whether the step deliberately has no checks, so that the learner can continue at any time.
+    pub unchecked: bool,
 }
 
 /// A hint that appears after a delay, or while a condition holds.
@@ -140,6 +142,10 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
         wrong.filter_map(|fields| wrong_solution(fields, &hints, failed.is_some())).collect();
     let quiz = fields.object("quiz").and_then(quiz);
     let hide_diagnosis = fields.flag("hideDiagnosis");
+    let unchecked = fields.flag("unchecked");
+    if unchecked && fields.has("checks") {
+        fields.report_error("unchecked", "a step with \"unchecked: true\" can't have checks");
+    }
     fields.finish();
     Some(Step {
         name: name?,
@@ -153,6 +159,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
         wrong,
         quiz,
         hide_diagnosis,
+        unchecked,
     })
 }
 

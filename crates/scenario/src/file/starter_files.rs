@@ -4,16 +4,16 @@ use base::Str;
 
 use crate::read::Fields;
 
-/// Maximum size of one file, in bytes.
-const BYTES_MAX: usize = 64 * 1024;
-/// Maximum number of files.
-const COUNT_MAX: usize = 100;
+/// Maximum size of one starter file, in bytes.
+pub const STARTER_BYTES_MAX: usize = 64 * 1024;
+/// Maximum number of starter files.
+pub const STARTER_FILES_MAX: usize = 100;
 
 /// Returns the name and contents of each file, and reports those that can't be created.
 pub(super) fn read(root: &Fields<'_>) -> Vec<(Str, Str)> {
     let files = root.text_map("files");
-    if files.len() > COUNT_MAX {
-        root.report_error("files", format!("\"files\" can have at most {COUNT_MAX} files"));
+    if files.len() > STARTER_FILES_MAX {
+        root.report_error("files", format!("\"files\" can have at most {STARTER_FILES_MAX} files"));
         return Vec::new();
     }
     for (name, text) in &files {
@@ -22,7 +22,7 @@ pub(super) fn read(root: &Fields<'_>) -> Vec<(Str, Str)> {
             "is not a valid file name: use a relative path of letters, digits, dots, dashes and underscores"
         } else if files.iter().any(|(other, _)| other.starts_with(&directory)) {
             "can't be both a file and a directory"
-        } else if text.len() > BYTES_MAX {
+        } else if text.len() > STARTER_BYTES_MAX {
             "is larger than 64 KiB"
         } else {
             continue;

@@ -1,0 +1,64 @@
+//! Runs an imported lesson's scripts once, to find out how long its setup takes and what the terminal
+//! can't run.
+
+use base::{Duration, Instant};
+use cluster::{Cluster, Command};
+use scenario::{Goal, HistoryRecorder, RunningCommand, Scenario};
+
+/// When the setup starts: as soon as the nodes are ready.
+pub const SETUP_AT: Duration = Duration::secs(5);
+const SETUP_MAX: Duration = Duration::secs(600);
+const VERIFY_MAX: Duration = Duration::secs(60);
+/// The time for the Pods that the setup created to start.
+const SETTLE: Duration = Duration::secs(20);
+/// The terminal's error messages for an unsupported command.
+const UNSUPPORTED: [&str; 2] = [": command not found", " is not available in this terminal"];
+
+/// The result of a trial run.
+pub struct Trial {
+    /// The time at which the cluster is ready for the learner, in whole seconds.
+    pub opens_secs: i64,
+    /// A failed setup, and the commands that the terminal lacks.
+    pub problems: Vec<String>,
+}
+
+/// Runs `setup` and then each verify script, on the cluster of a lesson that has no timeline yet.
+pub fn run(lesson: &Scenario, setup: Option<&str>) -> Result<Trial, String> {
+    let (mut cluster, _) = HistoryRecorder::start(lesson)?;
+    cluster.run_until(Instant::START + SETUP_AT);
+    let (mut problems, mut printed) = (Vec::new(), String::new());
+    if let Some(setup) = setup {
+        let (code, output) = execute(&mut cluster, setup, SETUP_MAX);
+        let last = output.lines().rfind(|line| !line.trim().is_empty()).unwrap_or_default();
+        match code {
+            Some(0) => {}
+            Some(code) => {
+                problems.push(format!("the rest of the setup, which exits with {code}: {last}"))
+            }
+            None => problems.push(format!("the rest of the setup, which doesn't finish: {last}")),
+        }
+        printed = output;
+    }
+    let opens_secs = (cluster.now() + SETTLE).since(Instant::START).as_secs();
+    for check in lesson.steps.iter().flat_map(|step| &step.checks) {
+        if let Goal::Script { text } = &check.goal {
+            printed += &execute(&mut cluster.clone(), text, VERIFY_MAX).1;
+        }
+    }
+    let is_unsupported = |line: &&str| UNSUPPORTED.iter().any(|words| line.contains(words));
+    let unsupported: base::BTreeSet<&str> = printed.lines().filter(is_unsupported).collect();
+    problems.extend(unsupported.into_iter().map(str::to_owned));
+    Ok(Trial { opens_secs, problems })
+}
+
+/// Returns a script's exit code, or `None` after `limit`, and its output.
+fn execute(cluster: &mut Cluster, script: &str, limit: Duration) -> (Option<i32>, String) {
+    let end = cluster.now() + limit;
+    let mut running = RunningCommand::start(cluster, Command::Terminal(script.into()));
+    loop {
+        let code = running.poll(cluster);
+        if code.is_some() || !cluster.step_before(end) {
+            return (code, running.text);
+        }
+    }
+}
