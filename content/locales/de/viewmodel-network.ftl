@@ -161,6 +161,7 @@ network-policy-view-peer-pods = Pods ({ $pods }) in Namespaces ({ $spaces })
 service-view-label-differs = { $actual } statt { $expected }
 service-view-refused-all = Connection refused: In { $name } lauscht nichts auf Port { $port }.
 service-view-refused-some = { $rest } von { $all } Pods antworten: In { $name } lauscht nichts auf Port { $port }.
+service-view-requests = Anfragen in den letzten 30 s
 service-view-terminating = wird beendet
 service-view-ready = bereit
 service-view-not-ready = nicht bereit

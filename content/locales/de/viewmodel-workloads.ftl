@@ -32,6 +32,10 @@ daemonset-view-not-tolerated = nicht toleriert
 daemonset-view-not-selected = nicht ausgewählt
 daemonset-view-no-pod = noch kein Pod
 daemonset-view-tainted = { $name } hat keinen Pod auf { $node }, weil es dort einen Taint nicht toleriert.
+daemonset-view-failing = { $name } ist auf { $ready } von { $total ->
+    [one] 1 Node
+   *[other] { $total } Nodes
+} bereit: { $status } auf { $node }.
 daemonset-view-untaint = Taint entfernen
 daemonset-view-selected = { $name } läuft auf { $have } von { $total ->
     [one] 1 Node
@@ -67,6 +71,7 @@ deployment-view-ready = { $wanted ->
    *[other] Alle { $wanted } Pods laufen
 } mit { $image }.
 deployment-view-starting = { $new } von { $wanted } Pods sind bereit.
+deployment-view-changed = geändert
 deployment-view-empty = auf 0 skaliert
 deployment-view-scaling-down = skaliert herunter
 
@@ -86,7 +91,7 @@ hpa-view-inactive = Der HPA skaliert nicht.
 hpa-view-set-request = CPU-Request setzen
 hpa-view-waiting = Der HPA wartet auf die ersten Metriken.
 hpa-view-at-max = Die Last braucht { $needed } Pods, aber maxReplicas ist { $max }.
-hpa-view-scaling-up = Die CPU-Auslastung liegt bei { $used } %, das Ziel bei { $target } %. Der HPA skaliert hoch.
+hpa-view-scaling-up = Die { $resource }-Auslastung liegt bei { $used } %, das Ziel bei { $target } %. Der HPA skaliert hoch.
 hpa-view-stabilizing = { $needed ->
     [one] 1 Pod reicht
    *[other] { $needed } Pods reichen
@@ -95,12 +100,13 @@ hpa-view-stabilizing-why = Die höchste Empfehlung im Stabilisierungsfenster ({ 
 hpa-view-steady = { $pods ->
     [one] 1 Pod läuft
    *[other] { $pods } Pods laufen
-} mit { $used } % CPU-Auslastung. Das Ziel ist { $target } %.
+} mit { $used } % { $resource }-Auslastung. Das Ziel ist { $target } %.
 
 ## job
 
 job-view-container-running = { $finished } ist fertig, aber { $running } läuft noch.
 job-view-container-running-why = Der Pod eines Jobs ist fertig, wenn alle Container beendet sind. Sidecar-Container zählen nicht.
+job-view-cannot-start = Ein Pod von { $name } kann nicht starten: { $status }.
 job-view-retry-in = in { $time }
 job-view-starting = startet
 job-view-backoff-limit = { $name } ist { $failed ->
@@ -198,8 +204,8 @@ shared-view-describe-pod = Pod untersuchen
 
 ## statefulset
 
-statefulset-view-parallel = Parallel: alle starten zugleich
-statefulset-view-ordered = startet der Reihe nach, stoppt umgekehrt
+statefulset-view-failing = { $name }-{ $n } kann nicht starten.
+statefulset-view-not-ready = { $name }-{ $n } ist noch nicht bereit.
 statefulset-view-recreating = wird neu erstellt
 statefulset-view-blocked = { $name }-{ $n } startet nicht, deshalb müssen die folgenden Pods warten.
 statefulset-view-recreated-and-retained = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt. Der PVC von { $name }-{ $removed } bleibt.

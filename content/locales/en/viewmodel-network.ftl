@@ -152,6 +152,7 @@ network-policy-view-peer-pods = Pods ({ $pods }) in namespaces ({ $spaces })
 service-view-label-differs = { $actual }, not { $expected }
 service-view-refused-all = Connection refused: nothing in { $name } listens on port { $port }.
 service-view-refused-some = { $rest } of { $all } Pods respond: nothing in { $name } listens on port { $port }.
+service-view-requests = requests in the last 30 s
 service-view-terminating = terminating
 service-view-ready = ready
 service-view-not-ready = not ready

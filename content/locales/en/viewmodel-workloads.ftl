@@ -32,6 +32,10 @@ daemonset-view-not-tolerated = not tolerated
 daemonset-view-not-selected = node not selected
 daemonset-view-no-pod = no Pod yet
 daemonset-view-tainted = { $name } has no Pod on { $node } because it doesn't tolerate a taint there.
+daemonset-view-failing = { $name } is ready on { $ready } of { $total ->
+    [one] 1 node
+   *[other] { $total } nodes
+}: { $status } on { $node }.
 daemonset-view-untaint = Remove the taint
 daemonset-view-selected = { $name } runs on { $have } of { $total ->
     [one] 1 node
@@ -67,6 +71,7 @@ deployment-view-ready = { $wanted ->
    *[other] All { $wanted } Pods are
 } running { $image }.
 deployment-view-starting = { $new } of { $wanted } Pods are ready.
+deployment-view-changed = changed
 deployment-view-empty = scaled to 0
 deployment-view-scaling-down = scaling down
 
@@ -86,7 +91,7 @@ hpa-view-inactive = The HPA isn't scaling.
 hpa-view-set-request = Set a CPU request
 hpa-view-waiting = The HPA is waiting for the first metrics.
 hpa-view-at-max = The load needs { $needed } Pods, but maxReplicas is { $max }.
-hpa-view-scaling-up = CPU utilization is { $used }% and the target is { $target }%, so the HPA scales up.
+hpa-view-scaling-up = { $resource } utilization is { $used }% and the target is { $target }%, so the HPA scales up.
 hpa-view-stabilizing = { $needed ->
     [one] 1 Pod is
    *[other] { $needed } Pods are
@@ -95,12 +100,13 @@ hpa-view-stabilizing-why = The highest recommendation in the stabilization windo
 hpa-view-steady = { $pods ->
     [one] 1 Pod runs
    *[other] { $pods } Pods run
-} at { $used }% CPU utilization. The target is { $target }%.
+} at { $used }% { $resource } utilization. The target is { $target }%.
 
 ## job
 
 job-view-container-running = { $finished } has finished, but { $running } is still running.
 job-view-container-running-why = A Job's Pod completes when all its containers exit. Sidecar containers don't count.
+job-view-cannot-start = A Pod of { $name } can't start: { $status }.
 job-view-retry-in = in { $time }
 job-view-starting = starting
 job-view-backoff-limit = { $name } failed { $failed ->
@@ -201,8 +207,8 @@ shared-view-describe-pod = Describe the Pod
 
 ## statefulset
 
-statefulset-view-parallel = Parallel: all start at once
-statefulset-view-ordered = starts in this order, stops in reverse
+statefulset-view-failing = { $name }-{ $n } can't start.
+statefulset-view-not-ready = { $name }-{ $n } isn't ready yet.
 statefulset-view-recreating = being recreated
 statefulset-view-blocked = { $name }-{ $n } can't start, so the Pods after it have to wait.
 statefulset-view-recreated-and-retained = { $name }-{ $n } is recreated with the same name and PVC. { $name }-{ $removed } is gone, but its PVC remains.

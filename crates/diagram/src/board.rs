@@ -180,8 +180,9 @@ impl Board {
     /// Moves surge Pods into freed slots below the desired replica count, and drops the extra
     /// slots. The Deployment diagram's limit lines are positioned by slot count.
     fn close_up(&mut self) {
-        let head = self.root(Kind::Deployment).and_then(|seat| seat.item.gauges.first());
-        let Some(wanted) = head.map(|ready| ready.max as usize) else { return };
+        let head = self.root(Kind::Deployment).map(|seat| &seat.item.model);
+        let Some(protocol::Model::Rollout(rollout)) = head else { return };
+        let wanted = rollout.replicas as usize;
         for (_, slots) in self.rows.iter_mut().filter(|((_, kind), _)| *kind == Kind::Pod) {
             for from in wanted..slots.0.len() {
                 let Some(free) = slots.0[..wanted].iter().position(Option::is_none) else { break };

@@ -32,4 +32,10 @@ pub use shapes::BAND;
 pub use svg::{markup, svg};
 pub use text::{fit, width_of};
 
-i18n::catalog!("../..", "diagram-application", "diagram-labels", "diagram-cluster");
+i18n::catalog!(
+    "../..",
+    "diagram-application",
+    "diagram-labels",
+    "diagram-cluster",
+    "diagram-workloads"
+);

@@ -4,6 +4,16 @@
 //! display text.
 
 pub mod application;
+pub mod autoscaler;
+pub mod cronjob;
+pub mod daemonset;
+pub mod deployment;
+pub mod ingress;
+pub mod job;
+pub mod network_policy;
+pub mod service;
+pub mod statefulset;
+pub mod storage;
 
 use serde::{Deserialize, Serialize};
 
@@ -19,9 +29,32 @@ pub enum Model {
     // Cluster and Pods.
 
     // Workloads.
+    Rollout(Box<deployment::Rollout>),
+    Revision(Box<deployment::Revision>),
+    DaemonSet(daemonset::DaemonSet),
+    DaemonNode(daemonset::DaemonNode),
+    StatefulSet(Box<statefulset::StatefulSet>),
+    Replica(statefulset::Replica),
+    Job(Box<job::Job>),
+    Completion(job::Completion),
+    Attempt(job::Attempt),
+    CronJob(Box<cronjob::CronJob>),
+    CronRun(cronjob::Run),
+    Autoscaler(Box<autoscaler::Autoscaler>),
+    Series(autoscaler::Series),
 
     // Networking and storage.
-
+    Service(Box<service::Service>),
+    Backend(Box<service::Backend>),
+    ServiceClient(service::Client),
+    Entrypoint(Box<ingress::Entrypoint>),
+    Route(Box<ingress::Route>),
+    Peer(network_policy::Peer),
+    Connection(network_policy::Connection),
+    Policy(network_policy::Policy),
+    Claim(Box<storage::Claim>),
+    Volume(Box<storage::Volume>),
+    StorageClass(Box<storage::Class>),
     // Configuration and access.
 
     // The application map.

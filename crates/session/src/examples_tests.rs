@@ -25,6 +25,7 @@ mod resources;
 mod summaries;
 mod symptoms;
 mod time_ranges;
+mod workloads;
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -23,6 +23,7 @@ mod pod_lifecycles;
 mod probes;
 mod problems;
 mod resources;
+mod service_requests;
 mod status;
 mod story;
 mod trace;

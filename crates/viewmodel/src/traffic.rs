@@ -7,6 +7,7 @@ use base::{BTreeMap, Duration, Instant};
 use network::{Trace, What};
 
 use crate::diagrams::ObservedCalls;
+use crate::service_requests::ServiceRequests;
 
 /// How long a Pod is shown as a Service's client after its last request.
 const CLIENT_STAYS: Duration = Duration::secs(30);
@@ -36,6 +37,8 @@ pub struct Refusal {
 pub struct Traffic {
     /// The calls between workloads.
     pub calls: ObservedCalls,
+    /// The requests to each Service, by endpoint.
+    pub service_requests: ServiceRequests,
     refusals: VecDeque<Refusal>,
     clients: BTreeMap<Key, BTreeMap<Key, Instant>>,
     /// For each Pod that reuses a connection: the destination Pod and the time of the last request.
@@ -134,6 +137,7 @@ impl Traffic {
         self.calls.forget(now);
         self.recent.forget(now);
         self.visits.forget(now);
+        self.service_requests.forget(now);
         self.refusals.retain(|refusal| now.since(refusal.at) < CLIENT_STAYS);
         let open = self.connections.len();
         self.connections.retain(|_, (_, at)| now.since(*at) < CLIENT_STAYS);

@@ -123,7 +123,8 @@ impl Views {
         self.traffic.calls.note(&self.world, now, from, service.as_ref(), story);
         let Some(service) = service else { return };
         let ok = matches!(story.outcome, Outcome::Answered(_));
-        let new = self.traffic.note(now, from, &service, ok);
+        let new = self.traffic.note(now, from, &service, ok)
+            | self.traffic.service_requests.note(now, from, &service, story);
         let pod = self.world.get::<api::core::v1::Pod>(from);
         let node = pod.map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
         self.pod_lifecycles.ask(now, node, service.clone(), story, ok);

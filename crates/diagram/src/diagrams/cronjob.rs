@@ -1,149 +1,170 @@
-//! Lays out the CronJob diagram: a timeline with an arrow for each Job and a stop bar for each
-//! skipped run.
+//! Lays out the CronJob diagram: a timeline, with a card hanging from it for each Job and for each
+//! scheduled time that has none.
 
 use std::rc::Rc;
 
-use i18n::t;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::{Item, Kind, Listing, StatusIcon};
 
+use super::area::{Area, MORE_H, children, left_out, listing, model, more_row, unsent};
 use super::axis::Axis;
-use super::{MARGIN, TOP};
+use super::pills::{TITLE_H, header_card, tone};
+use super::severity;
 use crate::board::Board;
-use crate::marks::mark_name;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{fit, lines};
+use crate::text::{begin, fit, width_of};
 
-/// The maximum extra height that the diagram uses on a tall canvas.
-const EXTRA_HEIGHT_MAX: f64 = 110.0;
+const HEADER_H: f64 = TITLE_H + 44.0;
+/// The height of the timeline: the marker for the current time, the ruler and the bars of the runs.
+const TIMELINE_H: f64 = 66.0;
+const GAP: f64 = 6.0;
 
-/// The y of the timeline, the height of a Job arrow, and the y of the footer.
-#[derive(Clone, Copy)]
-struct Rows {
-    ruler: f64,
-    job: f64,
-    foot: f64,
-}
-
-impl Rows {
-    fn of(height: f64) -> Rows {
-        let extra = (height - TOP - 408.0).clamp(0.0, EXTRA_HEIGHT_MAX).floor();
-        let job = 92.0 + (extra * 0.5).floor();
-        Rows { ruler: TOP + 116.0 + job + (extra * 0.2).floor(), job, foot: TOP + 382.0 + extra }
-    }
-}
-
-/// Lays out the CronJob diagram for a wide canvas.
+/// Lays out the CronJob diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(cron) = board.root(Kind::CronJob).map(|seat| seat.item.clone()) else { return scene };
-    let w = size.w - 2.0 * MARGIN;
-    let fact = |name: &str| super::fact(&cron, name);
-    scene.item(&cron, [MARGIN, TOP + 10.0, w, 34.0, 4.0], "workload", |painter| {
-        painter.rect(0.0, 0.0, w, 34.0, 4.0, "hit");
-        painter.glyph("k-cronjob", 0.0, 4.0, 26.0);
-        let name = format!("CronJob {}", fit(&cron.label, w * 0.3, "t15 b"));
-        let words =
-            [(name.as_str(), "t15 b"), (fact("schedule"), "t15 mono"), (fact("summary"), "t13 q")];
-        painter.words(36.0, 23.0, 12.0, &words);
-    });
-    let Some(axis) = Axis::of(&cron, MARGIN + 24.0, size.w - MARGIN - 24.0) else { return scene };
-    let rows = Rows::of(size.h);
-    let painter = scene.painter();
-    painter.rect(MARGIN, rows.ruler, w, 44.0, 4.0, "times");
-    for at in axis.ticks(16.0) {
-        painter.down(axis.x(at), rows.ruler, rows.ruler + 8.0, "timel hair");
+    let Some(cron) = children(board, None, Kind::CronJob).next() else { return scene };
+    let (model, area, parent) =
+        (model!(cron, CronJob), Area::of(board, size), Some(cron.key.as_str()));
+    header_card(
+        &mut scene,
+        cron,
+        Area { h: HEADER_H, ..area },
+        ["CronJob", &model.schedule],
+        &|painter| {
+            painter.text(10.0, TITLE_H + 18.0, begin(&model.summary, area.w - 20.0, "t12"), "t12");
+            painter.text(
+                10.0,
+                TITLE_H + 35.0,
+                begin(&model.history, area.w - 20.0, "t12"),
+                "t12 q",
+            );
+        },
+    );
+    let top = area.y + HEADER_H + 8.0;
+    if model.to <= model.from {
+        return area.finish(scene, board, top);
     }
-    for at in axis.ticks(96.0) {
-        let x = axis.x(at);
-        painter.down(x, rows.ruler, rows.ruler + 18.0, "timel");
-        painter.text(x, rows.ruler + 35.0, clock(at), "t13 time b m");
+    let (from, to) = ((model.from as f64, area.x + 20.0), (model.to as f64, area.right() - 20.0));
+    let axis = Axis { from, to, now: model.now as f64 };
+    ruler(scene.painter(), &axis, area.below(top));
+    let runs: Vec<&Rc<Item>> =
+        children(board, parent, Kind::Cell).chain(children(board, parent, Kind::Job)).collect();
+    let all = Listing { filter: cron.name.clone(), ..listing("Job", &cron.namespace, "") };
+    let unsent = unsent(board, parent, all);
+    let mut lanes = area.below(top + TIMELINE_H + 10.0);
+    let mut cards = place(&runs, &axis, lanes);
+    if cards.len() < runs.len() || unsent.hidden > 0 {
+        // Place failing Jobs first, then the most recent runs.
+        let mut ranked = runs.clone();
+        base::sort::by_key(&mut ranked, |run| {
+            std::cmp::Reverse((severity(run), model!(run, CronRun).from))
+        });
+        lanes.h -= MORE_H;
+        cards = place(&ranked, &axis, lanes);
     }
-    for seat in board.children(Some(&cron.key), Kind::Cell) {
-        scheduled_time(&mut scene, &axis, &seat.item, rows);
+    for run in &runs {
+        let card = cards.iter().find(|(placed, _)| placed.key == run.key).map(|(_, at)| *at);
+        bar(scene.painter(), &axis, run, top + TIMELINE_H - 10.0, card);
     }
-    let jobs: Vec<&Rc<Item>> =
-        board.children(Some(&cron.key), Kind::Job).map(|seat| &seat.item).collect();
-    let many = jobs.len() > 12;
-    let mut ends = f64::MIN;
-    let mut in_order = jobs.clone();
-    base::sort::by_key(&mut in_order, |item| item.spans.first().map_or(0, |span| span.from));
-    for item in in_order {
-        ends = job(&mut scene, &axis, item, (rows, many, ends));
+    for (run, at) in &cards {
+        card(&mut scene, run, *at);
     }
-    let words = cron.spans.get(1).map_or(t!("shared-label-now"), |span| span.word.as_str());
-    axis.now(scene.painter(), rows.ruler - rows.job - 40.0, rows.ruler + 68.0, words);
-    scene.painter().text(MARGIN, rows.foot, fact("history"), "t13 q");
-    scene.help(&board.answer, size.w - MARGIN, rows.foot + 10.0);
-    scene.h = rows.foot + 28.0;
-    scene
+    let bottom = cards.iter().map(|(_, at)| at.bottom()).fold(lanes.y, f64::max);
+    let hidden = left_out(&scene, &mut children(board, parent, Kind::Job), unsent);
+    let y = more_row(&mut scene, area, bottom, &[("Jobs", hidden)]);
+    area.finish(scene, board, y)
 }
 
 /// Formats microseconds since the start as a time of day. The cluster starts at midnight.
-pub fn clock(at: f64) -> String {
-    let seconds = (at / 1e6).round() as u64 % 86_400;
-    match seconds % 60 {
-        0 => format!("{:02}:{:02}", seconds / 3_600, seconds / 60 % 60),
-        rest => format!("{:02}:{:02}:{rest:02}", seconds / 3_600, seconds / 60 % 60),
+fn clock(at: f64, with_seconds: bool) -> String {
+    let seconds = (at / 1e6) as u64 % 86_400;
+    let time = format!("{:02}:{:02}", seconds / 3_600, seconds / 60 % 60);
+    if with_seconds || !seconds.is_multiple_of(60) {
+        format!("{time}:{:02}", seconds % 60)
+    } else {
+        time
     }
 }
 
-/// Draws a Job as an arrow that spans its run time, with a minimum width. Returns the x of its
-/// right end.
-fn job(
-    scene: &mut Scene,
-    axis: &Axis,
-    item: &Rc<Item>,
-    (rows, many, before): (Rows, bool, f64),
-) -> f64 {
-    let Some(span) = item.spans.first() else { return before };
-    let (from, to) = axis.ends(span);
-    let w = if many { 14.0 } else { (to - from).max(64.0) };
-    // Raise a Job that overlaps the previous one.
-    let lift = if from < before && !many { 26.0 } else { 0.0 };
-    let h = rows.job;
-    let y = rows.ruler - 28.0 - h - lift;
-    scene.painter().down(from, y + h, rows.ruler, "timel");
-    scene.item(item, [from, y, w, h, 4.0], "workload", |painter| {
-        let class = match span.mark {
-            StatusIcon::Failed => "bads",
-            StatusIcon::Creating => "next",
-            _ => "donesoft",
-        };
-        let (neck, mid) = ((w - 14.0).max(1.0), h / 2.0);
-        painter.path(format!("M0 0H{neck:.1}L{w:.1} {mid:.1}L{neck:.1} {h:.1}H0Z"), class);
-        if !many {
-            painter.glyph(format!("m-{}", mark_name(span.mark)), 9.0, 14.0, 18.0);
-            painter.fitted(9.0, h - 16.0, w - 12.0, &span.word, "t13 b");
+/// Draws the ruler with the current time above it.
+fn ruler(painter: &mut Painter, axis: &Axis, area: Area) {
+    let (top, bottom) = (area.y + 24.0, area.y + TIMELINE_H);
+    painter.rect(area.x, top, area.w, bottom - top, 8.0, "times");
+    let now = axis.x(axis.now);
+    for at in axis.ticks(72.0) {
+        let (x, text) = (axis.x(at), clock(at, false));
+        painter.down(x, top + 20.0, bottom, "timel hair grid");
+        if (x - now).abs() > width_of(&text, "t12 b") / 2.0 + 2.0 {
+            painter.text(x, top + 15.0, text, "t12 b time m");
         }
-    });
-    from + w
+    }
+    let text = clock(axis.now, true);
+    let w = width_of(&text, "t12 b") + 14.0;
+    let left = (now - w / 2.0).clamp(area.x, area.right() - w);
+    painter.down(now, area.y + 20.0, bottom, "timel");
+    painter.rect(left, area.y, w, 20.0, 4.0, "timef");
+    painter.text(left + w / 2.0, area.y + 14.5, text, "t12 b m inv2");
 }
 
-/// Draws a scheduled time that has no Job: the next run, or a delayed or skipped run with its
-/// reason.
-fn scheduled_time(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, rows: Rows) {
-    let Some(span) = item.spans.first() else { return };
-    let (x, ruler, h) = (axis.x(span.from as f64), rows.ruler, rows.job);
-    if item.state.mark == StatusIcon::Plain {
-        let y = ruler - 28.0 - h;
-        scene.painter().down(x, y + h, ruler, "timel dash");
-        return scene.item(item, [x, y, 64.0, h, 4.0], "workload", |painter| {
-            painter.path(format!("M0 0H50L64 {:.1}L50 {h:.1}H0Z", h / 2.0), "next");
-            painter.text(9.0, h - 16.0, item.state.word.as_str(), "t13 b q");
-        });
+/// Returns the two lines of a run's card.
+fn texts(run: &Item) -> [String; 2] {
+    match run.kind {
+        Kind::Job => [run.name.clone(), run.state.word.clone()],
+        _ => [format!("{} {}", run.name, run.state.word), run.state.note.clone()],
     }
-    let w: f64 = 170.0;
-    let left = (x - w / 2.0).clamp(MARGIN, axis.to.1 - w + 24.0);
-    scene.painter().down(x, ruler - 18.0, ruler, "timel dash");
-    scene.painter().across(x - 12.0, x + 12.0, ruler - 20.0, "stopbar");
-    scene.painter().down(x, ruler + 44.0, ruler + 68.0, "timel dash");
-    scene.item(item, [left, ruler + 72.0, w, 72.0, 4.0], "part", |painter| {
-        let cx = x - left;
-        painter.mark(item.state.mark, cx - 11.0, 0.0, 22.0);
-        let half = (cx.min(w - cx) * 2.0).max(60.0);
-        painter.text(cx, 42.0, fit(&item.state.word, half, "t15 b"), "t15 b m");
-        for (i, line) in lines(&item.state.note, half, "t12", 2).into_iter().enumerate() {
-            painter.text(cx, 60.0 + i as f64 * 15.0, line, "t12 q m");
+}
+
+/// Gives each run, in order, the first lane with space below its time. Omits runs that find none.
+fn place<'a>(runs: &[&'a Rc<Item>], axis: &Axis, area: Area) -> Vec<(&'a Rc<Item>, Area)> {
+    let h = if area.h > 240.0 { 48.0 } else { 38.0 };
+    let lanes = (((area.h + GAP) / (h + GAP)) as usize).max(1);
+    let mut cards: Vec<(&Rc<Item>, Area)> = Vec::new();
+    for run in runs {
+        let [first, second] = texts(run);
+        let w = (width_of(&first, "t12 b").max(width_of(&second, "t12")) + 40.0)
+            .min((area.w * 0.55).min(260.0));
+        let x = (axis.x(model!(run, CronRun).from as f64) - 17.0).clamp(area.x, area.right() - w);
+        let mut free = (0..lanes).map(|lane| Area { x, y: area.y + lane as f64 * (h + GAP), w, h });
+        let touches =
+            |a: &Area, b: &Area| a.y == b.y && a.x < b.right() + GAP && b.x < a.right() + GAP;
+        let at = free.find(|at| !cards.iter().any(|(_, other)| touches(at, other)));
+        cards.extend(at.map(|at| (*run, at)));
+    }
+    cards
+}
+
+/// Draws a run's duration on the ruler at `y`, and the line down to its card.
+fn bar(painter: &mut Painter, axis: &Axis, run: &Item, y: f64, card: Option<Area>) {
+    let time = model!(run, CronRun);
+    if (time.to as f64) < axis.from.0 {
+        return;
+    }
+    let (from, to) = (axis.x(time.from as f64), axis.x(time.to as f64));
+    if let Some(card) = card {
+        painter.down(from, y, card.y, if run.kind == Kind::Job { "edge" } else { "edge gone" });
+    }
+    let class = match run.state.mark {
+        _ if run.kind != Kind::Job => return painter.circle(from, y - 2.0, 4.0, "seat"),
+        StatusIcon::Failed => "badf",
+        StatusIcon::Creating => "okf",
+        _ => "donef",
+    };
+    painter.rect(from - 1.0, y - 7.0, (to - from).max(6.0), 10.0, 3.0, class);
+}
+
+fn card(scene: &mut Scene, run: &Rc<Item>, Area { x, y, w, h }: Area) {
+    let ([first, second], mark) = (texts(run), run.state.mark);
+    scene.item(run, [x, y, w, h, 8.0], "workload", |painter| {
+        match run.kind {
+            Kind::Job => painter.card([0.0, 0.0, w, h], 0.0, mark),
+            _ => painter.rect(0.0, 0.0, w, h, 8.0, "tray"),
         }
+        match mark {
+            StatusIcon::Plain => painter.glyph("k-cronjob", 9.0, h / 2.0 - 8.0, 16.0),
+            _ => painter.mark(mark, 10.0, h / 2.0 - 7.0, 14.0),
+        }
+        let baseline = h / 2.0 + if second.is_empty() { 4.5 } else { -3.0 };
+        painter.text(31.0, baseline, fit(&first, w - 38.0, "t12 b"), "t12 b");
+        painter.text(31.0, h / 2.0 + 12.0, begin(&second, w - 38.0, "t12"), tone(mark));
     });
 }

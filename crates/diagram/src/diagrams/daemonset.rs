@@ -1,189 +1,136 @@
-//! Lays out the DaemonSet diagram: a bar with a connector down to each node, and a lock icon where
-//! a node has no daemon Pod.
+//! Lays out the DaemonSet diagram: a tray per node, with the daemon Pod or the reason that the node
+//! has none.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind};
+use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::{MARGIN, NAME_GAP, TOP, word};
-use crate::board::{Board, Slot};
-use crate::painter::n;
+use super::area::{Area, children, left_out, listing, model, more_row, of_kind, unsent};
+use super::pills::{Pill, TITLE_H, dot, header_card, pill, short_name, status, tone};
+use super::severity;
+use super::tiles::{Tile, slots};
+use crate::board::Board;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodStyle;
-use crate::text::fit;
+use crate::text::{begin, fit};
 
-/// Up to this many nodes are drawn in full, with their other Pods. More are drawn as tiles.
-pub const FULL_NODES_MAX: usize = 8;
-const GAP: f64 = 13.0;
-const HEAD_Y: f64 = TOP + 16.0;
-const TRAY_Y: f64 = TOP + 120.0;
+const HEADER_H: f64 = TITLE_H + 28.0;
+/// The sizes of a node. The last has a line of text in place of the Pod's pill.
+const NODES: [Tile; 4] = [
+    Tile::new(200.0, 84.0, 14.0),
+    Tile::new(160.0, 70.0, 8.0),
+    Tile::new(130.0, 70.0, 6.0),
+    Tile::new(104.0, 42.0, 6.0),
+];
 
-/// Lays out the DaemonSet diagram for a wide canvas.
+/// Lays out the DaemonSet diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(set) = board.root(Kind::DaemonSet).map(|seat| seat.item.clone()) else {
-        return scene;
+    let Some(set) = children(board, None, Kind::DaemonSet).next() else { return scene };
+    let (model, area) = (model!(set, DaemonSet), Area::of(board, size));
+    let ready = t!("workload-label-ready", ready = model.ready, all = model.eligible);
+    header_card(&mut scene, set, Area { h: HEADER_H, ..area }, ["DaemonSet", &ready], &|painter| {
+        let text = t!("daemonset-label-eligible", eligible = model.eligible, nodes = model.nodes);
+        painter.text(10.0, TITLE_H + 18.5, begin(&text, area.w - 20.0, "t12"), "t12 q");
+    });
+    let grid = area.below(area.y + HEADER_H + 22.0);
+    let nodes = slots(board, None, Kind::Node);
+    let priority = |node: &Rc<Item>| match daemon_pod(board, node) {
+        Some(pod) => 2 * severity(pod).max(severity(node)),
+        None => (2 * severity(node)).max(u8::from(!model!(node, DaemonNode).taint.is_empty())),
     };
-    let slots = board.capacity(None, Kind::Node);
-    let nodes: Vec<&Slot> = board.children(None, Kind::Node).collect();
-    let w = size.w - 2.0 * MARGIN;
-    if slots > FULL_NODES_MAX {
-        return tiles(board, &set, &nodes, w);
+    let priorities: Vec<_> = nodes.iter().map(|slot| slot.map(priority)).collect();
+    let unsent = unsent(board, None, listing("Node", "", ""));
+    let tile = NODES[Tile::level(&NODES, grid, nodes.len())];
+    let placed = tile.arrange(grid, &priorities, unsent.hidden > 0);
+    for (node, at) in placed.tiles.iter().filter_map(|(i, at)| Some((nodes[*i]?, *at))) {
+        let pod = daemon_pod(board, node);
+        if at.y == grid.y {
+            let class = if pod.is_some() { "edge arrow" } else { "edge gone" };
+            scene.painter().down(at.x + at.w / 2.0, area.y + HEADER_H, at.y, class);
+        }
+        node_tray(&mut scene, node, pod, at);
     }
-    let cols = slots.max(4);
-    let node_w = (w - GAP * (cols as f64 - 1.0)) / cols as f64;
-    let h = (size.h - TRAY_Y - 20.0).max(240.0);
-    let x = |slot: usize| MARGIN + slot as f64 * (node_w + GAP);
-    for seat in &nodes {
-        node(&mut scene, board, &set, &seat.item, [x(seat.slot), TRAY_Y, node_w, h]);
+    for (node, (x, y)) in placed.dots.iter().filter_map(|(i, at)| Some((nodes[*i]?, *at))) {
+        let pod = daemon_pod(board, node);
+        scene.item(node, [x - 1.0, y - 1.0, 18.0, 18.0, 4.0], "node", |painter| {
+            painter.rect(
+                0.0,
+                0.0,
+                18.0,
+                18.0,
+                4.0,
+                if severity(node) > 0 { "bads" } else { "lipf" },
+            );
+        });
+        if let Some(pod) = pod {
+            dot(&mut scene, pod, (x, y), pod.state.mark);
+        }
     }
-    connectors(&mut scene, board, &set, &nodes, w, &|slot| x(slot) + node_w / 2.0);
-    // Draw the Pods last, so that they cover the ends of the connectors.
-    for seat in &nodes {
-        pods(&mut scene, board, &set, &seat.item, [x(seat.slot), TRAY_Y, node_w, h]);
-    }
-    scene.h = TRAY_Y + h + 16.0;
-    scene
+    let mut hidden = left_out(&scene, &mut of_kind(board, Kind::Node), unsent);
+    // A node also counts as failing if its Pod is.
+    let is_hidden = |node: &&Rc<Item>| scene.figure(&node.key).is_none() && severity(node) == 0;
+    let pods =
+        of_kind(board, Kind::Node).filter(is_hidden).filter_map(|node| daemon_pod(board, node));
+    hidden.failing += pods.filter(|pod| severity(pod) > 0).count() as u32;
+    let y = more_row(&mut scene, area, placed.bottom, &[("Nodes", hidden)]);
+    area.finish(scene, board, y)
 }
 
 /// Returns the DaemonSet's Pod on a node.
-pub fn daemon_pod<'a>(board: &'a Board, set: &Item, node: &str) -> Option<&'a Rc<Item>> {
-    let mut pods = board.children(Some(node), Kind::Pod).map(|seat| &seat.item);
-    pods.find(|pod| pod.edges.iter().any(|tie| tie.to == set.key))
+fn daemon_pod<'a>(board: &'a Board, node: &Item) -> Option<&'a Rc<Item>> {
+    children(board, Some(&node.key), Kind::Pod).next()
 }
 
-/// Returns a label for the taint that keeps the Pod off a node, or an empty string.
-pub fn taint(node: &Item) -> String {
-    node.tags.first().map_or_else(String::new, |tag| match tag.value.as_str() {
-        "" => format!("Taint {}", tag.key),
-        value => format!("Taint {}={value}", tag.key),
-    })
-}
-
-fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let ours = daemon_pod(board, set, &item.key);
-    scene.item(item, [x, y, w, h, 8.0], "node", |painter| {
-        painter.tray(0.0, 0.0, w, h, 30.0);
-        painter.mark(item.state.mark, 10.0, h - 22.0, 14.0);
-        painter.fitted(30.0, h - 10.5, w - 40.0, &item.label, "t13 b");
-        if ours.is_none() {
-            painter.slot(12.0, 20.0, w - 24.0, 44.0, t!("shared-label-no-pod"));
-            painter.text(w / 2.0, 86.0, fit(&taint(item), w - 16.0, "t12 mono"), "t12 mono m");
-            painter.text(w / 2.0, 103.0, fit(&item.state.note, w - 16.0, "t12"), "t12 q m");
-        }
-    });
-}
-
-/// Draws a node's Pods, with the DaemonSet's Pod first.
-fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let ours = daemon_pod(board, set, &item.key).cloned();
-    if let Some(pod) = &ours {
-        let look = PodStyle { word: Some(word(pod)), tail: true, own: true, ..PodStyle::default() };
-        scene.item(pod, [x + 12.0, y + 20.0, w - 24.0, 44.0, 22.0], "capsule", |painter| {
-            painter.pod(0.0, 0.0, w - 24.0, 44.0, pod, look);
-        });
-    }
-    let top = y + if ours.is_none() { 124.0 } else { 88.0 };
-    let others = board.children(Some(&item.key), Kind::Pod).map(|seat| &seat.item);
-    for (i, pod) in others.filter(|pod| ours.as_ref() != Some(pod)).enumerate() {
-        let at = top + i as f64 * 40.0;
-        if at + 34.0 > y + h - 30.0 {
-            scene.stand_in(&pod.key, &item.key);
-            continue;
-        }
-        scene.item(pod, [x + 12.0, at, w - 24.0, 32.0, 16.0], "capsule dimmed", |painter| {
-            painter.pod(0.0, 0.0, w - 24.0, 32.0, pod, PodStyle::default());
-        });
-    }
-}
-
-/// Draws the DaemonSet's bar and its connectors. A connector ends at a lock icon if the node has no
-/// Pod.
-fn connectors(
+fn node_tray(
     scene: &mut Scene,
-    board: &Board,
-    set: &Rc<Item>,
-    nodes: &[&Slot],
-    w: f64,
-    middle: &dyn Fn(usize) -> f64,
+    node: &Rc<Item>,
+    pod: Option<&Rc<Item>>,
+    Area { x, y, w, h }: Area,
 ) {
-    let (l, r, foot) = (MARGIN, MARGIN + w, HEAD_Y + 44.0);
-    let mut d = format!(
-        "M{} {}H{}Q{} {} {} {}V{}",
-        n(l + 4.0),
-        n(HEAD_Y),
-        n(r - 4.0),
-        n(r),
-        n(HEAD_Y),
-        n(r),
-        n(HEAD_Y + 4.0),
-        n(foot)
-    );
-    let mut locks = Vec::new();
-    for seat in nodes.iter().rev() {
-        let (x, reaches) = (middle(seat.slot), daemon_pod(board, set, &seat.item.key).is_some());
-        let end = if reaches { TRAY_Y + 28.0 } else { TRAY_Y - 34.0 };
-        d.push_str(&format!("H{}V{}H{}V{}", n(x + 9.0), n(end), n(x - 9.0), n(foot)));
-        if !reaches {
-            locks.push(x);
+    let is_compact = h < 60.0;
+    let (top, padding) =
+        if is_compact { (21.0, 3.0) } else { (28.0, if h > 80.0 { 10.0 } else { 6.0 }) };
+    let inner = Area { x: padding, y: top, w: w - 2.0 * padding, h: h - top - padding };
+    scene.item(node, [x, y, w, h, 12.0], "node", |painter| {
+        painter.group([0.0, 0.0, w, h]);
+        match node.state.mark {
+            StatusIcon::Ready => painter.glyph("k-node", 9.0, top / 2.0 - 6.0, 14.0),
+            mark => painter.mark(mark, 9.0, top / 2.0 - 6.0, 14.0),
         }
-    }
-    d.push_str(&format!(
-        "H{}V{}Q{} {} {} {}Z",
-        n(l),
-        n(HEAD_Y + 4.0),
-        n(l),
-        n(HEAD_Y),
-        n(l + 4.0),
-        n(HEAD_Y)
-    ));
-    scene.item(set, [MARGIN, HEAD_Y, w, 44.0, 4.0], "workload", |painter| {
-        painter.rect(0.0, 0.0, w, 44.0, 4.0, "hit");
+        painter.fitted(28.0, top / 2.0 + 5.5, w - 34.0, &node.label, "t12 b");
+        if pod.is_none() {
+            reason(painter, node, inner);
+        }
     });
-    let painter = scene.painter();
-    painter.path(d, "comb");
-    painter.glyph("k-daemonset", l + 12.0, HEAD_Y + 10.0, 24.0);
-    painter.words(
-        l + 46.0,
-        HEAD_Y + 27.0,
-        NAME_GAP,
-        &[("DaemonSet", "t15 b"), (&fit(&set.label, w * 0.4, "t15 b"), "t15 b")],
-    );
-    let text = set.facts.first().map_or("", |fact| fact.value.as_str());
-    painter.text(r - 14.0, HEAD_Y + 27.0, text, "t13 e");
-    for x in locks {
-        painter.glyph("m-lock", x - 11.0, TRAY_Y - 28.0, 22.0);
+    let (Some(pod), at) = (pod, Area { x: x + inner.x, y: y + inner.y, ..inner }) else { return };
+    if !is_compact {
+        return pill(scene, pod, at, Pill::default());
     }
+    scene.item(pod, [at.x, at.y, at.w, at.h, 9.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, at.w, at.h, 9.0, "pod");
+        painter.mark(pod.state.mark, 6.0, 3.0, 12.0);
+        let room = at.w - 26.0;
+        let text = match severity(pod) {
+            0 => short_name(&pod.name, room, "t12"),
+            _ => begin(status(pod, room), room, "t12"),
+        };
+        painter.text(22.0, 13.5, text, tone(pod.state.mark));
+    });
 }
 
-/// Draws a large cluster as one small tile per node.
-fn tiles(board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) -> Scene {
-    const TILE: (f64, f64) = (30.0, 34.0);
-    let mut scene = Scene::default();
-    connectors(&mut scene, board, set, &[], w, &|_| 0.0);
-    let cols = ((w + 4.0) / (TILE.0 + 4.0)).floor().max(1.0) as usize;
-    for seat in nodes {
-        let x = MARGIN + (seat.slot % cols) as f64 * (TILE.0 + 4.0);
-        let y = HEAD_Y + 60.0 + (seat.slot / cols) as f64 * (TILE.1 + 4.0);
-        let pod = daemon_pod(board, set, &seat.item.key);
-        scene.item(&seat.item, [x, y, TILE.0, TILE.1, 4.0], "node", |painter| {
-            painter.rect(0.0, 0.0, TILE.0, TILE.1, 4.0, "trayf");
-            if pod.is_none() {
-                painter.rect(4.0, 10.0, 22.0, 14.0, 7.0, "slot bad");
-            }
-        });
-        if let Some(pod) = pod {
-            scene.item(pod, [x + 4.0, y + 10.0, 22.0, 14.0, 7.0], "capsule", |painter| {
-                painter.chip(0.0, 0.0, pod.state.mark)
-            });
-        }
-        for other in board.children(Some(&seat.item.key), Kind::Pod) {
-            if Some(&other.item) != pod {
-                scene.stand_in(&other.item.key, &seat.item.key);
-            }
-        }
+/// Draws the reason that a node has no Pod, in the Pod's place.
+fn reason(painter: &mut Painter, node: &Item, Area { x, y, w, h }: Area) {
+    let taint = model!(node, DaemonNode).taint;
+    let (left, room, middle) = (x + 24.0, w - 30.0, y + h / 2.0);
+    painter.slot(x, y, w, h, "");
+    if matches!(node.model, Model::DaemonNode(_)) {
+        painter.glyph("m-lock", x + 7.0, middle - 6.5, 12.0);
     }
-    scene.h = HEAD_Y + 80.0 + nodes.len().div_ceil(cols) as f64 * (TILE.1 + 4.0);
-    scene
+    if taint.is_empty() || h < 34.0 {
+        return painter.text(left, middle + 4.5, begin(&node.state.note, room, "t12"), "t12 q");
+    }
+    painter.text(left, middle - 2.5, fit(&format!("Taint {taint}"), room, "t12 b"), "t12 b");
+    painter.text(left, middle + 12.0, begin(&node.state.note, room, "t12"), "t12 q");
 }

@@ -1,284 +1,283 @@
-//! Lays out the Deployment diagram: one row per ReplicaSet, newest first.
+//! Lays out the Deployment diagram: a gauge with the rollout's limits, then a tray per ReplicaSet,
+//! newest first.
 //!
-//! Old Pods fill slots from the left. During a rollout, new Pods start to the right of the
-//! minimum-ready line, as far as the `maxSurge` line allows.
+//! If every allowed Pod can have a column, the limit lines continue through the trays. Old Pods
+//! then fill columns from the left, and new Pods start to the right of the `maxUnavailable` line.
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use i18n::t;
+use protocol::model::deployment::Rollout;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::{MARGIN, NAME_GAP, TOP, word};
-use crate::board::{Board, Slot};
+use super::area::{Area, MORE_H, children, left_out, listing, model, more_row, unsent};
+use super::pills::{Pill, TITLE_H, dot, header_card, pill};
+use super::tiles::{PILLS, Tile, by_severity, slots};
+use crate::board::Board;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP, CHIP_PITCH, PodStyle};
-use crate::text::{fit, width_of};
+use crate::text::{begin, fit, width_of};
 
-const ROW: f64 = 100.0;
-const EMPTY_ROW: f64 = 74.0;
-const PITCH: f64 = 126.0;
-/// Wide enough for the status `ErrImagePull`.
-const POD_W: f64 = 120.0;
-const FIRST: f64 = 224.0;
-/// The maximum extra height of a row on a tall canvas.
-const EXTRA_HEIGHT_MAX: f64 = 36.0;
-/// The maximum number of ReplicaSet rows. Older revisions are only counted.
-const ROWS_MAX: usize = 4;
+const HEADER_H: f64 = TITLE_H + 54.0;
+/// The height of a ReplicaSet's title, and of a ReplicaSet without Pods.
+const SET_H: f64 = 30.0;
+/// The height of a tray with one row of Pods.
+const TRAY_H: f64 = SET_H + 36.0 + PADDING;
+const PADDING: f64 = 8.0;
+/// The usual and the minimum width of a Pod's column.
+const PITCH: f64 = 156.0;
+const PITCH_MIN: f64 = 80.0;
+const GAP: f64 = 6.0;
 
-/// Lays out the Deployment diagram for a wide canvas.
-pub fn layout(board: &Board, size: Size) -> Scene {
-    let mut scene = Scene::default();
-    let Some(head) = board.root(Kind::Deployment).map(|seat| seat.item.clone()) else {
-        return scene;
-    };
-    let mut sets: Vec<&Slot> = board.children(Some(&head.key), Kind::ReplicaSet).collect();
-    base::sort::by_key(&mut sets, |seat| std::cmp::Reverse(seat.item.rank));
-    let number = |name: &str| {
-        let fact = head.facts.iter().find(|fact| fact.name == name);
-        fact.and_then(|fact| fact.value.parse::<usize>().ok()).unwrap_or(0)
-    };
-    let (least, most) = (number("at least"), number("at most"));
-    let right = size.w - MARGIN;
-    let mut rows: Vec<Row> = rows(board, &sets, least, most, right);
-    let height = |rows: &[Row]| rows.iter().map(|row| row.h).sum::<f64>() + 122.0;
-    // Distribute spare canvas height among the rows.
-    let free = (size.h - TOP - 34.0 - height(&rows)) / rows.len().max(1) as f64;
-    for row in &mut rows {
-        row.padding = free.clamp(0.0, EXTRA_HEIGHT_MAX).floor();
-        row.h += row.padding;
-    }
-    let height = height(&rows);
-    let top = TOP + 14.0;
-    let has_footer = !board.answer.why.is_empty() || !board.answer.help.is_empty();
-    let (w, h) = (size.w - 2.0 * MARGIN, if has_footer { height } else { height - 34.0 });
-    scene.item(&head, [MARGIN, top, w, h, 6.0], "workload", |painter| {
-        painter.folder(0.0, 0.0, w, h, 172.0, "folder low");
-        painter.glyph("k-deployment", 9.0, 4.0, 20.0);
-        painter.words(
-            35.0,
-            19.0,
-            NAME_GAP,
-            &[("Deployment", "t13 b"), (&fit(&head.label, 62.0, "t13 b"), "t13 b")],
-        );
-        painter.text(200.0, 19.0, format!("replicas: {}", super::fact(&head, "replicas")), "t13 q");
-    });
-    let first_row = top + 72.0;
-    let (x, inner) = (MARGIN + 16.0, w - 32.0);
-    let mut y = first_row;
-    for row in &rows {
-        folder(&mut scene, row, (x, y, inner));
-        y += row.h;
-    }
-    limit_lines(&mut scene, &rows, (least, most), super::fact(&head, "strategy"), first_row, right);
-    let mut y = first_row;
-    for row in &rows {
-        pods(&mut scene, row, (x, y, inner));
-        y += row.h;
-    }
-    for seat in &sets[rows.len()..] {
-        scene.stand_in(&seat.item.key, &head.key);
-        for pod in board.children(Some(&seat.item.key), Kind::Pod) {
-            scene.stand_in(&pod.item.key, &head.key);
-        }
-    }
-    if sets.len() > rows.len() {
-        let text = t!("deployment-label-older", count = sets.len() - rows.len());
-        scene.painter().text(MARGIN + 16.0, y + 10.0, text, "t12 q");
-    }
-    let answer = &board.answer;
-    let foot = (top + h - 14.0).max(y + 40.0);
-    let room: f64 = w - 40.0 - Scene::help_w(answer);
-    scene.painter().text(MARGIN + 16.0, foot - 9.0, fit(&answer.why, room, "t15 b"), "t15 b badt");
-    scene.help(answer, right - 16.0, foot);
-    scene.h = (top + h).max(foot) + 20.0;
-    scene
-}
-
-/// The layout of one ReplicaSet and its Pods.
-struct Row {
-    set: Rc<Item>,
-    h: f64,
-    /// The part of `h` that is extra padding.
-    padding: f64,
-    /// The Pods, each with its column index.
-    pods: Vec<(Rc<Item>, usize)>,
-    /// Empty columns left by deleted Pods.
-    empty_slots: Vec<usize>,
+/// A ReplicaSet and its Pods by position.
+struct Row<'a> {
+    set: &'a Rc<Item>,
+    pods: Vec<Option<&'a Rc<Item>>>,
+    /// The position of the first Pod's slot.
+    first: usize,
     /// `new` or `old` during a rollout, otherwise empty. Selects a variant of the row's label.
     age: &'static str,
-    chips: bool,
-    /// The scale factor for Pods drawn as chips.
-    zoom: f64,
 }
 
-/// Returns the number of chips that fit on one line.
-fn per_row(right: f64, zoom: f64) -> usize {
-    ((right - 16.0 - FIRST) / (CHIP_PITCH.0 * zoom)).floor().max(1.0) as usize
-}
-
-fn rows(board: &Board, sets: &[&Slot], least: usize, most: usize, right: f64) -> Vec<Row> {
-    let fitting = ((right - 16.0 - FIRST) / PITCH).floor().max(1.0) as usize;
-    let several =
-        sets.iter().filter(|seat| board.capacity(Some(&seat.item.key), Kind::Pod) > 0).count() > 1;
-    let has_pods = |seat: &&Slot| board.children(Some(&seat.item.key), Kind::Pod).next().is_some();
-    let takes_over = sets.iter().skip(1).any(has_pods);
-    let chips = most.max(1) > fitting
-        || sets.iter().any(|seat| board.capacity(Some(&seat.item.key), Kind::Pod) > fitting);
-    let fullest = sets.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod)).max();
-    let lines = |pods: usize, zoom: f64| pods.div_ceil(per_row(right, zoom)).max(1) as f64;
-    // Enlarge the chips as long as that doesn't make the row taller.
-    let large = |zoom: &f64| lines(fullest.unwrap_or(0), *zoom) * CHIP_PITCH.1 * zoom <= 54.0;
-    let zoom = [2.0, 1.5].into_iter().find(large).unwrap_or(1.0);
-    let row = |(i, seat): (usize, &&Slot)| {
-        let pods = board.capacity(Some(&seat.item.key), Kind::Pod);
-        let lines = lines(pods, zoom);
-        let h = match (pods, chips) {
-            (0, _) => EMPTY_ROW,
-            (_, true) => ROW.max(52.0 + lines * CHIP_PITCH.1 * zoom),
-            _ => ROW,
-        };
-        // Place the newest revision's Pods to the right of the Pods that they replace.
-        let from = least.min(most.saturating_sub(pods));
-        let from = if i == 0 && takes_over && !chips && pods + from <= fitting { from } else { 0 };
-        let kept = if i > 0 && several && !chips { least } else { usize::MAX };
-        let (placed, mut empty_slots) = places(board, &seat.item.key, from, kept);
-        empty_slots.retain(|place| *place < most);
-        let age = match (several, i, pods) {
-            (true, 0, _) => "new",
-            (true, _, 1..) => "old",
-            _ => "",
-        };
-        Row { set: seat.item.clone(), h, padding: 0.0, pods: placed, empty_slots, age, chips, zoom }
-    };
-    sets.iter().enumerate().map(row).take(ROWS_MAX).collect()
-}
-
-/// Returns the column of each Pod in a ReplicaSet, and the empty columns. A Pod whose slot is
-/// `most` or higher moves to an empty column, so that it doesn't cross the limit line.
-fn places(
-    board: &Board,
-    set: &str,
-    from: usize,
-    most: usize,
-) -> (Vec<(Rc<Item>, usize)>, Vec<usize>) {
-    let seats: Vec<&Slot> = board.children(Some(set), Kind::Pod).collect();
-    let slots = board.capacity(Some(set), Kind::Pod).min(most);
-    let free = (0..slots).filter(|slot| !seats.iter().any(|seat| seat.slot == *slot));
-    let mut free: std::collections::VecDeque<usize> = free.collect();
-    let place = |seat: &&Slot| {
-        let beyond = seat.slot >= most;
-        let slot = if beyond { free.pop_front().unwrap_or(seat.slot) } else { seat.slot };
-        (seat.item.clone(), from + slot)
-    };
-    let pods = seats.iter().map(place).collect();
-    (pods, free.into_iter().map(|slot| from + slot).collect())
-}
-
-/// Draws the dashed lines for the rollout limits that `maxUnavailable` and `maxSurge` set.
-fn limit_lines(
-    scene: &mut Scene,
-    rows: &[Row],
-    (least, most): (usize, usize),
-    strategy: &str,
-    y: f64,
-    right: f64,
-) {
-    if rows.iter().any(|row| row.chips) || rows.is_empty() || most == 0 {
-        return;
+/// Lays out the Deployment diagram.
+pub fn layout(board: &Board, size: Size) -> Scene {
+    let mut scene = Scene::default();
+    let Some(head) = children(board, None, Kind::Deployment).next() else { return scene };
+    let (model, area) = (model!(head, Rollout), Area::of(board, size));
+    let inner = area.inset(PADDING);
+    let most = f64::from(model.max_pods.max(1));
+    let pitch = (inner.w / (2.0 * most)).clamp(PITCH, 230.0).min(inner.w / most);
+    let columns = (pitch >= PITCH_MIN && model.max_pods > 0).then_some(pitch);
+    let status =
+        t!("workload-label-ready", ready = model.old_ready + model.new_ready, all = model.replicas);
+    header_card(
+        &mut scene,
+        head,
+        Area { h: HEADER_H, ..area },
+        ["Deployment", &status],
+        &|painter| {
+            gauge(painter, &model, inner.w, columns.unwrap_or(inner.w / most));
+        },
+    );
+    let mut sets: Vec<&Rc<Item>> = children(board, Some(&head.key), Kind::ReplicaSet).collect();
+    base::sort::by_key(&mut sets, |set| std::cmp::Reverse(set.rank));
+    let (rows, empty) =
+        rows(board, &sets, &model, columns.map(|pitch| (inner.w / pitch + 0.01) as usize));
+    let gap = if area.h > 420.0 { 12.0 } else { 6.0 };
+    let mut y = area.y + HEADER_H;
+    let reserved = if empty.is_empty() { 0.0 } else { SET_H + gap };
+    let has_lines = lines_are_true(&rows, &model);
+    for (i, row) in rows.iter().enumerate() {
+        // Share the spare height among the remaining trays by their number of Pods.
+        let rest = &rows[i..];
+        let spare = area.bottom() - reserved - y - rest.len() as f64 * (TRAY_H + gap);
+        let share = row.pods.len() as f64
+            / rest.iter().map(|row| row.pods.len()).sum::<usize>().max(1) as f64;
+        let at = Area { y: y + gap, h: TRAY_H + spare.max(0.0) * share, ..area };
+        y = tray(&mut scene, board, row, at, (columns, has_lines.then_some(&model)));
     }
-    // Terminating Pods occupy slots but don't count toward the limits. Hide the lines if they would
-    // wrongly suggest too many Pods.
-    let (leaving, staying): (Vec<_>, Vec<_>) = rows
-        .iter()
-        .flat_map(|row| &row.pods)
-        .partition(|(pod, _)| pod.state.mark == StatusIcon::Terminating);
-    if !leaving.is_empty() && staying.len() <= most && staying.iter().any(|(_, at)| *at >= most) {
-        return;
+    let unsent =
+        unsent(board, Some(&head.key), listing("ReplicaSet", &head.namespace, &model.selector));
+    let fitting = |h: f64| ((area.bottom() - y - h) / (SET_H + gap)) as usize;
+    let all_fit = unsent.hidden == 0 && empty.len() <= fitting(0.0);
+    for set in empty.iter().take(if all_fit { empty.len() } else { fitting(MORE_H) }) {
+        let row = Row { set, pods: Vec::new(), first: 0, age: "" };
+        y = tray(&mut scene, board, &row, area.below(y + gap), (None, None));
     }
-    let low: f64 = rows.iter().filter(|row| row.h - row.padding >= ROW).map(|row| row.h).sum();
-    let x = |slot: usize| FIRST + slot as f64 * PITCH - 3.0;
-    let words = [
-        (least, t!("deployment-label-min-ready", count = least)),
-        (most, t!("deployment-label-max-pods", count = most, strategy)),
+    let hidden = left_out(&scene, &mut empty.into_iter(), unsent);
+    y = more_row(&mut scene, area, y, &[(t!("deployment-label-older"), hidden)]);
+    area.finish(scene, board, y)
+}
+
+/// Returns the rows of the newest ReplicaSet and of those with Pods, and the other ReplicaSets.
+/// `columns` is the number of columns, if Pods are aligned with the limit lines.
+fn rows<'a>(
+    board: &'a Board,
+    sets: &[&'a Rc<Item>],
+    model: &Rollout,
+    columns: Option<usize>,
+) -> (Vec<Row<'a>>, Vec<&'a Rc<Item>>) {
+    let has_pods = |set: &Item| children(board, Some(&set.key), Kind::Pod).next().is_some();
+    let is_rolling = sets.iter().skip(1).any(|set| has_pods(set));
+    let (least, most) = (model.min_ready as usize, model.max_pods as usize);
+    let (mut rows, mut empty) = (Vec::new(), Vec::new());
+    for (i, &set) in sets.iter().enumerate() {
+        if i > 0 && !has_pods(set) {
+            empty.push(set);
+            continue;
+        }
+        let mut pods =
+            if has_pods(set) { slots(board, Some(&set.key), Kind::Pod) } else { Vec::new() };
+        let mut first = 0;
+        if let Some(columns) = columns.filter(|_| is_rolling && !pods.is_empty()) {
+            if i > 0 {
+                close_gaps(&mut pods, least);
+            } else if pods.len() <= columns {
+                first = least.min(most.saturating_sub(pods.len()));
+                pods.splice(0..0, vec![None; first]);
+            }
+        }
+        let age = match (is_rolling, i) {
+            (false, _) => "",
+            (true, 0) => "new",
+            (true, _) => "old",
+        };
+        rows.push(Row { set, pods, first, age });
+    }
+    (rows, empty)
+}
+
+/// Moves Pods from beyond the first `most` positions into gaps before them.
+fn close_gaps(pods: &mut Vec<Option<&Rc<Item>>>, most: usize) {
+    let mut gaps: VecDeque<usize> =
+        (0..most.min(pods.len())).filter(|i| pods[*i].is_none()).collect();
+    for from in most..pods.len() {
+        if let Some(gap) = pods[from].and_then(|_| gaps.pop_front()) {
+            pods.swap(from, gap);
+        }
+    }
+    while pods.len() > most && pods.last() == Some(&None) {
+        pods.pop();
+    }
+}
+
+/// Terminating Pods occupy columns but don't count toward the limits. Returns false if the lines
+/// would therefore wrongly suggest too many Pods.
+fn lines_are_true(rows: &[Row<'_>], model: &Rollout) -> bool {
+    let most = model.max_pods as usize;
+    let pods = rows.iter().flat_map(|row| row.pods.iter().enumerate());
+    let pods =
+        pods.filter_map(|(at, pod)| Some((at, (*pod)?.state.mark == StatusIcon::Terminating)));
+    let mut staying = pods.clone().filter(|(_, leaves)| !leaves);
+    !pods.clone().any(|(_, leaves)| leaves)
+        || staying.clone().count() > most
+        || staying.all(|(at, _)| at < most)
+}
+
+/// Draws the Pod count as a bar of `unit` pixels per Pod, with the `maxUnavailable` line labeled
+/// above it and the `maxSurge` line below.
+fn gauge(painter: &mut Painter, model: &Rollout, w: f64, unit: f64) {
+    let y = TITLE_H + 23.0;
+    let x = |pods: u32| PADDING + (f64::from(pods) * unit).min(w);
+    let ready = model.old_ready + model.new_ready;
+    let bars = [(model.max_pods, "lipf"), (model.pods, "warnf"), (ready, "okf")];
+    for (pods, class) in bars.into_iter().filter(|(pods, _)| *pods > 0) {
+        painter.rect(PADDING, y, x(pods) - PADDING, 8.0, 4.0, class);
+    }
+    let (least, most) = (model.min_ready, model.max_pods);
+    let limits = [
+        (least, t!("deployment-label-min-ready", count = least), y - 16.0),
+        (most, t!("deployment-label-max-pods", count = most, strategy = model.strategy), y - 3.0),
     ];
-    let mut end = 0.0;
-    for (slot, text) in words {
-        let x = x(slot);
-        if slot == 0 || x > right || low == 0.0 {
+    for (i, (pods, text, top)) in limits.into_iter().enumerate() {
+        if pods == 0 && i == 0 {
             continue;
         }
-        // Center each label over its line, and raise it if it would overlap the previous label.
-        let half = width_of(&text, "t13 b") / 2.0;
-        // Near the right edge, end the label at its line.
-        let middle = if x + half > right - 16.0 { x - half } else { x };
-        let lift = if middle - half < end + 8.0 { 30.0 } else { 14.0 };
-        scene.painter().down(x, y - lift + 6.0, y + low - 12.0, "timel dash");
-        scene.painter().text(middle, y - lift, text, "t13 b time m");
-        end = middle + half;
+        let (x, baseline) = (x(pods), top + if i == 0 { 10.0 } else { 26.0 });
+        painter.down(x, top, top + 27.0, "timel");
+        if width_of(&text, "t12 b") + 6.0 < x {
+            painter.text(x - 6.0, baseline, text, "t12 b time e");
+        } else {
+            painter.text(x + 6.0, baseline, text, "t12 b time");
+        }
     }
 }
 
-/// Draws a ReplicaSet's box with its image and its empty Pod slots.
-fn folder(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
-    let item = &row.set;
-    let (h, padding) = (row.h - 12.0, row.padding / 2.0);
-    let fact = |name: &str| super::fact(item, name);
-    scene.item(item, [x, y, w, h, 6.0], "workload", |painter| {
-        painter.folder(0.0, 0.0, w, h, 192.0, "folder");
-        painter.glyph("k-replicaset", 9.0, 4.0, 20.0);
-        painter.text(
-            35.0,
-            19.0,
-            t!("deployment-label-replicaset", revision = fact("revision")),
-            "t13 b",
-        );
-        painter.text(16.0, 51.0 + padding, fit(fact("image"), 160.0, "t15 mono b"), "t15 mono b");
-        if !row.pods.is_empty() || h - row.padding > 70.0 {
-            let ready = item.gauges.first().map_or("", |gauge| gauge.text.as_str());
-            let text = t!("deployment-label-ready", age = row.age, ready);
-            painter.text(16.0, 72.0 + padding, text, "t12 q");
-        }
-        if row.pods.is_empty() {
-            return painter.text(FIRST - x, 51.0 + padding, t!("deployment-label-empty"), "t13 q");
-        }
-        // Put a note in the space left of the new Pods, above the old ones.
-        let first = row.pods.iter().map(|(_, place)| *place).min().unwrap_or(0);
-        let room = first as f64 * PITCH - 24.0;
-        let text = t!("deployment-label-old-pods-stay");
-        if row.age == "new" && !row.chips && width_of(text, "t13 q") <= room {
-            painter.text(FIRST - x, 61.5 + padding, text, "t13 q");
-        }
-        for place in row.empty_slots.iter().filter(|_| !row.chips) {
-            painter.slot(FIRST + *place as f64 * PITCH - x, 34.0 + padding, POD_W, 46.0, "");
-        }
+/// Draws a ReplicaSet and its Pods within `area`. `columns` is the width of a Pod's column, and
+/// `limits` has the lines to draw across them. Returns the bottom y.
+fn tray(
+    scene: &mut Scene,
+    board: &Board,
+    row: &Row<'_>,
+    area: Area,
+    (columns, limits): (Option<f64>, Option<&Rollout>),
+) -> f64 {
+    let (set, mut inner) = (row.set, area.inset(PADDING + GAP / 2.0).below(area.y + SET_H));
+    inner.h -= PADDING;
+    let h = if inner.h >= 100.0 { 44.0 } else { 36.0 };
+    let tile = match columns {
+        Some(pitch) => Tile { w: pitch - GAP, w_max: pitch - GAP, h, gap: GAP },
+        None => PILLS[Tile::level(&PILLS, inner, row.pods.len())],
+    };
+    let unsent = unsent(
+        board,
+        Some(&set.key),
+        listing("Pod", &set.namespace, &model!(set, Revision).selector),
+    );
+    let placed = tile.arrange(inner, &by_severity(&row.pods), unsent.hidden > 0);
+    let is_complete = placed.tiles.len() + placed.dots.len() == row.pods.iter().flatten().count();
+    let more_h = if is_complete && unsent.hidden == 0 { 0.0 } else { MORE_H };
+    let h = if row.pods.is_empty() { SET_H } else { placed.bottom + more_h + PADDING - area.y };
+    scene.item(set, [area.x, area.y, area.w, h, 12.0], "workload", |painter| {
+        painter.group([0.0, 0.0, area.w, h]);
+        title(painter, row, area.w);
     });
+    let has_slots = columns.is_some() && row.pods.len() <= tile.columns(inner);
+    if let Some((pitch, limits)) = columns.zip(limits).filter(|_| has_slots && !row.pods.is_empty())
+    {
+        for pods in [limits.min_ready, limits.max_pods].into_iter().filter(|pods| *pods > 0) {
+            let x = area.x + PADDING + f64::from(pods) * pitch;
+            scene.painter().down(x, inner.y - 4.0, area.y + h, "timel dash");
+        }
+    }
+    for i in (row.first..row.pods.len()).filter(|i| has_slots && row.pods[*i].is_none()) {
+        let at = tile.at(inner, i);
+        scene.painter().slot(at.x, at.y, at.w, at.h, "");
+    }
+    let note = t!("deployment-label-old-pods-stay");
+    if row.first > 0 && width_of(note, "t12") + 24.0 <= tile.at(inner, row.first).x - inner.x {
+        scene.painter().text(inner.x + 4.0, inner.y + tile.h / 2.0 + 4.5, note, "t12 q");
+    }
+    for (pod, at) in placed.tiles.iter().filter_map(|(i, at)| Some((row.pods[*i]?, *at))) {
+        pill(scene, pod, at, Pill::default());
+    }
+    for (pod, at) in placed.dots.iter().filter_map(|(i, at)| Some((row.pods[*i]?, *at))) {
+        dot(scene, pod, at, pod.state.mark);
+    }
+    let hidden = left_out(scene, &mut row.pods.iter().copied().flatten(), unsent);
+    more_row(scene, inner, placed.bottom, &[("", hidden)]);
+    area.y + h
 }
 
-fn pods(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
-    let y = y + row.padding / 2.0;
-    for (pod, place) in &row.pods {
-        if row.chips {
-            let (across, zoom) = (per_row(x + w + 16.0, row.zoom), row.zoom);
-            let px = FIRST + (place % across) as f64 * CHIP_PITCH.0 * zoom;
-            let py = y + 34.0 + (place / across) as f64 * CHIP_PITCH.1 * zoom;
-            let (chip_w, chip_h) = (CHIP.0 * zoom, CHIP.1 * zoom);
-            scene.item(pod, [px, py, chip_w, chip_h, chip_h / 2.0], "capsule", |painter| {
-                painter.chip_as(0.0, 0.0, (chip_w, chip_h), pod.state.mark)
-            });
-            continue;
-        }
-        let px = FIRST + *place as f64 * PITCH;
-        let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-        let look = PodStyle { word: Some(word(pod)), bad, tail: true, ..PodStyle::default() };
-        scene.item(pod, [px, y + 34.0, POD_W, 46.0, 23.0], "capsule", |painter| {
-            painter.pod(0.0, 0.0, POD_W, 46.0, pod, look)
-        });
-    }
+/// Draws a ReplicaSet's revision, images and ready count, and as space allows what else changed and
+/// its name.
+fn title(painter: &mut Painter, row: &Row<'_>, w: f64) {
+    let (model, revision) = (model!(row.set, Revision), row.set.rank);
+    let is_wide = w >= 560.0;
+    let status = match (model.replicas, is_wide) {
+        (0, true) if row.pods.is_empty() => t!("deployment-label-empty").into(),
+        (all, true) => t!("deployment-label-ready", age = row.age, ready = model.ready, all),
+        (all, false) => format!("{}/{all}", model.ready),
+    };
+    let label = match w >= 400.0 {
+        true => t!("deployment-label-replicaset", revision),
+        false => t!("deployment-label-revision", revision),
+    };
+    let mut room = w - 66.0 - width_of(&status, "t12") - width_of(&label, "t12 b");
+    let images = fit(&model.images, room, "t12 mono");
+    room -= width_of(&images, "t12 mono") + 10.0;
+    let changed = match model.changed.as_str() {
+        fields if fields.is_empty() || room < 60.0 => String::new(),
+        fields => begin(&t!("deployment-label-changed", fields), room, "t12"),
+    };
+    room -= width_of(&changed, "t12") + 10.0;
+    let name = if width_of(&row.set.name, "t12") <= room { &row.set.name } else { "" };
+    let mut words = vec![
+        (label.as_str(), "t12 b"),
+        (&images, "t12 mono"),
+        (&changed, "t12 time"),
+        (name, "t12 q"),
+    ];
+    words.retain(|(text, _)| !text.is_empty());
+    painter.glyph("k-replicaset", 11.0, 7.0, 16.0);
+    painter.words(33.0, 19.5, 10.0, &words);
+    painter.text(w - 12.0, 19.5, status, "t12 q e");
 }
 
 #[cfg(test)]
 mod tests {
-    use protocol::{Fact, Gauge, Op, View, ViewFrame};
+    use protocol::{Model, Op, View, ViewFrame};
 
     use super::*;
     use crate::painter::Shape;
@@ -287,15 +286,11 @@ mod tests {
 
     /// Runs a script against a Deployment with three replicas: `+a1` adds Pod `a` of revision 1,
     /// `~a1` terminates it and `-a1` removes it. `want` lists each Pod's column, then `line` if the
-    /// `maxSurge` line is drawn.
+    /// limit lines cross the Pods' rows.
     fn check(script: &str, want: &str) {
-        let fact =
-            |name: &str, value: &str| Fact { name: name.into(), value: value.into(), link: None };
-        let head = Item {
-            facts: vec![fact("replicas", "3"), fact("at least", "3"), fact("at most", "4")],
-            gauges: vec![Gauge { name: "ready".into(), value: 3, max: 3, text: String::new() }],
-            ..item("web", Kind::Deployment, None)
-        };
+        let limits = Rollout { replicas: 3, min_ready: 3, max_pods: 4, ..Rollout::default() };
+        let head =
+            Item { model: Model::Rollout(Box::new(limits)), ..item("web", Kind::Deployment, None) };
         let mut board = Board::default();
         for word in script.split(' ') {
             let (key, set) = (&word[1..], &word[2..]);
@@ -310,10 +305,10 @@ mod tests {
         }
         let scene = layout(&board, Size { w: 1_022.0, h: 580.0 });
         let pods = board.items().filter(|item| item.kind == Kind::Pod);
-        let place = |pod: &Rc<Item>| (scene.figure(&pod.key).unwrap().x - FIRST) / PITCH;
+        let place = |pod: &Rc<Item>| (scene.figure(&pod.key).unwrap().x / PITCH).floor();
         let mut actual: Vec<String> =
             pods.map(|pod| format!("{}:{}", pod.key, place(pod))).collect();
-        let is_line = |shapes: &Shape| format!("{shapes:?}").contains("≤ 4 Pods");
+        let is_line = |shapes: &Shape| format!("{shapes:?}").contains("timel dash");
         let has_line =
             |part: &Part| matches!(part, Part::Loose(shapes) if shapes.iter().any(is_line));
         actual.extend(scene.parts.iter().any(has_line).then(|| "line".into()));

@@ -5,6 +5,7 @@
 //! shows it below the diagram.
 
 pub mod application;
+mod area;
 mod autoscaler;
 mod axis;
 mod cluster;
@@ -19,6 +20,7 @@ mod labels;
 mod namespace;
 mod network_policy;
 mod node_resources;
+mod pills;
 mod pod;
 mod race;
 mod rbac;
@@ -26,7 +28,9 @@ mod service;
 mod statefulset;
 mod storage;
 mod tall;
+mod tiles;
 mod trays;
+mod volumes;
 
 use std::rc::Rc;
 
@@ -127,6 +131,16 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     let tall = size.w < WIDE;
     let size = match view {
         View::Application | View::Cluster => size,
+        View::Deployment
+        | View::Service
+        | View::Reach
+        | View::DaemonSet
+        | View::StatefulSet
+        | View::Autoscaler
+        | View::Ingress
+        | View::Storage
+        | View::Job
+        | View::CronJob => Size { w: size.w.max(LEAST_W), ..size },
         _ if tall => Size { w: size.w.max(LEAST_W), ..size },
         _ => Size { h: size.h.max(460.0), ..size },
     };
@@ -137,30 +151,21 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         (View::Labels, _) => labels::layout,
         (View::Race, _) => race::layout,
         (View::Reach, _) => network_policy::layout,
-        (View::Deployment, false) => deployment::layout,
-        (View::Deployment, true) => tall::deployment::layout,
-        (View::Service, false) => service::layout,
-        (View::Service, true) => tall::service::layout,
+        (View::Deployment, _) => deployment::layout,
+        (View::Service, _) => service::layout,
         (View::Shelf, false) => node_resources::layout,
         (View::Shelf, true) => tall::node_resources::layout,
         (View::Pod, false) => pod::layout,
         (View::Pod, true) => tall::pod::layout,
-        (View::DaemonSet, false) => daemonset::layout,
-        (View::DaemonSet, true) => tall::daemonset::layout,
-        (View::StatefulSet, false) => statefulset::layout,
-        (View::StatefulSet, true) => tall::statefulset::layout,
-        (View::Autoscaler, false) => autoscaler::layout,
-        (View::Autoscaler, true) => tall::autoscaler::layout,
-        (View::Ingress, false) => ingress::layout,
-        (View::Ingress, true) => tall::ingress::layout,
-        (View::Storage, false) => storage::layout,
-        (View::Storage, true) => tall::storage::layout,
+        (View::DaemonSet, _) => daemonset::layout,
+        (View::StatefulSet, _) => statefulset::layout,
+        (View::Autoscaler, _) => autoscaler::layout,
+        (View::Ingress, _) => ingress::layout,
+        (View::Storage, _) => storage::layout,
         (View::ConfigMap | View::Secret, false) => config::layout,
         (View::ConfigMap | View::Secret, true) => tall::config::layout,
-        (View::Job, false) => job::layout,
-        (View::Job, true) => tall::job::layout,
-        (View::CronJob, false) => cronjob::layout,
-        (View::CronJob, true) => tall::cronjob::layout,
+        (View::Job, _) => job::layout,
+        (View::CronJob, _) => cronjob::layout,
         (View::Namespace, false) => namespace::layout,
         (View::Namespace, true) => tall::namespace::layout,
         (View::Rights, false) => rbac::layout,

@@ -1,337 +1,369 @@
 //! Lays out the NetworkPolicy diagram: a matrix with sources as rows and destinations as columns.
 //!
-//! The side panel shows the egress and ingress checks for the highlighted connection, or else lists
-//! the policies.
+//! A panel beside or below it shows the egress and ingress checks for the highlighted connection,
+//! or else lists the policies.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::model::network_policy::Check;
+use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::tall::{EDGE, acts};
-use super::{MARGIN, TOP, WIDE, omitted};
-use crate::board::{Board, Slot};
+use super::area::{Area, MORE_H, children, left_out, listing, model, more_row, of_kind, unsent};
+use super::pills::{short_name, tone};
+use super::severity;
+use super::tiles::{select, slots};
+use crate::board::Board;
 use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
-use crate::shapes::PodStyle;
-use crate::text::{fit, lines, width_of};
+use crate::text::{begin, fit, lines, width_of};
 
-const LABEL_W: f64 = 96.0;
-const PANEL_W: f64 = 304.0;
-/// The minimum height of the side panel.
-const PANEL_H: f64 = 372.0;
-const PANEL_Y: f64 = TOP + 10.0;
-const HEAD_Y: f64 = TOP + 30.0;
-const GRID_Y: f64 = TOP + 60.0;
+const PANEL_W: f64 = 270.0;
+/// The height of the panel when it is below the matrix.
+const PANEL_H: f64 = 118.0;
+const HEADER_H: f64 = 34.0;
+/// The minimum and maximum distance between columns, and between rows.
+const PITCH_X: (f64, f64) = (28.0, 96.0);
+const PITCH_Y: (f64, f64) = (22.0, 56.0);
+const GAP: f64 = 3.0;
 
 /// The geometry of the matrix. External hosts come first, then DNS (as a column only), then the Pod
-/// groups by slot.
-struct Grid {
-    /// The x of the row labels. `names` is their width.
-    left: f64,
-    names: f64,
+/// groups.
+struct Matrix<'a> {
+    /// The top-left corner of the first cell.
+    origin: (f64, f64),
+    labels_w: f64,
     pitch: (f64, f64),
+    groups: Vec<Option<&'a Rc<Item>>>,
 }
 
-impl Grid {
-    /// Sizes the matrix for `places` groups: beside the panel, or above it on a narrow canvas.
-    fn of(size: Size, places: usize) -> Grid {
-        let tall = size.w < WIDE;
-        let (left, names) = if tall { (EDGE, 70.0) } else { (MARGIN, LABEL_W) };
-        let right = if tall { size.w - EDGE } else { size.w - MARGIN - PANEL_W - 20.0 };
-        let wide = ((right - left - names) / (places + 2) as f64).min(84.0);
-        let high = (size.h - GRID_Y - 40.0) / (places + 1) as f64;
-        let high = match (tall, places) {
-            (true, _) => wide.clamp(34.0, 56.0),
-            (_, 4) => high.clamp(58.0, 76.0),
-            _ => high.clamp(34.0, 48.0),
-        };
-        Grid { left, names, pitch: (wide, high) }
+impl<'a> Matrix<'a> {
+    /// Sizes the matrix for as many groups as fit in `area`, by rank.
+    fn of(board: &'a Board, area: Area) -> Matrix<'a> {
+        let all = slots(board, None, Kind::Pod);
+        let widest =
+            all.iter().flatten().map(|group| width_of(&group.label, "t12 b")).fold(0.0, f64::max);
+        // Round up, so that a new group rarely moves the others.
+        let labels_w =
+            (((widest + 32.0) / 40.0).ceil() * 40.0).clamp(120.0, 200.0).min(area.w * 0.3);
+        let (w, h) = (area.w - labels_w + GAP, area.h - HEADER_H - MORE_H + GAP);
+        let most = ((w / PITCH_X.0 - 2.0).min(h / PITCH_Y.0 - 1.0) as usize).max(2);
+        let ranks: Vec<_> = all.iter().map(|slot| slot.map(|group| group.rank as u8)).collect();
+        let groups: Vec<_> = select(&ranks, most).into_iter().map(|index| all[index?]).collect();
+        let places = groups.len().next_multiple_of(4).clamp(4.min(most), most) as f64;
+        let pitch_x = (w / (places + 2.0)).clamp(PITCH_X.0, PITCH_X.1);
+        let pitch = (pitch_x, (h / (places + 1.0)).min(pitch_x).clamp(PITCH_Y.0, PITCH_Y.1));
+        Matrix { origin: (area.x + labels_w, area.y + HEADER_H), labels_w, pitch, groups }
     }
 
-    /// Returns the x of a column's left edge.
-    fn x(&self, column: usize) -> f64 {
-        self.left + self.names + column as f64 * self.pitch.0
-    }
-
-    /// Returns the y of a row's top edge.
-    fn y(&self, row: usize) -> f64 {
-        GRID_Y + row as f64 * self.pitch.1
+    fn cell(&self, column: usize, row: usize) -> Area {
+        let (x, y) = (
+            self.origin.0 + column as f64 * self.pitch.0,
+            self.origin.1 + row as f64 * self.pitch.1,
+        );
+        Area { x, y, w: self.pitch.0 - GAP, h: self.pitch.1 - GAP }
     }
 }
 
-/// Lays out the NetworkPolicy diagram for any canvas width.
+/// Lays out the NetworkPolicy diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
-    let mut scene = Scene::default();
-    let groups: Vec<&Slot> = board.children(None, Kind::Pod).collect();
-    let outside = board.root(Kind::Client).map(|seat| &seat.item);
-    let dns = board.root(Kind::Service).map(|seat| &seat.item);
-    let Some(outside) = outside else { return scene };
-    let tall = size.w < WIDE;
-    // Reserve space for four or eight groups, so that adding one rarely moves the others.
-    let places = if board.capacity(None, Kind::Pod) <= 4 { 4 } else { 8 };
-    let grid = Grid::of(size, places);
-    let foot = grid.y(places + 1);
-    let panel = match tall {
-        true => [EDGE, foot + 32.0, size.w - 2.0 * EDGE, PANEL_H - 40.0],
-        false => {
-            let h = PANEL_H.max(size.h - PANEL_Y - 16.0);
-            [size.w - MARGIN - PANEL_W, PANEL_Y, PANEL_W, h]
-        }
+    let (mut scene, area) = (Scene::default(), Area::of(board, size));
+    let Some(outside) = children(board, None, Kind::Client).next() else { return scene };
+    let is_wide = area.w >= 760.0;
+    let space = if is_wide {
+        Area { w: area.w - PANEL_W - 20.0, ..area }
+    } else {
+        Area { h: area.h - PANEL_H - 4.0, ..area }
     };
-
-    let mut columns: Vec<(usize, &Rc<Item>)> = vec![(0, outside)];
-    columns.extend(dns.map(|dns| (1, dns)));
-    columns.extend(groups.iter().map(|seat| (2 + seat.slot, &seat.item)));
-    let mut rows: Vec<(usize, &Rc<Item>)> = vec![(0, outside)];
-    rows.extend(groups.iter().map(|seat| (1 + seat.slot, &seat.item)));
-    let chosen = highlighted_connection(board, &columns);
-    column_headers(&mut scene, &grid, &columns, chosen.as_ref().map(|(.., to)| to.key.as_str()));
-    for (row, from) in &rows {
-        let highlighted = chosen.as_ref().is_some_and(|(_, chosen, _)| chosen.key == from.key);
-        name(&mut scene, &grid, *row, from, highlighted);
-        let cells: Vec<&Rc<Item>> =
-            board.children(Some(&from.key), Kind::Cell).map(|seat| &seat.item).collect();
-        for (column, to) in &columns {
-            let leads = |cell: &&&Rc<Item>| cell.edges.iter().any(|tie| tie.to == to.key);
-            let at = (grid.x(*column), grid.y(*row));
-            match cells.iter().find(leads) {
-                Some(item) => cell(&mut scene, item, at, grid.pitch),
-                None => {
-                    let (w, h) = grid.pitch;
-                    scene.painter().circle(
-                        at.0 + w / 2.0 - 3.0,
-                        at.1 + h / 2.0 - 3.0,
-                        2.5,
-                        "edgef",
-                    );
-                }
+    let matrix = Matrix::of(board, space);
+    let chosen = of_kind(board, Kind::Cell).find(|cell| cell.state.mark == StatusIcon::Failed);
+    let ends = chosen.and_then(|cell| {
+        Some([board.item(cell.parent.as_ref()?)?, board.item(&cell.edges.first()?.to)?])
+    });
+    let rows: Vec<_> = [Some(outside)].into_iter().chain(matrix.groups.iter().copied()).collect();
+    let mut columns = rows.clone();
+    columns.insert(1, children(board, None, Kind::Service).next());
+    let is_numbered = column_headers(&mut scene, &matrix, &columns, ends.map(|[_, to]| to));
+    for (row, from) in rows.iter().enumerate().filter_map(|(row, from)| Some((row, (*from)?))) {
+        row_header(
+            &mut scene,
+            &matrix,
+            (row, is_numbered),
+            from,
+            ends.is_some_and(|[it, _]| it == from),
+        );
+        let cells: Vec<&Rc<Item>> = children(board, Some(&from.key), Kind::Cell).collect();
+        for (column, to) in
+            columns.iter().enumerate().filter_map(|(column, to)| Some((column, (*to)?)))
+        {
+            let at = matrix.cell(column, row);
+            match cells.iter().find(|cell| cell.edges.iter().any(|edge| edge.to == to.key)) {
+                Some(item) => cell(&mut scene, item, at),
+                None => scene.painter().circle(at.x + at.w / 2.0, at.y + at.h / 2.0, 2.0, "edgef"),
             }
         }
     }
-    let key = match tall {
-        true => t!("network-policy-label-legend-short"),
-        false => t!("network-policy-label-legend"),
+    let namespace =
+        board.focus.as_deref().and_then(|key| key.rsplit('/').next()).unwrap_or_default();
+    let foot = matrix.cell(0, rows.len()).y - GAP;
+    let hidden = left_out(
+        &scene,
+        &mut of_kind(board, Kind::Pod),
+        unsent(board, None, listing("Pod", namespace, "")),
+    );
+    let (label, legend) = (t!("network-policy-label-workloads"), t!("network-policy-label-legend"));
+    let used = if hidden.hidden > 0 { width_of(label, "t12") + 204.0 } else { 0.0 };
+    more_row(&mut scene, space, foot, &[(label, hidden)]);
+    if width_of(legend, "t12") <= space.w - used {
+        scene.painter().text(space.x + used, foot + 20.0, legend, "t12 q");
+    }
+    let panel = if is_wide {
+        Area { x: area.right() - PANEL_W, w: PANEL_W, ..area }
+    } else {
+        area.below(foot + MORE_H + 4.0)
     };
-    let [x, y, w, h] = panel;
-    let mut room = if tall { w } else { x - MARGIN - 16.0 };
-    if let count @ 1.. = omitted(board, "workloads") {
-        let more = t!("shared-label-more-workloads", count);
-        let (right, width) = (grid.left + room, width_of(&more, "t12 b"));
-        scene.painter().text(right, foot + 18.0, more, "t12 b e");
-        room -= width + 12.0;
-    }
-    scene.painter().fitted(grid.left, foot + 18.0, room, key, "t12 q");
-    scene.painter().rect(x, y, w, h, 12.0, "trayf");
-    match chosen {
-        Some((cell, from, to)) => {
-            let more = ((h - PANEL_H) / 4.0).clamp(0.0, 14.0);
-            direction_checks(&mut scene, ([x, y, w], more), &cell, (&from, &to));
-            for seat in board.children(None, Kind::Object) {
-                scene.stand_in(&seat.item.key, &cell.key);
-            }
+    let bottom = match chosen.zip(ends) {
+        Some((cell, ends)) => {
+            children(board, None, Kind::Object)
+                .for_each(|policy| scene.stand_in(&policy.key, &cell.key));
+            checks(scene.painter(), cell, ends, panel)
         }
-        None => policies(&mut scene, board, [x, y, w]),
-    }
-    if tall {
-        scene.h = acts(&mut scene, &board.answer, size.w, y + h + 4.0);
-        return scene;
-    }
-    scene.help(&board.answer, x + w - 14.0, y + h - 12.0);
-    scene.h = (y + h).max(foot + 18.0) + 14.0;
-    scene
+        None => policies(&mut scene, board, namespace, panel),
+    };
+    area.finish(scene, board, bottom.max(foot + MORE_H))
 }
 
-/// Returns the cell that the summary describes, with its source and destination.
-fn highlighted_connection(
-    board: &Board,
-    ends: &[(usize, &Rc<Item>)],
-) -> Option<(Rc<Item>, Rc<Item>, Rc<Item>)> {
-    ends.iter().find_map(|(_, from)| {
-        let mut cells = board.children(Some(&from.key), Kind::Cell);
-        let cell = &cells.find(|seat| seat.item.state.mark == StatusIcon::Failed)?.item;
-        let to = ends.iter().find(|(_, to)| cell.edges.iter().any(|tie| tie.to == to.key))?.1;
-        Some((cell.clone(), (*from).clone(), to.clone()))
-    })
-}
-
-/// Draws the column headers, raising every second one if they would overlap.
+/// Draws the column headers: names, on two levels if needed, or else the numbers of the matching
+/// rows. Returns whether they are numbers.
 fn column_headers(
     scene: &mut Scene,
-    grid: &Grid,
-    columns: &[(usize, &Rc<Item>)],
-    highlighted: Option<&str>,
-) {
-    let pitch = grid.pitch.0;
-    let tight = columns.iter().any(|(_, item)| width_of(&item.label, "t13 b") > pitch - 8.0);
-    let painter = scene.painter();
-    painter.text(grid.left, HEAD_Y + 20.0, t!("network-policy-label-from"), "t12 q");
-    painter.text(
-        grid.left + grid.names - 12.0,
-        HEAD_Y + 20.0,
-        t!("network-policy-label-to"),
-        "t12 q e",
-    );
-    for (column, item) in columns {
-        let up = if tight && column % 2 == 1 { 18.0 } else { 0.0 };
-        let room = if tight { 2.0 * pitch - 10.0 } else { pitch - 4.0 };
-        let x = grid.x(*column) + (pitch - 6.0) / 2.0;
-        let text = fit(&item.label, room, "t13 b");
-        let class = if highlighted == Some(&item.key) { "t13 b m badt" } else { "t13 b m" };
-        if item.kind == Kind::Service {
-            let w = width_of(&text, "t13 b") + 4.0;
-            scene.item(
-                item,
-                [x - w / 2.0, HEAD_Y + 7.0 - up, w, 17.0, 4.0],
-                "service",
-                |painter| {
-                    painter.text(w / 2.0, 13.0, text, class);
-                },
-            );
-        } else {
-            scene.painter().text(x, HEAD_Y + 20.0 - up, text, class);
+    matrix: &Matrix<'_>,
+    columns: &[Option<&Rc<Item>>],
+    highlighted: Option<&Rc<Item>>,
+) -> bool {
+    let pitch = matrix.pitch.0;
+    let widest =
+        columns.iter().flatten().map(|it| width_of(&it.label, "t12 b")).fold(0.0, f64::max);
+    let is_numbered = widest > 2.0 * pitch - 6.0 && pitch < 64.0;
+    let (left, baseline) = (matrix.origin.0 - matrix.labels_w, matrix.origin.1 - 7.0);
+    scene.painter().text(left, baseline, t!("network-policy-label-axes"), "t12 q");
+    for (column, item) in
+        columns.iter().enumerate().filter_map(|(column, it)| Some((column, (*it)?)))
+    {
+        let at = matrix.cell(column, 0);
+        let (center, is_staggered) = (at.x + at.w / 2.0, !is_numbered && widest > pitch - 4.0);
+        let y = baseline - if is_staggered && column % 2 == 0 { 15.0 } else { 0.0 };
+        let class = if highlighted == Some(item) { "t12 b m badt" } else { "t12 b m" };
+        match item.kind {
+            Kind::Service => {
+                scene.item(item, [center - 14.0, y - 12.0, 28.0, 16.0, 4.0], "service", |painter| {
+                    painter.text(14.0, 12.0, item.label.as_str(), class);
+                })
+            }
+            Kind::Client if is_numbered => {
+                scene.painter().glyph("k-client", center - 7.0, y - 12.0, 14.0)
+            }
+            _ if is_numbered => scene.painter().text(center, y, (column - 1).to_string(), class),
+            _ => scene.painter().fitted(center, y, 2.0 * pitch - 6.0, &item.label, class),
         }
     }
+    is_numbered
 }
 
-/// Draws a row header.
-fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, highlighted: bool) {
-    let h = grid.pitch.1 - 6.0;
-    let w = grid.names - 10.0;
-    scene.item(item, [grid.left, grid.y(row), w, h, 6.0], "group", |painter| {
+fn row_header(
+    scene: &mut Scene,
+    matrix: &Matrix<'_>,
+    (row, is_numbered): (usize, bool),
+    item: &Rc<Item>,
+    highlighted: bool,
+) {
+    let (Area { x, y, h, .. }, w) = (matrix.cell(0, row), matrix.labels_w - 6.0);
+    scene.item(item, [x - matrix.labels_w, y, w, h, 6.0], "group", |painter| {
         painter.rect(0.0, 0.0, w, h, 6.0, "hit");
-        let pods = item.facts.iter().find(|fact| fact.name == "pods").map(|fact| &fact.value);
-        let two = pods.filter(|_| h > 40.0);
-        let base = h / 2.0 + if two.is_some() { -2.0 } else { 4.5 };
-        let class = if highlighted { "t13 b badt" } else { "t13 b" };
-        painter.text(0.0, base, fit(&item.label, w, "t13 b"), class);
-        if let Some(pods) = two {
-            painter.text(0.0, base + 16.0, pods.clone(), "t12 q");
+        match item.kind {
+            Kind::Client => painter.glyph("k-client", 1.0, h / 2.0 - 7.0, 14.0),
+            _ if is_numbered => painter.text(16.0, h / 2.0 + 4.5, row.to_string(), "t12 q e"),
+            _ => painter.mark(item.state.mark, 1.0, h / 2.0 - 7.0, 14.0),
+        }
+        let (pods, is_failing) = (model!(item, Peer).pods, severity(item) > 0);
+        let has_detail = h >= 34.0 && pods > 0;
+        let class = if highlighted || is_failing { "t12 b badt" } else { "t12 b" };
+        painter.fitted(
+            22.0,
+            h / 2.0 + if has_detail { -2.5 } else { 4.5 },
+            w - 22.0,
+            &item.label,
+            class,
+        );
+        if has_detail {
+            let detail = if is_failing {
+                super::word(item).into()
+            } else {
+                t!("network-policy-label-pods", count = pods)
+            };
+            painter.text(
+                22.0,
+                h / 2.0 + 12.0,
+                begin(&detail, w - 22.0, "t12"),
+                tone(item.state.mark),
+            );
         }
     });
 }
 
-/// Draws a matrix cell: an arrow if the connection is allowed, or a bar if it is denied.
-fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64)) {
-    let (w, h) = (pitch.0 - 6.0, pitch.1 - 6.0);
-    let bad = item.state.mark == StatusIcon::Failed;
-    let open = item.edges.iter().any(|tie| tie.live);
-    let ports = super::fact(item, "allowed ports");
-    let some = open && !ports.is_empty() && h > 40.0;
-    let ground = if bad {
-        "miss bad"
-    } else if open {
-        "card"
-    } else {
-        "shut"
+/// Draws a matrix cell: an arrow if the connection is allowed, or a bar if it is denied. The arrow
+/// has a bar too if only some ports are allowed.
+fn cell(scene: &mut Scene, item: &Rc<Item>, Area { x, y, w, h }: Area) {
+    let is_open = item.edges.iter().any(|edge| edge.live);
+    let ports =
+        if let Model::Connection(model) = &item.model { model.only_ports.as_str() } else { "" };
+    let class = match (item.state.mark, is_open) {
+        (StatusIcon::Failed, _) => "miss bad",
+        (_, true) if ports.is_empty() => "card",
+        (_, true) => "card warn",
+        (_, false) => "miss",
     };
-    scene.item(item, [x, y, w, h, 8.0], "cell", |painter| {
-        painter.rect(0.0, 0.0, w, h, 8.0, ground);
-        let (cx, cy) = (w / 2.0, h / 2.0 - if some { 8.0 } else { 0.0 });
-        if open {
-            let (half, tip) = ((w / 2.0 - 8.0).min(16.0), 8.0);
-            let (l, r, back) = (n(cx - half), n(cx + half), n(cx + half - tip));
-            let (mid, up, down) = (n(cy), n(cy - tip), n(cy + tip));
-            painter.path(format!("M{l} {mid}H{r}M{back} {up}L{r} {mid}L{back} {down}"), "way");
-        } else {
-            let half = (h / 2.0 - 6.0).min(14.0);
-            let class = if bad { "badf" } else { "edgef" };
-            painter.rect(cx - 2.5, cy - half, 5.0, 2.0 * half, 2.0, class);
+    scene.item(item, [x, y, w, h, 5.0], "cell", |painter| {
+        painter.rect(0.0, 0.0, w, h, 5.0, class);
+        let has_label = !ports.is_empty() && h >= 36.0 && w >= 50.0;
+        let (cx, cy) = (w / 2.0, h / 2.0 - if has_label { 8.0 } else { 0.0 });
+        let half = (h.min(w) * 0.26).min(10.0);
+        if is_open {
+            let (left, middle, across, tip) = (n(cx - half), n(cy), n(2.0 * half), n(half * 0.6));
+            painter.path(
+                format!("M{left} {middle}h{across}m-{tip} -{tip}l{tip} {tip}l-{tip} {tip}"),
+                "edge",
+            );
         }
-        if some {
-            let text = t!("network-policy-label-ports", ports);
-            painter.text(cx, h - 7.0, fit(&text, w - 4.0, "t12"), "t12 q m");
+        if !is_open || !ports.is_empty() {
+            let x = cx + if is_open { half + 2.0 } else { -1.5 };
+            painter.rect(x, cy - half, 3.0, 2.0 * half, 1.5, "badf");
+        }
+        if has_label {
+            painter.fitted(
+                cx,
+                h - 6.0,
+                w - 4.0,
+                &t!("network-policy-label-ports", ports),
+                "t12 q m",
+            );
         }
     });
 }
 
 /// Draws the highlighted connection: the source's egress check, then the destination's ingress
-/// check.
-fn direction_checks(
-    scene: &mut Scene,
-    ([x, top, panel_w], more): ([f64; 3], f64),
-    cell: &Item,
-    (from, to): (&Rc<Item>, &Rc<Item>),
-) {
-    let fact = |name: &str| super::fact(cell, name);
-    let (left, w) = (x + 16.0, panel_w - 32.0);
-    let line = left + 60.0;
-    let painter = scene.painter();
-    painter.fitted(left, top + 32.0, w, &cell.label, "t20 b");
-    painter.text(left, top + 54.0, t!("network-policy-label-both"), "t13 q");
-    let mut y = top + 68.0;
-    end(painter, left, y, from);
-    y += 32.0;
+/// check, between their Pods if there is space. Returns the bottom y.
+fn checks(painter: &mut Painter, cell: &Item, ends: [&Rc<Item>; 2], panel: Area) -> f64 {
+    let is_full = panel.h >= 330.0;
+    let (card_h, link) = if is_full { (70.0, 18.0) } else { (40.0, 5.0) };
+    let h = if is_full { 330.0 } else { PANEL_H };
+    let (Area { x, w, .. }, mut y) =
+        (panel.inset(if is_full { 12.0 } else { 6.0 }), panel.y + 22.0);
+    painter.group([panel.x, panel.y, panel.w, h]);
+    painter.fitted(panel.x + 12.0, y - 3.0, panel.w - 24.0, &cell.label, "t13 b");
+    if is_full {
+        painter.text(x, y + 15.0, begin(t!("network-policy-label-both"), w, "t12"), "t12 q");
+        end(painter, ends[0], Area { x, y: y + 32.0, w, h: 32.0 });
+        y += 64.0;
+    }
     let mut passes = true;
-    for (direction, reason, who) in
-        [("egress", "egress reason", from), ("ingress", "ingress reason", to)]
+    for (i, Check { denied, reason }) in
+        model!(cell, Connection).checks.into_iter().enumerate().take(2)
     {
-        let denied = fact(direction) == "denied";
-        let text = lines(fact(reason), w - 62.0, "t12", 2);
-        let h = 38.0 + text.len().max(1) as f64 * 16.0;
-        let class = if passes { "edge" } else { "edge gone" };
-        let long = 24.0 + more;
-        if denied && passes {
-            // End the line at a cross before the first check that denies the connection.
-            painter.down(line, y, y + long / 2.0 - 4.0, class);
-            painter.cross(line, y + long / 2.0 + 1.0, 6.0);
-        } else {
-            painter.down(line, y, y + long, class);
+        if is_full || i > 0 {
+            painter.down(x + 20.0, y, y + link, if passes { "edge" } else { "edge gone" });
         }
-        y += long;
-        painter.rect(left, y, w, h, 8.0, if denied { "bads" } else { "card" });
-        painter.glyph("k-policy", left + 12.0, y + h / 2.0 - 15.0, 30.0);
-        let (name, verdict) = (&who.label, fact(direction));
-        let head = match direction {
-            "egress" => t!("network-policy-label-egress", name, verdict),
+        y += link;
+        painter.card(
+            [x, y, w, card_h],
+            0.0,
+            if denied { StatusIcon::Failed } else { StatusIcon::Plain },
+        );
+        painter.glyph("k-policy", x + 10.0, y + card_h / 2.0 - 10.0, 20.0);
+        let (name, verdict) =
+            (fit(&ends[i].label, w - 170.0, "t12 b"), if denied { "denied" } else { "allowed" });
+        let title = match i {
+            0 => t!("network-policy-label-egress", name, verdict),
             _ => t!("network-policy-label-ingress", name, verdict),
         };
-        let bold = if denied { "t13 b badt" } else { "t13 b" };
-        painter.text(left + 52.0, y + 22.0, fit(&head, w - 60.0, "t13 b"), bold);
-        let quiet = if denied { "t12" } else { "t12 q" };
-        for (i, text) in text.iter().enumerate() {
-            painter.text(left + 52.0, y + 40.0 + i as f64 * 16.0, text.clone(), quiet);
+        painter.fitted(
+            x + 38.0,
+            y + 17.0,
+            w - 44.0,
+            &title,
+            if denied { "t12 b badt" } else { "t12 b" },
+        );
+        for (i, line) in
+            lines(&reason, w - 44.0, "t12", if is_full { 3 } else { 1 }).into_iter().enumerate()
+        {
+            painter.text(x + 38.0, y + 32.0 + 15.0 * i as f64, line, "t12 q");
         }
-        y += h;
+        y += card_h;
         passes &= !denied;
     }
-    let foot = y + 20.0 + more;
-    painter.down(line, y, foot, if passes { "edge" } else { "edge gone" });
-    end(painter, left, foot, to);
+    if is_full {
+        painter.down(x + 20.0, y, y + link, if passes { "edge" } else { "edge gone" });
+        end(painter, ends[1], Area { x, y: y + link, w, h: 32.0 });
+    }
+    panel.y + h
 }
 
-fn end(painter: &mut Painter, x: f64, y: f64, item: &Item) {
-    let one = item.facts.iter().find(|fact| fact.name == "example Pod");
-    let label = one.map_or_else(|| item.label.clone(), |fact| fact.value.clone());
-    let pod = Item { label, ..item.clone() };
-    painter.pod(x, y, 190.0, 32.0, &pod, PodStyle::default());
-    if item.kind == Kind::Client {
-        painter.glyph("k-client", x + 6.0, y + 8.0, 16.0);
+/// Draws one end of the highlighted connection as the Pod that was probed.
+fn end(painter: &mut Painter, peer: &Item, Area { x, y, w, h }: Area) {
+    let example = model!(peer, Peer).example;
+    let name =
+        short_name(if example.is_empty() { &peer.label } else { &example }, w - 46.0, "t12 b");
+    painter.rect(x, y, width_of(&name, "t12 b") + 46.0, h, h / 2.0, "pod");
+    match peer.kind {
+        Kind::Client => painter.glyph("k-client", x + 12.0, y + 8.0, 16.0),
+        _ => painter.mark(peer.state.mark, x + 13.0, y + 9.0, 14.0),
     }
+    painter.text(x + 34.0, y + 20.5, name, "t12 b");
 }
 
-/// Lists the NetworkPolicies. Used when no connection is highlighted.
-fn policies(scene: &mut Scene, board: &Board, [x, top, panel_w]: [f64; 3]) {
-    const ROW: f64 = 50.0;
-    let (left, w) = (x + 16.0, panel_w - 32.0);
-    let seats: Vec<&Slot> = board.children(None, Kind::Object).collect();
-    scene.painter().text(left, top + 32.0, "NetworkPolicies", "t20 b");
-    if let Some(more) = board.item("omitted/policies") {
-        scene.painter().text(left + w, top + 32.0, fit(&more.label, 90.0, "t12"), "t12 q e");
+/// Lists the NetworkPolicies that fit in the panel. Returns the bottom y.
+fn policies(scene: &mut Scene, board: &Board, namespace: &str, panel: Area) -> f64 {
+    let all = slots(board, None, Kind::Object);
+    let most_lines =
+        if all.len() as f64 * 74.0 + 34.0 <= panel.h && panel.w <= PANEL_W { 3 } else { 1 };
+    let pitch = 29.0 + 15.0 * most_lines as f64;
+    let present: Vec<_> = all.iter().map(|slot| slot.map(|_| 0)).collect();
+    let shown = select(&present, (((panel.h - 30.0) / pitch) as usize).max(1));
+    let (h, Area { x, w, .. }) = (30.0 + pitch * (shown.len() as f64).max(0.6), panel.inset(6.0));
+    scene.painter().group([panel.x, panel.y, panel.w, h]);
+    scene.painter().text(x + 6.0, panel.y + 19.5, "NetworkPolicies", "t13 b");
+    if shown.iter().all(Option::is_none) {
+        scene.painter().fitted(
+            x + 6.0,
+            panel.y + 40.0,
+            w - 12.0,
+            t!("network-policy-label-none"),
+            "t12 q",
+        );
     }
-    if seats.is_empty() {
-        scene.painter().text(left, top + 56.0, t!("network-policy-label-none"), "t13 q");
+    for (i, index) in shown.into_iter().enumerate() {
+        let Some(policy) = index.and_then(|index| all[index]) else { continue };
+        scene.item(
+            policy,
+            [x, panel.y + 29.0 + i as f64 * pitch, w, pitch - 5.0, 8.0],
+            "policy",
+            |painter| {
+                painter.card([0.0, 0.0, w, pitch - 5.0], 0.0, StatusIcon::Plain);
+                painter.title([8.0, 17.0, w - 16.0], "k-policy", "", &policy.label);
+                for (i, line) in lines(&model!(policy, Policy).rules, w - 18.0, "t12", most_lines)
+                    .into_iter()
+                    .enumerate()
+                {
+                    painter.text(9.0, 32.0 + 15.0 * i as f64, line, "t12 q");
+                }
+            },
+        );
     }
-    for seat in seats {
-        let y = top + 50.0 + seat.slot as f64 * ROW;
-        let facts = seat.item.facts.iter().filter(|fact| fact.name != "pods");
-        let rules: Vec<String> =
-            facts.map(|fact| format!("{}: {}", fact.name, fact.value)).collect();
-        scene.item(&seat.item, [left, y, w, ROW - 6.0, 8.0], "policy", |painter| {
-            painter.rect(0.0, 0.0, w, ROW - 6.0, 8.0, "card");
-            painter.glyph("k-policy", 10.0, 10.0, 24.0);
-            painter.fitted(44.0, 18.0, w - 52.0, &seat.item.label, "t13 b");
-            painter.fitted(44.0, 35.0, w - 52.0, &rules.join(" · "), "t12 q");
-        });
-    }
+    let hidden = left_out(
+        scene,
+        &mut all.into_iter().flatten(),
+        unsent(board, None, listing("NetworkPolicy", namespace, "")),
+    );
+    scene.more([x + w - 96.0, panel.y + 3.0, 96.0, 24.0], hidden);
+    panel.y + h
 }

@@ -1,309 +1,387 @@
-//! Lays out the Service diagram: clients on top, the Service in the middle and its Pods below.
+//! Lays out the Service diagram: clients on top, the Service in the middle and its endpoints below.
 //!
-//! One column shows the numbered ports that a request passes through. A Pod that almost matches the
-//! selector keeps its position, with the mismatch shown in place of its connection.
+//! Pods hang in pairs from one or more trunks. If they don't all fit, the ones with problems and
+//! the one that received the latest request keep their names, and the rest become dots.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Fit, Item, Kind, Tag};
+use protocol::model::service::{Port, Service};
+use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::{MARGIN, TOP};
-use crate::board::{Board, Slot};
+use super::area::{Area, MORE_H, children, left_out, list_link, listing, model, more_row, unsent};
+use super::pills::{Pill, TITLE_H, dot, header_card, pill};
+use super::tiles::{Tile, select, slots};
+use super::{TOP, severity};
+use crate::board::Board;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP_PITCH, PodStyle};
-use crate::text::{fit, lines, width_of};
+use crate::text::{begin, fit, lines, width_of};
 
-const COLS: usize = 4;
-const GATE_H: f64 = 76.0;
-/// The distance from the top of the Pods to the bottom of the diagram.
-const PODS_H: f64 = 104.0;
+const CLIENT_H: f64 = 28.0;
+/// The height of the text at the top of the EndpointSlice tray.
+const TRAY_TITLE_H: f64 = 32.0;
+/// The width that each trunk needs with its two columns of Pods, and the most that it takes.
+const TRUNK_W: (f64, f64) = (380.0, 640.0);
+/// The height of a row of ports.
+const PORT_H: f64 = 20.0;
 
-/// The y of the Service and of the Pods. They move apart on a taller canvas.
+/// The arrangement of Pods beside trunks.
 #[derive(Clone, Copy)]
-struct Rows {
-    gate: f64,
-    pods: f64,
+struct Trunks {
+    count: usize,
+    rows: usize,
+    pill_h: f64,
+    pitch: f64,
 }
 
-/// Where the line through the numbered ports is drawn, and how far it goes.
-struct PortPath {
-    x: f64,
-    /// Whether any Pod gets traffic.
-    has_backend: bool,
-    /// Whether the line continues to a Pod. It doesn't when Pods are drawn as chips.
-    ends_at_pod: bool,
-}
-
-impl Rows {
-    fn of(height: f64) -> Rows {
-        const LEAST: f64 = TOP + 296.0;
-        let more = (height - LEAST - PODS_H - 6.0).clamp(0.0, 110.0);
-        Rows { gate: TOP + 116.0 + more * 0.4, pods: LEAST + more }
-    }
-}
-
-/// Lays out the Service diagram for a wide canvas.
+/// Lays out the Service diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(service) = board.root(Kind::Service).map(|seat| seat.item.clone()) else {
-        return scene;
+    let Some(service) = children(board, None, Kind::Service).next() else { return scene };
+    let (model, mut area) = (model!(service, Service), Area::of(board, size));
+    let is_roomy = size.h - TOP > 460.0;
+    let [top, above, below] = if is_roomy { [12.0, 52.0, 36.0] } else { [0.0, 26.0, 16.0] };
+    let card = card(&mut scene, service, &model, area.below(area.y + top + CLIENT_H + above));
+    clients(&mut scene, board, service, &model, area.below(area.y + top), card.y);
+    let pinned =
+        children(board, None, Kind::Client).find(|it| model!(it, ServiceClient).keep_alive);
+    let note = match pinned {
+        _ if !model.has_endpoints => t!("service-label-alias", name = model.address),
+        Some(client) => t!("service-label-keep-alive", name = client.label),
+        None => String::new(),
     };
-    let w = size.w - 2.0 * MARGIN;
-    let pods: Vec<&Slot> = board.children(Some(&service.key), Kind::Pod).collect();
-    let slots = board.capacity(Some(&service.key), Kind::Pod).max(1);
-    let cols = slots.clamp(COLS, 6);
-    let gap = 52.0 * COLS as f64 / cols as f64;
-    let col_w = (w - gap * (cols as f64 - 1.0)) / cols as f64;
-    let left = |slot: usize| MARGIN + slot as f64 * (col_w + gap);
-    let middle = |slot: usize| left(slot) + col_w / 2.0;
-    let chips = slots > cols;
-    let rows = Rows::of(size.h);
+    let note = if note.is_empty() { Vec::new() } else { lines(&note, area.w, "t12", 2) };
+    area.h -= 17.0 * note.len() as f64;
+    let mut y = card.bottom();
+    if model.has_endpoints {
+        y = endpoints(&mut scene, board, (service, &model), area.below(y + below), (y, is_roomy));
+    }
+    for line in note {
+        y += 17.0;
+        scene.painter().text(area.x + area.w / 2.0, y, line, "t12 q m");
+    }
+    for end in children(board, Some(&service.key), Kind::Endpoint) {
+        if let Some(pod) = end.edges.first().filter(|pod| scene.figure(&pod.to).is_some()) {
+            scene.stand_in(&end.key, &pod.to);
+        }
+    }
+    area.finish(scene, board, y)
+}
 
-    // Draw the port path in the column of the first Pod that gets traffic.
-    let picked =
-        |seat: &&&Slot| seat.item.edges.iter().all(|tie| tie.live || tie.to != service.key);
-    let entry = pods.iter().find(picked).map_or(0, |seat| seat.slot);
-    let entry = if chips { 0 } else { entry };
-    let leads = pods.iter().any(|seat| picked(&seat));
-    port_path(
-        &mut scene,
-        &service,
-        rows,
-        PortPath { x: middle(entry), has_backend: leads, ends_at_pod: !chips },
+/// Returns the words of a port's row, each with its classes.
+fn port_words(port: &Port) -> Vec<(String, &'static str)> {
+    let steps = [
+        ("nodePort", port.node_port.to_string()),
+        ("port", port.port.to_string()),
+        ("targetPort", port.target.clone()),
+    ];
+    let mut words = Vec::new();
+    for (name, value) in steps.into_iter().skip(usize::from(port.node_port == 0)) {
+        let name = if words.is_empty() { name.into() } else { format!("→ {name}") };
+        words.extend([(name, "t12 q"), (value, "t12 b")]);
+    }
+    words
+}
+
+/// Draws the Service at the top of `area`, with its selector and ports. Returns its bounds.
+fn card(scene: &mut Scene, service: &Rc<Item>, model: &Service, area: Area) -> Area {
+    let most = if area.h > 400.0 { 4 } else { 2 };
+    let shown = if model.ports.len() > most { most - 1 } else { model.ports.len() };
+    let mut rows: Vec<_> = model.ports[..shown].iter().map(port_words).collect();
+    if shown < model.ports.len() {
+        rows.push(vec![(
+            t!("service-label-more-ports", count = model.ports.len() - shown),
+            "t12 q",
+        )]);
+    }
+    let row_w = |row: &Vec<(String, &str)>| {
+        row.iter().map(|(text, class)| width_of(text, class) + 5.0).sum()
+    };
+    let ports_w = rows.iter().map(row_w).fold(0.0, f64::max);
+    let both_w = ports_w + width_of(&model.selector, "t12 mono") + 100.0;
+    let w = both_w.clamp(440.0, TRUNK_W.1).min(area.w);
+    // The ports start on the selector's line if there is space beside it.
+    let first = usize::from(both_w > w);
+    let h = TITLE_H + 14.0 + PORT_H * (first + rows.len()).max(1) as f64;
+    let at = Area { x: area.x + (area.w - w) / 2.0, w, h, ..area };
+    let address = if model.address == "None" { "headless" } else { &model.address };
+    header_card(
+        scene,
+        service,
+        at,
+        ["Service", &format!("{}  {address}", model.type_)],
+        &|painter| {
+            selector(painter, &model.selector, w - 20.0);
+            for (i, row) in rows.iter().enumerate() {
+                let words: Vec<_> =
+                    row.iter().map(|(text, class)| (text.as_str(), *class)).collect();
+                let y = TITLE_H + 21.5 + PORT_H * (first + i) as f64;
+                painter.words_as(w - 10.0, y, 5.0, "e", &words);
+            }
+        },
     );
-    let free = clients(&mut scene, board, &service, (cols, entry, rows.gate), &middle);
-    if chips {
-        pod_chips(&mut scene, &service, &pods, (rows, w));
-    } else {
-        for seat in &pods {
-            let at = (left(seat.slot), col_w, seat.slot == entry);
-            backend(&mut scene, &service, &seat.item, rows, at);
-        }
-        if pods.is_empty() {
-            placeholder_pod(&mut scene, &service, rows, (left(0), col_w));
-        }
-    }
-    gate(&mut scene, &service, (rows.gate, w), middle(cols - 1) - MARGIN);
-    for seat in board.children(Some(&service.key), Kind::More) {
-        scene.item(&seat.item, [MARGIN, rows.pods + 82.0, w, 20.0, 4.0], "more", |painter| {
-            painter.text(0.0, 14.0, seat.item.label.as_str(), "t13 b");
-        });
-    }
-    for seat in board.children(Some(&service.key), Kind::Endpoint) {
-        let pod = seat.item.edges.first().map_or(service.key.as_str(), |tie| tie.to.as_str());
-        scene.stand_in(&seat.item.key, pod);
-    }
-    // iptables rules appear only in the table view, to keep the diagram simple for beginners.
-    for seat in board.children(Some(&service.key), Kind::Rule) {
-        scene.stand_in(&seat.item.key, &service.key);
-    }
-    let foot = rows.pods + if chips { 112.0 } else { PODS_H - 14.0 };
-    // Put the buttons above the affected Pod, or else above the Service or at the bottom.
-    let buttons_w = Scene::help_w(&board.answer) - 12.0;
-    let cut = pods.iter().find(|seat| !picked(seat)).filter(|_| !chips && buttons_w <= col_w);
-    let above = free + buttons_w <= size.w - MARGIN;
-    let (right, y) = match cut {
-        Some(seat) => (middle(seat.slot) + buttons_w / 2.0, rows.pods - 10.0),
-        None if above => (size.w - MARGIN, rows.gate - 20.0),
-        None => (size.w - MARGIN, foot + 40.0),
-    };
-    scene.help(&board.answer, right, y);
-    scene.h = foot + if above || cut.is_some() { 14.0 } else { 54.0 };
-    scene
+    at
 }
 
-/// Draws the path of a request through `nodePort`, `port` and `targetPort` to a Pod.
-fn port_path(scene: &mut Scene, service: &Rc<Item>, rows: Rows, path: PortPath) {
-    let PortPath { x, has_backend, ends_at_pod } = path;
-    let tags: &[Tag] = &service.tags;
-    // Ports up to and including the Service's `port` are drawn above the Service.
-    let above = tags.iter().position(|tag| tag.key == "port").map_or(0, |at| at + 1);
-    let outside = above > 1;
-    let painter = scene.painter();
-    if outside {
-        painter.glyph("k-client", x - 54.0, TOP + 10.0, 28.0);
-        painter.text(x - 18.0, TOP + 23.0, t!("service-label-client"), "t13 b");
-        painter.text(x - 18.0, TOP + 40.0, t!("service-label-external"), "t12 q");
+fn selector(painter: &mut Painter, selector: &str, w: f64) {
+    if selector.is_empty() {
+        return painter.text(10.0, TITLE_H + 21.5, t!("shared-label-no-selector"), "t12 q");
     }
-    let top = if outside { TOP + 46.0 } else { rows.gate - 20.0 };
-    painter.down(x, top, rows.gate, "edge");
-    if has_backend && ends_at_pod {
-        painter.down(x, rows.gate + GATE_H, rows.pods, "edge");
-    }
-    // Center the remaining ports between the Service and the Pod.
-    let middle = (rows.gate + GATE_H + rows.pods) / 2.0;
-    let first = middle - 19.0 * (tags.len() - above) as f64 + 19.0;
-    let mut port_markers = Vec::new();
-    // Omit the ports below the Service if no Pod gets traffic.
-    for (i, tag) in tags.iter().enumerate().filter(|(i, _)| has_backend || *i < above) {
-        let y = if i < above {
-            rows.gate - 20.0 - 32.0 * (above - 1 - i) as f64
-        } else {
-            first + 38.0 * (i - above) as f64
-        };
-        port_markers.push([x - 11.0, y - 11.0, 22.0, 22.0]);
-        painter.door(x, y, i + 1);
-        painter.words(x + 18.0, y + 4.5, 4.0, &[(&tag.value, "t12 b"), (&tag.key, "t12 q")]);
-    }
-    port_markers.into_iter().for_each(|door| scene.cover(door));
+    let text = fit(selector, w - 66.0, "t12 mono");
+    painter.text(10.0, TITLE_H + 21.5, "selector", "t12 q");
+    painter.rect(63.0, TITLE_H + 7.0, width_of(&text, "t12 mono") + 12.0, 20.0, 4.0, "tag on");
+    painter.text(69.0, TITLE_H + 21.5, text, "t12 mono ont");
 }
 
-/// Draws the client Pods. Returns the x where the free space to their right starts.
+/// Draws the clients in a row at the top of `area`, each connected to the Service at `card_y`.
 fn clients(
     scene: &mut Scene,
     board: &Board,
     service: &Item,
-    (cols, entry, gate): (usize, usize, f64),
-    middle: &dyn Fn(usize) -> f64,
-) -> f64 {
-    let w = (middle(1) - middle(0) - 12.0).min(150.0);
-    let (mut last, mut keeps) = (None, None);
-    for seat in board.children(None, Kind::Client) {
-        let col = seat.slot + usize::from(seat.slot >= entry);
-        if col >= cols {
-            scene.stand_in(&seat.item.key, &service.key);
-            continue;
-        }
-        let (x, y) = (middle(col), TOP + 10.0);
-        last = last.max(Some(col));
-        if seat.item.facts.iter().any(|fact| fact.name == "connection") {
-            keeps = keeps.or(Some(col));
-        }
-        tube(scene, x, y + 46.0, gate - 14.0);
-        scene.route_only(&seat.item.key, &service.key, &[(x, y + 32.0), (x, gate)]);
-        scene.item(&seat.item, [x - w / 2.0, y, w, 32.0, 16.0], "capsule", |painter| {
-            painter.pod(0.0, 0.0, w, 32.0, &seat.item, PodStyle::default());
-        });
-    }
-    if let Some(col) = keeps {
-        one_connection(scene, (middle(col), gate), middle(1) - middle(0), col + 1 == cols);
-        return middle(last.unwrap_or(0).max(entry)) + 190.0;
-    }
-    // Add a caption if the next column is empty.
-    if let Some(col) = last.filter(|col| col + 1 < cols && col + 1 != entry) {
-        let (x, y) = (middle(col) + 24.0, (TOP + 56.0 + gate - 14.0) / 2.0);
-        scene.painter().text(x, y - 3.0, t!("service-label-dot"), "t12 q");
-        scene.painter().text(x, y + 13.0, t!("service-label-dot-2"), "t12 q");
-        return x + 140.0;
-    }
-    middle(last.unwrap_or(0).max(entry)) + 130.0
-}
-
-/// Labels a client's persistent connection: on its right, or on its left in the last column.
-fn one_connection(scene: &mut Scene, (x, gate): (f64, f64), pitch: f64, is_last: bool) {
-    let (x, class) = if is_last { (x - 18.0, "t12 q e") } else { (x + 18.0, "t12 q") };
-    let rest = lines(t!("service-label-keep-alive-2"), pitch - 36.0, "t12", 2);
-    let y = (TOP + 56.0 + gate - 14.0) / 2.0 + 5.0 - 8.0 * rest.len() as f64;
-    scene.painter().text(x, y, t!("service-label-keep-alive"), class);
-    for (i, line) in rest.into_iter().enumerate() {
-        scene.painter().text(x, y + 16.0 * (i + 1) as f64, line, class);
-    }
-}
-
-/// Draws a connection as a vertical tube that request dots move through.
-fn tube(scene: &mut Scene, x: f64, from: f64, to: f64) {
-    if to > from {
-        scene.painter().down(x, from, to, "tube");
-        scene.painter().down(x, from, to, "tubein");
-    }
-}
-
-/// Draws the Service. The selector is centered at x = `column` if it fits, above the last Pod's
-/// label.
-fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) {
-    let fact = |name: &str| {
-        service.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
-    };
-    let address = match fact("clusterIP") {
-        "" => t!("service-label-no-ip"),
-        "None" => "headless",
-        address => address,
-    };
-    scene.cover([MARGIN, y, w, GATE_H]);
-    scene.item(service, [MARGIN, y, w, GATE_H, 4.0], "service", |painter| {
-        painter.gate(0.0, 0.0, w, GATE_H, 14.0, 12.0);
-        painter.text(24.0, 37.0, fit(&service.label, w * 0.28, "t28 b"), "t28 b");
-        painter.text(24.0, 60.0, format!("Service, {}", fact("type")), "t12 q");
-        painter.text(w / 2.0, 37.0, fit(address, w * 0.36, "t28 b"), "t28 b m");
-        let text = t!("service-label-balancing");
-        painter.text(w / 2.0, 60.0, fit(text, w * 0.4, "t12"), "t12 q m");
-        let selector = fact("selector");
-        if selector.is_empty() {
-            painter.text(w - 96.0, 42.0, t!("shared-label-no-selector"), "t12 q m");
-        } else {
-            let half = width_of(selector, "t15 mono b") / 2.0 + 10.0;
-            let x = if column + half <= w - 24.0 { column } else { w - 119.0 };
-            painter.text(x, 24.0, "selector", "t12 q m");
-            painter.tag(x, 34.0, 190.0, selector, "on");
-        }
-    });
-}
-
-/// Draws a backend Pod with its label, and either its connection or the reason that it gets no
-/// traffic.
-fn backend(
-    scene: &mut Scene,
-    service: &Rc<Item>,
-    pod: &Rc<Item>,
-    rows: Rows,
-    (x, w, first): (f64, f64, bool),
+    model: &Service,
+    area: Area,
+    card_y: f64,
 ) {
-    let cx = x + w / 2.0;
-    let cut = pod.edges.iter().find(|tie| !tie.live && tie.to == service.key);
-    let (top, foot) = (rows.gate + GATE_H, rows.pods);
-    if let Some(tie) = cut {
-        let (painter, y) = (scene.painter(), (top + foot) / 2.0 - 22.0);
-        painter.text(cx, y, t!("service-label-no-traffic"), "t15 b badt m");
-        for (i, line) in lines(&tie.word, w, "t13", 1).into_iter().enumerate() {
-            painter.text(cx, y + 20.0 + i as f64 * 17.0, line, "t13 badt m");
-        }
-    } else {
-        // The first Pod is already connected by the port path.
-        if !first {
-            tube(scene, cx, top + 14.0, foot - 14.0);
-        }
-        scene.route_only(&service.key, &pod.key, &[(cx, top), (cx, foot)]);
+    let (center, y) = (area.x + area.w / 2.0, area.y);
+    let all = slots(board, None, Kind::Client);
+    let external = usize::from(model.ports.iter().any(|port| port.node_port != 0));
+    let unsent = unsent(board, None, listing("Pod", "", ""));
+    let fitting = (area.w / 110.0) as usize;
+    let wanted = external + all.len() + usize::from(unsent.hidden > 0);
+    let has_more = unsent.hidden > 0 || wanted > fitting;
+    let count = wanted.clamp(1, fitting);
+    let pitch = (area.w / count as f64).min(200.0);
+    let middle = |i: usize| center + (i as f64 - (count - 1) as f64 / 2.0) * pitch;
+    let bus = (y + CLIENT_H + card_y) / 2.0 - 3.0;
+    let route = |x: f64| [(x, y + CLIENT_H), (x, bus), (center, bus), (center, card_y)];
+    if external == 1 || all.iter().all(Option::is_none) {
+        let text = if external == 1 {
+            t!("service-label-external-client")
+        } else {
+            t!("service-label-no-client")
+        };
+        let x = if external == 1 { middle(0) } else { center };
+        let w =
+            (width_of(text, "t12") + 24.0).min(if external == 1 { pitch - 6.0 } else { area.w });
+        let painter = scene.painter();
+        painter.line(&route(x), if external == 1 { "edge arrow" } else { "edge gone" });
+        painter.slot(x - w / 2.0, y, w, CLIENT_H, "");
+        painter.fitted(x, y + 18.5, w - 8.0, text, "t12 q m");
     }
-    let address = pod.facts.iter().find(|fact| fact.name == "IP").map(|fact| fact.value.as_str());
-    let word = match pod.state.mark {
-        protocol::StatusIcon::Ready => address.unwrap_or(t!("shared-label-no-ip")),
-        _ => pod.state.word.as_str(),
-    };
-    let look = PodStyle { word: Some(word), ..PodStyle::default() };
-    scene.item(pod, [x, rows.pods, w, 48.0, 24.0], "capsule", |painter| {
-        painter.pod(0.0, 0.0, w, 48.0, pod, look)
-    });
-    if let Some(tag) = pod.tags.iter().find(|tag| tag.fit == Fit::Differs).or(pod.tags.first()) {
-        let class = if tag.fit == Fit::Differs { "no" } else { "" };
-        scene.painter().tag(cx, rows.pods + 54.0, w, &format!("{}={}", tag.key, tag.value), class);
+    let present: Vec<Option<u8>> = all.iter().map(|slot| slot.map(|_| 0)).collect();
+    for (i, index) in
+        select(&present, count - external - usize::from(has_more)).into_iter().enumerate()
+    {
+        let Some(client) = index.and_then(|index| all[index]) else { continue };
+        let (x, w) =
+            (middle(external + i), (width_of(&client.name, "t12 b") + 44.0).min(pitch - 6.0));
+        scene.way(&client.key, &service.key, &route(x), "edge active arrow");
+        pill(scene, client, Area { x: x - w / 2.0, y, w, h: CLIENT_H }, Pill::default());
+        let (target, left) = (model!(client, ServiceClient).target, x + w / 2.0 + 12.0);
+        if external + i + 1 == count && width_of(&target, "t12 mono") <= area.right() - left {
+            scene.painter().text(left, y + 18.5, target, "t12 mono q");
+        }
     }
+    let hidden = left_out(scene, &mut all.iter().copied().flatten(), unsent);
+    scene.more([middle(count - 1) - 48.0, y + 2.0, 96.0, 24.0], hidden);
 }
 
-/// Draws a placeholder Pod with the labels that the selector requires.
-fn placeholder_pod(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
-    let (cx, painter) = (x + w / 2.0, scene.painter());
-    painter.rect(x, rows.pods, w, 48.0, 24.0, "next");
-    painter.text(cx, rows.pods + 28.5, t!("shared-label-no-pod"), "t13 q m");
-    let selector = service.facts.iter().find(|fact| fact.name == "selector");
-    if let Some(selector) = selector {
-        painter.tag(cx, rows.pods + 54.0, w, &selector.value, "");
-    }
-}
-
-/// Draws many Pods as chips below one wide connection.
-fn pod_chips(scene: &mut Scene, service: &Rc<Item>, pods: &[&Slot], (rows, w): (Rows, f64)) {
-    let per_row = (w / CHIP_PITCH.0).floor().max(1.0) as usize;
-    let (top, foot) = (rows.gate + GATE_H, rows.pods);
-    scene.painter().rect(MARGIN + w * 0.25, top + 14.0, w * 0.5, foot - top - 26.0, 8.0, "flow");
-    for seat in pods {
-        let x = MARGIN + (seat.slot % per_row) as f64 * CHIP_PITCH.0;
-        let y = rows.pods + (seat.slot / per_row) as f64 * CHIP_PITCH.1;
-        let pod = &seat.item;
-        let cx = MARGIN + w / 2.0;
-        scene.route_only(&service.key, &pod.key, &[(cx, top), (cx, foot), (x + 11.0, y)]);
-        scene.item(pod, [x, y, 22.0, 14.0, 7.0], "capsule", |painter| {
-            painter.chip(0.0, 0.0, pod.state.mark)
+impl Trunks {
+    /// Returns the largest pills and fewest trunks with which `pods` fit.
+    fn of(area: Area, pods: usize, is_roomy: bool) -> Option<Trunks> {
+        let sizes = [(44.0, 58.0), (36.0, 44.0)].into_iter().skip(usize::from(!is_roomy));
+        let most = (((area.w - 8.0) / TRUNK_W.0) as usize).max(1);
+        let mut all = sizes.flat_map(|(pill_h, pitch)| {
+            (1..=most).map(move |count| Trunks {
+                count,
+                rows: pods.div_ceil(2 * count).max(1),
+                pill_h,
+                pitch,
+            })
         });
+        all.find(|it| it.height() <= area.h || pods <= 2 && it.pill_h < 40.0)
     }
+
+    fn height(self) -> f64 {
+        TRAY_TITLE_H + self.rows as f64 * self.pitch + 2.0
+    }
+}
+
+/// Draws the EndpointSlice tray, connected to the Service's card at `card_y`. Returns the bottom y.
+fn endpoints(
+    scene: &mut Scene,
+    board: &Board,
+    (service, model): (&Item, &Service),
+    area: Area,
+    (card_y, is_roomy): (f64, bool),
+) -> f64 {
+    let parent = Some(service.key.as_str());
+    let mut all = slots(board, parent, Kind::Pod);
+    all.extend(
+        children(board, parent, Kind::Endpoint).filter(|end| end.edges.is_empty()).map(Some),
+    );
+    let priority = |pod: &Rc<Item>| match model!(pod, Backend) {
+        backend if !backend.mismatch.is_empty() => 3,
+        _ if severity(pod) > 0 => 1 + severity(pod),
+        backend => u8::from(backend.latest),
+    };
+    let priorities: Vec<Option<u8>> = all.iter().map(|slot| slot.map(priority)).collect();
+    let unsent = unsent(board, parent, listing("Pod", &service.namespace, &model.selector));
+    let (count, center) = (all.iter().flatten().count(), area.x + area.w / 2.0);
+    let trunks = Trunks::of(area, all.len(), is_roomy).or(Trunks::of(area, count, is_roomy));
+    if let Some(trunks) = trunks.filter(|_| unsent.hidden == 0) {
+        let w = area.w.min(trunks.count as f64 * TRUNK_W.1);
+        let tray = Area { x: center - w / 2.0, w, h: trunks.height(), ..area };
+        draw_tray(scene, tray, model, (trunks.count, &all));
+        let order = select(&priorities, 2 * trunks.count * trunks.rows);
+        let pods: Vec<_> = order.into_iter().map(|index| all[index?]).collect();
+        connected_pods(scene, service, &pods, (tray, trunks), card_y);
+        return tray.bottom();
+    }
+    let inner = Area { h: area.h - 4.0, ..area }.inset(12.0).below(area.y + TRAY_TITLE_H);
+    let placed = Tile::new(if area.w < 400.0 { 140.0 } else { 184.0 }, 36.0, 8.0).arrange(
+        inner,
+        &priorities,
+        true,
+    );
+    let tray = Area { h: placed.bottom + MORE_H + 4.0 - area.y, ..area };
+    draw_tray(scene, tray, model, (1, &all));
+    let class = if model.ready > 0 { "edge active arrow" } else { "edge gone" };
+    scene.painter().down(center, card_y, tray.y, class);
+    let tiles = placed.tiles.iter().map(|(index, at)| (*index, *at, true));
+    let dots =
+        placed.dots.iter().map(|&(index, (x, y))| (index, Area { x, y, w: 16.0, h: 16.0 }, false));
+    for (index, at, is_named) in tiles.chain(dots) {
+        let Some(pod) = all[index] else { continue };
+        let route = [(center, card_y), (center, tray.y), (at.x + at.w / 2.0, at.y + at.h / 2.0)];
+        scene.route_only(&service.key, &pod.key, &route);
+        if is_named {
+            backend(scene, pod, at)
+        } else {
+            dot(scene, pod, (at.x, at.y), pod.state.mark)
+        }
+    }
+    let hidden = left_out(scene, &mut all.iter().copied().flatten(), unsent);
+    if hidden.hidden == 0 {
+        list_link(
+            scene,
+            (inner.x, placed.bottom),
+            &t!("service-label-list-all", count),
+            hidden.listing,
+        );
+    } else {
+        more_row(scene, inner, placed.bottom, &[("", hidden)]);
+    }
+    tray.bottom()
+}
+
+/// Draws the tray's background and titles, clear of the outermost trunks.
+fn draw_tray(
+    scene: &mut Scene,
+    tray: Area,
+    model: &Service,
+    (trunks, pods): (usize, &[Option<&Rc<Item>>]),
+) {
+    let (painter, y) = (scene.painter(), tray.y + 20.0);
+    let room = (tray.w - 20.0) / trunks as f64 / 2.0 - 10.0;
+    painter.group([tray.x, tray.y, tray.w, tray.h]);
+    let mut ready = t!("workload-label-ready", ready = model.ready, all = model.endpoints);
+    if width_of("EndpointSlice", "t12 b") + width_of(&ready, "t12") + 4.0 > room {
+        ready = format!("{}/{}", model.ready, model.endpoints);
+    }
+    painter.words(tray.x + 14.0, y, 4.0, &[("EndpointSlice", "t12 b"), (&ready, "t12 q")]);
+    if pods.iter().flatten().any(|pod| model!(pod, Backend).requests > 0) {
+        painter.text(
+            tray.right() - 14.0,
+            y,
+            begin(t!("service-label-requests"), room, "t12"),
+            "t12 q e",
+        );
+    }
+    if pods.iter().all(Option::is_none) {
+        let text = if model.selector.is_empty() {
+            t!("service-label-no-endpoints")
+        } else {
+            t!("service-label-no-match")
+        };
+        painter.slot(
+            tray.x + 12.0,
+            tray.y + TRAY_TITLE_H,
+            tray.w - 24.0,
+            tray.h - TRAY_TITLE_H - 10.0,
+            text,
+        );
+    }
+}
+
+/// Draws Pods on both sides of the trunks. Only those that get traffic are connected.
+fn connected_pods(
+    scene: &mut Scene,
+    service: &Item,
+    pods: &[Option<&Rc<Item>>],
+    (tray, trunks): (Area, Trunks),
+    card_y: f64,
+) {
+    let (center, each) = (tray.x + tray.w / 2.0, (tray.w - 20.0) / trunks.count as f64);
+    let gutter = match each {
+        ..340.0 => 16.0,
+        ..500.0 => 26.0,
+        _ => 48.0,
+    };
+    let (w, h) = (each / 2.0 - gutter - 2.0, trunks.pill_h);
+    let mut latest = None;
+    for (i, pod) in pods.iter().enumerate().filter_map(|(i, pod)| Some((i, (*pod)?))) {
+        let trunk = tray.x + 10.0 + each * ((i / 2 % trunks.count) as f64 + 0.5);
+        let y = tray.y + TRAY_TITLE_H + (i / 2 / trunks.count) as f64 * trunks.pitch;
+        let (x, end) = if i % 2 == 0 {
+            (trunk - gutter - w, trunk - gutter)
+        } else {
+            (trunk + gutter, trunk + gutter)
+        };
+        let mut route = vec![(center, card_y), (trunk, y + h / 2.0), (end, y + h / 2.0)];
+        if (trunk - center).abs() > 1.0 {
+            let bus = (card_y + tray.y) / 2.0;
+            route.splice(1..1, [(center, bus), (trunk, bus)]);
+        } else {
+            route[0].0 = trunk;
+        }
+        match model!(pod, Backend) {
+            model if model.routed && model.latest => latest = Some((pod, route)),
+            model if model.routed => scene.way(&service.key, &pod.key, &route, "edge arrow"),
+            _ => scene.route_only(&service.key, &pod.key, &route),
+        }
+        backend(scene, pod, Area { x, y, w, h });
+    }
+    if let Some((pod, route)) = latest {
+        scene.way(&service.key, &pod.key, &route, "edge active arrow");
+    } else if pods.iter().flatten().all(|pod| !model!(pod, Backend).routed) {
+        scene.painter().down(center, card_y, tray.y - 6.0, "edge bad");
+        scene.painter().cross(center, tray.y, 4.0);
+    }
+}
+
+/// Draws a Pod with its address and recent requests, or with the reason that it gets no traffic.
+fn backend(scene: &mut Scene, pod: &Rc<Item>, at: Area) {
+    let Model::Backend(model) = &pod.model else { return pill(scene, pod, at, Pill::default()) };
+    let is_serving = model.routed && pod.state.mark == StatusIcon::Ready;
+    let detail = match () {
+        () if !model.mismatch.is_empty() && at.w < 200.0 => model.mismatch.clone(),
+        () if !model.mismatch.is_empty() => {
+            t!("service-label-not-selected", label = model.mismatch)
+        }
+        () if !is_serving => String::new(),
+        () if at.w > 230.0 && !model.node.is_empty() => {
+            format!("{} · {}", model.address, model.node)
+        }
+        () => model.address.clone(),
+    };
+    let count = if model.requests > 0 { model.requests.to_string() } else { String::new() };
+    let mark = (!model.mismatch.is_empty()).then_some(StatusIcon::Failed);
+    pill(
+        scene,
+        pod,
+        at,
+        Pill { detail: &detail, count: &count, mark, highlighted: is_serving && model.latest },
+    );
 }

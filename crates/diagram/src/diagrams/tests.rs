@@ -9,7 +9,7 @@ mod storage;
 use super::*;
 use crate::sample::{board, item};
 use crate::scene::Figure;
-use protocol::{Edge, Fact, Item, Kind, Op};
+use protocol::{Edge, Item, Kind, Op};
 
 fn up(item: Item) -> Op {
     Op::Upsert(Box::new(item))
@@ -46,13 +46,16 @@ fn cluster(nodes: usize, pods: usize) -> Vec<Op> {
 }
 
 fn deployment(sets: usize, pods: usize) -> Vec<Op> {
-    let fact = |name: &str, value: String| Fact { name: name.into(), value, link: None };
-    let facts = vec![
-        fact("replicas", pods.to_string()),
-        fact("at least", pods.saturating_sub(1).to_string()),
-        fact("at most", (pods + 1).to_string()),
-    ];
-    let mut ops = vec![up(Item { facts, ..item("deployment/web", Kind::Deployment, None) })];
+    let replicas = pods as u32;
+    let (min_ready, max_pods) = (replicas.saturating_sub(1), replicas + 1);
+    let limits = protocol::model::deployment::Rollout {
+        replicas,
+        min_ready,
+        max_pods,
+        ..Default::default()
+    };
+    let model = protocol::Model::Rollout(Box::new(limits));
+    let mut ops = vec![up(Item { model, ..item("deployment/web", Kind::Deployment, None) })];
     for s in 0..sets {
         let key = format!("replicaset/web-{s}");
         let set = Item { rank: s as i64, ..item(&key, Kind::ReplicaSet, Some("deployment/web")) };

@@ -45,6 +45,12 @@ fn assert_drawn(page: &Page, key: &str, kind: Kind, total: usize) {
         let drawn: Vec<&Item> =
             scene.items().map(|item| &**item).filter(|item| item.kind == kind).collect();
         assert!(drawn.iter().any(|item| item.key == key), "{key} isn't drawn at {}", size.w);
+        let hidden =
+            scene.figures().filter_map(|figure| figure.overflow.as_ref()).map(|more| more.hidden);
+        if page.view == protocol::View::Reach {
+            assert_eq!(drawn.len() + hidden.sum::<u32>() as usize, total, "at {}", size.w);
+            continue;
+        }
         let noun = if kind == Kind::Service { "Service" } else { "workload" };
         let more = format!("+{} more {noun}", total - drawn.len());
         let picture = svg(&scene.still(&page.board.pulses), page.answer(), "");

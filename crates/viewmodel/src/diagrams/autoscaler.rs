@@ -2,10 +2,13 @@
 //! over time.
 
 use api::autoscaling::v2::HorizontalPodAutoscaler;
+use api::object::Key;
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::{Answer, Gauge, Item, Kind, StatusIcon, TimeRange};
+use protocol::model::autoscaler::{Autoscaler, Series, Step};
+use protocol::{Answer, Gauge, Item, Kind, Model, StatusIcon};
 
+use super::limit::count;
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::changes::micros;
 use crate::item::{fact, of_object, plain};
@@ -13,7 +16,7 @@ use crate::item::{fact, of_object, plain};
 /// The time range of the chart.
 const CHART_RANGE: Duration = Duration::secs(600);
 /// The default `stabilizationWindowSeconds` for scaling down.
-const DEFAULT_WINDOW_SECS: i64 = 300;
+const DEFAULT_WINDOW_SECS: u32 = 300;
 
 /// Builds the items and summary of the HPA diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
@@ -21,119 +24,117 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let Some(hpa) = cx.world.get::<HorizontalPodAutoscaler>(key) else {
         return DiagramContent::default();
     };
-    let (spec, status) = (&hpa.spec, &hpa.status);
-    let (min_replicas, max_replicas) = (spec.min_replicas.unwrap_or(1), spec.max_replicas);
-    let target_percent = spec.metrics.iter().find_map(|metric| metric.resource.as_ref());
-    let target_percent =
-        target_percent.and_then(|metric| metric.target.average_utilization).unwrap_or(0).max(0);
-    let used = status.current_metrics.iter().find_map(|metric| metric.resource.as_ref());
-    let used = used.and_then(|metric| metric.current.average_utilization);
-    let down = spec.behavior.as_ref().and_then(|behavior| behavior.scale_down.as_ref());
-    let window = down
-        .and_then(|rules| rules.stabilization_window_seconds)
-        .map_or(DEFAULT_WINDOW_SECS, i64::from);
-
-    let mut head = of_object(hpa, key);
-    let target = &spec.scale_target_ref;
-    head.facts = vec![
-        fact("scaleTargetRef", format!("{} {}", target.kind, target.name)),
-        fact("minReplicas", min_replicas.to_string()),
-        fact("maxReplicas", max_replicas.to_string()),
-        fact("currentReplicas", status.current_replicas.to_string()),
-        fact("desiredReplicas", status.desired_replicas.to_string()),
-        fact("stabilizationWindowSeconds", window.to_string()),
-    ];
-    head.gauges = vec![Gauge {
-        name: "CPU".into(),
-        value: used.unwrap_or(0).max(0) as u64,
-        max: target_percent as u64,
-        text: used.map_or_else(|| t!("hpa-view-no-metrics").into(), |used| format!("{used}%")),
-    }];
-    let from = Instant((now.0 - CHART_RANGE.0).max(Instant::START.0));
-    head.spans = vec![
-        TimeRange {
-            from: micros(from),
-            to: Some(micros(from) + CHART_RANGE.0 as u64),
-            mark: StatusIcon::Plain,
-            word: String::new(),
-        },
-        TimeRange {
-            from: micros(now),
-            to: None,
-            mark: StatusIcon::Plain,
-            word: t!("shared-view-now").into(),
-        },
-    ];
-    let mut pods = line("current", t!("hpa-view-line-current"), &head);
-    let mut need = line("recommended", t!("hpa-view-line-recommended"), &head);
+    let mut model = model(hpa, now);
+    let (mut current, mut recommended) = (Vec::new(), Vec::new());
     for point in cx.world.memory.course_of(key) {
-        step(&mut pods.spans, point.at, point.pods);
-        let needed = point.percent.filter(|_| target_percent > 0).map(|percent| {
-            (u64::from(point.pods) * u64::from(percent)).div_ceil(target_percent as u64) as u32
+        step(&mut current, point.at, point.pods);
+        let needed = point.percent.filter(|_| model.target_percent > 0).map(|percent| {
+            (u64::from(point.pods) * u64::from(percent)).div_ceil(model.target_percent.into())
+                as u32
         });
-        let needed = needed.unwrap_or(point.wanted).max(min_replicas.max(0) as u32);
-        step(&mut need.spans, point.at, needed);
+        step(&mut recommended, point.at, needed.unwrap_or(point.wanted).max(model.min));
     }
-    if let Some(used) = used.filter(|_| target_percent > 0) {
-        let pods = status.current_replicas;
-        let exact = f64::from(pods) * f64::from(used) / f64::from(target_percent);
-        let times = t!("shared-view-pods", count = pods);
-        head.facts
-            .push(fact("formula", format!("{times} × {used} ÷ {target_percent} = {exact:.1}")));
-        let count = exact.ceil().max(0.0) as usize;
-        head.facts.push(fact("recommendation", t!("hpa-view-recommendation", count)));
-    }
-    let needed = need.spans.last().and_then(|span| span.word.parse::<i32>().ok());
-    let highest = highest(&need.spans, micros(now), window as u64 * 1_000_000);
-    // Mark the last time that more replicas were recommended, because it delays the scale-down.
-    let keeps =
-        |(peak, until): &(i32, u64)| *until < micros(now) && needed.is_some_and(|n| n < *peak);
-    head.spans.extend(highest.filter(keeps).map(|(peak, until)| TimeRange {
-        from: until,
-        to: None,
-        mark: StatusIcon::Plain,
-        word: peak.to_string(),
-    }));
-    let answer = answer(hpa, cx, used, target_percent, needed, highest, window);
-    DiagramContent { items: vec![head, pods, need], answer, ..DiagramContent::default() }
+    let needed = recommended.last().map(|step| step.replicas);
+    // The last time that more replicas were recommended delays the scale-down.
+    let highest = highest(&recommended, model.now, u64::from(model.window_secs) * 1_000_000);
+    model.peak = highest.filter(|peak| needed.is_some_and(|needed| needed < peak.replicas));
+    let answer = answer(hpa, cx, &model, needed);
+    let head = head(hpa, key, model);
+    let line = |id: &str, label: &str, series: Series| Item {
+        parent: Some(head.key.clone()),
+        model: Model::Series(series),
+        ..plain(&format!("line/{id}/{}", head.key), Kind::Cell, label)
+    };
+    let current =
+        line("current", t!("hpa-view-line-current"), Series { recommended: false, steps: current });
+    let series = Series { recommended: true, steps: recommended };
+    let recommended = line("recommended", t!("hpa-view-line-recommended"), series);
+    DiagramContent { items: vec![head, current, recommended], answer, ..DiagramContent::default() }
 }
 
-fn line(id: &str, label: &str, head: &Item) -> Item {
-    let item = plain(&format!("line/{id}/{}", head.key), Kind::Cell, label);
-    Item { parent: Some(head.key.clone()), ..item }
+/// Reads an HPA's limits and its first resource metric.
+fn model(hpa: &HorizontalPodAutoscaler, now: Instant) -> Autoscaler {
+    let (spec, status) = (&hpa.spec, &hpa.status);
+    let metric = spec.metrics.iter().find_map(|metric| metric.resource.as_ref());
+    let target_percent =
+        metric.and_then(|metric| metric.target.average_utilization).map_or(0, count);
+    let mut measured = status.current_metrics.iter().filter_map(|metric| metric.resource.as_ref());
+    let measured = measured.find(|it| metric.is_some_and(|metric| metric.name == it.name));
+    let percent = measured.and_then(|it| it.current.average_utilization).map(count);
+    let down = spec.behavior.as_ref().and_then(|behavior| behavior.scale_down.as_ref());
+    let window = down.and_then(|rules| rules.stabilization_window_seconds);
+    let from = micros(Instant((now.0 - CHART_RANGE.0).max(Instant::START.0)));
+    let is_memory = metric.is_some_and(|metric| metric.name == "memory");
+    let mut model = Autoscaler {
+        target: format!("{} {}", spec.scale_target_ref.kind, spec.scale_target_ref.name),
+        min: count(spec.min_replicas.unwrap_or(1)),
+        max: count(spec.max_replicas),
+        current: count(status.current_replicas),
+        window_secs: window.map_or(DEFAULT_WINDOW_SECS, count),
+        resource: if is_memory { "RAM" } else { "CPU" }.into(),
+        percent,
+        target_percent,
+        from,
+        to: from + CHART_RANGE.0 as u64,
+        now: micros(now),
+        ..Autoscaler::default()
+    };
+    if let Some(used) = percent.filter(|_| target_percent > 0) {
+        let exact = f64::from(model.current) * f64::from(used) / f64::from(target_percent);
+        let pods = t!("shared-view-pods", count = model.current);
+        model.formula = format!("{pods} × {used} ÷ {target_percent} = {exact:.1}");
+        model.recommendation = t!("hpa-view-recommendation", count = exact.ceil() as usize);
+    }
+    model
 }
 
-/// Appends a value to a step chart at time `at`, ending the previous step if the value changed.
-fn step(spans: &mut Vec<TimeRange>, at: Instant, number: u32) {
-    let (at, word) = (micros(at), number.to_string());
-    if let Some(last) = spans.last_mut() {
-        if last.word == word {
-            return;
-        }
-        last.to = Some(at);
+fn head(hpa: &HorizontalPodAutoscaler, key: &Key, model: Autoscaler) -> Item {
+    let mut facts = vec![
+        fact("scaleTargetRef", model.target.as_str()),
+        fact("minReplicas", model.min.to_string()),
+        fact("maxReplicas", model.max.to_string()),
+        fact("currentReplicas", model.current.to_string()),
+        fact("desiredReplicas", hpa.status.desired_replicas.to_string()),
+        fact("stabilizationWindowSeconds", model.window_secs.to_string()),
+        fact("formula", model.formula.as_str()),
+        fact("recommendation", model.recommendation.as_str()),
+    ];
+    facts.retain(|fact| !fact.value.is_empty());
+    let gauges = vec![Gauge {
+        name: model.resource.clone(),
+        value: model.percent.unwrap_or(0).into(),
+        max: model.target_percent.into(),
+        text: model
+            .percent
+            .map_or_else(|| t!("hpa-view-no-metrics").into(), |used| format!("{used}%")),
+    }];
+    Item { facts, gauges, model: Model::Autoscaler(Box::new(model)), ..of_object(hpa, key) }
+}
+
+/// Appends a step to a chart's line if the value changed.
+fn step(steps: &mut Vec<Step>, at: Instant, replicas: u32) {
+    if steps.last().is_none_or(|last| last.replicas != replicas) {
+        steps.push(Step { at: micros(at), replicas });
     }
-    spans.push(TimeRange { from: at, to: None, mark: StatusIcon::Plain, word });
 }
 
 /// Returns the highest value within the stabilization window and the last time that it applied.
-fn highest(spans: &[TimeRange], now: u64, window: u64) -> Option<(i32, u64)> {
-    let recent = spans.iter().filter(|span| span.to.is_none_or(|to| to + window > now));
-    let numbers =
-        recent.filter_map(|span| Some((span.word.parse::<i32>().ok()?, span.to.unwrap_or(now))));
-    numbers.max()
+fn highest(steps: &[Step], now: u64, window: u64) -> Option<Step> {
+    let ends = steps.iter().skip(1).map(|next| next.at).chain([now]);
+    let recent = steps.iter().zip(ends).filter(|(_, end)| end + window > now);
+    let (replicas, at) = recent.map(|(step, end)| (step.replicas, end)).max()?;
+    Some(Step { at, replicas })
 }
 
 fn answer(
     hpa: &HorizontalPodAutoscaler,
     cx: &DiagramContext<'_>,
-    used: Option<i32>,
-    target_percent: i32,
-    needed: Option<i32>,
-    highest: Option<(i32, u64)>,
-    window: i64,
+    model: &Autoscaler,
+    needed: Option<u32>,
 ) -> Answer {
     let status = &hpa.status;
-    let pods = status.current_replicas;
+    let (pods, target_percent, resource) = (model.current, model.target_percent, &model.resource);
+    let window = i64::from(model.window_secs);
     let target = &hpa.spec.scale_target_ref;
     let place = in_namespace(&cx.about.key.namespace);
     let inactive =
@@ -161,30 +162,24 @@ fn answer(
             ..marked(StatusIcon::Failed, text)
         };
     }
-    let (Some(used), Some(needed)) = (used, needed) else {
+    let (Some(used), Some(needed)) = (model.percent, needed) else {
         return marked(StatusIcon::Pending, t!("hpa-view-waiting"));
     };
-    let min_replicas = hpa.spec.min_replicas.unwrap_or(1);
-    if needed > hpa.spec.max_replicas {
+    if needed > model.max {
         let text = t!("hpa-view-at-max", max = hpa.spec.max_replicas, needed);
         return marked(StatusIcon::NotReady, text);
     }
-    if needed.max(min_replicas) > pods {
+    if needed > pods {
         return marked(
             StatusIcon::Creating,
-            t!("hpa-view-scaling-up", target = target_percent, used),
+            t!("hpa-view-scaling-up", target = target_percent, used, resource),
         );
     }
-    match highest {
-        Some((peak, until)) if needed.max(min_replicas) < pods && peak > needed => {
+    match model.peak {
+        Some(Step { at: until, replicas: peak }) if needed < pods => {
             let passed = micros(cx.now).saturating_sub(until);
             let left = Duration((window * 1_000_000 - passed as i64).max(0));
-            let text = t!(
-                "hpa-view-stabilizing",
-                needed = needed.max(min_replicas),
-                time = format_duration(left),
-                pods
-            );
+            let text = t!("hpa-view-stabilizing", needed, time = format_duration(left), pods);
             let why = t!(
                 "hpa-view-stabilizing-why",
                 time = format_duration(Duration::secs(window)),
@@ -192,7 +187,10 @@ fn answer(
             );
             Answer { why, ..marked(StatusIcon::Plain, text) }
         }
-        _ => marked(StatusIcon::Ready, t!("hpa-view-steady", target = target_percent, pods, used)),
+        _ => marked(
+            StatusIcon::Ready,
+            t!("hpa-view-steady", target = target_percent, pods, used, resource),
+        ),
     }
 }
 

@@ -8,9 +8,11 @@ use api::object::Key;
 use api::time::Time;
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
+use protocol::model::cronjob as model;
+use protocol::{Answer, Item, Kind, Listing, Model, StatusIcon};
 
 use super::job::outcome;
+use super::limit::{listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::changes::micros;
 use crate::item::{fact, of_object, plain, state};
@@ -19,113 +21,142 @@ use crate::world::World;
 /// The number of scheduled times on the timeline.
 const SCHEDULED_TIMES: usize = 6;
 /// The maximum number of Jobs shown.
-const JOBS_MAX: usize = 24;
+const JOBS_MAX: usize = 60;
 /// The annotation that holds the time a Job was scheduled for. The Job may have started much later.
 const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
+
+/// A Job of the CronJob.
+struct Run<'a> {
+    key: &'a Key,
+    job: &'a Job,
+    begun: Instant,
+    ended: Option<Instant>,
+    failed: bool,
+    /// The time that it was scheduled for.
+    due: Option<Instant>,
+}
 
 /// Builds the items and summary of the CronJob diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let (world, key, now) = (cx.world, &cx.about.key, cx.now);
     let Some(cron) = world.get::<CronJob>(key) else { return DiagramContent::default() };
-    let mut head = of_object(cron, key);
-    let forbids = cron.spec.concurrency_policy == "Forbid";
-    head.facts = vec![
-        fact("schedule", cron.spec.schedule.as_str()),
-        fact("summary", {
-            let policy = format!("concurrencyPolicy: {}", cron.spec.concurrency_policy);
-            match describe_schedule(&cron.spec.schedule) {
-                Some(when) => format!("{when}, {policy}"),
-                None => policy,
-            }
-        }),
-        fact(
-            "history",
-            t!(
-                "cronjob-view-history",
-                succeeded = cron.spec.successful_jobs_history_limit.unwrap_or(3),
-                failed = cron.spec.failed_jobs_history_limit.unwrap_or(1)
-            ),
-        ),
-    ];
-    let zone = cron.spec.time_zone.as_ref();
-    let Ok(schedule) = api::cron::of(&cron.spec.schedule, zone) else {
-        return DiagramContent {
-            items: vec![head],
-            answer: marked(StatusIcon::Failed, t!("cronjob-view-invalid")),
-            ..DiagramContent::default()
-        };
+    let unscheduled = |answer: Answer| DiagramContent {
+        items: vec![head(cx, cron, None)],
+        answer,
+        ..DiagramContent::default()
+    };
+    let Ok(schedule) = api::cron::of(&cron.spec.schedule, cron.spec.time_zone.as_ref()) else {
+        return unscheduled(marked(StatusIcon::Failed, t!("cronjob-view-invalid")));
     };
     let Some(next) = schedule.next(now) else {
-        return DiagramContent {
-            items: vec![head],
-            answer: marked(StatusIcon::Plain, t!("cronjob-view-never")),
-            ..DiagramContent::default()
-        };
+        return unscheduled(marked(StatusIcon::Plain, t!("cronjob-view-never")));
     };
     let span = schedule.next(next).map_or(Duration::secs(3_600), |after| after.since(next));
-    let from = Instant(next.0 - span.0.saturating_mul(SCHEDULED_TIMES as i64 - 1));
-    let to = Instant(next.0 + span.0);
-    let time_range = |from: Instant, to: Option<Instant>, mark: StatusIcon, word: String| {
-        TimeRange { from: micros(from), to: to.map(micros), mark, word }
+    let from = Instant(next.0 - span.0.saturating_mul(SCHEDULED_TIMES as i64 - 1)).min(now);
+    let head = head(cx, cron, Some((from, Instant(next.0 + span.0))));
+    let mut runs: Vec<Run<'_>> =
+        world.owned::<CronJob, Job>(key).map(|(key, job)| Run::of(key, job, now)).collect();
+    base::sort::by_key(&mut runs, |run| std::cmp::Reverse(run.begun));
+    let (times, skipped) = times_without_jobs(cx, cron, &schedule, &runs, (from, next));
+    let answer = answer(cron, cx, next.since(now), skipped, &times, runs.first());
+    let dropped = truncate(&mut runs, JOBS_MAX, |run| run.failed);
+    let too_long = (cron.spec.concurrency_policy == "Forbid").then_some(span);
+    let children = runs.iter().map(|run| run.item(cx, too_long)).chain(times);
+    let mut items = vec![head.clone()];
+    items.extend(children.map(|item| Item { parent: Some(head.key.clone()), ..item }));
+    let all = Listing { filter: key.name.to_string(), ..listing("Job", &key.namespace, "") };
+    items.extend(overflow_item(Some(&head.key), dropped, all));
+    DiagramContent { items, answer, ..DiagramContent::default() }
+}
+
+/// Returns the CronJob's item. `range` is the start and end of its timeline.
+fn head(cx: &DiagramContext<'_>, cron: &CronJob, range: Option<(Instant, Instant)>) -> Item {
+    let spec = &cron.spec;
+    let policy = format!("concurrencyPolicy: {}", spec.concurrency_policy);
+    let (from, to) = range.map_or((0, 0), |(from, to)| (micros(from), micros(to)));
+    let model = model::CronJob {
+        schedule: spec.schedule.to_string(),
+        summary: match describe_schedule(&spec.schedule) {
+            Some(when) => format!("{when}, {policy}"),
+            None => policy,
+        },
+        history: t!(
+            "cronjob-view-history",
+            succeeded = spec.successful_jobs_history_limit.unwrap_or(3),
+            failed = spec.failed_jobs_history_limit.unwrap_or(1)
+        ),
+        from,
+        to,
+        now: micros(cx.now),
     };
-    head.spans = vec![
-        time_range(from, Some(to), StatusIcon::Plain, String::new()),
-        time_range(now, None, StatusIcon::Plain, clock(now, true)),
-    ];
-    let parent_key = head.key.clone();
-    let mut items = Vec::new();
-    let mut runs: Vec<(Instant, Instant)> = Vec::new();
-    let mut fired: Vec<Instant> = Vec::new();
-    let mut newest: Vec<_> = world.owned::<CronJob, Job>(key).collect();
-    base::sort::by_key(&mut newest, |(_, job)| std::cmp::Reverse(job.metadata.creation_timestamp));
-    for (name, job) in newest.into_iter().take(JOBS_MAX) {
-        let begun = job.metadata.creation_timestamp.map_or(now, Time::instant);
+    let facts =
+        [("schedule", &model.schedule), ("summary", &model.summary), ("history", &model.history)];
+    let facts = facts.map(|(name, value)| fact(name, value.as_str())).to_vec();
+    Item { facts, model: Model::CronJob(Box::new(model)), ..of_object(cron, &cx.about.key) }
+}
+
+impl<'a> Run<'a> {
+    fn of(key: &'a Key, job: &'a Job, now: Instant) -> Run<'a> {
         let failed =
             job.status.conditions.iter().find(|c| c.type_ == "Failed" && c.status == "True");
         let ended = job.status.completion_time.or(failed.and_then(|c| c.last_transition_time));
-        let ended = ended.map(Time::instant);
-        runs.push((begun, ended.unwrap_or(now)));
-        let made_for = job.metadata.annotations.get(SCHEDULED).map(|at| Time::parse(at));
-        fired.extend(made_for.and_then(Result::ok).map(Time::instant));
-        if begun < from {
-            continue;
+        let due = job.metadata.annotations.get(SCHEDULED).and_then(|at| Time::parse(at).ok());
+        Run {
+            key,
+            job,
+            begun: job.metadata.creation_timestamp.map_or(now, Time::instant),
+            ended: ended.map(Time::instant),
+            failed: failed.is_some(),
+            due: due.map(Time::instant),
         }
-        let took = ended.unwrap_or(now).since(begun);
-        let (mark, word) = match (failed.is_some(), ended) {
-            (true, _) => (StatusIcon::Failed, failure_status(world, name)),
-            (_, None) => (StatusIcon::Creating, t!("shared-view-running").into()),
-            // The Job delayed the next run.
-            _ if forbids && took > span => {
-                (StatusIcon::Succeeded, t!("cronjob-view-too-long", time = format_duration(took)))
-            }
-            _ => (StatusIcon::Succeeded, format_duration(took)),
-        };
-        let mut item = of_object(job, name);
-        item.state = state(mark, word.as_str());
-        item.spans = vec![time_range(begun, ended, mark, word)];
-        item.parent = Some(parent_key.clone());
-        items.push(item);
     }
+
+    /// Returns the Job's item. A Job that takes longer than `too_long` delays the next run.
+    fn item(&self, cx: &DiagramContext<'_>, too_long: Option<Duration>) -> Item {
+        let end = self.ended.unwrap_or(cx.now);
+        let took = end.since(self.begun);
+        let status = match self.ended {
+            _ if self.failed => state(StatusIcon::Failed, failure_status(cx.world, self.key)),
+            None => state(StatusIcon::Creating, t!("shared-view-running")),
+            _ if too_long.is_some_and(|most| took > most) => state(
+                StatusIcon::Succeeded,
+                t!("cronjob-view-too-long", time = format_duration(took)),
+            ),
+            _ => state(StatusIcon::Succeeded, format_duration(took)),
+        };
+        let model = Model::CronRun(model::Run { from: micros(self.begun), to: micros(end) });
+        Item { state: status, model, ..of_object(self.job, self.key) }
+    }
+}
+
+/// Returns an item for each scheduled time from `from` to `next` that has no Job, and the latest
+/// time that `concurrencyPolicy` skipped.
+fn times_without_jobs(
+    cx: &DiagramContext<'_>,
+    cron: &CronJob,
+    schedule: &Schedule,
+    runs: &[Run<'_>],
+    (from, next): (Instant, Instant),
+) -> (Vec<Item>, Option<Instant>) {
+    let forbids = cron.spec.concurrency_policy == "Forbid";
     let created = cron.metadata.creation_timestamp.map_or(from, Time::instant);
     let suspended = cron.spec.suspend == Some(true);
-    let is_busy = forbids && runs.iter().any(|(_, ended)| *ended == now);
+    let is_busy = forbids && runs.iter().any(|run| run.ended.is_none());
     let last_fired = cron.status.last_schedule_time.map(Time::instant);
-    let mut skipped = None;
-    for at in scheduled_times(&schedule, from, to) {
-        if fired.contains(&at) {
+    let (mut items, mut skipped) = (Vec::new(), None);
+    for at in scheduled_times(schedule, from, next) {
+        if at < created || runs.iter().any(|run| run.due == Some(at)) {
             continue;
         }
-        let is_gone = last_fired == Some(at);
-        let busy =
-            forbids && !is_gone && runs.iter().any(|(begun, ended)| *begun < at && *ended > at);
+        let overlaps = |run: &Run<'_>| run.begun < at && run.ended.unwrap_or(cx.now) > at;
+        let busy = forbids && last_fired != Some(at) && runs.iter().any(overlaps);
         // The controller starts the most recent missed run, unless `startingDeadlineSeconds` has
         // passed.
         let deadline = cron.spec.starting_deadline_seconds;
-        let in_time = deadline.is_none_or(|seconds| now.since(at).as_secs() <= seconds);
+        let in_time = deadline.is_none_or(|seconds| cx.now.since(at).as_secs() <= seconds);
         let waits = busy && is_busy && in_time && !suspended && schedule.next(at) == Some(next);
         let (mark, word, why) = match () {
-            () if at >= next => (StatusIcon::Plain, t!("cronjob-view-next"), ""),
-            () if at < created => continue,
+            () if at == next => (StatusIcon::Plain, t!("cronjob-view-next"), ""),
             () if waits => (
                 StatusIcon::Pending,
                 t!("shared-view-waiting"),
@@ -141,23 +172,17 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             }
             () => (StatusIcon::Off, t!("cronjob-view-no-job"), t!("cronjob-view-no-job-why")),
         };
-        if at >= next && at > next {
-            continue;
-        }
         if busy && !waits {
             skipped = Some(at);
         }
-        let mut item =
-            plain(&format!("firing/{parent_key}/{}", micros(at)), Kind::Cell, &clock(at, false));
-        item.parent = Some(parent_key.clone());
-        item.state = state(mark, word);
-        item.state.note = why.into();
-        item.spans = vec![time_range(at, None, mark, clock(at, false))];
-        items.push(item);
+        let key = format!("firing/cronjob/{}/{}", cx.about.key, micros(at));
+        items.push(Item {
+            state: protocol::State { note: why.into(), ..state(mark, word) },
+            model: Model::CronRun(model::Run { from: micros(at), to: micros(at) }),
+            ..plain(&key, Kind::Cell, &clock(at))
+        });
     }
-    items.insert(0, head);
-    let answer = answer(cron, cx, next.since(now), skipped, &items);
-    DiagramContent { items, answer, ..DiagramContent::default() }
+    (items, skipped)
 }
 
 /// Returns how a failed Job's last Pod ended, or a generic status if its Pods are gone.
@@ -210,15 +235,10 @@ fn format_duration(time: Duration) -> String {
     }
 }
 
-/// Formats the time of day as `HH:MM`, or as `HH:MM:SS` if `seconds` is set.
-fn clock(at: Instant, seconds: bool) -> String {
+/// Formats the time of day as `HH:MM`.
+fn clock(at: Instant) -> String {
     let day = at.unix_seconds().rem_euclid(86_400);
-    let (hours, minutes) = (day / 3_600, day / 60 % 60);
-    if seconds {
-        format!("{hours:02}:{minutes:02}:{:02}", day % 60)
-    } else {
-        format!("{hours:02}:{minutes:02}")
-    }
+    format!("{:02}:{:02}", day / 3_600, day / 60 % 60)
 }
 
 fn answer(
@@ -226,7 +246,8 @@ fn answer(
     cx: &DiagramContext<'_>,
     until: Duration,
     skipped: Option<Instant>,
-    items: &[Item],
+    times: &[Item],
+    last: Option<&Run<'_>>,
 ) -> Answer {
     let (name, place) = (&cx.about.key.name, in_namespace(&cx.about.key.namespace));
     if cron.spec.suspend == Some(true) {
@@ -238,23 +259,20 @@ fn answer(
     }
     let next = t!("cronjob-view-next-run", time = format_duration(until));
     if let Some(at) = skipped {
-        let text = t!("cronjob-view-run-skipped", time = clock(at, false), next);
+        let text = t!("cronjob-view-run-skipped", time = clock(at), next);
         let mut answer = marked(StatusIcon::NotReady, text);
         let allow = r#"'{"spec":{"concurrencyPolicy":"Allow"}}'"#;
         let line = format!("kubectl patch cronjob {name} -p {allow}{place}");
         answer.help.push(help(t!("cronjob-view-allow"), line));
         return answer;
     }
-    let is_delayed =
-        |item: &&Item| item.kind == Kind::Cell && item.state.mark == StatusIcon::Pending;
-    if let Some(firing) = items.iter().find(is_delayed) {
+    if let Some(firing) = times.iter().find(|time| time.state.mark == StatusIcon::Pending) {
         let text = t!("cronjob-view-run-waits", time = firing.name);
         return marked(StatusIcon::Pending, text);
     }
-    let last = items.iter().find(|item| item.kind == Kind::Job);
-    match last.map(|job| job.state.mark) {
-        Some(StatusIcon::Failed) => {
-            let job = last.map_or("", |job| job.name.as_str());
+    match last {
+        Some(run) if run.failed => {
+            let job = &run.key.name;
             let mut answer = marked(StatusIcon::Failed, t!("cronjob-view-last-failed", next));
             answer
                 .help

@@ -1,20 +1,22 @@
 //! The Deployment diagram: a Deployment, its ReplicaSets from newest to oldest, and their Pods.
 
 use api::apps::v1::{Deployment, ReplicaSet};
-use api::core::v1::{Pod, PodTemplateSpec};
+use api::core::v1::{Container, Pod, PodTemplateSpec};
 use api::object::Key;
 use i18n::t;
-use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
+use protocol::model::deployment::{Revision, Rollout};
+use protocol::{Answer, Gauge, Item, Model, Overflow, StatusIcon};
 
+use super::limit::{count, has_problem, listing, overflow_item, selector_text, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
-use crate::item::{fact, of_object, of_pod, plain, state};
+use crate::item::{fact, of_object, of_pod, state};
 use crate::status::{deployment_state, pod_state, waiting_message};
 use crate::world::World;
 
 /// The maximum number of Pods shown per ReplicaSet.
-const PODS_MAX: usize = 120;
+const PODS_MAX: usize = 200;
 /// Empty ReplicaSets are omitted once this many are shown. Those with Pods are always shown.
-const SETS_MAX: usize = 8;
+const SETS_MAX: usize = 20;
 const REVISION: &str = "deployment.kubernetes.io/revision";
 
 /// Builds the items and summary of the Deployment diagram.
@@ -23,21 +25,25 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let Some(deployment) = cx.world.get::<Deployment>(key) else {
         return DiagramContent::default();
     };
-    let head = head(deployment, key);
-    let parent = head.key.clone();
-    let mut items = vec![head];
     let mut sets: Vec<(&Key, &ReplicaSet)> = cx.world.owned::<Deployment, _>(key).collect();
     base::sort::by_key(&mut sets, |(key, set)| (std::cmp::Reverse(revision(set)), (*key).clone()));
-    let mut room = SETS_MAX;
-    for (key, set) in &sets {
+    let head = head(deployment, key, &sets);
+    let parent = head.key.clone();
+    let mut items = vec![head];
+    let mut dropped = Overflow::default();
+    for (i, (key, set)) in sets.iter().enumerate() {
         let empty = set.status.replicas == 0 && set.spec.replicas.unwrap_or(1) == 0;
         let leaving = cx.world.owned::<ReplicaSet, Pod>(key).next().is_some();
-        if empty && !leaving && room == 0 {
+        if empty && !leaving && i >= SETS_MAX {
+            dropped.hidden += 1;
             continue;
         }
-        room = room.saturating_sub(1);
-        set_items(cx.world, key, set, &parent, &mut items);
+        let previous = sets.get(i + 1).map(|(_, set)| *set);
+        set_items(cx.world, (key, set), previous, &parent, &mut items);
     }
+    let all =
+        listing("ReplicaSet", &key.namespace, &selector_text(Some(&deployment.spec.selector)));
+    items.extend(overflow_item(Some(&parent), dropped, all));
     DiagramContent {
         items,
         answer: answer(cx.world, deployment, key, &sets),
@@ -45,7 +51,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     }
 }
 
-fn head(deployment: &Deployment, key: &Key) -> Item {
+fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Item {
     let (spec, status) = (&deployment.spec, &deployment.status);
     let wanted = spec.replicas.unwrap_or(1);
     let (least, most) = rollout_limits(deployment);
@@ -55,7 +61,19 @@ fn head(deployment: &Deployment, key: &Key) -> Item {
         fact("at most", most.to_string()),
         fact("strategy", spec.strategy.type_.as_str()),
     ];
+    let mut ready = sets.iter().map(|(_, set)| count(set.status.ready_replicas));
+    let model = Rollout {
+        replicas: count(wanted),
+        min_ready: least as u32,
+        max_pods: u32::try_from(most).unwrap_or(u32::MAX),
+        strategy: spec.strategy.type_.to_string(),
+        new_ready: ready.next().unwrap_or(0),
+        old_ready: ready.sum(),
+        pods: sets.iter().map(|(_, set)| count(set.status.replicas)).sum(),
+        selector: selector_text(Some(&spec.selector)),
+    };
     Item {
+        model: Model::Rollout(Box::new(model)),
         state: deployment_state(deployment),
         gauges: vec![gauge(status.ready_replicas, wanted)],
         facts,
@@ -190,7 +208,38 @@ fn images(template: &PodTemplateSpec) -> String {
     images.join(", ")
 }
 
-fn set_items(world: &World, key: &Key, set: &ReplicaSet, parent: &str, out: &mut Vec<Item>) {
+/// Names the fields other than images in which two templates differ.
+fn changed_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> String {
+    let (before, after) = (&old.spec.containers, &new.spec.containers);
+    let differs = |same: fn(&Container, &Container) -> bool| {
+        before.iter().zip(after).any(|(old, new)| !same(old, new))
+    };
+    let fields = [
+        ("containers", before.len() != after.len()),
+        ("command", differs(|a, b| a.command == b.command && a.args == b.args)),
+        ("env", differs(|a, b| a.env == b.env && a.env_from == b.env_from)),
+        ("ports", differs(|a, b| a.ports == b.ports)),
+        ("resources", differs(|a, b| a.resources == b.resources)),
+        ("readinessProbe", differs(|a, b| a.readiness_probe == b.readiness_probe)),
+        ("livenessProbe", differs(|a, b| a.liveness_probe == b.liveness_probe)),
+        ("volumes", old.spec.volumes != new.spec.volumes),
+        ("nodeSelector", old.spec.node_selector != new.spec.node_selector),
+        ("annotations", old.metadata.annotations != new.metadata.annotations),
+    ];
+    let changed = fields.into_iter().filter(|(_, changed)| *changed).map(|(name, _)| name);
+    changed.collect::<Vec<_>>().join(", ")
+}
+
+/// Adds the items for a ReplicaSet and its Pods. `previous` is the revision before it.
+fn set_items(
+    world: &World,
+    (key, set): (&Key, &ReplicaSet),
+    previous: Option<&ReplicaSet>,
+    parent: &str,
+    out: &mut Vec<Item>,
+) {
+    let template = &set.spec.template;
+    let changed = previous.map(|previous| changed_fields(&previous.spec.template, template));
     let (wanted, ready) = (set.spec.replicas.unwrap_or(1), set.status.ready_replicas);
     let status = match (wanted, set.status.replicas) {
         (0, 0) => state(StatusIcon::Succeeded, t!("deployment-view-empty")),
@@ -200,31 +249,32 @@ fn set_items(world: &World, key: &Key, set: &ReplicaSet, parent: &str, out: &mut
         }
         _ => state(StatusIcon::NotReady, t!("shared-view-ratio", count = ready, total = wanted)),
     };
+    let model = Revision {
+        images: images(template),
+        changed: changed.unwrap_or_default(),
+        ready: count(ready),
+        replicas: count(wanted.max(set.status.replicas)),
+        selector: selector_text(Some(&set.spec.selector)),
+    };
+    let mut facts =
+        vec![fact("revision", revision(set).to_string()), fact("image", images(template))];
+    if !model.changed.is_empty() {
+        facts.push(fact(t!("deployment-view-changed"), model.changed.as_str()));
+    }
+    let all = listing("Pod", &key.namespace, &model.selector);
     let item = Item {
         parent: Some(parent.into()),
         state: status,
         rank: revision(set),
         gauges: vec![gauge(ready, wanted.max(set.status.replicas))],
-        facts: vec![
-            fact("revision", revision(set).to_string()),
-            fact("image", images(&set.spec.template)),
-        ],
+        facts,
+        model: Model::Revision(Box::new(model)),
         ..of_object(set, key)
     };
     let set_key = item.key.clone();
     out.push(item);
-    let mut count = 0;
-    for (_, pod) in world.owned::<ReplicaSet, Pod>(key) {
-        count += 1;
-        if count <= PODS_MAX {
-            out.push(Item { parent: Some(set_key.clone()), ..of_pod(pod) });
-        }
-    }
-    if count > PODS_MAX {
-        let hidden = count - PODS_MAX;
-        out.push(Item {
-            parent: Some(set_key.clone()),
-            ..plain(&format!("more/{set_key}"), Kind::More, &t!("shared-view-more", count = hidden))
-        });
-    }
+    let mut pods: Vec<&Pod> = world.owned::<ReplicaSet, Pod>(key).map(|(_, pod)| pod).collect();
+    let dropped = truncate(&mut pods, PODS_MAX, |pod| has_problem(pod_state(pod).mark));
+    out.extend(pods.into_iter().map(|pod| Item { parent: Some(set_key.clone()), ..of_pod(pod) }));
+    out.extend(overflow_item(Some(&set_key), dropped, all));
 }

@@ -15,8 +15,12 @@ use api::object::Key;
 use base::Str;
 use i18n::t;
 use network::{Call, HttpRequest, To, Trace, What};
-use protocol::{Answer, Edge, Fit, Gauge, Item, Kind, Pulse, StatusIcon, Tag, Tone};
+use protocol::model::ingress::{Entrypoint, Route};
+use protocol::{
+    Answer, Edge, Fit, Gauge, Item, Kind, Listing, Model, Pulse, StatusIcon, Tag, Tone,
+};
 
+use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::service::alike;
 use super::{DiagramContent, DiagramContext, marked, shortened};
 use crate::external::{VISITORS, is_answered};
@@ -24,8 +28,10 @@ use crate::item::{fact, key_of, of_object, plain, short_name, state};
 use crate::world::World;
 use routing::{PathRule, Routing, TlsHost};
 
-/// The maximum number of paths probed and shown.
-const PATHS_MAX: usize = 12;
+/// The maximum number of paths shown. All paths are probed.
+const PATHS_MAX: usize = 48;
+/// The maximum number of certificates shown.
+const CERTIFICATES_MAX: usize = 24;
 
 /// Builds the items and summary of the Ingress diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
@@ -36,7 +42,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     };
     let Some(routing) = routing else { return DiagramContent::default() };
     let certificates = certificate::all(cx, &routing);
-    let Routing { mut head, entry_point, path_rules, default, unserved_reason, .. } = routing;
+    let Routing { mut head, class, entry_point, path_rules, default, unserved_reason, .. } =
+        routing;
     let mut calls = Vec::new();
     if let Some(to) = &entry_point {
         let ask = |request: HttpRequest| {
@@ -50,32 +57,39 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     }
     let mut traces = cx.facts.tries(&calls, true);
     let (other, http) = (traces.pop(), traces.pop());
-    describe_entry_point(cx, &mut head, &entry_point, &certificates, http.as_ref());
-
-    let mut items = Vec::new();
-    let (mut found, mut legs) = (Vec::new(), Vec::new());
-    for (i, path_rule) in path_rules.iter().enumerate() {
-        let probe_result = traces.get(i).map(|trace| probe::probe_result(cx, path_rule, trace));
-        if i < PATHS_MAX {
-            let row = row(cx.world, &head.key, path_rule, probe_result.as_ref());
-            legs.push(row.iter().map(|item| item.key.clone()).collect::<Vec<protocol::Key>>());
-            items.extend(row);
-        }
-        found.extend(probe_result);
-    }
+    let mut model = describe_entry_point(cx, &mut head, &entry_point, &certificates, http.as_ref());
+    let probed = path_rules.iter().zip(&traces);
+    let found: Vec<_> = probed.map(|(rule, trace)| probe::probe_result(cx, rule, trace)).collect();
+    let is_failing = |i: &usize| found.get(*i).is_some_and(|it| it.mark != StatusIcon::Ready);
+    let mut shown: Vec<usize> = (0..path_rules.len()).collect();
+    let dropped = truncate(&mut shown, PATHS_MAX, is_failing);
     // Animate a request to the first failing path, or to the first path if all of them work.
-    let asked =
-        found.iter().position(|probe_result| probe_result.mark != StatusIcon::Ready).unwrap_or(0);
-    items.extend(path_rules.get(asked).map(|path_rule| external_client(path_rule, &entry_point)));
-    let pulses = traces.get(asked).zip(legs.get(asked));
-    let pulses =
-        pulses.map(|(trace, legs)| request_pulse(&head.key, legs, trace)).into_iter().collect();
-    if path_rules.len() > PATHS_MAX {
-        let label = t!("shared-view-more", count = path_rules.len() - PATHS_MAX);
-        let more = plain(&format!("more/{}", head.key), Kind::More, &label);
-        items.push(Item { parent: Some(head.key.clone()), ..more });
+    let asked = shown.iter().copied().find(is_failing).unwrap_or(0);
+    let (mut items, mut pulses) = (Vec::new(), Vec::new());
+    for i in shown {
+        let row = row(cx.world, &head.key, &path_rules[i], found.get(i));
+        if i == asked {
+            let legs: Vec<protocol::Key> = row.iter().map(|item| item.key.clone()).collect();
+            pulses.extend(traces.get(i).map(|trace| request_pulse(&head.key, &legs, trace)));
+        }
+        items.extend(row);
     }
-    items.extend(certificates.iter().map(|known| known.item(&head.key)));
+    if let Some(rule) = path_rules.get(asked) {
+        let host = if rule.host.is_empty() { address(&entry_point) } else { rule.host.to_string() };
+        model.url = format!("{host}{}", rule.path);
+        items.push(external_client(rule, host));
+    }
+    (model.is_gateway, model.class) = (cx.about.kind == "Gateway", class.to_string());
+    let rules = match model.is_gateway {
+        true => listing("HTTPRoute", "", ""),
+        false => Listing { filter: key.name.to_string(), ..listing("Ingress", &key.namespace, "") },
+    };
+    head.model = Model::Entrypoint(Box::new(model));
+    items.extend(overflow_item(Some(&head.key), dropped, rules));
+    let mut secrets: Vec<Item> = certificates.iter().map(|known| known.item(&head.key)).collect();
+    let dropped = truncate(&mut secrets, CERTIFICATES_MAX, |item| has_problem(item.state.mark));
+    items.extend(secrets);
+    items.extend(overflow_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
     items.push(fallback(&head.key, default.as_ref(), other.as_ref()));
     let answer = unserved_reason
         .or_else(|| no_response(&entry_point, traces.first().or(other.as_ref())))
@@ -88,9 +102,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 }
 
 /// Returns the item for the external client, with the host and path that it requests.
-fn external_client(path_rule: &PathRule, entry_point: &Option<To>) -> Item {
-    let host =
-        if path_rule.host.is_empty() { address(entry_point) } else { path_rule.host.to_string() };
+fn external_client(path_rule: &PathRule, host: String) -> Item {
     let spoken = t!("ingress-view-client-spoken", url = path_rule.name(false));
     let facts = vec![fact("host", host), fact("path", path_rule.path.as_str())];
     Item { spoken, facts, ..plain(VISITORS, Kind::Client, t!("ingress-view-client")) }
@@ -160,38 +172,42 @@ fn address(entry_point: &Option<To>) -> String {
     }
 }
 
-/// Adds the address, the ports and the controller Pod to the item of the Ingress or Gateway.
+/// Adds the address, the ports and the controller Pod to the item of the Ingress or Gateway, and
+/// returns them as its model.
 fn describe_entry_point(
     cx: &DiagramContext<'_>,
     head: &mut Item,
     entry_point: &Option<To>,
     certificates: &[certificate::CertificateStatus],
     trace: Option<&Trace>,
-) {
+) -> Entrypoint {
+    let model = Entrypoint { address: address(entry_point), ..Entrypoint::default() };
     if entry_point.is_none() {
-        return;
+        return model;
     }
     head.facts.push(fact("address", address(entry_point)));
     let arrived = trace.iter().flat_map(|trace| &trace.hops).find_map(|hop| match &hop.what {
         What::Arrive { place, listening: true, .. } => place.pod.clone(),
         _ => None,
     });
-    let Some((namespace, name)) = arrived else { return };
+    let Some((namespace, name)) = arrived else { return model };
     let status = trace.and_then(|trace| trace.http()).map_or(0, |http| http.status);
-    let says = match certificates.first() {
+    let http: String = match certificates.first() {
         Some(first) if (300..400).contains(&status) => {
             t!("ingress-view-redirects", host = first.label())
         }
         Some(_) => t!("ingress-view-also-http").into(),
         None => t!("ingress-view-http").into(),
     };
-    head.facts.push(fact("HTTP", says));
+    head.facts.push(fact("HTTP", http.as_str()));
     let pod = cx.world.get::<Pod>(&Key::new(namespace, name.clone()));
-    head.facts.push(fact("controller", pod.map_or_else(|| name.to_string(), short_name)));
+    let controller = pod.map_or_else(|| name.to_string(), short_name);
+    head.facts.push(fact("controller", controller.as_str()));
     if !certificates.is_empty() {
         head.tags.push(Tag { key: "HTTPS".into(), value: "443".into(), fit: Fit::Plain });
     }
     head.tags.push(Tag { key: "HTTP".into(), value: "80".into(), fit: Fit::Plain });
+    Entrypoint { controller, http, ..model }
 }
 
 /// Returns the items for a path rule and its backend Service.
@@ -222,7 +238,16 @@ fn row(
     for (name, value) in &path_rule.headers {
         rule.facts.push(fact(name, value.as_str()));
     }
-    let Some(service) = &path_rule.service else { return vec![rule] };
+    let headers: Vec<String> =
+        path_rule.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
+    let mut model =
+        Route { headers: headers.join(", "), split: path_rule.split.clone(), endpoints: None };
+    if !model.split.is_empty() {
+        rule.facts.push(fact("backendRefs", model.split.as_str()));
+    }
+    let Some(service) = &path_rule.service else {
+        return vec![Item { model: Model::Route(Box::new(model)), ..rule }];
+    };
     let at = Key::new(path_rule.text.of.namespace.clone(), service.clone());
     let backend_key = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
     rule.edges.push(Edge {
@@ -237,6 +262,8 @@ fn row(
         max: all as u64,
         text: t!("ingress-view-ready-pods", ready, all),
     };
+    model.endpoints = world.get::<Service>(&at).map(|_| (ready as u32, all as u32));
+    rule.model = Model::Route(Box::new(model));
     let item = match world.get::<Service>(&at) {
         Some(service) => Item { gauges: vec![gauge], ..of_object(service, &at) },
         None => Item {

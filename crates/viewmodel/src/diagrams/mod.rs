@@ -16,6 +16,7 @@ mod deployment;
 mod ingress;
 mod job;
 mod labels;
+mod limit;
 mod namespace;
 mod network_policy;
 mod node_resources;
@@ -275,7 +276,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Storage,
         about: &[],
         reads: &["PersistentVolumeClaim", "PersistentVolume", "StorageClass", "Pod"],
-        ticks: None,
+        ticks: Some(Duration::secs(5)),
         draws: DrawStrategy::Whole(storage::draw),
     },
     Entry {

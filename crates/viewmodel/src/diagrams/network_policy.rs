@@ -14,17 +14,19 @@ use api::object::Key;
 use base::Str;
 use i18n::t;
 use network::{Payload, Trace, What};
-use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon};
+use protocol::model::network_policy::{Check, Connection, Policy};
+use protocol::{Answer, Edge, Help, Item, Kind, Model, Overflow, StatusIcon};
 
+use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
-use crate::item::{fact, of_object, omitted, plain, state};
+use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
 use peers::Peer;
 
 /// The maximum number of NetworkPolicies listed.
-const POLICIES_MAX: usize = 6;
+const POLICIES_MAX: usize = 24;
 /// The maximum number of Pod groups in the matrix.
-const GROUPS_SHOWN: usize = 8;
+const GROUPS_SHOWN: usize = 26;
 
 /// The probe results for connections from one peer to another.
 struct Pair {
@@ -58,67 +60,91 @@ impl Pair {
 /// Builds the items and summary of the NetworkPolicy diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let space = &cx.about.key.name;
-    let (mut peers, complete) = peers::all(cx.world, space);
+    let (peers, complete) = peers::all(cx.world, space);
     let first_group = peers.iter().take_while(|peer| peer.item.kind != Kind::Pod).count();
-    let groups = peers.len() - first_group;
-    // Without policies nothing is denied, so only the groups that are shown need probes.
-    if cx.world.keys("NetworkPolicy").next().is_none() {
-        peers.truncate(first_group + GROUPS_SHOWN);
-    }
     let pairs = pairs(cx, &peers);
     let (chosen, answer) = answer(cx, &peers, &pairs, complete);
-    let mut shown: Vec<usize> = (0..first_group).collect();
-    shown.extend(shown_groups(first_group..peers.len(), &pairs, chosen));
-    let mut items: Vec<Item> = shown.iter().map(|peer| peers[*peer].item.clone()).collect();
-    items.extend(omitted("workloads", groups.saturating_sub(GROUPS_SHOWN)));
+    let mut groups = ranked_groups(&peers, first_group..peers.len(), &pairs, chosen);
+    let hidden = groups.split_off(GROUPS_SHOWN.min(groups.len()));
+    let failing = hidden.iter().filter(|group| has_problem(peers[**group].item.state.mark));
+    let dropped = Overflow {
+        hidden: hidden.len() as u32,
+        failing: failing.count() as u32,
+        ..Overflow::default()
+    };
+    let rank = |peer: usize| match groups.iter().position(|group| *group == peer) {
+        Some(place) => Some((GROUPS_SHOWN - place) as i64),
+        None => (peer < first_group).then_some(0),
+    };
+    let ranks: Vec<Option<i64>> = (0..peers.len()).map(rank).collect();
+    let shown = peers.iter().zip(&ranks);
+    let mut items: Vec<Item> = shown
+        .filter_map(|(peer, rank)| Some(Item { rank: (*rank)?, ..peer.item.clone() }))
+        .collect();
+    items.extend(overflow_item(None, dropped, listing("Pod", space, "")));
     for (i, pair) in pairs.iter().enumerate() {
-        if !shown.contains(&pair.from) || !shown.contains(&pair.to) {
-            continue;
+        if ranks[pair.from].is_some() && ranks[pair.to].is_some() {
+            let checks = (chosen == Some(i)).then(|| direction_checks(cx, &peers, pair));
+            items.push(cell(&peers, pair, checks.unwrap_or_default()));
         }
-        let mut item = cell(&peers, pair);
-        if chosen == Some(i) {
-            item.state.mark = StatusIcon::Failed;
-            item.facts.extend(direction_verdicts(cx, &peers, pair));
-        }
-        items.push(item);
     }
-    items.extend(omitted(
-        "policies",
-        cx.world.within::<NetworkPolicy>(space).skip(POLICIES_MAX).count(),
-    ));
-    let policies = cx.world.within::<NetworkPolicy>(space).take(POLICIES_MAX);
-    items.extend(
-        policies
-            .map(|(key, policy)| Item { facts: describe::facts(policy), ..of_object(policy, key) }),
-    );
+    let mut policies: Vec<(&Key, &NetworkPolicy)> = cx.world.within(space).collect();
+    let dropped = truncate(&mut policies, POLICIES_MAX, |_| false);
+    items.extend(policies.into_iter().map(|(key, policy)| policy_item(key, policy)));
+    items.extend(overflow_item(None, dropped, listing("NetworkPolicy", space, "")));
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
 }
 
-/// Chooses the Pod groups for the matrix. If they don't all fit, the ends of the `chosen` pair come
-/// first, then the groups with the most denied connections. The last place goes to the group with
-/// the fewest, which is usually the one that a policy allows.
-fn shown_groups(groups: Range<usize>, pairs: &[Pair], chosen: Option<usize>) -> Vec<usize> {
+fn policy_item(key: &Key, policy: &NetworkPolicy) -> Item {
+    let facts = describe::facts(policy);
+    let rules: Vec<String> =
+        facts[1..].iter().map(|it| format!("{}: {}", it.name, it.value)).collect();
+    let model = Model::Policy(Policy { rules: rules.join(" · ") });
+    Item { facts, model, ..of_object(policy, key) }
+}
+
+/// Sorts the Pod groups by how much they belong in a matrix that can't hold them all. First come
+/// the ends of the `chosen` pair, the group with the most denied connections and the one with the
+/// fewest, which is usually the one that a policy allows. Failing groups follow, then the rest by
+/// denied connections.
+fn ranked_groups(
+    peers: &[Peer],
+    groups: Range<usize>,
+    pairs: &[Pair],
+    chosen: Option<usize>,
+) -> Vec<usize> {
     let mut denials = vec![0; groups.end];
-    let mut groups: Vec<usize> = groups.collect();
-    if groups.len() > GROUPS_SHOWN {
-        for (i, pair) in pairs.iter().enumerate().filter(|(_, pair)| pair.any_denied().is_some()) {
-            let weight = if chosen == Some(i) { pairs.len() } else { 1 };
-            denials[pair.from] += weight;
-            denials[pair.to] += weight;
-        }
-        base::sort::by_key(&mut groups, |group| std::cmp::Reverse(denials[*group]));
-        groups.drain(GROUPS_SHOWN - 1..groups.len() - 1);
+    for pair in pairs.iter().filter(|pair| pair.any_denied().is_some()) {
+        denials[pair.from] += 1;
+        denials[pair.to] += 1;
     }
+    let by_denials = |group: &usize| denials[*group];
+    let most = groups.clone().max_by_key(by_denials).filter(|group| denials[*group] > 0);
+    let fewest = groups.clone().min_by_key(by_denials).filter(|_| most.is_some());
+    let mut groups: Vec<usize> = groups.collect();
+    base::sort::by_key(&mut groups, |&group| {
+        let is_chosen = chosen.is_some_and(|at| [pairs[at].from, pairs[at].to].contains(&group));
+        let is_extreme = [most, fewest].contains(&Some(group));
+        let is_failing = has_problem(peers[group].item.state.mark);
+        std::cmp::Reverse((is_chosen, is_extreme, is_failing, denials[group]))
+    });
     groups
 }
 
 /// Probes every pair of peers, omitting the pairs that have no route.
 fn pairs(cx: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
     let (mut pairs, mut calls, mut asked) = (Vec::new(), Vec::new(), Vec::new());
+    let has_policies = cx.world.keys("NetworkPolicy").next().is_some();
     for from in 0..peers.len() {
         for to in 0..peers.len() {
             let ways = peers::calls(&peers[from], &peers[to], from == to);
             if ways.is_empty() {
+                continue;
+            }
+            // Without policies, only an external request has a route that needs tracing.
+            if !has_policies && !peers[from].is_outside() {
+                let ports = ways.iter().map(|call| (call.port, None)).collect();
+                pairs.push(Pair { from, to, ports });
                 continue;
             }
             asked.extend(ways.iter().map(|call| (pairs.len(), call.port)));
@@ -151,8 +177,8 @@ fn denied(trace: &Trace) -> Option<&Str> {
     })
 }
 
-/// Returns the matrix cell for a pair of peers.
-fn cell(peers: &[Peer], pair: &Pair) -> Item {
+/// Returns the matrix cell for a pair of peers. A cell with `checks` is highlighted.
+fn cell(peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
     let (from, to) = (&peers[pair.from].item, &peers[pair.to].item);
     let open: Vec<String> = pair
         .ports
@@ -178,9 +204,12 @@ fn cell(peers: &[Peer], pair: &Pair) -> Item {
     };
     let by = pair.any_denied();
     item.state.note = by.map_or_else(String::new, ToString::to_string);
-    if !open.is_empty() && open.len() < pair.ports.len() {
-        item.facts.push(fact("allowed ports", open.join(", ")));
+    let only_ports = if open.len() < pair.ports.len() { open.join(", ") } else { String::new() };
+    for (direction, check) in ["egress", "ingress"].into_iter().zip(&checks) {
+        item.state.mark = StatusIcon::Failed;
+        item.facts.push(fact(direction, check.reason.as_str()));
     }
+    item.model = Model::Connection(Connection { only_ports, checks });
     if peers[pair.from].item.kind == Kind::Client {
         let through =
             peers[pair.to].entry_points.iter().map(|(name, _)| fact("through", name.as_str()));
@@ -189,14 +218,15 @@ fn cell(peers: &[Peer], pair: &Pair) -> Item {
     item
 }
 
-/// Returns the verdict and its reason for the source's egress and the destination's ingress. The
-/// verdicts `allowed` and `denied` are untranslated keys.
-fn direction_verdicts(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec<protocol::Fact> {
+/// Returns the verdict and its reason for the source's egress and the destination's ingress.
+fn direction_checks(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec<Check> {
     let space = &cx.about.key.name;
     let by = pair.any_denied();
     let egress_allowed = by.is_none_or(|by| !by.starts_with("egress"));
     let calls = peers::calls(&peers[pair.from], &peers[pair.to], pair.from == pair.to);
-    let beyond = cx.facts.tries(calls.get(..1).unwrap_or_default(), false);
+    let denied_port = pair.ports.iter().find(|(_, by)| by.is_some()).map(|(port, _)| *port);
+    let at = calls.iter().position(|call| Some(call.port) == denied_port).unwrap_or(0);
+    let beyond = cx.facts.tries(calls.get(at..=at).unwrap_or_default(), false);
     let ingress_denied_by = beyond.first().and_then(denied);
     let passes = beyond
         .iter()
@@ -210,25 +240,17 @@ fn direction_verdicts(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> V
     } else {
         t!("network-policy-view-no-policy")
     };
+    let egress = match egress_allowed {
+        true => t!("network-policy-view-not-blocked").into(),
+        false => describe_allowed(by, "egress"),
+    };
+    let ingress = match ingress_denied_by {
+        None => ingress_reason.into(),
+        by => describe_allowed(by, "ingress"),
+    };
     vec![
-        fact("egress", if egress_allowed { "allowed" } else { "denied" }),
-        fact(
-            "egress reason",
-            if egress_allowed {
-                t!("network-policy-view-not-blocked").into()
-            } else {
-                describe_allowed(by, "egress")
-            },
-        ),
-        fact("ingress", if ingress_denied_by.is_none() { "allowed" } else { "denied" }),
-        fact(
-            "ingress reason",
-            if ingress_denied_by.is_none() {
-                ingress_reason.into()
-            } else {
-                describe_allowed(ingress_denied_by, "ingress")
-            },
-        ),
+        Check { denied: !egress_allowed, reason: egress },
+        Check { denied: ingress_denied_by.is_some(), reason: ingress },
     ]
 }
 

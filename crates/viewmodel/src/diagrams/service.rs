@@ -1,22 +1,25 @@
 //! The Service diagram: clients, the cluster IP and ports, the endpoints, and Pods that almost
 //! match the selector.
 
-use api::core::v1::{Pod, Service};
+use api::core::v1::{Pod, Service, ServicePort};
 use api::object::Key;
 use base::{BTreeMap, Str};
 use i18n::t;
-use protocol::{Answer, Edge, Fit, Item, Kind, StatusIcon, Tag};
+use protocol::model::service as model;
+use protocol::{Answer, Edge, Fit, Item, Kind, Model, StatusIcon, Tag};
 
+use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
+use crate::status::pod_state;
 use crate::world::World;
 
 /// The maximum number of endpoints shown.
-const PODS_MAX: usize = 120;
+const PODS_MAX: usize = 130;
 /// The maximum number of client Pods shown.
-const CLIENTS_MAX: usize = 6;
-/// The maximum number of Pods searched for labels that almost match the selector.
-const SCANNED_MAX: usize = 2_000;
+const CLIENTS_MAX: usize = 12;
+/// The maximum number of Pods searched for those that should be endpoints but aren't.
+const SCANNED_MAX: usize = 10_000;
 
 /// Returns the item key of a Service's endpoint.
 pub fn endpoint_key(service: &Key, ip: &str) -> String {
@@ -29,37 +32,84 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let Some(service) = cx.world.get::<Service>(key) else { return DiagramContent::default() };
     let backends = backends(cx.world, key);
     let first = backends.values().find_map(|end| cx.world.get::<Pod>(end.pod.as_ref()?));
-    let mut head = head(service, key, first);
+    let mut head = head(service, key, first, &backends);
     let near = near(cx.world, service, key, &backends);
+    let waiting = waiting(cx.world, service, key);
+    let mut members: Vec<Member<'_>> =
+        backends.iter().map(|(ip, end)| Member::Endpoint(ip, end)).collect();
+    members
+        .extend(near.iter().map(Member::Near).chain(waiting.iter().copied().map(Member::Waiting)));
+    let dropped = truncate(&mut members, PODS_MAX, |member| member.is_failing(cx.world));
     let mut items = Vec::new();
-    for (ip, end) in backends.iter().take(PODS_MAX) {
-        head.edges.push(Edge { to: endpoint_key(key, ip), word: String::new(), live: end.ready });
-        items.extend(endpoint_items(cx.world, service, key, ip, end));
+    for member in members {
+        match member {
+            Member::Endpoint(ip, end) => {
+                let to = endpoint_key(key, ip);
+                head.edges.push(Edge { to, word: String::new(), live: end.ready });
+                items.extend(endpoint_items(cx, service, ip, end));
+            }
+            Member::Near(near) => items.push(near.item(service, &head.key)),
+            Member::Waiting(pod) => items.push(backend(pod, service, &head.key)),
+        }
     }
-    if backends.len() > PODS_MAX {
-        let label = t!("shared-view-more", count = backends.len() - PODS_MAX);
-        let more = plain(&format!("more/{}", head.key), Kind::More, &label);
-        items.push(Item { parent: Some(head.key.clone()), ..more });
-    }
-    for near in &near {
-        let word = t!("service-view-label-differs", actual = near.actual, expected = near.expected);
-        let mut pod = backend(near.pod, service, &head.key);
-        pod.edges.push(Edge { to: head.key.clone(), word, live: false });
-        items.push(pod);
-    }
-    let clients = cx.traffic.clients(key).take(CLIENTS_MAX);
-    items.extend(clients.filter_map(|key| client(cx, key, &backends)));
+    let pods = listing("Pod", &key.namespace, &selector(service));
+    items.extend(overflow_item(Some(&head.key), dropped, pods));
+    let mut clients: Vec<&Key> = cx.traffic.clients(key).collect();
+    clients.retain(|client| cx.world.get::<Pod>(client).is_some());
+    let dropped = truncate(&mut clients, CLIENTS_MAX, |_| false);
+    items.extend(clients.into_iter().filter_map(|key| client(cx, key, &backends)));
+    items.extend(overflow_item(None, dropped, listing("Pod", "", "")));
     items.extend(cx.facts.rules(key).iter().enumerate().map(|(i, rule)| Item {
         parent: Some(head.key.clone()),
         ..plain(&format!("rule/{i}"), Kind::Rule, rule)
     }));
     items.push(head);
-    let answer = answer(service, key, &backends, &near);
+    let answer = answer(service, key, &backends, &near, waiting.len());
     // Even with ready endpoints, `targetPort` may be a port that nothing listens on.
     let trouble = if answer.mark == StatusIcon::Ready { cx.trouble() } else { None };
     let trouble = trouble
         .or_else(|| not_listening(cx, &backends).filter(|_| answer.mark == StatusIcon::Ready));
     DiagramContent { items, answer: trouble.unwrap_or(answer), ..DiagramContent::default() }
+}
+
+/// An endpoint, or a Pod that the diagram shows although it isn't one.
+enum Member<'a> {
+    Endpoint(&'a Str, &'a Endpoint),
+    Near(&'a NearMatch<'a>),
+    Waiting(&'a Pod),
+}
+
+impl Member<'_> {
+    fn is_failing(&self, world: &World) -> bool {
+        let pod = match self {
+            Member::Endpoint(_, end) if end.ready => None,
+            Member::Endpoint(_, end) => end.pod.as_ref().and_then(|pod| world.get::<Pod>(pod)),
+            Member::Near(_) => return true,
+            Member::Waiting(pod) => Some(*pod),
+        };
+        pod.is_some_and(|pod| has_problem(pod_state(pod).mark))
+    }
+}
+
+/// Returns the selected Pods that aren't endpoints because they have no IP address yet.
+fn waiting<'a>(world: &'a World, service: &Service, key: &Key) -> Vec<&'a Pod> {
+    let pods = world.within::<Pod>(&key.namespace).take(SCANNED_MAX).map(|(_, pod)| pod);
+    let starts = |pod: &Pod| {
+        let is_deleted = pod.metadata.deletion_timestamp.is_some();
+        pod.status.phase == "Pending" && pod.status.pod_ip.is_empty() && !is_deleted
+    };
+    pods.filter(|pod| starts(pod) && selects(service, pod)).collect()
+}
+
+fn selects(service: &Service, pod: &Pod) -> bool {
+    let (spec, labels) = (&service.spec, &pod.metadata.labels);
+    let has_selector = spec.type_ != "ExternalName" && !spec.selector.is_empty();
+    has_selector && spec.selector.iter().all(|(key, value)| labels.get(key) == Some(value))
+}
+
+/// Formats a Service's selector as `kubectl get -l` takes it.
+fn selector(service: &Service) -> String {
+    pairs(service.spec.selector.iter()).replace(", ", ",")
 }
 
 /// Reports a ready Pod that doesn't listen on the target port, which can happen without a readiness
@@ -84,9 +134,11 @@ fn client(cx: &DiagramContext<'_>, key: &Key, backends: &BTreeMap<Str, Endpoint>
     let pod = cx.world.get::<Pod>(key)?;
     let mut item = Item { key: client_key(key), kind: Kind::Client, ..of_pod(pod) };
     let ours = |to: &&Key| backends.values().any(|end| end.pod.as_ref() == Some(to));
-    if let Some(to) = cx.traffic.connection(key).filter(ours) {
-        item.facts.push(fact("connection", to.name.as_str()));
-    }
+    let connection = cx.traffic.connection(key).filter(ours);
+    item.facts.extend(connection.map(|to| fact("connection", to.name.as_str())));
+    let requests = cx.traffic.service_requests.of(&cx.about.key);
+    let target = requests.and_then(|requests| requests.target(key)).unwrap_or_default().into();
+    item.model = Model::ServiceClient(model::Client { target, keep_alive: connection.is_some() });
     Some(item)
 }
 
@@ -128,12 +180,23 @@ fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
 
 /// Returns the items for an endpoint and its Pod.
 fn endpoint_items(
-    world: &World,
+    cx: &DiagramContext<'_>,
     service: &Service,
-    key: &Key,
     ip: &str,
     end: &Endpoint,
 ) -> Vec<Item> {
+    let key = &cx.about.key;
+    let pod = end.pod.as_ref().and_then(|pod| cx.world.get::<Pod>(pod));
+    let seen = cx.traffic.service_requests.of(key).zip(ip.parse().ok());
+    let requests = seen.map_or(0, |(requests, ip)| requests.count(ip));
+    let model = Model::Backend(Box::new(model::Backend {
+        address: end.port.map_or_else(|| ip.to_owned(), |port| format!("{ip}:{port}")),
+        node: pod.map(|pod| pod.spec.node_name.to_string()).unwrap_or_default(),
+        routed: end.ready,
+        mismatch: String::new(),
+        requests,
+        latest: seen.is_some_and(|(requests, ip)| requests.latest == Some(ip)),
+    }));
     let parent = service_key(key);
     let status = match (end.terminating, end.ready) {
         (true, _) => state(StatusIcon::Terminating, t!("service-view-terminating")),
@@ -146,10 +209,11 @@ fn endpoint_items(
         state: status,
         ..plain(&endpoint_key(key, ip), Kind::Endpoint, ip)
     };
-    let Some(pod) = end.pod.as_ref().and_then(|pod| world.get::<Pod>(pod)) else {
-        return vec![item];
-    };
-    let mut pod = backend(pod, service, &parent);
+    let Some(pod) = pod else { return vec![Item { model, ..item }] };
+    let mut pod = Item { model, ..backend(pod, service, &parent) };
+    if requests > 0 {
+        pod.facts.push(fact(t!("service-view-requests"), requests.to_string()));
+    }
     if !end.ready {
         let word = if end.terminating {
             t!("service-view-terminating")
@@ -183,6 +247,17 @@ struct NearMatch<'a> {
 }
 
 impl NearMatch<'_> {
+    /// Returns the Pod's item, as a child of the Service's item `parent`.
+    fn item(&self, service: &Service, parent: &str) -> Item {
+        let word = t!("service-view-label-differs", actual = self.actual, expected = self.expected);
+        let model = model::Backend { mismatch: self.labels().0, ..model::Backend::default() };
+        Item {
+            edges: vec![Edge { to: parent.into(), word, live: false }],
+            model: Model::Backend(Box::new(model)),
+            ..backend(self.pod, service, parent)
+        }
+    }
+
     /// Returns the Pod's label and the one that the selector requires, each as `key=value`.
     fn labels(&self) -> (String, String) {
         (format!("{}={}", self.key, self.actual), format!("{}={}", self.key, self.expected))
@@ -192,16 +267,16 @@ impl NearMatch<'_> {
 /// Finds Pods that miss the selector by one label and were probably meant to match.
 ///
 /// Such a Pod belongs to the same workload as the endpoints, has a likely typo in the label's
-/// value, or is named after a Service that has no endpoints.
+/// value, or is named after a Service that has no endpoints. A similar label is no mistake on
+/// another workload's Pod while the Service has endpoints, nor on a Pod of another Service.
 fn near<'a>(
     world: &'a World,
     service: &Service,
     key: &Key,
     backends: &BTreeMap<Str, Endpoint>,
 ) -> Vec<NearMatch<'a>> {
-    const SHOWN_MAX: usize = 4;
     let selector = &service.spec.selector;
-    if selector.is_empty() {
+    if selector.is_empty() || service.spec.type_ == "ExternalName" {
         return Vec::new();
     }
     let workload = |key: &Key| {
@@ -215,14 +290,15 @@ fn near<'a>(
         let mut wrong = selector.iter().filter(|(key, value)| labels.get(key) != Some(*value));
         let (Some((label, expected)), None) = (wrong.next(), wrong.next()) else { continue };
         let Some(actual) = labels.get(label) else { continue };
-        let related = ours.is_some() && workload(name) == ours;
+        let owner = workload(name);
+        let related = ours.is_some() && owner == ours;
         let named = backends.is_empty() && name.name.starts_with(key.name.as_str());
-        if related || named || alike(actual, expected) {
+        let typo = (backends.is_empty() || owner.is_none()) && alike(actual, expected);
+        let is_taken = || world.within::<Service>(&key.namespace).any(|(_, it)| selects(it, pod));
+        let is_namesake = named && owner.is_some_and(|owner| owner.key.name == key.name);
+        if related || is_namesake || ((named || typo) && !is_taken()) {
             let (key, actual, expected) = (label.clone(), actual.clone(), expected.clone());
             found.push(NearMatch { pod, key, actual, expected });
-            if found.len() == SHOWN_MAX {
-                break;
-            }
         }
     }
     found
@@ -246,9 +322,10 @@ fn answer(
     key: &Key,
     backends: &BTreeMap<Str, Endpoint>,
     near: &[NearMatch<'_>],
+    waiting: usize,
 ) -> Answer {
     let ready = backends.values().filter(|end| end.ready && !end.terminating).count();
-    let all = backends.values().filter(|end| !end.terminating).count() + near.len();
+    let all = backends.values().filter(|end| !end.terminating).count() + near.len() + waiting;
     let fix = near.first().map(|near| {
         let (pod, place) = (&near.pod.metadata.name, in_namespace(&key.namespace));
         let line =
@@ -304,44 +381,49 @@ pub fn client_key(pod: &Key) -> String {
     format!("client/{}/{}", pod.namespace, pod.name)
 }
 
-fn head(service: &Service, key: &Key, first: Option<&Pod>) -> Item {
+fn head(
+    service: &Service,
+    key: &Key,
+    first: Option<&Pod>,
+    backends: &BTreeMap<Str, Endpoint>,
+) -> Item {
     let spec = &service.spec;
     let mut facts = vec![fact("type", spec.type_.as_str())];
     if !spec.cluster_ip.is_empty() {
         facts.push(fact("clusterIP", spec.cluster_ip.as_str()));
     }
-    for port in &spec.ports {
-        let target =
-            port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
-        let mut value = format!("{} → {target}", port.port);
-        if port.node_port != 0 {
-            value.push_str(&format!(", nodePort {}", port.node_port));
-        }
-        facts.push(fact("port", value));
-    }
+    let ports: Vec<model::Port> = spec.ports.iter().map(|port| port_model(port, first)).collect();
+    facts.extend(ports.iter().map(|model::Port { node_port, port, target }| match node_port {
+        0 => fact("port", format!("{port} → {target}")),
+        _ => fact("port", format!("{port} → {target}, nodePort {node_port}")),
+    }));
     if !spec.selector.is_empty() {
         facts.push(fact("selector", pairs(spec.selector.iter())));
     }
-    Item { facts, tags: port_tags(service, first), ..of_object(service, key) }
+    let has_endpoints = spec.type_ != "ExternalName";
+    let staying = backends.values().filter(|end| !end.terminating);
+    let model = model::Service {
+        type_: spec.type_.to_string(),
+        address: if has_endpoints { &spec.cluster_ip } else { &spec.external_name }.to_string(),
+        selector: selector(service),
+        ports,
+        has_endpoints,
+        ready: staying.clone().filter(|end| end.ready).count() as u32,
+        endpoints: staying.count() as u32,
+    };
+    Item { facts, model: Model::Service(Box::new(model)), ..of_object(service, key) }
 }
 
-/// Returns the `nodePort`, `port` and `targetPort` of the Service's first port, in that order. A
-/// named `targetPort` is resolved against the Pod `first`.
-fn port_tags(service: &Service, first: Option<&Pod>) -> Vec<Tag> {
-    let Some(port) = service.spec.ports.first() else { return Vec::new() };
+/// Returns a port's model. A named `targetPort` is resolved against the Pod `first`.
+fn port_model(port: &ServicePort, first: Option<&Pod>) -> model::Port {
     let target = port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
-    let port_tag = |key: &str, value: String| Tag { key: key.into(), value, fit: Fit::Plain };
-    let node = (port.node_port != 0).then(|| port_tag("nodePort", port.node_port.to_string()));
-    let named = first.into_iter().flat_map(|pod| &pod.spec.containers).flat_map(|c| &c.ports);
-    let mut named =
-        named.filter(|declared| !declared.name.is_empty() && declared.name == target.as_str());
-    let inner = match named.next() {
-        Some(declared) => {
-            port_tag(&format!("targetPort: {target}"), declared.container_port.to_string())
-        }
-        None => port_tag("targetPort", target),
+    let mut declared =
+        first.into_iter().flat_map(|pod| &pod.spec.containers).flat_map(|c| &c.ports);
+    let target = match declared.find(|declared| declared.name == target.as_str()) {
+        Some(declared) => format!("{target} ({})", declared.container_port),
+        None => target,
     };
-    node.into_iter().chain([port_tag("port", port.port.to_string()), inner]).collect()
+    model::Port { node_port: port.node_port, port: port.port, target }
 }
 
 /// Returns the item key of a Service.

@@ -6,74 +6,74 @@ use api::object::Key;
 use api::storage::v1::StorageClass;
 use base::{BTreeMap, Str};
 use i18n::t;
-use protocol::{Answer, Fit, Gauge, Item, Kind, StatusIcon, Tag};
+use protocol::model::storage as model;
+use protocol::{Answer, Fit, Item, Kind, Model, StatusIcon, Tag};
 
+use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, amount, create, help, in_namespace, marked, says};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
+use crate::status::pod_problem;
 use crate::world::World;
 
 /// The maximum number of PVCs shown, and of unbound PVs.
-const CLAIMS_MAX: usize = 60;
+const CLAIMS_MAX: usize = 120;
+/// The maximum number of StorageClasses shown.
+const CLASSES_MAX: usize = 8;
 /// The maximum number of Pods searched for PVC mounts.
-const PODS_MAX: usize = 5_000;
+const PODS_MAX: usize = 20_000;
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 /// Builds the items and summary of the storage diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let world = cx.world;
     let users = users(world);
+    let pods_of = |key: &Key| users.get(key).map_or(&[][..], Vec::as_slice);
+    let with_mark =
+        |(key, claim)| (key, claim, status(world, claim, !pods_of(key).is_empty()).0.mark);
+    let mut claims: Vec<_> = world.all::<PersistentVolumeClaim>().map(with_mark).collect();
+    let mut volumes: Vec<&PersistentVolume> = world
+        .all()
+        .map(|(_, volume)| volume)
+        .filter(|volume| is_unclaimed(world, volume))
+        .collect();
+    let having = |wanted: StatusIcon| claims.iter().filter(move |(.., mark)| *mark == wanted);
+    let waits: Vec<&Key> = having(StatusIcon::Pending).map(|(key, ..)| *key).collect();
+    let misses =
+        having(StatusIcon::Failed).map(|(key, claim, _)| (*key, is_class_missing(world, claim)));
+    let counts = (claims.len(), having(StatusIcon::Ready).count());
+    let mut answer = answer(world, counts, &waits, &misses.collect::<Vec<_>>(), volumes.len());
+    let mut classes: Vec<(&Key, &StorageClass)> = world.all().collect();
+    if claims.is_empty() && classes.iter().any(|(_, class)| is_default(class)) {
+        answer.help.push(help(t!("storage-view-create-claim"), create(&example_claim())));
+    }
+    let dropped = [
+        (
+            "PersistentVolumeClaim",
+            truncate(&mut claims, CLAIMS_MAX, |(.., mark)| has_problem(*mark)),
+        ),
+        ("PersistentVolume", truncate(&mut volumes, CLAIMS_MAX, |it| it.status.phase == "Failed")),
+        ("StorageClass", truncate(&mut classes, CLASSES_MAX, |(_, class)| is_default(class))),
+    ];
     let mut items = Vec::new();
-    let (mut waits, mut misses) = (Vec::new(), Vec::new());
-    let claims = || world.all::<PersistentVolumeClaim>();
-    let bound = claims().filter(|(_, claim)| claim.status.phase == "Bound").count();
-    let mut all: Vec<_> = claims().collect();
-    if all.len() > CLAIMS_MAX {
-        base::sort::by_key(&mut all, |(_, claim)| claim.status.phase == "Bound");
-    }
-    for (i, (key, claim)) in all.into_iter().enumerate() {
-        if i >= CLAIMS_MAX && claim.status.phase == "Bound" {
-            break;
-        }
-        let volume = world.get::<PersistentVolume>(&Key::new("", claim.spec.volume_name.clone()));
-        let mut item = of_object(claim, key);
-        item.facts.push(fact("request", requested_size(claim)));
-        item.tags = claim.spec.access_modes.iter().map(mode_tag).collect();
-        let user = users.get(key);
-        let (status, note) = status(world, claim, user.is_some());
-        item.state = status;
-        item.state.note = note;
-        match item.state.mark {
-            StatusIcon::Pending => waits.push(key),
-            StatusIcon::Failed => misses.push((key, is_class_missing(world, claim))),
-            _ => {}
-        }
-        if i >= CLAIMS_MAX {
-            continue;
-        }
-        let parent_key = item.key.clone();
+    for (key, claim, _) in claims {
+        let item = claim_item(world, key, claim, pods_of(key).len());
+        let parent = Some(item.key.clone());
         items.push(item);
-        let pod = user.and_then(|pod| world.get::<Pod>(pod));
-        items.extend(pod.map(|pod| Item { parent: Some(parent_key.clone()), ..of_pod(pod) }));
-        let bound_volume = volume.filter(|_| !claim.spec.volume_name.is_empty());
-        items.extend(
-            bound_volume.map(|volume| Item { parent: Some(parent_key), ..volume_item(volume) }),
-        );
+        let pods = pods_of(key).iter();
+        let pod = pods.clone().find(|pod| pod_problem(pod).is_some()).or(pods.clone().next());
+        if let Some(mut pod) = pod.map(|pod| of_pod(pod)) {
+            // A Pod that mounts several PVCs is drawn above each of them.
+            if items.iter().any(|item| item.key == pod.key) {
+                pod.key = format!("{}#{}", pod.key, key.name);
+            }
+            items.push(Item { parent: parent.clone(), ..pod });
+        }
+        items.extend(bound_volume(world, claim).map(|it| Item { parent, ..volume_item(cx, it) }));
     }
-    let mut kept = 0;
-    for (name, volume) in world.all::<PersistentVolume>() {
-        let owner = volume.spec.claim_ref.as_ref();
-        let owner = owner.map(|c| Key::new(c.namespace.clone(), c.name.clone()));
-        let claim = owner.as_ref().and_then(|key| world.get::<PersistentVolumeClaim>(key));
-        let waits = |claim: &PersistentVolumeClaim| claim.spec.volume_name.is_empty();
-        if claim.is_some_and(|claim| waits(claim) || claim.spec.volume_name == name.name) {
-            continue;
-        }
-        kept += 1;
-        if kept > CLAIMS_MAX {
-            continue;
-        }
+    for volume in volumes {
         // Keep a released PV in its deleted PVC's position, unless a new PVC has taken that name.
-        let gone = owner.filter(|_| claim.is_none()).map(|key| {
+        let gone = claim_of(volume).filter(|key| world.get::<PersistentVolumeClaim>(key).is_none());
+        let gone = gone.map(|key| {
             let claim_key = key_of(<PersistentVolumeClaim as api::Kind>::INFO, &key);
             let deleted = state(StatusIcon::Off, t!("storage-view-claim-deleted"));
             Item { state: deleted, ..plain(&claim_key, Kind::Claim, &key.name) }
@@ -81,15 +81,50 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         let first = gone.filter(|gone| items.iter().all(|item: &Item| item.key != gone.key));
         let parent = first.as_ref().map(|gone| gone.key.clone());
         items.extend(first);
-        items.push(Item { parent, ..volume_item(volume) });
+        items.push(Item { parent, ..volume_item(cx, volume) });
     }
-    items.extend(world.all::<StorageClass>().take(4).map(|(key, class)| class_item(key, class)));
-    let mut answer = answer(world, (claims().count(), bound), &waits, &misses, kept);
-    if claims().next().is_none() && world.all::<StorageClass>().any(|(_, class)| is_default(class))
-    {
-        answer.help.push(help(t!("storage-view-create-claim"), create(&example_claim())));
+    items.extend(classes.into_iter().map(|(key, class)| class_item(key, class)));
+    for (kind, dropped) in dropped {
+        items.extend(overflow_item(None, dropped, listing(kind, "", "")));
     }
     DiagramContent { items, answer, ..DiagramContent::default() }
+}
+
+/// Returns the PVC that a PV is or was reserved for.
+fn claim_of(volume: &PersistentVolume) -> Option<Key> {
+    volume
+        .spec
+        .claim_ref
+        .as_ref()
+        .map(|claim| Key::new(claim.namespace.clone(), claim.name.clone()))
+}
+
+/// Returns whether no PVC is bound to a PV, or about to be.
+fn is_unclaimed(world: &World, volume: &PersistentVolume) -> bool {
+    let claim = claim_of(volume).and_then(|key| world.get::<PersistentVolumeClaim>(&key));
+    let bound = claim.map(|claim| &claim.spec.volume_name);
+    bound.is_none_or(|name| !name.is_empty() && *name != volume.metadata.name)
+}
+
+/// Returns the PV that a PVC is bound to.
+pub fn bound_volume<'a>(
+    world: &'a World,
+    claim: &PersistentVolumeClaim,
+) -> Option<&'a PersistentVolume> {
+    world.get(&Key::new("", claim.spec.volume_name.clone()))
+}
+
+/// Returns the item for a PVC that `users` Pods mount.
+pub fn claim_item(world: &World, key: &Key, claim: &PersistentVolumeClaim, users: usize) -> Item {
+    let mut item = of_object(claim, key);
+    item.facts.push(fact("request", requested_size(claim)));
+    item.tags = claim.spec.access_modes.iter().map(mode_tag).collect();
+    let (status, note) = status(world, claim, users > 0);
+    item.state = protocol::State { note, ..status };
+    let modes: Vec<&str> = item.tags.iter().map(|tag| tag.value.as_str()).collect();
+    let (request, modes) = (requested_size(claim), modes.join(", "));
+    item.model = Model::Claim(Box::new(model::Claim { request, modes, users: users as u32 }));
+    item
 }
 
 /// Returns the manifest of a 1 GB PVC that uses the default StorageClass.
@@ -110,15 +145,13 @@ fn example_pod(claim: &Key) -> String {
     format!(r#"{{"apiVersion":"v1","kind":"Pod","metadata":{meta},"spec":{spec}}}"#)
 }
 
-/// Maps each PVC to the first Pod that uses it.
-fn users(world: &World) -> BTreeMap<Key, Key> {
-    let mut users = BTreeMap::new();
+/// Maps each PVC to the Pods that use it.
+fn users(world: &World) -> BTreeMap<Key, Vec<&Pod>> {
+    let mut users: BTreeMap<Key, Vec<&Pod>> = BTreeMap::new();
     for (key, pod) in world.all::<Pod>().take(PODS_MAX) {
-        for volume in &pod.spec.volumes {
-            if let Some(claim) = &volume.persistent_volume_claim {
-                let claim = Key::new(key.namespace.clone(), claim.claim_name.clone());
-                users.entry(claim).or_insert_with(|| key.clone());
-            }
+        for claim in pod.spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref()) {
+            let claim = Key::new(key.namespace.clone(), claim.claim_name.clone());
+            users.entry(claim).or_default().push(pod);
         }
     }
     users
@@ -177,11 +210,19 @@ fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol
     }
 }
 
-fn volume_item(volume: &PersistentVolume) -> Item {
+/// Returns the item for a PV.
+pub fn volume_item(cx: &DiagramContext<'_>, volume: &PersistentVolume) -> Item {
     let key = Key::new("", volume.metadata.name.clone());
     let size = volume.spec.capacity.get("storage");
-    let bytes = size.map_or(0, |size| size.value().max(0) as u64);
-    let words = size.map(amount::size).unwrap_or_default();
+    let stored = size.zip(cx.facts.stored(&key.name));
+    let model = model::Volume {
+        size: size.map(amount::size).unwrap_or_default(),
+        node: pinned_node(volume).unwrap_or_default().into(),
+        stored: stored.and_then(|(all, bytes)| amount::part(bytes, all)).unwrap_or_default(),
+        percent: stored
+            .map_or(0, |(all, bytes)| (100.0 * bytes as f64 / all.value().max(1) as f64) as u32),
+        released: matches!(volume.status.phase.as_str(), "Released" | "Failed"),
+    };
     let (mark, word, note) = match volume.status.phase.as_str() {
         "Bound" => (StatusIcon::Ready, "Bound", ""),
         "Available" => (StatusIcon::Plain, "Available", t!("storage-view-available")),
@@ -193,8 +234,10 @@ fn volume_item(volume: &PersistentVolume) -> Item {
     item.state = state(mark, word);
     item.state.note = note.into();
     item.tags = volume.spec.access_modes.iter().map(mode_tag).collect();
-    item.gauges = vec![Gauge { name: "size".into(), value: bytes, max: 0, text: words }];
-    item.facts.extend(pinned_node(volume).map(|node| fact("node", node)));
+    let facts = [("size", &model.size), ("stored", &model.stored), ("node", &model.node)];
+    let known = facts.into_iter().filter(|(_, value)| !value.is_empty());
+    item.facts = known.map(|(name, value)| fact(name, value.as_str())).collect();
+    item.model = Model::Volume(Box::new(model));
     item
 }
 
@@ -213,6 +256,11 @@ fn is_default(class: &StorageClass) -> bool {
 }
 
 fn class_item(key: &Key, class: &StorageClass) -> Item {
+    let model = model::Class {
+        is_default: is_default(class),
+        binding_mode: class.volume_binding_mode.as_deref().unwrap_or("Immediate").into(),
+        reclaim_policy: class.reclaim_policy.as_deref().unwrap_or("Delete").into(),
+    };
     let mut item = of_object(class, key);
     item.facts = vec![
         fact(
@@ -223,9 +271,10 @@ fn class_item(key: &Key, class: &StorageClass) -> Item {
                 t!("storage-view-class")
             },
         ),
-        fact("volumeBindingMode", class.volume_binding_mode.as_deref().unwrap_or("Immediate")),
-        fact("reclaimPolicy", class.reclaim_policy.as_deref().unwrap_or("Delete")),
+        fact("volumeBindingMode", model.binding_mode.as_str()),
+        fact("reclaimPolicy", model.reclaim_policy.as_str()),
     ];
+    item.model = Model::StorageClass(Box::new(model));
     item
 }
 

@@ -1,20 +1,11 @@
 //! Layouts for a narrow canvas, such as a phone or the space beside an open panel. They show the
 //! same content as the wide layouts, stacked vertically.
 
-pub mod autoscaler;
 pub mod config;
-pub mod cronjob;
-pub mod daemonset;
-pub mod deployment;
-pub mod ingress;
-pub mod job;
 pub mod namespace;
 pub mod node_resources;
 pub mod pod;
 pub mod rbac;
-pub mod service;
-pub mod statefulset;
-pub mod storage;
 
 use protocol::Answer;
 

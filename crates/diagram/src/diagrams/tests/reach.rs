@@ -1,6 +1,7 @@
 //! Any number of groups, with all ways open or some shut.
 
-use protocol::{Edge, Fact, Item, Kind, Op, State, StatusIcon};
+use protocol::model::network_policy::{Check, Connection};
+use protocol::{Edge, Item, Kind, Model, Op, State, StatusIcon};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
@@ -21,18 +22,9 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
             let state = State { mark, word: "port 80, 8080 only".into(), note: String::new() };
             let edges = vec![Edge { to: to.key.clone(), word: String::new(), live: !chosen }];
             let long = "neither default-deny nor a-policy-with-a-long-name lets it out to anybody";
-            let fact = |name: &str, value: &str| Fact {
-                name: name.into(),
-                value: value.into(),
-                link: None,
-            };
-            let facts = vec![
-                fact("egress", "denied"),
-                fact("egress reason", long),
-                fact("ingress reason", long),
-                fact("allowed ports", "80, 8080"),
-            ];
-            ops.push(up(Item { state, edges, facts, ..item(&key, Kind::Cell, Some(&from.key)) }));
+            let checks = vec![Check { denied: true, reason: long.into() }; 2];
+            let model = Model::Connection(Connection { only_ports: "80, 8080".into(), checks });
+            ops.push(up(Item { state, edges, model, ..item(&key, Kind::Cell, Some(&from.key)) }));
         }
     }
     let policy = |n| item(&format!("networkpolicy/default/p{n}"), Kind::Object, None);
@@ -42,7 +34,9 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
 
 #[test]
 fn any_number_of_groups_is_tidy() {
-    for (groups, policies, bad) in [(0, 0, false), (1, 1, true), (4, 6, false), (8, 2, true)] {
+    for (groups, policies, bad) in
+        [(0, 0, false), (1, 1, true), (4, 6, false), (8, 2, true), (26, 24, false)]
+    {
         check(View::Reach, reach(groups, policies, bad));
     }
 }

@@ -12,8 +12,6 @@ use super::routing::{Routing, TlsHost, host_label};
 use crate::diagrams::{DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, key_of, plain, state};
 
-/// The maximum number of hosts whose certificates are checked.
-const SHOWN_MAX: usize = 6;
 /// The diagram warns about a certificate that expires in fewer than this many days.
 const EXPIRY_WARNING_DAYS: i64 = 21;
 
@@ -32,7 +30,7 @@ pub struct CertificateStatus {
 pub fn all(cx: &DiagramContext<'_>, routing: &Routing) -> Vec<CertificateStatus> {
     let mut found: Vec<CertificateStatus> = Vec::new();
     for one in &routing.tls_hosts {
-        if found.len() < SHOWN_MAX && !found.iter().any(|known| known.host == one.host) {
+        if !found.iter().any(|known| known.host == one.host) {
             found.push(shown(cx, &routing.namespace, one));
         }
     }

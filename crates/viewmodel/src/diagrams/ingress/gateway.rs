@@ -1,6 +1,7 @@
 //! Converts a Gateway and its HTTPRoutes to the routing model shared with Ingresses.
 //!
-//! For a rule with several backends, only the one with the highest weight is shown.
+//! For a rule with several backends, the one with the highest weight is drawn, and the others are
+//! listed with their shares.
 
 use api::object::Key;
 use api::{Json, Object};
@@ -56,6 +57,7 @@ pub fn routing(cx: &DiagramContext<'_>, gateway: &Object) -> Routing {
     Routing {
         unserved_reason: unserved_reason(cx.world, key, &class, status, entry_point.is_some()),
         head,
+        class,
         namespace: key.namespace.clone(),
         entry_point,
         path_rules: path_rules(cx.world, key),
@@ -108,9 +110,8 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
     }
     let mut path_rules = Vec::new();
     for (r, rule) in list(spec, "rules").iter().enumerate() {
-        let share = |backend: &Json| backend.get("weight").and_then(Json::as_i64).unwrap_or(1);
         let backends = list(rule, "backendRefs").iter().enumerate();
-        let backend = backends.rev().max_by_key(|(_, backend)| share(backend));
+        let backend = backends.rev().max_by_key(|(_, backend)| weight(backend));
         let (b, backend) = backend.unwrap_or((0, &NULL));
         let matches = match list(rule, "matches") {
             [] => std::slice::from_ref(&NULL),
@@ -127,6 +128,7 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
                 headers: list(given, "headers").iter().map(header).collect(),
                 service: Some(text(backend, "name")).filter(|name| !name.is_empty()),
                 port: Port::Number(backend.get("port").and_then(Json::as_i64).unwrap_or(0) as i32),
+                split: split(list(rule, "backendRefs")),
                 text: FieldPath {
                     kind: "httproute",
                     of: route.clone(),
@@ -137,6 +139,17 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
         }
     }
     path_rules
+}
+
+fn weight(backend: &Json) -> i64 {
+    backend.get("weight").and_then(Json::as_i64).unwrap_or(1).clamp(0, 1_000_000)
+}
+
+/// Formats the shares of several backends: `web 90%, canary 10%`. Empty for a single backend.
+fn split(backends: &[Json]) -> String {
+    let total: i64 = backends.iter().map(weight).sum();
+    let share = |it: &Json| format!("{} {}%", text(it, "name"), 100 * weight(it) / total.max(1));
+    backends.iter().filter(|_| backends.len() > 1).map(share).collect::<Vec<_>>().join(", ")
 }
 
 /// Explains why no controller serves the Gateway. Returns `None` if one does.

@@ -18,6 +18,8 @@ const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 pub struct Routing {
     /// The item for the Ingress or Gateway.
     pub head: Item,
+    /// The name of the IngressClass or GatewayClass. Empty if there is none.
+    pub class: Str,
     /// The namespace of the referenced Services and Secrets.
     pub namespace: Str,
     /// The address that the controller published in the status.
@@ -46,6 +48,8 @@ pub struct PathRule {
     pub service: Option<Str>,
     /// The backend Service's port.
     pub port: Port,
+    /// The backends and their shares of the traffic, if the rule has several.
+    pub split: String,
     /// The location of the backend reference in the manifest.
     pub text: FieldPath,
     /// The reason that the Gateway didn't accept the route, if it didn't.
@@ -158,6 +162,7 @@ pub fn of_ingress(cx: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
     let default = ingress.spec.default_backend.as_ref().and_then(|b| b.service.as_ref());
     Routing {
         head,
+        class: class.unwrap_or_default().into(),
         namespace: key.namespace.clone(),
         unserved_reason: unserved_reason(cx.world, ingress, class, entry_point.is_some()),
         entry_point,
@@ -177,6 +182,7 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             headers: Vec::new(),
             service: backend.service.as_ref().map(|service| service.name.clone()),
             port: Port::of(backend),
+            split: String::new(),
             text: FieldPath { kind: "ingress", of: key.clone(), at },
             refused: None,
         };

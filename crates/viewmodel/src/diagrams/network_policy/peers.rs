@@ -6,17 +6,19 @@ use api::object::Key;
 use base::{BTreeMap, Str};
 use i18n::t;
 use network::{Call, IpAddr, Ipv4Addr, Origin, Payload, Protocol, SocketAddr, To};
-use protocol::{Item, Kind};
+use protocol::model::network_policy as model;
+use protocol::{Item, Kind, Model};
 
 use crate::diagrams::{Subject, ingress};
 use crate::item::{fact, key_of, of_pod, plain, short_name};
+use crate::status::{is_failing, pod_problem};
 use crate::world::World;
 
 /// The maximum number of Pod groups probed, including those in other namespaces. The number of
 /// probes grows with its square.
 const GROUPS_MAX: usize = 64;
 /// The maximum number of Pods examined in this namespace, and again in the whole cluster.
-const PODS_MAX: usize = 2_000;
+const PODS_MAX: usize = 5_000;
 /// The maximum number of ports probed per group.
 const PORTS_MAX: usize = 3;
 const ENTRY_POINTS_MAX: usize = 3;
@@ -86,15 +88,29 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
             same && (!labels.is_empty() || end.item.key == workload.0)
         });
         match group {
-            Some(group) => peers[fixed + group].pods.push((key.clone(), ip)),
+            Some(group) => {
+                let peer = &mut peers[fixed + group];
+                peer.pods.push((key.clone(), ip));
+                if let Some(state) = pod_problem(pod).filter(|_| !is_failing(peer.item.state.mark))
+                {
+                    peer.item.state = state;
+                }
+            }
             None if peers.len() - fixed < GROUPS_MAX => {
-                peers.push(group_of(world, space, (key, pod, ip), labels, workload));
+                let mut peer = group_of(world, space, (key, pod, ip), labels, workload);
+                // The revisions of one workload are separate groups if their labels differ.
+                if peers.iter().any(|other| other.item.key == peer.item.key) {
+                    peer.item.key = format!("{}#{}", peer.item.key, key.name);
+                }
+                peers.push(peer);
             }
             None => complete = false,
         }
     }
     for end in &mut peers[fixed..] {
         end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
+        let (pods, example) = (end.pods.len() as u32, end.pods[0].0.name.to_string());
+        end.item.model = Model::Peer(model::Peer { pods, example });
     }
     (peers, complete)
 }
@@ -216,6 +232,7 @@ fn dns(world: &World) -> Option<Peer> {
     if let Some(pod) = dns_pod {
         item.state = of_pod(pod).state;
         item.facts.push(fact("example Pod", short_name(pod)));
+        item.model = Model::Peer(model::Peer { pods: 0, example: pod.metadata.name.to_string() });
     }
     Some(end(item, vec![(key.clone(), ip)], 53))
 }

@@ -1,0 +1,133 @@
+### German translation of en/diagram-workloads.ftl.
+
+## workload
+
+workload-label-ready = { $ready } von { $all } bereit
+
+## service
+
+service-label-keep-alive = { $name } nutzt eine einzige Verbindung, daher gehen alle Anfragen an einen Pod.
+service-label-external-client = externer Client
+service-label-alias = DNS liefert einen CNAME-Eintrag für { $name }, daher gibt es keine Endpoints.
+service-label-more-ports = und { $count } weitere Ports
+service-label-no-client = zuletzt keine Anfragen von Pods
+service-label-list-all = Alle { $count } Pods auflisten
+service-label-requests = Anfragen in 30 s
+service-label-no-endpoints = Keine Endpoints
+service-label-no-match = Kein Pod passt zum Selector
+service-label-not-selected = Nicht gewählt: { $label }
+
+## deployment
+
+deployment-label-older = Ältere Revisionen
+deployment-label-min-ready = ≥ { $count } bereit (maxUnavailable)
+deployment-label-max-pods = ≤ { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}{ $strategy ->
+    [Recreate] {""}
+   *[other] {" "}(maxSurge)
+}
+deployment-label-replicaset = ReplicaSet, Revision { $revision }
+deployment-label-ready = { $age ->
+    [new] neu: { $ready } von { $all } bereit
+    [old] alt: { $ready } von { $all } bereit
+   *[other] { $ready } von { $all } bereit
+}
+deployment-label-empty = auf 0 skaliert, bleibt für Rollbacks
+deployment-label-old-pods-stay = Alte Pods bleiben, bis diese bereit sind.
+deployment-label-revision = Revision { $revision }
+deployment-label-changed = geändert: { $fields }
+
+## network-policy
+
+network-policy-label-legend = Pfeil: erlaubt. Balken: blockiert. Punkt: kein Port.
+network-policy-label-ports = nur { $ports }
+network-policy-label-both = Egress und Ingress müssen es erlauben.
+network-policy-label-egress = Egress von { $name }: { $verdict ->
+    [denied] blockiert
+   *[other] erlaubt
+}
+network-policy-label-ingress = Ingress zu { $name }: { $verdict ->
+    [denied] blockiert
+   *[other] erlaubt
+}
+network-policy-label-none = Keine, also ist aller Traffic erlaubt.
+network-policy-label-workloads = Workloads
+network-policy-label-axes = von ↓ zu →
+network-policy-label-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+
+## daemonset
+
+daemonset-label-eligible = Ein Pod auf jedem geeigneten Node: { $eligible } von { $nodes }.
+
+## statefulset
+
+statefulset-label-note = Jeder PVC gehört zu einem Pod-Namen und überlebt den Pod.
+statefulset-label-removed = { $name } entfernt
+statefulset-label-retained = PVC bleibt erhalten
+statefulset-label-parallel = Parallel: Alle Pods starten zugleich.
+statefulset-label-ordered = Pods starten der Reihe nach und stoppen umgekehrt.
+
+## ingress
+
+ingress-label-no-class = keine IngressClass
+ingress-label-class-unserved = Klasse { $class }, kein Controller
+ingress-label-served-by = über { $name }
+ingress-label-no-listener = kein HTTPS-Listener, Port geschlossen
+ingress-label-no-tls = kein TLS-Zertifikat, Browser warnen
+ingress-label-no-response = offline
+ingress-label-any-host = jeder Host
+ingress-label-not-found = nicht gefunden
+ingress-label-paths = Pfade
+ingress-label-certificates = Zertifikate
+
+## storage
+
+storage-label-step-3-dynamic = StorageClass { $class } erstellt es, und es überlebt den Pod.
+storage-label-step-3-static = Es gibt keine StorageClass, du musst es selbst erstellen.
+storage-label-step-1 = Ein Pod bindet einen PVC ein
+storage-label-step-1-detail = Er nennt den PersistentVolumeClaim beim Namen.
+storage-label-step-2 = Der PVC fordert Speicher an
+storage-label-step-2-detail = Er gibt Größe und Access Mode an.
+storage-label-step-3 = Ein PV wird gebunden
+storage-label-on-node = auf { $node }
+storage-label-no-pod = noch kein Pod
+storage-label-no-claim = noch kein PVC
+storage-label-claim-deleted = PVC gelöscht
+storage-label-no-class = Keine StorageClass: Erstelle PVs manuell.
+storage-label-stored = { $stored } von { $size }
+storage-label-default = Standard
+
+## job
+
+job-label-retry = erneut { $when }
+job-label-backoff = Nächster Backoff: { $delays }
+job-label-failures = Fehlversuche
+job-label-limit = der Job scheitert
+job-label-done = { $done } von { $all } Completions
+job-label-completion = Completion { $number }
+job-label-waited = { $status }, nach { $time }
+
+## hpa
+
+hpa-label-minutes-ago = vor { $count } min
+hpa-label-seconds-ago = vor { $count } s
+hpa-label-window = Stabilisierungsfenster
+hpa-label-peak = bis hier { $pods } nötig
+hpa-label-running = { $pods ->
+    [one] 1 Pod läuft
+   *[other] { $pods } Pods laufen
+}
+hpa-label-needed-since = seitdem { $need } nötig
+hpa-label-needed = { $need } nötig
+hpa-label-utilization = { $resource }-Nutzung in % der Requests
+hpa-label-range = { $min } bis { $max } Replicas
+hpa-label-down-now = Skaliert sofort herunter.
+hpa-label-down-after = Skaliert nach { $time } herunter.
+hpa-label-up-now = Skaliert sofort hoch.
+hpa-label-target = Ziel: { $percent } %
+hpa-label-scales = Skaliert { $target }.

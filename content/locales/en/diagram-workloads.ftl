@@ -1,0 +1,133 @@
+### Labels in the workload, networking and storage diagrams. Space is tight: keep translations about as short as the English.
+
+## workload
+
+workload-label-ready = { $ready } of { $all } ready
+
+## service
+
+service-label-keep-alive = { $name } reuses one connection, so all requests go to one Pod.
+service-label-external-client = external client
+service-label-alias = DNS returns a CNAME record for { $name }, so there are no endpoints.
+service-label-more-ports = and { $count } more ports
+service-label-no-client = no recent requests from Pods
+service-label-list-all = List all { $count } Pods
+service-label-requests = Requests, last 30 s
+service-label-no-endpoints = No endpoints
+service-label-no-match = No Pod matches the selector
+service-label-not-selected = Not selected: { $label }
+
+## deployment
+
+deployment-label-older = Older revisions
+deployment-label-min-ready = ≥ { $count } ready (maxUnavailable)
+deployment-label-max-pods = ≤ { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}{ $strategy ->
+    [Recreate] {""}
+   *[other] {" "}(maxSurge)
+}
+deployment-label-replicaset = ReplicaSet, revision { $revision }
+deployment-label-ready = { $age ->
+    [new] new: { $ready } of { $all } ready
+    [old] old: { $ready } of { $all } ready
+   *[other] { $ready } of { $all } ready
+}
+deployment-label-empty = scaled to 0, kept for rollbacks
+deployment-label-old-pods-stay = Old Pods stay until these are ready.
+deployment-label-revision = Revision { $revision }
+deployment-label-changed = changed: { $fields }
+
+## network-policy
+
+network-policy-label-legend = Arrow: allowed. Bar: denied. Dot: no exposed port.
+network-policy-label-ports = only { $ports }
+network-policy-label-both = Egress and ingress must both allow it.
+network-policy-label-egress = Egress from { $name }: { $verdict ->
+    [denied] denied
+   *[other] allowed
+}
+network-policy-label-ingress = Ingress to { $name }: { $verdict ->
+    [denied] denied
+   *[other] allowed
+}
+network-policy-label-none = None, so all traffic is allowed.
+network-policy-label-workloads = Workloads
+network-policy-label-axes = from ↓ to →
+network-policy-label-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+
+## daemonset
+
+daemonset-label-eligible = Runs one Pod on each eligible node: { $eligible } of { $nodes }.
+
+## statefulset
+
+statefulset-label-note = Each PVC belongs to a Pod name and outlives the Pod.
+statefulset-label-removed = { $name } removed
+statefulset-label-retained = PVC retained
+statefulset-label-parallel = Parallel: all Pods start at once.
+statefulset-label-ordered = Pods start in this order and stop in reverse.
+
+## ingress
+
+ingress-label-no-class = no IngressClass
+ingress-label-class-unserved = class { $class }, no controller
+ingress-label-served-by = via { $name }
+ingress-label-no-listener = no HTTPS listener, so the port is closed
+ingress-label-no-tls = no TLS certificate, so browsers warn
+ingress-label-no-response = no reply
+ingress-label-any-host = any host
+ingress-label-not-found = not found
+ingress-label-paths = Paths
+ingress-label-certificates = Certificates
+
+## storage
+
+storage-label-step-3-dynamic = StorageClass { $class } provisions it, and it outlives the Pod.
+storage-label-step-3-static = There is no StorageClass, so you have to create it yourself.
+storage-label-step-1 = A Pod mounts a PVC
+storage-label-step-1-detail = It refers to the PersistentVolumeClaim by name.
+storage-label-step-2 = The PVC requests storage
+storage-label-step-2-detail = It specifies a size and an access mode.
+storage-label-step-3 = A PersistentVolume is bound
+storage-label-on-node = on { $node }
+storage-label-no-pod = no Pod yet
+storage-label-no-claim = no PVC yet
+storage-label-claim-deleted = PVC deleted
+storage-label-no-class = No StorageClass: create PVs manually.
+storage-label-stored = { $stored } of { $size }
+storage-label-default = default
+
+## job
+
+job-label-retry = retry { $when }
+job-label-backoff = Next backoff: { $delays }
+job-label-failures = Failed Pods
+job-label-limit = the Job fails
+job-label-done = { $done } of { $all } completions
+job-label-completion = Completion { $number }
+job-label-waited = { $status }, waited { $time }
+
+## hpa
+
+hpa-label-minutes-ago = { $count } min ago
+hpa-label-seconds-ago = { $count } s ago
+hpa-label-window = stabilization window
+hpa-label-peak = { $pods } needed until here
+hpa-label-running = { $pods ->
+    [one] 1 Pod
+   *[other] { $pods } Pods
+} running
+hpa-label-needed-since = { $need } needed since then
+hpa-label-needed = { $need } needed
+hpa-label-utilization = { $resource } usage in % of requests
+hpa-label-range = { $min } to { $max } replicas
+hpa-label-down-now = Scales down immediately.
+hpa-label-down-after = Scales down after { $time }.
+hpa-label-up-now = Scales up immediately.
+hpa-label-target = target: { $percent }%
+hpa-label-scales = Scales { $target }.

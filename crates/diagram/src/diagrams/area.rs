@@ -1,0 +1,163 @@
+//! The space that a layout draws in, and the "+N more" buttons for what doesn't fit there.
+
+use std::rc::Rc;
+
+use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
+
+use super::{TOP, severity};
+use crate::board::Board;
+use crate::painter::Painter;
+use crate::scene::{Figure, Part, Scene, Size};
+use crate::text::width_of;
+
+/// The height of a row of "+N more" buttons, including the gap above it.
+pub const MORE_H: f64 = 28.0;
+
+/// Returns a copy of an item's model of one variant, or the default if it has another.
+macro_rules! model {
+    ($item:expr, $variant:ident) => {
+        match &$item.model {
+            protocol::Model::$variant(model) => model.clone(),
+            _ => Default::default(),
+        }
+    };
+}
+pub(super) use model;
+
+/// A rectangle in a scene.
+#[derive(Clone, Copy, Debug)]
+pub struct Area {
+    pub x: f64,
+    pub y: f64,
+    pub w: f64,
+    pub h: f64,
+}
+
+impl Area {
+    /// Returns the space inside the margins, less what the summary's footer needs.
+    pub fn of(board: &Board, size: Size) -> Area {
+        let margin = if size.w < 680.0 { 12.0 } else { 20.0 };
+        let w = size.w - 2.0 * margin;
+        let footer = Scene::footer_h(&board.answer, w);
+        let footer = if footer > 0.0 { footer + 2.0 } else { 0.0 };
+        Area { x: margin, y: TOP + 12.0, w, h: size.h - TOP - 24.0 - footer }
+    }
+
+    pub fn right(self) -> f64 {
+        self.x + self.w
+    }
+
+    pub fn bottom(self) -> f64 {
+        self.y + self.h
+    }
+
+    /// Returns the part from `y` down.
+    pub fn below(self, y: f64) -> Area {
+        Area { y, h: self.bottom() - y, ..self }
+    }
+
+    /// Returns the area less `padding` on the left and right.
+    pub fn inset(self, padding: f64) -> Area {
+        Area { x: self.x + padding, w: self.w - 2.0 * padding, ..self }
+    }
+
+    /// Ends a layout whose content reaches down to `y`: draws the footer, sets the height, and lets
+    /// the nearest drawn ancestor, or else the first figure, stand in for each item that is left.
+    pub fn finish(self, mut scene: Scene, board: &Board, y: f64) -> Scene {
+        let end = scene.footer(&board.answer, [self.x, self.right()], y + 10.0);
+        scene.h = end + 2.0;
+        let first = scene.items().next().cloned();
+        for item in board.items() {
+            if scene.figure(&item.key).is_some() {
+                continue;
+            }
+            let parent = |item: &&Rc<Item>| board.item(item.parent.as_deref()?);
+            let mut ancestors = std::iter::successors(Some(item), parent).take(4);
+            let drawn = ancestors.find_map(|item| scene.figure(&item.key)?.item.clone());
+            if let Some(by) = drawn.as_ref().or(first.as_ref()) {
+                scene.stand_in(&item.key, &by.key);
+            }
+        }
+        scene
+    }
+}
+
+/// Returns the listing of a kind's objects that match a label selector.
+pub fn listing(kind: &str, namespace: &str, selector: &str) -> Listing {
+    let (kind, namespace, selector) = (kind.into(), namespace.into(), selector.into());
+    Listing { kind, namespace, selector, filter: String::new() }
+}
+
+/// Returns the worker's count of the objects of a kind that it didn't send. With a `parent`, only
+/// that item's are counted.
+pub fn unsent(board: &Board, parent: Option<&str>, listing: Listing) -> Overflow {
+    let mut all = Overflow { listing, ..Overflow::default() };
+    for more in board.children(parent, Kind::More) {
+        if let Model::Overflow(more) = &more.item.model
+            && more.listing.kind == all.listing.kind
+        {
+            all.hidden += more.hidden;
+            all.failing += more.failing;
+        }
+    }
+    all
+}
+
+/// Adds the `items` that the scene doesn't draw to the count of `unsent` objects.
+pub fn left_out<'a>(
+    scene: &Scene,
+    items: &mut dyn Iterator<Item = &'a Rc<Item>>,
+    mut unsent: Overflow,
+) -> Overflow {
+    // A Pod without a status is the outline of a lesson's goal.
+    let exists = |item: &Item| item.kind != Kind::Pod || item.state.mark != StatusIcon::Plain;
+    for item in items.filter(|item| exists(item) && scene.figure(&item.key).is_none()) {
+        unsent.hidden += 1;
+        unsent.failing += u32::from(severity(item) > 0);
+    }
+    unsent
+}
+
+/// Returns all items of a kind.
+pub fn of_kind(board: &Board, kind: Kind) -> impl Iterator<Item = &Rc<Item>> {
+    board.items().filter(move |item| item.kind == kind)
+}
+
+/// Returns a parent's children of a kind, in slot order.
+pub fn children<'a>(
+    board: &'a Board,
+    parent: Option<&str>,
+    kind: Kind,
+) -> impl Iterator<Item = &'a Rc<Item>> {
+    board.children(parent, kind).map(|seat| &seat.item)
+}
+
+/// Draws a "+N more" button below `y` for each count that isn't 0, each after its label. Returns
+/// the bottom y.
+pub fn more_row(scene: &mut Scene, area: Area, y: f64, counts: &[(&str, Overflow)]) -> f64 {
+    let shown = counts.iter().filter(|(_, count)| count.hidden > 0);
+    let (each, mut x) = (area.w / shown.clone().count().max(1) as f64, area.x);
+    for (label, count) in shown {
+        let label_w = if label.is_empty() { 0.0 } else { width_of(label, "t12") + 6.0 };
+        let w = (each - label_w - 8.0).min(if count.failing > 0 { 190.0 } else { 96.0 });
+        if !label.is_empty() {
+            scene.painter().text(x, y + 20.0, *label, "t12 q");
+        }
+        scene.more([x + label_w, y + 4.0, w, MORE_H - 4.0], count.clone());
+        x += label_w + w + 8.0;
+    }
+    if x > area.x { y + MORE_H } else { y }
+}
+
+/// Draws a text link below `y` that opens the Resources table. Returns the bottom y.
+pub fn list_link(scene: &mut Scene, (x, y): (f64, f64), label: &str, listing: Listing) -> f64 {
+    let (mut painter, w, h) = (Painter::default(), width_of(label, "t12 b") + 8.0, MORE_H - 4.0);
+    painter.rect(0.0, 0.0, w, h, 4.0, "hit");
+    painter.text(4.0, 16.0, label, "t12 b acc");
+    let overflow = Some(Overflow { listing, ..Overflow::default() });
+    let (class, shapes) = ("press".into(), painter.shapes);
+    let figure =
+        Figure { item: None, run: None, overflow, x, y: y + 4.0, w, h, r: 4.0, class, shapes };
+    scene.parts.push(Part::Figure(Rc::new(figure)));
+    y + MORE_H
+}

@@ -1,0 +1,111 @@
+//! Pods as pills and dots, and the card at the top of a workload's diagram.
+
+use std::rc::Rc;
+
+use protocol::{Item, StatusIcon};
+
+use super::area::Area;
+use super::word;
+use crate::marks::{glyph_of, mark_name};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::text::{begin, fit, width_of};
+
+/// The height of a header card's title band.
+pub const TITLE_H: f64 = 28.0;
+
+/// What a pill shows besides the Pod's name.
+#[derive(Clone, Copy, Default)]
+pub struct Pill<'a> {
+    /// The second line. If empty, it is the Pod's status.
+    pub detail: &'a str,
+    /// A number at the right end.
+    pub count: &'a str,
+    /// Replaces the Pod's status icon and color.
+    pub mark: Option<StatusIcon>,
+    pub highlighted: bool,
+}
+
+/// Draws a Pod with its name, and with a second line if the pill is high enough.
+pub fn pill(scene: &mut Scene, pod: &Rc<Item>, Area { x, y, w, h }: Area, style: Pill<'_>) {
+    let mark = style.mark.unwrap_or(pod.state.mark);
+    let [pad, icon, gap, end] =
+        if w < 140.0 { [6.0, 12.0, 4.0, 3.0] } else { [11.0, 14.0, 7.0, 10.0] };
+    let left = pad + icon + gap;
+    let count_w = if style.count.is_empty() { 0.0 } else { width_of(style.count, "t12") + 6.0 };
+    let room = w - left - end;
+    scene.item(pod, [x, y, w, h, h / 2.0], "capsule", |painter| {
+        let selected = if style.highlighted { " sel" } else { "" };
+        painter.rect(0.0, 0.0, w, h, h / 2.0, format!("pod p-{}{selected}", mark_name(mark)));
+        painter.mark(mark, pad, (h - icon) / 2.0, icon);
+        let name = short_name(&pod.name, room - count_w, "t12 b");
+        painter.text(left, h / 2.0 + if h < 34.0 { 4.5 } else { -2.5 }, name, "t12 b");
+        if h < 34.0 {
+            return;
+        }
+        let detail = if style.detail.is_empty() { status(pod, room) } else { style.detail };
+        painter.text(left, h / 2.0 + 12.0, begin(detail, room, "t12"), tone(mark));
+        if count_w > 0.0 {
+            // Move the count up to the name's line if the second line needs the space.
+            let is_clear = width_of(detail, "t12") + count_w <= room;
+            painter.text(
+                w - end,
+                h / 2.0 + if is_clear { 4.5 } else { -2.5 },
+                style.count,
+                "t12 q e",
+            );
+        }
+    });
+}
+
+/// Returns a Pod's status as kubectl prints it, or abbreviated if that is wider than `room`.
+pub fn status(pod: &Item, room: f64) -> &str {
+    let fits = width_of(&pod.state.word, "t12") <= room;
+    if fits && pod.state.mark != StatusIcon::NotReady { &pod.state.word } else { word(pod) }
+}
+
+/// Returns the classes of secondary text about an object with this status.
+pub fn tone(mark: StatusIcon) -> &'static str {
+    match mark {
+        StatusIcon::CrashLoop | StatusIcon::Failed => "t12 badt",
+        StatusIcon::NotReady | StatusIcon::Pending => "t12 warnt",
+        _ => "t12 q",
+    }
+}
+
+/// Shortens a name in the middle, at a hyphen if that loses only a hash: `web-…72bjd`.
+pub fn short_name(name: &str, room: f64, class: &str) -> String {
+    let short = fit(name, room, class);
+    let Some((start, end)) = short.split_once('…') else { return short };
+    match start.rsplit_once('-') {
+        Some((word, rest)) if rest.contains(|c: char| c.is_ascii_digit()) => {
+            format!("{word}-…{end}")
+        }
+        _ => short,
+    }
+}
+
+/// Draws an object as a status dot.
+pub fn dot(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), mark: StatusIcon) {
+    scene.item(item, [x, y, 16.0, 16.0, 8.0], "capsule", |painter| painter.chip(1.0, 1.0, mark));
+}
+
+/// Draws the card of a diagram's subject: its kind and name, `status` on the right, and `body`.
+pub fn header_card(
+    scene: &mut Scene,
+    item: &Rc<Item>,
+    Area { x, y, w, h }: Area,
+    [kind, status]: [&str; 2],
+    body: &dyn Fn(&mut Painter),
+) {
+    scene.cover([x, y, w, h]);
+    scene.item(item, [x, y, w, h, 8.0], "workload", |painter| {
+        painter.card([0.0, 0.0, w, h], TITLE_H, StatusIcon::Plain);
+        let name_w = (width_of(&item.label, "t13 b") + 54.0).min(w / 2.0);
+        let status = fit(status, w - name_w, "t12");
+        let room = w - 32.0 - width_of(&status, "t12");
+        painter.title([10.0, 18.5, room], glyph_of(item.kind), kind, &item.label);
+        painter.text(w - 10.0, 18.5, status, "t12 e");
+        body(painter);
+    });
+}

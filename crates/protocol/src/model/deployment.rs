@@ -1,0 +1,39 @@
+//! The view model of the Deployment diagram.
+
+use serde::{Deserialize, Serialize};
+
+/// A Deployment's replica counts and the limits of its rollout.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rollout {
+    /// The desired replicas.
+    pub replicas: u32,
+    /// The number of Pods that must stay ready, from `maxUnavailable`.
+    pub min_ready: u32,
+    /// The number of Pods that may exist, from `maxSurge`.
+    pub max_pods: u32,
+    /// `RollingUpdate` or `Recreate`.
+    pub strategy: String,
+    /// The ready Pods of older revisions.
+    pub old_ready: u32,
+    /// The ready Pods of the newest revision.
+    pub new_ready: u32,
+    /// All Pods that aren't terminating.
+    pub pods: u32,
+    /// The label selector.
+    pub selector: String,
+}
+
+/// A ReplicaSet of a Deployment. The item's rank is its revision number.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Revision {
+    /// The images, as `name:tag`.
+    pub images: String,
+    /// The template fields other than images that differ from the previous revision.
+    pub changed: String,
+    /// The ready replicas.
+    pub ready: u32,
+    /// The desired or current replicas, whichever is higher.
+    pub replicas: u32,
+    /// The label selector.
+    pub selector: String,
+}

@@ -1,0 +1,59 @@
+//! The view model of the Service diagram.
+
+use serde::{Deserialize, Serialize};
+
+/// A Service and the size of its EndpointSlices.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Service {
+    /// `spec.type`.
+    pub type_: String,
+    /// The cluster IP, `None` if headless, or the target of an ExternalName Service.
+    pub address: String,
+    /// The selector as `key=value` pairs. Empty if there is none.
+    pub selector: String,
+    /// The ports.
+    pub ports: Vec<Port>,
+    /// Whether the Service's type uses endpoints. False for ExternalName.
+    pub has_endpoints: bool,
+    /// The number of ready endpoints.
+    pub ready: u32,
+    /// The number of endpoints that aren't terminating.
+    pub endpoints: u32,
+}
+
+/// One port of a Service.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Port {
+    /// `nodePort`, or 0.
+    pub node_port: i32,
+    /// `port`.
+    pub port: i32,
+    /// `targetPort`. A name is followed by the number that it resolves to.
+    pub target: String,
+}
+
+/// A Pod or IP address that the Service routes to, or was probably meant to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Backend {
+    /// The IP address and port. Empty if it isn't an endpoint.
+    pub address: String,
+    /// The node.
+    pub node: String,
+    /// Whether the Service sends it traffic.
+    pub routed: bool,
+    /// The label that keeps the selector from matching. Empty if it matches.
+    pub mismatch: String,
+    /// The number of requests that it received recently.
+    pub requests: u32,
+    /// Whether it received the latest request.
+    pub latest: bool,
+}
+
+/// A Pod that recently sent requests to the Service.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Client {
+    /// The address of its latest request, such as `http://web`.
+    pub target: String,
+    /// Whether it sends all requests over one connection.
+    pub keep_alive: bool,
+}
