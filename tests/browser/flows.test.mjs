@@ -70,7 +70,6 @@ test("watch a change hop by hop, by mouse", async () => {
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
   await page.locator(".hello .run").click();
-  await page.locator(".typed .follow").click();
   await page.locator(".hold .ticket", { hasText: "delete web ·" }).waitFor();
   // The clock may show the followed moment a frame after the diagram does. A running clock never reads the same twice.
   const times = [await page.getByLabel("Cluster time").textContent()];
@@ -233,7 +232,6 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
   test(`nothing is covered while a change is followed at ${width} by ${height}`, async () => {
     const { page, items } = await play("", { width, height });
     await page.locator(".hello .run").click();
-    await page.locator(".typed .follow").click();
     for (let hop = 0; hop < 5; hop++) {
       await told(page).waitFor();
       assert.deepEqual(await faults(page), [], `hop ${hop}`);

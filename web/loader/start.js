@@ -130,6 +130,9 @@ document.addEventListener("focusin", ({ target }) => {
   import(here(FILES.editor)).then(({ dress }) => dress(target, before, () => running)).catch(() => {});
 });
 
+/** Shows HTML in the Browser tab's frame. The code for that is loaded on first use. */
+globalThis.orreryRenderPage = (...args) => void import(here(FILES.sandbox)).then(({ render }) => render(...args));
+
 /** Resolves to the Fluent catalog of a language other than English. */
 globalThis.orreryLoadLanguage = async (code) => {
   if (!Object.hasOwn(FILES.languages, code)) throw new Error(`there is no translation into ${code}`);

@@ -32,9 +32,10 @@ use crate::panel::faults;
 use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
 use crate::panel::history::HistoryBanner;
-use crate::panel::inspector::{Inspector, deletable};
+use crate::panel::inspector::{GuideState, Inspector, Intro};
 use crate::panel::learn::{Learn, exam};
 use crate::panel::object_tree::ObjectTree;
+use crate::panel::present_bar::PresentBar;
 use crate::panel::question::QuestionBar;
 use crate::panel::resources::Resources;
 use crate::panel::sidebar::Sidebar;
@@ -50,7 +51,12 @@ use crate::timeline::Timeline;
 pub fn App() -> Html {
     let page = use_reducer(|| {
         let presentation = Rc::new(Presentation::load());
-        Page { panels: PanelLayout::load(), presentation, ..Page::default() }
+        Page {
+            panels: PanelLayout::load(),
+            guide: GuideState::load(),
+            presentation,
+            ..Page::default()
+        }
     });
     let bus = use_bus(&page);
     use_commands(&page, &bus);
@@ -118,7 +124,7 @@ pub fn App() -> Html {
             <div class={classes!("app", presenting.then_some("present"), page.story.is_some().then_some("follows"),
                 ((page.talk.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
                 {onkeydown} onclick={Callback::from(close_other_menus)}>
-                <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups}
+                <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups.clone()}
                     stopped={!page.reports.is_empty()} {workbench} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
                     <VisitBar name={visit.name.clone()} />
@@ -154,7 +160,7 @@ pub fn App() -> Html {
                         inspection={page.inspection.clone()} written={page.written.clone()} panels={page.panels}
                         side={page.shown_side()} diagnosis={page.diagnosis()} now_s={page.at / 1_000_000}
                         closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.resources.is_some())}
-                        suggested_pod={if page.selected.is_none() { deletable(&cluster) } else { None }} />
+                        intro={Intro::of(&page)} />
                     <BottomPanel bottom_tab={if is_workbench { page.details_tab } else { page.bottom_tab }} panels={page.panels}
                         screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
                         is_comparing={page.compared.is_some()}>
@@ -173,6 +179,9 @@ pub fn App() -> Html {
                         }
                     </BottomPanel>
                 </main>
+                if presenting {
+                    <PresentBar view={page.view} clock={page.clock} faults={groups} terminal={page.terminal.clone()} />
+                }
                 <Timeline at={page.at} clock={page.clock} look={page.look.clone()} track={page.track.clone()} filter={page.filter} selected={page.selected.clone()}
                     enabled={running} story={page.story.clone()} {headline} spotlight={page.spotlight} link={page.link.clone()}
                     presentation={page.presentation.clone()} off_bookmark={page.off_bookmark()} />

@@ -147,6 +147,7 @@ impl Autosave {
             Command::Apply { .. }
             | Command::Terminal(_)
             | Command::Fault(_)
+            | Command::Browser(protocol::BrowserCommand::Open(_))
             | Command::Time(TimeCommand::Undo | TimeCommand::Redo | TimeCommand::Switch(_)) => None,
             _ => return None,
         };

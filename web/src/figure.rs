@@ -83,7 +83,11 @@ fn actions(page: &Page) -> Vec<Action> {
 }
 
 fn first_and_last(mut actions: Vec<Action>) -> Vec<Action> {
-    actions.retain(|action| !matches!(&action.deed, UserAction::Run(line) if is_read_only(line)));
+    // A figure has no terminal or Browser tab to show the result.
+    actions.retain(|action| match &action.deed {
+        UserAction::Run(line) => !is_read_only(line),
+        deed => matches!(deed, UserAction::Fault(_)),
+    });
     if actions.len() > 2 {
         actions.drain(1..actions.len() - 1);
     }

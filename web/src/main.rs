@@ -38,6 +38,7 @@ mod worker_handle;
 i18n::catalog!(
     "..",
     "web-browser",
+    "web-guide",
     "web-page",
     "web-panels",
     "web-workbench",

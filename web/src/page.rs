@@ -19,6 +19,7 @@ use crate::board::Board;
 use crate::notice_action::NoticeAction;
 use crate::panel::browser::BrowserState;
 use crate::panel::crash::Report;
+use crate::panel::inspector::GuideState;
 use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
@@ -282,6 +283,10 @@ pub struct Page {
     pub resumed: bool,
     /// Where the run that is being replaced was saved.
     pub left: Option<SaveSlot>,
+    /// The progress through the guide for a first visit.
+    pub guide: GuideState,
+    /// The actions of the opened link's author.
+    pub link_steps: Rc<Vec<protocol::Milestone>>,
     /// The question or answer from the opened link.
     pub talk: Option<Rc<Talk>>,
     /// Set while viewing another user's cluster.
@@ -346,6 +351,8 @@ impl Default for Page {
             spotlight: false,
             resumed: false,
             left: None,
+            guide: GuideState::default(),
+            link_steps: Rc::default(),
             talk: None,
             guest: None,
             bench: None,
@@ -418,6 +425,10 @@ pub enum Action {
     Terminal(TerminalAction),
     /// Loads text into the editor.
     Edit(String),
+    /// Records progress through the guide for a first visit.
+    Guide(GuideState),
+    /// Closes the list of a shared link's steps.
+    CloseLinkSteps,
     /// Shows a notice.
     Notify(Notice),
     /// Dismisses the notice.
@@ -478,6 +489,10 @@ impl Bus {
         match deed {
             UserAction::Run(line) => self.run.emit(line.clone()),
             UserAction::Fault(fault) => self.send.emit(protocol::Command::Fault(fault.clone())),
+            UserAction::Open(url) => {
+                self.act.emit(Action::BottomTab(BottomTab::Browser));
+                crate::panel::browser::open(self, url);
+            }
         }
     }
 

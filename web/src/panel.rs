@@ -20,6 +20,7 @@ pub mod inspector;
 pub mod learn;
 pub mod new_cluster;
 pub mod object_tree;
+pub mod present_bar;
 pub mod problems;
 pub mod question;
 pub mod resources;

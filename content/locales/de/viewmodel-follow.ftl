@@ -82,6 +82,7 @@ follow-step-end-deleted = { $object } wurde gelöscht, ohne weitere Folgen.
 
 ## Follow and the request trace: the hops of a request.
 
+follow-step-external = Der externe Client
 follow-step-terminal = Das Terminal
 follow-step-send = { $client } ruft { $url } auf.
 follow-step-iptables = kube-proxy hat auf { $node } iptables-Regeln für { $to } geschrieben. Diesmal wählen sie { $endpoint }.

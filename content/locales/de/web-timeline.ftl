@@ -51,6 +51,9 @@ web-compare-since = Seit { $time }
 web-compare-failed = Fehlgeschlagene Anfragen
 web-compare-total = von { $total }
 web-compare-first = Erster Unterschied:
+web-compare-added = Nur links
+web-compare-removed = Nur rechts
+web-compare-changed = Geändert
 web-compare-same = Zu diesem Zeitpunkt unterscheiden sich die Zweige nicht.
 
 web-follow-hint = Uhr anhalten und Schritt für Schritt verfolgen

@@ -82,6 +82,7 @@ follow-step-end-deleted = { $object } was deleted, with no further effects.
 
 ## Follow and the request trace: the hops of a request.
 
+follow-step-external = The external client
 follow-step-terminal = The terminal
 follow-step-send = { $client } requests { $url }.
 follow-step-iptables = kube-proxy wrote iptables rules for { $to } on { $node }. This time they pick { $endpoint }.

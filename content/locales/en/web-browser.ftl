@@ -2,3 +2,15 @@
 
 browser-tab = Browser
 browser-empty = Enter the address of a Service or an Ingress host, such as http://web.
+browser-address = Address
+browser-reload = Reload the page
+browser-auto-reload = Auto-reload
+browser-client = Send requests from
+browser-client-automatic = Automatic
+browser-client-chosen = Auto: { $client }
+browser-client-outside = Outside the cluster
+browser-page = Page served by the cluster
+browser-from = from
+browser-open = Open { $url }
+browser-demo = Deploy the demo application
+browser-follow = Follow the request

@@ -56,6 +56,8 @@ pub struct IngressController {
     routes: Arc<Routes>,
     stale: bool,
     turns: HashMap<Backend, usize>,
+    /// Added to every round-robin counter.
+    skipped_turns: usize,
     gateways: Gateways,
     recorder: Recorder,
     /// Ingresses whose status may have to be written.
@@ -79,6 +81,7 @@ impl IngressController {
             routes: Arc::default(),
             stale: false,
             turns: HashMap::default(),
+            skipped_turns: 0,
             gateways: Gateways::default(),
             recorder: Recorder::new("nginx-ingress-controller", "", "nginx-ingress-controller"),
             status_dirty: BTreeMap::new(),
@@ -91,6 +94,11 @@ impl IngressController {
     /// Returns the routing table.
     pub fn routes(&self) -> &Arc<Routes> {
         &self.routes
+    }
+
+    /// Advances every round-robin counter, as if each backend had served `count` more requests.
+    pub fn skip_turns(&mut self, count: usize) {
+        self.skipped_turns = count;
     }
 
     /// Returns the controller's configuration.
@@ -203,7 +211,8 @@ impl IngressController {
         }
         let endpoints = self.endpoints(&backend.service, &port?.name);
         let turn = self.turns.entry(backend.clone()).or_default();
-        let (ip, port) = *endpoints.get(*turn % endpoints.len().max(1))?;
+        let (ip, port) =
+            *endpoints.get(turn.wrapping_add(self.skipped_turns) % endpoints.len().max(1))?;
         *turn = turn.wrapping_add(1);
         Some((To::Ip(ip), port))
     }
@@ -351,7 +360,7 @@ impl IngressController {
     }
 
     /// The addresses at which the controller is reached.
-    fn published(&self) -> Vec<IngressLoadBalancerIngress> {
+    pub fn published(&self) -> Vec<IngressLoadBalancerIngress> {
         let at = |ip: &Str| IngressLoadBalancerIngress { ip: ip.clone(), ..Default::default() };
         let key = match &self.config.publish {
             Publish::Service(key) => key,

@@ -7,11 +7,12 @@
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
 /// Files that are loaded lazily, because only commands and the editor read them.
-pub const LATER: [&str; 6] = [
+pub const LATER: [&str; 7] = [
     "elsewhere.txt",
     "examples.txt",
     "fields.txt",
     "kubectl-help.txt",
+    "orbit-cafe.yaml",
     "templates.yaml",
     "values.txt",
 ];

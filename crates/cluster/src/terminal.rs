@@ -245,6 +245,13 @@ impl Cluster {
         (self.terminals.home.context().into(), self.terminals.home.namespace())
     }
 
+    /// Returns the Pod and port that `kubectl port-forward` connects a local port to.
+    pub fn forwarded_port(&self, local: u16) -> Option<(api::Key, u16)> {
+        let (pod, port) = self.terminals.home.forwarded(local)?;
+        let (namespace, name) = pod.split_once('/')?;
+        Some((api::Key::new(namespace, name), *port))
+    }
+
     /// Returns the tab completions for a command line.
     pub fn complete(&mut self, line: &str) -> kubectl::Completion {
         let mut all = std::mem::take(&mut self.terminals);

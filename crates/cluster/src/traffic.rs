@@ -4,6 +4,7 @@
 mod batch;
 mod dry_run;
 mod hosts;
+mod ingress_hosts;
 mod system_pods;
 mod trace;
 
@@ -189,8 +190,15 @@ impl Cluster {
         }
     }
 
-    /// Records a request from a Pod or an external client, for the traffic visualization.
+    /// Records a request and the calls to dependencies that it caused, for the traffic
+    /// visualization.
     pub(crate) fn record_request(&mut self, trace: &Trace, from: &Origin) {
+        self.record_one(trace, from);
+        trace.each_upstream(&mut |server, call| self.record_one(call, &server.origin()));
+    }
+
+    /// Records a request from a Pod or an external client.
+    fn record_one(&mut self, trace: &Trace, from: &Origin) {
         let from = match from {
             Origin::Outside(_) => None,
             Origin::Pod(ip) => {

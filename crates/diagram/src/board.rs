@@ -25,6 +25,8 @@ pub struct Board {
     pub beat: u32,
     /// The unmet goals of the current lesson step.
     pub aims: Rc<Vec<GoalMarker>>,
+    /// The objects that differ from the compared branch.
+    pub differences: Rc<Vec<(Key, protocol::Difference)>>,
     items: BTreeMap<Rc<str>, Slot>,
     rows: BTreeMap<(Option<Rc<str>>, Kind), Slots>,
 }
@@ -69,6 +71,7 @@ impl Board {
                 choices: self.choices.clone(),
                 beat: self.beat,
                 aims: self.aims.clone(),
+                differences: self.differences.clone(),
                 ..Board::default()
             };
         }

@@ -12,6 +12,7 @@ mod batch;
 mod board;
 mod cells;
 pub mod diagrams;
+mod differences;
 mod goals;
 mod marks;
 mod painter;

@@ -34,6 +34,13 @@ const USER: &str = "kubernetes-admin";
 /// The API server's URL in the kubeconfig.
 pub(crate) const SERVER: &str = "https://kubernetes.default:6443";
 
+impl Home {
+    /// Returns the `namespace/pod` and port that `kubectl port-forward` connects a local port to.
+    pub fn forwarded(&self, local: u16) -> Option<&(String, u16)> {
+        self.ports.iter().find(|port| port.number == local)?.to.as_ref()
+    }
+}
+
 impl Default for Home {
     fn default() -> Home {
         let named = |name: &str, key: &str, value: Json| {

@@ -525,7 +525,10 @@ impl Kubelet {
             Reply::Respond { after, response } if after < timeout => {
                 ProbeResponse::Answer(response, after)
             }
-            Reply::Respond { .. } | Reply::Hang => ProbeResponse::Slow,
+            Reply::Calls { after, responder, .. } if after < timeout => {
+                ProbeResponse::Answer(Response::Http(responder.respond(&[])), after)
+            }
+            Reply::Respond { .. } | Reply::Calls { .. } | Reply::Hang => ProbeResponse::Slow,
             Reply::Reset | Reply::Forward { .. } => ProbeResponse::Reset(Duration::ZERO),
             Reply::NotListening | Reply::Lost => ProbeResponse::Refused,
         }

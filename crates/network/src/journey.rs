@@ -14,6 +14,7 @@ use crate::packet::{HttpRequest, HttpResponse, Packet, Payload, Protocol};
 use crate::request::{Call, Origin, Reply, To, Trust, World};
 use crate::resolver::{DnsReply, ResolvConf};
 use crate::trace::{Hop, NoAddress, Outcome, Place, Response, Trace, What};
+use crate::upstream::{self, Upstream};
 
 /// The maximum number of times that a packet passes through a node's iptables rules.
 const PASSAGES_MAX: usize = 4;
@@ -47,6 +48,8 @@ pub struct Journey {
     behind_http_proxy: bool,
     /// Whether the client reused an open connection.
     reused: bool,
+    /// The number of servers that wait for this request as a call to a dependency.
+    depth: u8,
 }
 
 /// The next step of a request.
@@ -95,6 +98,7 @@ impl Journey {
             proxies: 0,
             behind_http_proxy: false,
             reused: false,
+            depth: 0,
         }
     }
 
@@ -123,6 +127,17 @@ impl Journey {
                 }
                 Err(outcome) => self.end(outcome),
             },
+        }
+    }
+
+    /// Runs the request to completion. Time doesn't advance, and there is no API server.
+    pub(crate) fn finish(mut self, world: &mut World<'_>) -> Trace {
+        loop {
+            match self.go(world) {
+                Step::Arrives(_) => {}
+                Step::Asks(_) => self.unanswered(),
+                Step::Ends(trace) => return *trace,
+            }
         }
     }
 
@@ -258,14 +273,38 @@ impl Journey {
             }
             Reply::Forward { after, to: next, port, payload } => {
                 self.spent = self.spent + after + round_trip;
-                let from = match &place.pod {
-                    Some(_) => Origin::Pod(place.at.ip()),
-                    None => Origin::Node(place.node),
-                };
-                return self.forward(from, next, port, payload);
+                return self.forward(place.origin(), next, port, payload);
+            }
+            Reply::Calls { .. } if self.depth >= upstream::DEPTH_MAX => gateway(508),
+            Reply::Calls { after, calls, responder } => {
+                self.spent = self.spent + after + round_trip;
+                let outcomes: Vec<Outcome> =
+                    calls.into_iter().map(|call| self.call_upstream(world, &place, call)).collect();
+                Outcome::Answered(Response::Http(responder.respond(&outcomes)))
             }
         };
         self.end(outcome)
+    }
+
+    /// Runs the request of the server at `from` to one of its dependencies, and records it as a hop.
+    fn call_upstream(&mut self, world: &mut World<'_>, from: &Place, call: Upstream) -> Outcome {
+        let Upstream { to, port, payload } = call;
+        let address = match &to {
+            To::Name(name) => format!("{name}:{port}"),
+            To::Ip(ip) => SocketAddr::new(*ip, port).to_string(),
+            To::Resolver => String::new(),
+        };
+        // Each level waits less than its caller, so that it can report its own dependency's timeout.
+        let timeout = upstream::TIMEOUT - Duration::millis(500) * i64::from(self.depth);
+        let detail = self.call.detail;
+        let call = Call { timeout, detail, ..Call::new(from.origin(), to, port, payload) };
+        let journey = Journey { depth: self.depth + 1, ..Journey::new(call, world.now) };
+        let trace = journey.finish(world);
+        let (took, outcome) = (trace.latency, trace.outcome.clone());
+        self.spent = self.spent + took;
+        let (from, to, trace) = (from.clone(), address.into(), trace.into());
+        self.hop(took, What::Upstream { from, to, trace });
+        outcome
     }
 
     /// Performs the TLS handshake. Returns an outcome if it ends the request, such as when

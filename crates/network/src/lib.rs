@@ -21,6 +21,7 @@ pub mod save;
 pub mod shards;
 pub mod tables;
 pub mod trace;
+pub mod upstream;
 
 pub use addr::{Cidr, Family, authority};
 pub use certificate::{Certificate, CertificateError};
@@ -39,3 +40,4 @@ pub use resolver::{DnsReply, ResolvConf};
 pub use shards::Shards;
 pub use tables::{Chain, Jump, Match, Rule, Table, Tables, Target};
 pub use trace::{Hop, Outcome, Place, Response, Trace, What};
+pub use upstream::{Responder, Upstream};

@@ -77,8 +77,13 @@ impl Outside {
     /// Resolves a fully qualified name.
     pub fn resolve(&self, name: &str) -> Option<IpAddr> {
         let name = name.trim_end_matches('.').to_ascii_lowercase();
-        let host = self.hosts.iter().find(|host| host.name.eq_ignore_ascii_case(&name));
-        host.map(Host::ip).or_else(|| is_public(&name).then(|| derived_address(&name)))
+        self.defined(&name).or_else(|| is_public(&name).then(|| derived_address(&name)))
+    }
+
+    /// Resolves a name that the scenario defines.
+    pub fn defined(&self, name: &str) -> Option<IpAddr> {
+        let name = name.trim_end_matches('.');
+        self.hosts.iter().find(|host| host.name.eq_ignore_ascii_case(name)).map(Host::ip)
     }
 
     /// Returns whether the address is a public DNS resolver or the nodes' resolver.

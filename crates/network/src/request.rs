@@ -10,11 +10,12 @@ use crate::connection::Connection;
 use crate::conntrack::NodeState;
 use crate::dns::{self, Question};
 use crate::fabric::Fabric;
-use crate::journey::{Journey, Step};
+use crate::journey::Journey;
 use crate::packet::{Payload, Protocol};
 use crate::resolver::{DnsReply, ResolvConf};
 use crate::tables::Tables;
 use crate::trace::{Place, Response, Trace};
+use crate::upstream::{Responder, Upstream};
 
 /// The source of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -175,6 +176,15 @@ pub enum Reply {
         /// The data to send upstream.
         payload: Payload,
     },
+    /// The process calls its dependencies, and then responds.
+    Calls {
+        /// The processing time, excluding the calls.
+        after: Duration,
+        /// The requests to the dependencies.
+        calls: Vec<Upstream>,
+        /// Builds the response from their outcomes.
+        responder: Arc<dyn Responder>,
+    },
 }
 
 /// The environment that a request runs in.
@@ -194,14 +204,7 @@ pub struct World<'a> {
 /// Runs a request to completion and returns its trace. Time doesn't advance, and there is no API
 /// server.
 pub fn request(world: &mut World<'_>, call: &Call) -> Trace {
-    let mut journey = Journey::new(call.clone(), world.now);
-    loop {
-        match journey.go(world) {
-            Step::Arrives(_) => {}
-            Step::Asks(_) => journey.unanswered(),
-            Step::Ends(trace) => return *trace,
-        }
-    }
+    Journey::new(call.clone(), world.now).finish(world)
 }
 
 #[cfg(test)]

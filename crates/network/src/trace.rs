@@ -10,6 +10,7 @@ use crate::certificate::{Certificate, CertificateError};
 use crate::dns;
 use crate::evaluate::{Evaluation, Verdict};
 use crate::packet::{HttpResponse, Protocol};
+use crate::request::Origin;
 
 /// The trace of one request.
 #[derive(Clone, Debug)]
@@ -121,6 +122,15 @@ pub enum What {
     },
     /// A DNS server's responses to the call's questions, in order.
     LookedUp(Vec<dns::Answer>),
+    /// The server called one of its dependencies before responding.
+    Upstream {
+        /// The server.
+        from: Place,
+        /// The dependency's host and port.
+        to: Str,
+        /// The trace of the call.
+        trace: Arc<Trace>,
+    },
     /// No host has the destination address.
     Nowhere {
         /// The destination address.
@@ -139,6 +149,16 @@ pub struct Place {
     pub at: SocketAddr,
     /// The transport protocol.
     pub protocol: Protocol,
+}
+
+impl Place {
+    /// Returns the origin of the requests that the process at this destination sends.
+    pub fn origin(&self) -> Origin {
+        match &self.pod {
+            Some(_) => Origin::Pod(self.at.ip()),
+            None => Origin::Node(self.node.clone()),
+        }
+    }
 }
 
 /// The outcome of a request.
@@ -320,6 +340,10 @@ impl fmt::Display for What {
                     if records.is_empty() { "nothing".into() } else { records.join(", ") }
                 )
             }
+            What::Upstream { from, to, trace } => match &trace.outcome {
+                Outcome::Answered(Response::Text(_)) => write!(f, "{from} queries {to}"),
+                outcome => write!(f, "{from} calls {to}: {outcome}"),
+            },
             What::Nowhere { to } => write!(f, "no host has the address {to}"),
         }
     }

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EditorCommand, FollowCommand, GridOptions, Key, LessonCommand, LinkCommand, RecordCommand,
-    Speed, TerminalCommand, TimeCommand, View,
+    BrowserCommand, EditorCommand, FollowCommand, GridOptions, Key, LessonCommand, LinkCommand,
+    RecordCommand, Speed, TerminalCommand, TimeCommand, View,
 };
 
 /// The source of a new cluster.
@@ -68,6 +68,8 @@ pub enum Clock {
     Step,
     /// Sets the playback speed.
     Speed(Speed),
+    /// Runs the clock at a speed for this much virtual time, then returns to the previous speed.
+    SpeedFor(Speed, crate::Micros),
 }
 
 /// A fault to inject or repair.
@@ -131,6 +133,8 @@ pub enum Command {
         /// The URL to request.
         url: String,
     },
+    /// Loads a page in the Browser tab.
+    Browser(BrowserCommand),
     /// Controls Follow, which steps through the effects of a change or request.
     Follow(FollowCommand),
     /// Navigates the run's history and branches.

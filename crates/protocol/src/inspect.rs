@@ -105,6 +105,8 @@ pub enum UserAction {
     Run(String),
     /// Injects or repairs a fault.
     Fault(Fault),
+    /// Opens a URL in the Browser tab.
+    Open(String),
 }
 
 /// An action that the inspector offers for an object.

@@ -7,6 +7,7 @@
 //! The page contains no Kubernetes logic. The worker formats text, computes statuses, shortens
 //! names and assigns each item its parent.
 
+mod browser;
 mod class;
 mod command;
 mod editor;
@@ -26,6 +27,7 @@ mod time;
 mod trace;
 mod view;
 
+pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
@@ -52,8 +54,8 @@ pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use talk::{LinkCommand, Reply, Talk};
 pub use terminal::{Completion, Mention, TerminalCommand, TerminalMessage};
 pub use time::{
-    Branch, Compared, Differs, Look, Milestone, Requests, Sort, TimeCommand, TimeMessage, Value,
-    Written, parted,
+    Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,
+    TimeMessage, Value, Written, parted,
 };
 pub use trace::{Hop, Outcome, Trace};
 pub use view::{Answer, Count, Help, ROWS, Row, View};

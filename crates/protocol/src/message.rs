@@ -182,6 +182,8 @@ pub enum Message {
     Resources(Box<crate::ResourceTable>),
     /// The trace of a network request.
     Trace(Box<Trace>),
+    /// The page that the Browser tab loaded.
+    WebPage(Box<crate::WebPage>),
     /// A user action changed the cluster, and Follow can step through its effects.
     Changed {
         /// The ID of the terminal command, or `None` if the change came from the editor.
@@ -222,6 +224,8 @@ pub enum Message {
         /// Whether it matches the fingerprint in the link. `None` if the link has none.
         same: Option<bool>,
     },
+    /// The actions of a link's author, oldest first. Sent just before `Repeated`.
+    LinkSteps(Vec<crate::Milestone>),
     /// The current lesson, if any.
     Lesson(Option<Box<LessonState>>),
     /// The lesson that is being recorded, if any.

@@ -180,10 +180,23 @@ pub struct Compared {
     pub first: Option<(Micros, Key, [String; 2])>,
     /// The differences at the current time, truncated if there are many.
     pub differs: Vec<Differs>,
+    /// How each object differs, for marking it in the diagrams. Truncated if there are many.
+    pub marks: Vec<(Key, Difference)>,
     /// The total number of objects that differ.
     pub count: u32,
     /// Each branch's request counts since they diverged.
     pub requests: [Requests; 2],
+}
+
+/// How an object on the displayed branch differs from the comparison branch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Difference {
+    /// Only the displayed branch has the object.
+    Added,
+    /// Only the comparison branch has the object.
+    Removed,
+    /// Both have the object, with different fields.
+    Changed,
 }
 
 /// Messages about history and branches.

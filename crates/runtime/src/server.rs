@@ -7,6 +7,7 @@ use base::{Duration, Instant, Rng, Str};
 use network::{HttpRequest, HttpResponse, IpAddr, Payload, Protocol, Reply, Response, To};
 
 use super::files::Files;
+use super::images::dependencies::{Dependency, DependentRoute};
 use super::images::fill::{Known, fill};
 use super::images::store::{DbProtocol, Store};
 use super::log::Log;
@@ -77,6 +78,8 @@ pub enum Answer {
     Text(u16, Str),
     /// Proxies to a host, port and path. An empty path keeps the request's path.
     Pass(Str, u16, Str),
+    /// Calls other services, and then responds.
+    Calls(Arc<DependentRoute>),
 }
 
 /// A server's response when no route matches.
@@ -181,6 +184,11 @@ impl Server {
                     && at.rng.below(1_000) < u64::from(self.errors_per_mille);
                 let response = if failing {
                     HttpResponse::new(500, "Internal Server Error\n")
+                } else if let Some(Answer::Calls(route)) = self.route(request, at) {
+                    let route = route.expanded(&|text| at.fill(text, request, route.response.0));
+                    self.print(request, route.response.0, 0, at);
+                    let calls = route.calls.iter().filter_map(Dependency::request).collect();
+                    return Reply::Calls { after, calls, responder: Arc::new(route) };
                 } else {
                     match self.http(request, at) {
                         Some(Ok(response)) => response,
@@ -219,13 +227,8 @@ impl Server {
         Reply::Respond { after, response }
     }
 
-    /// Handles an HTTP request. Returns a response, an upstream request to proxy (`Err`), or `None`
-    /// to reset the connection.
-    fn http(
-        &self,
-        request: &HttpRequest,
-        at: &mut RequestContext<'_>,
-    ) -> Option<Result<HttpResponse, Next>> {
+    /// Returns the action of the first route that matches a request.
+    fn route(&self, request: &HttpRequest, at: &RequestContext<'_>) -> Option<&Answer> {
         let path = request.bare_path();
         let age = at.now.since(at.started);
         let by_port = self.rows.iter().any(|row| row.path.starts_with(':'));
@@ -238,23 +241,31 @@ impl Server {
             };
             hit && (row.after == Duration::ZERO || age > row.after)
         };
-        if let Some(row) = self.rows.iter().find(fits) {
-            return Some(match &row.answer {
-                Answer::Text(status, text) if text.contains("{{") => {
-                    let know = |name: &str| Known::Value(at.know(name, request, *status, 0));
-                    Ok(typed(*status, fill(text, &know).into()))
+        self.rows.iter().find(fits).map(|row| &row.answer)
+    }
+
+    /// Handles an HTTP request. Returns a response, an upstream request to proxy (`Err`), or `None`
+    /// to reset the connection.
+    fn http(
+        &self,
+        request: &HttpRequest,
+        at: &mut RequestContext<'_>,
+    ) -> Option<Result<HttpResponse, Next>> {
+        match self.route(request, at) {
+            Some(Answer::Text(status, text)) if text.contains("{{") => {
+                return Some(Ok(typed(*status, at.fill(text, request, *status))));
+            }
+            Some(Answer::Text(status, text)) => return Some(Ok(typed(*status, text.clone()))),
+            Some(Answer::Pass(host, port, path)) => {
+                let mut next = request.clone();
+                next.host = host.clone();
+                if !path.is_empty() {
+                    next.path = path.clone();
                 }
-                Answer::Text(status, text) => Ok(typed(*status, text.clone())),
-                Answer::Pass(host, port, path) => {
-                    let mut next = request.clone();
-                    next.host = host.clone();
-                    if !path.is_empty() {
-                        next.path = path.clone();
-                    }
-                    let to = host.parse().map_or_else(|_| To::Name(host.clone()), To::Ip);
-                    Err((to, *port, next))
-                }
-            });
+                let to = host.parse().map_or_else(|_| To::Name(host.clone()), To::Ip);
+                return Some(Err((to, *port, next)));
+            }
+            Some(Answer::Calls(_)) | None => {}
         }
         if let Some(store) = self.store_of(DbProtocol::Guestbook) {
             return Some(store.guestbook(request, at).map_err(|next| *next));
@@ -323,8 +334,9 @@ pub(super) fn field<'a>(request: &'a HttpRequest, name: &str) -> &'a str {
     pairs.find(|(key, _)| *key == name).map_or("", |(_, value)| value)
 }
 
-/// Builds a response, inferring its `Content-Type` from the body.
-fn typed(status: u16, body: Str) -> HttpResponse {
+/// Builds a response, inferring its `Content-Type` from the body. The body of a redirect is its
+/// `Location`.
+pub(super) fn typed(status: u16, body: Str) -> HttpResponse {
     let kind = match body.as_bytes().first() {
         Some(b'{' | b'[') => base::lit!("application/json"),
         Some(b'<') => base::lit!("text/html; charset=utf-8"),
@@ -332,6 +344,9 @@ fn typed(status: u16, body: Str) -> HttpResponse {
     };
     let mut response = HttpResponse::new(status, body);
     response.headers.push((base::lit!("Content-Type"), kind));
+    if matches!(status, 301 | 302 | 307 | 308) && !response.body.is_empty() {
+        response.headers.push((base::lit!("Location"), response.body.trim().into()));
+    }
     response
 }
 
@@ -381,6 +396,15 @@ fn error_page(status: u16, reason: &str, name: &str) -> Str {
 }
 
 impl RequestContext<'_> {
+    /// Expands the placeholders of a response template, except for the results of dependencies.
+    fn fill(&self, text: &str, request: &HttpRequest, status: u16) -> Str {
+        let know = |name: &str| match name.starts_with('@') {
+            true => Known::Later,
+            false => Known::Value(self.know(name, request, status, 0)),
+        };
+        fill(text, &know).into()
+    }
+
     /// Returns the value of a template placeholder.
     fn know(&self, name: &str, request: &HttpRequest, status: u16, bytes: usize) -> String {
         let text = |text: Option<&Str>| text.map(Str::to_string).unwrap_or_default();
@@ -403,6 +427,7 @@ impl RequestContext<'_> {
             "status" => status.to_string(),
             "bytes" => bytes.to_string(),
             _ if name.starts_with('?') => field(request, &name[1..]).into(),
+            _ if name.starts_with('/') => text(self.files.read(name).as_ref()).trim_end().into(),
             _ => text(request.header(name)),
         }
     }

@@ -4,6 +4,7 @@ use api::wire::Trigger;
 use base::{BTreeSet, Instant};
 use cluster::{Cluster, Command, Entry};
 use i18n::t;
+use protocol::{Milestone, Sort};
 use viewmodel::reference;
 
 use crate::faults;
@@ -37,6 +38,12 @@ impl UserAction {
     /// Describes the action in the interface language.
     pub fn text(&self) -> String {
         describe(&self.command)
+    }
+
+    /// Returns the action's time and description.
+    pub fn milestone(&self) -> Milestone {
+        let sort = if self.is_fault() { Sort::Fault } else { Sort::UserAction };
+        Milestone { at: crate::feed::micros(self.at), text: self.text(), sort }
     }
 
     /// Returns whether the action injected or repaired a fault, as opposed to writing to the API.

@@ -8,7 +8,9 @@ use base::{Duration, Instant};
 use cluster::{Cluster, Command, Entry};
 use history::BranchId;
 use i18n::t;
-use protocol::{Compared, Differs, Key, Message, Requests, Subscription, TimeMessage, ViewFrame};
+use protocol::{
+    Compared, Difference, Differs, Key, Message, Requests, Subscription, TimeMessage, ViewFrame,
+};
 use scenario::History;
 use viewmodel::{HistorySnapshot, Views, key_of, who};
 
@@ -105,12 +107,7 @@ impl Comparison {
         let others = only_other.first.iter().map(|one| row(one, String::new(), sides("", exists)));
         let fields = differ.first.iter().flat_map(|object| {
             let name = (object.kind, object.key.clone());
-            // Skip a node's image list, which is derived from its Pods and would add many rows.
-            let sent = object
-                .fields
-                .iter()
-                .filter(|field| !field.path.to_string().starts_with("status.images"));
-            sent.map(move |field| {
+            object.fields.iter().filter(|field| is_listed(field)).map(move |field| {
                 let both = [&field.before, &field.after].map(|value| shown(value.as_ref()));
                 row(&name, field.path.to_string(), both)
             })
@@ -124,6 +121,12 @@ impl Comparison {
             let about = key_of(earliest.kind, &earliest.key);
             Some((micros(earliest.time), about, [&one, &other].map(describe_write)))
         });
+        let added = only_one.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Added));
+        let removed =
+            only_other.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Removed));
+        let changed = differ.first.iter().filter(|object| object.fields.iter().any(is_listed));
+        let changed = changed.map(|object| (key_of(object.kind, &object.key), Difference::Changed));
+        let marks = added.chain(removed).chain(changed).collect();
         Compared {
             branch: self.of.0,
             parted: micros(self.parted.0),
@@ -132,10 +135,16 @@ impl Comparison {
                 .chain(first)
                 .min_by_key(|first| first.0),
             differs: ones.chain(others).chain(fields).take(DIFFERENCES_MAX).collect(),
+            marks,
             count: (only_one.count + only_other.count + differ.count) as u32,
             requests: [&run.cluster, &self.cluster].map(|cluster| since(requests(cluster))),
         }
     }
+}
+
+/// Returns false for a node's image list, which is derived from its Pods and would add many rows.
+fn is_listed(field: &history::Change) -> bool {
+    !field.path.to_string().starts_with("status.images")
 }
 
 /// Finds the first fault after the logs diverge, which can long precede any write that it causes.

@@ -56,6 +56,7 @@ fn diagnostic(document: &manifest::Document, path: &str, message: String) -> Pro
 }
 
 /// Returns the manifests in `templates.yaml`. Each starts with a comment that describes its kind.
+/// The demo application comes last.
 fn templates() -> Vec<Template> {
     let texts = assets::text("templates.yaml").split("\n---\n");
     let read = |text: &str| {
@@ -63,7 +64,12 @@ fn templates() -> Vec<Template> {
         let kind = text.lines().find_map(|line| line.strip_prefix("kind: "))?;
         Some(Template { kind: kind.into(), about: about.into(), text: format!("{text}\n") })
     };
-    texts.filter_map(read).collect()
+    let demo = Template {
+        kind: "Orbit Café".into(),
+        about: "A demo application with a frontend, an API and a database.".into(),
+        text: assets::text("orbit-cafe.yaml").into(),
+    };
+    texts.filter_map(read).chain([demo]).collect()
 }
 
 #[cfg(test)]

@@ -126,9 +126,7 @@ impl Host {
             if at == 0 || until < run.cluster.now() {
                 run.show(before.clone(), log.clone(), until);
             }
-            if at > 0 {
-                run.advance_to(until);
-            }
+            while at > 0 && !run.advance_to(until) {}
         }
         following.story.at = at as u32;
         self.out.push(Message::Follow(Some(Box::new(following.story.clone()))));

@@ -83,6 +83,18 @@ impl Page {
     }
 }
 
+#[test]
+fn the_cluster_is_at_the_time_of_each_hop() {
+    let mut page = Page::open();
+    page.run("kubectl set image deployment/web nginx=nginx:1.28");
+    page.follow(FollowCommand::Change(None));
+    let stops = page.story.clone().expect("the change has hops").stops;
+    for (at, stop) in stops.iter().enumerate().skip(1) {
+        page.follow(FollowCommand::Go(at as u32));
+        assert_eq!(page.at(), stop.at, "{}", stop.text);
+    }
+}
+
 /// Follows `line`, and checks that the captions of its hops contain `want`, in order.
 fn check(before: &[&str], line: &str, want: &[&str]) {
     let mut page = Page::open();

@@ -11,6 +11,7 @@ use protocol::{
 use scenario::{Grader, Share, ViewSpec, catalogue};
 use viewmodel::inspect;
 
+use crate::browser::Browser;
 use crate::comparison::{self, Comparison};
 use crate::editor::Drafts;
 use crate::follow::Following;
@@ -74,6 +75,8 @@ pub struct Host {
     pub(crate) comparison: Option<Comparison>,
     /// Traces of recent requests.
     pub(crate) requests: RecentRequests,
+    /// The Browser tab's URL and client.
+    pub(crate) browser: Browser,
     /// When seek progress was last sent, in wall-clock milliseconds.
     pub(crate) progress_sent_ms: f64,
     /// The question or answer last sent to the page.
@@ -123,6 +126,7 @@ impl Default for Host {
             timer_lookahead: None,
             comparison: None,
             requests: RecentRequests::default(),
+            browser: Browser::default(),
             progress_sent_ms: 0.0,
             sent_talk: None,
             recorded: None,
@@ -204,6 +208,7 @@ impl Host {
             }
             Command::Grade(text) => self.grade(&text),
             Command::Translation(catalogs) => self.set_translation(&catalogs),
+            Command::Browser(command) => self.browse(command),
             Command::Follow(command) => self.follow(command, wall),
             Command::Time(command) => self.time(command, wall),
             Command::Link(command) => self.link(command),
@@ -237,7 +242,7 @@ impl Host {
             (Command::Apply { yaml }, Some(input)) => context.apply(&yaml, input),
             (Command::Terminal(command), _) => context.terminal(command),
             (_, Some(Input::Fault(fault))) => context.fault(fault),
-            (Command::Request { from, url }, _) => context.request(from, url),
+            (Command::Request { from, url }, _) => drop(context.request(from, url)),
             (Command::Share { from_start }, _) => context.share(from_start, view),
             (Command::Inspect(key), _) => {
                 context.run.inspected = key;
@@ -310,6 +315,7 @@ impl Host {
         self.playback = Playback::new(wall, run.cluster.now());
         self.following = None;
         self.requests.clear();
+        self.browser = Browser::default();
         (self.history_view, self.timer_lookahead, self.comparison) = (None, None, None);
         self.boots += 1;
         self.drafts.forget_opened();
@@ -358,7 +364,7 @@ impl Host {
                 Clock::Step => return self.follow(FollowCommand::Go(at + 1), wall),
                 Clock::Play => return self.end_follow(wall),
                 Clock::Pause => return,
-                Clock::Speed(_) => {}
+                Clock::Speed(_) | Clock::SpeedFor(..) => {}
             }
         }
         if clock == Clock::Step && self.history_view.is_some() {
@@ -370,6 +376,7 @@ impl Host {
             Clock::Play => self.playback.play(true, wall, now),
             Clock::Pause => self.playback.play(false, wall, now),
             Clock::Speed(speed) => self.playback.set_speed(speed, wall, now),
+            Clock::SpeedFor(speed, span) => self.playback.set_speed_for(speed, span, wall, now),
             Clock::Step => {
                 let (until, before) = (now + STEP_MAX, run.cluster.server().revision());
                 while run.step_before(until) && run.cluster.server().revision() == before {}

@@ -10,6 +10,7 @@ mod authoring;
 mod authoring_tests;
 mod bench;
 mod branch;
+mod browser;
 mod classroom;
 #[cfg(test)]
 mod classroom_tests;
@@ -64,6 +65,7 @@ pub use host::{Host, Next};
 i18n::catalog!(
     "../..",
     "session-actions",
+    "session-browser",
     "session-editor",
     "session-notices",
     "session-timeline",

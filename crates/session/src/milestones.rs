@@ -111,10 +111,8 @@ impl Host {
 /// Returns a branch's timeline markers, oldest first.
 fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
     let (branch_state, newest) = (run.branch_state(of)?, run.newest(of)?);
-    let actions = branch_state.actions.iter().map(|action| {
-        let sort = if action.is_fault() { Sort::Fault } else { Sort::UserAction };
-        Milestone { at: micros(action.at), text: short(&action.text()), sort }
-    });
+    let actions = branch_state.actions.iter().map(|action| action.milestone());
+    let actions = actions.map(|long| Milestone { text: short(&long.text), ..long });
     let planned = newest.config().timeline.iter();
     let faults =
         planned.filter(|entry| matches!(entry.command, Input::Fault(_))).map(|entry| Milestone {

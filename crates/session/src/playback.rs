@@ -8,6 +8,8 @@ use protocol::{ClockState, Speed};
 pub struct Playback {
     playing: bool,
     speed: Speed,
+    /// When a temporary speed ends, and the speed to return to.
+    restore: Option<(Instant, Speed)>,
     wall: f64,
     at: Instant,
     rate: f64,
@@ -22,7 +24,16 @@ impl Playback {
     /// Starts playing at 1×. `wall` is the wall-clock time in milliseconds.
     pub fn new(wall: f64, at: Instant) -> Playback {
         let speed = Speed::Times(1.0);
-        Playback { playing: true, speed, wall, at, rate: 0.0, rate_wall: wall, rate_at: at }
+        Playback {
+            playing: true,
+            speed,
+            restore: None,
+            wall,
+            at,
+            rate: 0.0,
+            rate_wall: wall,
+            rate_at: at,
+        }
     }
 
     /// Returns whether the clock is running.
@@ -72,11 +83,23 @@ impl Playback {
             Speed::Times(_) => Speed::Times(1.0),
             Speed::Max => Speed::Max,
         };
+        self.restore = None;
         self.anchor(wall, at);
     }
 
-    /// Updates the measured speed.
+    /// Plays at `speed` for `span` virtual microseconds, unless another speed is set meanwhile.
+    pub fn set_speed_for(&mut self, speed: Speed, span: u64, wall: f64, at: Instant) {
+        let before = self.restore.map_or(self.speed, |(_, speed)| speed);
+        self.set_speed(speed, wall, at);
+        self.play(true, wall, at);
+        self.restore = Some((Instant(at.0.saturating_add_unsigned(span)), before));
+    }
+
+    /// Updates the measured speed, and ends a temporary speed that has expired.
     pub fn measure(&mut self, wall: f64, at: Instant) {
+        if let Some((_, speed)) = self.restore.filter(|(until, _)| at >= *until) {
+            self.set_speed(speed, wall, at);
+        }
         let passed = wall - self.rate_wall;
         if passed >= RATE_MS {
             self.rate = at.since(self.rate_at).as_secs_f64() * 1e3 / passed;
@@ -116,6 +139,19 @@ mod tests {
         playback.set_speed(Speed::Times(4.0), 1_000.0, Instant::START);
         assert_eq!(playback.until(at, 1_100.0), 400.0);
         assert_eq!(playback.until(at, 9_000.0), 0.0);
+    }
+    #[test]
+    fn a_temporary_speed_ends_unless_the_user_chose_another() {
+        let after = |chosen: Option<f64>| {
+            let mut playback = Playback::new(0.0, Instant::START);
+            playback.set_speed_for(Speed::Times(0.25), 1_000_000, 0.0, Instant::START);
+            chosen
+                .into_iter()
+                .for_each(|x| playback.set_speed(Speed::Times(x), 0.0, Instant::START));
+            playback.measure(4_000.0, Instant::START + Duration::secs(1));
+            playback.state().speed
+        };
+        assert_eq!([after(None), after(Some(8.0))], [Speed::Times(1.0), Speed::Times(8.0)]);
     }
     #[test]
     fn a_nan_speed_means_real_time() {

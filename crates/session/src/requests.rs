@@ -13,6 +13,8 @@ use crate::host::{CommandContext, sender};
 
 /// The number of recent request traces kept for Follow mode.
 const KEPT_MAX: usize = 30;
+/// The trace ID of the latest dry run. Other IDs start at 1.
+const PREVIEW_ID: u32 = 0;
 /// The diagram key of the sender for requests from the terminal itself.
 const TERMINAL: &str = "client/kubectl";
 
@@ -20,18 +22,22 @@ const TERMINAL: &str = "client/kubectl";
 #[derive(Default)]
 pub struct RecentRequests {
     kept: VecDeque<(u32, FollowState)>,
+    /// The latest dry run.
+    preview: Option<FollowState>,
     sent: u32,
 }
 
 impl RecentRequests {
     /// Returns the hops of request `id`, if it is still stored.
     pub fn find(&self, id: u32) -> Option<&FollowState> {
-        self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story)
+        let kept = self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story);
+        kept.or(self.preview.as_ref().filter(|_| id == PREVIEW_ID))
     }
 
     /// Removes all traces. IDs aren't reused.
     pub fn clear(&mut self) {
         self.kept.clear();
+        self.preview = None;
     }
 
     fn next(&mut self) -> u32 {
@@ -41,32 +47,53 @@ impl RecentRequests {
 }
 
 impl CommandContext<'_> {
-    /// Sends a request and reports its trace to the page.
-    pub(crate) fn request(&mut self, from: Key, url: String) {
+    /// Sends a request and reports its trace to the page. Returns the trace and its ID, or `None`
+    /// if the sender or the URL is invalid.
+    pub(crate) fn request(&mut self, from: Key, url: String) -> Option<(u32, Trace)> {
         let at = self.run.cluster.now();
-        match self.run.cluster.ask(sender(&from), &url) {
-            Ok(trace) => {
-                match sender(&from).split_once('/') {
-                    Some((namespace, pod)) => {
-                        self.run.views.request(at, &api::Key::new(namespace, pod), &trace);
-                    }
-                    None if sender(&from).is_empty() => self.run.views.visit(at, &trace),
-                    None => {}
-                }
-                self.send_trace(at, from, url, &trace);
+        let trace = match self.run.cluster.ask(sender(&from), &url) {
+            Ok(trace) => trace,
+            Err(why) => {
+                self.out.push(Message::Trace(Box::new(protocol::Trace {
+                    id: self.requests.next(),
+                    at: feed::micros(at),
+                    from,
+                    url,
+                    ok: false,
+                    result: why,
+                    body: String::new(),
+                    took: 0,
+                    hops: Vec::new(),
+                })));
+                return None;
             }
-            Err(why) => self.out.push(Message::Trace(Box::new(protocol::Trace {
-                id: self.requests.next(),
-                at: feed::micros(at),
-                from,
-                url,
-                ok: false,
-                result: why,
-                body: String::new(),
-                took: 0,
-                hops: Vec::new(),
-            }))),
+        };
+        let views = &mut self.run.views;
+        match sender(&from).split_once('/') {
+            Some((namespace, pod)) => views.request(at, &api::Key::new(namespace, pod), &trace),
+            None if sender(&from).is_empty() => views.visit(at, &trace),
+            None => {}
         }
+        trace.each_upstream(&mut |server, call| {
+            if let Some((namespace, pod)) = server.pod.clone() {
+                views.request(at, &api::Key::new(namespace, pod), call);
+            }
+        });
+        Some((self.send_trace(at, from, url, &trace), trace))
+    }
+
+    /// Like [`CommandContext::request`], but as a dry run. Only the latest one is kept for Follow.
+    pub(crate) fn preview(&mut self, from: &Key, url: &str, attempt: u32) -> Option<(u32, Trace)> {
+        let trace = self.run.cluster.preview(sender(from), url, attempt)?;
+        self.requests.preview = Some(self.story(self.run.cluster.now(), from, url, &trace));
+        Some((PREVIEW_ID, trace))
+    }
+
+    /// Returns a request's steps for Follow.
+    fn story(&self, at: Instant, from: &Key, url: &str, trace: &Trace) -> FollowState {
+        let service = self.run.views.service_asked(trace).map(|key| format!("service/{key}"));
+        let stops = viewmodel::of_request(at, from, url, service.as_ref(), trace);
+        FollowState { title: url.into(), stops, at: 0 }
     }
 
     /// Reports the trace of a request that a terminal command sent, and links it to that command.
@@ -79,13 +106,12 @@ impl CommandContext<'_> {
 
     /// Stores a trace and sends it to the page. Returns its ID.
     fn send_trace(&mut self, at: Instant, from: Key, url: String, trace: &Trace) -> u32 {
-        let service = self.run.views.service_asked(trace).map(|key| format!("service/{key}"));
-        let stops = viewmodel::of_request(at, &from, &url, service.as_ref(), trace);
+        let story = self.story(at, &from, &url, trace);
         let id = self.requests.next();
         if self.requests.kept.len() == KEPT_MAX {
             self.requests.kept.pop_front();
         }
-        self.requests.kept.push_back((id, FollowState { title: url.clone(), stops, at: 0 }));
+        self.requests.kept.push_back((id, story));
         self.out.push(Message::Trace(Box::new(viewmodel::trace(id, at, from, url, trace))));
         id
     }

@@ -398,9 +398,9 @@ impl Run {
         Moment { at, trace: format!("{:016x}", self.cluster.trace_hash()) }
     }
 
-    /// Finishes the initial replay. For a link, returns the message that says whether the replay
-    /// matched.
-    pub fn finish_opening(&mut self) -> Option<Message> {
+    /// Finishes the initial replay. For a link, returns the messages that list its author's actions
+    /// and say whether the replay matched.
+    pub fn finish_opening(&mut self) -> Vec<Message> {
         self.names = None;
         // An answer link is replayed twice, the second time without the answer's commands.
         if !self.talk.as_ref().is_some_and(QuestionThread::compares_next) {
@@ -409,8 +409,10 @@ impl Run {
         if self.branch_state.actions.is_empty() {
             self.branch_state.actions = actions::all(&self.cluster);
         }
-        let same = self.expected_trace.take()?.map(|trace| trace == self.cluster.trace_hash());
-        Some(Message::Repeated { moment: self.moment(), same })
+        let Some(expected) = self.expected_trace.take() else { return Vec::new() };
+        let same = expected.map(|trace| trace == self.cluster.trace_hash());
+        let steps = self.branch_state.actions.iter().map(actions::UserAction::milestone).collect();
+        vec![Message::LinkSteps(steps), Message::Repeated { moment: self.moment(), same }]
     }
 
     /// Skips verifying that the replay matches the share link, because the user has changed the

@@ -8,7 +8,7 @@ use protocol::{Item, Key, Kind, Pulse, StatusIcon, Tone};
 use crate::item::{plain, state};
 
 /// The key of the item that represents all external clients.
-pub const VISITORS: &str = "client/visitors";
+pub const VISITORS: &str = protocol::EXTERNAL_CLIENT;
 
 /// Returns whether a request got a response other than an HTTP 5xx error.
 pub fn is_answered(story: &Trace) -> bool {

@@ -376,6 +376,7 @@ pub fn of_request(
 ) -> Vec<Stop> {
     let short = match from.as_str() {
         "client/kubectl" => t!("follow-step-terminal"),
+        protocol::EXTERNAL_CLIENT => t!("follow-step-external"),
         from => from.rsplit('/').next().unwrap_or(from),
     };
     let hop = |text: String, path: Vec<Key>, tone: Tone| {
@@ -406,6 +407,10 @@ pub fn of_request(
             }
             What::Link { cut: false, .. } | What::Admitted { .. } | What::LookedUp(_) => continue,
             What::TlsHandshake { certificate_error, .. } => certificate_error.is_none(),
+            What::Upstream { .. } => {
+                upstream_steps(what, &mut |text, path, tone| stops.push(hop(text, path, tone)));
+                continue;
+            }
             What::Arrive { place, listening, .. } => {
                 to = place.pod.as_ref().map(|(namespace, name)| format!("pod/{namespace}/{name}"));
                 *listening
@@ -431,6 +436,16 @@ pub fn of_request(
     let back = if answered && here != *from { vec![here, from.clone()] } else { Vec::new() };
     stops.push(hop(text, back, if answered { Tone::Request } else { Tone::Failed }));
     stops
+}
+
+/// Adds a step for a server's call to a dependency, and for the calls that this one causes.
+fn upstream_steps(what: &What, add: &mut dyn FnMut(String, Vec<Key>, Tone)) {
+    let What::Upstream { from, trace, .. } = what else { return };
+    let pods = [Some(from), trace.place.as_ref()].into_iter().filter_map(|at| at?.pod.as_ref());
+    let path = pods.map(|(namespace, name)| format!("pod/{namespace}/{name}")).collect();
+    let tone = if trace.succeeded() { Tone::Request } else { Tone::Failed };
+    add(sentence(&what.to_string()), path, tone);
+    trace.hops.iter().for_each(|hop| upstream_steps(&hop.what, add));
 }
 
 fn sentence(text: &str) -> String {

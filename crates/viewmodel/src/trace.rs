@@ -79,6 +79,10 @@ fn stop(after: u64, what: &What) -> Hop {
                 place.pod.as_ref().map_or_else(|| place.at.to_string(), |(_, pod)| pod.to_string());
             (name, pod_key(place), outcome)
         }
+        What::Upstream { to, trace, .. } => {
+            let outcome = if trace.succeeded() { Outcome::Passed } else { Outcome::Dropped };
+            (to.to_string(), trace.place.as_ref().and_then(pod_key), outcome)
+        }
         What::Nowhere { to } => (to.to_string(), None, Outcome::Dropped),
     };
     let rules = match what {

@@ -61,7 +61,8 @@ impl Page {
                 self.selected = None;
                 self.inspection = None;
                 self.applied = None;
-                self.traces = Rc::default();
+                (self.traces, self.browser, self.link_steps) = Default::default();
+                self.guide.is_active = false;
                 self.log = Rc::default();
                 (self.track, self.look, self.submission) = (Rc::default(), None, None);
                 (self.story, self.edited, self.written) = (None, None, None);
@@ -77,6 +78,9 @@ impl Page {
                 (self.left, self.resumed) = (None, false);
             }
             Message::Notice { text } => self.notice = Some(self.with_navigation(Notice::of(text))),
+            // The steps of the user's own saved run, or of a lesson, aren't another author's.
+            Message::LinkSteps(_) if self.resumed || self.lesson.is_some() => {}
+            Message::LinkSteps(steps) => self.link_steps = Rc::new(steps),
             Message::Repeated { moment, same } => {
                 let resumed = std::mem::take(&mut self.resumed);
                 self.notice = Some(self.with_navigation(repeated(&moment, same, resumed)));
@@ -113,6 +117,12 @@ impl Page {
             Message::Problems(problems) => self.side.problems = Rc::new(problems),
             Message::Resources(table) => self.table = Rc::new(*table),
             Message::Found(found) => self.found = Some(Rc::new(found)),
+            Message::WebPage(mut page) => {
+                if self.diagnosis() != super::Diagnosis::Shown {
+                    (page.cause, page.about) = Default::default();
+                }
+                Rc::make_mut(&mut self.browser).page = Some(*page);
+            }
             Message::Trace(trace) => {
                 let traces = Rc::make_mut(&mut self.traces);
                 traces.push_front(Rc::new(*trace));
@@ -173,6 +183,16 @@ impl Page {
         differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
     }
 
+    /// Copies the differences from the compared branch to every diagram, including that branch's.
+    fn mark_differences(&mut self) {
+        let marks = self.compared.as_ref().map_or(&[][..], |compared| &compared.marks);
+        for board in self.boards.values_mut().chain([&mut self.beside]) {
+            if **board.differences != *marks {
+                Rc::make_mut(board).differences = Rc::new(marks.to_vec());
+            }
+        }
+    }
+
     /// Copies the current notice's navigation button to `notice`, unless `notice` already has one.
     fn with_navigation(&self, notice: Notice) -> Notice {
         let before = self.notice.as_ref().and_then(|notice| notice.back.clone());
@@ -231,6 +251,7 @@ impl Page {
                         .unwrap_or(self.panels.inspector_collapsed);
                 }
                 self.compared = compared.map(|compared| Rc::new(*compared));
+                self.mark_differences();
                 // Highlight the first difference in both diagrams.
                 let first = self.compared.as_ref().and_then(|compared| compared.first.as_ref());
                 self.selected = self.selected.take().or_else(|| Some(first?.1.clone()));
@@ -251,6 +272,7 @@ impl Page {
             Rc::make_mut(self.boards.entry(view.view).or_default()).apply(view);
         }
         self.aim();
+        self.mark_differences();
         if !frame.log.is_empty() {
             self.logged += frame.log.len() as u32;
             let track = Rc::make_mut(&mut self.track);
@@ -300,7 +322,16 @@ impl Page {
     /// Resets the state for a new worker, keeping the user's terminal, draft, layout and bookmarks.
     fn restarted(self) -> Page {
         let Page {
-            phase, mut terminal, mut reports, draft, panels, presentation, guest, view, ..
+            phase,
+            mut terminal,
+            mut reports,
+            draft,
+            panels,
+            presentation,
+            guest,
+            view,
+            guide,
+            ..
         } = self;
         Rc::make_mut(&mut terminal).end_all();
         let mut notice = None;
@@ -319,6 +350,7 @@ impl Page {
             presentation,
             guest,
             view,
+            guide,
             ..Page::default()
         }
     }
@@ -506,6 +538,8 @@ impl Reducible for Page {
                 Rc::make_mut(&mut page.terminal).act(act, shown);
             }
             Action::Edit(text) => page.edit("", &text),
+            Action::Guide(guide) => page.guide = guide,
+            Action::CloseLinkSteps => page.link_steps = Rc::default(),
             Action::Notify(notice) => page.notice = Some(notice),
             Action::Dismiss => page.notice = None,
             Action::Spotlight(on) => page.spotlight = on,

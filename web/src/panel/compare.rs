@@ -41,6 +41,11 @@ pub fn ComparedCanvas(props: &ComparedCanvasProps) -> Html {
         <h2 class="half">{ shown }</h2>
         <section class="twin" aria-label={t!("web-compare-other")}>
             <h2 class="half">{ other }</h2>
+            <p class="diff-legend">
+                <span><i class="diff-added">{ "+" }</i>{ t!("web-compare-added") }</span>
+                <span><i class="diff-removed">{ "−" }</i>{ t!("web-compare-removed") }</span>
+                <span><i class="diff-changed">{ "~" }</i>{ t!("web-compare-changed") }</span>
+            </p>
             <div class="canvas" ref={frame} tabindex="0" role="region" aria-label={props.board.answer.text.clone()}>
                 <svg class="drawing" aria-hidden="true" width={px(scene.w * zoom)} height={px((scene.h - TOP).max(0.0) * zoom)}
                     viewBox={format!("0 {TOP} {} {}", scene.w, (scene.h - TOP).max(0.0))}>

@@ -29,6 +29,9 @@ pub struct Group {
 pub struct FaultsProps {
     /// The menu's sections.
     pub groups: Rc<Vec<Group>>,
+    /// The element ID.
+    #[prop_or("faults")]
+    pub id: &'static str,
 }
 
 /// Renders the fault menu.
@@ -52,7 +55,7 @@ pub fn Faults(props: &FaultsProps) -> Html {
         }
     };
     html! {
-        <details class="menu" id="faults">
+        <details class="menu" id={props.id}>
             <summary class="button harm more">{ icon(icon::BOLT) }<span>{ t!("web-faults-menu") }<span class="wide">{ " " }{ t!("web-faults-menu-suffix") }</span></span></summary>
             <div class="popup faults">
                 { for props.groups.iter().map(|group| html! {

@@ -215,7 +215,7 @@ pub fn handle_remote_key(event: &KeyboardEvent) -> bool {
     let buttons: &[&str] = match event.key().as_str() {
         "PageDown" => &["next-hop"],
         "PageUp" => &["last-hop"],
-        "Escape" => &["return", "end-follow", "leave"],
+        "Escape" => &["close-output", "return", "end-follow", "leave"],
         _ => return false,
     };
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

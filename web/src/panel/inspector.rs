@@ -18,7 +18,7 @@ use crate::panel::problems::{Problems, off_text};
 use crate::roving_tabindex::move_focus;
 use crate::status_icon::Symbol;
 
-pub use welcome::{Welcome, deletable};
+pub use welcome::{GuideState, Intro, Welcome};
 pub use why::Run;
 
 /// The maximum number of action buttons in the footer. Other destructive actions are in the fault
@@ -47,8 +47,8 @@ pub struct InspectorProps {
     pub written: Option<Rc<Written>>,
     /// Whether another diagram shows the selected object better.
     pub closer: bool,
-    /// The Pod that the welcome panel suggests deleting.
-    pub suggested_pod: Option<AttrValue>,
+    /// The state of the welcome panel.
+    pub intro: Intro,
     /// The open tab and the cluster's problems.
     pub side: SideState,
     /// Whether problems and explanations may be shown.
@@ -65,8 +65,10 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let (side, diagnosis) = (&props.side, props.diagnosis);
     let total = if diagnosis == Diagnosis::Shown { side.problems.total } else { 0 };
-    let lists_problems =
-        props.selected.is_none() && diagnosis == Diagnosis::Shown && (side.has_acted || total > 0);
+    let lists_problems = props.selected.is_none()
+        && diagnosis == Diagnosis::Shown
+        && (side.has_acted || total > 0)
+        && !props.intro.is_in_progress();
     let open =
         side.tab.unwrap_or(if lists_problems { SideTab::Problems } else { SideTab::Inspector });
     let tab = |tab: SideTab, label: &'static str, count: u32| {
@@ -94,7 +96,9 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             key.rsplit('/').next().unwrap_or_default(),
             None,
         ),
-        (None, None, None) => html! { <Welcome suggested_pod={props.suggested_pod.clone()} /> },
+        (None, None, None) => {
+            html! { <Welcome intro={props.intro.clone()} panels={props.panels} now_s={props.now_s} /> }
+        }
     };
     html! {
         <aside class="inspector" id="inspector" aria-label={t!("web-inspector-label")} tabindex="-1">
@@ -280,7 +284,7 @@ pub fn button(action: &protocol::Action, first: bool, bus: &Bus) -> Html {
     let harm = !action.expect.is_empty();
     let class = classes!("button", (first && !harm).then_some("primary"), harm.then_some("harm"));
     let title = match &action.deed {
-        protocol::UserAction::Run(line) => line.clone(),
+        protocol::UserAction::Run(line) | protocol::UserAction::Open(line) => line.clone(),
         protocol::UserAction::Fault(_) => action.expect.clone(),
     };
     let (bus, action) = (bus.clone(), action.clone());

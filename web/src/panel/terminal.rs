@@ -20,10 +20,10 @@ use crate::panel::follow::Follow;
 use crate::panel::inspector::value;
 use crate::roving_tabindex::move_focus;
 use input::Input;
-use screen::{BLOCK_ROWS, Block, Entry, Piece, When, transcript};
+use screen::{BLOCK_ROWS, Block, When, transcript};
 
 pub use persist::{load_saved, use_saved_output};
-pub use screen::{Screen, TerminalAction};
+pub use screen::{Entry, Piece, Screen, TerminalAction};
 
 /// Properties of [`Terminal`].
 #[derive(Clone, PartialEq, Properties)]

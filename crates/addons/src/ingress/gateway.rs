@@ -118,7 +118,7 @@ impl IngressController {
             return Some(redirect(status, to));
         }
         let turn = self.gateways.turns.entry((rule.route.clone(), rule.number)).or_default();
-        let target = rule.choose(*turn);
+        let target = rule.choose(turn.wrapping_add(self.skipped_turns));
         *turn = turn.wrapping_add(1);
         let Some(backend) = target.and_then(|target| target.backend.as_ref()) else {
             return Some(respond(page::error(500)));

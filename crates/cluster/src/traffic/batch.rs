@@ -3,7 +3,8 @@
 //! The node's iptables rules are evaluated once to find the endpoints. Each request then picks an
 //! endpoint, gets a conntrack entry, is checked against egress and ingress NetworkPolicies, and is
 //! served, logged and charged CPU by the Pod's server. With session affinity, SNAT, TLS or packet
-//! loss, each request is a full [`network::Journey`] instead.
+//! loss, each request is a full [`network::Journey`] instead. Servers don't call their dependencies on
+//! the fast path.
 
 use addons::policy::{Connection, End};
 use api::Object;
@@ -167,7 +168,7 @@ impl<'a> Batch<'a> {
             let (client, count) = (self.packet.src.ip(), std::mem::take(&mut endpoint.waiting));
             let requests = Requests { at, protocol: *protocol, client, payload, count };
             let mut take = |reply| match reply {
-                Reply::Respond { after, .. } => {
+                Reply::Respond { after, .. } | Reply::Calls { after, .. } => {
                     let took = after + round_trip * 2;
                     self.tally.add(took < *timeout, took.min(*timeout));
                 }

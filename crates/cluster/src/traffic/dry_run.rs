@@ -25,6 +25,17 @@ impl Cluster {
     /// If `egress` is `false`, egress NetworkPolicies are ignored, so that the result shows only
     /// the destination's behavior.
     pub fn try_requests(&self, calls: &[Call], egress: bool) -> Vec<Trace> {
+        self.dry_run(calls, egress, 0)
+    }
+
+    /// Returns the trace that [`Cluster::curl`] could have now, or `None` if the sender or URL is
+    /// invalid. Each `attempt` makes its own load balancing choices, as successive requests would.
+    pub fn preview(&self, from: &str, url: &str, attempt: u32) -> Option<Trace> {
+        let call = Call { from: self.origin(from)?, ..super::call_of(url)? };
+        self.dry_run(&[call], true, attempt).pop()
+    }
+
+    fn dry_run(&self, calls: &[Call], egress: bool, attempt: u32) -> Vec<Trace> {
         let (control, kubelets) = self.processes.split_at(first_kubelet(&self.processes));
         let (mut proxy, mut dns, mut policies, mut ingress) = (None, None, None, None);
         for process in control {
@@ -39,6 +50,9 @@ impl Cluster {
                 },
                 _ => {}
             }
+        }
+        if let Some(controller) = &mut ingress {
+            controller.skip_turns(attempt as usize);
         }
         let Some(proxy) = proxy else { return Vec::new() };
         let mut all_hosts = Hosts {
@@ -59,7 +73,7 @@ impl Cluster {
             site: &mut all_hosts,
             tables: &mut tables,
             now: self.now,
-            rng: &mut Rng::new(SEED),
+            rng: &mut Rng::new(SEED + u64::from(attempt)),
         };
         calls.iter().map(|call| self.try_request(&mut world, call)).collect()
     }

@@ -174,7 +174,9 @@ impl Environment for Hosts<'_> {
             // External clients use public DNS, which has the cloud provider's records.
             Origin::Outside(_) => {
                 let published = self.cloud.and_then(|cloud| cloud.resolve(name));
-                published.or_else(|| self.outside.resolve(name).map(|ip| vec![ip]))
+                let defined = || self.outside.defined(name).map(|ip| vec![ip]);
+                let public = || self.outside.resolve(name).map(|ip| vec![ip]);
+                published.or_else(defined).or_else(|| self.ingress_host(name)).or_else(public)
             }
         }
     }

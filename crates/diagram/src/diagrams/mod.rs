@@ -173,6 +173,7 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     };
     let mut scene = place(board, size);
     goals::mark(&mut scene, board);
+    crate::differences::mark(&mut scene, board);
     scene.close(size);
     scene
 }

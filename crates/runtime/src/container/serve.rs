@@ -65,7 +65,10 @@ impl Container {
             let mut reply = server.answer(requests.payload, &mut cx);
             if matches!(requests.payload, Payload::Http(_)) {
                 let wait = self.cpu.get_or_insert_default().serve(host.now, server.cost, set.cpu);
-                if let Reply::Respond { after, .. } | Reply::Forward { after, .. } = &mut reply {
+                if let Reply::Respond { after, .. }
+                | Reply::Forward { after, .. }
+                | Reply::Calls { after, .. } = &mut reply
+                {
                     *after = *after + wait;
                 }
             }

@@ -27,6 +27,8 @@ pub struct Behavior {
     pub server: Option<Box<Server>>,
     /// The database settings, each as `name value`.
     pub set: Vec<Str>,
+    /// The named texts that routes include with `{{=NAME}}`.
+    pub texts: Vec<(Str, Str)>,
     /// The format of the configuration files to read, such as `nginx` or `redis`.
     pub settings: Str,
     /// The flags that set the program's `memory`, `cpu` or `time` usage.
@@ -87,6 +89,11 @@ impl Line<'_> {
 
     /// Expands the template placeholders that are known at startup.
     pub fn fill(&self, text: &str, port: u16) -> Str {
+        self.fill_with(text, port, &[])
+    }
+
+    /// Like [`Line::fill`], but also includes the named `texts`.
+    fn fill_with(&self, text: &str, port: u16, texts: &[(Str, Str)]) -> Str {
         if !text.contains("{{") {
             return text.into();
         }
@@ -98,6 +105,13 @@ impl Line<'_> {
                 "args" => self.words[1..].join(" "),
                 "port" => port.to_string(),
                 _ if name.starts_with(['$', '-']) => self.value(name).unwrap_or_default().into(),
+                _ if name.starts_with('=') => {
+                    let name = self.fill(&name[1..], port);
+                    let found = texts.iter().find(|(known, _)| *known == name);
+                    found.map_or(String::new(), |(_, text)| {
+                        self.fill_with(text, port, texts).to_string()
+                    })
+                }
                 _ => return Known::Later,
             })
         };
@@ -164,7 +178,8 @@ impl Behavior {
             *name = line.fill(name, port);
         }
         if server.rows.iter().any(Row::depends) {
-            server.rows = server.rows.iter().map(|row| row.filled(line, port)).collect();
+            let expand = |text: &str| line.fill_with(text, port, &self.texts);
+            server.rows = server.rows.iter().map(|row| row.filled(&expand)).collect();
         }
         if let Some(store) = &server.store {
             let set = self.set.iter().map(|text| line.fill(text, port)).collect();
@@ -185,11 +200,13 @@ impl Row {
     /// Returns whether the response contains template placeholders.
     fn depends(&self) -> bool {
         matches!(&self.answer, Answer::Text(_, text) if text.contains("{{"))
+            || matches!(self.answer, Answer::Calls(_))
     }
 
-    fn filled(&self, line: &Line<'_>, port: u16) -> Row {
+    fn filled(&self, expand: &dyn Fn(&str) -> Str) -> Row {
         let answer = match &self.answer {
-            Answer::Text(status, text) => Answer::Text(*status, line.fill(text, port)),
+            Answer::Text(status, text) => Answer::Text(*status, expand(text)),
+            Answer::Calls(route) => Answer::Calls(Arc::new(route.expanded(expand))),
             pass @ Answer::Pass(..) => pass.clone(),
         };
         Row { answer, ..self.clone() }

@@ -8,6 +8,7 @@ use network::Protocol;
 use super::behavior::{Behavior, Port, ProgramKind};
 use super::client::Client;
 use super::context::base_name;
+use super::dependencies::{Dependency, DependentRoute};
 use super::store::{DbProtocol, Store};
 use crate::image::{Image, Tags};
 use crate::server::{Answer, DefaultResponse, Row, Server, Term};
@@ -250,6 +251,14 @@ fn line(program: &mut Behavior, field: &Field<'_>) -> Option<()> {
             let row = row(field.word, text)?;
             server.rows = server.rows.iter().cloned().chain([row]).collect();
         }
+        "calls" | "fails" => {
+            let last = Arc::make_mut(&mut server.rows).last_mut()?;
+            last.answer = with_dependency(&last.answer, field.word, text)?;
+        }
+        "text" => {
+            let (name, text) = text.split_once([' ', '\n'])?;
+            program.texts.push((name.into(), text.into()));
+        }
         "files" => {
             let (root, name) = text.split_once(' ')?;
             server.says =
@@ -299,13 +308,38 @@ fn row(word: &str, text: &str) -> Option<Row> {
         let (host, port) = authority.split_once(':').unwrap_or((authority, "80"));
         Answer::Pass(host.into(), port.parse().ok()?, path.into())
     } else {
-        let (code, rest) = text.split_once(' ').unwrap_or((text, ""));
-        match code.parse::<u16>() {
-            Ok(code) if (100..600).contains(&code) => Answer::Text(code, rest.into()),
-            _ => Answer::Text(200, text.into()),
-        }
+        let (status, text) = response(text, 200);
+        Answer::Text(status, text)
     };
     Some(Row { path: path.into(), after: Duration::secs(after?), answer })
+}
+
+/// Parses `[CODE] TEXT`.
+fn response(text: &str, default: u16) -> (u16, Str) {
+    let (code, rest) = text.split_once(' ').unwrap_or((text, ""));
+    match code.parse::<u16>() {
+        Ok(code) if (100..600).contains(&code) => (code, rest.into()),
+        _ => (default, text.into()),
+    }
+}
+
+/// Adds `calls NAME URL [QUERY]` or `fails [CODE] TEXT` to a route.
+fn with_dependency(answer: &Answer, word: &str, text: &str) -> Option<Answer> {
+    let mut route = match answer {
+        Answer::Text(status, text) => {
+            DependentRoute { response: (*status, text.clone()), failure: None, calls: Vec::new() }
+        }
+        Answer::Calls(route) => DependentRoute::clone(route),
+        Answer::Pass(..) => return None,
+    };
+    if word == "fails" {
+        route.failure = Some(response(text, 500));
+    } else {
+        let mut parts = text.splitn(3, ' ').map(Str::from);
+        let (name, url) = (parts.next()?, parts.next()?);
+        route.calls.push(Dependency { name, url, query: parts.next().unwrap_or_default() });
+    }
+    Some(Answer::Calls(Arc::new(route)))
 }
 
 fn client(names: Vec<Str>, fields: &[Field<'_>]) -> Result<Client, String> {

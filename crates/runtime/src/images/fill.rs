@@ -8,7 +8,8 @@ pub enum Known {
     Later,
 }
 
-/// Expands the placeholders in `text`. Defaults may contain nested placeholders.
+/// Expands the placeholders in `text`. Defaults may contain nested placeholders. A `&` before a
+/// name escapes its value for HTML.
 pub fn fill(text: &str, know: &dyn Fn(&str) -> Known) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -17,7 +18,11 @@ pub fn fill(text: &str, know: &dyn Fn(&str) -> Known) -> String {
         out.push_str(&rest[..at]);
         let inner = &rest[at + 2..at + 2 + end];
         let (name, other) = inner.split_once('|').unwrap_or((inner, ""));
-        match know(name) {
+        match know(name.strip_prefix('&').unwrap_or(name)) {
+            Known::Value(value) if !value.is_empty() && name.starts_with('&') => {
+                let escaped = value.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+                out.push_str(&escaped.replace('"', "&quot;").replace("{{", "&#123;&#123;"));
+            }
             Known::Value(value) if !value.is_empty() => out.push_str(&value),
             Known::Value(_) => out.push_str(&fill(other, know)),
             Known::Later => out.push_str(&rest[at..at + end + 4]),

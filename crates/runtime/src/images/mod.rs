@@ -7,6 +7,7 @@ pub mod behavior;
 pub mod catalog;
 pub mod client;
 mod context;
+pub mod dependencies;
 mod file_server;
 pub mod fill;
 mod language;

@@ -3,6 +3,7 @@
 //!
 //! The page itself offers the actions that power nodes and components off and on.
 
+mod open;
 mod typical;
 
 use api::apps::v1::Deployment;
@@ -29,6 +30,7 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
     } else {
         typical::of(object, source)
     };
+    out.splice(..0, open::of(object));
     let gone = object.meta().deletion_timestamp.is_some();
     if !gone && !matches!(object.info().kind, "Event" | "Lease" | "Endpoints" | "EndpointSlice") {
         let expect =

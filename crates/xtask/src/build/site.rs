@@ -148,6 +148,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let editor = rename(files, "editor.js")?;
     let figure = rename(files, "figure.js")?;
     let font = rename(files, "inter.woff2")?;
+    let sandbox = rename(files, "sandbox.js")?;
     let update = add(files, "update.js", UPDATE.into());
     let catalogs: Vec<String> =
         files.keys().filter(|name| name.starts_with(LOCALES)).cloned().collect();
@@ -159,7 +160,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let late = add_late(files, late);
     let names = json!({
         "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
-        "update": update, "languages": languages, "font": font,
+        "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
     let script = replace_once(START, "\"FILES\"", &names.to_string())?;
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
@@ -240,6 +241,7 @@ mod tests {
             "icon-mask.png",
             "inter.woff2",
             "locales/de.ftl",
+            "sandbox.js",
             "web.js",
             "web/page.css",
             "web_bg.wasm",

@@ -1,46 +1,91 @@
-//! The welcome panel, shown in the inspector while nothing is selected.
+//! The welcome panel, shown in the inspector while nothing is selected. It guides a first visit, or
+//! lists the steps of a shared link.
+
+mod guide;
+mod link_steps;
+
+use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Kind, StatusIcon};
+use protocol::{Milestone, View};
 use yew::prelude::*;
 
-use super::why::Run;
 use crate::autosave;
-use crate::board::Board;
 use crate::canvas::focus;
-use crate::page::{Action, BottomTab, Bus, Screen};
+use crate::page::{Action, BottomTab, Bus, Page, PanelLayout, Screen};
+pub use guide::GuideState;
+use guide::{Guide, Task};
+use link_steps::LinkSteps;
 
 /// The incident that the welcome panel suggests.
 const FIRST_INCIDENT: &str = "does-not-start";
 
+/// The part of the page state that the welcome panel shows.
+#[derive(Clone, Default, PartialEq)]
+pub struct Intro {
+    /// The guide's next task, or `None` once it has ended.
+    task: Option<Task>,
+    progress: GuideState,
+    is_following: bool,
+    link_steps: Rc<Vec<Milestone>>,
+}
+
+impl Intro {
+    /// Collects the panel's state. It's empty while an object is selected.
+    pub fn of(page: &Page) -> Intro {
+        if page.selected.is_some() {
+            return Intro::default();
+        }
+        Intro {
+            task: guide::task(page.guide.done, &page.board(View::Cluster)),
+            progress: page.guide,
+            is_following: page.story.is_some(),
+            link_steps: page.link_steps.clone(),
+        }
+    }
+
+    /// Returns whether the panel should stay open, instead of giving way to the list of problems.
+    pub fn is_in_progress(&self) -> bool {
+        !self.link_steps.is_empty() || (self.progress.is_active && self.task.is_some())
+    }
+}
+
 /// Properties of [`Welcome`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct WelcomeProps {
-    /// The Pod to suggest deleting.
-    pub suggested_pod: Option<AttrValue>,
+    /// The panel's state.
+    pub intro: Intro,
+    /// Which panels are collapsed.
+    pub panels: PanelLayout,
+    /// The simulated time being shown, in seconds.
+    pub now_s: u64,
 }
 
 /// Renders the introduction and the suggested first steps.
 #[component]
 pub fn Welcome(props: &WelcomeProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let to = |label: &'static str, act: Action, then: Option<&'static str>| {
-        let bus = bus.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            bus.act.emit(act.clone());
-            then.into_iter().for_each(focus);
-        });
+    let intro = &props.intro;
+    if !intro.link_steps.is_empty() {
+        return html! { <LinkSteps steps={intro.link_steps.clone()} now_s={props.now_s} /> };
+    }
+    let link = |label: &'static str, onclick: Callback<MouseEvent>| {
         html! { <li><button type="button" class="button" {onclick}>{ label }</button></li> }
     };
-    let broken = Callback::from(|_: MouseEvent| {
+    let incident = Callback::from(|_: MouseEvent| {
         autosave::go(&format!("{}{FIRST_INCIDENT}", autosave::LESSON))
+    });
+    let edit = bus.act.reform(|_| {
+        focus("#dock-editor textarea, #dock-editor [contenteditable]");
+        Action::BottomTab(BottomTab::Editor)
     });
     html! {
         <div class="body hello">
-            <h2>{ t!("web-welcome-title") }</h2>
-            if let Some(pod) = &props.suggested_pod {
-                <p class="lead">{ t!("web-welcome-delete") }</p>
-                <Run line={format!("kubectl delete pod {pod} --wait=false")} run={bus.run.clone()} />
+            if !intro.progress.is_active {
+                <h2>{ t!("web-welcome-title") }</h2>
+            }
+            if let Some(task) = intro.task.clone() {
+                <Guide {task} progress={intro.progress} is_following={intro.is_following} panels={props.panels} />
             }
             <dl class="key">
                 <dt><i class="yours"></i></dt>
@@ -53,28 +98,11 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
             <section class="try">
                 <h3>{ t!("web-welcome-start") }</h3>
                 <ul class="links">
-                    { to(t!("web-welcome-lesson"), Action::Screen(Screen::Learn), None) }
-                    <li><button type="button" class="button" onclick={broken}>{ t!("web-welcome-broken") }</button></li>
-                    { to(t!("web-welcome-yaml"), Action::BottomTab(BottomTab::Editor), Some("#dock-editor textarea, #dock-editor [contenteditable]")) }
+                    { link(t!("web-welcome-lesson"), bus.act.reform(|_| Action::Screen(Screen::Learn))) }
+                    { link(t!("web-welcome-broken"), incident) }
+                    { link(t!("web-welcome-yaml"), edit) }
                 </ul>
             </section>
         </div>
     }
-}
-
-/// Returns the name of a ready Pod in the default namespace that a controller would replace.
-pub fn deletable(board: &Board) -> Option<AttrValue> {
-    let pods = board
-        .children(None, Kind::Node)
-        .flat_map(|node| board.children(Some(&node.item.key), Kind::Pod));
-    let good = |item: &protocol::Item| {
-        item.namespace == "default"
-            && item.state.mark == StatusIcon::Ready
-            && item.label.contains(" ·")
-    };
-    pods.map(|seat| &seat.item)
-        .filter(|item| good(item))
-        // Prefer any other Pod to one that generates traffic.
-        .min_by_key(|item| item.label.starts_with("client"))
-        .map(|item| item.name.clone().into())
 }

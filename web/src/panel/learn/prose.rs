@@ -120,7 +120,7 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let did = use_state(|| None::<UserAction>);
     let title = match props.deed {
-        UserAction::Run(_) => t!("web-run-hint"),
+        UserAction::Run(_) | UserAction::Open(_) => t!("web-run-hint"),
         UserAction::Fault(_) => t!("web-lesson-fault-hint"),
     };
     let ran = did.as_ref() == Some(&props.deed);

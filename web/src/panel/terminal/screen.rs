@@ -133,6 +133,14 @@ pub enum TerminalAction {
     Close(usize),
 }
 
+impl Piece {
+    /// Returns the text as printed.
+    pub fn text(&self) -> &str {
+        let (Piece::Text(text) | Piece::Name(text, _) | Piece::Value(text, ..)) = self;
+        text
+    }
+}
+
 impl Screen {
     /// Returns the open tab.
     pub fn tab(&self) -> &Rc<Tab> {

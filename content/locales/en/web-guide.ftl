@@ -1,0 +1,28 @@
+# The guide for a first visit, the steps of a shared link, and the controls of Present mode.
+
+guide-label = First steps
+guide-position = Step { $number } of { $count }
+guide-skip = Skip the tour
+guide-following = The clock is paused. Press Next below the diagram to see what each component does about the deleted Pod.
+guide-deleted = The ReplicaSet controller was one Pod short, so it created a replacement.
+guide-scale = Ask for more replicas, and watch where the scheduler puts them.
+guide-scaled = The clock slows down for a few seconds. Each new Pod is assigned to a node, starts and becomes ready.
+guide-power-off = Now break something. What happens to the Pods on a node that loses power?
+guide-powered-off = The clock speeds up. The node is marked NotReady after about 50 seconds. Five minutes later, its Pods are evicted and replaced on the other nodes.
+guide-learn = Learn how it all works. The first lesson takes a few minutes.
+guide-open-lessons = Open the lessons
+
+guide-link-title = A shared cluster
+guide-link-steps = { $count ->
+    [one] The author of this link took one step to get here.
+   *[other] The author of this link took { $count } steps to get here.
+}
+guide-link-more = Later steps that aren't listed: { $count }
+guide-replay = Replay the steps
+guide-replay-from = Replay from this step
+
+present-controls = Presentation controls
+present-command = Command to run
+present-speed = Clock rate
+present-diagram = Diagram to show
+present-hint = Press / to run a command, or b to break something.

@@ -1,0 +1,72 @@
+//! Resolves the hostnames of Ingresses, Gateways and HTTPRoutes for external clients, as if the
+//! user had added them to `/etc/hosts`.
+
+use addons::Addon;
+use addons::ingress::gateway::GROUP;
+use api::networking::v1::Ingress;
+use api::wire::WatchSpec;
+use api::{Json, Key, Kind as _};
+use network::IpAddr;
+
+use super::hosts::Hosts;
+use crate::{Body, Cluster, ComponentKind};
+
+impl Cluster {
+    /// Returns whether an address belongs to one of the ingress controller's Pods.
+    pub fn is_ingress_controller(&self, ip: IpAddr) -> bool {
+        self.system_pods.get(&ip) == Some(&super::SystemPod::Ingress)
+    }
+
+    /// Returns the Service that an Ingress rule routes a host and path to.
+    pub fn ingress_backend(&self, host: &str, path: &str) -> Option<Key> {
+        let Body::Addon(addon) = &self.process(ComponentKind::Ingress, "")?.body else {
+            return None;
+        };
+        let Addon::Ingress(controller) = &**addon else { return None };
+        Some(controller.routes().find(host, path)?.backend.service)
+    }
+}
+
+impl Hosts<'_> {
+    /// Returns the ingress controller's address if an Ingress, Gateway or HTTPRoute names the host.
+    /// The object needn't be valid: the controller then responds with 404, as a real one would.
+    pub(super) fn ingress_host(&self, name: &str) -> Option<Vec<IpAddr>> {
+        let name = name.trim_end_matches('.').to_ascii_lowercase();
+        let mut kinds = self.server.custom_kinds();
+        kinds.retain(|kind| kind.group == GROUP);
+        kinds.push(Ingress::INFO);
+        let lists =
+            kinds.into_iter().filter_map(|kind| self.server.list(&WatchSpec::all(kind)).ok());
+        let objects: Vec<Json> = lists.flat_map(|list| list.items).map(|o| o.to_json()).collect();
+        let named = objects.iter().find(|object| hosts(object).any(|host| covers(host, &name)))?;
+        let published = self.ingress.iter().flat_map(|controller| controller.published());
+        let published = published.map(|at| if at.ip.is_empty() { at.hostname } else { at.ip });
+        let in_status = |object| addresses(object).map(Into::into);
+        let all = in_status(named).chain(published).chain(objects.iter().flat_map(in_status));
+        { all }.find_map(|address| match address.parse() {
+            Ok(ip) => Some(vec![ip]),
+            Err(_) => self.cloud?.resolve(&address),
+        })
+    }
+}
+
+fn items<'a>(object: &'a Json, path: &[&str]) -> impl Iterator<Item = &'a Json> + use<'a> {
+    object.at(path).map(Json::items).unwrap_or_default().iter()
+}
+
+fn hosts(object: &Json) -> impl Iterator<Item = &str> {
+    let rules = items(object, &["spec", "rules"]).filter_map(|rule| rule.get("host"));
+    let listeners = items(object, &["spec", "listeners"]).filter_map(|one| one.get("hostname"));
+    rules.chain(listeners).chain(items(object, &["spec", "hostnames"])).filter_map(Json::as_str)
+}
+
+fn addresses(object: &Json) -> impl Iterator<Item = &str> {
+    let entries = items(object, &["status", "loadBalancer", "ingress"]);
+    let entries = entries.chain(items(object, &["status", "addresses"]));
+    entries.filter_map(|one| ["ip", "hostname", "value"].iter().find_map(|f| one.get(f)?.as_str()))
+}
+
+/// Returns whether a host, which may start with `*.`, matches a name.
+fn covers(host: &str, name: &str) -> bool {
+    host.strip_prefix('*').map_or(host == name, |suffix| name.ends_with(suffix))
+}

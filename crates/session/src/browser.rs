@@ -1,0 +1,171 @@
+//! The Browser tab's requests.
+//!
+//! Opening a URL sends a real request, which the input log records so that replays repeat it.
+//! Auto-reload, style sheets and requests in the past are dry runs: they take the same path, but
+//! change nothing and aren't logged.
+
+mod client;
+mod diagnosis;
+#[cfg(test)]
+mod tests;
+mod url;
+
+use api::core::v1::Pod;
+use api::{Key as ObjectKey, Kind as _};
+use base::Instant;
+use cluster::Cluster;
+use i18n::t;
+use network::{HttpResponse, Trace};
+use protocol::{BrowserCommand, Key, Message, WebPage};
+use viewmodel::key_of;
+
+use crate::Host;
+use crate::host::{CommandContext, sender};
+use client::Route;
+use url::Url;
+
+/// The maximum number of redirects followed.
+const REDIRECTS_MAX: usize = 5;
+/// The maximum number of characters of a body or style sheet that the page gets.
+const BODY_CHARS_MAX: usize = 200_000;
+/// The maximum number of linked style sheets loaded.
+const STYLES_MAX: usize = 4;
+
+/// The Browser tab's current URL and client.
+#[derive(Default)]
+pub struct Browser {
+    url: Option<Url>,
+    /// The chosen client, or empty to choose one for each request.
+    client: Key,
+    /// The number of pages loaded, which varies the load balancing of dry runs.
+    loads: u32,
+    /// The displayed cluster's time and trace hash at the last load.
+    loaded: Option<(Instant, u64)>,
+}
+
+impl Host {
+    /// Handles a command from the Browser tab.
+    pub(crate) fn browse(&mut self, command: BrowserCommand) {
+        let Some(run) = &mut self.run else { return };
+        let state = (run.cluster.now(), run.cluster.trace_hash());
+        let is_live = run.copy_ends().is_none() && !run.is_fast_forwarding();
+        let is_real = is_live && matches!(command, BrowserCommand::Open(_));
+        match command {
+            BrowserCommand::Open(text) => {
+                self.browser.url = Url::parse(&text, self.browser.url.as_ref());
+                if self.browser.url.is_none() {
+                    let page = WebPage {
+                        url: text.chars().take(url::CHARS_MAX).collect(),
+                        status: t!("browser-invalid-url").into(),
+                        cause: t!("browser-invalid-url-cause").into(),
+                        ..WebPage::default()
+                    };
+                    return self.out.push(Message::WebPage(Box::new(page)));
+                }
+            }
+            BrowserCommand::Client(client) => self.browser.client = client,
+            BrowserCommand::Refresh if self.browser.loaded == Some(state) => return,
+            BrowserCommand::Refresh => {}
+        }
+        if is_real {
+            // Run simulator events with the same timestamp first, as a replay of the log will.
+            run.cluster.run_until(run.cluster.now());
+            self.timer_lookahead = None;
+        }
+        let mut browser = std::mem::take(&mut self.browser);
+        browser.loaded = Some(state);
+        let page = self.context().and_then(|mut context| browser.load(&mut context, is_real));
+        self.out.extend(page.map(|page| Message::WebPage(Box::new(page))));
+        self.browser = browser;
+        if is_real {
+            self.request_refresh();
+        }
+    }
+}
+
+impl Browser {
+    /// Requests the current URL, following redirects. Returns `None` if there is no URL.
+    fn load(&mut self, context: &mut CommandContext<'_>, is_real: bool) -> Option<WebPage> {
+        let mut url = self.url.clone()?;
+        self.loads = self.loads.wrapping_add(1);
+        let mut redirects = 0;
+        let (route, sent) = loop {
+            let route = client::route(&context.run.cluster, &self.client, &url);
+            let sent = match is_real {
+                true => context.request(route.from.clone(), route.url.to_string()),
+                false => context.preview(&route.from, &route.url.to_string(), self.loads),
+            };
+            let response = sent.as_ref().and_then(|(_, trace)| trace.http());
+            let moved = response.filter(|response| (300..400).contains(&response.status));
+            match moved.and_then(|response| url.join(response.header("Location")?)) {
+                Some(next) if redirects < REDIRECTS_MAX => (url, redirects) = (next, redirects + 1),
+                _ => break (route, sent),
+            }
+        };
+        let cluster = &context.run.cluster;
+        let mut page = WebPage {
+            url: url.to_string(),
+            client: client::label(&route.from),
+            clients: client::choices(cluster, &self.client),
+            ..WebPage::default()
+        };
+        match &sent {
+            Some((id, trace)) => {
+                page.request = Some(*id);
+                describe(&mut page, trace);
+                (page.cause, page.about) = diagnosis::of(context.run, &route, trace);
+                if let Some(response) = trace.http() {
+                    show(&mut page, response, cluster, &route);
+                }
+            }
+            None => {
+                page.status = t!("browser-client-gone").into();
+                page.cause = t!("browser-client-gone-cause", client = page.client);
+            }
+        }
+        self.url = Some(url);
+        Some(page)
+    }
+}
+
+/// Fills in the status line.
+fn describe(page: &mut WebPage, trace: &Trace) {
+    page.status = diagnosis::status(trace);
+    page.ok = trace.http().is_some_and(|response| response.status < 400);
+    let ms = trace.latency.as_millis().max(1);
+    let place = trace.place.as_ref().filter(|_| trace.http().is_some());
+    let pod = place.and_then(|place| place.pod.clone());
+    page.pod = pod.map(|(namespace, name)| key_of(Pod::INFO, &ObjectKey::new(namespace, name)));
+    page.detail = match place.filter(|place| !place.node.is_empty()) {
+        Some(place) => t!("browser-detail-node", node = place.node, ms),
+        None => t!("browser-detail", ms),
+    };
+}
+
+/// Fills in the body, and loads the style sheets that it links to on its own host.
+fn show(page: &mut WebPage, response: &HttpResponse, cluster: &Cluster, route: &Route) {
+    let limited = |text: &str| text.chars().take(BODY_CHARS_MAX).collect::<String>();
+    let body = limited(&response.body);
+    if body.len() < response.body.len() && page.cause.is_empty() {
+        page.cause = t!("browser-truncated", count = BODY_CHARS_MAX);
+    }
+    // Static file servers label every file as HTML, so look at the body too.
+    let declared = response.header("Content-Type").is_none_or(|kind| kind.contains("html"));
+    page.is_html = declared && body.contains('<') && !body.trim_start().starts_with(['{', '[']);
+    let links = style_links(&body).filter_map(|href| route.url.join(href));
+    for url in links.filter(|url| url.host == route.url.host).take(STYLES_MAX) {
+        let trace = cluster.preview(sender(&route.from), &url.to_string(), 0);
+        let sheet = trace.as_ref().and_then(Trace::http).filter(|sheet| sheet.status == 200);
+        page.styles.extend(sheet.map(|sheet| limited(&sheet.body)));
+    }
+    page.body = Some(body);
+}
+
+/// Returns the targets of an HTML document's `<link rel="stylesheet">` tags.
+fn style_links(html: &str) -> impl Iterator<Item = &str> {
+    let tags = html.split("<link").skip(1).filter_map(|rest| rest.split('>').next());
+    tags.filter(|tag| tag.contains("stylesheet")).filter_map(|tag| {
+        let value = tag.split_once("href=")?.1.trim_start_matches(['"', '\'']);
+        value.split(['"', '\'', ' ']).next()
+    })
+}

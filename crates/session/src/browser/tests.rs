@@ -1,0 +1,206 @@
+//! Tests the Browser tab through the page's protocol, mostly with the demo application.
+
+use base::BTreeSet;
+use protocol::{
+    BrowserCommand, Clock, Command, EXTERNAL_CLIENT, Message, Speed, Start, UserAction, WebPage,
+};
+
+use crate::host_tests::{Page, running};
+
+impl Page {
+    fn browse(&mut self, command: BrowserCommand) -> Option<WebPage> {
+        self.host.browse(command);
+        self.host.take().into_iter().find_map(|message| match message {
+            Message::WebPage(page) => Some(*page),
+            _ => None,
+        })
+    }
+
+    fn visit(&mut self, url: &str) -> WebPage {
+        self.browse(BrowserCommand::Open(url.into())).expect("a URL always gives a page")
+    }
+
+    /// Auto-reloads until the status, cause and body contain every text in `want`.
+    #[track_caller]
+    fn shows(&mut self, want: &[&str]) {
+        let mut text = String::new();
+        for _ in 0..300 {
+            self.pass(50.0);
+            let Some(page) = self.browse(BrowserCommand::Refresh) else { continue };
+            text = format!("{} {} {}", page.status, page.cause, page.body.unwrap_or_default());
+            if want.iter().all(|want| text.contains(want)) {
+                return;
+            }
+        }
+        panic!("{want:?} never appeared in:\n{text}");
+    }
+
+    fn log_len(&self) -> usize {
+        self.host.run().unwrap().cluster.log().len()
+    }
+}
+
+fn fast() -> Page {
+    let mut page = running();
+    page.send(Command::Clock(Clock::Speed(Speed::Times(16.0))));
+    page
+}
+
+fn cafe() -> Page {
+    let mut page = fast();
+    page.finish("kubectl apply -f https://orrery.example/orbit-cafe.yaml");
+    page.visit("cafe.example");
+    page.shows(&["200 OK", "Orders: <b>0</b>"]);
+    page
+}
+
+/// Runs `line` on the default cluster, and checks what the Browser tab then shows for `url`.
+#[track_caller]
+fn check(line: &str, url: &str, want: &[&str]) {
+    let mut page = fast();
+    page.finish(line);
+    page.visit(url);
+    page.shows(want);
+}
+
+#[test]
+fn a_service_name_is_requested_from_a_client_pod() {
+    let shown = running().visit("web");
+    assert_eq!((&*shown.url, &*shown.status, shown.is_html), ("http://web/", "200 OK", true));
+    assert!(shown.client.starts_with("Pod client-"), "{shown:?}");
+    assert!(shown.pod.unwrap().starts_with("pod/default/web-") && shown.detail.contains("node-"));
+}
+
+#[test]
+fn errors_name_their_cause() {
+    let no_pods = "kubectl scale deployment web client --replicas=0";
+    check(no_pods, "web", &["refused", "Service web has no ready endpoints"]);
+    check("true", "web:81", &["doesn't forward port 81"]);
+    check("true", "wbe", &["Host not found", "Cluster DNS has no address for wbe"]);
+    check("true", "shop.example", &["No Ingress or Gateway has the host shop.example"]);
+    let wrong_port = "kubectl expose deployment web --name=other --port=80 --target-port=81";
+    check(wrong_port, "other", &["isn't listening on port 81"]);
+    let ingress = "kubectl create ingress shop --rule=shop.example/cart=cart:80";
+    check(ingress, "shop.example", &["404", "no rule for host shop.example and path /"]);
+    check(ingress, "shop.example/cart", &["503", "Service cart, which doesn't exist"]);
+    let policy = "kubectl apply -f - <<EOF\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n\
+        metadata: {name: closed}\nspec: {podSelector: {matchLabels: {app: web}}}\nEOF";
+    check(policy, "web", &["timed out", "NetworkPolicy default/closed"]);
+}
+
+#[test]
+fn the_chosen_client_is_used_until_it_is_gone() {
+    let mut page = fast();
+    let client = page.visit("web").clients[0].key.clone();
+    let outside = page.browse(BrowserCommand::Client(EXTERNAL_CLIENT.into())).unwrap();
+    assert!(outside.cause.contains("only inside the cluster"), "{outside:?}");
+    assert!(page.browse(BrowserCommand::Client(client)).unwrap().ok);
+    page.finish("kubectl delete deployment client");
+    page.shows(&["is no longer running"]);
+}
+
+#[test]
+fn a_forwarded_port_is_on_localhost() {
+    let mut page = fast();
+    page.run("kubectl port-forward service/web 8080:80");
+    page.visit("localhost:8080");
+    page.shows(&["200 OK", "Welcome to nginx"]);
+}
+
+#[test]
+fn auto_reload_reaches_every_pod_and_changes_nothing() {
+    let mut page = cafe();
+    page.finish("kubectl rollout status deployment cafe");
+    for url in ["cafe", "cafe.example"] {
+        page.visit(url);
+        let (logged, mut pods) = (page.log_len(), BTreeSet::new());
+        for _ in 0..20 {
+            page.pass(20.0);
+            pods.extend(page.browse(BrowserCommand::Refresh).and_then(|shown| shown.pod));
+        }
+        assert_eq!((pods.len(), page.log_len()), (3, logged), "{url}");
+    }
+    page.visit("/order");
+    page.finish("kubectl scale deployment cafe --replicas=4");
+    page.shows(&["Orders: <b>1</b>"]);
+    page.send(Command::Share { from_start: false });
+    let mut guest = Page::open(Start::Share(page.fragment.clone()));
+    guest.until("the replay", |page| page.repeated.is_some());
+    assert_eq!(guest.repeated.take().unwrap().1, Some(true));
+    assert!(guest.visit("cafe").body.unwrap().contains("Orders: <b>1</b>"));
+}
+
+#[test]
+fn a_rollout_and_a_configmap_change_are_visible() {
+    let mut page = cafe();
+    assert!(page.visit("/").styles.contains(".order{"));
+    page.finish("kubectl set image deployment/cafe web=orbit-cafe/web:2.0");
+    page.shows(&["Now open all night.", "--bg:#1b2144"]);
+    page.finish("kubectl rollout status deployment cafe");
+    let data = r#"{"data":{"greeting":"<i>Hi</i>","theme":"mint","notice":"Closed today"}}"#;
+    page.finish(&format!("kubectl patch configmap cafe -p '{data}'"));
+    page.shows(&["Closed today", "Now open all night."]);
+    page.finish("kubectl rollout restart deployment cafe");
+    page.shows(&["&lt;i&gt;Hi&lt;/i&gt;", "--bg:#dcf3e6"]);
+}
+
+#[test]
+fn orders_survive_the_database_pod_but_not_its_volume() {
+    let mut page = cafe();
+    assert_eq!(page.visit("/order").url, "http://cafe.example/");
+    page.finish("kubectl scale statefulset cafe-db --replicas=0");
+    page.shows(&[
+        "503",
+        "can't take orders",
+        "cafe-db:5432 failed",
+        "Service cafe-db has no ready",
+    ]);
+    page.finish("kubectl scale statefulset cafe-db --replicas=1");
+    page.shows(&["Orders: <b>1</b>"]);
+    page.finish("kubectl delete pvc data-cafe-db-0 --wait=false; kubectl delete pod cafe-db-0");
+    page.shows(&["Orders: <b>0</b>"]);
+    page.finish("kubectl set env deployment/cafe-api DB_PASSWORD=decaf");
+    page.shows(&["503", "password authentication failed"]);
+}
+
+#[test]
+fn a_call_cycle_ends() {
+    let mut page = cafe();
+    page.finish("kubectl set env deployment/cafe 'API_URL=http://cafe/?'");
+    page.finish("kubectl rollout status deployment cafe");
+    page.shows(&["503", "can't take orders"]);
+}
+
+#[test]
+fn a_known_application_fails_with_its_dependency() {
+    let mut page = fast();
+    page.finish(
+        "kubectl run front --image=microservices-demo/frontend --port=8080 --expose \
+         --env=PRODUCT_CATALOG_SERVICE_ADDR=catalog:3550; kubectl create service clusterip catalog --tcp=3550",
+    );
+    page.visit("front:8080");
+    page.shows(&["500", "could not retrieve products", "Service catalog has no ready endpoints"]);
+    page.finish(
+        "kubectl create deployment catalog --image=microservices-demo/productcatalogservice",
+    );
+    page.shows(&["200 OK", "Hot Products"]);
+}
+
+#[test]
+fn the_inspector_opens_services_and_ingress_rules_and_curl_resolves_their_hosts() {
+    let mut page = fast();
+    page.finish(
+        "kubectl create ingress shop --rule='*.shop.dev/=web:80' --rule=book.local/=web:80",
+    );
+    let mut urls = |key: &str| {
+        page.send(Command::Inspect(Some(key.into())));
+        page.until(key, |page| page.inspection.as_ref().is_some_and(|seen| seen.key == key));
+        let actions = page.inspection.take().unwrap().actions.into_iter();
+        let open = |deed| if let UserAction::Open(url) = deed { Some(url) } else { None };
+        actions.filter_map(|action| open(action.deed)).collect::<Vec<_>>()
+    };
+    assert_eq!(urls("service/default/web"), ["http://web"]);
+    assert_eq!(urls("ingress/default/shop"), ["http://www.shop.dev/", "http://book.local/"]);
+    page.finish("curl -s book.local www.shop.dev | grep -c '<h1>Welcome to nginx'");
+    assert_eq!(page.terminal.trim(), "2");
+}

@@ -1,0 +1,81 @@
+//! The actions that open a Service, an Ingress rule or an HTTPRoute in the Browser tab.
+
+use api::core::v1::Service;
+use api::networking::v1::Ingress;
+use api::{Json, Object};
+use i18n::t;
+use protocol::{Action, UserAction};
+
+/// The maximum number of addresses offered for one object.
+const ADDRESSES_MAX: usize = 6;
+
+/// Returns one action for each address at which the object can be reached.
+pub fn of(object: &Object) -> Vec<Action> {
+    let mut addresses = match (object.get(), object.get()) {
+        (Some(service), _) => of_service(service),
+        (_, Some(ingress)) => of_ingress(ingress),
+        _ if object.info().kind == "HTTPRoute" => of_route(&object.to_json()),
+        _ => Vec::new(),
+    };
+    addresses.dedup();
+    addresses.truncate(ADDRESSES_MAX);
+    let is_single = addresses.len() == 1;
+    let action = |address: String| Action {
+        label: match is_single {
+            true => t!("object-action-open").into(),
+            false => t!("object-action-open-address", address),
+        },
+        deed: UserAction::Open(match address.ends_with(":443") {
+            true => format!("https://{address}"),
+            false => format!("http://{address}"),
+        }),
+        expect: String::new(),
+        undo: None,
+    };
+    addresses.into_iter().map(action).collect()
+}
+
+fn of_service(service: &Service) -> Vec<String> {
+    let meta = &service.metadata;
+    let external = service.status.load_balancer.ingress.first();
+    let host = match external.map(|at| if at.ip.is_empty() { &at.hostname } else { &at.ip }) {
+        Some(address) => address.to_string(),
+        None if meta.namespace == "default" => meta.name.to_string(),
+        None => format!("{}.{}", meta.name, meta.namespace),
+    };
+    let ports = service.spec.ports.iter().filter(|port| port.protocol == "TCP");
+    ports
+        .map(|at| if at.port == 80 { host.clone() } else { format!("{host}:{}", at.port) })
+        .collect()
+}
+
+fn of_ingress(ingress: &Ingress) -> Vec<String> {
+    let entry = ingress.status.load_balancer.ingress.first();
+    let entry = entry.map_or("", |at| if at.ip.is_empty() { &at.hostname } else { &at.ip });
+    let mut all = Vec::new();
+    for rule in &ingress.spec.rules {
+        let host = if rule.host.is_empty() { entry } else { &rule.host };
+        let paths = rule.http.iter().flat_map(|http| &http.paths);
+        all.extend(paths.filter_map(|path| address(host, &path.path)));
+    }
+    if all.is_empty() {
+        all.extend(address(entry, "/"));
+    }
+    all
+}
+
+fn of_route(route: &Json) -> Vec<String> {
+    let items = |field| route.at(&["spec", field]).map(Json::items).unwrap_or_default();
+    let host = items("hostnames").first().and_then(Json::as_str).unwrap_or_default();
+    let paths = items("rules").iter().map(|rule| {
+        rule.get("matches").and_then(|all| all.items().first()?.at(&["path", "value"])?.as_str())
+    });
+    paths.filter_map(|path| address(host, path.unwrap_or("/"))).collect()
+}
+
+/// Returns an address that matches a rule: `www` replaces a wildcard, and a regular expression is
+/// cut down to its literal prefix.
+fn address(host: &str, path: &str) -> Option<String> {
+    let path = path.split(['(', '[', '*', '?', '$']).next()?.trim_end_matches('.');
+    (!host.is_empty()).then(|| format!("{}{path}", host.replacen('*', "www", 1)))
+}

@@ -1,0 +1,203 @@
+//! The guide for a first visit: delete a Pod, scale, power off a node, take a lesson. Each task is
+//! offered once, and plays at a speed at which its effects can be watched.
+
+use i18n::t;
+use protocol::{Clock, Command, Fault, FollowCommand, Item, Kind, Speed, StatusIcon, UserAction};
+use yew::prelude::*;
+
+use crate::board::Board;
+use crate::page::{Action, Bus, MobilePanel, PanelLayout, Screen};
+use crate::panel::follow;
+use crate::panel::inspector::Run;
+use crate::storage;
+
+/// The number of tasks.
+const TASKS: u8 = 4;
+/// The key in local storage.
+const SETTING: &str = "guide";
+/// New Pods are ready within about 3 seconds, which this stretches to 12.
+const SLOW: Clock = Clock::SpeedFor(Speed::Times(0.25), 3_000_000);
+/// A lost node's Pods are replaced after 6 minutes, which this shortens to about 23 seconds.
+const FAST: Clock = Clock::SpeedFor(Speed::Times(16.0), 370_000_000);
+
+/// The user's progress through the guide.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct GuideState {
+    /// The number of tasks done. Saved between visits.
+    pub done: u8,
+    /// Whether the user did the last of them on the current cluster.
+    pub is_active: bool,
+}
+
+impl GuideState {
+    /// Loads the progress from local storage.
+    pub fn load() -> GuideState {
+        let done = storage::get(SETTING).and_then(|done| done.parse().ok());
+        GuideState { done: done.unwrap_or(0), is_active: false }
+    }
+}
+
+/// A task, with the objects that it acts on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Task {
+    /// Runs this command, which deletes a Pod.
+    Delete(String),
+    /// Runs this command, which scales a Deployment up.
+    Scale(String),
+    /// Powers off the node with this key.
+    PowerOff(String),
+    /// Opens the lessons.
+    Learn,
+}
+
+/// Returns the task after the first `done`. Without a Deployment to act on, that is the last one.
+pub fn task(done: u8, board: &Board) -> Option<Task> {
+    let ready = || {
+        let pods = board.items().filter(|pod| pod.state.mark == StatusIcon::Ready);
+        pods.filter_map(|pod| Some((pod, deployment(pod)?)))
+    };
+    // Prefer any other Pod to one that generates traffic.
+    Some(match (done, ready().min_by_key(|(_, name)| *name == "client")) {
+        (TASKS.., _) => return None,
+        (0, Some((pod, _))) => {
+            Task::Delete(format!("kubectl delete pod {} --wait=false", pod.name))
+        }
+        (1, Some((_, name))) => {
+            let replicas = ready().filter(|(_, other)| *other == name).count().max(3) + 3;
+            Task::Scale(format!("kubectl scale deployment {name} --replicas={replicas}"))
+        }
+        (2, Some((pod, _))) => Task::PowerOff(pod.parent.clone()?),
+        _ => Task::Learn,
+    })
+}
+
+/// Returns the Deployment of a Pod in the default namespace, going by the Pod's generated name.
+fn deployment(pod: &Item) -> Option<&str> {
+    let mut parts = pod.name.rsplitn(3, '-');
+    let is_generated = parts.next()?.len() == 5 && (8..=10).contains(&parts.next()?.len());
+    parts.next().filter(|_| is_generated && pod.kind == Kind::Pod && pod.namespace == "default")
+}
+
+/// Properties of [`Guide`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct GuideProps {
+    /// The next task.
+    pub task: Task,
+    /// The user's progress.
+    pub progress: GuideState,
+    /// Whether Follow is on.
+    pub is_following: bool,
+    /// Which panels are collapsed.
+    pub panels: PanelLayout,
+}
+
+/// Renders what to watch after the previous task, and the next task.
+#[component]
+pub fn Guide(props: &GuideProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let GuideState { done, is_active } = props.progress;
+    let perform = {
+        let (bus, props) = (bus.clone(), props.clone());
+        Callback::from(move |_: String| perform(&props, &bus))
+    };
+    let button = |label: String| {
+        html! { <button type="button" class="button primary" onclick={perform.reform(|_| String::new())}>{ label }</button> }
+    };
+    let run = |line: &String| html! { <Run line={line.clone()} run={perform.clone()} /> };
+    let (number, text, action) = match &props.task {
+        Task::Delete(line) => (1, t!("web-welcome-delete"), run(line)),
+        Task::Scale(line) => (2, t!("guide-scale"), run(line)),
+        Task::PowerOff(key) => {
+            let name = key.trim_start_matches("node/");
+            (3, t!("guide-power-off"), button(t!("web-faults-power-off", name)))
+        }
+        Task::Learn => (TASKS, t!("guide-learn"), button(t!("guide-open-lessons").into())),
+    };
+    let is_busy = is_active && props.is_following;
+    let watch = match done {
+        _ if !is_active => "",
+        _ if is_busy => t!("guide-following"),
+        1 => t!("guide-deleted"),
+        2 => t!("guide-scaled"),
+        _ => t!("guide-powered-off"),
+    };
+    html! {
+        <section class="guide" aria-label={t!("guide-label")}>
+            <p class="guide-watch" role="status">{ watch }</p>
+            if !is_busy {
+                <p class="guide-position">
+                    <span>{ t!("guide-position", number, count = TASKS) }</span>
+                    <button type="button" class="button plain" onclick={move |_: MouseEvent| advance(TASKS, &bus)}>{ t!("guide-skip") }</button>
+                </p>
+                <p class="lead">{ text }</p>
+                { action }
+            }
+        </section>
+    }
+}
+
+fn perform(props: &GuideProps, bus: &Bus) {
+    match &props.task {
+        Task::Delete(line) => {
+            bus.run.emit(line.clone());
+            follow::ask(bus, FollowCommand::Change(None));
+        }
+        Task::Scale(line) => {
+            bus.run.emit(line.clone());
+            bus.send.emit(Command::Clock(SLOW));
+        }
+        Task::PowerOff(key) => {
+            bus.perform(&UserAction::Fault(Fault::NodeOff(key.clone())));
+            bus.send.emit(Command::Clock(FAST));
+        }
+        Task::Learn => {
+            advance(TASKS, bus);
+            return bus.act.emit(Action::Screen(Screen::Learn));
+        }
+    }
+    // Running a command opens the terminal, which would shift the diagram and hide this panel.
+    bus.act.emit(Action::SetLayout(props.panels));
+    bus.act.emit(Action::MobilePanel(MobilePanel::Why));
+    advance(props.progress.done + 1, bus);
+}
+
+fn advance(done: u8, bus: &Bus) {
+    storage::set(SETTING, &done.to_string());
+    bus.act.emit(Action::Guide(GuideState { done, is_active: done < TASKS }));
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Op, State};
+
+    use super::*;
+    use crate::board::tests::{board, item};
+
+    fn check(pods: &[&str], done: u8, want: Option<Task>) {
+        let pod = |name: &&str| {
+            Op::Upsert(Box::new(Item {
+                name: (*name).into(),
+                namespace: "default".into(),
+                state: State { mark: StatusIcon::Ready, ..State::default() },
+                ..item(&format!("pod/default/{name}"), Kind::Pod, Some("node/n1"))
+            }))
+        };
+        assert_eq!(task(done, &board(pods.iter().map(pod).collect())), want);
+    }
+
+    #[test]
+    fn each_task_is_offered_once() {
+        let pods = ["client-7d4b9c6f5-aaaaa", "my-web-7d4b9c6f5-bbbbb"];
+        let delete = "kubectl delete pod my-web-7d4b9c6f5-bbbbb --wait=false";
+        check(&pods, 0, Some(Task::Delete(delete.into())));
+        check(&pods, 1, Some(Task::Scale("kubectl scale deployment my-web --replicas=6".into())));
+        check(&pods, 2, Some(Task::PowerOff("node/n1".into())));
+        check(&pods, 3, Some(Task::Learn));
+        check(&pods, 4, None);
+    }
+
+    #[test]
+    fn without_a_deployment_only_the_lessons_are_offered() {
+        check(&["db-0", "agent-x5tc4"], 0, Some(Task::Learn));
+    }
+}
