@@ -18,7 +18,7 @@ use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, Instant};
 use i18n::t;
-use protocol::{Answer, ClusterProblem, ProblemList, View};
+use protocol::{Answer, ClusterProblem, ProblemList, StatusIcon, View};
 
 use crate::changes::micros;
 use crate::diagrams::Subject;
@@ -169,8 +169,13 @@ impl Problems {
         for (_, id, evidence) in stale.into_iter().take(affordable) {
             let Some(known) = self.known.get_mut(&id) else { continue };
             let answer = scan.facts.why(evidence.info(), &Key::of(evidence.meta()));
-            let Answer { text, why, .. } = answer.unwrap_or_default();
-            known.cause = format!("{text} {why}").trim().to_owned();
+            let Answer { mark, text, why, .. } = answer.unwrap_or_default();
+            if mark != StatusIcon::Ready {
+                known.cause = format!("{text} {why}").trim().to_owned();
+            } else if known.cause.is_empty() {
+                // Between two crashes, a Pod is ready, and only its restarts tell the cause.
+                known.cause = why;
+            }
             known.explained = Some((scan.now, evidence.meta().resource_version.clone()));
             scan.visits += cost;
         }

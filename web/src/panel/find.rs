@@ -95,7 +95,7 @@ pub fn Find(props: &FindProps) -> Html {
                 }) }
             </ul>
             <p class="quiet" role="status">{ found.map(|found| status_text(found, any)).unwrap_or_default() }</p>
-            if let Some(listing) = found.filter(|found| found.more > 0).map(|found| found.listing.clone()) {
+            if let Some(listing) = found.filter(|found| found.more > 0 && !found.text.trim().is_empty()).map(|found| found.listing.clone()) {
                 <button type="button" class="link" onclick={list_all(&listing)}>{ t!("web-resources-from-find", kind = listing.kind) }</button>
             }
         </div>

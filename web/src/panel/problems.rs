@@ -57,17 +57,22 @@ pub fn action_button(class: &'static str, label: &str, action: Action, bus: &Bus
 }
 
 fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
-    let open = |class, label: &str, key: &Key, intent| {
-        action_button(class, label, Action::Open(key.clone(), intent), bus)
+    let open = |class, label: &str, key: &Key| {
+        action_button(class, label, Action::Open(key.clone(), Intent::Inspect), bus)
     };
     let ClusterProblem { key, evidence, view, more_impacts: more, .. } = problem;
-    let mut actions =
-        vec![open("soft", t!("web-inspector-why"), evidence.as_ref().unwrap_or(key), Intent::Why)];
+    // Every card has the same buttons, so their accessible names include the object.
+    let next = |class: &'static str, label: &str, action: Action| {
+        let name = format!("{label} ({})", problem.object);
+        html! { <button type="button" {class} aria-label={name} onclick={bus.act.reform(move |_| action.clone())}>{ label }</button> }
+    };
+    let why = Action::Open(evidence.as_ref().unwrap_or(key).clone(), Intent::Why);
+    let mut actions = vec![next("soft", t!("web-inspector-why"), why)];
     if let Some(evidence) = evidence {
-        actions.push(open("", t!("web-problems-edit"), key, Intent::Edit));
-        actions.push(open("", "Events", evidence, Intent::Events));
+        actions.push(next("", t!("web-problems-edit"), Action::Open(key.clone(), Intent::Edit)));
+        actions.push(next("", "Events", Action::Open(evidence.clone(), Intent::Events)));
     }
-    actions.push(action_button("", t!("web-diagram"), Action::ShowObject(*view, key.clone()), bus));
+    actions.push(next("", t!("web-diagram"), Action::ShowObject(*view, key.clone())));
     let impacts = problem.impacts.iter();
     html! {
         <li key={problem.id.as_str()} class="problem">
@@ -75,11 +80,11 @@ fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
                 <Symbol mark={problem.mark} /><h2>{ &problem.title }</h2>
                 <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
             </div>
-            { open("link object", &problem.object, key, Intent::Inspect) }
+            { open("link object", &problem.object, key) }
             <p>{ &problem.cause }</p>
             if !problem.impacts.is_empty() {
                 <ul class="impacts">
-                    { for impacts.map(|impact| html! { <li>{ open("link", &impact.text, &impact.key, Intent::Inspect) }</li> }) }
+                    { for impacts.map(|impact| html! { <li>{ open("link", &impact.text, &impact.key) }</li> }) }
                     if *more > 0 {
                         <li class="quiet">{ t!("web-problems-more-impacts", more) }</li>
                     }

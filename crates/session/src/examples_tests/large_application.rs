@@ -115,6 +115,15 @@ fn services_without_managed_endpoints_are_healthy_and_unready_pods_are_not() {
 }
 
 #[test]
+fn the_namespace_diagram_counts_the_nodes_that_the_cluster_diagram_draws() {
+    let drawn = open(CLUSTER).board.items().filter(|item| item.kind == Kind::Node).count();
+    let page = open(NAMESPACE);
+    let scene = layout(page.view, &page.board, SIZES[2]);
+    let picture = svg(&scene.still(&page.board.pulses), page.answer(), "");
+    assert!(picture.contains(&format!("{drawn} worker nodes")));
+}
+
+#[test]
 fn images_are_shortened_to_name_and_tag() {
     let mut page = open("{diagram: deployment, focus: deployment/default/vault}");
     let image = "kubectl set image deployment/vault vault=docker.io/library/nginx:1.28";

@@ -1,6 +1,7 @@
 //! Checks the Problems list: one case per kind of problem, and none for a healthy application.
 
-use base::Duration;
+use api::wire::{Change, WatchEvent};
+use base::{Duration, Instant};
 use protocol::{Command, Fault, View};
 
 use super::summaries::app;
@@ -35,7 +36,9 @@ spec:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: legacy}, spec: {ports: [{port: 80}]}}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: spare}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: late}, provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: spare}, spec: {storageClassName: late, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: m, image: busybox, command: [sleep, "5"]}]}}}}
 ---
@@ -44,11 +47,15 @@ spec:
 
 /// Opens a cluster with the Deployment and Service `web`, and further manifests.
 pub(super) fn open(more: &str) -> Page {
+    open_on("{nodes: 2}", more)
+}
+
+fn open_on(cluster: &str, more: &str) -> Page {
     let manifests = app("web", 80) + more.trim();
     let manifests = manifests.trim_end().trim_end_matches("---").trim_end().replace('\n', "\n  ");
     Page::open(&format!(
         "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: shop, title: Shop}}\n\
-         cluster: {{nodes: 2}}\nseed: 1\nview: {{diagram: cluster}}\nmanifests: |\n  {manifests}\n"
+         cluster: {cluster}\nseed: 1\nview: {{diagram: cluster}}\nmanifests: |\n  {manifests}\n"
     ))
 }
 
@@ -98,12 +105,14 @@ fn container(fields: &str) -> String {
 
 #[test]
 fn a_healthy_application_has_no_problem_while_it_starts_rolls_out_and_scales() {
-    let mut page = open(SHOP);
+    let mut page = running();
+    page.send(Command::Apply { yaml: SHOP.into() });
     let stays_clear = |page: &mut Page, seconds| {
         let found = page.waits(Duration::secs(seconds), |page| page.problems.total > 0);
         assert!(!found, "at {:?}: {}", page.at, listed(page));
     };
     stays_clear(&mut page, 90);
+    page.run("kubectl wait --for=condition=Available deployment/front --timeout=1s").unwrap();
     page.run("kubectl rollout restart deployment").unwrap();
     page.run("kubectl scale deployment web --replicas=5").unwrap();
     stays_clear(&mut page, 130);
@@ -269,6 +278,17 @@ fn a_stopped_scheduler_explains_pending_pods() {
 }
 
 #[test]
+fn a_route_with_a_missing_backend() {
+    let route = apply(
+        "{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, \
+         spec: {rules: [{backendRefs: [{name: wbe, port: 80}]}]}}",
+    );
+    let mut page = open_on("{nodes: 2, addons: [gateway]}", "");
+    page.run(&route).unwrap();
+    expect(&mut page, "Missing backend | HTTPRoute shop | …Service wbe doesn't exist. | ");
+}
+
+#[test]
 fn a_stuck_finalizer() {
     let held = apply(
         "{apiVersion: v1, kind: ConfigMap, metadata: {name: old, finalizers: [example.com/keep]}}",
@@ -290,4 +310,49 @@ fn the_list_is_bounded_and_the_total_is_not() {
     page.until(Duration::secs(20));
     assert_eq!((page.problems.total, page.problems.count(View::Service)), (70, 70));
     assert_eq!(page.problems.problems.len(), 50);
+}
+
+#[test]
+fn the_service_diagram_has_no_warning_for_an_external_name() {
+    let view = "{diagram: service, focus: service/default/bank}";
+    super::summaries::check(
+        view,
+        "{nodes: 1}",
+        SHOP,
+        30,
+        "bank is a DNS alias (CNAME) for bank.example.",
+    );
+}
+
+#[test]
+fn thirty_thousand_failing_pods_are_one_problem_and_scans_are_spaced_out() {
+    let mut views = viewmodel::Views::default();
+    let add = |kind: &str, text: String| {
+        let json = api::Json::parse(text.as_bytes()).unwrap();
+        let info = crate::feed::kind_named(kind).unwrap();
+        let object = api::Object::decode(info, json, &mut api::Decode::new());
+        WatchEvent { change: Change::Added, object, revision: 1 }
+    };
+    let set = add("ReplicaSet", r#"{"metadata":{"name":"web","namespace":"default"}}"#.into());
+    views.change(Instant::START, &set);
+    for i in 0..30_000 {
+        let pod = format!(
+            r#"{{"metadata":{{"name":"web-{i}","namespace":"default","ownerReferences":[{{"kind":"ReplicaSet","name":"web","controller":true}}]}},
+            "spec":{{"nodeName":"n"}},"status":{{"phase":"Pending","containerStatuses":[{{"state":{{"waiting":{{"reason":"ErrImagePull"}}}}}}]}}}}"#
+        );
+        views.change(Instant::START, &add("Pod", pod));
+    }
+    let scan_at = |views: &mut viewmodel::Views, wall_ms| {
+        views.change(Instant::START, &set);
+        views.set_wall_clock(wall_ms);
+        views.frame(&viewmodel::NoFacts);
+        !views.has_pending_problems()
+    };
+    assert!(scan_at(&mut views, 0.0));
+    let list = views.take_problems().unwrap();
+    assert_eq!(
+        (list.total, list.problems[0].impacts[0].text.as_str()),
+        (1, "30000 Pods are affected")
+    );
+    assert!(!scan_at(&mut views, 1_000.0) && scan_at(&mut views, 10_000.0));
 }

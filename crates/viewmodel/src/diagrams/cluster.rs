@@ -410,7 +410,8 @@ impl Cluster {
             let counts = self.counts.iter().filter(|((mark, _), _)| marks.contains(mark));
             counts.map(|(_, number)| number).sum()
         };
-        let crashing = of(&[StatusIcon::CrashLoop, StatusIcon::Failed]) as usize;
+        // A Failed Pod that isn't listed as a problem belongs to a Job that went on to complete.
+        let crashing = of(&[StatusIcon::CrashLoop]) as usize;
         let starting = of(&[StatusIcon::Creating]) as usize;
         match (waiting, crashing, starting) {
             (0, 0, 0) if all == 0 => says(t!("cluster-view-no-pods")),

@@ -1,7 +1,7 @@
 //! Finds Services that can't deliver traffic, and Ingresses and routes with missing backends.
 
 use api::apps::v1::Deployment;
-use api::core::v1::{EnvVar, Service};
+use api::core::v1::{EnvVar, Pod, Service};
 use api::meta::v1::ObjectMeta;
 use api::networking::v1::{Ingress, IngressServiceBackend};
 use api::object::Key;
@@ -34,7 +34,11 @@ fn service(scan: &mut Scan<'_>, object: &Object) {
     let Some(service) = object.get::<Service>() else { return };
     let key = Key::of(&service.metadata);
     let Some(problem) = Problem::find(scan.world, scan.facts, &key, service) else { return };
-    if let Problem::NoEndpoints = problem {
+    // Between two crashes, a Pod without probes is ready although it may not listen.
+    let has_restarted =
+        |pod: &Pod| pod.status.container_statuses.iter().any(|c| c.restart_count > 0);
+    let is_empty = matches!(problem, Problem::NoEndpoints);
+    if is_empty || ready_pod(scan, &key).is_some_and(has_restarted) {
         let backends = scan.backends.get(&key.namespace).map_or(&[][..], Vec::as_slice);
         scan.visits += backends.len() / 8;
         let selected = backends.iter().filter(|backend| selects(service, backend.meta));
@@ -45,8 +49,8 @@ fn service(scan: &mut Scan<'_>, object: &Object) {
                 return scan.findings[cause].services.push(key);
             }
             // The Pods are starting.
-            Some(None) => return,
-            None => {}
+            Some(None) if is_empty => return,
+            _ => {}
         }
     }
     let slices = scan.world.slices_of(&key).map(|slice| &*slice.metadata);
@@ -83,14 +87,18 @@ fn scaled_to_zero(scan: &mut Scan<'_>, service: &Service) -> Option<String> {
     Some(t!("problem-scaled-to-zero", name = key.name))
 }
 
+/// Returns the Pod behind one of a Service's ready endpoints.
+fn ready_pod<'a>(scan: &Scan<'a>, service: &Key) -> Option<&'a Pod> {
+    let endpoints = scan.world.slices_of(service).flat_map(|slice| &slice.endpoints);
+    endpoints.filter(|endpoint| endpoint.conditions.ready != Some(false)).find_map(|endpoint| {
+        let name = endpoint.target_ref.as_ref()?.name.clone();
+        scan.world.get::<Pod>(&Key::new(service.namespace.clone(), name))
+    })
+}
+
 /// Explains a closed target port, and names a declared port on which the Pods do listen.
 fn closed_port(scan: &Scan<'_>, service: &Key, port: u16) -> String {
-    let mut endpoints = scan.world.slices_of(service).flat_map(|slice| &slice.endpoints);
-    let pod = endpoints.find_map(|endpoint| {
-        let key = Key::new(service.namespace.clone(), endpoint.target_ref.as_ref()?.name.clone());
-        scan.world.get::<api::core::v1::Pod>(&key)
-    });
-    let open = pod.and_then(|pod| {
+    let open = ready_pod(scan, service).and_then(|pod| {
         let ports = pod.spec.containers.iter().flat_map(|container| &container.ports);
         let mut ports = ports.filter_map(|port| u16::try_from(port.container_port).ok());
         ports.find(|port| !scan.facts.is_closed(pod, *port))

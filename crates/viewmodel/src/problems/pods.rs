@@ -125,6 +125,8 @@ fn diagnose(scan: &Scan<'_>, object: &Object, pod: &Pod) -> Diagnosis {
     }
     let is_looping = statuses(pod).any(|status| is_between_crashes(scan, status));
     match state.mark {
+        // The phase becomes Succeeded a moment after the containers have exited.
+        _ if state.word == "Completed" && pod.spec.restart_policy != "Always" => Diagnosis::Fine,
         StatusIcon::CrashLoop => failing(pod, &state.word, since),
         _ if is_looping => failing(pod, "CrashLoopBackOff", since),
         StatusIcon::Pending => unscheduled(scan, pod, created),
