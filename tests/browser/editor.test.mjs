@@ -90,10 +90,10 @@ test("a manifest that is pasted onto the stage opens in the editor", async () =>
   assert.deepEqual(web(await outline(page)), web(items));
 });
 
-test("vi opens a file, and the terminal applies what was written into it", async () => {
+test("nano opens a file, and the terminal applies what was written into it", async () => {
   const opened = await play();
   const { page } = opened;
-  await type(page, "vi mine.yaml");
+  await type(page, "nano mine.yaml");
   await page.getByRole("tab", { name: "mine.yaml", selected: true }).waitFor();
   await paste(page.locator(".cm-content"), POD);
   await page.locator(".cm-content", { hasText: "name: solo" }).waitFor();

@@ -85,7 +85,7 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
   assert.deepEqual(await faults(page), []);
 
   const download = page.waitForEvent("download");
-  await press(page, "Save");
+  await press(page, "Download");
   const saved = await download;
   assert.equal(saved.suggestedFilename(), "ask-for-more.yaml");
   assert.ok(readFileSync(await saved.path(), "utf8").includes("Many visitors come."));

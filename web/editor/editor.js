@@ -1,7 +1,7 @@
 // The editor: CodeMirror over the text field that the page has. The field stays what the page reads and writes, so the
 // page works the same without this file; it is loaded when somebody first goes into the field.
-import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { autocompletion } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
 import { bracketMatching, foldGutter, foldKeymap, indentOnInput, indentUnit } from "@codemirror/language";
 import { lintGutter, lintKeymap } from "@codemirror/lint";
@@ -11,8 +11,11 @@ import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } f
 import { Files } from "./files.js";
 import { colours, look } from "./look.js";
 import { asking, checking, comparing, completing, explaining } from "./model.js";
+import { Programs } from "./programs.js";
 import { releaseTab } from "./tab-focus.js";
 import style from "./editor.css";
+
+export { page } from "./pager.js";
 
 /**
  * Returns the editor's text by message ID, which the page provides in the current language as one `ID=text` per line.
@@ -57,7 +60,6 @@ export function dress(field, before, worker) {
     indentOnInput(),
     indentUnit.of("  "),
     bracketMatching(),
-    closeBrackets(),
     search({ top: true }),
     yaml(),
     colours,
@@ -70,22 +72,20 @@ export function dress(field, before, worker) {
       spellcheck: "false",
       tabindex: "0",
     })),
-    autocompletion({ override: [completing(ask)], activateOnCompletion: () => true }),
+    autocompletion({ override: [completing(ask)], activateOnCompletion: () => true, defaultKeymap: false }),
     explaining(ask),
     checking(ask),
     comparing(ask),
     keymap.of([
       { key: "Mod-Enter", run: () => (press("Enter"), true) },
-      ...closeBracketsKeymap,
-      ...completionKeymap,
       ...lintKeymap,
       ...searchKeymap,
       ...foldKeymap,
       ...historyKeymap,
       ...defaultKeymap,
-      indentWithTab,
     ]),
     EditorView.updateListener.of((update) => {
+      if (update.docChanged || update.selectionSet) programs.notify(update.docChanged ? "" : programs.notice);
       if (!update.docChanged) return;
       const text = update.state.doc.toString();
       files.changed(text);
@@ -93,15 +93,22 @@ export function dress(field, before, worker) {
     }),
     EditorView.domEventHandlers({ paste, dragover: (event) => event.preventDefault(), drop }),
   ];
-  const begin = (doc) => EditorState.create({ doc, extensions });
-  const files = new Files(ask, messagesOf(field), (text) => {
+  const programs = new Programs(field, worker, (id) => files.messages[id], () => ({ tabs: files, view }));
+  const begin = (doc) => EditorState.create({ doc, extensions: [programs.keys(), extensions] });
+  const files = new Files(ask, messagesOf(field), programs, (text) => {
     view.setState(begin(text));
     tell(text);
+    programs.shown();
   });
-  const view = new EditorView({ state: begin(field.value), root });
-  files.open(field.value, field.value !== before || Number(field.dataset.draft) > 0, field.dataset.name);
+  const view = new EditorView({ root });
+  const openDraft = (text, isNew) => {
+    programs.start(text);
+    files.open(text, isNew, field.dataset.name);
+    if (field.dataset.keys) field.setSelectionRange(0, 0);
+  };
+  openDraft(field.value, field.value !== before || Number(field.dataset.draft) > 0);
   releaseTab(view);
-  root.append(files.bar, view.dom);
+  root.append(files.bar, view.dom, programs.line);
   field.after(host);
   field.parentElement.classList.add("dressed");
   field.removeAttribute("aria-label");
@@ -134,8 +141,8 @@ export function dress(field, before, worker) {
       view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: field.value } });
     }
   });
-  new MutationObserver(() => files.open(field.value, true, field.dataset.name)).observe(field, { attributeFilter: ["data-draft"] });
-  new MutationObserver(() => files.translate(messagesOf(field))).observe(field, { attributeFilter: ["data-messages"] });
+  new MutationObserver(() => openDraft(field.value, true)).observe(field, { attributeFilter: ["data-draft"] });
+  new MutationObserver(() => (files.translate(messagesOf(field)), programs.draw())).observe(field, { attributeFilter: ["data-messages"] });
   field.addEventListener("focus", () =>
     setTimeout(() => {
       const at = Math.min(field.selectionStart, view.state.doc.length);

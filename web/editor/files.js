@@ -1,4 +1,5 @@
 // The files that are open, as tabs. The browser keeps them, so that they are there after a reload.
+import { isTransient } from "./programs.js";
 import { textOf } from "./text.js";
 
 const KEPT_AS = "orrery-files";
@@ -18,7 +19,8 @@ const nameOf = (text) => `${/^metadata:\s*(?:\n[ \t]+.*)*?\n[ \t]+name:\s*["']?(
 
 export class Files {
   /** `show` is called with the text of the file that comes to the front. */
-  constructor(ask, messages, show) {
+  constructor(ask, messages, programs, show) {
+    this.programs = programs;
     this.ask = ask;
     this.show = show;
     this.texts = kept(KEPT_AS);
@@ -90,6 +92,7 @@ export class Files {
   }
 
   close(at) {
+    this.programs.end(this.names[at]);
     this.texts.splice(at, 1);
     this.names.splice(at, 1);
     if (this.texts.length === 0) this.texts.push("");
@@ -106,10 +109,11 @@ export class Files {
   }
 
   keep() {
-    this.ask({ Files: this.texts.map((text, at) => [this.name(at), text]) });
+    this.ask({ Files: this.texts.map((text, at) => [this.name(at), this.programs.visible(this.name(at), text)]) });
+    const stays = (_, at) => !isTransient(this.names[at] ?? "");
     try {
-      localStorage.setItem(KEPT_AS, JSON.stringify(this.texts));
-      localStorage.setItem(NAMES_AS, JSON.stringify(this.texts.map((_, at) => this.names[at] ?? "")));
+      localStorage.setItem(KEPT_AS, JSON.stringify(this.texts.filter(stays)));
+      localStorage.setItem(NAMES_AS, JSON.stringify(this.texts.map((_, at) => this.names[at] ?? "").filter(stays)));
     } catch {
       // A browser that keeps nothing, or no more: the files are there until the tab is closed.
     }

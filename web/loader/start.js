@@ -117,17 +117,28 @@ globalThis.orreryWorker = (aside) => {
   const { worker, attend } = (!aside && waiting) || start();
   if (!aside) [waiting, running] = [undefined, worker];
   if (!aside) figure.then((own) => own?.attend(worker));
+  if (!aside) worker.addEventListener("message", paged);
   worker.addEventListener("message", cleared);
   worker.addEventListener("error", cleared);
   queueMicrotask(attend);
   return worker;
 };
 
+/** Shows the output of `less`. The pager is part of the editor's bundle; without it, the text is only printed. */
+function paged({ data }) {
+  if (data?.Terminal?.Page) import(here(FILES.editor)).then(({ page }) => page(data.Terminal.Page)).catch(() => {});
+}
+
 // The editor comes when somebody first goes into its field. Until then, and if it does not come, the field is plain.
 document.addEventListener("focusin", ({ target }) => {
   if (!target.matches(".editor textarea")) return;
   const before = target.value;
-  import(here(FILES.editor)).then(({ dress }) => dress(target, before, () => running)).catch(() => {});
+  // Keys that are pressed before Vim has loaded are commands, not text.
+  target.readOnly = target.dataset.keys === "vim";
+  import(here(FILES.editor))
+    .then(({ dress }) => dress(target, before, () => running))
+    .catch(() => {})
+    .finally(() => (target.readOnly = false));
 });
 
 /** Shows HTML in the Browser tab's frame. The code for that is loaded on first use. */

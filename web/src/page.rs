@@ -161,6 +161,8 @@ pub struct Draft {
     pub name: AttrValue,
     /// The content to edit.
     pub text: Rc<str>,
+    /// The editor that a terminal command started, if one did.
+    pub program: Option<protocol::EditorProgram>,
 }
 
 /// The result of the editor's last apply.

@@ -5,6 +5,7 @@ user-action-apply = aus dem Editor anwenden
 user-action-write-file = { $name } schreiben
 user-action-interrupt = Befehl abbrechen
 user-action-request = { $url } anfragen
+user-action-edit = Änderungen im Editor speichern
 user-action-input = Terminaleingabe senden
 user-action-open-stream = { $path } öffnen
 user-action-close-stream = Stream schließen

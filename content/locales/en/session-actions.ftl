@@ -5,6 +5,7 @@ user-action-apply = apply from the editor
 user-action-write-file = write { $name }
 user-action-interrupt = interrupt a command
 user-action-request = request { $url }
+user-action-edit = save changes in the editor
 user-action-input = send terminal input
 user-action-open-stream = open { $path }
 user-action-close-stream = close a stream

@@ -67,6 +67,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         system_pods: BTreeMap::new(),
         scraper: None,
         terminals: Default::default(),
+        pagers: Default::default(),
         files: BTreeMap::new(),
         printed: Vec::new(),
         config,

@@ -90,6 +90,9 @@ impl Command {
             Command::Interrupt(_) => "interrupted a terminal command".to_owned(),
             Command::Fault(fault) => fault.to_string(),
             Command::Request { url, .. } => format!("sent a request to {url}"),
+            Command::Input { text, .. } if text == crate::EDITOR_CLOSED => {
+                "saved changes in the editor".to_owned()
+            }
             Command::Input { .. } | Command::Feed { .. } => {
                 "sent input to a container or the terminal".to_owned()
             }

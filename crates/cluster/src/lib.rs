@@ -42,7 +42,7 @@ pub use faults::{ComponentKind, Fault};
 pub use process::{Body, Pid, Process};
 pub use quorum::Later;
 pub use streams::{StreamId, refused_late};
-pub use terminal::{Asked, TerminalOutput};
+pub use terminal::{Asked, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, TerminalOutput};
 pub use traffic::{Tally, trace_text};
 
 use engine::{Event, Route};
@@ -114,6 +114,7 @@ pub struct Cluster {
     /// The state of metrics-server, while it runs.
     scraper: Option<metrics::Scraper>,
     terminals: terminal::Terminals,
+    pagers: terminal::Pagers,
     files: BTreeMap<Str, Str>,
     printed: Vec<TerminalOutput>,
 }

@@ -18,10 +18,13 @@ use crate::engine::Event;
 use crate::quorum::Waits;
 
 mod context;
+mod editor;
 mod etcdctl;
 mod tools;
 
 use context::{EtcdResult, KubectlContext};
+pub(crate) use editor::Pagers;
+pub use editor::{EDITOR_CLOSED, EDITOR_OPENED, EditRequest};
 
 /// A request that a terminal command sent over the cluster network.
 #[derive(Clone, Debug)]
@@ -46,6 +49,8 @@ pub struct TerminalOutput {
     pub text: String,
     /// Whether to clear the session's earlier output.
     pub fresh: bool,
+    /// The number of the pager that shows the text, if any. Pagers are numbered from 1.
+    pub pager: Option<u32>,
     /// Whether the session is waiting for input.
     pub reads: bool,
     /// The exit code, if the session has ended.
@@ -67,8 +72,9 @@ pub(crate) struct Terminals {
     running: BTreeMap<u64, Running>,
     started: u64,
     wake: Option<sim::Ticket>,
-    /// The names and contents of files to open in the editor.
-    edits: Vec<(String, String)>,
+    /// The files to open in the editor.
+    edits: Vec<EditRequest>,
+    editors: Vec<editor::OpenEditor>,
 }
 
 /// A running or finished command line.
@@ -89,6 +95,9 @@ struct Running {
     /// The ID of the waiting shell command, or `None` if it runs without a shell.
     asked: Option<u64>,
     folder: Str,
+    /// The environment of a child process, and its PID while it runs.
+    env: Arc<shell::Env>,
+    child: Option<u32>,
     /// The latest time at which to resume the command.
     next: Instant,
     watches: context::Watches,
@@ -141,16 +150,11 @@ impl Cluster {
             ("TERM", "xterm-256color"),
         ];
         let start = Start {
-            script: Some((script, Vec::new())),
-            name: lit!("bash"),
             env: Arc::new(
                 env.into_iter().map(|(name, value)| (name.into(), value.into())).collect(),
             ),
-            cwd: HOME.into(),
-            streams: [0, 1, 2].map(|end| Handle::Terminal(stream, end)),
-            prompt: lit!("$ "),
-            hostname: lit!("terminal"),
             state: all.state.clone(),
+            ..shell_start(number, script)
         };
         all.lines[number].pid = Some(all.processes.start(start, self.now));
         self.advance_session(number);
@@ -164,6 +168,16 @@ impl Cluster {
 
     /// Sends input to a session's running program.
     pub(crate) fn type_into(&mut self, number: usize, text: &str) {
+        if self.terminals.type_into_editor(number, text, self.now) {
+            if let Some(line) =
+                self.terminals.lines.get_mut(number).filter(|_| text == EDITOR_CLOSED)
+            {
+                // What the command writes from here on is the result of this edit.
+                line.command = self.commands;
+            }
+            return self.advance_session(number);
+        }
+        self.pagers.end(number);
         let mut all = std::mem::take(&mut self.terminals);
         let mut host = Shells::new(self);
         all.with(&mut host, |processes, world| processes.input(number as u32, text, world));
@@ -200,6 +214,8 @@ impl Cluster {
             }
         });
         all.processes.take_ended();
+        all.editors.retain(|editor| editor.line != number);
+        self.pagers.end(number);
         self.terminals = all;
         let lives =
             self.terminals.lines.get_mut(number).is_some_and(|line| line.pid.take().is_some());
@@ -218,8 +234,8 @@ impl Cluster {
         printed
     }
 
-    /// Drains the names and contents of files that commands opened in the editor.
-    pub fn take_edits(&mut self) -> Vec<(String, String)> {
+    /// Drains the files that commands opened in the editor.
+    pub fn take_edits(&mut self) -> Vec<EditRequest> {
         std::mem::take(&mut self.terminals.edits)
     }
 
@@ -278,7 +294,11 @@ impl Cluster {
     }
 
     fn print(&mut self, session: usize, text: &str, done: Option<i32>) {
-        let last = self.printed.last_mut();
+        self.print_paged(session, text, done, None);
+    }
+
+    fn print_paged(&mut self, session: usize, text: &str, done: Option<i32>, pager: Option<u32>) {
+        let last = self.printed.last_mut().filter(|last| last.pager == pager);
         if let Some(last) = last.filter(|last| last.session == session && last.done.is_none()) {
             last.text.push_str(text);
             last.done = done;
@@ -288,6 +308,7 @@ impl Cluster {
             session,
             text: text.into(),
             done,
+            pager,
             ..Default::default()
         });
     }
@@ -310,7 +331,9 @@ impl Cluster {
         let shells = loop {
             let mut host = Shells::new(self);
             let next = all.with(&mut host, |processes, world| processes.run(world));
-            let Shells { started, ended, typed, .. } = host;
+            let Shells { started, ended, typed, edits, .. } = host;
+            all.add_edits(edits, now);
+            all.editors.retain(|editor| !ended.contains(&editor.asked));
             for (asked, line, call, folder) in started {
                 begun += 1;
                 let at = if begun > BEGIN_MAX { now + REST } else { now };
@@ -326,6 +349,11 @@ impl Cluster {
                 id.into_iter().for_each(|id| all.end(id, self));
             }
             for ended in all.processes.take_ended() {
+                let mut commands = all.running.values_mut();
+                if let Some(parent) = commands.find(|running| running.child == Some(ended.pid)) {
+                    parent.session.child_exited(ended.status);
+                    (parent.child, parent.next) = (None, now);
+                }
                 let Some(line) = all.lines.iter().position(|line| line.pid == Some(ended.pid))
                 else {
                     continue;
@@ -340,13 +368,14 @@ impl Cluster {
                 .filter(|(_, running)| running.due().is_some_and(|next| next <= now))
                 .map(|(id, _)| *id)
                 .collect();
-            if due.is_empty() {
+            if !all.close_editors(self) && due.is_empty() {
                 break next;
             }
             due.into_iter().for_each(|id| all.advance(id, self));
         };
         let commands = all.running.values().filter_map(Running::due).min();
-        if let Some(next) = shells.into_iter().chain(commands).min() {
+        let editors = all.editors.iter().filter_map(|editor| editor.expires);
+        if let Some(next) = editors.chain(shells).chain(commands).min() {
             all.wake = Some(self.queue.schedule(next.max(now + SOON), Event::Session(0)));
         }
         self.terminals = all;
@@ -367,9 +396,11 @@ impl Terminals {
 
     fn begin(&mut self, line: usize, asked: Option<u64>, call: Call, folder: Str, next: Instant) {
         self.started += 1;
+        let env = Arc::new(call.env.iter().cloned().collect());
         let session = kubectl::Session::start(call);
         let (watches, etcd_result) = Default::default();
-        let running = Running { line, session, asked, folder, next, watches, etcd_result };
+        let running =
+            Running { line, session, asked, folder, env, child: None, next, watches, etcd_result };
         self.running.insert(self.started, running);
     }
 
@@ -400,7 +431,9 @@ impl Terminals {
         if running.asked.is_some() {
             self.home = home;
         }
-        self.edits.extend(progress.edit.map(|(name, text)| (named(&running.folder, &name), text)));
+        if let Some(command) = &progress.spawn {
+            self.spawn(&mut running, command, now);
+        }
         if progress.clear {
             let session = running.line;
             cluster.printed.push(TerminalOutput { session, fresh: true, ..Default::default() });
@@ -438,6 +471,14 @@ impl Terminals {
                 self.running.insert(id, running);
             }
         }
+    }
+
+    /// Starts a command's child process.
+    fn spawn(&mut self, running: &mut Running, command: &str, now: Instant) {
+        let script = shell::command(&["sh", "-c", command]);
+        let (env, cwd) = (running.env.clone(), running.folder.clone());
+        let start = Start { env, cwd, ..shell_start(running.line, script) };
+        running.child = Some(self.processes.start(start, now));
     }
 
     /// Interrupts a command that its shell no longer waits for.
@@ -493,11 +534,23 @@ impl Terminals {
     }
 }
 
-/// Returns a file's path relative to the home directory if it is inside it. An empty name stays
-/// empty.
-fn named(folder: &str, name: &str) -> String {
-    let path = if name.is_empty() { String::new() } else { join(folder, name) };
-    path.strip_prefix(HOME).and_then(|rest| rest.strip_prefix('/')).unwrap_or(&path).into()
+/// Returns the parameters of a shell that runs `script` on a session's terminal.
+fn shell_start(session: usize, script: Arc<shell::Script>) -> Start {
+    Start {
+        script: Some((script, Vec::new())),
+        name: lit!("bash"),
+        env: Arc::default(),
+        cwd: HOME.into(),
+        streams: [0, 1, 2].map(|end| Handle::Terminal(session as u32, end)),
+        prompt: lit!("$ "),
+        hostname: lit!("terminal"),
+        state: None,
+    }
+}
+
+/// Ends a command at once with a message on stderr.
+fn failed(message: String, status: i32) -> Act {
+    Act::Ends(Duration::ZERO, String::new(), message, status)
 }
 
 fn files<'a>(tree: &'a mut Tree, given: &'a ProvidedFiles, now: Instant) -> Files<'a> {
@@ -543,11 +596,19 @@ struct Shells<'a> {
     started: Vec<(u64, usize, Call, Str)>,
     ended: Vec<u64>,
     typed: Vec<(u64, String)>,
+    /// The files to open, each with the ID of its shell command.
+    edits: Vec<(u64, EditRequest)>,
 }
 
 impl<'a> Shells<'a> {
     fn new(cluster: &'a mut Cluster) -> Shells<'a> {
-        Shells { cluster, started: Vec::new(), ended: Vec::new(), typed: Vec::new() }
+        Shells {
+            cluster,
+            started: Vec::new(),
+            ended: Vec::new(),
+            typed: Vec::new(),
+            edits: Vec::new(),
+        }
     }
 }
 
@@ -557,13 +618,17 @@ impl Host for Shells<'_> {
     }
 
     fn knows(&self, name: &str) -> bool {
-        name == "watch" || kubectl::knows(name)
+        name == "watch" || editor::knows(name) || kubectl::knows(name)
     }
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
         let name = ask.words.first()?;
         if name == "watch" {
             return Some(watch(&ask.words[1..]));
+        }
+        let program = name.rsplit('/').next().unwrap_or_default();
+        if editor::knows(program) {
+            return Some(self.open_editor(program, ask, files));
         }
         if let Some(act) = self.cluster.run_network_tool(ask, files) {
             return Some(act);
@@ -581,15 +646,18 @@ impl Host for Shells<'_> {
         let call = Call {
             words: ask.words.to_vec(),
             stdin: ask.stdin.map(String::from),
-            env: ask.env.to_vec(),
+            env: ask.process.environment().into_iter().chain(ask.env.iter().cloned()).collect(),
             tty: ask.tty,
         };
         self.started.push((ask.id, line as usize, call, ask.process.cwd.clone()));
         Some(Act::Waits)
     }
 
-    fn print(&mut self, terminal: u32, _: u8, text: &str) {
+    fn print(&mut self, terminal: u32, stream: u8, text: &str) {
         let (session, text) = (terminal as usize, text.replace("\r\n", "\n"));
+        if self.cluster.pagers.switch(session, &text) {
+            return;
+        }
         // The ANSI sequence that clears the screen.
         let (_, rest) = text.rsplit_once("\x1b[H\x1b[J").unwrap_or(("", &text));
         if rest.len() < text.len() {
@@ -599,7 +667,8 @@ impl Host for Shells<'_> {
                 ..Default::default()
             });
         }
-        self.cluster.print(session, rest, None);
+        let pager = self.cluster.pagers.of(session).filter(|_| stream == 1);
+        self.cluster.print_paged(session, rest, None, pager);
     }
 
     fn input(&mut self, id: u64, text: &str) {

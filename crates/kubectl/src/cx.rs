@@ -41,8 +41,10 @@ pub(crate) struct Out {
     total: usize,
     warned: Vec<String>,
     pub clear: bool,
-    /// The name and contents of a file to open in the editor.
-    pub edit: Option<(String, String)>,
+    /// A shell command to run as a child process.
+    pub spawn: Option<String>,
+    /// The child process's exit status, once it has exited.
+    pub child_status: Option<i32>,
     /// Terminal input received since the last call.
     pub typed: String,
     /// Whether the command is reading from the terminal.
@@ -95,6 +97,8 @@ pub(crate) struct Scope {
     pub cause: Option<String>,
     /// The log level of `-v`.
     pub level: i64,
+    /// The shell command that edits a file.
+    pub editor: String,
 }
 
 /// The context of a running command.

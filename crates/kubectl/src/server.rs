@@ -75,6 +75,9 @@ pub trait Server {
         Err("Read-only file system".into())
     }
 
+    /// Removes a file, if it exists.
+    fn remove(&mut self, _path: &str) {}
+
     /// Creates a directory and its parents, like `mkdir -p`.
     fn make_folder(&mut self, _path: &str) {}
 

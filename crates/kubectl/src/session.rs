@@ -49,8 +49,8 @@ pub struct Progress {
     pub clear: bool,
     /// Whether the command is reading from the terminal.
     pub reads: bool,
-    /// The name and contents of a file to open in the editor.
-    pub edit: Option<(String, String)>,
+    /// A shell command to run, such as an editor. Report its exit with [`Session::child_exited`].
+    pub spawn: Option<String>,
 }
 
 impl Progress {
@@ -94,6 +94,11 @@ impl Session {
         self.out.typed.push_str(text);
     }
 
+    /// Reports the exit status of the command in [`Progress::spawn`].
+    pub fn child_exited(&mut self, status: i32) {
+        self.out.child_status = Some(status);
+    }
+
     /// Interrupts the command, as Ctrl-C does.
     pub fn interrupt(
         &mut self,
@@ -128,7 +133,7 @@ impl Session {
             next: if done.is_some() { None } else { next },
             clear: std::mem::take(&mut self.out.clear),
             reads: done.is_none() && self.out.reads,
-            edit: self.out.edit.take(),
+            spawn: self.out.spawn.take(),
         }
     }
 }

@@ -52,7 +52,7 @@ pub use model::{Listing, Model, Overflow};
 pub use problems::{ClusterProblem, Impact, ProblemList};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use talk::{LinkCommand, Reply, Talk};
-pub use terminal::{Completion, Mention, TerminalCommand, TerminalMessage};
+pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};
 pub use time::{
     Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,
     TimeMessage, Value, Written, parted,

@@ -26,6 +26,18 @@ pub enum TerminalCommand {
         /// The ID of the command.
         id: u32,
     },
+    /// Writes a file that a command opened in the editor.
+    Save {
+        /// The name from [`TerminalMessage::Edit`].
+        name: String,
+        /// The file contents.
+        text: String,
+    },
+    /// Ends the editor that a command waits for.
+    CloseEditor {
+        /// The ID of the command.
+        id: u32,
+    },
     /// Requests tab completions.
     Complete {
         /// The request ID, returned with the completions.
@@ -46,6 +58,15 @@ pub struct Mention {
     pub key: Key,
     /// The field that the value comes from. Empty if the range is the object's name.
     pub field: String,
+}
+
+/// An editor that a terminal command started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EditorProgram {
+    /// Whether it uses Vim keys instead of nano's.
+    pub vim: bool,
+    /// The ID of the command that waits for [`TerminalCommand::CloseEditor`], if any.
+    pub command: Option<u32>,
 }
 
 /// A tab completion.
@@ -96,6 +117,15 @@ pub enum TerminalMessage {
         /// The file name.
         name: String,
         /// The file contents.
+        text: String,
+        /// The editor that a command started, if one did.
+        program: Option<EditorProgram>,
+    },
+    /// Text for a pager such as `less`. It is also sent as [`TerminalMessage::Printed`].
+    Page {
+        /// The pager's number. Text with the same number is appended.
+        pager: u32,
+        /// The text.
         text: String,
     },
     /// Shows the command that is equivalent to a click in the page.

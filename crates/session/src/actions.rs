@@ -61,6 +61,9 @@ pub fn describe(command: &Command) -> String {
         Command::Interrupt(_) => t!("user-action-interrupt").into(),
         Command::Fault(fault) => faults::describe(fault),
         Command::Request { url, .. } => t!("user-action-request", url),
+        Command::Input { text, .. } if text == cluster::EDITOR_CLOSED => {
+            t!("user-action-edit").into()
+        }
         Command::Input { .. } | Command::Feed { .. } => t!("user-action-input").into(),
         Command::Open { path, .. } => t!("user-action-open-stream", path),
         Command::Close(_) => t!("user-action-close-stream").into(),

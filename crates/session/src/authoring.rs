@@ -76,7 +76,7 @@ impl Host {
         let text = open.file(title);
         run.recorder = None;
         self.send_recording();
-        let edit = TerminalMessage::Edit { name: FILE.into(), text: text.clone() };
+        let edit = TerminalMessage::Edit { name: FILE.into(), text: text.clone(), program: None };
         self.out.push(Message::Terminal(edit));
         self.boot(&Start::File(text), wall);
     }

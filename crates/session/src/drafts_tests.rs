@@ -1,6 +1,6 @@
 //! Tests of sharing files between the editor and the terminal.
 
-use protocol::{Ask, Command, EditorCommand, Start};
+use protocol::{Ask, Command, EditorCommand, Start, TerminalCommand};
 
 use crate::host_tests::{Page, running};
 
@@ -21,10 +21,10 @@ impl Page {
 }
 
 #[test]
-fn edits_to_a_file_opened_with_vi_reach_the_terminal() {
+fn edits_to_a_file_opened_with_nano_reach_the_terminal() {
     let mut page = running();
     page.finish("mkdir app && cd app && echo one > note.txt");
-    assert!(page.prints("vi note.txt").contains("is open in the editor"));
+    assert!(page.prints("nano note.txt").contains("is open in the editor"));
     assert_eq!(page.edited, "one\n");
     page.writes("app/note.txt", "two\n");
     assert_eq!(page.prints("cat *"), "two\n");
@@ -72,4 +72,18 @@ fn a_starter_file_can_be_edited_and_is_there_after_a_replay() {
     let mut other = Page::open(Start::Share(page.fragment.clone()));
     other.until("the end of the link", |other| other.repeated.is_some());
     assert_eq!(other.prints("cat note.txt base/note.txt"), "one\nthree\n");
+}
+
+#[test]
+fn vi_waits_until_its_editor_closes() {
+    let mut page = running();
+    let line = "echo one > note.txt; vi note.txt && cat note.txt".into();
+    page.send(Command::Terminal(TerminalCommand::Run { id: 900, line }));
+    page.pass(10_000.0);
+    assert_eq!(page.edited, "one\n");
+    assert!(page.terminal.ends_with("note.txt is open in the editor.\n"), "{}", page.terminal);
+    let (name, text) = ("note.txt".into(), "two\n".into());
+    page.send(Command::Terminal(TerminalCommand::Save { name, text }));
+    page.send(Command::Terminal(TerminalCommand::CloseEditor { id: 900 }));
+    assert!(page.terminal.ends_with("editor.\ntwo\n"), "{}", page.terminal);
 }

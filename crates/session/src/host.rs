@@ -633,12 +633,14 @@ impl CommandContext<'_> {
 
     /// Routes the output of shell sessions to the terminal or the editor.
     pub(crate) fn printed(&mut self) {
+        self.send_edits();
         for output in self.run.cluster.take_printed() {
             self.count_workloads(output.session, &output.text, output.done.is_some());
             match self.run.running_commands.get_mut(&output.session) {
                 Some(OutputTarget::Line(id)) => {
                     let id = *id;
                     self.out.push(terminal::printed(&self.run.cluster, id, &output));
+                    self.out.extend(terminal::paged(&output));
                     output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
                 }
                 Some(OutputTarget::Editor(yaml, text)) => {

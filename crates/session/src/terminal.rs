@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 
 use api::KINDS;
 use api::object::{Key as ObjectKey, KindInfo};
-use cluster::{Cluster, Command as Input, TerminalOutput};
-use protocol::{Completion, Key, Mention, Message, TerminalCommand, TerminalMessage};
+use cluster::{Cluster, Command as Input, EditRequest, TerminalOutput};
+use protocol::{
+    Completion, EditorProgram, Key, Mention, Message, TerminalCommand, TerminalMessage,
+};
 
 use crate::host::CommandContext;
 use crate::run::OutputTarget;
@@ -40,6 +42,12 @@ pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Me
     })
 }
 
+/// Returns the message for output that a pager shows.
+pub(crate) fn paged(output: &TerminalOutput) -> Option<Message> {
+    let (pager, text) = (output.pager?, output.text.clone());
+    Some(Message::Terminal(TerminalMessage::Page { pager, text }))
+}
+
 /// Returns the message that ends a terminal command whose branch is no longer live.
 pub(crate) fn ended(id: u32) -> Message {
     let (text, mentions) = (String::new(), Vec::new());
@@ -71,6 +79,13 @@ impl CommandContext<'_> {
             (_, TerminalCommand::Input { id, text }) => {
                 self.send_to_session(id, |session| Input::Input { session, text: text.into() });
             }
+            (_, TerminalCommand::Save { name, text }) if self.run.suspended.is_none() => {
+                self.run.cluster.command(Input::File { name: name.into(), text: text.into() });
+            }
+            (_, TerminalCommand::CloseEditor { id }) => {
+                let text = cluster::EDITOR_CLOSED.into();
+                self.send_to_session(id, |session| Input::Input { session, text });
+            }
             (_, TerminalCommand::Complete { id, line }) => {
                 let found = self.run.cluster.complete(&line);
                 let choices = found.choices.into_iter();
@@ -94,21 +109,34 @@ impl CommandContext<'_> {
             .iter()
             .find(|(_, running_commands)| **running_commands == OutputTarget::Line(id));
         if let Some((&session, _)) = session {
-            self.run.cluster.command(command(session));
+            self.change(command(session), Some(id));
             self.printed();
         }
     }
 
-    /// Sends the prompt's context and namespace, and any files that commands opened in the editor.
+    /// Sends the prompt's context and namespace.
     pub(crate) fn send_prompt(&mut self) {
         let (context, namespace) = self.run.cluster.terminal_context();
         let (context, namespace) = (context.to_string(), namespace.to_string());
         self.out.push(Message::Terminal(TerminalMessage::Prompt { context, namespace }));
-        for (name, text) in self.run.cluster.take_edits() {
-            if !name.is_empty() {
-                self.drafts.open(&name, &text, &self.run.cluster);
+    }
+
+    /// Sends the files that the page's commands opened in the editor, and tells the commands that
+    /// wait for it.
+    pub(crate) fn send_edits(&mut self) {
+        for EditRequest { session, name, text, vim, waits } in self.run.cluster.take_edits() {
+            let Some(&OutputTarget::Line(id)) = self.run.running_commands.get(&session) else {
+                continue;
+            };
+            // A copy of the past is discarded, so its commands can't wait.
+            let command = (waits && self.run.suspended.is_none()).then_some(id);
+            if command.is_some() {
+                let text = cluster::EDITOR_OPENED.into();
+                self.run.cluster.command(Input::Input { session, text });
             }
-            self.out.push(Message::Terminal(TerminalMessage::Edit { name, text }));
+            self.drafts.open(&name, &text, &self.run.cluster);
+            let program = Some(EditorProgram { vim, command });
+            self.out.push(Message::Terminal(TerminalMessage::Edit { name, text, program }));
         }
     }
 }

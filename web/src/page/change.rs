@@ -89,7 +89,10 @@ impl Page {
             // The connection's message handler downloads the file.
             Message::Saved { .. } => {}
             Message::Frame(frame) => self.frame(*frame),
-            Message::Terminal(TerminalMessage::Edit { name, text }) => self.edit(&name, &text),
+            Message::Terminal(TerminalMessage::Edit { name, text, program }) => {
+                self.edit(&name, &text);
+                self.draft.program = program;
+            }
             Message::Terminal(message) => {
                 let shown = self.shown();
                 Rc::make_mut(&mut self.terminal).hear(message, shown);
@@ -411,6 +414,7 @@ impl Page {
             number: self.draft.number + 1,
             name: name.to_owned().into(),
             text: text.into(),
+            program: None,
         };
         self.applied = None;
         self.open_bottom_tab(BottomTab::Editor);

@@ -89,8 +89,18 @@ pub fn Editor(props: &EditorProps) -> Html {
         })
     };
     let apply = {
-        let (send, text) = (bus.send.clone(), text.clone());
-        Callback::from(move |()| send.emit(Command::Apply { yaml: text.to_string() }))
+        let (send, text, area) = (bus.send.clone(), text.clone(), area.clone());
+        Callback::from(move |()| {
+            // While `kubectl edit` waits for the text, the editor script hands it over instead.
+            let area = area.cast::<web_sys::Element>();
+            match area
+                .filter(|area| area.has_attribute("data-finishes"))
+                .zip(Event::new("finish").ok())
+            {
+                Some((area, finish)) => drop(area.dispatch_event(&finish)),
+                None => send.emit(Command::Apply { yaml: text.to_string() }),
+            }
+        })
     };
     let onkeydown = {
         let apply = apply.clone();
@@ -130,14 +140,17 @@ pub fn Editor(props: &EditorProps) -> Html {
             <div class="code">
                 <div class="gutter" ref={gutter} aria-hidden="true">{ for (1..=lines).map(number) }</div>
                 <textarea ref={area.clone()} aria-label="YAML" spellcheck="false" autocomplete="off" wrap="off"
-                    data-messages={script_messages()} data-draft={drafts.to_string()} data-name={props.draft.name.clone()} aria-describedby="apply-result" aria-invalid={(!problems.is_empty()).to_string()}
+                    data-messages={script_messages()} data-draft={drafts.to_string()} data-name={props.draft.name.clone()}
+                    data-keys={props.draft.program.map(|program| if program.vim { "vim" } else { "nano" })}
+                    data-command={props.draft.program.and_then(|program| program.command).map(|id| id.to_string())}
+                    aria-describedby="apply-result" aria-invalid={(!problems.is_empty()).to_string()}
                     value={(*text).clone()} {oninput} {onscroll} {onkeydown} />
             </div>
             <div class="result">
                 <p class="row">
                     <button type="button" class="primary" onclick={move |_: MouseEvent| apply.emit(())}>{ t!("web-editor-apply") }</button>
                     <span class="quiet keys">{ "Ctrl-Enter" }</span>
-                    <button type="button" class="button" onclick={save} title={t!("web-editor-save-hint")}>{ t!("web-editor-save") }</button>
+                    <button type="button" class="button" onclick={save} title={t!("web-editor-download-hint")}>{ t!("web-editor-download") }</button>
                 </p>
                 if text.contains(LESSON) && props.applied.as_ref().is_none_or(|told| told.lines.is_empty() && problems.is_empty()) {
                     <p class="quiet">{ t!("web-editor-lesson-live") }</p>
@@ -162,6 +175,17 @@ fn script_messages() -> String {
         ("web-editor-new", t!("web-editor-new")),
         ("web-editor-open", t!("web-editor-open")),
         ("web-editor-close", &t!("web-editor-close", name = "{name}")),
+        ("editor-vim-on", t!("editor-vim-on")),
+        ("editor-vim-off", t!("editor-vim-off")),
+        ("editor-vim-normal", t!("editor-vim-normal")),
+        ("editor-vim-insert", t!("editor-vim-insert")),
+        ("editor-nano-hint", t!("editor-nano-hint")),
+        ("editor-nano-modified", t!("editor-nano-modified")),
+        ("editor-save", t!("editor-save")),
+        ("editor-exit", t!("editor-exit")),
+        ("editor-saved", t!("editor-saved")),
+        ("editor-too-large", t!("editor-too-large")),
+        ("editor-position", &t!("editor-position", line = "{line}", column = "{column}")),
     ]
     .map(|(id, text)| format!("{id}={text}"))
     .join("\n")

@@ -217,6 +217,13 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         self.files.write(&join(self.folder, path), text, false).map_err(String::from)
     }
 
+    fn remove(&mut self, path: &str) {
+        if self.waits.is_none() {
+            // A file that is already gone needs no removal.
+            let _ = self.files.remove(&join(self.folder, path));
+        }
+    }
+
     fn make_folder(&mut self, path: &str) {
         let path = join(self.folder, path);
         let ends = path.match_indices('/').skip(1).map(|(end, _)| end).chain([path.len()]);

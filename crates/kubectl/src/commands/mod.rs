@@ -167,7 +167,7 @@ pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
         "help" => help::terminal(cx),
         // Accept a kubectl subcommand without the leading `kubectl`.
         name if find(name).is_some() => kubectl(cx, &call.words, call),
-        name => other::run(cx, name, words),
+        name => other::run(cx, name),
     }
 }
 
@@ -233,6 +233,10 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     // In commands such as `create rolebinding`, `--user` isn't a kubeconfig user.
     let names_user = matches!(name, "create" | "set" | "config");
     cx.place = place(cx, &args, !names_user)?;
+    let variable =
+        |name: &str| call.env.iter().rfind(|(key, value)| key == name && !value.is_empty());
+    let editor = variable("KUBE_EDITOR").or(variable("EDITOR"));
+    cx.place.editor = editor.map_or("vi", |(_, editor)| editor).into();
     if args.is("record") {
         cx.eprint("Flag --record has been deprecated, --record will be removed in the future\n");
         cx.place.cause = Some(args.line());
@@ -266,7 +270,7 @@ fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
     ] {
         who.extend(args.all(flag).into_iter().map(|value| (header.into(), value.into())));
     }
-    Ok(Scope { namespace, who, cause: None, level: args.int("v")?.unwrap_or(0) })
+    Ok(Scope { namespace, who, level: args.int("v")?.unwrap_or(0), ..Scope::default() })
 }
 
 /// Returns the index of the subcommand, skipping global flags.

@@ -124,9 +124,6 @@ impl World {
                 text.push_str("(clear)\n");
             }
             text.push_str(&progress.text());
-            if let Some((name, content)) = &progress.edit {
-                text.push_str(&format!("(editor {name})\n{content}"));
-            }
             match progress.done {
                 Some(0) => return text,
                 Some(code) => return format!("{text}(exit {code})\n"),

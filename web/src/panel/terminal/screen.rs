@@ -184,8 +184,8 @@ impl Screen {
                     ..Entry::default()
                 });
             }
-            // Handled by the editor.
-            TerminalMessage::Edit { .. } => {}
+            // Handled by the editor and the pager.
+            TerminalMessage::Edit { .. } | TerminalMessage::Page { .. } => {}
         }
     }
 

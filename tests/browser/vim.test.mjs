@@ -1,0 +1,107 @@
+// @ts-check
+// Editors and pagers that terminal commands start, used by keyboard alone.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { assertQuiet, close, play, type } from "./harness.mjs";
+
+after(close);
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/**
+ * Runs a command at the prompt, once the prompt has focus.
+ * @param {Page} page
+ * @param {string} line
+ */
+async function run(page, line) {
+  await page.locator(".terminal textarea:focus").waitFor();
+  await page.keyboard.insertText(line);
+  await page.keyboard.press("Enter");
+}
+
+/**
+ * Types into the editor once it has focus and shows `text`. `\x1b` stands for Escape.
+ * @param {Page} page
+ * @param {string} text
+ * @param {string} keys
+ */
+async function edit(page, text, keys) {
+  await page.locator(".cm-editor.cm-focused .cm-content", { hasText: text }).waitFor();
+  for (const key of keys) await (key === "\x1b" ? page.keyboard.press("Escape") : page.keyboard.type(key));
+}
+
+/**
+ * @param {Page} page
+ * @param {string | RegExp} hasText
+ */
+const printed = (page, hasText) => page.locator(".terminal pre", { hasText }).last().waitFor();
+
+test("vim saves with :wq and ZZ, refuses :q after a change, and discards with :q!", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await type(page, "seq 101 104 > n.txt; vim n.txt && echo saved $(cat n.txt)");
+  await edit(page, "104", "jdd:q\n");
+  await page.getByText("E37: No write since last change").waitFor();
+  await edit(page, "104", "Ax");
+  await page.locator(".modeline", { hasText: "INSERT" }).getByText("Ln 2, Col 5").waitFor();
+  await edit(page, "103x", "\x1b:wq\n");
+  await printed(page, "saved 101 103x 104");
+
+  await run(page, "vi n.txt; echo discarded $(cat n.txt)");
+  await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
+  await edit(page, "103x", "dG:q!\n");
+  await printed(page, "discarded 101 103x 104");
+
+  await run(page, "vi n.txt; echo last $(cat n.txt)");
+  await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
+  await edit(page, "103x", "");
+  await page.keyboard.press("Tab");
+  await page.locator(".modeline button:focus").waitFor();
+  await page.keyboard.press("Shift+Tab");
+  await edit(page, "103x", "ddZZ");
+  await printed(page, "last 103x 104");
+
+  await run(page, "nano n.txt; echo nano $(cat n.txt)");
+  await page.getByText("Ctrl-O saves").waitFor();
+  await edit(page, "103x", "dd");
+  for (const key of ["Control+o", "Enter", "Control+x"]) await page.keyboard.press(key);
+  await printed(page, "nano dd103x 104");
+  assertQuiet(opened);
+});
+
+test("kubectl edit keeps the text of a rejected change, and applies the corrected one", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await type(page, "kubectl edit deployment web");
+  await edit(page, "Please edit", ":%s/^  replicas: 3/  replicas: -4/\n:wq\n");
+  await edit(page, "must be greater than or equal to 0", ":%s/replicas: -4/replicas: 4/\n:wq\n");
+  await printed(page, "deployment.apps/web edited");
+  await run(page, "kubectl get deployment web -o jsonpath='replicas={.spec.replicas}'");
+  await printed(page, "replicas=4");
+  assertQuiet(opened);
+});
+
+test("less pages, searches and returns to the prompt", async () => {
+  const opened = await play();
+  const { page } = opened;
+  const status = page.locator(".pager [role=status]");
+  /** @type {(keys: string, want: RegExp) => Promise<void>} */
+  const check = async (keys, want) => {
+    await page.keyboard.type(keys);
+    await status.filter({ hasText: want }).waitFor();
+  };
+  await type(page, "seq 300 | less");
+  await check("", /^lines 1-\d+\/300$/);
+  const rows = Number(/-(\d+)/.exec((await status.textContent()) ?? "")?.[1]);
+  await check(" ", new RegExp(`^lines ${rows + 1}-`));
+  await check("bj", /^lines 2-/);
+  await check("G", /-300\/300 \(END\)$/);
+  await check("g/^1.7$\n", /^lines 107-/);
+  await check("n", /^lines 117-/);
+  await page.keyboard.type("q");
+  await run(page, "seq 3 | less | wc -l | sed s/^/count=/");
+  await printed(page, /count=\s*3/);
+  assert.equal(await page.locator(".pager").count(), 0);
+  assertQuiet(opened);
+});
