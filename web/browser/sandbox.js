@@ -6,10 +6,12 @@
 
 const POLICY = "default-src 'none'; img-src data:; style-src-attr 'unsafe-inline'";
 const BLANK = `<!doctype html><html lang="en"><meta http-equiv="Content-Security-Policy" content="${POLICY}"><title>Page</title>`;
-const DEFAULT_STYLE = "html{color-scheme:light;background:#fff}a[href],button{cursor:pointer}";
+const DEFAULT_STYLE = "a[href],button{cursor:pointer}";
 const HTML = "http://www.w3.org/1999/xhtml";
 const ELEMENTS_MAX = 20_000;
 const DEPTH_MAX = 100;
+/** Put before anything that looks like an event handler, because merely parsing one logs a policy violation. */
+const MASK = "\u2060";
 
 /** @param {string} names */
 const set = (names) => new Set(names.split(" "));
@@ -49,7 +51,8 @@ function offline(css) {
  * @param {Element} to
  */
 function copyAttributes(from, to) {
-  for (const { name, value } of from.attributes) {
+  for (const { name, value: masked } of from.attributes) {
+    const value = masked.replaceAll(MASK, "");
     if (ATTRIBUTES.has(name.toLowerCase())) {
       to.setAttribute(name, /^(style|fill|stroke)$/.test(name) ? offline(value) : value);
     } else if (name === "src" && to.localName === "img" && value.startsWith("data:image/")) {
@@ -69,13 +72,13 @@ function copyAttributes(from, to) {
 function rebuild(page, html) {
   // A template's content is inert. Its parser drops <html> and <body> tags, so rename them to keep their attributes.
   const template = document.createElement("template");
-  template.innerHTML = html.replace(/<(\/?)(html|body)(?=[\s>])/gi, "<$1orrery-$2");
+  template.innerHTML = html.replace(/<(\/?)(html|body)(?=[\s>])/gi, "<$1orrery-$2").replace(/\bon[a-z]+\s*=/gi, `${MASK}$&`);
   const body = page.createElement("body");
   let left = ELEMENTS_MAX;
   /** @type {(from: Node, to: Element, depth: number) => void} */
   const copy = (from, to, depth) => {
     for (const node of from.childNodes) {
-      if (node.nodeType === Node.TEXT_NODE) to.append(node.nodeValue ?? "");
+      if (node.nodeType === Node.TEXT_NODE) to.append(node.nodeValue?.replaceAll(MASK, "") ?? "");
       if (node.nodeType !== Node.ELEMENT_NODE || depth > DEPTH_MAX || left-- <= 0) continue;
       const element = /** @type {Element} */ (node);
       const name = element.localName;

@@ -157,7 +157,11 @@ fn orders_survive_the_database_pod_but_not_its_volume() {
     ]);
     page.finish("kubectl scale statefulset cafe-db --replicas=1");
     page.shows(&["Orders: <b>1</b>"]);
-    page.finish("kubectl delete pvc data-cafe-db-0 --wait=false; kubectl delete pod cafe-db-0");
+    page.finish(
+        "kubectl scale statefulset cafe-db --replicas=0; kubectl delete pvc data-cafe-db-0",
+    );
+    // The kubelet caches a claim for a minute, and would mount the deleted volume again.
+    page.finish("sleep 70; kubectl scale statefulset cafe-db --replicas=1");
     page.shows(&["Orders: <b>0</b>"]);
     page.finish("kubectl set env deployment/cafe-api DB_PASSWORD=decaf");
     page.shows(&["503", "password authentication failed"]);
