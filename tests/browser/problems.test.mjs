@@ -11,7 +11,7 @@ test("a fault is listed with its cause, marked in the sidebar, and gone once it'
   const { page } = opened;
   await type(page, "kubectl set image deployment/web *=ngnix:1.27");
   await press(page, "1 problem");
-  const problem = page.locator(".problem");
+  const problem = page.locator(".problem-card");
   await problem.getByRole("heading", { name: "ImagePullBackOff" }).waitFor();
   await problem.getByText("The image ngnix:1.27 can't be pulled.").waitFor();
   await page.locator(".says").getByText("Deployment web: ImagePullBackOff.").waitFor();
@@ -58,5 +58,5 @@ test("an incident doesn't give away its diagnosis", async () => {
   await page.locator(".says").getByText("The summary is hidden in this step.").waitFor();
   await press(page, "Problems");
   await page.locator(".problems").getByText("Explanations are off in this step").waitFor();
-  assert.equal(await page.locator(".problem, .problem-count, .to-problems, .rail .symbol").count(), 0);
+  assert.equal(await page.locator(".problem-card, .problem-count, .to-problems, .rail .symbol").count(), 0);
 });

@@ -75,7 +75,7 @@ fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
     actions.push(next("", t!("web-diagram"), Action::ShowObject(*view, key.clone())));
     let impacts = problem.impacts.iter();
     html! {
-        <li key={problem.id.as_str()} class="problem">
+        <li key={problem.id.as_str()} class="problem-card">
             <div class="title">
                 <Symbol mark={problem.mark} /><h2>{ &problem.title }</h2>
                 <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
