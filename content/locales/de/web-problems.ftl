@@ -30,5 +30,8 @@ web-resources-total = { $total ->
     [one] 1 Objekt
    *[other] { $total } Objekte
 }
-web-resources-overflow = { $hidden } weitere unter Ressourcen auflisten: { $listing }
+web-resources-overflow = { $hidden ->
+    [0] Alle unter Ressourcen auflisten: { $listing }
+   *[other] { $hidden } weitere unter Ressourcen auflisten: { $listing }
+}
 web-resources-from-find = Treffer vom Kind { $kind } unter Ressourcen auflisten

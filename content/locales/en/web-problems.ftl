@@ -30,5 +30,8 @@ web-resources-total = { $total ->
     [one] 1 object
    *[other] { $total } objects
 }
-web-resources-overflow = List { $hidden } more in Resources: { $listing }
+web-resources-overflow = { $hidden ->
+    [0] List all in Resources: { $listing }
+   *[other] List { $hidden } more in Resources: { $listing }
+}
 web-resources-from-find = List the { $kind } matches in Resources
