@@ -54,10 +54,17 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let mut lanes = area.below(top + TIMELINE_H + 10.0);
     let mut cards = place(&runs, &axis, lanes);
     if cards.len() < runs.len() || unsent.hidden > 0 {
-        // Place failing Jobs first, then the most recent runs.
+        // Place failing Jobs and missed runs first, then the most recent ones. A time before the
+        // oldest Job has probably only lost its Job to the history limit.
+        let oldest = children(board, parent, Kind::Job).map(|job| model!(job, CronRun).from).min();
         let mut ranked = runs.clone();
         base::sort::by_key(&mut ranked, |run| {
-            std::cmp::Reverse((severity(run), model!(run, CronRun).from))
+            let from = model!(run, CronRun).from;
+            let urgency = match run.kind {
+                Kind::Job => severity(run),
+                _ => u8::from(run.state.mark != StatusIcon::Plain && Some(from) > oldest),
+            };
+            std::cmp::Reverse((urgency, from))
         });
         lanes.h -= MORE_H;
         cards = place(&ranked, &axis, lanes);

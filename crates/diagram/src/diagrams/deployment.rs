@@ -13,6 +13,7 @@ use protocol::{Item, Kind, StatusIcon};
 
 use super::area::{Area, MORE_H, children, left_out, listing, model, more_row, unsent};
 use super::pills::{Pill, TITLE_H, dot, header_card, pill};
+use super::severity;
 use super::tiles::{PILLS, Tile, by_severity, slots};
 use crate::board::Board;
 use crate::painter::Painter;
@@ -27,7 +28,9 @@ const TRAY_H: f64 = SET_H + 36.0 + PADDING;
 const PADDING: f64 = 8.0;
 /// The usual and the minimum width of a Pod's column.
 const PITCH: f64 = 156.0;
-const PITCH_MIN: f64 = 80.0;
+const PITCH_MIN: f64 = 96.0;
+/// The width of a "+N more" button beside a row of Pods.
+const MORE_W: f64 = 96.0;
 const GAP: f64 = 6.0;
 
 /// A ReplicaSet and its Pods by position.
@@ -38,6 +41,13 @@ struct Row<'a> {
     first: usize,
     /// `new` or `old` during a rollout, otherwise empty. Selects a variant of the row's label.
     age: &'static str,
+}
+
+impl Row<'_> {
+    /// Returns the row's claim on spare height. A Pod with a problem counts three times.
+    fn weight(&self) -> usize {
+        self.pods.len() + 2 * self.pods.iter().flatten().filter(|pod| severity(pod) > 0).count()
+    }
 }
 
 /// Lays out the Deployment diagram.
@@ -69,11 +79,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let reserved = if empty.is_empty() { 0.0 } else { SET_H + gap };
     let has_lines = lines_are_true(&rows, &model);
     for (i, row) in rows.iter().enumerate() {
-        // Share the spare height among the remaining trays by their number of Pods.
+        // Share the spare height among the remaining trays by their weight.
         let rest = &rows[i..];
         let spare = area.bottom() - reserved - y - rest.len() as f64 * (TRAY_H + gap);
-        let share = row.pods.len() as f64
-            / rest.iter().map(|row| row.pods.len()).sum::<usize>().max(1) as f64;
+        let share = row.weight() as f64 / rest.iter().map(Row::weight).sum::<usize>().max(1) as f64;
         let at = Area { y: y + gap, h: TRAY_H + spare.max(0.0) * share, ..area };
         y = tray(&mut scene, board, row, at, (columns, has_lines.then_some(&model)));
     }
@@ -205,9 +214,15 @@ fn tray(
         Some(&set.key),
         listing("Pod", &set.namespace, &model!(set, Revision).selector),
     );
+    // A tray with space for only one row has its "+N more" button beside the Pods.
+    let count = row.pods.iter().flatten().count();
+    let is_inline = inner.h < tile.h + MORE_H && (count > tile.columns(inner) || unsent.hidden > 0);
+    if is_inline {
+        inner.w -= MORE_W + GAP;
+    }
     let placed = tile.arrange(inner, &by_severity(&row.pods), unsent.hidden > 0);
-    let is_complete = placed.tiles.len() + placed.dots.len() == row.pods.iter().flatten().count();
-    let more_h = if is_complete && unsent.hidden == 0 { 0.0 } else { MORE_H };
+    let is_complete = placed.tiles.len() + placed.dots.len() == count;
+    let more_h = if is_inline || is_complete && unsent.hidden == 0 { 0.0 } else { MORE_H };
     let h = if row.pods.is_empty() { SET_H } else { placed.bottom + more_h + PADDING - area.y };
     scene.item(set, [area.x, area.y, area.w, h, 12.0], "workload", |painter| {
         painter.group([0.0, 0.0, area.w, h]);
@@ -236,7 +251,11 @@ fn tray(
         dot(scene, pod, at, pod.state.mark);
     }
     let hidden = left_out(scene, &mut row.pods.iter().copied().flatten(), unsent);
-    more_row(scene, inner, placed.bottom, &[("", hidden)]);
+    if is_inline {
+        scene.more([inner.right() + GAP, inner.y + 6.0, MORE_W, 24.0], hidden);
+    } else {
+        more_row(scene, inner, placed.bottom, &[("", hidden)]);
+    }
     area.y + h
 }
 

@@ -29,8 +29,11 @@ pub struct Pill<'a> {
 /// Draws a Pod with its name, and with a second line if the pill is high enough.
 pub fn pill(scene: &mut Scene, pod: &Rc<Item>, Area { x, y, w, h }: Area, style: Pill<'_>) {
     let mark = style.mark.unwrap_or(pod.state.mark);
-    let [pad, icon, gap, end] =
-        if w < 140.0 { [6.0, 12.0, 4.0, 3.0] } else { [11.0, 14.0, 7.0, 10.0] };
+    let [pad, icon, gap, end] = if w < 140.0 {
+        [6.0, 12.0, 4.0, if style.count.is_empty() { 3.0 } else { 8.0 }]
+    } else {
+        [11.0, 14.0, 7.0, 10.0]
+    };
     let left = pad + icon + gap;
     let count_w = if style.count.is_empty() { 0.0 } else { width_of(style.count, "t12") + 6.0 };
     let room = w - left - end;
@@ -77,6 +80,10 @@ pub fn tone(mark: StatusIcon) -> &'static str {
 pub fn short_name(name: &str, room: f64, class: &str) -> String {
     let short = fit(name, room, class);
     let Some((start, end)) = short.split_once('…') else { return short };
+    let tail = name.rsplit('-').next().map(|tail| format!("…{tail}")).unwrap_or_default();
+    if end.is_empty() && width_of(&tail, class) <= room {
+        return tail;
+    }
     match start.rsplit_once('-') {
         Some((word, rest)) if rest.contains(|c: char| c.is_ascii_digit()) => {
             format!("{word}-…{end}")

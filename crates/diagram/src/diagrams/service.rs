@@ -366,9 +366,9 @@ fn backend(scene: &mut Scene, pod: &Rc<Item>, at: Area) {
     let Model::Backend(model) = &pod.model else { return pill(scene, pod, at, Pill::default()) };
     let is_serving = model.routed && pod.state.mark == StatusIcon::Ready;
     let detail = match () {
-        () if !model.mismatch.is_empty() && at.w < 200.0 => model.mismatch.clone(),
         () if !model.mismatch.is_empty() => {
-            t!("service-label-not-selected", label = model.mismatch)
+            let text = t!("service-label-not-selected", label = model.mismatch);
+            if width_of(&text, "t12") <= at.w - 42.0 { text } else { model.mismatch.clone() }
         }
         () if !is_serving => String::new(),
         () if at.w > 230.0 && !model.node.is_empty() => {

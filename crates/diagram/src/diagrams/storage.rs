@@ -59,6 +59,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     {
         dot(&mut scene, item, at, item.state.mark);
     }
+    for claim in of_kind(board, Kind::Claim) {
+        // A column has one place for a PV.
+        let mut bound = children(board, Some(&claim.key), Kind::Volume);
+        if let Some(first) = bound.next() {
+            bound.for_each(|other| scene.stand_in(&other.key, &first.key));
+        }
+    }
     let (deleted, existing): (Vec<_>, Vec<_>) =
         of_kind(board, Kind::Claim).partition(|it| it.state.mark == StatusIcon::Off);
     let claims = left_out(&scene, &mut existing.into_iter(), claims);

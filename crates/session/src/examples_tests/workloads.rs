@@ -134,6 +134,14 @@ fn assert_counted(scenes: &[Scene], (kind, name): (Kind, &str), want: (usize, us
     }
 }
 
+/// A default StorageClass.
+const CLASS: &str = "apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+---
+";
 const PODS: (Kind, &str) = (Kind::Pod, "Pod");
 const CLAIMS: (Kind, &str) = (Kind::Claim, "PersistentVolumeClaim");
 
@@ -266,7 +274,11 @@ fn every_claim_is_drawn_or_counted() {
         &"z".repeat(253),
         &format!("storageClassName: none, {request}"),
     );
-    let mut page = open("{nodes: 3}", &(object("apps/v1", "StatefulSet", "db", &spec) + &lost), 5);
+    let mut page = open(
+        "{nodes: 3, provider: none}",
+        &(object("apps/v1", "StatefulSet", "db", &spec) + CLASS + &lost),
+        5,
+    );
     for replicas in [3, 12, 60] {
         page.change(&format!("kubectl scale statefulset db --replicas={replicas}"), 40);
         page.show(View::StatefulSet, "statefulset/default/db");
@@ -368,5 +380,5 @@ fn the_policy_matrix_agrees_with_real_connections() {
         let line = format!("kubectl exec deployment/workload-{from} -- curl -s -m 2 workload-{to}");
         assert_eq!(page.run(&line).is_ok(), is_allowed, "{line}");
     }
-    page.scenes("reach-denied", "workload-30 can't…");
+    page.scenes("reach-denied", "workload-28 can't reach workload-30.");
 }

@@ -147,10 +147,9 @@ fn answer(key: &Key, nodes: &[Placement<'_>], counts: &model::DaemonSet) -> Answ
             )
         };
     }
-    if ready < total {
-        let is_stuck = nodes.iter().any(|at| at.pod.is_some_and(|(_, mark)| has_problem(mark)));
-        let mark = if is_stuck { StatusIcon::NotReady } else { StatusIcon::Creating };
-        return marked(mark, t!("daemonset-view-starting", total, name, ready));
+    let starting = || t!("daemonset-view-starting", total, name, ready);
+    if nodes.iter().any(|at| at.pod.is_some_and(|(_, mark)| has_problem(mark))) {
+        return marked(StatusIcon::NotReady, starting());
     }
     let tainted = nodes.iter().find_map(|at| match at.exclusion? {
         Exclusion::Tainted(taint) => Some((&at.key.name, &taint.key)),
@@ -164,6 +163,7 @@ fn answer(key: &Key, nodes: &[Placement<'_>], counts: &model::DaemonSet) -> Answ
             )],
             ..marked(StatusIcon::Plain, t!("daemonset-view-tainted", name, node))
         },
+        None if ready < total => marked(StatusIcon::Creating, starting()),
         None if total < counts.nodes => marked(
             StatusIcon::Plain,
             t!("daemonset-view-selected", total = counts.nodes, name, have = total),
