@@ -352,7 +352,8 @@ fn press(selector: &str) {
     found(selector).iter().for_each(HtmlElement::click);
 }
 
-fn found(selector: &str) -> Option<HtmlElement> {
+/// Returns the first element that matches `selector`.
+pub fn found(selector: &str) -> Option<HtmlElement> {
     let document = web_sys::window().and_then(|window| window.document());
     document.and_then(|d| d.query_selector(selector).ok().flatten())?.dyn_into().ok()
 }

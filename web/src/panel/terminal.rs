@@ -12,7 +12,7 @@ use protocol::{Command, TerminalCommand, Value};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::canvas::focus;
+use crate::canvas::{focus, found};
 use crate::clipboard::copy;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Page};
@@ -57,6 +57,12 @@ const NEAR: i32 = 12;
 /// Renders the open tab, and the second one of a split.
 #[component]
 pub fn Terminal(props: &TerminalProps) -> Html {
+    // Splitting can put another tab in the focused field's place, so keep focus with the open tab.
+    use_effect_with((props.screen.open, props.screen.beside), |_| {
+        if found(".shell:not(.open):focus-within").is_some() {
+            focus("#command");
+        }
+    });
     let shell = |(at, elsewhere): (usize, &Labels)| html! { <Shell screen={props.screen.clone()} {at} elsewhere={elsewhere.clone()} /> };
     html! { <div class="terminal">{ for props.screen.shown().into_iter().zip(&props.elsewhere).map(shell) }</div> }
 }

@@ -6,6 +6,8 @@ use protocol::{Completion, FollowCommand, Key, Mention, Micros, TerminalMessage}
 
 /// The maximum number of commands per tab.
 const LINES_MAX: usize = 200;
+/// How many commands a full tab discards at once. Each removal makes the browser restyle all the others.
+const LINES_DROPPED: usize = 50;
 /// The number of output lines per block. A full block never changes, so it's rendered only once.
 pub const BLOCK_ROWS: usize = 100;
 /// The maximum number of blocks per command, which bounds long-running watches.
@@ -262,7 +264,7 @@ impl Screen {
     pub(super) fn push(&mut self, entry: Entry) {
         let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
         entries.push(Rc::new(entry));
-        let surplus = entries.len().saturating_sub(LINES_MAX);
+        let surplus = if entries.len() > LINES_MAX { LINES_DROPPED } else { 0 };
         entries.drain(..surplus);
         Rc::make_mut(&mut self.tabs[self.open]).dropped += surplus;
     }
