@@ -9,7 +9,7 @@ kind: Scenario
 metadata:
   name: application
   title: Which calls of an application fail?
-cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
+cluster: {nodes: 3, provider: none, addons: [dns, ingress, storage]}
 seed: 1
 view: {diagram: application}
 timeline:

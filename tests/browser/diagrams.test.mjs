@@ -10,7 +10,7 @@ import { SIZES, faults } from "./layout.mjs";
 
 const NAMES = [
   ["cluster", "shelf", "dense", "pod", "labels", "deployment", "daemonset", "statefulset", "autoscaler", "service"],
-  ["ingress", "reach", "race", "storage", "configmap", "secret", "job", "cronjob", "namespace", "rights"],
+  ["ingress", "reach", "race", "storage", "configmap", "secret", "job", "cronjob", "namespace", "rights", "application"],
 ].flat();
 
 /** What is broken by a machine or a part is put right where it was broken, and not by kubectl. */

@@ -1,6 +1,6 @@
 // node tests/browser/figures.mjs URL COMPRESSED_URL [PART…]
 // What a person feels of the page: how soon it lives, how evenly it draws while much changes, how quickly a key shows,
-// and what it takes while nothing happens. Prints a row for each; PART (`start`, `frames`, `dense`, `typing`,
+// and what it takes while nothing happens. Prints a row for each; PART (`start`, `frames`, `dense`, `map`, `typing`,
 // `lanes`, `idle`, `limits`) takes some of them. `limits` exits with 1 if startup or scrolling past figures is too slow.
 
 import { once } from "node:events";
@@ -30,6 +30,31 @@ manifests: |
       spec: {containers: [{name: c, image: nginx:1.27}]}
 `;
 
+/** Forty Deployments of three Pods with a Service each, in which each of the first thirteen calls three others. */
+const application = () => {
+  const workload = (n) => {
+    const calls = [1, 2, 3].map((i) => 3 * n + i).filter((to) => to < 40);
+    const env = calls.map((to) => `{name: APP_${to}_URL, value: "http://app-${to}/"}`);
+    return `  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: app-${n}}
+  spec:
+    replicas: 3
+    selector: {matchLabels: {app: app-${n}}}
+    template:
+      metadata: {labels: {app: app-${n}}}
+      spec: {containers: [{name: c, image: "nginx:1.27", env: [${env.join(", ")}]}]}
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: app-${n}}
+  spec: {selector: {app: app-${n}}, ports: [{port: 80}]}
+`;
+  };
+  const head = cluster(10, 0).split("manifests:")[0];
+  return `${head}view: {diagram: application}\nmanifests: |\n${Array.from({ length: 40 }, (_, n) => workload(n)).join("  ---\n")}`;
+};
+
 const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 const sorted = (numbers) => numbers.toSorted((one, other) => one - other);
 
@@ -57,13 +82,19 @@ async function start(address, network) {
   return `something to look at after ${Math.round(seen)} ms, the live cluster after ${Math.round(live)} ms`;
 }
 
-/** A page with a cluster of so many nodes and pods, all of them running. */
-async function filled(nodes, pods) {
+/** A page that runs a scenario. */
+async function running(scenario) {
   const { page, context } = await open("", { url });
   await page.locator("#more > summary").click();
   await page.getByText("New cluster").first().click();
-  const file = { name: "figures.yaml", mimeType: "text/yaml", buffer: Buffer.from(cluster(nodes, pods)) };
+  const file = { name: "figures.yaml", mimeType: "text/yaml", buffer: Buffer.from(scenario) };
   await page.locator(".fileline input").setInputFiles(file);
+  return { page, context };
+}
+
+/** A page with a cluster of so many nodes and pods, all of them running. */
+async function filled(nodes, pods) {
+  const { page, context } = await running(cluster(nodes, pods));
   await type(page, `kubectl rollout status deployment many`);
   await page.getByText("successfully rolled out").first().waitFor({ timeout: WAIT_MS_MAX });
   return { page, context };
@@ -307,6 +338,13 @@ const PARTS = {
   lanes: async (say) => {
     const { page, context } = await filled(3, 1);
     say("500 writes as lanes", await lanes(page));
+    await context.close();
+  },
+  map: async (say) => {
+    const { page, context } = await running(application());
+    await page.getByText("120 of 120 Pods ready").first().waitFor({ timeout: WAIT_MS_MAX });
+    await type(page, "while true; do kubectl rollout restart deployment > /dev/null; sleep 5; done");
+    say("the map while 40 workloads roll out", await frames(page));
     await context.close();
   },
   dense: async (say) => {

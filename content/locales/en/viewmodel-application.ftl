@@ -39,7 +39,7 @@ map-denied = Denied by policy
 map-dns-denied = Policy denies DNS
 map-request-failed = Request failed
 map-calls-failing = { $total ->
-        [one] Its call is failing
+        [one] 1 call failing
        *[other] { $failing } of { $total } calls failing
     }
 

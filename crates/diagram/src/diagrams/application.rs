@@ -126,6 +126,9 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
         arrange(&cards, room, is_steady.then_some(memory.level), memory)
     });
     paint(&mut scene, board, &mut graphs, options.selected, memory);
+    if scene.w > size.w {
+        scene.w += MARGIN_X;
+    }
     scene
 }
 
@@ -252,7 +255,7 @@ fn paint(
                 .iter()
                 .for_each(|node| cards::draw(scene, node, graph.namespace, graph.level));
             scene.painter().shapes.extend(ends.shapes);
-            scene.w = scene.w.max(x + w - RESIZE_MIN + MARGIN_X);
+            scene.w = scene.w.max(x + w);
             x += w + TRAY_GAP;
         }
         scene.h = y + h + MARGIN_Y;

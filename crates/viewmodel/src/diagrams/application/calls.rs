@@ -104,9 +104,10 @@ impl Graph<'_> {
                 backend.service.spec.ports.iter().any(|it| port.matches(it))
             }
             Some(_) => true,
-            None => {
-                is_internal && (address.evidence == Evidence::Certain || self.has_workload(key))
+            None if address.evidence == Evidence::Likely => {
+                is_internal && self.has_workload(key) && *key != self.workloads[from].id.key
             }
+            None => is_internal && address.evidence == Evidence::Certain,
         };
         let service = keys.into_iter().find(counts)?;
         let is_needed = self.services.contains_key(&service)
@@ -135,8 +136,14 @@ impl Graph<'_> {
     }
 
     fn add_observed(&mut self) {
+        let unresolved = self.edges.iter().filter(|edge| edge.status == CallStatus::Unresolved);
+        let unresolved: Vec<(usize, usize)> = unresolved.map(|edge| (edge.from, edge.to)).collect();
         for (caller, target, seen) in self.cx.traffic.calls.iter() {
             let Some(from) = self.node_of(caller) else { continue };
+            // A simulated application tries all of its configured addresses, even optional ones.
+            if self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to))) {
+                continue;
+            }
             let first = self.edges.len();
             if target.kind == "Service" {
                 let port = seen.port.map_or(Port::Any, Port::Number);

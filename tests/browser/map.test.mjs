@@ -1,0 +1,51 @@
+// The Application map: it opens after an apply, and works by mouse, by keyboard, as a table and as a file.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { keys } from "./hands.mjs";
+import { apply, assertQuiet, close, play, press, type, violations } from "./harness.mjs";
+
+after(close);
+
+const example = readFileSync(new URL("../../content/examples/application.yaml", import.meta.url), "utf8");
+const LIBRARY = example.split("manifests: |\n")[1].replace(/^ {2}/gm, "");
+
+const card = (page, key) => page.locator(`.stage .figure[data-key="${key}"]`);
+const diagram = (page, title) => page.getByRole("application", { name: new RegExp(`^${title} diagram`) });
+
+test("the map opens after an apply, and shows a broken call in the diagram, the table and the export", async () => {
+  const opened = await play("", { reducedMotion: "reduce" });
+  const { page } = opened;
+  await apply(page, LIBRARY);
+  await diagram(page, "Application").waitFor();
+  await type(page, "kubectl set env deployment/loans CATALOG_ADDR=catalog:81");
+  await card(page, "deployment/default/loans").getByText("Calls a wrong port").waitFor();
+  await page.locator(".says").getByText(/^7 workloads .* 1 call failing$/).waitFor();
+  assert.deepEqual(await violations(page), []);
+
+  await page.getByText("Legend", { exact: true }).click();
+  const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as SVG")]);
+  assert.match(readFileSync(await file.path(), "utf8"), /\.map-card.*Calls a wrong port/s);
+  await press(page, "Show as table");
+  await page.getByRole("cell", { name: "catalog:81 (from CATALOG_ADDR): Calls a wrong port" }).waitFor();
+  assertQuiet(opened);
+});
+
+test("the map is filtered by namespace, and a card is selected by keyboard and opened by double click", async () => {
+  const opened = await play("", { reducedMotion: "reduce" });
+  const { page } = opened;
+  await type(page, "kubectl create namespace shop; for n in a b; do kubectl -n shop create deployment $n --image=nginx; done");
+  await card(page, "deployment/shop/b").waitFor();
+  await card(page, "deployment/default/web").waitFor();
+  await page.getByLabel("Object shown in the Application diagram").selectOption({ label: "shop" });
+  await card(page, "deployment/default/web").waitFor({ state: "detached" });
+  await card(page, "deployment/shop/a").waitFor();
+
+  await diagram(page, "Application").focus();
+  await keys(page, "ArrowDown");
+  await page.locator("#inspector").getByRole("heading", { name: "a", exact: true }).waitFor();
+  await card(page, "deployment/shop/b").getByText("b", { exact: true }).dblclick();
+  await diagram(page, "Deployment").waitFor();
+  assertQuiet(opened);
+});
