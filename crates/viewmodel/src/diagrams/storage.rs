@@ -46,7 +46,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     if claims.is_empty() && classes.iter().any(|(_, class)| is_default(class)) {
         answer.help.push(help(t!("storage-view-create-claim"), create(&example_claim())));
     }
-    let dropped = [
+    let mut dropped = [
         (
             "PersistentVolumeClaim",
             truncate(&mut claims, CLAIMS_MAX, |(.., mark)| has_problem(*mark)),
@@ -56,19 +56,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     ];
     let mut items = Vec::new();
     for (key, claim, _) in claims {
-        let item = claim_item(world, key, claim, pods_of(key).len());
-        let parent = Some(item.key.clone());
-        items.push(item);
-        let pods = pods_of(key).iter();
-        let pod = pods.clone().find(|pod| pod_problem(pod).is_some()).or(pods.clone().next());
-        if let Some(mut pod) = pod.map(|pod| of_pod(pod)) {
-            // A Pod that mounts several PVCs is drawn above each of them.
-            if items.iter().any(|item| item.key == pod.key) {
-                pod.key = format!("{}#{}", pod.key, key.name);
-            }
-            items.push(Item { parent: parent.clone(), ..pod });
-        }
-        items.extend(bound_volume(world, claim).map(|it| Item { parent, ..volume_item(cx, it) }));
+        add_claim(cx, (key, claim), pods_of(key), &mut items);
     }
     for volume in volumes {
         // Keep a released PV in its deleted PVC's position, unless a new PVC has taken that name.
@@ -84,10 +72,36 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         items.push(Item { parent, ..volume_item(cx, volume) });
     }
     items.extend(classes.into_iter().map(|(key, class)| class_item(key, class)));
+    // The PVs of the dropped PVCs are left out too.
+    let sent = items.iter().filter(|item| item.kind == Kind::Volume).count();
+    dropped[1].1.hidden = world.keys("PersistentVolume").count().saturating_sub(sent) as u32;
     for (kind, dropped) in dropped {
         items.extend(overflow_item(None, dropped, listing(kind, "", "")));
     }
     DiagramContent { items, answer, ..DiagramContent::default() }
+}
+
+/// Adds the items for a PVC, its PV and one of its Pods, a failing one if there is any.
+fn add_claim(
+    cx: &DiagramContext<'_>,
+    (key, claim): (&Key, &PersistentVolumeClaim),
+    users: &[&Pod],
+    items: &mut Vec<Item>,
+) {
+    let world = cx.world;
+    let item = claim_item(world, key, claim, users.len());
+    let parent = Some(item.key.clone());
+    items.push(item);
+    let pods = users.iter();
+    let pod = pods.clone().find(|pod| pod_problem(pod).is_some()).or(pods.clone().next());
+    if let Some(mut pod) = pod.map(|pod| of_pod(pod)) {
+        // A Pod that mounts several PVCs is drawn above each of them.
+        if items.iter().any(|item| item.key == pod.key) {
+            pod.key = format!("{}#{}", pod.key, key.name);
+        }
+        items.push(Item { parent: parent.clone(), ..pod });
+    }
+    items.extend(bound_volume(world, claim).map(|it| Item { parent, ..volume_item(cx, it) }));
 }
 
 /// Returns the PVC that a PV is or was reserved for.
