@@ -111,7 +111,7 @@ async function staysWhenClicked(page) {
 
 /** Presses the offered button with this line, or types the line where the diagram offers another one. */
 async function help(page, line) {
-  const buttons = page.locator(".drawing .press");
+  const buttons = page.locator(".drawing .press[data-run]");
   const titles = await buttons.locator("title").allTextContents();
   const at = titles.indexOf(line);
   await (at < 0 ? type(page, line) : buttons.nth(at).click());

@@ -65,11 +65,12 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
 test("a pod of a crowd is read and picked by pointer, and the gap beside it is its node", async () => {
   const opened = await play();
   const { page } = opened;
+  await page.setViewportSize({ width: 1920, height: 1080 });
   await cluster(page, { nodes: "16" });
-  await type(page, "kubectl create deployment many --image=nginx:1.27 --replicas=200");
-  await page.locator(".says").getByText(/^2\d\d Running$/).waitFor();
+  await type(page, "kubectl create deployment many --image=nginx:1.27 --replicas=300");
+  await page.locator(".says").getByText(/^3\d\d Running$/).waitFor();
   await page.locator(".says").getByText("The cluster matches the desired state.").waitFor();
-  const chips = stage(page, "Cluster").locator(".chips.s-ok").first();
+  const chips = stage(page, "Cluster").locator("g:not(:has(> .muted)) > .chips.s-ok").first();
   await chips.hover({ position: { x: 10, y: 6 } });
   const read = await chips.locator("title").textContent();
   await chips.click({ position: { x: 10, y: 6 } });

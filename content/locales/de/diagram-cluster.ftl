@@ -29,7 +29,6 @@ plane-scheduler-short = Scheduler
 plane-cloud-short = Cloud
 plane-you = du
 plane-none-pending = keine
-plane-pending-count = { $count } warten
 plane-pending-pod = wartet auf Node
 plane-api-server-role = bedient alle Komponenten; greift als Einziger auf etcd zu
 
@@ -37,7 +36,6 @@ plane-api-server-role = bedient alle Komponenten; greift als Einziger auf etcd z
 
 grid-all-up = Kein Node ausgefallen
 grid-hint = Wähle eine Zelle aus.
-grid-more = und { $more } weitere
 
 ## The Pod timeline.
 

@@ -83,7 +83,6 @@ cluster-view-more-pods = { $hidden ->
     [one] { $hidden } weiterer Pod auf { $name }
    *[other] { $hidden } weitere Pods auf { $name }
 }
-cluster-view-more = +{ $hidden } weitere
 cluster-view-memory = Speicher
 cluster-view-cpu-requested = { $requested } von { $allocatable }
 cluster-view-memory-requested = { $requested } von { $allocatable } GiB

@@ -5,6 +5,12 @@
 config-view-binary = Binärdaten
 config-view-changed = geändert
 config-view-ago = vor { $time }
+config-view-keys = Schlüssel
+config-view-source = Quelle
+config-view-read-with = lesen mit
+config-view-edit-with = bearbeiten mit
+config-view-restart-effect = lädt die Variablen neu
+config-view-fix-effect = lässt den Pod starten
 config-view-no-key = Key fehlt
 config-view-stale = alt bis zum Neustart
 config-view-updated = aktualisiert
@@ -56,6 +62,19 @@ namespace-view-rejected-why = Der Fehler steht in den Events des ReplicaSets von
 namespace-view-describe-quota = Quota anzeigen
 namespace-view-quota-full = { $name } hat seine ResourceQuota für { $resource } ausgeschöpft.
 namespace-view-elsewhere = Der Namespace { $name } hat keine Pods, aber { $other } hat { $pods }.
+namespace-view-contains = enthält
+namespace-view-cluster-scoped = clusterweit
+namespace-view-routes = leitet weiter
+namespace-view-ready = { $ready }/{ $desired } bereit
+namespace-view-rejected-pods = { $count } abgelehnt
+namespace-view-other-pods = Andere Pods
+namespace-view-no-backend = kein Service { $name }
+namespace-view-other-failing = { $failing } von { $pods } Pods gestört
+namespace-view-same-name = auch ein Service { $service }
+namespace-view-unready = { $unready ->
+    [one] 1 Pod von { $pods } im Namespace { $name } ist nicht bereit.
+   *[other] { $unready } von { $pods } Pods im Namespace { $name } sind nicht bereit.
+}
 namespace-view-list = Ressourcen auflisten
 namespace-view-empty = Der Namespace { $name } hat keine Pods.
 namespace-view-failing = { $failing ->
@@ -75,6 +94,8 @@ namespace-view-pods = Der Namespace { $name } hat { $pods ->
 
 node-resources-view-cpu = { $total } zuteilbar, { $used } genutzt
 node-resources-view-memory = { $total } zuteilbar, { $used } genutzt
+node-resources-view-fact-free = { $name } frei
+node-resources-view-fact-pod = { $request } angefordert, { $used } genutzt
 node-resources-view-over = { $amount } fehlen
 node-resources-view-no-requests = { $count ->
     [one] 1 Pod hat
@@ -120,6 +141,12 @@ rbac-view-allowed = { $who } darf in { $space } Ressourcen { $verb ->
     [read] lesen
    *[other] nutzen
 }.
+rbac-view-verbs = Verben
+rbac-view-scope = gilt
+rbac-view-cluster-scoped = clusterweite Ressourcen
+rbac-view-denied-request = abgelehnte Anfrage
+rbac-view-request-allowed = { $who }: { $verb }, { $scope }
+rbac-view-request-missing = { $who }: jede Anfrage als { $role }
 rbac-view-no-role = Rolle nicht gefunden
 rbac-view-all-namespaces = alle Namespaces
 rbac-view-in-namespace = in { $space }

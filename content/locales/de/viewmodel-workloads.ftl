@@ -136,6 +136,7 @@ labels-view-service = Service { $name } leitet an Pods mit { $labels ->
     [one] diesem Label
    *[other] diesen Labels
 }
+labels-view-purpose = Zweck
 labels-view-orphaned = verwaist
 labels-view-matches = Der Selector { $selector } passt auf { $count } von { $total ->
     [one] 1 Pod
@@ -151,6 +152,7 @@ labels-view-restore = Label zurücksetzen
 pod-view-unscheduled = noch ohne Node
 pod-view-on-node = auf { $node }
 pod-view-sidecar-running = läuft neben der App
+pod-view-role = Rolle
 pod-view-sidecar = Sidecar-Container
 pod-view-init = Init-Container
 pod-view-app = App-Container

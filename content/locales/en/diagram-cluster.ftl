@@ -29,7 +29,6 @@ plane-scheduler-short = scheduler
 plane-cloud-short = cloud
 plane-you = you
 plane-none-pending = none
-plane-pending-count = { $count } wait
 plane-pending-pod = waiting for a node
 plane-api-server-role = serves the API to all components; the only client of etcd
 
@@ -37,7 +36,6 @@ plane-api-server-role = serves the API to all components; the only client of etc
 
 grid-all-up = No node is down
 grid-hint = Select a cell for details.
-grid-more = and { $more } more
 
 ## The Pod timeline.
 

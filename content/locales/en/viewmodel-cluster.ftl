@@ -83,7 +83,6 @@ cluster-view-more-pods = { $hidden ->
     [one] { $hidden } more Pod on { $name }
    *[other] { $hidden } more Pods on { $name }
 }
-cluster-view-more = +{ $hidden } more
 cluster-view-memory = Memory
 cluster-view-cpu-requested = { $requested } of { $allocatable }
 cluster-view-memory-requested = { $requested } of { $allocatable } GiB

@@ -5,6 +5,12 @@
 config-view-binary = binary data
 config-view-changed = changed
 config-view-ago = { $time } ago
+config-view-keys = keys
+config-view-source = source
+config-view-read-with = read with
+config-view-edit-with = edit with
+config-view-restart-effect = reloads env variables
+config-view-fix-effect = lets the Pod start
 config-view-no-key = key not found
 config-view-stale = stale until restart
 config-view-updated = updated
@@ -56,6 +62,19 @@ namespace-view-rejected-why = See the events of the { $workload } ReplicaSet for
 namespace-view-describe-quota = Describe the quota
 namespace-view-quota-full = { $name } has used up its ResourceQuota for { $resource }.
 namespace-view-elsewhere = The namespace { $name } has no Pods, but { $other } has { $pods }.
+namespace-view-contains = contains
+namespace-view-cluster-scoped = cluster-scoped
+namespace-view-routes = routes
+namespace-view-ready = { $ready }/{ $desired } ready
+namespace-view-rejected-pods = { $count } rejected
+namespace-view-other-pods = Other Pods
+namespace-view-no-backend = no Service { $name }
+namespace-view-other-failing = { $failing } of { $pods } Pods failing
+namespace-view-same-name = also a Service { $service }
+namespace-view-unready = { $unready ->
+    [one] 1 Pod of { $pods } in the namespace { $name } is not ready.
+   *[other] { $unready } of { $pods } Pods in the namespace { $name } are not ready.
+}
 namespace-view-list = List its resources
 namespace-view-empty = The namespace { $name } has no Pods.
 namespace-view-failing = { $failing ->
@@ -75,6 +94,8 @@ namespace-view-pods = The namespace { $name } has { $pods ->
 
 node-resources-view-cpu = { $total } allocatable, { $used } in use
 node-resources-view-memory = { $total } allocatable, { $used } in use
+node-resources-view-fact-free = { $name } free
+node-resources-view-fact-pod = { $request } requested, { $used } in use
 node-resources-view-over = { $amount } short
 node-resources-view-no-requests = { $count ->
     [one] 1 Pod has
@@ -98,6 +119,12 @@ rbac-view-denied-many = { $who } can't { $verb } { $what } in { $space }, only i
 rbac-view-missing-role = { $who } is bound to the role "{ $role }", which doesn't exist.
 rbac-view-allowed-everywhere = { $who } has { $verb } access in all namespaces.
 rbac-view-allowed = { $who } has { $verb } access in { $space }.
+rbac-view-verbs = verbs
+rbac-view-scope = applies
+rbac-view-cluster-scoped = cluster-scoped resources
+rbac-view-denied-request = denied request
+rbac-view-request-allowed = { $who }: { $verb }, { $scope }
+rbac-view-request-missing = { $who }: any request as { $role }
 rbac-view-no-role = role not found
 rbac-view-all-namespaces = all namespaces
 rbac-view-in-namespace = in { $space }

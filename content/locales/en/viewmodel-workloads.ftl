@@ -139,6 +139,7 @@ labels-view-service = Service { $name } routes to Pods with { $labels ->
     [one] this label
    *[other] these labels
 }
+labels-view-purpose = purpose
 labels-view-orphaned = orphaned
 labels-view-matches = The selector { $selector } matches { $count } of { $total ->
     [one] 1 Pod
@@ -154,6 +155,7 @@ labels-view-restore = Restore the label
 pod-view-unscheduled = not scheduled yet
 pod-view-on-node = on { $node }
 pod-view-sidecar-running = runs alongside the app
+pod-view-role = role
 pod-view-sidecar = sidecar container
 pod-view-init = init container
 pod-view-app = app container

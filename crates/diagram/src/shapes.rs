@@ -8,8 +8,6 @@ use crate::text::{begin, fit, width_of};
 
 /// The size of a chip, the status dot that stands for a Pod when there is no space for its name.
 pub const CHIP: (f64, f64) = (14.0, 14.0);
-/// The horizontal and vertical distance between adjacent chips.
-pub const CHIP_PITCH: (f64, f64) = (22.0, 18.0);
 /// The height of a card's header band.
 pub const BAND: f64 = 26.0;
 
@@ -26,6 +24,15 @@ pub struct PodStyle<'a> {
     pub short: bool,
     /// Whether the Pod belongs to the diagram's subject. If so, it is highlighted when ready.
     pub own: bool,
+}
+
+/// Returns the CSS class that marks a problem, with a leading space.
+fn tone(mark: StatusIcon) -> &'static str {
+    match mark {
+        StatusIcon::CrashLoop | StatusIcon::Failed => " bad",
+        StatusIcon::NotReady | StatusIcon::Pending => " warn",
+        _ => "",
+    }
 }
 
 impl Painter {
@@ -80,21 +87,20 @@ impl Painter {
     /// Draws a white card with a header band `band` high, or none if that is 0. A problem in `mark`
     /// colors the border and the band.
     pub fn card(&mut self, [x, y, w, h]: [f64; 4], band: f64, mark: StatusIcon) {
-        let tone = match mark {
-            StatusIcon::CrashLoop | StatusIcon::Failed => " bad",
-            StatusIcon::NotReady | StatusIcon::Pending => " warn",
-            _ => "",
-        };
         self.rect(x, y + 1.5, w, h, 8.0, "shade");
-        self.rect(x, y, w, h, 8.0, format!("card{tone}"));
+        self.rect(x, y, w, h, 8.0, format!("card{}", tone(mark)));
         if band > 0.0 {
-            let (left, low, side) = (n(x + 0.7), n(y + band), n(band - 8.0));
-            let across = n(w - 16.0);
-            let d = format!(
-                "M{left} {low}v-{side}a7.3 7.3 0 0 1 7.3 -7.3h{across}a7.3 7.3 0 0 1 7.3 7.3v{side}z"
-            );
-            self.path(d, format!("cardband{tone}"));
+            self.band([x, y, w, band], mark);
         }
+    }
+
+    /// Draws the header band of a card, inside the card's border.
+    pub fn band(&mut self, [x, y, w, h]: [f64; 4], mark: StatusIcon) {
+        let (left, low, side, across) = (n(x + 0.7), n(y + h), n(h - 8.0), n(w - 16.0));
+        let d = format!(
+            "M{left} {low}v-{side}a7.3 7.3 0 0 1 7.3 -7.3h{across}a7.3 7.3 0 0 1 7.3 7.3v{side}z"
+        );
+        self.path(d, format!("cardband{}", tone(mark)));
     }
 
     /// Draws a title such as "Service **web**" after a 16 px icon, with its baseline at `y`. The
@@ -139,17 +145,12 @@ impl Painter {
 
     /// Draws a Pod as a chip.
     pub fn chip(&mut self, x: f64, y: f64, mark: StatusIcon) {
-        self.chip_as(x, y, CHIP, mark);
-    }
-
-    /// Draws a Pod as a chip of a custom size.
-    pub fn chip_as(&mut self, x: f64, y: f64, size: (f64, f64), mark: StatusIcon) {
         let name = match mark {
             StatusIcon::Failed => "crash",
             StatusIcon::Plain | StatusIcon::Unknown | StatusIcon::Off => "pending",
             other => mark_name(other),
         };
-        self.glyph_as(format!("c-{name}"), x, y, size, "");
+        self.glyph(format!("c-{name}"), x, y, CHIP.0);
     }
 
     /// Draws a node as a tray. Its footer, `lip` high, is for the name and gauges.
@@ -195,63 +196,6 @@ impl Painter {
         }
     }
 
-    /// Draws a Service as a card on two short posts.
-    pub fn gate(&mut self, x: f64, y: f64, w: f64, h: f64, post: f64, drop: f64) {
-        for left in [x + 8.0, x + w - 8.0 - post] {
-            self.rect(left, y + h - 4.0, post, drop + 4.0, 3.0, "lipf");
-        }
-        self.card([x, y, w, h], 0.0, StatusIcon::Plain);
-    }
-
-    /// Draws an Ingress as a card whose top corners have the radius `bend`.
-    pub fn arch(&mut self, x: f64, y: f64, w: f64, h: f64, bend: f64) {
-        let bend = bend.min(20.0).min(w / 2.0).min(h - 8.0);
-        let (left, top, r, side) = (n(x), n(y + bend), n(bend), n(h - bend - 8.0));
-        let (above, below) = (n(w - 2.0 * bend), n(w - 16.0));
-        let d = format!(
-            "M{left} {top}a{r} {r} 0 0 1 {r} -{r}h{above}a{r} {r} 0 0 1 {r} {r}v{side}\
-             a8 8 0 0 1 -8 8h-{below}a8 8 0 0 1 -8 -8z"
-        );
-        self.path(d, "arch");
-    }
-
-    /// Draws a workload as a folder. Its tab, `tab` wide, is for the kind and name.
-    pub fn folder(&mut self, x: f64, y: f64, w: f64, h: f64, tab: f64, class: &'static str) {
-        const TAB_H: f64 = 26.0;
-        let (l, r, top, low) = (n(x), n(x + w), n(y), n(y + h));
-        let (edge, slope, body) = (n(x + tab - 8.0), n(x + tab + 4.0), n(y + TAB_H));
-        let d = format!(
-            "M{l} {}Q{l} {top} {} {top}H{edge}L{slope} {body}H{}Q{r} {body} {r} {}V{}Q{r} {low} {} {low}H{}Q{l} {low} {l} {}Z",
-            n(y + 6.0),
-            n(x + 6.0),
-            n(x + w - 6.0),
-            n(y + TAB_H + 6.0),
-            n(y + h - 6.0),
-            n(x + w - 6.0),
-            n(x + 6.0),
-            n(y + h - 6.0),
-        );
-        self.path(d, class);
-    }
-
-    /// Draws a ConfigMap as a sheet with a folded corner.
-    pub fn sheet(&mut self, x: f64, y: f64, w: f64, h: f64, fold: f64) {
-        let (l, r, top, low) = (n(x), n(x + w), n(y), n(y + h));
-        let (crease, down) = (n(x + w - fold), n(y + fold));
-        let d = format!(
-            "M{} {top}H{crease}L{r} {down}V{}Q{r} {low} {} {low}H{}Q{l} {low} {l} {}V{}Q{l} {top} {} {top}Z",
-            n(x + 4.0),
-            n(y + h - 4.0),
-            n(x + w - 4.0),
-            n(x + 4.0),
-            n(y + h - 4.0),
-            n(y + 4.0),
-            n(x + 4.0),
-        );
-        self.path(d, "sheet");
-        self.path(format!("M{crease} {top}V{down}H{r}Z"), "sheetfold");
-    }
-
     /// Draws a volume as a cylinder. `class` may add `old` or `ghost`.
     pub fn drum(&mut self, x: f64, y: f64, w: f64, h: f64, lid: f64, class: &str) {
         let (l, r, rx) = (n(x), n(x + w), n(w / 2.0));
@@ -264,54 +208,6 @@ impl Painter {
             format!("M{l} {top}A{rx} {lid} 0 0 1 {r} {top}A{rx} {lid} 0 0 1 {l} {top}Z"),
             format!("drumtop {class}"),
         );
-    }
-
-    /// Draws a PVC as a socket, open at the bottom to fit a volume's cylinder.
-    pub fn socket(&mut self, x: f64, y: f64, w: f64, h: f64, legs: f64, class: &str) {
-        const LEG: f64 = 10.0;
-        let (l, r, top) = (n(x), n(x + w), n(y));
-        let (foot, under, in_l, in_r) = (n(y + h + legs), n(y + h), n(x + LEG), n(x + w - LEG));
-        let d = format!(
-            "M{l} {}Q{l} {top} {} {top}H{}Q{r} {top} {r} {}V{foot}H{in_r}V{under}H{in_l}V{foot}H{l}Z",
-            n(y + 5.0),
-            n(x + 5.0),
-            n(x + w - 5.0),
-            n(y + 5.0),
-        );
-        self.path(d, format!("socket {class}"));
-    }
-
-    /// Draws an access mode as pins: one for a single node, several for many nodes.
-    pub fn pins(&mut self, center: f64, y: f64, count: usize, class: &'static str) {
-        for i in 0..count {
-            let x = center + (i as f64 - (count as f64 - 1.0) / 2.0) * 14.0;
-            self.circle(x, y, 4.0, class);
-        }
-    }
-
-    /// Draws a namespace as a tray.
-    pub fn plot(&mut self, x: f64, y: f64, w: f64, h: f64) {
-        self.group([x, y, w, h]);
-    }
-
-    /// Draws a numbered badge.
-    pub fn door(&mut self, x: f64, y: f64, number: usize) {
-        self.circle(x, y, 11.0, "door");
-        self.text(x, y + 4.5, number.to_string(), "t13 b m ont");
-    }
-
-    /// Draws a centered tag for a label or value, at most `most` wide. Returns its width.
-    pub fn tag(&mut self, center: f64, y: f64, most: f64, text: &str, class: &str) -> f64 {
-        let text = fit(text, most - 20.0, "t15 mono b");
-        let w = width_of(&text, "t15 mono b") + 20.0;
-        self.rect(center - w / 2.0, y, w, 28.0, 4.0, format!("tag {class}"));
-        let words = match class {
-            "on" => "ont",
-            "no" => "not",
-            _ => "",
-        };
-        self.text(center, y + 19.0, text, format!("t15 mono b m {words}"));
-        w
     }
 
     /// Draws a cross, which marks a failed request or a missing object.

@@ -5,12 +5,19 @@
 
 pub mod application;
 pub mod autoscaler;
+pub mod cluster;
+pub mod config;
 pub mod cronjob;
 pub mod daemonset;
 pub mod deployment;
 pub mod ingress;
 pub mod job;
+pub mod labels;
+pub mod namespace;
 pub mod network_policy;
+pub mod node_resources;
+pub mod pod;
+pub mod rbac;
 pub mod service;
 pub mod statefulset;
 pub mod storage;
@@ -27,6 +34,19 @@ pub enum Model {
     /// Objects that the worker counted but didn't send.
     Overflow(Overflow),
     // Cluster and Pods.
+    PlacedPod(cluster::PlacedPod),
+    NodeRequests(cluster::NodeRequests),
+    ClusterService(cluster::ClusterService),
+    /// The etcd member that is the Raft leader.
+    EtcdLeader,
+    ListedNode(cluster::ListedNode),
+    NodeCapacity(Box<node_resources::NodeCapacity>),
+    PodResources(node_resources::PodResources),
+    Selection(Box<labels::Selection>),
+    Match(labels::Match),
+    PodDetail(pod::PodDetail),
+    ContainerLane(pod::ContainerLane),
+    Timeline(pod::Timeline),
 
     // Workloads.
     Rollout(Box<deployment::Rollout>),
@@ -56,7 +76,14 @@ pub enum Model {
     Volume(Box<storage::Volume>),
     StorageClass(Box<storage::Class>),
     // Configuration and access.
-
+    ConfigSource(Box<config::ConfigSource>),
+    ConfigKey(config::ConfigKey),
+    ConfigReference(config::ConfigReference),
+    NamespaceContents(namespace::NamespaceContents),
+    WorkloadCard(namespace::WorkloadCard),
+    Tile(namespace::Tile),
+    AccessTable(rbac::AccessTable),
+    Grant(rbac::Grant),
     // The application map.
     Application(application::MapItem),
 }

@@ -138,15 +138,6 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
     }
 }
 
-/// Creates the item that stands for `count` objects that are left out. Its rank is the count, to
-/// which a layout adds the items that it has no space for.
-pub fn omitted(what: &str, count: usize) -> Option<Item> {
-    (count > 0).then(|| Item {
-        rank: count as i64,
-        ..plain(&format!("omitted/{what}"), Kind::More, &t!("shared-view-more", count))
-    })
-}
-
 /// Creates the basic item for an API object.
 pub fn of_object(object: &dyn Resource, key: &ObjectKey) -> Item {
     let info = object.info();

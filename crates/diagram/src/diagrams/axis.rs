@@ -1,7 +1,6 @@
-//! The time axis shared by several diagrams. The visible range and the current time come from the
-//! first two spans of an item.
+//! The time axis shared by several diagrams.
 
-use protocol::{Item, TimeRange};
+use protocol::TimeRange;
 
 use crate::painter::Painter;
 
@@ -17,16 +16,10 @@ pub struct Axis {
 }
 
 impl Axis {
-    /// Creates the axis from an item whose first span is the visible range and whose second is the
-    /// current time.
-    pub fn of(item: &Item, left: f64, right: f64) -> Option<Axis> {
-        let [TimeRange { from, to: Some(to), .. }, now, ..] = item.spans.as_slice() else {
-            return None;
-        };
-        if to <= from {
-            return None;
-        }
-        Some(Axis { from: (*from as f64, left), to: (*to as f64, right), now: now.from as f64 })
+    /// Creates the axis that shows a window between `left` and `right`, unless the window is empty.
+    pub fn over(window: protocol::model::pod::Window, left: f64, right: f64) -> Option<Axis> {
+        let (from, to) = ((window.from as f64, left), (window.to as f64, right));
+        (window.from < window.to).then_some(Axis { from, to, now: window.now as f64 })
     }
 
     /// Returns the x coordinate of a time, clamped to the axis.

@@ -1,5 +1,5 @@
-//! Lays out the ConfigMap and Secret diagrams: keys on the left, and a Pod's variables and files on
-//! the right.
+//! Lays out the ConfigMap and Secret diagrams: keys on the left, one Pod's variables and files on
+//! the right, and the other Pods below.
 //!
 //! A line connects each key to its consumers. It is dotted if the value is stale, and has a cross
 //! if the key doesn't exist.
@@ -7,369 +7,326 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Help, Item, Kind, StatusIcon};
+use protocol::model::config::ConfigSource;
+use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::{MARGIN, NAME_GAP, TOP, fact};
-use crate::board::{Board, Slot};
-use crate::marks::mark_name;
+use super::fitting::{MORE_ROW, buttons, hide, margin, more_w, slots};
+use super::pod_grid::PodGrid;
+use super::{TOP, WIDE, severity};
+use crate::board::Board;
+use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::CHIP_PITCH;
-use crate::text::fit;
+use crate::shapes::BAND;
+use crate::text::{fit, lines, width_of};
 
-/// The minimum and maximum row spacing.
-const ROW: (f64, f64) = (80.0, 118.0);
-const BOX_H: f64 = 68.0;
-const FIRST: f64 = TOP + 76.0;
-/// The maximum number of rows drawn.
-pub const ROWS_MAX: usize = 8;
+/// The padding inside a card, which is also the gap between rows.
+const PAD: f64 = 8.0;
+/// The y of the cards, and of their first row.
+const CARD_Y: f64 = TOP + 8.0;
+const FIRST: f64 = CARD_Y + BAND + PAD;
+/// Below this card width, a row has three lines instead of two.
+const STACKED_W: f64 = 270.0;
+/// The minimum height of the tray with the other Pods.
+const OTHERS_H: f64 = 58.0;
 
-/// The row assigned to each key and each consumer (an environment variable or file).
-///
-/// A key spans one row per consumer, so that no lines cross. Unused keys fill the gaps beside a
-/// key's additional consumers, and a consumer of all keys goes beside an unused key.
-pub struct RowAssignment {
-    /// The row of each key.
-    pub keys: Vec<usize>,
-    /// The row of each consumer, and the index of the key that it reads.
-    pub uses: Vec<(usize, Option<usize>)>,
-    /// The total number of rows.
-    pub count: usize,
+/// A key, an environment variable or file of the Pod, or both side by side.
+#[derive(Clone, Copy, Default)]
+struct Row<'a> {
+    key: Option<&'a Rc<Item>>,
+    reference: Option<&'a Rc<Item>>,
 }
 
-impl RowAssignment {
-    /// Assigns rows to keys and consumers.
-    pub fn of(keys: &[&Slot], uses: &[&Slot]) -> RowAssignment {
-        let key_index = |seat: &&Slot| {
-            let tie = seat.item.edges.first()?;
-            keys.iter().position(|key| key.item.key == tie.to)
-        };
-        let mut places = RowAssignment {
-            keys: Vec::new(),
-            uses: uses.iter().map(|seat| (0, key_index(seat))).collect(),
-            count: 0,
-        };
-        let mut free = Vec::new();
-        let mut gaps = std::collections::VecDeque::new();
-        places.keys = vec![0; keys.len()];
-        let is_used = |at: &usize| places.uses.iter().any(|(_, key)| *key == Some(*at));
-        let (used, idle): (Vec<usize>, Vec<usize>) = (0..keys.len()).partition(is_used);
-        for at in used {
-            let first = places.count;
-            places.keys[at] = first;
-            for (place, _) in places.uses.iter_mut().filter(|(_, key)| *key == Some(at)) {
-                *place = places.count;
-                places.count += 1;
-            }
-            gaps.extend(first + 1..places.count);
-        }
-        for at in idle {
-            places.keys[at] = gaps.pop_front().unwrap_or_else(|| {
-                free.push(places.count);
-                places.count += 1;
-                places.count - 1
-            });
-        }
-        let mut free = free.into_iter();
-        for (place, _) in places.uses.iter_mut().filter(|(_, key)| key.is_none()) {
-            *place = free.next().unwrap_or_else(|| {
-                places.count += 1;
-                places.count - 1
-            });
-        }
-        places
+/// The positions of the two cards and their rows.
+#[derive(Clone, Copy)]
+struct Columns {
+    left: f64,
+    right: f64,
+    w: f64,
+    pitch: f64,
+}
+
+impl Columns {
+    /// Returns the box of a row in the card at `x`.
+    fn row(self, x: f64, row: usize) -> [f64; 4] {
+        [x + PAD, FIRST + row as f64 * self.pitch, self.w - 2.0 * PAD, self.pitch - PAD]
+    }
+
+    fn middle(self, row: usize) -> f64 {
+        FIRST + (row as f64 + 0.5) * self.pitch - PAD / 2.0
     }
 }
 
-/// Lays out the ConfigMap or Secret diagram for a wide canvas.
+/// Lays out the ConfigMap or Secret diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let sheet = board.root(Kind::ConfigMap).or_else(|| board.root(Kind::Secret));
-    let Some(sheet) = sheet.map(|seat| seat.item.clone()) else { return scene };
-    let keys: Vec<&Slot> = board.children(Some(&sheet.key), Kind::Cell).collect();
-    let pods: Vec<&Slot> = board.children(None, Kind::Pod).collect();
-    let troubled = pods.iter().find(|seat| seat.item.state.mark == StatusIcon::CrashLoop);
-    let shown = troubled.or(pods.first()).map(|seat| seat.item.clone());
-    let uses: Vec<&Slot> =
-        shown.iter().flat_map(|pod| board.children(Some(&pod.key), Kind::Container)).collect();
-    let places = RowAssignment::of(&keys, &uses);
-    let rows = places.count.clamp(3, ROWS_MAX);
-    // Space the rows so that three fill the height, leaving space for the footer.
-    let pitch = ((size.h - 86.0 - FIRST - BOX_H) / 2.0).clamp(ROW.0, ROW.1);
-    let h = (rows as f64 * pitch + 108.0).max(size.h - TOP - 40.0);
-    let (left_w, pod_w) = (300.0, 376.0_f64.max(size.w * 0.42));
-    let pod_x = size.w - MARGIN - pod_w;
-    object_box(&mut scene, &sheet, left_w, h);
-    let mut drawn = 0;
-    for (at, seat) in keys.iter().enumerate() {
-        let row = places.keys[at];
-        if row >= ROWS_MAX {
-            scene.stand_in(&seat.item.key, &sheet.key);
-        } else {
-            let y = FIRST + row as f64 * pitch;
-            key(&mut scene, &seat.item, (y, left_w - 32.0), is_idle(&seat.item, &uses));
-            drawn += 1;
+    let head = board.root(Kind::ConfigMap).or_else(|| board.root(Kind::Secret));
+    let Some(head) = head.map(|seat| &seat.item) else { return scene };
+    let Model::ConfigSource(source) = &head.model else { return scene };
+    let pod = source.featured.as_deref().and_then(|key| board.item(key));
+    let mut rows = rows(board, head, pod);
+    let mut others = slots(board, None, &[Kind::Pod]);
+    others.retain(|other| other.is_none() || *other != pod);
+    let has_others = others.iter().any(Option::is_some);
+
+    let (left, all) = (margin(size), size.w - 2.0 * margin(size));
+    let w = ((all - if size.w < WIDE { 30.0 } else { all * 0.14 }) / 2.0).floor();
+    let least = if w < STACKED_W { 64.0 } else { 52.0 };
+    let below = 80.0 + if has_others { OTHERS_H + PAD } else { 0.0 };
+    let space = size.h - FIRST - below;
+    let mut omitted = source.omitted_rows.clone();
+    let crowded = omitted.hidden > 0 || rows.len() > ((space / least) as usize).max(3);
+    let more_h = if crowded { MORE_ROW } else { 0.0 };
+    while crowded && rows.len() > (((space - more_h) / least) as usize).max(3) {
+        let worst = |row: &Row<'_>| row.reference.map(|reference| severity(reference));
+        let last = (0..rows.len()).rev().min_by_key(|at| worst(&rows[*at])).unwrap_or(0);
+        let Row { key, reference } = rows.remove(last);
+        for item in key.into_iter().chain(reference) {
+            hide(&mut omitted, item);
+            scene.stand_in(&item.key, &head.key);
         }
     }
-    let all = sheet.facts.iter().find(|fact| fact.name == "keys");
-    let all = all.and_then(|fact| fact.value.parse::<usize>().ok()).unwrap_or(keys.len());
-    // The vertical center of the space below the last row.
-    let foot = (FIRST + (rows as f64 - 1.0) * pitch + BOX_H + TOP + 16.0 + h) / 2.0;
-    if sheet.kind == Kind::Secret {
-        draw_note(scene.painter(), &sheet, MARGIN + 16.0, foot);
-    } else {
-        scene.act(
-            MARGIN + 16.0,
-            foot - 14.0,
-            112.0,
-            t!("config-label-edit"),
-            fact(&sheet, "edit with"),
-        );
+    let count = rows.len().max(2) as f64;
+    let pitch = ((space - more_h) / count).clamp(least, 72.0).floor();
+    let columns = Columns { left, right: left + all - w, w, pitch };
+    let h = BAND + PAD + count * pitch + more_h;
+    cards(&mut scene, head, pod, columns, h);
+    draw_rows(&mut scene, &rows, columns);
+    scene.more([left + PAD, CARD_Y + h - 32.0, more_w(&omitted).min(w - 2.0 * PAD), 24.0], omitted);
+
+    let mut y = CARD_Y + h + PAD;
+    if has_others {
+        let needed = 34.0 + others.len().div_ceil(((all / 200.0) as usize).max(1)) as f64 * 31.0;
+        let tray_h = (size.h - y - 80.0).min(needed).max(OTHERS_H);
+        scene.painter().group([left, y, all, tray_h]);
+        scene.painter().text(left + 12.0, y + 19.0, t!("config-label-others"), "t12 q");
+        let omitted = source.omitted_pods.clone();
+        let grid = PodGrid { slots: others, reserve: 0, omitted, owner: &head.key };
+        grid.draw(&mut scene, [left + 10.0, y + 28.0, all - 20.0, tray_h - 34.0]);
+        y += tray_h + PAD;
     }
-    if all > drawn {
-        let text = t!("config-label-more-keys", count = all - drawn);
-        scene.painter().text(MARGIN + left_w - 16.0, foot + 4.5, text, "t12 b e");
-    }
-    match &shown {
-        Some(pod) => pod_box(&mut scene, pod, pods.len(), [pod_x, TOP + 16.0, pod_w, h]),
-        None => empty_state(&mut scene, &sheet, [pod_x, TOP + 16.0, pod_w, h], pitch),
-    }
-    for (seat, &(row, key)) in uses.iter().zip(&places.uses) {
-        if row >= ROWS_MAX {
-            scene.stand_in(&seat.item.key, &shown.as_ref().unwrap_or(&sheet).key);
-        } else {
-            let from = key.map(|at| (keys[at], places.keys[at])).filter(|(_, row)| *row < ROWS_MAX);
-            let at = [MARGIN + left_w, pod_x, pod_w, pitch];
-            consumer(&mut scene, from, &seat.item, row, at);
-        }
-    }
-    let free = others(&mut scene, board, &pods, shown.as_ref(), (pod_x, foot, pod_w));
-    let end = pod_x + if free { 36.0 + Scene::help_w(&board.answer) } else { pod_w - 28.0 };
-    scene.help(&board.answer, end, foot + 14.0);
-    if let Some(help) = board.answer.help.first().filter(|_| free) {
-        scene.painter().text(end + 12.0, foot + 4.5, effect(help, &uses), "t12 q");
-    } else if free && shown.is_some() && sheet.kind != Kind::Secret {
-        draw_note(scene.painter(), &sheet, pod_x + 40.0, foot);
-    }
-    scene.h = TOP + h + 40.0;
+    scene.h = footer(&mut scene, board, (head, source), [left, left + all], y);
     scene
 }
 
-/// Returns a caption for the button's effect. A patch fixes only one key, so it gets no caption if
-/// several are missing.
-fn effect(help: &Help, uses: &[&Slot]) -> &'static str {
-    let missing = uses.iter().filter(|seat| seat.item.state.mark == StatusIcon::Failed).count();
-    match help.line.split(' ').nth(1) {
-        Some("rollout") => t!("config-label-restart-effect"),
-        Some("patch") if missing == 1 => t!("config-label-fix-effect"),
-        _ => "",
+/// Assigns keys and references to rows. A key spans one row per reference, so that no lines cross.
+/// Unused keys fill the gaps on the left, and references without a key those on the right.
+fn rows<'a>(board: &'a Board, head: &Item, pod: Option<&Rc<Item>>) -> Vec<Row<'a>> {
+    let children =
+        |parent: &Item, kind| slots(board, Some(&parent.key), &[kind]).into_iter().flatten();
+    let mut references: Vec<_> =
+        pod.into_iter().flat_map(|pod| children(pod, Kind::Container)).collect();
+    let (mut rows, mut unused) = (Vec::new(), Vec::new());
+    for key in children(head, Kind::Cell) {
+        let mut key = Some(key);
+        let name = key.map(|key| &key.key);
+        let readers =
+            references.extract_if(.., |one| one.edges.first().map(|edge| &edge.to) == name);
+        rows.extend(readers.map(|reference| Row { key: key.take(), reference: Some(reference) }));
+        unused.extend(key);
     }
-}
-
-/// Returns whether the Pod shown doesn't use this key.
-fn is_idle(key: &Item, uses: &[&Slot]) -> bool {
-    let other = |seat: &&Slot| match seat.item.edges.first() {
-        Some(tie) => tie.to != key.key,
-        None => seat.item.state.mark == StatusIcon::Failed,
-    };
-    !uses.is_empty() && uses.iter().all(other)
-}
-
-/// Draws the two-line note about ConfigMaps or Secrets, centered on `y`.
-fn draw_note(painter: &mut Painter, sheet: &Item, x: f64, y: f64) {
-    for (i, words) in words(sheet).iter().enumerate() {
-        painter.text(x, y - 4.0 + i as f64 * 17.0, *words, "t12 q");
-    }
-}
-
-/// Returns a two-line note: how ConfigMap updates propagate, or that Secrets aren't encrypted.
-pub fn words(sheet: &Item) -> [&'static str; 2] {
-    match sheet.kind {
-        Kind::Secret => [t!("config-label-secret-note"), t!("config-label-secret-note-2")],
-        _ => [t!("config-label-configmap-note"), t!("config-label-configmap-note-2")],
-    }
-}
-
-fn object_box(scene: &mut Scene, sheet: &Rc<Item>, w: f64, h: f64) {
-    scene.item(sheet, [MARGIN, TOP + 16.0, w, h, 4.0], "sheetitem", |painter| {
-        if sheet.kind == Kind::Secret {
-            painter.rect(0.0, 0.0, w, h, 4.0, "sheet");
-            painter.circle(w - 32.0, 24.0, 19.0, "sealwax");
-            painter.glyph_as("m-lock", w - 40.0, 15.0, (16.0, 16.0), "oninv");
-            painter.glyph("k-secret", 16.0, 14.0, 26.0);
-        } else {
-            painter.sheet(0.0, 0.0, w, h, 30.0);
-            painter.glyph("k-configmap", 16.0, 14.0, 26.0);
+    for key in unused {
+        match rows.iter_mut().find(|row| row.key.is_none()) {
+            Some(row) => row.key = Some(key),
+            None => rows.push(Row { key: Some(key), reference: None }),
         }
-        let kind = if sheet.kind == Kind::Secret { "Secret" } else { "ConfigMap" };
-        painter.words(
-            52.0,
-            35.0,
-            NAME_GAP,
-            &[(kind, "t15 b"), (&fit(&sheet.label, w - 190.0, "t15 b"), "t15 b")],
-        );
-    });
-}
-
-fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
-    scene.item(item, [MARGIN + 16.0, y, w, BOX_H, 8.0], "part", |painter| {
-        let changed = !item.state.note.is_empty();
-        painter.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
-        let value = item.facts.first().map_or("", |fact| fact.value.as_str());
-        let text = if idle { t!("config-label-unused") } else { item.state.word.as_str() };
-        let room = w - 36.0 - crate::text::width_of(text, "t12 b");
-        painter.text(16.0, 26.0, fit(&item.label, room, "t15 b mono"), "t15 b mono");
-        let ago = item.state.note.as_str();
-        let room = w - 36.0 - crate::text::width_of(ago, "t12");
-        painter.text(16.0, 52.0, fit(value, room, "t13 mono"), "t13 mono");
-        painter.text(w - 12.0, 26.0, text, if idle { "t12 q e" } else { "t12 time b e" });
-        painter.text(w - 12.0, 52.0, ago, "t12 time e");
-    });
-    if let Some(line) = item.facts.iter().find(|fact| fact.name == "read with") {
-        scene.link(MARGIN + 4.0 + w, y + 52.0, t!("config-label-show"), &line.value);
     }
+    for reference in references {
+        // Beside a key, a missing key's cross would seem to belong to it.
+        match rows.iter_mut().find(|row| row.reference.is_none() && severity(reference) == 0) {
+            Some(row) => row.reference = Some(reference),
+            None => rows.push(Row { key: None, reference: Some(reference) }),
+        }
+    }
+    rows
 }
 
-fn pod_box(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
-    scene.item(pod, [x, y, w, h, 40.0], "capsule", |painter| {
-        painter.rect(0.0, 0.0, w, h, 40.0, format!("pod p-{}", mark_name(pod.state.mark)));
-        painter.mark(pod.state.mark, 24.0, 18.0, 16.0);
-        let bad = pod.state.mark == StatusIcon::CrashLoop;
-        let right = if bad {
-            pod.state.word.clone()
-        } else if all > 1 {
-            t!("shared-label-more", count = all - 1)
-        } else {
-            String::new()
-        };
-        let room = w - 76.0 - crate::text::width_of(&right, "t12") - 12.0;
-        painter.text(48.0, 31.0, fit(&pod.label, room, "t15 b"), "t15 b");
-        painter.text(w - 24.0, 31.0, right, if bad { "t12 badt e" } else { "t12 q e" });
+/// Draws the card of the ConfigMap or Secret, and that of the Pod or its placeholder.
+fn cards(scene: &mut Scene, head: &Rc<Item>, pod: Option<&Rc<Item>>, columns: Columns, h: f64) {
+    let (w, secret) = (columns.w, head.kind == Kind::Secret);
+    scene.item(head, [columns.left, CARD_Y, w, h, 8.0], "sheetitem", |painter| {
+        painter.card([0.0, 0.0, w, h], BAND, StatusIcon::Plain);
+        let kind = if secret { "Secret" } else { "ConfigMap" };
+        painter.title([10.0, 18.0, w - 20.0], glyph_of(head.kind), kind, &head.label);
+    });
+    let Some(pod) = pod else { return placeholder(scene.painter(), secret, columns, h) };
+    scene.item(pod, [columns.right, CARD_Y, w, h, 8.0], "capsule", |painter| {
+        painter.card([0.0, 0.0, w, h], BAND, pod.state.mark);
+        painter.mark(pod.state.mark, 10.0, 6.0, 14.0);
+        painter.pod_name(30.0, 17.5, w - 40.0, &pod.label, false);
+        let class = if severity(pod) > 1 { "t12 b badt e" } else { "t12 q e" };
+        if 56.0 + width_of(&pod.label, "t12 b") + width_of(&pod.state.word, class) <= w {
+            painter.text(w - 10.0, 17.5, pod.state.word.as_str(), class);
+        }
     });
 }
 
 /// Draws a placeholder Pod that shows the two ways to consume an object that no Pod uses yet.
-fn empty_state(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) {
-    let painter = scene.painter();
-    painter.rect(x, y, w, h, 40.0, "next");
-    painter.text(x + 28.0, y + 31.0, t!("config-label-no-pod"), "t15 b q");
-    let source = if sheet.kind == Kind::Secret { "secretKeyRef" } else { "configMapKeyRef" };
-    let volume = if sheet.kind == Kind::Secret { "secret" } else { "configMap" };
+fn placeholder(painter: &mut Painter, secret: bool, columns: Columns, h: f64) {
+    painter.rect(columns.right, CARD_Y, columns.w, h, 8.0, "next");
+    painter.fitted(
+        columns.right + 12.0,
+        CARD_Y + 20.0,
+        columns.w - 20.0,
+        t!("config-label-no-pod"),
+        "t13 b q",
+    );
+    let fields = match secret {
+        true => ["env: secretKeyRef", "volumes: secret"],
+        false => ["env: configMapKeyRef", "volumes: configMap"],
+    };
     let ways = [
-        (t!("config-label-env"), t!("config-label-env-detail"), format!("env: {source}")),
-        (t!("config-label-file"), t!("config-label-file-detail"), format!("volumes: {volume}")),
+        (t!("config-label-env"), t!("config-label-env-detail")),
+        (t!("config-label-file"), t!("config-label-file-detail")),
     ];
-    for (row, (how, then, field)) in ways.iter().enumerate() {
-        let top = FIRST + row as f64 * pitch;
-        painter.across(MARGIN + 300.0, x, top + BOX_H / 2.0 - 10.0, "edge gone");
-        painter.rect(x + 20.0, top, w - 40.0, BOX_H, 8.0, "trayf");
-        painter.text(x + 36.0, top + 26.0, *how, "t13 b");
-        painter.text(x + w - 36.0, top + 26.0, field.as_str(), "t12 mono q e");
-        painter.text(x + 36.0, top + 50.0, *then, "t12 q");
+    for (row, ((how, then), field)) in ways.into_iter().zip(fields).enumerate() {
+        let [x, y, w, h] = columns.row(columns.right, row);
+        painter.across(columns.left + columns.w, columns.right, columns.middle(row), "edge gone");
+        painter.rect(x, y, w, h, 6.0, "trayf");
+        painter.fitted(x + 8.0, y + 18.0, w - 12.0, how, "t12 b");
+        if width_of(how, "t12 b") + width_of(field, "t12 mono") + 28.0 <= w {
+            painter.text(x + w - 8.0, y + 18.0, field, "t12 mono q e");
+        }
+        for (i, line) in
+            lines(then, w - 12.0, "t12", if h < 54.0 { 1 } else { 2 }).into_iter().enumerate()
+        {
+            painter.text(x + 8.0, y + 35.0 + i as f64 * 15.0, line, "t12 q");
+        }
     }
 }
 
-/// Draws an environment variable or file of the Pod, and the line from its key.
-fn consumer(
-    scene: &mut Scene,
-    from: Option<(&Slot, usize)>,
-    item: &Rc<Item>,
-    row: usize,
-    [left, x, w, pitch]: [f64; 4],
-) {
-    let middle = |row: usize| FIRST + row as f64 * pitch + BOX_H / 2.0 - 10.0;
-    let (y, mid) = (FIRST + row as f64 * pitch, middle(row));
-    let missing = item.state.mark == StatusIcon::Failed;
-    let live = item.edges.first().is_none_or(|tie| tie.live);
-    if missing {
-        // Shorten the line if the similarly spelled key is in another row, to clear that key's
-        // other lines.
-        let aside = from.is_some_and(|(_, at)| at != row);
-        let cx = if aside { left + (x - left) * 0.75 } else { (left + x) / 2.0 };
-        let left = if aside { cx - 30.0 } else { left };
-        scene.painter().across(left, cx - 24.0, mid, "edge gone");
-        scene.painter().across(cx + 24.0, x, mid, "edge gone");
-        scene.painter().cross(cx, mid, 12.0);
-    } else if let Some((key, at)) = from {
-        let class = if live { "edge" } else { "edge gone" };
-        // All lines from one key branch at the same point.
-        let (top, lane) = (middle(at), left + (x - left) * 0.5);
-        let points = if at == row {
-            vec![(left, mid), (x, mid)]
-        } else {
-            scene.painter().circle(lane, top, 4.0, "edgef");
-            vec![(lane, top), (lane, mid), (x, mid)]
-        };
-        scene.way(&key.item.key, &item.key, &points, class);
-    } else {
-        scene.painter().across(left, x, mid, "edge");
+fn draw_rows(scene: &mut Scene, rows: &[Row<'_>], columns: Columns) {
+    let references = || rows.iter().filter_map(|row| row.reference);
+    for (at, row) in rows.iter().enumerate() {
+        if let Some(item) = row.key {
+            let reads = |one: &Rc<Item>| match &one.model {
+                Model::ConfigReference(reference) => {
+                    reference.key.as_ref().is_none_or(|key| *key == item.name)
+                }
+                _ => false,
+            };
+            let unused = references().next().is_some() && !references().any(reads);
+            key(scene, item, columns.row(columns.left, at), unused);
+        }
+        if let Some(item) = row.reference {
+            let target = item.edges.first().map(|edge| &edge.to);
+            let from = rows
+                .iter()
+                .position(|row| target.is_some() && row.key.map(|key| &key.key) == target);
+            connect(scene, item, (from, at), columns);
+            reference(scene, item, columns.row(columns.right, at));
+        }
     }
-    let box_w = w - 40.0;
-    scene.item(item, [x + 20.0, y, box_w, BOX_H, 8.0], "part", |painter| {
-        let (class, words) = match item.state.mark {
-            StatusIcon::Failed => ("miss", "t12 b e badt"),
-            StatusIcon::NotReady => ("stale", "t12 b e warnt"),
-            StatusIcon::Ready => ("trayf", "t12 b e okt"),
-            StatusIcon::Creating => ("trayf", "t12 b e"),
-            _ => ("trayf", "t12 e q"),
-        };
-        painter.rect(0.0, 0.0, box_w, BOX_H, 8.0, class);
-        painter.text(
-            16.0,
-            26.0,
-            item.facts.first().map_or("", |fact| fact.value.as_str()),
-            "t12 q",
-        );
-        painter.text(box_w - 16.0, 26.0, item.state.word.as_str(), words);
-        let value = item.facts.iter().find(|fact| fact.name == "value");
-        let asked = item.tags.first().map_or("", |tag| tag.value.as_str());
-        let key = value.map_or(asked, |fact| fact.value.as_str());
-        let key = fit(key, box_w * 0.4, "t13 mono");
-        let room = box_w - 44.0 - crate::text::width_of(&key, "t13 mono");
-        painter.text(16.0, 52.0, fit(&item.label, room, "t13 b mono"), "t13 b mono");
-        painter.text(
-            box_w - 16.0,
-            52.0,
-            key,
-            match (missing, value) {
-                (true, _) => "t13 mono e badt b",
-                (_, Some(_)) => "t13 mono e",
-                _ => "t13 mono e q",
-            },
+}
+
+/// Draws the line to the reference in row `to`, from its key's row if that is drawn.
+fn connect(scene: &mut Scene, item: &Item, (from, to): (Option<usize>, usize), columns: Columns) {
+    let (left, right) = (columns.left + columns.w, columns.right);
+    let (lane, y) = ((left + right) / 2.0, columns.middle(to));
+    if item.state.mark == StatusIcon::Failed {
+        scene.painter().across(left, right, y, "edge bad");
+        return scene.painter().glyph("m-failed", lane - 9.0, y - 9.0, 18.0);
+    }
+    let Some((from, edge)) = from.zip(item.edges.first()) else {
+        return scene.painter().across(left, right, y, "edge arrow");
+    };
+    let top = columns.middle(from);
+    let way = [(left, top), (lane, top), (lane, y), (right, y)];
+    scene.way(&edge.to, &item.key, &way, if edge.live { "edge arrow" } else { "edge gone" });
+}
+
+/// Draws the texts of a row: a name and a value on the left, and a status and a note on the right.
+/// A narrow row has the status as a third line, and no note.
+fn texts(painter: &mut Painter, (w, h): (f64, f64), all: [(&str, &'static str); 4]) {
+    let [name, value, status, note] = all;
+    if w + 2.0 * PAD < STACKED_W {
+        for (i, (text, class)) in [name, value, status].into_iter().enumerate() {
+            painter.fitted(8.0, h / 2.0 - 12.0 + i as f64 * 16.0, w - 14.0, text, class);
+        }
+        return;
+    }
+    for (y, left, right) in [(h / 2.0 - 4.5, name, status), (h / 2.0 + 13.5, value, note)] {
+        let text = fit(right.0, w * 0.45, right.1);
+        painter.fitted(10.0, y, w - 28.0 - width_of(&text, right.1), left.0, left.1);
+        painter.text(w - 10.0, y, text, format!("{} e", right.1));
+    }
+}
+
+fn key(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h]: [f64; 4], unused: bool) {
+    let Model::ConfigKey(key) = &item.model else { return };
+    let changed = !item.state.note.is_empty();
+    let status = match unused {
+        true => (t!("config-label-unused"), "t12 q"),
+        false => (item.state.word.as_str(), "t12 b time"),
+    };
+    let age = if key.read_command.is_empty() { item.state.note.as_str() } else { "" };
+    scene.item(item, [x, y, w, h, 6.0], "part", |painter| {
+        painter.rect(0.0, 0.0, w, h, 6.0, if changed { "chg" } else { "inset" });
+        let all =
+            [(&*item.label, "t12 b mono"), (&key.value, "t12 mono"), status, (age, "t12 time")];
+        texts(painter, (w, h), all);
+    });
+    if !key.read_command.is_empty() {
+        let base = y + h / 2.0 + if w + 2.0 * PAD < STACKED_W { 4.0 } else { 13.5 };
+        scene.link(x + w - 10.0, base, t!("config-label-show"), &key.read_command);
+    }
+}
+
+/// Draws an environment variable or file of the Pod.
+fn reference(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
+    let Model::ConfigReference(reference) = &item.model else { return };
+    let (plate, class) = match item.state.mark {
+        StatusIcon::Failed => ("miss", "t12 b badt"),
+        StatusIcon::NotReady => ("stale", "t12 b warnt"),
+        StatusIcon::Ready => ("inset", "t12 b okt"),
+        StatusIcon::Creating => ("inset", "t12 b"),
+        _ => ("inset", "t12 q"),
+    };
+    let value = match (&reference.value, reference.key.as_deref().unwrap_or_default()) {
+        (Some(value), _) => (value.as_str(), "t12 mono"),
+        (None, key) if item.state.mark == StatusIcon::Failed => (key, "t12 mono b badt"),
+        (None, key) => (key, "t12 mono q"),
+    };
+    scene.item(item, [x, y, w, h, 6.0], "part", |painter| {
+        painter.rect(0.0, 0.0, w, h, 6.0, plate);
+        let status = (item.state.word.as_str(), class);
+        texts(
+            painter,
+            (w, h),
+            [(&item.label, "t12 b mono"), value, status, (&reference.source, "t12 q")],
         );
     });
 }
 
-/// Draws the other Pods as chips, if there are more than a few. Returns whether the space below the
-/// rows is still free.
-fn others(
+/// Draws the buttons, and a note on how updates propagate or that Secrets aren't encrypted. Returns
+/// the bottom y.
+fn footer(
     scene: &mut Scene,
     board: &Board,
-    pods: &[&Slot],
-    shown: Option<&Rc<Item>>,
-    (x, y, w): (f64, f64, f64),
-) -> bool {
-    const FEW: usize = 4;
-    const BEGIN: f64 = 82.0;
-    let help = board.answer.help.len() as f64 * 180.0;
-    let few = pods.len() <= FEW;
-    let room = if few { 0.0 } else { (w - BEGIN - 28.0 - help) / CHIP_PITCH.0 };
-    let room = room.floor().max(0.0) as usize;
-    if room > 0 {
-        scene.painter().text(x + 32.0, y + 4.5, t!("config-label-others"), "t12 q");
+    (head, source): (&Item, &ConfigSource),
+    [left, right]: [f64; 2],
+    y: f64,
+) -> f64 {
+    let mut answer = (*board.answer).clone();
+    if !source.edit_command.is_empty() {
+        let edit = protocol::Help {
+            label: t!("config-label-edit").into(),
+            line: source.edit_command.clone(),
+        };
+        answer.help.insert(0, edit);
     }
-    let rest = pods.iter().filter(|seat| Some(&seat.item) != shown);
-    for (i, seat) in rest.enumerate() {
-        let item = &seat.item;
-        if i < room {
-            let at = [x + BEGIN + i as f64 * CHIP_PITCH.0, y - 7.0, 22.0, 14.0, 7.0];
-            scene.item(item, at, "capsule", |painter| painter.chip(0.0, 0.0, item.state.mark));
-        } else if let Some(shown) = shown {
-            scene.stand_in(&item.key, &shown.key);
-        }
-        for row in board.children(Some(&item.key), Kind::Container) {
-            scene.stand_in(&row.item.key, &item.key);
-        }
+    let end = left + Scene::help_w(&answer);
+    if end + width_of(&source.remedy, "t12") <= right {
+        scene.painter().text(end, y + 18.5, source.remedy.as_str(), "t12 q");
     }
-    few
+    let mut y = buttons(scene, &answer, [left, right], y);
+    let note = match head.kind {
+        Kind::Secret => t!("config-label-secret-note"),
+        _ => t!("config-label-configmap-note"),
+    };
+    for line in lines(note, right - left, "t12", 3) {
+        scene.painter().text(left, y + 12.0, line, "t12 q");
+        y += 16.0;
+    }
+    y + 2.0
 }

@@ -5,14 +5,13 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Count, Grid, GridBlock, Item, Kind, StatusIcon};
+use protocol::{Count, Grid, GridBlock, Item, Kind, Model, StatusIcon};
 
-use super::tall::EDGE;
-use super::{MARGIN, TOP, WIDE, fact_at};
+use super::fitting::{margin, more_w, unsent};
+use super::{MARGIN, TOP, WIDE};
 use crate::board::{Board, Slot};
 use crate::cells::Cells;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP, CHIP_PITCH};
 use crate::text::width_of;
 
 /// The candidate numbers of cells per block row.
@@ -48,7 +47,7 @@ impl GridLayout {
     fn of(grid: &Grid, size: Size) -> GridLayout {
         let (w, h) = match size.w < WIDE {
             // The node list goes below the grid.
-            true => (size.w - 2.0 * EDGE, ((size.h - TOP) * 0.6).max(300.0)),
+            true => (size.w - 2.0 * margin(size), ((size.h - TOP) * 0.6).max(200.0)),
             false => (size.w - 2.0 * MARGIN - BESIDE, size.h - TOP - 46.0),
         };
         let most = grid.blocks.iter().map(|block| block.keys.len()).max().unwrap_or(0);
@@ -125,7 +124,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     let mut scene = Scene::default();
     let field = GridLayout::of(grid, size);
-    let margin = if size.w < WIDE { EDGE } else { MARGIN };
+    let margin = margin(size);
     let corner = |block: usize| {
         let (col, row) = field.place(block, grid);
         (
@@ -140,14 +139,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let foot = TOP + 12.0 + field.lines(grid) as f64 * field.high;
     if size.w < WIDE {
         let foot = shades(&mut scene, grid, [margin, foot, size.w - margin]);
-        let at = [EDGE, foot, size.w - 2.0 * EDGE, 0.0];
+        let at = [margin, foot, size.w - 2.0 * margin, 0.0];
         scene.h = names(&mut scene, board, at, size.h.max(foot + 228.0));
         return scene;
     }
     // The node list takes the remaining width.
     let blocks = field.cols.min(grid.blocks.len()) as f64;
     let taken = MARGIN + blocks * (field.wide() + GAP) + 12.0;
-    let w = (size.w - MARGIN - taken).clamp(BESIDE - 22.0, 280.0);
+    let w = (size.w - MARGIN - taken).clamp(BESIDE - 22.0, 340.0);
     let at = [size.w - MARGIN - w, TOP + 12.0, w, foot - TOP - 12.0];
     let end = names(&mut scene, board, at, foot);
     scene.h = shades(&mut scene, grid, [margin, foot, at[0]]).max(end);
@@ -227,27 +226,25 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     let mut seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     base::sort::by_key(&mut seats, |seat| seat.item.rank);
     let Some((first, others)) = seats.split_first() else {
-        scene.painter().rect(x, y, w, 72.0, 14.0, "card");
-        scene.painter().text(x + 16.0, y + 29.0, t!("grid-all-up"), "t15 b");
-        scene.painter().text(x + 16.0, y + 51.0, t!("grid-hint"), "t13 q");
+        scene.painter().rect(x, y, w, 72.0, 8.0, "card");
+        scene.painter().text(x + 16.0, y + 29.0, t!("grid-all-up"), "t13 b");
+        scene.painter().text(x + 16.0, y + 51.0, t!("grid-hint"), "t12 q");
         return y + 88.0;
     };
     let is_well = first.item.state.mark == StatusIcon::Ready;
-    let mut keys = board.grid.blocks.iter().flat_map(|block| &block.keys);
-    let shows_nodes = keys.next().is_some_and(|key| key.starts_with("node/"));
-    let down =
-        board.grid.shades.iter().find(|shade| shows_nodes && shade.mark == StatusIcon::Failed);
-    let all = down.map_or(seats.len(), |down| down.number as usize + usize::from(is_well));
+    let mut more = unsent(board, "omitted/nodes", "Node", "");
     let card_h = node_card_h(board, &first.item, w);
     let free = foot - y - card_h - 8.0;
     // If not all nodes fit, reserve a line for the count of the rest.
-    let left = if all <= seats.len() && others.len() as f64 * ROW_H <= free { 0.0 } else { 28.0 };
+    let left = if more.hidden == 0 && others.len() as f64 * ROW_H <= free { 0.0 } else { 32.0 };
     let room = ((free - left) / ROW_H).floor().max(1.0) as usize;
     let shown = &others[..others.len().min(room)];
-    let more = all.saturating_sub(1 + shown.len());
-    let h = card_h + shown.len() as f64 * ROW_H + if more > 0 { 30.0 } else { 8.0 };
+    // All nodes but the first are listed because they are down.
+    more.hidden += (others.len() - shown.len()) as u32;
+    more.failing = more.hidden;
+    let h = card_h + shown.len() as f64 * ROW_H + if more.hidden > 0 { 34.0 } else { 8.0 };
     let h = if others.is_empty() { card_h } else { h.max(least) };
-    scene.painter().rect(x, y, w, h, 14.0, if is_well { "card" } else { "card bad" });
+    scene.painter().rect(x, y, w, h, 8.0, if is_well { "card" } else { "card bad" });
     node_card(scene, board, &first.item, [x, y, w, card_h]);
     for (i, seat) in shown.iter().enumerate() {
         let (item, top) = (&seat.item, y + card_h + i as f64 * ROW_H);
@@ -267,20 +264,16 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
             scene.stand_in(&pod.item.key, by);
         }
     }
-    if more > 0 {
-        scene.painter().text(x + 16.0, y + h - 14.0, t!("grid-more", more), "t12 q");
-    }
+    scene.more([x + 12.0, y + h - 32.0, more_w(&more).min(w - 24.0), 24.0], more);
     y + h + 16.0
 }
 
-/// Returns the number of Pod chips per row on a node's card.
-fn chips(w: f64) -> usize {
-    ((w - 29.0) / CHIP_PITCH.0).floor().max(1.0) as usize
-}
+/// The height of a node's card without its Pods.
+const CARD_H: f64 = 112.0;
 
 fn node_card_h(board: &Board, node: &Item, w: f64) -> f64 {
-    let rows = board.capacity(Some(&node.key), Kind::Pod).div_ceil(chips(w));
-    112.0 + rows as f64 * CHIP_PITCH.1 + if rows > 0 { 14.0 } else { 0.0 }
+    let rows = board.capacity(Some(&node.key), Kind::Pod).div_ceil(((w / 130.0) as usize).max(1));
+    CARD_H + rows.min(6) as f64 * 24.0
 }
 
 /// Draws a node's card with its Pods and, if it is NotReady, the time until their eviction.
@@ -296,14 +289,10 @@ fn node_card(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f
         };
         painter.mark(mark, 12.0, 36.0, 14.0);
         painter.fitted(32.0, 47.5, w - 52.0, words, class);
-        painter.fitted(12.0, foot - 4.0, w - 32.0, fact_at(node, 0), "t13");
-        painter.fitted(12.0, foot + 14.0, w - 32.0, fact_at(node, 1), "t13 b time");
+        if let Model::ListedNode(listed) = &node.model {
+            painter.fitted(12.0, foot + 4.0, w - 32.0, &listed.pod_count, "t13");
+            painter.fitted(12.0, foot + 22.0, w - 32.0, &listed.eviction, "t13 b time");
+        }
     });
-    for seat in board.children(Some(&node.key), Kind::Pod) {
-        let (col, row) = ((seat.slot % chips(w)) as f64, (seat.slot / chips(w)) as f64);
-        let at = (x + 16.0 + col * CHIP_PITCH.0, y + 66.0 + row * CHIP_PITCH.1);
-        scene.item(&seat.item, [at.0, at.1, CHIP.0, CHIP.1, 7.0], "capsule", |painter| {
-            painter.chip(0.0, 0.0, seat.item.state.mark)
-        });
-    }
+    super::trays::pods_of(board, node).draw(scene, [x + 14.0, y + 62.0, w - 28.0, h - CARD_H]);
 }

@@ -1,195 +1,195 @@
-//! Lays out the labels diagram: the selector on top, Pods as cards below it, and a line to each
-//! matching Pod.
+//! Lays out the labels diagram: the selector on top, and below it the Pods as cards with a line to
+//! each match. If the cards don't fit, the matching Pods and the others each get a tray.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Fit, Item, Kind, Tag};
+use protocol::model::labels::{Match, Selection};
+use protocol::{Fit, Item, Kind, Model, Tag};
 
-use super::tall::{EDGE, acts};
-use super::{MARGIN, TOP, WIDE, fact};
-use crate::board::{Board, Slot};
+use super::fitting::{Slots, buttons, cut, margin, priority, slots};
+use super::pod_grid::PodGrid;
+use super::{TOP, severity};
+use crate::board::Board;
 use crate::marks::glyph_of;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::CHIP_PITCH;
+use crate::shapes::BAND;
 use crate::text::{fit, width_of};
 
-/// The minimum card width on a wide canvas and on a narrow one.
-const CARD_W: (f64, f64) = (186.0, 140.0);
-/// The minimum and maximum card height.
-const CARD_H: (f64, f64) = (150.0, 190.0);
-/// The gap between cards, which the connecting lines run through.
-const GAP: f64 = 26.0;
-/// The space for the connecting line left of the first card.
+/// The height of the selector's card.
+const HEAD_H: f64 = BAND + 36.0;
+/// The candidate card widths, largest first.
+const CARD_W: [f64; 4] = [230.0, 180.0, 140.0, 116.0];
+/// The distance between the labels on a card, and the most that a card shows.
+const LABEL: f64 = 23.0;
+const LABELS_MAX: usize = 4;
+/// The space left of each card, which the connecting lines run through, and the gap between rows.
 const LANE: f64 = 20.0;
-/// Up to this many Pods are drawn as cards with labels. More are drawn as pills, and beyond
-/// `STRIPS_MAX` as chips.
-const CARDS_MAX: usize = 12;
-const STRIPS_MAX: usize = 60;
+const GAP: f64 = 10.0;
 
-/// The dimensions that depend on the canvas size.
-#[derive(Clone, Copy)]
-struct Geometry {
-    tall: bool,
-    margin: f64,
-    w: f64,
-    /// The y of the selector bar's bottom edge. `first` is the y of the first row of Pods.
-    head: f64,
-    first: f64,
-    cols: usize,
-    card_w: f64,
-}
-
-impl Geometry {
-    fn of(size: Size) -> Geometry {
-        let tall = size.w < WIDE;
-        let (margin, head, least) =
-            if tall { (EDGE, TOP + 76.0, CARD_W.1) } else { (MARGIN, TOP + 52.0, CARD_W.0) };
-        let w = size.w - 2.0 * margin;
-        let room = w - LANE + GAP;
-        let cols = (room / (least + GAP)).floor().max(1.0);
-        let card_w = (room / cols - GAP).min(240.0);
-        Geometry { tall, margin, w, head, first: head + 24.0, cols: cols as usize, card_w }
-    }
-}
-
-/// Lays out the labels diagram for any canvas width.
+/// Lays out the labels diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let head = board.root(Kind::Deployment).or_else(|| board.root(Kind::Service));
-    let Some(head) = head.map(|seat| seat.item.clone()) else { return scene };
-    let geometry = Geometry::of(size);
-    selector(&mut scene, &head, geometry, Scene::help_w(&board.answer));
-    let pods: Vec<&Slot> = board.children(None, Kind::Pod).collect();
-    let slots = board.capacity(None, Kind::Pod);
-    let rows = slots.div_ceil(geometry.cols).max(1) as f64;
-    if slots <= CARDS_MAX {
-        let free = (size.h - geometry.first - 20.0 + GAP) / rows - GAP;
-        let h = if geometry.tall { 138.0 } else { free.clamp(CARD_H.0, CARD_H.1).floor() };
-        for seat in &pods {
-            let x = geometry.margin
-                + LANE
-                + (seat.slot % geometry.cols) as f64 * (geometry.card_w + GAP);
-            let y = geometry.first + (seat.slot / geometry.cols) as f64 * (h + GAP);
-            card(&mut scene, &head, &seat.item, [x, y, geometry.card_w, h]);
+    let Some(head) = head.map(|seat| &seat.item) else { return scene };
+    let Model::Selection(selection) = &head.model else { return scene };
+    let (left, top) = (margin(size), TOP + 8.0 + HEAD_H + 16.0);
+    let (w, h) = (size.w - 2.0 * left, size.h - top - 46.0);
+    selector(&mut scene, head, selection, [left, TOP + 8.0, w]);
+    let mut pods = slots(board, None, &[Kind::Pod]);
+    let live = pods.iter().flatten().count();
+    let labels = pods.iter().flatten().map(|pod| pod.tags.len()).max().unwrap_or(0);
+    let labels = labels.clamp(2, LABELS_MAX);
+    let cards = (1..=labels).rev().flat_map(|labels| CARD_W.map(|least| (labels, least)));
+    let mut cards = cards.map(|(labels, least)| {
+        let (cols, card_h) =
+            (((w / (least + LANE)) as usize).max(1), BAND + 10.0 + labels as f64 * LABEL);
+        // Four rows of the smallest cards may scroll, because only cards show the labels.
+        let rows = (((h + GAP) / (card_h + GAP)) as usize).max(if labels == 1 { 4 } else { 0 });
+        (cols, rows, card_h, labels)
+    });
+    let complete = selection.omitted.iter().all(|omitted| omitted.hidden == 0);
+    let wanted = pods.len().min(live + 4);
+    let bottom = match cards.find(|(cols, rows, ..)| complete && cols * rows >= wanted) {
+        Some((cols, rows, card_h, labels)) => {
+            cut(&mut pods, cols * rows, &priority);
+            let pitch = (w / cols as f64).floor();
+            for (at, pod) in pods.iter().enumerate() {
+                let Some(pod) = pod else { continue };
+                let x = left + LANE + (at % cols) as f64 * pitch;
+                let y = top + (at / cols) as f64 * (card_h + GAP);
+                card(&mut scene, head, pod, [x, y, pitch - LANE, card_h], labels);
+            }
+            top + pods.len().div_ceil(cols) as f64 * (card_h + GAP)
         }
-        scene.h = geometry.first + rows * (h + GAP) - 4.0;
-    } else {
-        let chips = slots > STRIPS_MAX;
-        let (cell, pitch) =
-            if chips { ((22.0, 14.0), CHIP_PITCH) } else { ((122.0, 34.0), (134.0, 42.0)) };
-        let cols = (geometry.w / pitch.0).floor().max(1.0) as usize;
-        for seat in &pods {
-            let item = &seat.item;
-            let x = geometry.margin + (seat.slot % cols) as f64 * pitch.0;
-            let y = geometry.first + (seat.slot / cols) as f64 * pitch.1;
-            let class = if is_matched(item, &head) { "capsule" } else { "capsule dimmed" };
-            scene.item(item, [x, y, cell.0, cell.1, cell.1 / 2.0], class, |painter| {
-                if chips {
-                    painter.chip(0.0, 0.0, item.state.mark);
-                } else {
-                    painter.pod(0.0, 0.0, cell.0, cell.1, item, Default::default());
-                }
-            });
-        }
-        scene.h = geometry.first + 14.0 + slots.div_ceil(cols) as f64 * pitch.1;
-    }
-    if geometry.tall {
-        let foot = scene.h - 8.0;
-        scene.h = acts(&mut scene, &board.answer, size.w, foot);
-    } else {
-        scene.help(&board.answer, size.w - MARGIN - 8.0, TOP + 44.0);
-    }
+        None => trays(&mut scene, head, selection, &pods, [left, top, w, h.max(190.0)]) + GAP,
+    };
+    scene.h = buttons(&mut scene, &board.answer, [left, left + w], bottom);
     scene
 }
 
-fn is_matched(pod: &Item, head: &Item) -> bool {
-    pod.edges.iter().any(|tie| tie.to == head.key)
+fn relation(pod: &Item) -> Match {
+    if let Model::Match(relation) = pod.model { relation } else { Match::Other }
 }
 
-/// Draws the selector bar, leaving a width of `acts` free for buttons.
-fn selector(scene: &mut Scene, head: &Rc<Item>, geometry: Geometry, acts: f64) {
-    let (w, h) = (geometry.w, geometry.head - TOP - 8.0);
-    scene.item(head, [geometry.margin, TOP + 8.0, w, h, 8.0], "workload", |painter| {
-        painter.rect(0.0, 0.0, w, h, 8.0, "card");
-        painter.glyph(glyph_of(head.kind), 12.0, 10.0, 24.0);
-        let text = match fact(head, "selector") {
+/// Draws the Deployment or Service with its selector.
+fn selector(scene: &mut Scene, head: &Rc<Item>, selection: &Selection, [x, y, w]: [f64; 3]) {
+    scene.item(head, [x, y, w, HEAD_H, 8.0], "workload", |painter| {
+        painter.card([0.0, 0.0, w, HEAD_H], BAND, head.state.mark);
+        let kind = if head.kind == Kind::Service { "Service" } else { "Deployment" };
+        painter.title([10.0, 18.0, w - 100.0], glyph_of(head.kind), kind, &head.label);
+        painter.text(w - 10.0, 18.0, head.state.word.as_str(), "t12 q e");
+        let text = match selection.selector.as_str() {
             "" => t!("shared-label-no-selector"),
             text => text,
         };
-        let text = fit(text, if geometry.tall { w - 76.0 } else { w * 0.4 }, "t15 mono b");
-        let plate = width_of(&text, "t15 mono b") + 20.0;
-        painter.rect(46.0, 8.0, plate, 28.0, 4.0, "tag on");
-        painter.text(46.0 + plate / 2.0, 27.0, text, "t15 mono b m ont");
-        let summary = fact(head, "summary");
-        if geometry.tall {
-            return painter.fitted(14.0, 57.0, w - 24.0, summary, "t13");
+        let text = fit(text, w - 90.0, "t13 mono");
+        let (plate, base) = (width_of(&text, "t13 mono") + 14.0, BAND + 22.5);
+        painter.text(10.0, base, "selector", "t12 q");
+        painter.rect(64.0, BAND + 7.0, plate, 22.0, 4.0, "tag on");
+        painter.text(71.0, base, text, "t13 mono ont");
+        if 88.0 + plate + width_of(&selection.purpose, "t13") <= w {
+            painter.text(78.0 + plate, base, selection.purpose.as_str(), "t13");
         }
-        painter.text(
-            46.0 + plate + 14.0,
-            27.0,
-            fit(summary, w - plate - acts - 80.0, "t15"),
-            "t15",
-        );
     });
 }
 
-fn card(scene: &mut Scene, head: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let on = is_matched(item, head);
-    let left = item.tags.iter().any(|tag| tag.fit == Fit::Differs);
-    let lane = x - 14.0;
-    let top = scene.figure(&head.key).map_or(TOP, |figure| figure.y + figure.h);
-    if on {
-        scene.way(&head.key, &item.key, &[(lane, top), (lane, y + 24.0), (x, y + 24.0)], "edge");
-        scene.painter().circle(x, y + 24.0, 4.0, "inkf");
-    } else if left && !item.state.note.is_empty() {
-        scene.way(
-            &head.key,
-            &item.key,
-            &[(lane, top), (lane, y + 24.0), (x - 6.0, y + 24.0)],
-            "edge gone",
-        );
+/// Draws the matching Pods and the others in two trays. Returns the bottom y.
+fn trays(
+    scene: &mut Scene,
+    head: &Item,
+    selection: &Selection,
+    pods: &Slots<'_>,
+    at: [f64; 4],
+) -> f64 {
+    const TITLE: f64 = 30.0;
+    let [x, mut y, w, h] = at;
+    let groups = [true, false].map(|selected| {
+        let is_member = |pod: &&Rc<Item>| (relation(pod) == Match::Selected) == selected;
+        pods.iter()
+            .copied()
+            .filter(|pod| pod.as_ref().is_some_and(is_member))
+            .collect::<Slots<'_>>()
+    });
+    let share = groups[0].len() as f64 / (groups[0].len() + groups[1].len()).max(1) as f64;
+    let cols = ((w / 200.0) as usize).max(1);
+    let needed = |group: &Slots<'_>| TITLE + 8.0 + group.len().div_ceil(cols).max(1) as f64 * 40.0;
+    let first = (h * share).max(h - GAP - needed(&groups[1])).clamp(84.0, h - GAP - 84.0);
+    let first = first.min(needed(&groups[0])).floor();
+    let heights = [first, (h - GAP - first).min(needed(&groups[1]))];
+    scene.painter().down(x + 24.0, y - 16.0, y, "edge active arrow");
+    for (index, slots) in groups.into_iter().enumerate() {
+        let (omitted, tray_h) = (selection.omitted[index].clone(), heights[index]);
+        let count = slots.len() + omitted.hidden as usize;
+        let title = match index {
+            0 => t!("labels-label-selected", count),
+            _ => t!("labels-label-others", count),
+        };
+        scene.painter().group([x, y, w, tray_h]);
+        scene.painter().text(x + 12.0, y + 20.0, title, if index == 0 { "t12 b" } else { "t12 q" });
+        let grid = PodGrid { slots, reserve: 0, omitted, owner: &head.key };
+        grid.draw(scene, [x + 10.0, y + TITLE, w - 20.0, tray_h - TITLE - 8.0]);
+        y += tray_h + GAP;
     }
-    let class = if on || left { "capsule" } else { "capsule dimmed" };
-    scene.item(item, [x, y, w, h, 24.0], class, |painter| {
-        painter.rect(0.0, 0.0, w, h, 24.0, if on { "pod sel" } else { "pod" });
-        painter.mark(item.state.mark, 16.0, 16.0, 16.0);
-        match item.label.split_once(" ·") {
-            Some((name, id)) if width_of(name, "t15 b") + width_of(id, "t13") + 8.0 <= w - 54.0 => {
-                painter.words(40.0, 29.5, 4.0, &[(name, "t15 b"), (&format!("·{id}"), "t13 q")]);
+    y - GAP
+}
+
+/// Draws a Pod with up to `rows` labels, and the line from the selector if it matches.
+fn card(scene: &mut Scene, head: &Item, pod: &Rc<Item>, [x, y, w, h]: [f64; 4], rows: usize) {
+    let relation = relation(pod);
+    let way = [(x - 13.0, TOP + 8.0 + HEAD_H), (x - 13.0, y + 13.0), (x, y + 13.0)];
+    match relation {
+        Match::Selected => scene.way(&head.key, &pod.key, &way, "edge active arrow"),
+        Match::Orphaned => scene.way(&head.key, &pod.key, &way, "edge gone"),
+        Match::Other => {}
+    }
+    let muted = relation == Match::Other && severity(pod) == 0;
+    scene.item(
+        pod,
+        [x, y, w, h, 8.0],
+        if muted { "capsule dimmed" } else { "capsule" },
+        |painter| {
+            painter.card([0.0, 0.0, w, h], BAND, pod.state.mark);
+            painter.mark(pod.state.mark, 8.0, 6.0, 14.0);
+            painter.pod_name(28.0, 17.5, w - 36.0, &pod.label, false);
+            let note = pod.state.note.as_str();
+            let has_footer = rows > 1 && (!note.is_empty() || pod.tags.len() > rows);
+            let shown = pod.tags.len().min(rows - usize::from(has_footer));
+            for (i, tag) in pod.tags.iter().take(shown).enumerate() {
+                label(painter, tag, [6.0, BAND + 6.0 + i as f64 * LABEL, w - 12.0]);
             }
-            _ => painter.pod_name(40.0, 29.0, w - 54.0, &item.label, false),
-        }
-        let first = item.tags.first();
-        for (i, tag) in item.tags.iter().take(2).enumerate() {
-            label(painter, tag, 20.0, 68.0 + i as f64 * 32.0, w - 40.0);
-        }
-        if first.is_none() {
-            painter.text(20.0, 68.0, t!("labels-label-no-labels"), "t13 q");
-        }
-        let (note, class) = (item.state.note.as_str(), if left { "t12 badt" } else { "t12 q" });
-        let more = item.tags.len().saturating_sub(2);
-        let more = if more > 0 { t!("shared-label-more", count = more) } else { String::new() };
-        let text = if note.is_empty() { more } else { note.to_owned() };
-        painter.text(20.0, h - 18.0, fit(&text, w - 32.0, "t12"), class);
-    });
+            if pod.tags.is_empty() {
+                painter.text(12.0, BAND + 21.0, t!("labels-label-no-labels"), "t12 q");
+            }
+            if has_footer {
+                let more = t!("shared-label-more", count = pod.tags.len() - shown);
+                let class = if relation == Match::Orphaned { "t12 badt" } else { "t12 q" };
+                painter.fitted(
+                    12.0,
+                    h - 11.0,
+                    w - 20.0,
+                    if note.is_empty() { &more } else { note },
+                    class,
+                );
+            }
+        },
+    );
 }
 
-fn label(painter: &mut crate::painter::Painter, tag: &Tag, x: f64, y: f64, w: f64) {
-    let (plate, key, value) = match tag.fit {
-        Fit::Fits => ("tag on", "t15 mono ont", "t15 mono ont b"),
-        Fit::Differs => ("tag no", "t15 mono badt", "t15 mono badt b"),
-        Fit::Plain => ("", "t15 mono q", "t15 mono"),
+/// Draws a label as `key=value`. The key loses its prefix if space is short.
+fn label(painter: &mut Painter, tag: &Tag, [x, y, w]: [f64; 3]) {
+    let (plate, class) = match tag.fit {
+        Fit::Fits => ("tag on", "t12 mono ont"),
+        Fit::Differs => ("tag no", "t12 mono badt"),
+        Fit::Plain => ("hit", "t12 mono"),
     };
-    if !plate.is_empty() {
-        painter.rect(x - 8.0, y - 20.0, w + 16.0, 30.0, 4.0, plate);
+    let mut text = format!("{}={}", tag.key, tag.value);
+    if let Some((_, name)) = tag.key.rsplit_once('/').filter(|_| width_of(&text, class) > w - 12.0)
+    {
+        text = format!("…/{name}={}", tag.value);
     }
-    /// The x offset that aligns the values of short keys.
-    const VALUE: f64 = 64.0;
-    let name = fit(tag.key.rsplit('/').next().unwrap_or_default(), w * 0.5, "t15 mono");
-    let taken = width_of(&name, "t15 mono");
-    let wide = width_of(&tag.value, "t15 mono b");
-    let gap = if wide <= w - VALUE { (VALUE - taken).max(10.0) } else { 10.0 };
-    let text = fit(&tag.value, w - taken - gap, "t15 mono b");
-    painter.words(x, y, gap, &[(&name, key), (&text, value)]);
+    let text = fit(&text, w - 12.0, class);
+    painter.rect(x, y, width_of(&text, class) + 12.0, LABEL - 3.0, 4.0, plate);
+    painter.text(x + 6.0, y + 14.0, text, class);
 }

@@ -1,4 +1,4 @@
-//! Lays out the node resources diagram, with one row for CPU and one for memory.
+//! Lays out the node resources diagram: a bar for CPU, a bar for memory, and a list of the Pods.
 //!
 //! A Pod's block is as wide as its request. The dark bar shows its usage, and the dotted line its
 //! limit. A pending Pod is drawn above the free space, and overhangs the node by the amount that is
@@ -7,203 +7,232 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::model::node_resources::{Capacity, NodeCapacity, PodResources};
+use protocol::{Item, Kind, Model, Overflow, StatusIcon};
 
-use super::{MARGIN, TOP};
-use crate::board::{Board, Slot};
-use crate::marks::mark_name;
+use super::fitting::{MORE_ROW, Slots, cut, hide, margin, more_row, priority, slots};
+use super::pod_grid::tint;
+use super::{TOP, WIDE, severity};
+use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{fit, lines, width_of};
+use crate::text::{begin, width_of};
 
-/// The x where the resource rows start. `BESIDE` is the space on the right for an overhanging Pod.
-const LEFT: f64 = MARGIN + 18.0;
-const BESIDE: f64 = 118.0;
-const TRAY: f64 = TOP + 102.0;
-/// The minimum height of the node's box. `BLOCK_H` is the minimum height of a Pod's block.
-const TRAY_H: f64 = 310.0;
-const BLOCK_H: f64 = 76.0;
-const LIP: f64 = 44.0;
-const ROWS_Y: f64 = TOP + 134.0;
-/// The vertical gap between the CPU row and the memory row.
-const ROW_GAP: f64 = 44.0;
-/// The width of the block for a Pod with no request.
-const NO_REQUEST_W: f64 = 8.0;
-/// The gap between the end of a row and the edge of the node's box.
-const WALL: f64 = 10.0;
-/// The minimum block width for showing the Pod's name. The next constant is the minimum for showing
-/// its request.
-const NAME_MIN_W: f64 = 34.0;
-const AMOUNT_MIN_W: f64 = 56.0;
+/// The padding inside the node's tray, and the height of its heading.
+const PAD: f64 = 12.0;
+const HEAD: f64 = 26.0;
+/// The height of the caption above a bar.
+const CAPTION: f64 = 31.0;
+/// The minimum and maximum height of a bar.
+const BAR_H: (f64, f64) = (26.0, 88.0);
+/// The height of the pending Pod.
+const PENDING_H: f64 = 42.0;
+/// The minimum width of a list entry, and the distance between entries.
+const ENTRY: (f64, f64) = (270.0, 27.0);
+/// The width of an amount in the list.
+const AMOUNT_W: f64 = 62.0;
 
-/// Lays out the node resources diagram for a wide canvas.
+/// Lays out the node resources diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(node) = board.root(Kind::Node).map(|seat| seat.item.clone()) else { return scene };
-    let pods: Vec<&Slot> = board.children(Some(&node.key), Kind::Pod).collect();
-    let waiting = board.root(Kind::Pod).map(|seat| seat.item.clone());
-    let room = size.w - LEFT - MARGIN - BESIDE;
-    let block_h = BLOCK_H + ((size.h - TRAY - TRAY_H - 16.0) / 2.0).clamp(0.0, 44.0);
-    let tray_h = TRAY_H + 2.0 * (block_h - BLOCK_H);
-    tray(&mut scene, &node, (room, tray_h));
-    let mut free_at = [LEFT; 2];
-    for (row, name) in ["CPU", "Memory"].into_iter().enumerate() {
-        let y = ROWS_Y + row as f64 * (block_h + ROW_GAP);
-        let Some(gauge) = node.gauges.iter().find(|gauge| gauge.name == name) else { continue };
-        let scale = if gauge.max == 0 { 0.0 } else { room / gauge.max as f64 };
-        scene.painter().words(
-            LEFT + 6.0,
-            y - 12.0,
-            8.0,
-            &[(name, "t13 b"), (&gauge.text, "t12 q")],
-        );
-        scene.painter().rect(LEFT - 6.0, y + block_h, room + 12.0, 10.0, 0.0, "lipf");
-        let mut x = LEFT;
-        for seat in &pods {
-            x = block(&mut scene, &seat.item, name, [x, y, block_h, scale], LEFT + room);
-        }
-        free_at[row] = x;
-        let left = LEFT + room - x;
-        let fact = node.facts.iter().find(|fact| fact.name == format!("free {name}"));
-        let free = fact.map_or("", |fact| fact.value.as_str());
-        if width_of(free, "t20 b") + 8.0 <= left {
-            let mid = y + block_h / 2.0;
-            scene.painter().text(x + left / 2.0, mid - 2.0, free, "t20 b m");
-            scene.painter().text(
-                x + left / 2.0,
-                mid + 16.0,
-                t!("node-resources-label-free"),
-                "t12 q m",
-            );
-        }
-    }
-    if let Some(pod) = &waiting {
-        pending_pod(&mut scene, &node, pod, room, free_at);
-    }
-    // Put the explanation to the left of the pending Pod.
-    let answer = &board.answer;
-    let end = waiting.map_or(LEFT + room, |pod| scene.figure(&pod.key).map_or(LEFT, |f| f.x));
-    let (help, text_w) = (Scene::help_w(answer) - 12.0, width_of(&answer.why, "t15"));
-    if MARGIN + text_w + 24.0 + help <= end - 24.0 {
-        scene.painter().text(MARGIN, TOP + 45.0, answer.why.as_str(), "t15");
-        scene.help(answer, MARGIN + text_w + 24.0 + help, TOP + 54.0);
+    let Some(node) = board.root(Kind::Node).map(|seat| &seat.item) else { return scene };
+    let Model::NodeCapacity(capacity) = &node.model else { return scene };
+    let pending = board.root(Kind::Pod).map(|seat| &seat.item);
+    let (left, right) = (margin(size), size.w - margin(size));
+    let overhang = match pending {
+        None => 0.0,
+        Some(_) if size.w < WIDE => 36.0,
+        Some(_) => 104.0,
+    };
+    let top = TOP + 8.0 + if pending.is_some() { PENDING_H + 22.0 } else { 0.0 };
+    let (w, pods) = (right - left - overhang, slots(board, Some(&node.key), &[Kind::Pod]));
+    let inner = w - 2.0 * PAD;
+    let cols = (((inner + 8.0) / (ENTRY.0 + 8.0)) as usize).max(1);
+    let fixed = HEAD + 2.0 * CAPTION + 30.0 + PAD;
+    let free = size.h - top - fixed - 10.0 - Scene::footer_h(&board.answer, right - left);
+    let wanted = pods.len().div_ceil(cols).max(1);
+    let bar_h = ((free - wanted as f64 * ENTRY.1) / 2.0).clamp(BAR_H.0, BAR_H.1).floor();
+    let space = free - 2.0 * bar_h;
+    let fits = capacity.omitted.hidden == 0 && wanted <= ((space / ENTRY.1) as usize).max(4);
+    let rows = if fits {
+        wanted
     } else {
-        for (i, line) in lines(&answer.why, end - MARGIN - 24.0, "t13", 2).into_iter().enumerate() {
-            scene.painter().text(MARGIN, TOP + 24.0 + i as f64 * 18.0, line, "t13 q");
-        }
-        scene.help(answer, MARGIN + help, TOP + 82.0);
+        (((space - MORE_ROW) / ENTRY.1) as usize).clamp(3.min(wanted), wanted)
+    };
+    let h = fixed + 2.0 * bar_h + rows as f64 * ENTRY.1 + if fits { 0.0 } else { MORE_ROW };
+    tray(&mut scene, node, [left, top, w, h]);
+    let mut y = top + HEAD;
+    for (index, resource) in capacity.resources.iter().enumerate() {
+        let name = if index == 0 { "CPU" } else { t!("node-resources-label-memory") };
+        let caption = [(name, "t13 b"), (resource.caption.as_str(), "t12 q")];
+        scene.painter().words(left + PAD, y + 19.0, 8.0, &caption);
+        bar(scene.painter(), resource, index, &pods, [left + PAD, y + CAPTION, inner, bar_h]);
+        y += CAPTION + bar_h;
     }
-    scene.h = TRAY + tray_h + 16.0;
+    scene.painter().text(left + PAD, y + 22.0, t!("node-resources-label-list"), "t12 q");
+    list(
+        &mut scene,
+        pods,
+        (capacity.omitted.clone(), &node.key),
+        (cols, rows),
+        [left + PAD, y + 30.0, inner],
+    );
+    if let Some(pod) = pending {
+        pending_pod(&mut scene, capacity, pod, [left + PAD, inner, right, top]);
+    }
+    scene.h = scene.footer(&board.answer, [left, right], top + h + 10.0);
     scene
 }
 
-/// Draws the node's box, with its name and the legend along the bottom.
-fn tray(scene: &mut Scene, node: &Rc<Item>, (room, h): (f64, f64)) {
-    let w = room + 28.0;
-    scene.item(node, [LEFT - 14.0, TRAY, w, h, 8.0], "node", |painter| {
-        painter.tray(0.0, 0.0, w, h, LIP);
-        let base = h - LIP / 2.0 + 5.0;
-        painter.mark(node.state.mark, 16.0, base - 12.0, 14.0);
-        let legend = w - 300.0;
-        painter.fitted(38.0, base, legend - 50.0, &node.label, "t15 b");
-        painter.rect(legend, base - 10.0, 26.0, 12.0, 3.0, "card");
-        painter.text(legend + 32.0, base, t!("node-resources-label-requested"), "t12");
-        painter.rect(legend + 106.0, base - 9.0, 26.0, 9.0, 3.0, "machf");
-        painter.text(legend + 138.0, base, t!("node-resources-label-in-use"), "t12");
-        painter.across(legend + 196.0, legend + 226.0, base - 4.0, "edge limit");
-        painter.text(legend + 232.0, base, t!("node-resources-label-limit"), "t12");
+fn resources_of(pod: &Item) -> Option<&PodResources> {
+    if let Model::PodResources(resources) = &pod.model { Some(resources) } else { None }
+}
+
+/// Draws the node's tray, with its name and, if there is space, the legend.
+fn tray(scene: &mut Scene, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
+    scene.item(node, [x, y, w, h, 12.0], "node", |painter| {
+        painter.group([0.0, 0.0, w, h]);
+        painter.mark(node.state.mark, PAD, 10.0, 14.0);
+        let legend = [
+            t!("node-resources-label-limit"),
+            t!("node-resources-label-in-use"),
+            t!("node-resources-label-requested"),
+        ];
+        let mut right = w - PAD;
+        for (i, label) in legend.into_iter().enumerate().filter(|_| w >= 400.0) {
+            painter.text(right, 21.5, label, "t12 q e");
+            right -= width_of(label, "t12") + 24.0;
+            match i {
+                0 => painter.across(right, right + 18.0, 17.0, "edge limit"),
+                1 => painter.rect(right, 14.0, 18.0, 6.0, 3.0, "machf"),
+                _ => painter.rect(right, 11.0, 18.0, 12.0, 3.0, "card"),
+            }
+            right -= 12.0;
+        }
+        painter.fitted(PAD + 20.0, 21.5, right - PAD - 20.0, &node.label, "t13 b");
     });
 }
 
-/// Draws a Pod's block in the row for resource `name`. Returns the x of the next block.
-fn block(
-    scene: &mut Scene,
-    item: &Rc<Item>,
-    name: &str,
-    [x, y, h, scale]: [f64; 4],
-    end: f64,
-) -> f64 {
-    let gauge = |name: &str| item.gauges.iter().find(|gauge| gauge.name == name);
-    let number = |gauge: Option<&protocol::Gauge>| gauge.map_or(0.0, |gauge| gauge.value as f64);
-    let (request, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
-    let limit = gauge(name).map_or(0.0, |gauge| gauge.max as f64);
-    let w = (request * scale).max(NO_REQUEST_W).min((end - x).max(2.0));
-    let killed = name == "Memory" && item.state.word == "OOMKilled";
-    let draw = |painter: &mut Painter, ox: f64, oy: f64| {
-        let corner = 12.0_f64.min(w / 2.0 - 3.0).max(0.0);
-        let class = if killed { "card bad" } else { "pod" };
-        painter.rect(ox + 3.0, oy, w - 6.0, h, corner, class);
-        if w >= NAME_MIN_W {
-            let short = item.label.split(" ·").next().unwrap_or_default();
-            let inner = w - 20.0;
-            painter.fitted(
-                ox + 12.0,
-                oy + 24.0,
-                inner,
-                short,
-                if w >= AMOUNT_MIN_W { "t15 b" } else { "t12 b" },
-            );
-            if w >= AMOUNT_MIN_W {
-                let text = gauge(name).map_or("", |gauge| gauge.text.as_str());
-                painter.text(ox + 12.0, oy + 42.0, fit(text, inner, "t12"), "t12 q");
-            }
-            let share = if request > 0.0 { (used / request).min(1.0) } else { 0.0 };
-            painter.rect(ox + 10.0, oy + h - 19.0, inner, 9.0, 3.0, "trayf");
-            // Less would look like a scratch.
-            if inner * share >= 3.0 {
-                painter.rect(ox + 10.0, oy + h - 19.0, inner * share, 9.0, 3.0, "machf");
-            }
-            if killed {
-                painter.mark(StatusIcon::Failed, ox + w - 24.0, oy + 10.0, 16.0);
-            }
+/// Draws the bar of one resource: a block per Pod, then the free amount.
+fn bar(painter: &mut Painter, all: &Capacity, index: usize, pods: &Slots<'_>, at: [f64; 4]) {
+    let [left, y, w, h] = at;
+    // Static Pods can request more than the node has.
+    let scale = w / all.allocatable.max(all.requested).max(1) as f64;
+    let (mut x, taken) = (left, all.requested as f64 * scale);
+    painter.rect(left, y, w, h, 6.0, "well");
+    painter.rect(left, y, taken, h, 6.0, "lipf");
+    for (pod, resources) in pods.iter().flatten().filter_map(|pod| Some((pod, resources_of(pod)?)))
+    {
+        let demand = &resources.resources[index];
+        let block_w = demand.request as f64 * scale;
+        if demand.request == 0 {
+            continue;
         }
-        if limit > request {
-            painter.across(ox + 8.0, ox + (limit * scale).min(end - x), oy - 5.0, "edge limit");
+        let class = match index == 1 && resources.oom_killed {
+            true => "card bad".to_owned(),
+            false => format!("block {}", tint(&resources.workload)),
+        };
+        painter.rect(x, y, (block_w - 1.0).max(1.0), h, 6.0_f64.min(block_w / 4.0), class);
+        let inset = 8.0_f64.min(block_w / 5.0);
+        let inner = block_w - 1.0 - 2.0 * inset;
+        if inner >= width_of(&resources.workload, "t12 b").min(36.0) {
+            let name = begin(&resources.workload, inner, "t12 b");
+            painter.text(x + inset, y + if h < 40.0 { 14.0 } else { 18.0 }, name, "t12 b");
         }
-    };
-    if name == "CPU" {
-        scene.item(item, [x, y, w, h, 12.0], "capsule", |painter| draw(painter, 0.0, 0.0));
-    } else {
-        // Both rows show the same Pods, so only the CPU row's blocks are selectable.
-        draw(scene.painter(), x, y);
+        if h >= 52.0 && width_of(&demand.text, "t12") <= inner {
+            painter.text(x + inset, y + 34.0, demand.text.as_str(), "t12 q");
+        }
+        let used = inner * (demand.used as f64 / demand.request as f64).min(1.0);
+        let thick = if h < 40.0 { 4.0 } else { 7.0 };
+        // Less would look like a scratch.
+        if used >= 3.0 {
+            painter.rect(x + inset, y + h - 2.0 * thick + 1.0, used, thick, 2.0, "machf");
+        }
+        if severity(pod) > 1 && h >= 52.0 && inner >= 80.0 {
+            painter.mark(pod.state.mark, x + block_w - 22.0, y + 24.0, 14.0);
+        }
+        if demand.limit > demand.request {
+            let end = (x + demand.limit as f64 * scale).min(left + w);
+            painter.across(x + inset, end, y - 4.0, "edge limit");
+        }
+        x += block_w;
     }
-    x + w
+    let free = t!("node-resources-label-amount-free", amount = all.free);
+    let texts = [(free.as_str(), "t15 b m"), (free.as_str(), "t12 b m"), (&all.free, "t12 b m")];
+    let fitting = texts.into_iter().find(|(text, class)| width_of(text, class) + 8.0 <= w - taken);
+    if let Some((text, class)) = fitting {
+        painter.text(left + (taken + w) / 2.0, y + h / 2.0 + 5.0, text, class);
+    }
 }
 
-/// Draws the pending Pod above the free space. The part that overhangs the node is the amount
-/// missing.
-fn pending_pod(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_at: [f64; 2]) {
-    let fact = |name: &str| super::fact(pod, name);
-    let (lacks, from) = match fact("lacks") {
-        "Memory" => ("Memory", free_at[1]),
-        _ => ("CPU", free_at[0]),
+/// Draws the Pods with their requests. If not all fit, those with problems and then the largest
+/// stay.
+fn list(
+    scene: &mut Scene,
+    mut pods: Slots<'_>,
+    (mut omitted, node): (Overflow, &str),
+    (cols, rows): (usize, usize),
+    [left, top, w]: [f64; 3],
+) {
+    let size = |pod: &Item| {
+        let cpu = resources_of(pod).map_or(0, |pod| pod.resources[0].request);
+        24 * priority(pod) + (cpu + 1).ilog2().min(23) as u8
     };
-    let of = |item: &Item| {
-        let gauge = item.gauges.iter().find(|gauge| gauge.name == lacks);
-        gauge.map_or((0.0, 0.0, String::new()), |g| (g.value as f64, g.max as f64, g.text.clone()))
-    };
-    let ((_, all, _), (request, _, text)) = (of(node), of(pod));
-    // Measure from the edge of the node's box, which is slightly outside the rows.
-    let (wall, from) = (LEFT + room + WALL, from + WALL);
-    let scale = if all == 0.0 { 0.0 } else { room / all };
+    for pod in cut(&mut pods, cols * rows, &size) {
+        hide(&mut omitted, pod);
+        scene.stand_in(&pod.key, node);
+    }
+    let (each, h) = (((w + 8.0) / cols as f64 - 8.0).floor(), ENTRY.1 - 3.0);
+    for (at, pod) in pods.iter().enumerate() {
+        let Some(pod) = pod else { continue };
+        let (x, y) = (left + (at % cols) as f64 * (each + 8.0), top + (at / cols) as f64 * ENTRY.1);
+        scene.item(pod, [x, y, each, h, 6.0], "capsule", |painter| {
+            painter.rect(
+                0.0,
+                0.0,
+                each,
+                h,
+                6.0,
+                if severity(pod) > 1 { "card bad" } else { "card" },
+            );
+            painter.mark(pod.state.mark, 22.0, 5.0, 14.0);
+            painter.pod_name(41.0, 16.5, each - 49.0 - 2.0 * AMOUNT_W, &pod.label, false);
+            let Some(resources) = resources_of(pod) else { return };
+            painter.rect(6.0, 5.0, 11.0, 14.0, 3.0, format!("block {}", tint(&resources.workload)));
+            for (demand, right) in resources.resources.iter().zip([each - AMOUNT_W, each]) {
+                let text = if demand.request == 0 { "–" } else { &demand.text };
+                painter.fitted(right - 8.0, 16.5, AMOUNT_W - 4.0, text, "t12 q e");
+            }
+        });
+    }
+    more_row(scene, vec![omitted], [left, left + w], top + rows as f64 * ENTRY.1);
+}
+
+/// Draws the pending Pod above the free space of a bar that starts at `left` and is `w` wide. The
+/// part that overhangs the node is the amount missing.
+fn pending_pod(scene: &mut Scene, node: &NodeCapacity, pod: &Rc<Item>, at: [f64; 4]) {
+    let [left, w, right, tray] = at;
+    let Some(resources) = resources_of(pod) else { return };
+    let Some((index, shortfall)) = &resources.shortage else { return };
+    let index = usize::from(*index).min(1);
+    let (all, demand) = (&node.resources[index], &resources.resources[index]);
+    let scale = w / all.allocatable.max(all.requested).max(1) as f64;
+    // Measure from the edge of the node's tray, which is slightly outside the bars.
+    let (wall, from) = (left + w + PAD, left + PAD + all.requested as f64 * scale);
     // Clip a very large Pod at the canvas edge, and widen a small one to fit its name.
-    let end = (from + request * scale).clamp(wall + 24.0, wall + BESIDE - WALL - 8.0);
-    let x = from.min(end - 150.0).max(LEFT);
-    let (w, y) = (end - x, TOP + 12.0);
-    scene.item(pod, [x, y, w, 56.0, 12.0], "capsule", |painter| {
-        painter.rect(0.0, 0.0, w, 56.0, 12.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
-        painter.rect(wall - x, 0.0, end - wall, 56.0, 10.0, "over");
-        let inner = wall - x - 20.0;
-        painter.fitted(14.0, 24.0, inner, &pod.label, "t15 b");
-        painter.text(
-            14.0,
-            42.0,
-            fit(&t!("node-resources-label-requests", amount = text), inner, "t12"),
-            "t12 q",
-        );
+    let end = (from + demand.request as f64 * scale).max(wall + 24.0).min(right);
+    let (x, y) = (from.min(wall - 136.0).max(left), TOP + 8.0);
+    scene.item(pod, [x, y, end - x, PENDING_H, 8.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, end - x, PENDING_H, 8.0, "pod p-pending");
+        painter.rect(wall - x, 0.0, end - wall, PENDING_H, 8.0, "over");
+        painter.mark(StatusIcon::Pending, 10.0, 6.0, 14.0);
+        painter.pod_name(29.0, 17.5, wall - x - 35.0, &pod.label, false);
+        let requests = t!("node-resources-label-requests", amount = demand.text);
+        painter.fitted(10.0, 34.0, wall - x - 16.0, &requests, "t12 q");
     });
-    let painter = scene.painter();
-    painter.down(wall, y - 6.0, TRAY, "edge gone bad");
-    let over = fit(fact("over"), BESIDE - WALL - 4.0, "t12 b");
-    painter.text(wall + 8.0, TRAY - 12.0, over, "t12 b badt");
+    scene.painter().down(wall, y + PENDING_H, tray + 12.0, "edge bad");
+    match width_of(shortfall, "t12 b") + 8.0 <= right - wall {
+        true => scene.painter().text(wall + 8.0, tray - 6.0, shortfall.as_str(), "t12 b badt"),
+        false => scene.painter().text(wall - 8.0, tray - 6.0, shortfall.as_str(), "t12 b badt e"),
+    }
 }

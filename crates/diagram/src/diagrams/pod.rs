@@ -4,102 +4,97 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::model::pod::{PodDetail, ProbeRow};
+use protocol::{Item, Kind, Model, StatusIcon};
 
 use super::axis::Axis;
-use super::{MARGIN, TOP};
+use super::fitting::{MORE_ROW, buttons, margin, more_w, slots};
+use super::{TOP, WIDE, severity};
 use crate::board::Board;
-use crate::marks::mark_name;
+use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
-const LANE: f64 = 48.0;
-const PROBE: f64 = 34.0;
-/// The gap between a lane and its first probe row.
-const ASIDE: f64 = 6.0;
-/// The height of the Pod's box, excluding its lanes.
-const BELOW: f64 = 190.0;
-/// The maximum extra height of a lane on a tall canvas.
-const STRETCH_MAX: f64 = 64.0;
-/// The maximum number of lanes. Further containers are only counted.
-const LANES_MAX: usize = 6;
+/// The height of the Pod's header band, and the padding inside its card.
+const HEAD: f64 = 32.0;
+const PAD: f64 = 12.0;
+/// The minimum and maximum height of a lane's bars, including the gap below them.
+const LANE: (f64, f64) = (34.0, 64.0);
+/// The width of the lane headings on a wide canvas, and their height on a narrow one.
+const HEADING: (f64, f64) = (210.0, 18.0);
+/// The height of a probe's results.
+const PROBE: f64 = 22.0;
+/// The height of the labels of the time axis.
+const RULER: f64 = 32.0;
+/// The minimum width of the IP address or a volume, and the distance between rows of them.
+const SHARED: (f64, f64) = (140.0, 38.0);
 
-/// Lays out the Pod diagram for a wide canvas.
+/// The dimensions that all lanes share.
+#[derive(Clone, Copy)]
+struct Lanes {
+    left: f64,
+    /// The height of a heading above its lane, or 0 if headings are on the left.
+    above: f64,
+    h: f64,
+    axis: Axis,
+}
+
+/// Lays out the Pod diagram. It shows every container and volume, and scrolls if it has to.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(pod) = board.root(Kind::Pod).map(|seat| seat.item.clone()) else { return scene };
-    let lanes: Vec<&Rc<Item>> =
-        board.children(Some(&pod.key), Kind::Container).map(|seat| &seat.item).collect();
-    let w = size.w - 2.0 * MARGIN;
-    let probes =
-        |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with("Probe")).count();
-    let shown = &lanes[..lanes.len().min(LANES_MAX)];
-    // The height of a lane's probe rows.
-    let below = |item: &Item| match probes(item) {
-        0 => 0.0,
-        count => ASIDE + count as f64 * PROBE,
+    let Some(pod) = board.root(Kind::Pod).map(|seat| &seat.item) else { return scene };
+    let Model::PodDetail(detail) = &pod.model else { return scene };
+    let children = |kinds| slots(board, Some(&pod.key), kinds).into_iter().flatten();
+    let containers: Vec<_> = children(&[Kind::Container]).collect();
+    let volumes: Vec<_> = children(&[Kind::Volume, Kind::ConfigMap, Kind::Secret]).collect();
+    let (x, y, w) = (margin(size), TOP + 8.0, size.w - 2.0 * margin(size));
+    let (beside, above) = if size.w < WIDE { (0.0, HEADING.1) } else { (HEADING.0, 0.0) };
+    let Some(axis) = Axis::over(detail.window, x + PAD + beside, x + w - PAD - 8.0) else {
+        return scene;
     };
-    let lanes_h: f64 = shown.iter().map(|item| LANE + below(item)).sum();
-    let free = size.h - TOP - 28.0 - lanes_h - BELOW;
-    let stretch = (free / shown.len().max(1) as f64).clamp(0.0, STRETCH_MAX).floor();
-    let lanes_h = lanes_h + stretch * shown.len() as f64;
-    let top = TOP + 60.0;
-    let h = lanes_h + BELOW;
-    let axis = Axis::of(&pod, 232.0, size.w - 56.0);
-    scene.item(&pod, [MARGIN, TOP + 8.0, w, h, 44.0], "capsule", |painter| {
-        painter.rect(0.0, 0.0, w, h, 44.0, outline(&pod));
-        let place = pod
-            .facts
-            .iter()
-            .find(|fact| fact.name == "placement")
-            .map_or("", |fact| fact.value.as_str());
-        let name = fit(&pod.label, w * 0.4, "t15 b");
-        painter.words(32.0, 34.0, 10.0, &[(&name, "t15 b"), (place, "t13 q")]);
-        let word = &pod.state.word;
-        let left = w - 32.0 - width_of(word, "t13 b") - 20.0;
-        painter.mark(pod.state.mark, left, 21.0, 16.0);
-        let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-        painter.text(w - 32.0, 34.0, word.as_str(), if bad { "t13 b badt e" } else { "t13 b e" });
-    });
-    let foot = top + lanes_h + 2.0;
-    if let Some(axis) = &axis {
-        ruler(scene.painter(), axis, top - 4.0, foot);
+    let cols = (((w - 4.0 * PAD) / SHARED.0) as usize).clamp(1, 6);
+    let more_h = if detail.omitted.hidden > 0 { MORE_ROW } else { 0.0 };
+    let shared_h = 28.0 + (1 + volumes.len()).div_ceil(cols) as f64 * SHARED.1 + more_h;
+    let extra = |item: &Item| above + probes(item).len() as f64 * (PROBE + above);
+    let fixed =
+        HEAD + 2.0 * PAD + RULER + shared_h + containers.iter().map(|one| extra(one)).sum::<f64>();
+    let count = containers.len().max(1) as f64;
+    let lane_h = ((size.h - y - 46.0 - fixed) / count).clamp(LANE.0, LANE.1).floor();
+    let (h, lanes) = (fixed + count * lane_h, Lanes { left: x + PAD, above, h: lane_h, axis });
+    scene.item(pod, [x, y, w, h, 8.0], "capsule", |painter| header(painter, pod, detail, (w, h)));
+    let (mut top, foot) = (y + HEAD + PAD, y + h - PAD - shared_h - RULER);
+    ruler(scene.painter(), &axis, top, foot);
+    for item in containers {
+        lane(&mut scene, item, lanes, top);
+        top += lane_h + extra(item);
     }
-    let mut y = top;
-    for item in shown {
-        lane(&mut scene, item, axis.as_ref(), (y, LANE + stretch));
-        y += LANE + stretch + below(item);
-    }
-    for item in &lanes[shown.len()..] {
-        scene.stand_in(&item.key, &pod.key);
-    }
-    if lanes.len() > shown.len() {
-        scene.painter().text(
-            56.0,
-            foot + 18.0,
-            t!("shared-label-more", count = lanes.len() - shown.len()),
-            "t12 q",
-        );
-    }
-    if let Some(axis) = &axis {
-        axis.now(scene.painter(), top - 4.0, foot, t!("shared-label-now"));
-    }
-    shared(&mut scene, board, &pod, (w, TOP + 8.0 + h - 96.0));
-    scene.h = TOP + 8.0 + h + 20.0;
+    axis.now(scene.painter(), y + HEAD + PAD, foot, t!("shared-label-now"));
+    shared(&mut scene, detail, &volumes, cols, [x + PAD, foot + RULER, w - 2.0 * PAD, shared_h]);
+    scene.h = buttons(&mut scene, &board.answer, [x, x + w], y + h + 10.0);
     scene
 }
 
-/// Returns the CSS class of the Pod's outline. A crash loop gets the normal outline, because the
-/// lanes show it.
-pub fn outline(pod: &Item) -> String {
-    let mark =
-        if pod.state.mark == StatusIcon::CrashLoop { StatusIcon::Ready } else { pod.state.mark };
-    format!("pod p-{}", mark_name(mark))
+fn probes(container: &Item) -> &[ProbeRow] {
+    if let Model::ContainerLane(lane) = &container.model { &lane.probes } else { &[] }
+}
+
+/// Draws the Pod's card with its name, node and status.
+fn header(painter: &mut Painter, pod: &Item, detail: &PodDetail, (w, h): (f64, f64)) {
+    painter.card([0.0, 0.0, w, h], HEAD, pod.state.mark);
+    let class = if severity(pod) > 1 { "t12 b badt e" } else { "t12 b e" };
+    let status = fit(&pod.state.word, w * 0.45, class);
+    let end = w - PAD - width_of(&status, class) - 20.0;
+    painter.mark(pod.state.mark, end, 9.0, 14.0);
+    painter.text(w - PAD, 20.5, status, class);
+    let used = PAD + 8.0 + painter.title([PAD, 20.5, end - 2.0 * PAD], "k-pod", "Pod", &pod.label);
+    if end - used > 70.0 {
+        painter.fitted(used, 20.5, end - used - 8.0, &detail.placement, "t12 q");
+    }
 }
 
 /// Draws the time axis, with a grid line and the elapsed time at each tick.
-pub fn ruler(painter: &mut Painter, axis: &Axis, top: f64, foot: f64) {
+fn ruler(painter: &mut Painter, axis: &Axis, top: f64, foot: f64) {
     let now = axis.x(axis.now);
     for (at, after) in axis.steps(72.0) {
         let x = axis.x(at);
@@ -120,35 +115,34 @@ pub fn ruler(painter: &mut Painter, axis: &Axis, top: f64, foot: f64) {
     painter.across(axis.from.1, axis.to.1, foot, "timel");
 }
 
-fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f64, f64)) {
-    // The height and vertical center of a run's bar.
-    let (h, mid) = (lane_h - 20.0, 4.0 + (lane_h - 20.0) / 2.0);
-    let right = axis.map_or(400.0, |axis| axis.to.1);
-    let fact = |name: &str| item.facts.iter().find(|fact| fact.name == name);
-    scene.item(item, [48.0, y, right - 48.0, lane_h - 6.0, 4.0], "lane", |painter| {
-        painter.rect(0.0, 0.0, right - 48.0, lane_h - 6.0, 4.0, "hit");
-        painter.fitted(8.0, mid - 3.0, 166.0, &item.label, "t15 b");
-        painter.text(8.0, mid + 14.0, fact("role").map_or("", |fact| fact.value.as_str()), "t12 q");
-        if let Some(axis) = axis {
-            runs(painter, axis, item, [48.0, 4.0, h]);
+/// Draws a container's runs, and below them the results of its probes.
+fn lane(scene: &mut Scene, item: &Rc<Item>, lanes: Lanes, y: f64) {
+    let Lanes { left, above, h, axis } = lanes;
+    let role = if let Model::ContainerLane(lane) = &item.model { lane.role.as_str() } else { "" };
+    let (w, bar_h) = (axis.to.1 - left, h - 10.0);
+    scene.item(item, [left, y, w, above + h - 4.0, 4.0], "lane", |painter| {
+        painter.rect(0.0, 0.0, w, above + h - 4.0, 4.0, "hit");
+        let class = if severity(item) > 1 { "t13 b badt" } else { "t13 b" };
+        if above > 0.0 {
+            painter.words(0.0, 12.0, 8.0, &[(&item.label, class), (role, "t12 q")]);
+        } else {
+            painter.fitted(0.0, bar_h / 2.0, HEADING.0 - PAD, &item.label, class);
+            painter.text(0.0, bar_h / 2.0 + 14.0, role, "t12 q");
         }
+        runs(painter, &axis, item, [left, above + 2.0, bar_h]);
     });
-    let probes = item.facts.iter().filter(|fact| fact.name.ends_with("Probe"));
-    for (i, fact) in probes.enumerate() {
-        let base = y + lane_h + ASIDE + i as f64 * PROBE + 10.0;
-        scene.painter().words(
-            56.0,
-            base,
-            6.0,
-            &[(fact.name.trim_end_matches("Probe"), "t13 b"), (&fact.value, "t12 q")],
-        );
-        let Some(axis) = axis else { continue };
-        for span in item.spans.iter().filter(|span| span.word == fact.name) {
-            let (from, to) = axis.ends(span);
-            answer(scene.painter(), (from, to), base - 4.0, span.mark);
+    let painter = scene.painter();
+    for (i, probe) in probes(item).iter().enumerate() {
+        let top = y + above + h + i as f64 * (PROBE + above);
+        let room = if above > 0.0 { w } else { HEADING.0 - PAD } - width_of(&probe.name, "t12 b");
+        let status = fit(&probe.status, room - 6.0, "t12");
+        painter.words(left, top + 12.0, 6.0, &[(&probe.name, "t12 b"), (&status, "t12 q")]);
+        for result in &probe.results {
+            let (from, to) = axis.ends(result);
+            answer(painter, (from, to), top + above + 8.0, result.mark);
             // Point from the failure that reached `failureThreshold` to the run that it ended.
-            if span.mark == StatusIcon::CrashLoop && i == 0 {
-                scene.painter().down(from, base - 11.0, y + lane_h - 12.0, "edge thin arrow bad");
+            if result.mark == StatusIcon::CrashLoop && i == 0 && above == 0.0 {
+                painter.down(from, top + 2.0, top - 9.0, "edge arrow");
             }
         }
     }
@@ -156,9 +150,9 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
 
 /// Draws a container's runs and backoff delays as bars of height `h` at `top`. `left` is the x of
 /// the lane's item.
-pub fn runs(painter: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
+fn runs(painter: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
     let mid = top + h / 2.0;
-    for span in item.spans.iter().filter(|span| !span.word.ends_with("Probe")) {
+    for span in &item.spans {
         let (from, to) = axis.ends(span);
         let (x, w) = (from - left, (to - from).max(3.0));
         let word = |room: f64| {
@@ -204,7 +198,7 @@ pub fn runs(painter: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f6
 }
 
 /// Draws a probe result as a tick or a cross, or as a bar for a range of results.
-pub fn answer(painter: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIcon) {
+fn answer(painter: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIcon) {
     match (mark, to > from) {
         (StatusIcon::Ready, false) => painter.rect(from - 2.0, y - 6.0, 4.0, 12.0, 2.0, "okf"),
         (_, false) => painter.cross(from, y, 4.5),
@@ -214,38 +208,23 @@ pub fn answer(painter: &mut Painter, (from, to): (f64, f64), y: f64, mark: Statu
 }
 
 /// Draws the Pod's IP address and the volumes that its containers can mount.
-fn shared(scene: &mut Scene, board: &Board, pod: &Item, (w, y): (f64, f64)) {
+fn shared(scene: &mut Scene, detail: &PodDetail, volumes: &[&Rc<Item>], cols: usize, at: [f64; 4]) {
+    let [x, y, w, h] = at;
+    let each = ((w - 2.0 * PAD) / cols as f64).floor();
     let painter = scene.painter();
-    painter.rect(MARGIN + 20.0, y, w - 40.0, 80.0, 24.0, "trayf");
-    painter.text(MARGIN + 44.0, y + 24.0, t!("pod-label-shared"), "t13 b");
-    let (address, one) = match super::fact(pod, "IP") {
-        "" => (t!("shared-label-no-ip-yet"), ""),
-        address => (address, t!("pod-label-ip")),
-    };
-    let address = fit(address, 230.0, "t20 b mono");
-    let room = 250.0 - width_of(&address, "t20 b mono");
-    let one = if width_of(one, "t12") > room { "" } else { one };
-    painter.words(MARGIN + 44.0, y + 58.0, 12.0, &[(&address, "t20 b mono"), (one, "t12 q")]);
-    let kinds = [Kind::Volume, Kind::ConfigMap, Kind::Secret];
-    let all = kinds.into_iter().flat_map(|kind| board.children(Some(&pod.key), kind));
-    let room = w - 306.0 - 36.0 - Scene::help_w(&board.answer);
-    let room = (room / 172.0).floor().max(0.0) as usize;
-    for (i, seat) in all.enumerate() {
-        let item = &seat.item;
-        if i >= room {
-            scene.stand_in(&item.key, &pod.key);
-            continue;
-        }
-        let x = MARGIN + 306.0 + i as f64 * 172.0;
-        scene.item(item, [x, y + 20.0, 164.0, 44.0, 4.0], "volume", |painter| {
-            painter.rect(0.0, 0.0, 164.0, 44.0, 4.0, "hit");
-            match item.kind {
-                Kind::Volume => painter.drum(0.0, 4.0, 28.0, 38.0, 5.0, ""),
-                _ => painter.sheet(0.0, 4.0, 28.0, 38.0, 9.0),
-            }
-            painter.fitted(38.0, 21.0, 122.0, &item.label, "t13 b");
-            painter.text(38.0, 38.0, fit(&item.state.word, 122.0, "t12"), "t12 q");
+    painter.rect(x, y, w, h, 8.0, "inset");
+    painter.text(x + PAD, y + 18.0, t!("pod-label-shared"), "t12 q");
+    let address = if detail.ip.is_empty() { t!("shared-label-no-ip-yet") } else { &detail.ip };
+    painter.fitted(x + PAD, y + 39.0, each - 8.0, address, "t13 b mono");
+    painter.text(x + PAD, y + 55.0, t!("pod-label-ip"), "t12 q");
+    for (at, item) in (1..).zip(volumes) {
+        let (left, top) =
+            (x + PAD + (at % cols) as f64 * each, y + 26.0 + (at / cols) as f64 * SHARED.1);
+        scene.item(item, [left, top, each - 8.0, 34.0, 4.0], "volume", |painter| {
+            painter.rect(0.0, 0.0, each - 8.0, 34.0, 4.0, "hit");
+            painter.title([0.0, 13.0, each - 8.0], glyph_of(item.kind), "", &item.label);
+            painter.fitted(22.0, 29.0, each - 30.0, &item.state.word, "t12 q");
         });
     }
-    scene.help(&board.answer, MARGIN + w - 36.0, y + 54.0);
+    scene.more([x + PAD, y + h - MORE_ROW, more_w(&detail.omitted), 24.0], detail.omitted.clone());
 }

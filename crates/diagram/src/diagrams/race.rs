@@ -4,7 +4,7 @@
 mod end;
 mod steps;
 
-use protocol::{Item, Kind};
+use protocol::{Item, Kind, Model};
 
 use super::axis::Axis;
 use super::{MARGIN, TOP, WIDE};
@@ -13,7 +13,7 @@ use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
 
 /// The width of the lane headings in the regular and the narrow layout.
-const LABEL_W: (f64, f64) = (150.0, 88.0);
+const LABEL_W: (f64, f64) = (150.0, 96.0);
 const FIRST: f64 = TOP + 14.0;
 
 /// Lays out the Pod timeline.
@@ -21,7 +21,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let head = [Kind::Service, Kind::Pod, Kind::Object].into_iter().find_map(|k| board.root(k));
     let Some(head) = head.map(|seat| &seat.item) else { return Scene::default() };
     let left = MARGIN + if size.w < WIDE { LABEL_W.1 } else { LABEL_W.0 };
-    let Some(axis) = Axis::of(head, left, size.w - MARGIN - 16.0) else { return Scene::default() };
+    let Model::Timeline(timeline) = &head.model else { return Scene::default() };
+    let Some(axis) = Axis::over(timeline.window, left, size.w - MARGIN - 16.0) else {
+        return Scene::default();
+    };
     match board.children(Some(&head.key), Kind::Cell).next() {
         Some(_) => steps::layout(board, size, head, axis),
         None => end::layout(board, size, head, axis),

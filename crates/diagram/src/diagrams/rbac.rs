@@ -4,159 +4,166 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Fit, Item, Kind, StatusIcon};
+use protocol::model::rbac::{Access, AccessTable, Grant};
+use protocol::{Item, Kind, Model};
 
-use super::{MARGIN, TOP, fact};
-use crate::board::{Board, Slot};
+use super::fitting::{MORE_ROW, buttons, cut, hide, margin, more_row, of_kind, slots};
+use super::{TOP, WIDE, severity};
+use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{fit, width_of};
+use crate::text::width_of;
 
-const COLUMN: f64 = 66.0;
-const PITCH: f64 = 78.0;
-const FIRST: f64 = TOP + 112.0;
+/// The distance between namespace columns on a wide canvas and on a narrow one.
+const COLUMN: (f64, f64) = (78.0, 58.0);
+/// The minimum and maximum distance between rows.
+const ROW: (f64, f64) = (44.0, 60.0);
+/// The height of the example request.
+const REQUEST_H: f64 = 36.0;
+/// The y of the first row.
+const FIRST: f64 = TOP + 8.0 + REQUEST_H + 34.0;
+/// From this width on, subject, binding and role each get a column.
+const SPREAD_W: f64 = 420.0;
 
-/// Lays out the RBAC diagram for a wide canvas.
+/// Lays out the RBAC diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
-    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "denied request");
-    let Some(first) = rows.iter().find(asked).or(rows.first()) else { return scene };
-    let slots = board.capacity(None, Kind::Binding);
-    let free = (size.h - FIRST - 30.0) / slots.max(1) as f64;
-    let row_h = if slots <= 5 { free.clamp(74.0, 96.0).floor() } else { 40.0 };
-    let spaces: Vec<&str> = first.item.tags.iter().map(|tag| tag.key.as_str()).collect();
-    let left = size.w - MARGIN - spaces.len() as f64 * PITCH + (PITCH - COLUMN);
-    let h = slots as f64 * row_h + 12.0;
-    let refused = first.item.tags.iter().position(|tag| tag.fit == Fit::Differs);
-    example_request(scene.painter(), &first.item, size.w - 2.0 * MARGIN);
-    let (binding, role, _) = columns(left);
+    let head = board.root(Kind::More).map(|seat| &seat.item.model);
+    let Some(Model::AccessTable(table)) = head else { return scene };
+    let (left, right) = (margin(size), size.w - margin(size));
+    example_request(scene.painter(), table, left, right - left);
+    let mut hidden = table.omitted.clone();
+    let (column, text_w) =
+        if size.w < WIDE { (COLUMN.1, 150.0) } else { (COLUMN.0, SPREAD_W + 60.0) };
+    let count = (((right - left - text_w) / column) as usize).max(2) - 1;
+    let spaces = columns(table, count);
+    of_kind(&mut hidden, "Namespace", "").hidden += (table.namespaces.len() - spaces.len()) as u32;
+    let w = right - left - (spaces.len() + 1) as f64 * column - 2.0;
+
+    let mut rows = slots(board, None, &[Kind::Binding]);
+    let space = size.h - FIRST - 12.0 - if board.answer.help.is_empty() { 0.0 } else { 36.0 };
+    let crowded = hidden.iter().any(|one| one.hidden > 0) || rows.len() as f64 * ROW.0 > space;
+    let space = space - if crowded { MORE_ROW * (560.0 / size.w).ceil() } else { 0.0 };
+    let denied = |row: &Item| table.denied.as_ref().filter(|(key, _)| *key == row.key);
+    let priority = |row: &Item| severity(row) + u8::from(denied(row).is_some());
+    for row in cut(&mut rows, ((space / ROW.0) as usize).max(4), &priority) {
+        hide(of_kind(&mut hidden, binding_kind(row), ""), row);
+    }
+    let pitch = (space / rows.len().max(1) as f64).clamp(ROW.0, ROW.1).floor();
+    let (h, x_of) = (rows.len() as f64 * pitch, |at: usize| left + w + 8.0 + at as f64 * column);
     let painter = scene.painter();
-    for (x, word) in [
-        (MARGIN, t!("rbac-label-subject")),
-        (MARGIN + binding, t!("rbac-label-binding")),
-        (MARGIN + role, t!("rbac-label-role")),
-    ] {
-        painter.text(x, FIRST - 20.0, word, "t12 q");
+    let titles = [t!("rbac-label-subject"), t!("rbac-label-binding"), t!("rbac-label-role")];
+    match w >= SPREAD_W {
+        true => (0..3).for_each(|at| {
+            painter.text(left + 12.0 + at as f64 * w / 3.0, FIRST - 10.0, titles[at], "t12 q")
+        }),
+        false => painter.fitted(left, FIRST - 10.0, w, t!("rbac-label-subject-and-role"), "t12 q"),
     }
-    for (i, space) in spaces.iter().enumerate() {
-        let x = left + i as f64 * PITCH;
-        painter.text(x + COLUMN / 2.0, FIRST - 20.0, fit(space, PITCH - 6.0, "t13 b"), "t13 b m");
-        let class = if refused == Some(i) { "bads" } else { "trayf" };
-        painter.rect(x, FIRST - 8.0, COLUMN, h, 0.0, class);
-        let (r, foot) = (x + COLUMN, FIRST - 8.0 + h);
-        let y = FIRST - 8.0;
-        painter.path(format!("M{x:.1} {:.1}V{y:.1}H{:.1}M{:.1} {y:.1}H{r:.1}V{:.1}M{r:.1} {:.1}V{foot:.1}H{:.1}M{:.1} {foot:.1}H{x:.1}V{:.1}",
-            y + 16.0, x + 18.0, r - 18.0, y + 16.0, foot - 16.0, r - 18.0, x + 18.0, foot - 16.0), "edge hair");
+    for (at, space) in spaces.iter().copied().chain([t!("rbac-label-cluster")]).enumerate() {
+        let is_denied = table.denied.as_ref().is_some_and(|(_, name)| name == space);
+        painter.rect(
+            x_of(at),
+            FIRST - 26.0,
+            column - 6.0,
+            h + 24.0,
+            8.0,
+            if is_denied { "bads" } else { "trayf" },
+        );
+        let class = if at < spaces.len() { "t12 b m" } else { "t12 q m" };
+        painter.fitted(x_of(at) + column / 2.0 - 3.0, FIRST - 10.0, column - 10.0, space, class);
     }
-    let ends = ends(&rows, left);
-    for seat in &rows {
-        let at = (FIRST + seat.slot as f64 * row_h, row_h);
-        row(&mut scene, &seat.item, at, (left, ends));
+    for (at, row) in rows.iter().enumerate() {
+        let Some((row, Model::Grant(grant))) = row.map(|row| (row, &row.model)) else { continue };
+        let y = FIRST + at as f64 * pitch;
+        card(&mut scene, row, grant, [left, y, w, pitch - 6.0]);
+        let cell = |at: usize| [x_of(at) + 3.0, y + pitch / 2.0 - 15.0, column - 12.0, 24.0];
+        for (at, space) in spaces.iter().enumerate() {
+            if denied(row).is_some_and(|(_, name)| name == space) {
+                let [x, y, w, h] = cell(at);
+                scene.painter().rect(x, y, w, h, 6.0, "nope");
+                scene.painter().cross(x + w / 2.0, y + h / 2.0, 5.0);
+            } else if row.namespace.is_empty() || row.namespace == *space {
+                access(scene.painter(), grant.access, cell(at));
+            }
+        }
+        access(scene.painter(), grant.cluster_access, cell(spaces.len()));
     }
-    scene.help(&board.answer, size.w - MARGIN, FIRST + h + 40.0);
-    scene.h = FIRST + h + if board.answer.help.is_empty() { 12.0 } else { 48.0 };
+    let y = more_row(&mut scene, hidden, [left, right], FIRST + h);
+    scene.h = buttons(&mut scene, &board.answer, [left, right], y + 8.0);
     scene
 }
 
-/// Returns the label of an access level: `delete`, `write`, `read`, `use` or `none`.
-pub fn access_label(level: &str) -> String {
-    t!("rbac-label-access", level)
+/// Returns the first `count` namespaces, but always the one in which the example request fails.
+fn columns(table: &AccessTable, count: usize) -> Vec<&str> {
+    let mut spaces: Vec<&str> = table.namespaces.iter().take(count).map(String::as_str).collect();
+    if let Some((_, denied)) = &table.denied
+        && !spaces.contains(&denied.as_str())
+    {
+        spaces.pop();
+        spaces.push(denied);
+    }
+    spaces
+}
+
+fn binding_kind(row: &Item) -> &'static str {
+    if row.namespace.is_empty() { "ClusterRoleBinding" } else { "RoleBinding" }
 }
 
 /// Draws an example request and whether it is allowed or forbidden.
-fn example_request(painter: &mut Painter, first: &Item, w: f64) {
-    let fact = |name: &str| first.facts.iter().find(|fact| fact.name == name);
-    painter.rect(MARGIN, TOP + 12.0, w, 48.0, 8.0, "card");
-    painter.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
-    let Some(asked) = fact("denied request") else {
-        let who = fact("subject").map_or("", |fact| fact.value.as_str());
-        let text = t!("rbac-label-anywhere", access = access_label(&first.state.word), who);
-        painter.text(MARGIN + 50.0, TOP + 41.5, fit(&text, w - 180.0, "t15 mono b"), "t15 mono b");
-        return painter.text(
-            MARGIN + w - 16.0,
-            TOP + 41.5,
-            t!("rbac-label-allowed"),
-            "t15 b okt e",
-        );
+fn example_request(painter: &mut Painter, table: &AccessTable, x: f64, w: f64) {
+    let (verdict, class) = match table.allowed {
+        true => (t!("rbac-label-allowed"), "t13 b okt e"),
+        false => ("403 Forbidden", "t13 b badt e"),
     };
-    let text = fit(&asked.value, w - 200.0, "t15 mono b");
-    painter.text(MARGIN + 50.0, TOP + 41.5, text, "t15 mono b");
-    painter.text(MARGIN + w - 16.0, TOP + 41.5, "403 Forbidden", "t15 b badt e");
+    painter.card([x, TOP + 8.0, w, REQUEST_H], 0.0, Default::default());
+    painter.glyph("k-client", x + 10.0, TOP + 18.0, 16.0);
+    let font = if w < 500.0 { "t12" } else { "t13 mono" };
+    painter.fitted(x + 32.0, TOP + 30.5, w - 50.0 - width_of(verdict, class), &table.request, font);
+    painter.text(x + w - 10.0, TOP + 30.5, verdict, class);
 }
 
-/// Returns the x of the binding column, the x of the role column, and the row width.
-fn columns(left: f64) -> (f64, f64, f64) {
-    (left * 0.26, left * 0.59, left - MARGIN - 16.0)
-}
-
-/// Returns the x where the connectors after subject, binding and role start, clearing the longest
-/// text in any row.
-fn ends(rows: &[&Slot], left: f64) -> [f64; 3] {
-    let (binding, role, w) = columns(left);
-    let longest = |from: f64, room: f64, width: &dyn Fn(&Item) -> f64| {
-        from + rows.iter().map(|seat| width(&seat.item)).fold(0.0, f64::max).min(room) + 12.0
-    };
-    let wide = |item: &Item, name: &str, class: &str| width_of(fact(item, name), class);
-    [
-        longest(38.0, binding - 70.0, &|item| wide(item, "subject", "t15 b")),
-        longest(binding + 36.0, role - binding - 66.0, &|item| {
-            wide(item, "scope", "t13 b").max(wide(item, "binding", "t12"))
-        }),
-        longest(role + 36.0, w - role - 62.0, &|item| {
-            wide(item, "role", "t13 b").max(wide(item, "verbs", "t12"))
-        }),
-    ]
-}
-
-fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f64, [f64; 3])) {
-    let fact = |name: &str| fact(item, name);
-    let (binding, role, w) = columns(left);
-    let mid = (h - 12.0) / 2.0;
-    let two = h > 60.0;
-    scene.item(item, [MARGIN, y, w, h - 12.0, 4.0], "binding", |painter| {
-        painter.rect(0.0, 0.0, w, h - 12.0, 4.0, "hit");
-        let person = if fact("kind") == "ServiceAccount" { "k-account" } else { "k-client" };
-        painter.glyph(person, 0.0, mid - 14.0, 28.0);
-        painter.fitted(38.0, mid + 5.0, binding - 70.0, fact("subject"), "t15 b");
-        painter.across(ends[0], binding - 8.0, mid, "edge");
-        painter.glyph("k-binding", binding, mid - 14.0, 28.0);
-        let shift = if two { -2.0 } else { 4.5 };
-        painter.fitted(binding + 36.0, mid + shift, role - binding - 66.0, fact("scope"), "t13 b");
-        painter.across(ends[1], role - 8.0, mid, "edge");
-        painter.glyph("k-role", role, mid - 14.0, 28.0);
-        painter.fitted(role + 36.0, mid + shift, w - role - 62.0, fact("role"), "t13 b");
-        if two {
-            painter.text(binding + 36.0, mid + 15.0, fact("binding"), "t12 q");
-            let bad = item.state.mark == StatusIcon::Failed;
-            let text = fit(fact("verbs"), w - role - 62.0, "t12");
-            painter.text(role + 36.0, mid + 15.0, text, if bad { "t12 badt" } else { "t12 q" });
+/// Draws a subject with its binding and role.
+fn card(scene: &mut Scene, row: &Rc<Item>, grant: &Grant, [x, y, w, h]: [f64; 4]) {
+    let (icon, kind) =
+        if grant.service_account { ("k-account", "ServiceAccount") } else { ("k-client", "") };
+    let quiet = if severity(row) > 0 { "t12 badt" } else { "t12 q" };
+    let (upper, lower) = (h / 2.0 - 3.0, h / 2.0 + 12.5);
+    scene.item(row, [x, y, w, h, 8.0], "binding", |painter| {
+        painter.card([0.0, 0.0, w, h], 0.0, row.state.mark);
+        if w < SPREAD_W {
+            painter.title([8.0, upper, w - 16.0], icon, "", &grant.subject);
+            let detail = if severity(row) > 0 { &grant.verbs } else { &grant.scope };
+            return painter.words(8.0, lower, 5.0, &[(&grant.role, "t12"), (detail, quiet)]);
         }
-        painter.across(ends[2], w, mid, "edge");
+        let parts = [
+            (icon, &grant.subject, kind, "t12 q"),
+            ("k-binding", &grant.scope, binding_kind(row), "t12 q"),
+            ("k-role", &grant.role, &grant.verbs, quiet),
+        ];
+        for (at, (glyph, name, detail, class)) in parts.into_iter().enumerate() {
+            let (left, room) = (12.0 + at as f64 * w / 3.0, w / 3.0 - 22.0);
+            let base = if detail.is_empty() { h / 2.0 + 4.5 } else { upper };
+            let used = painter.title([left, base, room], glyph, "", name);
+            painter.fitted(left + 22.0, lower, room - 22.0, detail, class);
+            let used = used.max(22.0 + width_of(detail, class));
+            if at < 2 && used + 12.0 < room {
+                painter.across(left + used + 10.0, left + room + 14.0, h / 2.0, "edge arrow");
+            }
+        }
     });
-    for (i, _) in item.tags.iter().enumerate().filter(|(_, tag)| tag.fit == Fit::Differs) {
-        let (x, painter) = (left + i as f64 * PITCH + 8.0, scene.painter());
-        painter.rect(x, y + mid - 14.0, COLUMN - 16.0, 28.0, 4.0, "nope");
-        painter.cross(x + COLUMN / 2.0 - 8.0, y + mid, 7.0);
-    }
-    for (i, tag) in item.tags.iter().enumerate().filter(|(_, tag)| tag.fit == Fit::Fits) {
-        let x = left + i as f64 * PITCH + 8.0;
-        let strong = tag.value == "delete" || tag.value == "write";
-        let painter = scene.painter();
-        painter.rect(
-            x,
-            y + mid - 14.0,
-            COLUMN - 16.0,
-            28.0,
-            4.0,
-            if strong { "machine" } else { "seat" },
-        );
-        let class = if strong { "t12 b m inv" } else { "t12 m" };
-        painter.text(
-            x + (COLUMN - 16.0) / 2.0,
-            y + mid + 4.5,
-            fit(&access_label(&tag.value), COLUMN - 18.0, "t12 b"),
-            class,
-        );
-    }
+}
+
+/// Draws an access level. Levels that can change objects are dark.
+fn access(painter: &mut Painter, access: Option<Access>, [x, y, w, h]: [f64; 4]) {
+    let Some(access) = access else { return };
+    let (plate, class) =
+        if access >= Access::Write { ("machine", "t12 b m inv") } else { ("card", "t12 m") };
+    painter.rect(x, y, w, h, 6.0, plate);
+    painter.fitted(
+        x + w / 2.0,
+        y + 16.5,
+        w - 2.0,
+        &t!("rbac-label-access", level = access.name()),
+        class,
+    );
 }

@@ -130,10 +130,40 @@ fn members(count: usize, leads: usize) -> Vec<Op> {
     for n in 1..=count {
         let mut member = item(&format!("part/etcd-{n}"), Kind::Etcd, None);
         member.state.word = if n == leads { "leader" } else { "follower" }.into();
-        member.rank = i64::from(n == leads);
+        if n == leads {
+            member.model = protocol::Model::EtcdLeader;
+        }
         ops.push(up(member));
     }
     ops
+}
+
+/// Returns the keys of the Pods that are drawn with their names.
+fn named_pods(scene: &Scene) -> Vec<&str> {
+    let named = scene
+        .figures()
+        .filter(|figure| figure.shapes.iter().any(|shape| shape.text_box().is_some()));
+    named.filter_map(|figure| figure.key()).filter(|key| key.starts_with("pod/default/p")).collect()
+}
+
+#[test]
+fn pods_keep_their_names_while_those_fit() {
+    let named = |pods: usize, w: f64, h: f64| {
+        named_pods(&layout(View::Cluster, &board(cluster(3, pods)), Size { w, h: h + TOP })).len()
+    };
+    assert_eq!(named(27, 918.0, 470.0), 27);
+    assert_eq!(named(120, 1424.0, 900.0), 120);
+    assert!((1..120).contains(&named(120, 918.0, 470.0)));
+}
+
+#[test]
+fn a_failing_pod_keeps_its_name_among_dots() {
+    let mut failing = item("pod/default/p-failing", Kind::Pod, Some("node/node-0"));
+    failing.state.mark = StatusIcon::CrashLoop;
+    let mut ops = cluster(3, 300);
+    ops.push(up(failing));
+    let scene = layout(View::Cluster, &board(ops), Size { w: 440.0, h: 370.0 + TOP });
+    assert!(named_pods(&scene).contains(&"pod/default/p-failing"));
 }
 
 #[test]
@@ -226,7 +256,8 @@ fn no_item_is_hidden_while_a_position_is_free() {
     let mut ops = ["a", "b", "c", "d"].map(|key| up(item(key, Kind::Pod, None))).to_vec();
     ops.push(Op::Remove("a".into()));
     let board = board(ops);
-    let (shown, hidden) = places(&board, None, &[Kind::Pod], 2);
+    let mut shown = fitting::slots(&board, None, &[Kind::Pod]);
+    let hidden = fitting::cut(&mut shown, 2, &severity);
     assert_eq!(shown, ["c", "b"].map(|key| board.item(key)));
     assert_eq!(hidden, [board.item("d").unwrap()]);
 }

@@ -1,7 +1,7 @@
 //! Checks that diagrams tell the truth about an application that is too large to draw in full.
 
 use base::Duration;
-use diagram::{layout, svg};
+use diagram::{Size, layout};
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{Page, SIZES, fits, layout_errors};
@@ -45,16 +45,13 @@ fn assert_drawn(page: &Page, key: &str, kind: Kind, total: usize) {
         let drawn: Vec<&Item> =
             scene.items().map(|item| &**item).filter(|item| item.kind == kind).collect();
         assert!(drawn.iter().any(|item| item.key == key), "{key} isn't drawn at {}", size.w);
-        let hidden =
-            scene.figures().filter_map(|figure| figure.overflow.as_ref()).map(|more| more.hidden);
-        if page.view == protocol::View::Reach {
-            assert_eq!(drawn.len() + hidden.sum::<u32>() as usize, total, "at {}", size.w);
-            continue;
-        }
-        let noun = if kind == Kind::Service { "Service" } else { "workload" };
-        let more = format!("+{} more {noun}", total - drawn.len());
-        let picture = svg(&scene.still(&page.board.pulses), page.answer(), "");
-        assert!(picture.contains(&more), "{more:?} is missing at {}", size.w);
+        let buttons = scene.figures().filter_map(|figure| figure.overflow.as_ref());
+        let name = format!("{kind:?}");
+        let counts = |more: &&protocol::Overflow| {
+            page.view == protocol::View::Reach || more.listing.kind == name
+        };
+        let hidden: u32 = buttons.filter(counts).map(|more| more.hidden).sum();
+        assert_eq!(drawn.len() + hidden as usize, total, "at {}", size.w);
     }
 }
 
@@ -77,6 +74,40 @@ fn the_namespace_diagram_shows_failing_objects_and_counts_the_rest() {
     assert_drawn(&page, "deployment/default/vault", Kind::Deployment, 14);
     expect(&mut page, "kubectl set selector service shelves app=none", failing);
     assert_drawn(&page, "service/default/shelves", Kind::Service, 15);
+}
+
+#[test]
+fn the_namespace_diagram_shows_every_workload_with_its_service() {
+    let page = open(NAMESPACE);
+    let scene = layout(page.view, &page.board, Size { w: 918.0, h: 590.0 });
+    for name in WORKLOADS {
+        let corner = |kind: &str| {
+            let key = format!("{kind}/default/{name}");
+            let figure = scene.figures().find(|figure| figure.key() == Some(&key));
+            figure.map(|figure| (figure.x, figure.y)).expect(&key)
+        };
+        assert_eq!(corner("deployment"), corner("service"));
+    }
+}
+
+#[test]
+fn small_requests_are_listed_with_their_pods() {
+    let mut page = open("{diagram: shelf, focus: node/node-1}");
+    page.run("kubectl set resources deployment --all --requests=cpu=100m").unwrap();
+    page.until(Duration::secs(70));
+    let scene = layout(page.view, &page.board, Size { w: 918.0, h: 590.0 });
+    let pods = page.board.items().filter(|item| item.namespace == "default");
+    let entries: Vec<String> = pods
+        .map(|pod| {
+            let entry = diagram::markup("", &scene.figure(&pod.key).unwrap().shapes);
+            assert!(entry.contains(pod.label.split(' ').next().unwrap()), "{entry}");
+            entry
+        })
+        .collect();
+    assert!(
+        entries.len() >= 4 && entries.iter().all(|entry| entry.contains(">0.1 CPU<")),
+        "{entries:?}"
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
 //! Integration tests of `session`, in one binary so that they link once.
 
 mod cells;
+mod generated;
 mod suggested_fixes;

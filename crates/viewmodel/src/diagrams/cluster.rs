@@ -7,15 +7,17 @@ use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, HashMap, HashSet, Instant, Str};
 use i18n::t;
-use protocol::{Answer, Count, Edge, Gauge, Item, Kind, StatusIcon};
+use protocol::model::cluster::{ClusterService, NodeRequests};
+use protocol::{Answer, Count, Edge, Gauge, Item, Kind, Model, StatusIcon};
 
+use super::bounded::{has_problem, is_system, overflow_item, placed_pod};
 use super::config::spoken;
 use super::service_health::Problem;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
 use crate::external;
 use crate::infra::{Component, Infra, Member};
-use crate::item::{component_key, fact, of_object, of_pod, omitted, plain, state};
+use crate::item::{component_key, fact, of_object, plain, state};
 use crate::order::counted;
 use crate::status::{is_down, is_failing, node_state, pod_state, running};
 use crate::world::{ChangedObject, World};
@@ -33,7 +35,7 @@ const JOINING: Duration = Duration::secs(15);
 /// The maximum number of unscheduled Pods drawn.
 const WAITING_MAX: usize = 24;
 /// The maximum number of Services drawn.
-const SERVICES_MAX: usize = 6;
+const SERVICES_MAX: usize = 40;
 /// The maximum number of statuses in the summary's counts.
 const COUNTS_MAX: usize = 5;
 
@@ -67,6 +69,8 @@ struct NodePods {
     shown: BTreeSet<Key>,
     hidden: BTreeSet<Key>,
     asked: Requests,
+    /// The number of Pods, shown or hidden, that have a problem.
+    problems: usize,
 }
 
 impl NodePods {
@@ -159,6 +163,7 @@ impl Diagram for Cluster {
         for name in std::mem::take(&mut self.dirty_nodes) {
             self.update_node(world, &name, canvas);
         }
+        self.count_hidden_nodes(world, canvas);
         if std::mem::take(&mut self.services_changed) {
             self.update_services(cx, canvas);
         }
@@ -221,12 +226,18 @@ impl Cluster {
             word: String::new(),
             live: machine.joined,
         };
+        let asked = self.by_node.get(name).map(|room| room.asked).unwrap_or_default();
+        let gauges = gauges(node, asked);
+        let [cpu_percent, memory_percent] = gauges
+            .each_ref()
+            .map(|gauge| gauge.value.saturating_mul(100).div_ceil(gauge.max.max(1)).min(100) as u8);
         canvas.put(Item {
+            model: Model::NodeRequests(NodeRequests { cpu_percent, memory_percent }),
             spoken: name.to_string(),
             state,
             seat: place.filter(|place| *place < NODES_MAX).map(|place| place as u8),
             edges: vec![joined],
-            gauges: gauges(node, self.by_node.get(name).map(|room| room.asked).unwrap_or_default()),
+            gauges: gauges.into(),
             ..of_object(node, &Key::new("", name.clone()))
         });
         let mut parts = vec![("kubelet", Kind::Kubelet, machine.kubelet)];
@@ -259,6 +270,7 @@ impl Cluster {
             let room = self.by_node.entry(was.room.clone()).or_default();
             room.asked.cpu = room.asked.cpu.saturating_sub(was.ask.cpu);
             room.asked.memory = room.asked.memory.saturating_sub(was.ask.memory);
+            room.problems -= usize::from(has_problem(was.status.0));
             if now.as_ref().is_none_or(|now| now.room != was.room) {
                 room.hidden.remove(key);
                 self.shown -= usize::from(room.shown.remove(key));
@@ -285,6 +297,7 @@ impl Cluster {
             room.hidden.insert(ready.clone());
             self.shown -= 1;
         }
+        room.problems += usize::from(has_problem(now.status.0));
         room.asked.cpu += now.ask.cpu;
         room.asked.memory += now.ask.memory;
         if !room.shown.contains(key) {
@@ -302,19 +315,17 @@ impl Cluster {
 
     /// Draws the Services: broken ones first, system Services last, and a count of the rest.
     fn update_services(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
-        let is_system =
-            |key: &Key| key.namespace.starts_with("kube-") || &*key.name == "kubernetes";
         let all = cx.world.all::<Service>();
         let all: Vec<_> = all.map(|(key, one)| (key, one, Problem::of(cx, key, one))).collect();
-        let mut broken = all.iter().filter(|(key, ..)| !is_system(key));
+        let mut broken = all.iter().filter(|(key, ..)| !is_system_service(key));
         self.broken_service =
             broken.find_map(|(key, _, problem)| Some((key.name.clone(), (*problem)?)));
         // A process can start listening without a change to any API object.
         self.services_changed =
             all.iter().any(|(.., problem)| matches!(problem, Some(Problem::ClosedPort(_))));
         let rank = |key: &Key, problem: &Option<Problem>| match problem {
-            _ if is_system(key) => 2,
             Some(_) => 0,
+            None if is_system_service(key) => 2,
             None => 1,
         };
         let order = (0..3).flat_map(|wanted| {
@@ -323,15 +334,42 @@ impl Cluster {
         let shown = order.take(SERVICES_MAX);
         let mut shown: Vec<Item> =
             shown.map(|(key, one, problem)| service_item(cx.world, key, one, *problem)).collect();
-        shown.extend(omitted("services", all.len() - shown.len()));
+        if all.len() > SERVICES_MAX {
+            let broken = all.iter().filter(|(.., problem)| problem.is_some()).count();
+            let (hidden, failing) = (all.len() - SERVICES_MAX, broken.saturating_sub(SERVICES_MAX));
+            shown.push(overflow_item("omitted/services", hidden, failing));
+        }
         let gone: Vec<String> = canvas
             .keys()
-            .filter(|key| key.starts_with("service/") || key.starts_with("omitted/"))
+            .filter(|key| key.starts_with("service/") || *key == "omitted/services")
             .filter(|key| !shown.iter().any(|item| item.key == **key))
             .cloned()
             .collect();
         gone.iter().for_each(|key| canvas.remove(key));
         shown.into_iter().for_each(|item| canvas.put(item));
+    }
+
+    /// Counts the nodes that aren't drawn, and the Pods that are on no drawn node.
+    fn count_hidden_nodes(&self, world: &World, canvas: &mut Canvas) {
+        let is_hidden_down = |name: &&Str| {
+            let node = world.get::<Node>(&Key::new("", (*name).clone()));
+            node.is_some_and(|node| {
+                has_problem(node_state(node, world.infra.machine(name).powered).mark)
+            })
+        };
+        let nodes =
+            (self.nodes_hidden.len(), self.nodes_hidden.iter().filter(is_hidden_down).count());
+        let rooms =
+            self.by_node.iter().filter(|(name, _)| !name.is_empty() && !self.nodes.contains(*name));
+        let pods = rooms.fold((0, 0), |(all, failing), (_, room)| {
+            (all + room.shown.len() + room.hidden.len(), failing + room.problems)
+        });
+        for (key, (hidden, failing)) in [("omitted/nodes", nodes), ("omitted/pods", pods)] {
+            match hidden {
+                0 => canvas.remove(key),
+                _ => canvas.put(overflow_item(key, hidden, failing)),
+            }
+        }
     }
 
     /// Moves a Pod from the count of its old status to that of its new one.
@@ -434,7 +472,7 @@ impl Cluster {
         if !self.nodes.contains(room) {
             return 0;
         }
-        (PODS_MAX / self.nodes.len().max(1)).clamp(4, 60)
+        (PODS_MAX / self.nodes.len().max(1)).clamp(4, 110)
     }
 
     /// Fills a node's free slots with hidden Pods, and updates the count of those still hidden.
@@ -450,6 +488,9 @@ impl Cluster {
             }
         }
         let (shown, hidden) = (room.shown.len(), room.hidden.len());
+        let is_troubled =
+            |key: &&Key| self.known.get(*key).is_some_and(|pod| has_problem(pod.status.0));
+        let failing = room.problems - room.shown.iter().filter(is_troubled).count();
         if shown + hidden == 0 && !name.is_empty() {
             self.by_node.remove(name);
         }
@@ -464,12 +505,17 @@ impl Cluster {
                 state: state(StatusIcon::Plain, word),
                 ..plain(WAITING, Kind::Waiting, t!("cluster-view-unscheduled"))
             });
+        }
+        if hidden > 0 && name.is_empty() {
+            canvas.put(Item {
+                parent: Some(WAITING.into()),
+                ..overflow_item(&more, hidden, failing)
+            });
         } else if hidden > 0 && self.nodes.contains(name) {
             canvas.put(Item {
                 parent: Some(format!("node/{name}")),
-                name: format!("+{hidden}"),
                 spoken: t!("cluster-view-more-pods", hidden, name),
-                ..plain(&more, Kind::More, &t!("cluster-view-more", hidden))
+                ..overflow_item(&more, hidden, failing)
             });
         } else {
             canvas.remove(&more);
@@ -520,17 +566,17 @@ fn pod_item(pod: &Pod, room: &Str, ask: Requests) -> Item {
     let gauges = [("CPU", ask.cpu), ("Memory", ask.memory)]
         .into_iter()
         .map(|(name, value)| Gauge { name: name.into(), value, max: 0, text: String::new() });
-    Item { parent: Some(parent), gauges: gauges.collect(), ..of_pod(pod) }
+    Item { gauges: gauges.collect(), ..placed_pod(pod, &parent) }
 }
 
 /// Returns a node's CPU and memory gauges: requested of allocatable.
-fn gauges(node: &Node, asked: Requests) -> Vec<Gauge> {
+fn gauges(node: &Node, asked: Requests) -> [Gauge; 2] {
     let has = &node.status.allocatable;
     let cpu = has.get("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64);
     let memory = has.get("memory").map_or(0, |quantity| quantity.value().max(0) as u64);
     let cores = |milli: u64| rounded(milli as f64 / 1e3);
     let gib = |bytes: u64| rounded(bytes as f64 / f64::from(1 << 30));
-    vec![
+    [
         Gauge {
             name: "CPU".into(),
             value: asked.cpu,
@@ -569,12 +615,16 @@ fn service_item(world: &World, key: &Key, service: &Service, problem: Option<Pro
         (address, Some(port)) => format!("{address}:{}", port.port),
         (address, None) => address.into(),
     };
-    // The layout reads the first fact.
-    let mut facts = vec![fact(t!("cluster-view-address"), address)];
+    let mut facts = vec![fact(t!("cluster-view-address"), address.as_str())];
     if service.spec.type_ != "ExternalName" {
         facts.push(fact(t!("cluster-view-ready"), t!("cluster-view-endpoints-ready", ready, all)));
     }
-    Item { state: status, facts, ..of_object(service, key) }
+    let model = Model::ClusterService(ClusterService { address, system: is_system_service(key) });
+    Item { state: status, facts, model, ..of_object(service, key) }
+}
+
+fn is_system_service(key: &Key) -> bool {
+    is_system(&key.namespace) || &*key.name == "kubernetes"
 }
 
 /// Returns the number of ready endpoints of a Service, and the total.
@@ -635,9 +685,10 @@ fn component_item(part: &Component) -> Item {
             Some(_) => state(StatusIcon::Ready, t!("cluster-view-etcd-follower")),
             _ => running(part.running),
         },
-
-        // The layout recognizes the etcd leader by its rank.
-        rank: i64::from(member.is_some_and(|member| member.joined && member.leads)),
+        model: match member {
+            Some(Member { joined: true, leads: true, .. }) => Model::EtcdLeader,
+            _ => Model::None,
+        },
         facts: vec![fact(t!("cluster-view-component-of"), t!("cluster-view-control-plane"))],
         edges: member.map(joined).into_iter().collect(),
         ..plain(&component_key(&part.name, ""), part.kind, &part.name)

@@ -8,21 +8,25 @@ use api::core::v1::{ConfigMap, Container, Pod, Secret};
 use api::object::Key;
 use base::{Duration, Instant, Str};
 use i18n::t;
-use protocol::{Answer, Edge, Fit, Help, Item, Kind, StatusIcon, Tag};
+use protocol::model::config::{ConfigKey, ConfigReference, ConfigSource};
+use protocol::{Answer, Edge, Help, Item, Kind, Model, StatusIcon};
 
+use super::bounded::{keep, keep_items, keep_pods, none_of};
 use super::service::alike;
 use super::{
     DiagramContent, DiagramContext, Subject, help, in_namespace, marked, says, system_rank,
 };
-use crate::item::{fact, key_of, of_object, of_pod, plain, short_name, state};
+use crate::item::{fact, of_object, of_pod, plain, short_name, state};
 use crate::memory::preview;
+use crate::status::pod_problem;
 use crate::world::World;
 
-/// The maximum number of keys shown.
-const KEYS_MAX: usize = 12;
-/// The maximum number of Pods searched for references.
+/// The maximum number of keys, and of references, that are sent.
+const ROWS_MAX: usize = 24;
+/// The maximum number of Pods searched to choose the default object.
 const PODS_MAX: usize = 2_000;
-const USERS_MAX: usize = 60;
+/// The maximum number of Pods sent.
+const USERS_MAX: usize = 200;
 /// The longest key name that fits in the summary.
 const SUMMARY_KEY_LEN_MAX: usize = 12;
 /// A mounted object with up to this many keys gets one row per file.
@@ -95,113 +99,205 @@ struct Reference {
     optional: bool,
 }
 
-fn picture(cx: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) -> DiagramContent {
-    let about = &cx.about.key;
-    let secret = head.kind == Kind::Secret;
-    let mut items = Vec::new();
-    for (name, value) in keys.iter().take(KEYS_MAX) {
-        let changed = cx.world.memory.changed(about, name);
-        let mut cell = plain(&format!("key/{name}"), Kind::Cell, name);
-        cell.parent = Some(head.key.clone());
-        cell.facts.push(fact("value", value.as_str()));
-        if secret {
-            cell.facts.push(fact("read with", decode_command(about, name)));
-        }
-        if let Some(at) = changed {
-            cell.state = state(StatusIcon::Plain, t!("config-view-changed"));
-            cell.state.note = t!("config-view-ago", time = spoken(cx.now.since(at)));
-        }
-        items.push(cell);
+/// The ConfigMap or Secret that the diagram shows.
+struct Source<'a> {
+    cx: &'a DiagramContext<'a>,
+    secret: bool,
+    /// The name and displayed value of each key.
+    keys: &'a [(Str, String)],
+}
+
+/// How current the value of a reference is, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Freshness {
+    Current,
+    Updated,
+    Updating,
+    Stale,
+    Missing,
+}
+
+/// A Pod that uses the ConfigMap or Secret.
+struct User<'a> {
+    pod: &'a Pod,
+    /// Each reference with its container's name.
+    references: Vec<(Str, Reference, Freshness)>,
+}
+
+impl User<'_> {
+    fn with(&self, wanted: Freshness) -> impl Iterator<Item = (&Str, &Reference)> {
+        let all = self.references.iter().filter(move |(.., freshness)| *freshness == wanted);
+        all.map(|(container, reference, _)| (container, reference))
     }
-    head.facts.push(fact("keys", keys.len().to_string()));
-    if !secret {
-        let place = in_namespace(&about.namespace);
-        head.facts.push(fact("edit with", format!("kubectl edit configmap {}{place}", about.name)));
+
+    fn worst(&self) -> Option<Freshness> {
+        self.references.iter().map(|(.., freshness)| *freshness).max()
     }
-    let (mut users, mut old, mut missing) = (0, Vec::new(), None);
-    // A key for which one Pod sees both the old value and the new one.
-    let mut both: Option<Str> = None;
-    for (pod_key, pod) in cx.world.within::<Pod>(&about.namespace).take(PODS_MAX) {
-        let uses = uses(pod, &about.name, secret, &keys);
-        if uses.is_empty() {
-            continue;
+}
+
+impl Source<'_> {
+    fn value(&self, key: &Str) -> Option<&str> {
+        self.keys.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
+    }
+
+    /// Returns an existing key with a similar spelling.
+    fn near(&self, key: &Str) -> Option<&Str> {
+        self.keys.iter().map(|(name, _)| name).find(|name| alike(name, key))
+    }
+
+    fn freshness(&self, pod: &Pod, reference: &Reference) -> Freshness {
+        let Some(key) = &reference.key else { return Freshness::Current };
+        let changed = self.cx.world.memory.changed(&self.cx.about.key, key);
+        match changed.filter(|at| started(pod).is_some_and(|start| *at > start)) {
+            _ if self.value(key).is_none() && !reference.optional => Freshness::Missing,
+            None => Freshness::Current,
+            Some(_) if reference.fixed_at_start => Freshness::Stale,
+            Some(at) if self.cx.now.since(at) > SYNC_DELAY_MAX => Freshness::Updated,
+            Some(_) => Freshness::Updating,
         }
-        users += 1;
-        if users > USERS_MAX {
-            continue;
+    }
+
+    fn key_item(&self, head: &Item, name: &Str, value: &str) -> Item {
+        let (cx, mut item) = (self.cx, plain(&format!("key/{name}"), Kind::Cell, name));
+        item.parent = Some(head.key.clone());
+        item.facts.push(fact("value", value));
+        let mut model = ConfigKey { value: value.into(), ..ConfigKey::default() };
+        if self.secret {
+            model.read_command = decode_command(&cx.about.key, name);
+            item.facts.push(fact(t!("config-view-read-with"), model.read_command.as_str()));
         }
-        let pod_item_key = key_of(<Pod as api::Kind>::INFO, pod_key);
-        let started = started(pod);
-        let (mut stale, mut fresh) = (None, None);
-        for (container, reference) in &uses {
-            let exists = |key: &Str| keys.iter().any(|(name, _)| name == key);
-            let row_key = format!("use/{pod_item_key}/{container}/{}", reference.name);
-            let mut row = plain(&row_key, Kind::Container, &reference.name);
-            row.parent = Some(pod_item_key.clone());
-            row.facts.push(fact("source", reference.source));
-            row.state = match &reference.key {
-                Some(key) if !exists(key) && !reference.optional => {
-                    missing.get_or_insert_with(|| Missing {
-                        pod: pod_key.clone(),
-                        workload: workload(pod),
-                        key: key.clone(),
-                        near: keys.iter().map(|(name, _)| name).find(|n| alike(n, key)).cloned(),
-                        variable: (reference.source == "env")
-                            .then(|| (container.clone(), reference.name.clone())),
-                    });
-                    state(StatusIcon::Failed, t!("config-view-no-key"))
+        if let Some(at) = cx.world.memory.changed(&cx.about.key, name) {
+            item.state = state(StatusIcon::Plain, t!("config-view-changed"));
+            item.state.note = t!("config-view-ago", time = spoken(cx.now.since(at)));
+        }
+        Item { model: Model::ConfigKey(model), ..item }
+    }
+
+    /// Returns an item for each of a Pod's references. `parent` is the key of the Pod's item.
+    fn reference_items(&self, user: &User<'_>, parent: &str) -> Vec<Item> {
+        let each = user.references.iter().map(|(container, reference, freshness)| {
+            let name = &reference.name;
+            let mut item =
+                plain(&format!("use/{parent}/{container}/{name}"), Kind::Container, name);
+            item.parent = Some(parent.into());
+            item.facts.push(fact(t!("config-view-source"), reference.source));
+            item.state = match freshness {
+                _ if reference.key.is_none() => {
+                    state(StatusIcon::Plain, t!("config-view-all-keys"))
                 }
-                Some(key) => {
-                    let changed = cx.world.memory.changed(about, key);
-                    let after = changed.is_some_and(|at| started.is_some_and(|start| at > start));
-                    let is_old = after && reference.fixed_at_start;
-                    let follows = after && !is_old;
-                    let renewed = changed.is_none_or(|at| cx.now.since(at) > SYNC_DELAY_MAX);
-                    if is_old {
-                        stale = stale.or(Some(key.clone()));
-                    } else if follows && renewed {
-                        fresh = Some(key.clone());
-                    }
-                    if !secret {
-                        let old = is_old || follows && !renewed;
-                        let then = started.filter(|_| old).unwrap_or(cx.now);
-                        let was = cx.world.memory.value_at(about, key, then);
-                        let is = keys.iter().find(|(name, _)| name == key);
-                        let value = was.or(is.map(|(_, value)| value.as_str()));
-                        row.facts.push(fact("value", value.unwrap_or_default()));
-                    }
-                    match () {
-                        () if is_old => state(StatusIcon::NotReady, t!("config-view-stale")),
-                        () if follows && renewed => {
-                            state(StatusIcon::Ready, t!("config-view-updated"))
-                        }
-                        () if follows => state(StatusIcon::Creating, t!("config-view-updating")),
-                        () if secret => state(StatusIcon::Ready, t!("config-view-found")),
-                        () => state(StatusIcon::Plain, t!("config-view-current")),
-                    }
+                Freshness::Missing => state(StatusIcon::Failed, t!("config-view-no-key")),
+                Freshness::Stale => state(StatusIcon::NotReady, t!("config-view-stale")),
+                Freshness::Updating => state(StatusIcon::Creating, t!("config-view-updating")),
+                Freshness::Updated => state(StatusIcon::Ready, t!("config-view-updated")),
+                Freshness::Current if self.secret => {
+                    state(StatusIcon::Ready, t!("config-view-found"))
                 }
-                None => state(StatusIcon::Plain, t!("config-view-all-keys")),
+                Freshness::Current => state(StatusIcon::Plain, t!("config-view-current")),
             };
+            let mut model =
+                ConfigReference { source: reference.source.into(), ..Default::default() };
             if let Some(key) = &reference.key {
-                let live = exists(key) && row.state.mark != StatusIcon::NotReady;
+                let (cx, value) = (self.cx, self.value(key));
                 // If the key doesn't exist, link to a key with a similar spelling.
-                let near = || keys.iter().map(|(name, _)| name).find(|name| alike(name, key));
-                let to = if exists(key) { Some(key) } else { near() };
-                let word = key.to_string();
-                row.edges.extend(to.map(|to| Edge { to: format!("key/{to}"), word, live }));
-                let fit = if exists(key) { Fit::Fits } else { Fit::Differs };
-                row.tags.push(Tag { key: "key".into(), value: key.to_string(), fit });
+                let to = value.map(|_| key).or_else(|| self.near(key));
+                let (word, live) =
+                    (key.to_string(), value.is_some() && *freshness < Freshness::Stale);
+                item.edges.extend(to.map(|to| Edge { to: format!("key/{to}"), word, live }));
+                item.facts.push(fact("key", key.as_str()));
+                model.key = Some(key.to_string());
+                if !self.secret && *freshness != Freshness::Missing {
+                    let then = started(user.pod).filter(|_| *freshness >= Freshness::Updating);
+                    let was = cx.world.memory.value_at(&cx.about.key, key, then.unwrap_or(cx.now));
+                    let value = was.or(value).unwrap_or_default();
+                    item.facts.push(fact("value", value));
+                    model.value = Some(value.into());
+                }
             }
-            items.push(row);
-        }
-        if let Some(key) = stale {
-            both = both.or(fresh.filter(|fresh| *fresh == key));
-            old.push(pod_key);
-        }
-        items.insert(0, of_pod(pod));
+            Item { model: Model::ConfigReference(model), ..item }
+        });
+        each.collect()
     }
-    let answer = answer(cx, secret, users, (&old, both), missing);
-    items.insert(0, head);
+
+    /// Returns the summary over all users, and what its suggested command achieves.
+    fn summary(&self, users: &[User<'_>]) -> (Answer, &'static str) {
+        let missing = users.iter().find_map(|user| {
+            let (container, reference) = user.with(Freshness::Missing).next()?;
+            let key = reference.key.clone()?;
+            let variable =
+                (reference.source == "env").then(|| (container.clone(), reference.name.clone()));
+            let (pod, workload) = (Key::of(&user.pod.metadata), workload(user.pod));
+            let missing = Missing { pod, workload, near: self.near(&key).cloned(), key, variable };
+            Some((missing, user.with(Freshness::Missing).count()))
+        });
+        let stale = users.iter().filter(|user| user.with(Freshness::Stale).next().is_some());
+        let old: Vec<Key> = stale.clone().map(|user| Key::of(&user.pod.metadata)).collect();
+        // A key for which one Pod sees both the old value and the new one.
+        let both = stale.into_iter().find_map(|user| {
+            let key = &user.with(Freshness::Stale).next()?.1.key;
+            key.clone()
+                .filter(|_| user.with(Freshness::Updated).any(|(_, other)| other.key == *key))
+        });
+        let remedy = match &missing {
+            // A patch fixes only one key.
+            Some((one, 1)) if one.correct(self.cx, self.secret).is_some() => {
+                t!("config-view-fix-effect")
+            }
+            None if old.first().is_some_and(|pod| deployment(self.cx, pod).is_some()) => {
+                t!("config-view-restart-effect")
+            }
+            _ => "",
+        };
+        let missing = missing.map(|(missing, _)| missing);
+        (answer(self.cx, self.secret, users.len(), (&old, both), missing), remedy)
+    }
+}
+
+fn picture(cx: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) -> DiagramContent {
+    let (about, secret) = (&cx.about.key, head.kind == Kind::Secret);
+    let source = Source { cx, secret, keys: &keys };
+    let users = cx.world.within::<Pod>(&about.namespace).filter_map(|(_, pod)| {
+        let references =
+            uses(pod, &about.name, secret, &keys).into_iter().map(|(container, one)| {
+                let freshness = source.freshness(pod, &one);
+                (container, one, freshness)
+            });
+        Some(User { pod, references: references.collect() }).filter(|user| user.worst().is_some())
+    });
+    let mut users: Vec<User<'_>> = users.collect();
+    let (answer, remedy) = source.summary(&users);
+    let mut model = ConfigSource {
+        remedy: remedy.into(),
+        omitted_rows: none_of(cx.about.kind, &about.namespace),
+        omitted_pods: none_of("Pod", &about.namespace),
+        ..ConfigSource::default()
+    };
+    model.omitted_rows.listing.filter = about.name.to_string();
+    head.facts.push(fact(t!("config-view-keys"), keys.len().to_string()));
+    if !secret {
+        model.edit_command =
+            format!("kubectl edit configmap {}{}", about.name, in_namespace(&about.namespace));
+        head.facts.push(fact(t!("config-view-edit-with"), model.edit_command.as_str()));
+    }
+    let mut items = Vec::new();
+    let interest = |at: &usize| (users[*at].worst(), pod_problem(users[*at].pod).is_some());
+    if let Some(at) = (0..users.len()).rev().max_by_key(interest) {
+        let user = users.remove(at);
+        let pod = of_pod(user.pod);
+        items = source.reference_items(&user, &pod.key);
+        keep_items(&mut items, ROWS_MAX, &mut model.omitted_rows);
+        model.featured = Some(pod.key.clone());
+        items.insert(0, pod);
+    }
+    let mut cells: Vec<Item> =
+        keys.iter().map(|(name, value)| source.key_item(&head, name, value)).collect();
+    let is_used =
+        |cell: &Item| items.iter().flat_map(|item| &item.edges).any(|edge| edge.to == cell.key);
+    keep(&mut cells, ROWS_MAX, &mut model.omitted_rows, is_used);
+    let mut pods: Vec<&Pod> = users.iter().map(|user| user.pod).collect();
+    keep_pods(&mut pods, USERS_MAX, &mut model.omitted_pods);
+    items.extend(pods.into_iter().map(of_pod));
+    items.extend(cells);
+    items.insert(0, Item { model: Model::ConfigSource(Box::new(model)), ..head });
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
@@ -253,7 +349,7 @@ fn answer(
     cx: &DiagramContext<'_>,
     secret: bool,
     users: usize,
-    (old, both): (&[&Key], Option<Str>),
+    (old, both): (&[Key], Option<Str>),
     missing: Option<Missing>,
 ) -> Answer {
     let (name, place) = (&cx.about.key.name, in_namespace(&cx.about.key.namespace));
@@ -308,7 +404,6 @@ pub fn spoken(time: Duration) -> String {
 
 /// Returns a Pod's references to the named ConfigMap or Secret, each with its container's name.
 fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str, Reference)> {
-    const USES_MAX: usize = 12;
     let mut all = Vec::new();
     for container in pod.spec.init_containers.iter().chain(&pod.spec.containers) {
         for volume in &pod.spec.volumes {
@@ -350,7 +445,6 @@ fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str
             variables(container, name, secret).map(|reference| (container.name.clone(), reference)),
         );
     }
-    all.truncate(USES_MAX);
     all
 }
 

@@ -11,13 +11,15 @@ use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::{Answer, GridOptions, Grouping, Item, StatusIcon};
+use protocol::model::cluster::ListedNode;
+use protocol::{Answer, GridOptions, Grouping, Item, Model, StatusIcon};
 
+use super::bounded::{keep_pods, none_of, overflow_item, placed_pod};
 use super::cluster::time_to_eviction;
 use super::config::spoken;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
-use crate::item::{fact, of_object, of_pod};
+use crate::item::{fact, of_object};
 use crate::order::counted;
 use crate::status::{is_down, node_state};
 use crate::world::ChangedObject;
@@ -27,9 +29,9 @@ use census::PodStats;
 /// Up to this many nodes are drawn as items instead of a grid.
 const FEW: usize = 24;
 /// The maximum number of nodes listed beside the grid.
-const DOWN_MAX: usize = 7;
-/// The maximum number of Pods drawn for a listed node.
-const PODS_MAX: usize = 30;
+const DOWN_MAX: usize = 16;
+/// The maximum number of Pods sent for all listed nodes together.
+const PODS_MAX: usize = 1_200;
 
 /// The state of the All nodes diagram.
 #[derive(Default)]
@@ -66,30 +68,37 @@ impl Dense {
         base::sort::by(&mut nodes, |(a, _), (b, _)| {
             other(a).cmp(&other(b)).then_with(|| counted(&a.name, &b.name))
         });
-        nodes.truncate(if all { FEW } else { DOWN_MAX });
-        let mut items = Vec::new();
+        let hidden = if all { 0 } else { nodes.len().saturating_sub(DOWN_MAX) };
+        nodes.truncate(nodes.len() - hidden);
+        let pods_max = PODS_MAX / nodes.len().max(1);
+        let mut items =
+            Vec::from_iter((hidden > 0).then(|| overflow_item("omitted/nodes", hidden, hidden)));
         for (rank, (key, node)) in (0..).zip(nodes) {
             let mut item = Item { state: state(key, node), rank, ..of_object(node, key) };
             if is_down(&item.state) {
                 item.state.note = downtime(node, cx.now);
             }
             let load = self.0.load(&key.name);
-
-            // The layout reads these facts by position.
-            let pods = t!("grid-pod-count", count = load.pods.len());
-            item.facts.push(fact(t!("grid-hosts"), pods));
-            item.facts.extend(
-                time_to_eviction(node, cx.now).map(|left| fact("Pods", eviction_text(left))),
-            );
-            let parent = Some(item.key.clone());
-            items.push(item);
+            let mut listed = ListedNode {
+                pod_count: t!("grid-pod-count", count = load.pods.len()),
+                eviction: time_to_eviction(node, cx.now).map(eviction_text).unwrap_or_default(),
+                omitted: none_of("Pod", ""),
+            };
+            listed.omitted.listing.filter = key.name.to_string();
+            item.facts.push(fact(t!("grid-hosts"), listed.pod_count.as_str()));
+            if !listed.eviction.is_empty() {
+                item.facts.push(fact("Pods", listed.eviction.as_str()));
+            }
             // Always include the selected Pod, however many Pods the node has.
             let selected = pod.filter(|pod| pod.spec.node_name == key.name);
-            let others = load.pods.iter().filter_map(|key| world.get::<Pod>(key));
-            let others =
-                others.filter(|pod| selected.is_none_or(|selected| !std::ptr::eq(selected, *pod)));
-            let pods = selected.into_iter().chain(others).take(PODS_MAX);
-            items.extend(pods.map(|pod| Item { parent: parent.clone(), ..of_pod(pod) }));
+            let mut pods: Vec<&Pod> = load.pods.iter().filter_map(|key| world.get(key)).collect();
+            pods.retain(|pod| selected.is_none_or(|selected| !std::ptr::eq(selected, *pod)));
+            // Beside a grid, only the first node shows its Pods.
+            let most = if all || rank == 0 { pods_max } else { 0 };
+            keep_pods(&mut pods, most, &mut listed.omitted);
+            let parent = item.key.clone();
+            items.push(Item { model: Model::ListedNode(listed), ..item });
+            items.extend(selected.into_iter().chain(pods).map(|pod| placed_pod(pod, &parent)));
         }
         items
     }

@@ -6,12 +6,14 @@ use api::object::Key;
 use api::selector::Selector;
 use base::Str;
 use i18n::t;
-use protocol::{Edge, Fit, Item, StatusIcon, Tag};
+use protocol::model::labels::{Match, Selection};
+use protocol::{Edge, Fit, Item, Model, StatusIcon, Tag};
 
+use super::bounded::{keep_pods, none_of};
 use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 
-/// The maximum number of Pods shown.
+/// The maximum number of Pods sent of each sort: matching, orphaned and other.
 const PODS_MAX: usize = 200;
 /// The label that distinguishes the Pods of a Deployment's revisions.
 const HASH: &str = "pod-template-hash";
@@ -47,48 +49,43 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         }
         _ => t!("labels-view-service", name, labels),
     };
-    head.facts.push(fact("summary", summary));
-    let (mut items, mut matched, mut all, mut left) = (Vec::new(), 0, 0, None);
+    head.facts.push(fact(t!("labels-view-purpose"), summary.as_str()));
+    let mut groups: [Vec<&Pod>; 3] = Default::default();
     for (key, pod) in world.within::<Pod>(&about.key.namespace) {
         let labels = &pod.metadata.labels;
-        let fits = selector.matches(|key| labels.get(key).map(|value| value.as_str()));
-        all += 1;
-        matched += usize::from(fits);
-        if items.len() >= PODS_MAX {
-            continue;
-        }
+        // A Service without a selector matches no Pod.
+        let fits = !text.is_empty() && selector.matches(|key| labels.get(key).map(Str::as_str));
         // A Deployment's Pod that no longer has an owner was orphaned by a label change.
-        let subject = Subject { kind: "Pod", key: key.clone() };
-        let orphaned = !fits && labels.get(HASH).is_some() && world.controller(&subject).is_none();
-        let shown = labels.iter().filter(|(key, _)| key.as_str() != HASH);
-        let tags = shown.map(|(key, value)| {
-            let wanted = match_labels.iter().find(|(wanted_key, _)| wanted_key == key);
-            let fit = match wanted {
-                Some((_, wanted)) if wanted == value => Fit::Fits,
-                Some(_) if orphaned => Fit::Differs,
-                Some(_) => Fit::Plain,
-                None => Fit::Plain,
-            };
-            Tag { key: key.to_string(), value: value.to_string(), fit }
-        });
-        let mut item = Item { tags: tags.collect(), ..of_pod(pod) };
-        base::sort::by_key(&mut item.tags, |tag| tag.fit == Fit::Plain);
-        item.edges = if fits {
-            vec![Edge { to: head.key.clone(), word: String::new(), live: true }]
-        } else {
-            Vec::new()
+        let is_orphaned = || {
+            labels.get(HASH).is_some()
+                && world.controller(&Subject { kind: "Pod", key: key.clone() }).is_none()
         };
-        if orphaned {
-            item.state.note = t!("labels-view-orphaned").into();
-            left = left.or(item
-                .tags
-                .iter()
-                .find(|tag| tag.fit == Fit::Differs)
-                .cloned()
-                .map(|tag| (pod, tag)));
-        }
-        items.push(item);
+        groups[if fits {
+            0
+        } else if is_orphaned() {
+            1
+        } else {
+            2
+        }]
+        .push(pod);
     }
+    let (matched, all) = (groups[0].len(), groups.iter().map(Vec::len).sum::<usize>());
+    let mut omitted = [(); 2].map(|()| none_of("Pod", &about.key.namespace));
+    omitted[0].listing.selector.clone_from(&text);
+    let (mut items, mut left) = (Vec::new(), None);
+    for (mut pods, relation) in
+        groups.into_iter().zip([Match::Selected, Match::Orphaned, Match::Other])
+    {
+        keep_pods(&mut pods, PODS_MAX, &mut omitted[usize::from(relation != Match::Selected)]);
+        for pod in pods {
+            let item = pod_item(pod, relation, &match_labels, &head.key);
+            let changed = item.tags.iter().find(|tag| tag.fit == Fit::Differs);
+            left = left.or(changed.map(|tag| (pod, tag.clone())));
+            items.push(item);
+        }
+    }
+    head.model =
+        Model::Selection(Box::new(Selection { selector: text.clone(), purpose: summary, omitted }));
     let mark = if matched == 0 { StatusIcon::NotReady } else { StatusIcon::Plain };
     head.state = state(mark, t!("shared-view-pods", count = matched));
     let mut answer =
@@ -116,9 +113,29 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         );
         answer.help.push(help(t!("labels-view-restore"), line));
     }
-    // Sort matching Pods first, then orphaned ones.
-    let stays = |item: &Item| item.tags.iter().all(|tag| tag.fit != Fit::Differs);
-    base::sort::by_key(&mut items, |item| (item.edges.is_empty(), stays(item)));
     items.insert(0, head);
     DiagramContent { items, answer, ..DiagramContent::default() }
+}
+
+/// Returns a Pod's item with its labels. Those that the selector tests come first.
+fn pod_item(pod: &Pod, relation: Match, match_labels: &[(Str, Str)], head: &str) -> Item {
+    let shown = pod.metadata.labels.iter().filter(|(key, _)| key.as_str() != HASH);
+    let tags = shown.map(|(key, value)| {
+        let fit = match match_labels.iter().find(|(wanted_key, _)| wanted_key == key) {
+            Some((_, wanted)) if wanted == value => Fit::Fits,
+            Some(_) if relation == Match::Orphaned => Fit::Differs,
+            _ => Fit::Plain,
+        };
+        Tag { key: key.to_string(), value: value.to_string(), fit }
+    });
+    let mut item = Item { tags: tags.collect(), model: Model::Match(relation), ..of_pod(pod) };
+    base::sort::by_key(&mut item.tags, |tag| (tag.fit == Fit::Plain, tag.fit == Fit::Fits));
+    match relation {
+        Match::Selected => {
+            item.edges.push(Edge { to: head.into(), word: String::new(), live: true })
+        }
+        Match::Orphaned => item.state.note = t!("labels-view-orphaned").into(),
+        Match::Other => {}
+    }
+    item
 }

@@ -7,6 +7,7 @@
 mod amount;
 mod application;
 mod autoscaler;
+mod bounded;
 mod cluster;
 mod config;
 mod cronjob;
@@ -323,9 +324,13 @@ pub static ENTRIES: &[Entry] = &[
             "ResourceQuota",
             "Ingress",
             "CronJob",
+            "Job",
+            "ConfigMap",
+            "Secret",
             "Namespace",
         ],
-        ticks: None,
+        // Changes in the other namespaces trigger no redraw.
+        ticks: SECOND,
         draws: DrawStrategy::Whole(namespace::draw),
     },
     Entry {
@@ -338,7 +343,7 @@ pub static ENTRIES: &[Entry] = &[
     Entry {
         view: View::Rights,
         about: &[],
-        reads: &["RoleBinding", "ClusterRoleBinding", "Role", "ClusterRole"],
+        reads: &["RoleBinding", "ClusterRoleBinding", "Role", "ClusterRole", "Namespace"],
         ticks: None,
         draws: DrawStrategy::Whole(rbac::draw),
     },

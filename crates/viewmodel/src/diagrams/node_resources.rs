@@ -5,15 +5,17 @@ use api::core::v1::{Node, Pod};
 use api::object::Key;
 use api::quantity::Quantity;
 use i18n::t;
-use protocol::{Answer, Gauge, Item, StatusIcon};
+use protocol::model::node_resources::{Capacity, Demand, NodeCapacity, PodResources};
+use protocol::{Answer, Gauge, Item, Model, StatusIcon};
 
+use super::bounded::{keep_items, none_of, workload_name};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::facts::Usage;
 use crate::item::{fact, of_object, of_pod};
 use crate::status::node_state;
 
 /// The maximum number of Pods shown.
-const PODS_MAX: usize = 110;
+const PODS_MAX: usize = 250;
 /// The number of bytes in a GiB.
 const GIB: f64 = 1_073_741_824.0;
 
@@ -25,62 +27,46 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     head.state = node_state(node, world.infra.machine(name).powered);
     let has = |what: &str| node.status.allocatable.get(what).cloned().unwrap_or_default();
     let (cpu, memory) = (milli(&has("cpu")), bytes(&has("memory")));
-    let node_key = head.key.clone();
     let mut items = Vec::new();
     let usage = cx.facts.usage(name);
-    let (mut requested, mut without_requests) = ((0, 0), 0);
+    let (mut requested, mut without_requests) = ((0_u64, 0_u64), 0);
     for (key, pod) in world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name == *name) {
         if matches!(pod.status.phase.as_str(), "Succeeded" | "Failed") {
             continue;
         }
-        let (pod_item, request) = pod_item(usage.get(key), pod);
-        (requested.0, requested.1) = (requested.0 + request.0, requested.1 + request.1);
+        let request = requests(pod);
+        requested = (requested.0.saturating_add(request.0), requested.1.saturating_add(request.1));
         without_requests += usize::from(request == (0, 0));
-        if items.len() < PODS_MAX {
-            items.push(Item { parent: Some(node_key.clone()), ..pod_item });
-        }
+        items.push(Item { parent: Some(head.key.clone()), ..pod_item(usage.get(key), pod, None) });
     }
     let used = usage.values().fold((0, 0), |sum, one| (sum.0 + one.cpu, sum.1 + one.memory));
-    head.gauges = vec![
-        gauge(
-            "CPU",
-            requested.0,
-            cpu,
-            t!("node-resources-view-cpu", total = short_cores(cpu), used = short_cores(used.0)),
-        ),
-        gauge(
-            "Memory",
-            requested.1,
-            memory,
-            t!("node-resources-view-memory", total = gib_of(memory), used = gib_of(used.1)),
-        ),
+    let resources = [
+        capacity((cpu, requested.0), short_cores, |total| {
+            t!("node-resources-view-cpu", total, used = short_cores(used.0))
+        }),
+        capacity((memory, requested.1), gib_of, |total| {
+            t!("node-resources-view-memory", total, used = gib_of(used.1))
+        }),
     ];
+    for (name, one) in resource_names().into_iter().zip(&resources) {
+        head.gauges.push(gauge(name, one.requested, one.allocatable, one.caption.clone()));
+        head.facts.push(fact(&t!("node-resources-view-fact-free", name), one.free.as_str()));
+    }
+    let mut omitted = none_of("Pod", "");
+    omitted.listing.filter = name.to_string();
+    keep_items(&mut items, PODS_MAX, &mut omitted);
+    head.model = Model::NodeCapacity(Box::new(NodeCapacity { resources, omitted }));
     let free = (cpu.saturating_sub(requested.0), memory.saturating_sub(requested.1));
-    head.facts = vec![
-        fact("free CPU", short_cores(free.0)),
-        fact("free Memory", gib_of(free.1)),
-        fact("allocatable CPU", short_cores(cpu)),
-        fact("allocatable Memory", gib_of(memory)),
-    ];
     let mut waiting = world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name.is_empty());
     let stuck = waiting.find_map(|(key, pod)| {
-        let (mut pod_item, request) = pod_item(None, pod);
-        if request.0 > free.0 {
-            let over = short_cores(request.0 - free.0);
-            pod_item.facts = vec![
-                fact("lacks", "CPU"),
-                fact("over", t!("node-resources-view-over", amount = over)),
-            ];
-        } else if request.1 > free.1 {
-            let over = gib_of(request.1 - free.1);
-            pod_item.facts = vec![
-                fact("lacks", "Memory"),
-                fact("over", t!("node-resources-view-over", amount = over)),
-            ];
-        } else {
-            return None;
-        }
-        Some((key, pod, pod_item, request))
+        let request = requests(pod);
+        let (index, amount) = match request {
+            (cpu, _) if cpu > free.0 => (0, short_cores(cpu - free.0)),
+            (_, memory) if memory > free.1 => (1, gib_of(memory - free.1)),
+            _ => return None,
+        };
+        let shortage = (index, t!("node-resources-view-over", amount));
+        Some((key, pod, pod_item(None, pod, Some(shortage)), request))
     });
     let answer = match &stuck {
         Some((key, pod, _, request)) => {
@@ -115,22 +101,52 @@ pub(super) fn bytes(quantity: &Quantity) -> u64 {
     quantity.value().max(0) as u64
 }
 
-/// Returns a Pod's item, with gauges for requests, limits and usage, and its requests as
-/// (millicores, bytes).
-fn pod_item(usage: Option<&Usage>, pod: &Pod) -> (Item, (u64, u64)) {
+fn resource_names() -> [&'static str; 2] {
+    ["CPU", t!("cluster-view-memory")]
+}
+
+/// Describes one resource of the node. `caption` gets the formatted allocatable amount.
+fn capacity(
+    (allocatable, requested): (u64, u64),
+    format: fn(u64) -> String,
+    caption: impl Fn(String) -> String,
+) -> Capacity {
+    let (caption, free) =
+        (caption(format(allocatable)), format(allocatable.saturating_sub(requested)));
+    Capacity { allocatable, requested, caption, free }
+}
+
+/// Returns the CPU in millicores and the memory in bytes of a list of resources.
+fn amounts(list: &api::Map<Quantity>) -> (u64, u64) {
+    (list.get("cpu").map_or(0, milli), list.get("memory").map_or(0, bytes))
+}
+
+fn requests(pod: &Pod) -> (u64, u64) {
+    amounts(&api::quota::pod_totals(&pod.spec).0)
+}
+
+/// Returns a Pod's item, with its requests, limits and usage.
+fn pod_item(usage: Option<&Usage>, pod: &Pod, shortage: Option<(u8, String)>) -> Item {
     let (requests, limits) = api::quota::pod_totals(&pod.spec);
-    let of = |map: &api::Map<Quantity>, what: &str| map.get(what).cloned().unwrap_or_default();
-    let request = (milli(&of(&requests, "cpu")), bytes(&of(&requests, "memory")));
-    let most = (milli(&of(&limits, "cpu")), bytes(&of(&limits, "memory")));
-    let usage = usage.copied().unwrap_or_default();
-    let mut item = of_pod(pod);
-    item.gauges = vec![
-        gauge("CPU", request.0, most.0, cores_of(request.0)),
-        gauge("Memory", request.1, most.1, gib_of(request.1)),
-        gauge("CPU in use", usage.cpu, 0, cores_of(usage.cpu)),
-        gauge("Memory in use", usage.memory, 0, gib_of(usage.memory)),
+    let (request, limit, usage) =
+        (amounts(&requests), amounts(&limits), usage.copied().unwrap_or_default());
+    let resources = [
+        Demand { request: request.0, limit: limit.0, used: usage.cpu, text: cores_of(request.0) },
+        Demand { request: request.1, limit: limit.1, used: usage.memory, text: gib_of(request.1) },
     ];
-    (item, request)
+    let mut item = of_pod(pod);
+    let used = [cores_of(usage.cpu), gib_of(usage.memory)];
+    for ((name, one), used) in resource_names().into_iter().zip(&resources).zip(used) {
+        item.facts.push(fact(name, t!("node-resources-view-fact-pod", request = one.text, used)));
+    }
+    if let Some((index, text)) = &shortage {
+        item.facts.push(fact(resource_names()[usize::from(*index)], text.as_str()));
+    }
+    let (workload, oom_killed) = (workload_name(pod, &item), item.state.word == "OOMKilled");
+    Item {
+        model: Model::PodResources(PodResources { resources, workload, oom_killed, shortage }),
+        ..item
+    }
 }
 
 fn gauge(name: &str, value: u64, max: u64, text: String) -> Gauge {

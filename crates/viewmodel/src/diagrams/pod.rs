@@ -5,8 +5,10 @@ use api::core::v1::{Container, ContainerStatus, Pod, Volume};
 use api::object::Key;
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
+use protocol::model::pod::{ContainerLane, PodDetail, ProbeRow, Window};
+use protocol::{Answer, Item, Kind, Model, StatusIcon, TimeRange};
 
+use super::bounded::{keep_items, none_of};
 use super::config::spoken;
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked, says};
 use crate::changes::micros;
@@ -17,9 +19,8 @@ use crate::status::{pod_state, waiting_message};
 
 /// The initial time range of the timeline. It doubles as the Pod gets older.
 const INITIAL_RANGE: Duration = Duration::secs(64);
-/// The maximum number of containers shown.
+/// The maximum number of containers, and of volumes, that are sent.
 const LANES_MAX: usize = 40;
-const VOLUMES_MAX: usize = 4;
 
 /// Builds the items and summary of the Pod diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
@@ -29,14 +30,11 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let created = pod.metadata.creation_timestamp.map_or(now, |at| at.instant());
     let mut head = of_pod(pod);
     let node = pod.spec.node_name.as_str();
-    head.facts.push(fact(
-        "placement",
-        if node.is_empty() {
-            t!("pod-view-unscheduled").into()
-        } else {
-            t!("pod-view-on-node", node)
-        },
-    ));
+    let placement = match node {
+        "" => t!("pod-view-unscheduled").into(),
+        node => t!("pod-view-on-node", node),
+    };
+    head.facts.push(fact("Node", if node.is_empty() { &placement } else { node }));
     let pod_key = head.key.clone();
     let status = &pod.status;
     let is_sidecar = |c: &Container| c.restart_policy.as_deref() == Some("Always");
@@ -48,8 +46,12 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             &container.name,
         );
         item.parent = Some(pod_key.clone());
-        item.facts = vec![fact("role", role), fact("image", container.image.as_str())];
-        item.facts.extend(probes(container, observed));
+        item.facts = vec![fact(t!("pod-view-role"), role), fact("image", container.image.as_str())];
+        let probes = probes(container, observed);
+        item.facts.extend(
+            probes.iter().map(|row| fact(&format!("{}Probe", row.name), row.status.as_str())),
+        );
+        item.model = Model::ContainerLane(ContainerLane { role: role.into(), probes });
         item.spans = spans(cx, key, container, observed);
         // Label a running sidecar differently from an app container.
         let lasts = item.spans.last_mut().filter(|span| span.to.is_none() && is_sidecar(container));
@@ -68,53 +70,44 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     for container in &pod.spec.containers {
         items.push(lane(container, t!("pod-view-app"), &status.container_statuses));
     }
-    items.truncate(LANES_MAX);
+    let mut omitted = none_of("Pod", &key.namespace);
+    omitted.listing.filter = key.name.to_string();
+    keep_items(&mut items, LANES_MAX, &mut omitted);
     let first = items.iter().flat_map(|item| &item.spans).map(|span| span.from).min();
     let from = first.map_or(micros(created), |first| first.min(micros(now)));
     let mut length = INITIAL_RANGE.0 as u64;
     while from + length < micros(now) + length / 24 {
         length *= 2;
     }
-    for item in &mut items {
-        let results = answers(cx, key, item, length);
-        item.spans.extend(results);
-    }
-    head.spans = vec![
-        TimeRange { from, to: Some(from + length), mark: StatusIcon::Plain, word: String::new() },
-        TimeRange {
-            from: micros(now),
-            to: None,
-            mark: StatusIcon::Plain,
-            word: t!("shared-view-now").into(),
-        },
-    ];
-    items.extend(
-        pod.spec
-            .volumes
-            .iter()
-            .filter_map(|volume| volume_item(volume, &pod_key))
-            .take(VOLUMES_MAX),
-    );
+    items.iter_mut().for_each(|item| add_results(cx, key, item, length));
+    let volumes = pod.spec.volumes.iter().filter_map(|volume| volume_item(volume, &pod_key));
+    let mut volumes: Vec<Item> = volumes.collect();
+    keep_items(&mut volumes, LANES_MAX, &mut omitted);
+    items.extend(volumes);
+    let window = Window { from, to: from + length, now: micros(now) };
+    let ip = status.pod_ip.to_string();
+    head.model = Model::PodDetail(PodDetail { window, placement, ip, omitted });
     items.insert(0, head);
     DiagramContent { items, answer: answer(cx, pod), ..DiagramContent::default() }
 }
 
-/// Returns a container's probe results while it was running. Each result is a point in time, but
+/// Adds a container's probe results while it was running. Each result is a point in time, but
 /// results too close together to draw are merged into a range.
-fn answers(cx: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<TimeRange> {
+fn add_results(cx: &DiagramContext<'_>, pod: &Key, lane: &mut Item, length: u64) {
     /// The number of separate results that fit on the timeline.
     const RESULTS_MAX: u64 = 90;
     let now = micros(cx.now);
     let runs = lane.spans.iter().filter(|span| span.mark != StatusIcon::Pending);
     let runs: Vec<(u64, u64)> = runs.map(|run| (run.from, run.to.unwrap_or(now))).collect();
-    let mut out = Vec::new();
+    let Model::ContainerLane(ContainerLane { probes, .. }) = &mut lane.model else { return };
     for (probe, answers) in cx.world.memory.answers(pod, &lane.name) {
+        let row = probes.iter_mut().find(|row| row.name == probe_name(probe));
+        let Some(ProbeRow { results: out, .. }) = row else { continue };
         for row in answers.rows() {
             let (first, last, every) = row.span(cx.now);
             let mark = if row.good { StatusIcon::Ready } else { StatusIcon::Failed };
             let mut push_result = |from: u64, to: u64| {
-                let word = probe_field(probe).into();
-                out.push(TimeRange { from, to: Some(to), mark, word });
+                out.push(TimeRange { from, to: Some(to), mark, word: String::new() });
             };
             if every.0 > 0 && every.0 as u64 * RESULTS_MAX < length {
                 let (first, last) = (micros(first), micros(last));
@@ -129,38 +122,43 @@ fn answers(cx: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<
             }
         }
     }
-    out
 }
 
-/// Returns the container field that defines a probe. The layout matches results to rows by it.
-fn probe_field(probe: Probe) -> &'static str {
+fn probe_name(probe: Probe) -> &'static str {
     match probe {
-        Probe::Started => "startupProbe",
-        Probe::Alive => "livenessProbe",
-        Probe::Ready => "readinessProbe",
+        Probe::Started => "startup",
+        Probe::Alive => "liveness",
+        Probe::Ready => "readiness",
     }
 }
 
-/// Returns a fact for each of a container's probes, with its current status.
-fn probes(container: &Container, observed: Option<&ContainerStatus>) -> Vec<protocol::Fact> {
-    let mut facts = Vec::new();
+/// Returns a row for each of a container's probes, with its current status but no results yet.
+fn probes(container: &Container, observed: Option<&ContainerStatus>) -> Vec<ProbeRow> {
+    let mut rows = Vec::new();
+    let mut add = |probe, status: &str| {
+        rows.push(ProbeRow {
+            name: probe_name(probe).into(),
+            status: status.into(),
+            results: Vec::new(),
+        });
+    };
     if container.startup_probe.is_some() {
         let started = observed.is_some_and(|observed| observed.started == Some(true));
         let status =
             if started { t!("pod-view-probe-passed") } else { t!("pod-view-probe-pending") };
-        facts.push(fact(probe_field(Probe::Started), status));
+        add(Probe::Started, status);
     }
     if let Some(probe) = &container.liveness_probe {
         let status = t!("pod-view-probe-threshold", count = probe.failure_threshold);
-        facts.push(fact(probe_field(Probe::Alive), status));
+        add(Probe::Alive, &status);
     }
     if container.readiness_probe.is_some() {
         let ready = observed.is_some_and(|observed| observed.ready);
         let status =
             if ready { t!("pod-view-probe-ready") } else { t!("pod-view-probe-not-ready") };
-        facts.push(fact(probe_field(Probe::Ready), status));
+        add(Probe::Ready, status);
     }
-    facts
+    rows
 }
 
 /// Returns a container's past runs, the backoff delays between them, and its current run or delay.

@@ -13,7 +13,8 @@ use std::ops::Range;
 use api::core::v1::{Pod, Service};
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::{StatusIcon, TimeRange};
+use protocol::model::pod::{Timeline, Window};
+use protocol::{Model, StatusIcon, TimeRange};
 
 use super::{DiagramContent, DiagramContext};
 use crate::changes::micros;
@@ -85,10 +86,10 @@ fn stretch(
     TimeRange { from: micros(from), to: to.map(micros), mark, word: word.into() }
 }
 
-/// Returns the two spans that define the time axis: the visible range and the current time.
-fn axis(within: &Range<Instant>, now: Instant) -> Vec<TimeRange> {
-    let shown = stretch(within.start, Some(within.end), StatusIcon::Plain, "");
-    vec![shown, stretch(now, None, StatusIcon::Plain, "")]
+/// Returns the model of the lane that carries the time axis. `target` says where its requests went.
+fn axis(within: &Range<Instant>, now: Instant, target: &str) -> Model {
+    let window = Window { from: micros(within.start), to: micros(within.end), now: micros(now) };
+    Model::Timeline(Timeline { window, target: target.into() })
 }
 
 /// Formats a duration in seconds, with one decimal below 10: `0.6`, `12`.

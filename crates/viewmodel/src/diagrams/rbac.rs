@@ -6,93 +6,118 @@ use api::object::Key;
 use api::rbac::v1::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef};
 use base::{List, Str};
 use i18n::t;
-use protocol::{Answer, Fit, Item, Kind, StatusIcon, Tag};
+use protocol::model::rbac::{Access, AccessTable, Grant};
+use protocol::{Answer, Item, Kind, Model, StatusIcon};
 
+use super::bounded::{keep, none_of};
 use super::{DiagramContent, DiagramContext, help, marked, says, shortened};
-use crate::item::{fact, of_object, state};
+use crate::item::{fact, of_object, plain, state};
 use crate::world::World;
 
-/// The maximum number of rows. Each subject of a binding has one.
+/// The maximum number of rows for each kind of binding. Each subject of a binding has one.
 const ROWS_MAX: usize = 40;
-const NAMESPACES_MAX: usize = 4;
-/// The minimum number of namespace columns. Namespaces without bindings fill the rest.
-const NAMESPACES_MIN: usize = 3;
+const NAMESPACES_MAX: usize = 20;
+
+/// One subject of a binding.
+struct Row<'a> {
+    item: Item,
+    grant: Grant,
+    subject: &'a api::rbac::v1::Subject,
+    rules: &'a [PolicyRule],
+}
+
+impl Row<'_> {
+    fn is_same_subject(&self, other: &Row<'_>) -> bool {
+        let (a, b) = (self.subject, other.subject);
+        a.name == b.name && a.kind == b.kind && a.namespace == b.namespace
+    }
+
+    /// Returns whether the role allows a verb of an access level on a resource.
+    fn allows(&self, access: Access, resource: &str) -> bool {
+        self.rules.iter().any(|rule| {
+            has_access(rule, access)
+                && rule.resources.iter().any(|one| one == resource || one == "*")
+        })
+    }
+}
+
+/// A request that a subject may make in some namespaces, but not in this one.
+struct Denial<'a> {
+    row: &'a Row<'a>,
+    access: Access,
+    resource: &'a str,
+    namespace: &'a Str,
+    allowed_in: Vec<&'a str>,
+}
 
 /// Builds the items and summary of the RBAC diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let world = cx.world;
     let mut rows = Vec::new();
     for (key, binding) in world.all::<RoleBinding>() {
-        let item = of_object(binding, key);
-        rows.extend(row(world, item, Some(&key.namespace), &binding.role_ref, &binding.subjects));
+        rows.extend(rows_of(world, of_object(binding, key), &binding.role_ref, &binding.subjects));
     }
     for (key, binding) in world.all::<ClusterRoleBinding>() {
-        let item = of_object(binding, key);
-        rows.extend(row(world, item, None, &binding.role_ref, &binding.subjects));
+        rows.extend(rows_of(world, of_object(binding, key), &binding.role_ref, &binding.subjects));
     }
     let all = rows.len();
     // Hide the cluster's many built-in bindings.
-    rows.retain(|row| row.rank == 0);
-    // Group the rows by subject.
-    base::sort::by_cached_key(&mut rows, |row| fact_of(row, "subject").to_owned());
-    rows.truncate(ROWS_MAX);
-    let shown = columns(world, &rows);
-    for row in &mut rows {
-        let (everywhere, access) = (row.namespace.is_empty(), row.state.word.clone());
-        let tag = |key: &str, counts: bool| Tag {
-            key: key.into(),
-            value: if counts { access.clone() } else { String::new() },
-            fit: if counts { Fit::Fits } else { Fit::Plain },
-        };
-        let mut tags: Vec<Tag> = shown
-            .iter()
-            .map(|space| tag(space, everywhere || row.namespace == *space.as_str()))
-            .collect();
-        let cluster_access = fact_of(row, "cluster-wide").to_owned();
-        let mut cluster_tag = tag("cluster", everywhere && !cluster_access.is_empty());
-        if cluster_tag.fit == Fit::Fits {
-            cluster_tag.value = cluster_access;
-        }
-        tags.push(cluster_tag);
-        row.tags = tags;
-    }
-    let refused = (0..rows.len()).find_map(|at| Some((at, denied_namespace(&rows, at, &shown)?)));
-    let mut answer = match (refused, rows.first()) {
-        (Some((at, space)), _) => denied_summary(&rows, &rows[at], &shown[space]),
-        (None, Some(first)) => allowed_summary(first),
-        (None, None) => says(t!("rbac-view-none", count = all)),
-    };
-    if rows.iter().all(|row| row.namespace.is_empty()) {
+    rows.retain(|row| !is_built_in(row));
+    base::sort::by_cached_key(&mut rows, |row| row.grant.subject.clone());
+    let mut spaces = columns(world, &rows);
+    let (mut answer, mut table) = summary(&rows, &spaces, all);
+    if rows.iter().all(|row| row.item.namespace.is_empty()) {
         let line = "kubectl create rolebinding ann-edits --clusterrole=edit --user=ann";
         answer.help.push(help(t!("rbac-view-grant"), line));
     }
-    if let Some((at, space)) = refused {
-        let row = &mut rows[at];
-        row.tags[space].fit = Fit::Differs;
-        let (who, what) = (fact_of(row, "subject"), fact_of(row, "resource"));
-        let asked = format!("{who}: {} {what} in {}", row.state.word, shown[space]);
-        row.facts.push(fact("denied request", asked));
+    let denied = table.denied.clone().unwrap_or_default();
+    let mut omitted = none_of("Namespace", "");
+    keep(&mut spaces, NAMESPACES_MAX, &mut omitted, |space| **space == *denied.1);
+    table.namespaces = spaces.iter().map(Str::to_string).collect();
+    table.omitted.push(omitted);
+    let mut sent = base::BTreeSet::new();
+    for kind in ["RoleBinding", "ClusterRoleBinding"] {
+        let of_kind =
+            rows.iter().filter(|row| row.item.namespace.is_empty() != (kind == "RoleBinding"));
+        let (example, mut others): (Vec<_>, Vec<_>) =
+            of_kind.partition(|row| row.item.key == denied.0);
+        let mut omitted = none_of(kind, "");
+        keep(&mut others, ROWS_MAX, &mut omitted, |row| row.grant.access.is_none());
+        sent.extend(example.iter().chain(&others).map(|row| row.item.key.clone()));
+        table.omitted.push(omitted);
     }
-    DiagramContent { items: rows, answer: shortened(answer), ..DiagramContent::default() }
+    let rows = rows.into_iter().filter(|row| sent.contains(&row.item.key));
+    let mut items: Vec<Item> =
+        rows.map(|row| Item { model: Model::Grant(row.grant), ..row.item }).collect();
+    if let Some(row) = items.iter_mut().find(|row| row.key == denied.0) {
+        row.facts.push(fact(t!("rbac-view-denied-request"), table.request.as_str()));
+    }
+    if !items.is_empty() {
+        items.push(Item {
+            model: Model::AccessTable(table),
+            ..plain("rbac/table", Kind::More, "RBAC")
+        });
+    }
+    DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
 }
 
-fn fact_of<'a>(row: &'a Item, name: &str) -> &'a str {
-    row.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
+fn is_built_in(row: &Row<'_>) -> bool {
+    [&row.grant.role, &row.item.name, &row.grant.subject]
+        .iter()
+        .any(|name| name.starts_with("system:"))
+        || row.item.name.starts_with("kubeadm:")
 }
 
-/// Returns the namespaces that get a column, preferring those with a RoleBinding. `default` comes
-/// last.
-fn columns(world: &World, rows: &[Item]) -> Vec<Str> {
+/// Returns the namespaces that can get a column. Those with a RoleBinding come first, and `default`
+/// comes last among equals.
+fn columns(world: &World, rows: &[Row<'_>]) -> Vec<Str> {
+    let bound: base::BTreeSet<&str> = rows.iter().map(|row| row.item.namespace.as_str()).collect();
     let spaces = world.all::<Namespace>().map(|(key, _)| key.name.clone());
-    let bound = |space: &Str| rows.iter().any(|row| row.namespace == *space.as_str());
-    let (mut used, mut others): (Vec<Str>, Vec<Str>) =
-        spaces.filter(|name| !name.starts_with("kube-")).partition(bound);
-    base::sort::by_key(&mut others, |name| *name == "default");
-    let filling = NAMESPACES_MIN.saturating_sub(used.len());
-    used.truncate(NAMESPACES_MAX);
-    used.extend(others.into_iter().take(filling));
-    base::sort::by_key(&mut used, |name| (*name == "default", stage_order(name)));
-    used
+    let mut spaces: Vec<Str> = spaces.filter(|name| !name.starts_with("kube-")).collect();
+    base::sort::by_cached_key(&mut spaces, |name| {
+        (!bound.contains(name.as_str()), *name == "default", stage_order(name))
+    });
+    spaces
 }
 
 /// Returns a sort key that orders namespaces by deployment stage, from dev to prod. Other names
@@ -102,100 +127,99 @@ fn stage_order(name: &str) -> usize {
     STAGES.iter().position(|stage_order| name.contains(stage_order)).unwrap_or(STAGES.len())
 }
 
-/// Returns the rows that grant `row`'s subject the same access level.
-fn equivalent_rows<'a>(rows: &'a [Item], row: &'a Item) -> impl Iterator<Item = &'a Item> {
-    let who = fact_of(row, "subject");
-    rows.iter()
-        .filter(move |other| fact_of(other, "subject") == who && other.state.word == row.state.word)
-}
-
-/// Returns the index of a namespace where the subject of row `at` lacks that row's access level.
-/// Prefers a namespace that has RoleBindings.
-fn denied_namespace(rows: &[Item], at: usize, spaces: &[Str]) -> Option<usize> {
-    let row = rows.get(at).filter(|row| row.state.mark != StatusIcon::Failed)?;
-    let given = |space: &Str| {
-        equivalent_rows(rows, row)
-            .any(|row| row.namespace.is_empty() || row.namespace == *space.as_str())
+/// Returns the summary and the example request. A binding to a missing role takes priority over a
+/// denied request. `all` is the number of rows including the built-in ones.
+fn summary(rows: &[Row<'_>], spaces: &[Str], all: usize) -> (Answer, AccessTable) {
+    let Some(first) = rows.first() else {
+        return (says(t!("rbac-view-none", count = all)), AccessTable::default());
     };
-    let used = |space: &Str| rows.iter().any(|row| row.namespace == *space.as_str());
-    let none = |at: &usize| !given(&spaces[*at]);
-    (0..spaces.len()).filter(none).min_by_key(|at| !used(&spaces[*at]))
-}
-
-/// Summarizes that the subject lacks the row's access in `space`, and says where it has that
-/// access.
-fn denied_summary(rows: &[Item], row: &Item, space: &str) -> Answer {
-    let (who, what, role) =
-        (fact_of(row, "subject"), fact_of(row, "resource"), fact_of(row, "role"));
-    let verb = &row.state.word;
-    let mut given: Vec<&str> =
-        equivalent_rows(rows, row).map(|row| row.namespace.as_str()).collect();
-    given.dedup();
-    let text = match given.as_slice() {
+    if let Some(Row { grant, .. }) = rows.iter().find(|row| row.grant.access.is_none()) {
+        let text = t!("rbac-view-missing-role", role = grant.role, who = grant.subject);
+        let request = t!("rbac-view-request-missing", who = grant.subject, role = grant.role);
+        return (
+            marked(StatusIcon::Failed, text),
+            AccessTable { request, ..AccessTable::default() },
+        );
+    }
+    let Some(denial) = rows.iter().find_map(|row| denial(rows, row, spaces)) else {
+        let (who, verb, scope) = (&first.grant.subject, &first.item.state.word, &first.grant.scope);
+        let text = match first.item.namespace.as_str() {
+            "" => t!("rbac-view-allowed-everywhere", verb, who),
+            space => t!("rbac-view-allowed", verb, who, space),
+        };
+        let request = t!("rbac-view-request-allowed", who, verb, scope);
+        return (says(text), AccessTable { request, allowed: true, ..AccessTable::default() });
+    };
+    let Denial { row, resource: what, namespace: space, .. } = denial;
+    let (who, role, verb) = (&row.grant.subject, &row.grant.role, denial.access.name());
+    let text = match denial.allowed_in.as_slice() {
         [one] => t!("rbac-view-denied-one", who, verb, what, space, role, one),
         [one, other] => t!("rbac-view-denied-two", who, verb, what, space, one, other),
         all => t!("rbac-view-denied-many", count = all.len(), who, verb, what, space),
     };
-    marked(StatusIcon::Failed, text)
+    let (request, denied) =
+        (format!("{who}: {verb} {what} in {space}"), (row.item.key.clone(), space.to_string()));
+    (
+        marked(StatusIcon::Failed, text),
+        AccessTable { request, denied: Some(denied), ..AccessTable::default() },
+    )
 }
 
-/// Summarizes what a row grants. Used when no namespace shown denies it.
-fn allowed_summary(row: &Item) -> Answer {
-    let (who, word, space) = (fact_of(row, "subject"), &row.state.word, &row.namespace);
-    says(match space.as_str() {
-        _ if row.state.mark == StatusIcon::Failed => {
-            t!("rbac-view-missing-role", role = fact_of(row, "role"), who)
-        }
-        "" => t!("rbac-view-allowed-everywhere", verb = word, who),
-        space => t!("rbac-view-allowed", verb = word, who, space),
-    })
+/// Returns the first namespace in which no binding of the row's subject allows what the row allows.
+fn denial<'a>(rows: &'a [Row<'a>], row: &'a Row<'a>, spaces: &'a [Str]) -> Option<Denial<'a>> {
+    let access = row.grant.access.filter(|_| !row.item.namespace.is_empty())?;
+    let resource = example_resource(row.rules, access)?;
+    let granting =
+        rows.iter().filter(|other| other.is_same_subject(row) && other.allows(access, resource));
+    let mut allowed_in: Vec<&str> = granting.map(|row| row.item.namespace.as_str()).collect();
+    allowed_in.dedup();
+    let is_denied =
+        |space: &&Str| !allowed_in.contains(&"") && !allowed_in.contains(&space.as_str());
+    let namespace = spaces.iter().find(is_denied)?;
+    Some(Denial { row, access, resource, namespace, allowed_in })
 }
 
 /// Returns a row for each subject of a binding.
-fn row(
-    world: &World,
-    item: Item,
-    space: Option<&Str>,
+fn rows_of<'a>(
+    world: &'a World,
+    binding: Item,
     role: &RoleRef,
-    subjects: &List<api::rbac::v1::Subject>,
-) -> Vec<Item> {
-    let built_in = role.name.starts_with("system:")
-        || item.name.starts_with("system:")
-        || item.name.starts_with("kubeadm:");
-    let rules = match (role.kind.as_str(), space) {
-        ("Role", Some(space)) => {
-            let key = Key::new(space.clone(), role.name.clone());
-            world.get::<Role>(&key).map(|role| &role.rules)
-        }
+    subjects: &'a List<api::rbac::v1::Subject>,
+) -> Vec<Row<'a>> {
+    let space = binding.namespace.as_str();
+    let rules = match role.kind.as_str() {
+        "Role" => world.get::<Role>(&Key::new(space, role.name.clone())).map(|role| &role.rules),
         _ => world.get::<ClusterRole>(&Key::new("", role.name.clone())).map(|role| &role.rules),
     };
-    let (word, mark) = match rules {
-        Some(rules) => (access_level(rules), StatusIcon::Plain),
-        None => ("none", StatusIcon::Failed),
+    let access = rules.map(|rules| access_level(rules.iter()).unwrap_or(Access::Use));
+    let grant = Grant {
+        role: role.name.to_string(),
+        verbs: rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs),
+        scope: match space {
+            "" => t!("rbac-view-all-namespaces").into(),
+            space => t!("rbac-view-in-namespace", space),
+        },
+        access,
+        cluster_access: rules.filter(|_| space.is_empty()).and_then(|rules| cluster_access(rules)),
+        ..Grant::default()
     };
     let each = subjects.iter().enumerate().map(|(i, subject)| {
-        let mut row = item.clone();
-        row.key = format!("{}#{i}", item.key);
-        row.kind = Kind::Binding;
-        row.namespace = space.map_or_else(String::new, |space| space.to_string());
-        row.rank = i64::from(built_in || subject.name.starts_with("system:"));
-        row.state = state(mark, word);
-        row.facts = vec![
-            fact("subject", subject.name.as_str()),
-            fact("kind", subject.kind.as_str()),
-            fact("role", role.name.as_str()),
-            fact("verbs", rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs)),
-            fact("binding", if space.is_some() { "RoleBinding" } else { "ClusterRoleBinding" }),
-            fact(
-                "scope",
-                space.map_or(t!("rbac-view-all-namespaces").into(), |space| {
-                    t!("rbac-view-in-namespace", space)
-                }),
-            ),
-            fact("cluster-wide", rules.map_or("", |rules| cluster_access(rules))),
-            fact("resource", rules.map_or("", |rules| example_resource(rules, word))),
+        let mut item = Item { key: format!("{}#{i}", binding.key), ..binding.clone() };
+        item.state = match access {
+            Some(access) => state(StatusIcon::Plain, access.name()),
+            None => state(StatusIcon::Failed, t!("rbac-view-no-role")),
+        };
+        item.facts = vec![
+            fact(&subject.kind, subject.name.as_str()),
+            fact(&role.kind, role.name.as_str()),
+            fact(t!("rbac-view-verbs"), grant.verbs.as_str()),
+            fact(t!("rbac-view-scope"), grant.scope.as_str()),
         ];
-        row
+        let cluster_access = grant.cluster_access.map(Access::name);
+        item.facts.extend(cluster_access.map(|name| fact(t!("rbac-view-cluster-scoped"), name)));
+        let service_account = subject.kind == "ServiceAccount";
+        let grant = Grant { subject: subject.name.to_string(), service_account, ..grant.clone() };
+        Row { item, grant, subject, rules: rules.map_or(&[], |rules| &rules[..]) }
     });
     each.collect()
 }
@@ -206,51 +230,48 @@ fn describe_verbs(rules: &List<PolicyRule>) -> String {
     if rules.iter().any(|rule| all(&rule.verbs) && all(&rule.resources)) {
         return t!("rbac-view-everything").into();
     }
-    let has = |verbs: &[&str]| {
-        rules.iter().any(|rule| {
-            rule.verbs.iter().any(|granted| granted == "*" || verbs.contains(&&**granted))
-        })
-    };
     let words = [
-        (t!("rbac-view-read"), has(&["get", "list", "watch"])),
-        (t!("rbac-view-write"), has(&["create", "update", "patch"])),
-        (t!("rbac-view-delete"), has(&["delete", "deletecollection"])),
+        (t!("rbac-view-read"), Access::Read),
+        (t!("rbac-view-write"), Access::Write),
+        (t!("rbac-view-delete"), Access::Delete),
     ];
-    let words: Vec<&str> =
-        words.into_iter().filter(|(_, has)| *has).map(|(word, _)| word).collect();
+    let words =
+        words.into_iter().filter(|(_, access)| rules.iter().any(|rule| has_access(rule, *access)));
+    let words: Vec<&str> = words.map(|(word, _)| word).collect();
     if words.is_empty() { t!("rbac-view-other-verbs").into() } else { words.join(", ") }
 }
 
 /// Returns an example resource on which the rules grant an access level, preferring `pods`.
-fn example_resource<'a>(rules: &'a List<PolicyRule>, word: &str) -> &'a str {
-    let allow = |rule: &&PolicyRule| access_level(std::slice::from_ref(*rule)) == word;
-    let mut names = rules.iter().filter(allow).flat_map(|rule| &rule.resources).map(Str::as_str);
-    let first = names.clone().next().unwrap_or("objects");
-    if names.any(|name| name == "pods" || name == "*") { "pods" } else { first }
+fn example_resource(rules: &[PolicyRule], access: Access) -> Option<&str> {
+    let granting = rules.iter().filter(|rule| has_access(rule, access));
+    let mut names = granting.flat_map(|rule| &rule.resources).map(Str::as_str);
+    let first = names.clone().next()?;
+    Some(if names.any(|name| name == "pods" || name == "*") { "pods" } else { first })
 }
 
-/// Returns the highest access level that the rules grant on cluster-scoped resources, or an empty
-/// string. Namespaces are ignored, because even the `view` role can list them.
-fn cluster_access(rules: &[PolicyRule]) -> &'static str {
+/// Returns the highest access level that the rules grant on cluster-scoped resources. Namespaces
+/// are ignored, because even the `view` role can list them.
+fn cluster_access(rules: &[PolicyRule]) -> Option<Access> {
     let is_cluster_scoped = |name: &Str| {
         let wide = |info: &&api::KindInfo| !info.namespaced && info.plural == name.as_str();
         name == "*" || name != "namespaces" && api::KINDS.iter().any(wide)
     };
-    let rules = rules.iter().filter(|rule| rule.resources.iter().any(is_cluster_scoped));
-    let rules: Vec<PolicyRule> = rules.cloned().collect();
-    if rules.is_empty() { "" } else { access_level(&rules) }
+    access_level(rules.iter().filter(|rule| rule.resources.iter().any(is_cluster_scoped)))
 }
 
-/// Returns the highest access level that the rules grant: `delete`, `write`, `read` or `use`. These
-/// are untranslated keys that the layout compares.
-fn access_level(rules: &[PolicyRule]) -> &'static str {
-    let has = |verb: &str| {
-        rules.iter().any(|rule| rule.verbs.iter().any(|granted| granted == verb || granted == "*"))
+/// Returns the highest access level that any of the rules grants, or `None` if there are none.
+fn access_level<'a>(rules: impl Iterator<Item = &'a PolicyRule>) -> Option<Access> {
+    let levels = [Access::Delete, Access::Write, Access::Read, Access::Use];
+    rules.filter_map(|rule| levels.into_iter().find(|access| has_access(rule, *access))).max()
+}
+
+/// Returns whether a rule has a verb of an access level.
+fn has_access(rule: &PolicyRule, access: Access) -> bool {
+    let verbs: &[&str] = match access {
+        Access::Delete => &["delete", "deletecollection"],
+        Access::Write => &["create", "update", "patch"],
+        Access::Read => &["get", "list", "watch"],
+        Access::Use => return true,
     };
-    match () {
-        () if has("delete") || has("deletecollection") => "delete",
-        () if has("update") || has("patch") || has("create") => "write",
-        () if has("get") || has("list") || has("watch") => "read",
-        () => "use",
-    }
+    rule.verbs.iter().any(|verb| verb == "*" || verbs.contains(&verb.as_str()))
 }

@@ -3,25 +3,52 @@
 
 use std::rc::Rc;
 
-use i18n::t;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::{Dimensions, TILES_FROM};
+use super::Dimensions;
 use crate::board::Board;
-use crate::diagrams::{fact_at, omitted, places_by_severity};
+use crate::diagrams::fitting::{cut, hide, priority, slots, unsent};
+use crate::diagrams::{TOP, severity};
 use crate::painter::Painter;
-use crate::scene::{Figure, Scene};
-use crate::text::width_of;
+use crate::scene::{Figure, Scene, Size};
+use crate::text::{begin, width_of};
 
-/// The total height below the nodes.
-pub(super) const HEIGHT: f64 = 88.0;
-/// The distance from the nodes to the bus.
-const DROP: f64 = 23.0;
+/// The distance from the nodes to the bus, and from the bus to the Services.
+const DROP: f64 = 20.0;
 const SERVICE_H: f64 = 38.0;
+/// The padding of the Services' tray, which is also the gap between them.
+const PAD: f64 = 5.0;
 /// The minimum width of a Service in the regular and the narrow layout.
-const SERVICE_W: (f64, f64) = (168.0, 104.0);
+const SERVICE_W: (f64, f64) = (156.0, 104.0);
+/// From this many nodes on, requests between two nodes take no special route.
+const ROUTES_MAX: usize = 13;
 /// The key of the item for external clients.
 const VISITORS: &str = "client/visitors";
+
+/// The grid of Services.
+#[derive(Clone, Copy)]
+pub(super) struct Services {
+    cols: usize,
+    rows: usize,
+}
+
+impl Services {
+    /// Returns one row, or more on a canvas that has height to spare.
+    pub fn of(board: &Board, form: &Dimensions, size: Size) -> Services {
+        let least = if form.narrow { SERVICE_W.1 } else { SERVICE_W.0 };
+        let cols = (((size.w - 2.0 * form.margin - PAD) / (least + PAD)) as usize).max(2);
+        let rows_max = 1 + ((size.h - TOP - 440.0) / 140.0) as usize;
+        Services {
+            cols,
+            rows: board.capacity(None, Kind::Service).div_ceil(cols).clamp(1, rows_max),
+        }
+    }
+
+    /// Returns the total height below the nodes.
+    pub fn height(self) -> f64 {
+        2.0 * DROP + PAD + self.rows as f64 * (SERVICE_H + PAD)
+    }
+}
 
 /// The route from the bus up to one node.
 struct Uplink {
@@ -62,8 +89,8 @@ pub(super) fn network(
     scene: &mut Scene,
     board: &Board,
     form: &Dimensions,
-    w: f64,
-    top: f64,
+    grid: Services,
+    (w, top): (f64, f64),
 ) -> f64 {
     let outside = board.item(VISITORS);
     if board.root(Kind::Service).is_none() && outside.is_none() {
@@ -76,12 +103,14 @@ pub(super) fn network(
         if outside.is_some() {
             scene.route_only(VISITORS, &uplink.node, &[&[(begin, y)], &uplink.way[..]].concat());
         }
-        for other in uplinks[i + 1..].iter().filter(|_| uplinks.len() < TILES_FROM) {
+        for other in uplinks[i + 1..].iter().filter(|_| uplinks.len() < ROUTES_MAX) {
             let all: Vec<(f64, f64)> = uplink.way.iter().rev().chain(&other.way).copied().collect();
             scene.route_only(&uplink.node, &other.node, &all);
         }
         if !uplink.above {
-            scene.painter().line(&uplink.way, "edge");
+            // Leave a gap for the buttons that count hidden nodes.
+            let way = uplink.way.iter().map(|&(x, y)| (x, y.max(top)));
+            scene.painter().line(&way.collect::<Vec<_>>(), "edge");
         }
         (left, right) = (left.min(uplink.way[0].0), right.max(uplink.way[0].0));
     }
@@ -89,8 +118,8 @@ pub(super) fn network(
     if let Some(item) = outside {
         external_clients(scene, form, item, (y, begin - form.margin - 4.0));
     }
-    services(scene, board, form, &uplinks, [form.margin, top, w - form.margin]);
-    top + HEIGHT + form.foot
+    services(scene, board, grid, &uplinks, [form.margin, top, w - form.margin]);
+    top + grid.height() + form.foot
 }
 
 /// Draws the external clients at the start of the bus, with their request rate.
@@ -121,19 +150,19 @@ fn external_clients(
 fn services(
     scene: &mut Scene,
     board: &Board,
-    form: &Dimensions,
+    grid: Services,
     uplinks: &[Uplink],
     [left, top, right]: [f64; 3],
 ) {
-    let (room, y) = (right - left, top + HEIGHT - SERVICE_H);
-    let cols = (room / if form.narrow { SERVICE_W.1 } else { SERVICE_W.0 }).floor();
-    let w = room / cols;
-    let (shown, hidden) = places_by_severity(board, None, &[Kind::Service], cols as usize);
+    let (room, y) = (right - left, top + 2.0 * DROP);
+    let (mut shown, positions) = (slots(board, None, &[Kind::Service]), grid.cols * grid.rows);
+    let mut more = unsent(board, "omitted/services", "Service", "");
+    let crowded = more.hidden > 0 || shown.iter().flatten().count() > positions;
+    let hidden = cut(&mut shown, positions - usize::from(crowded), &priority);
     let Some(last) = shown.iter().flatten().next_back() else { return };
-    hidden.iter().for_each(|item| scene.stand_in(&item.key, &last.key));
-    let count = hidden.len() + omitted(board, "services");
-    if count > 0 {
-        scene.painter().text(right, y - 5.0, t!("shared-label-more-services", count), "t12 q e");
+    for item in hidden {
+        hide(&mut more, item);
+        scene.stand_in(&item.key, &last.key);
     }
     // All Services share one box, connected to the bus by one line.
     let hook = match uplinks {
@@ -147,37 +176,40 @@ fn services(
     let from =
         uplinks.iter().map(|uplink| uplink.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
     scene.painter().line(&[(from, network), (hook, network), (hook, y)], "edge");
-    scene.painter().rect(left, y, room, SERVICE_H, 4.0, "card edged");
-    for (place, item) in shown.into_iter().enumerate() {
+    scene.painter().group([left, y, room, grid.height() - 2.0 * DROP]);
+    let w = ((room - PAD) / grid.cols as f64 - PAD).floor();
+    let corner = |at: usize| {
+        let (col, row) = ((at % grid.cols) as f64, (at / grid.cols) as f64);
+        (left + PAD + col * (w + PAD), y + PAD + row * (SERVICE_H + PAD))
+    };
+    for (at, item) in shown.iter().enumerate() {
         let Some(item) = item else { continue };
-        let x = left + place as f64 * w;
-        let up = [(hook, y), (hook, network)];
+        let (up, (x, top)) = ([(hook, y), (hook, network)], corner(at));
         for uplink in uplinks {
             scene.route_only(&item.key, &uplink.node, &[&up, &uplink.way[..]].concat());
         }
-        if place > 0 {
-            scene.painter().down(x, y + 6.0, y + SERVICE_H - 6.0, "edge hair");
-        }
-        scene.item(item, [x, y, w, SERVICE_H, 4.0], "service", |painter| service(painter, item, w));
+        let class = if priority(item) == 0 { "service dimmed" } else { "service" };
+        scene.item(item, [x, top, w, SERVICE_H, 8.0], class, |painter| service(painter, item, w));
     }
+    let (x, top) = corner(positions - 1);
+    scene.more([x, top, w, SERVICE_H], more);
 }
 
 /// Draws a Service's name, and below it the address or its problem.
 fn service(painter: &mut Painter, item: &Item, w: f64) {
-    const INSET: f64 = 10.0;
-    const KIND: &str = "Service";
-    let (room, silent) = (w - 2.0 * INSET, item.state.mark == StatusIcon::NotReady);
-    painter.rect(0.0, 0.0, w, SERVICE_H, 4.0, if silent { "shutb" } else { "hit" });
-    // Omit the word "Service" if the name needs the space.
-    if width_of(KIND, "t12") + 5.0 + width_of(&item.label, "t13 b") <= room {
-        painter.words(INSET, 16.0, 5.0, &[(KIND, "t12 q"), (&item.label, "t13 b")]);
+    const INSET: f64 = 8.0;
+    let room = w - 2.0 * INSET;
+    painter.card([0.0, 0.0, w, SERVICE_H], 0.0, item.state.mark);
+    if width_of(&item.label, "t13 b") + 22.0 <= room {
+        painter.title([INSET, 16.5, room], "k-service", "Service", &item.label);
     } else {
-        painter.fitted(INSET, 16.0, room, &item.label, "t12 b");
+        painter.fitted(INSET, 16.5, room, &item.label, "t12 b");
     }
-    let address = fact_at(item, 0);
-    if silent {
-        painter.fitted(INSET, 31.0, room, &item.state.word, "t12 badt");
-    } else if width_of(address, "t12") <= room {
-        painter.text(INSET, 31.0, address, "t12 q");
+    if severity(item) > 0 {
+        painter.text(INSET, 31.5, begin(&item.state.word, room, "t12"), "t12 warnt");
+    } else if let Model::ClusterService(service) = &item.model
+        && width_of(&service.address, "t12") <= room
+    {
+        painter.text(INSET, 31.5, service.address.as_str(), "t12 q");
     }
 }

@@ -3,241 +3,190 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind};
+use protocol::{Item, Kind, Model, Overflow};
 
-use super::{Dimensions, TILES_FROM, chip, network, pod, runs};
-use crate::board::{Board, Slot};
+use super::{Dimensions, runs};
+use crate::board::Board;
+use crate::diagrams::fitting::{MORE_ROW, TileSpec, cut, hide, more_row, slots, unsent};
+use crate::diagrams::pod_grid::PodGrid;
+use crate::diagrams::severity;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::CHIP_PITCH;
-use crate::text::{fit, width_of};
+use crate::text::width_of;
 
-/// The y offset of kubelet and kube-proxy within a node.
-const PARTS_Y: f64 = 8.0;
-/// The minimum node width for two columns of Pods and a gauge.
-const WIDE_NODE: f64 = 180.0;
+/// The padding inside a node, and the height of its footer.
+const PAD: f64 = 8.0;
+const LIP: f64 = 28.0;
+/// The height of kubelet and kube-proxy, and the gap between them.
+const PART_H: f64 = 24.0;
+const PART_GAP: f64 = 6.0;
+/// A node with more Pods than this gets all the width that it can.
+const BUSY: usize = 10;
+/// The minimum size of a node that shows kubelet and kube-proxy.
+const DETAILED: (f64, f64) = (190.0, 128.0);
 
-/// The arrangement of Pods, shared by all nodes.
-#[derive(Clone, Copy)]
-struct PodLayout {
-    chips: bool,
-    cols: usize,
-    rows: usize,
-    pod_h: f64,
-    pitch: f64,
-    head: f64,
-    lip: f64,
-}
-
-impl PodLayout {
-    /// Returns the most spacious arrangement in which `slots` Pods fit, stretched to the available
-    /// height.
-    fn of(form: &Dimensions, nodes: usize, slots: usize, node_w: f64, height: f64) -> PodLayout {
-        let tiles = nodes >= TILES_FROM;
-        let (head, lip) = match (tiles, form.narrow) {
-            (false, false) => (42.0, 30.0),
-            _ => (10.0, 28.0),
-        };
-        let free = height - head - lip;
-        // The candidate row pitches, each with the gap between rows.
-        const FORMS: [(f64, f64); 4] = [(40.0, 6.0), (36.0, 6.0), (32.0, 4.0), (30.0, 4.0)];
-        let fitting = |pitch: f64| (free / pitch).floor().max(0.0) as usize;
-        let pods = |cols: usize, rows: usize, (pitch, between): (f64, f64)| {
-            // Distribute the leftover height, so that the nodes fill the viewport.
-            let pitch = pitch.max(free / rows as f64);
-            let pod_h = (pitch - between).min(36.0);
-            PodLayout { chips: false, cols, rows, pod_h, pitch, head, lip }
-        };
-        let columns: &[usize] = match form.narrow {
-            _ if tiles => &[],
-            true if node_w < WIDE_NODE => &[1],
-            true => &[1, 2],
-            false => &[2],
-        };
-        let all =
-            || columns.iter().flat_map(|cols| FORMS.map(|form| (*cols, form, fitting(form.0))));
-        let with = |least| all().find(|(cols, _, rows)| *rows >= slots.div_ceil(*cols).max(least));
-        if let Some((cols, form, rows)) = with(3).or_else(|| with(2)) {
-            return pods(cols, rows, form);
-        }
-        // In a short viewport, prefer scrolling over shrinking Pods to chips.
-        let least = |cols: usize| if cols == 1 { 5 } else { 3 };
-        if let Some((cols, form, rows)) =
-            all().find(|(cols, _, rows)| least(*cols).max(*rows) * cols >= slots)
-        {
-            return pods(cols, rows.max(least(cols)), form);
-        }
-        let cols = ((node_w - 20.0) / CHIP_PITCH.0).floor().max(1.0) as usize;
-        let least = if tiles { 1 } else { (free / CHIP_PITCH.1).floor().max(1.0) as usize };
-        let rows = slots.div_ceil(cols).max(least);
-        PodLayout { chips: true, cols, rows, pod_h: 14.0, pitch: CHIP_PITCH.1, head, lip }
-    }
-
-    fn height(&self) -> f64 {
-        self.head + self.rows as f64 * self.pitch + self.lip
-    }
-}
-
-/// Draws the nodes. Returns their bottom edge.
+/// Draws the nodes between `top` and `bottom`. Returns their bottom edge, which is lower than
+/// `bottom` if even a few nodes don't fit.
 pub(super) fn nodes(
     scene: &mut Scene,
     board: &Board,
     form: &Dimensions,
-    api: &str,
-    (w, top, stage_h): (f64, f64, f64),
+    api: &Item,
+    [w, top, bottom]: [f64; 3],
 ) -> f64 {
-    let count = board.capacity(None, Kind::Node);
-    if count == 0 {
-        return top;
-    }
-    let least_w = match (count >= TILES_FROM, form.narrow) {
-        (true, _) => 100.0,
-        (_, true) => 104.0,
-        _ => 208.0,
+    let mut nodes = slots(board, None, &[Kind::Node]);
+    let mut hidden = [("omitted/nodes", "Node"), ("omitted/pods", "Pod")]
+        .map(|(key, kind)| unsent(board, key, kind, ""));
+    let least = if form.narrow { (104.0, 82.0) } else { (120.0, 82.0) };
+    let spec = TileSpec { least, aspect: 1.2, gap: form.gap, always: 6 };
+    // A small cluster leaves space for more nodes, unless its Pods need that space.
+    let is_busy = |node: &&Rc<Item>| board.capacity(Some(&node.key), Kind::Pod) > BUSY;
+    let count = match nodes.iter().flatten().any(is_busy) {
+        true => nodes.len(),
+        false => nodes.len().max(if form.narrow { 2 } else { 3 }),
     };
-    let across = w - 2.0 * form.margin + form.gap;
-    let cols = ((across / (least_w + form.gap)).floor() as usize).clamp(1, count.max(1));
-    let cols = if count < 3 && !form.narrow { cols.max(3) } else { cols };
-    let node_w = across / cols as f64 - form.gap;
-    let seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
-    let slots = seats.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod));
-    let lines = count.div_ceil(cols);
-    let between = form.gap + 6.0;
-    let height = (stage_h - top - network::HEIGHT - form.foot + between) / lines as f64 - between;
-    let room = PodLayout::of(form, count, slots.max().unwrap_or(0), node_w, height);
-    let pitch = room.height() + between;
-    for seat in seats {
-        let (line, col) = (seat.slot / cols, seat.slot % cols);
-        let x = form.margin + col as f64 * (node_w + form.gap);
-        let y = top + line as f64 * pitch;
-        let item = &seat.item;
-        node(scene, board, item, (x, y, node_w), &room);
-        if line == 0 {
-            let parts = if room.head < 40.0 { Vec::new() } else { components(board, &item.key) };
-            let hears = board.item(api).is_none_or(|api| runs(api));
-            api_links(scene, &parts, item, (api, hears), [x, y, node_w, form.fall]);
+    let (across, down) = (w - 2.0 * form.margin, bottom - top);
+    let mut tiles = spec.fit(count, (across, down));
+    if tiles.positions() < nodes.len() || hidden.iter().any(|one| one.hidden > 0) {
+        tiles = spec.fit(count, (across, down - MORE_ROW));
+    }
+    if count <= 3 {
+        // Put a few nodes side by side, however tall that makes them.
+        let least = (across / count as f64 - form.gap, least.1);
+        tiles = TileSpec { least, aspect: 0.01, ..spec }.fit(count, (across, tiles.height()));
+    }
+    let worst = |node: &Item| {
+        let pods = board.children(Some(&node.key), Kind::Pod).map(|seat| severity(&seat.item));
+        3 * severity(node) + pods.max().unwrap_or(0)
+    };
+    for node in cut(&mut nodes, tiles.positions(), &worst) {
+        hide_node(scene, board, node, &mut hidden, &api.key);
+    }
+    let detailed =
+        tiles.w >= DETAILED.0 && (tiles.h >= DETAILED.1 || tiles.rows == 1) && !form.narrow;
+    if detailed {
+        tiles.h = tiles.h.max(DETAILED.1);
+    }
+    for (at, item) in nodes.iter().enumerate() {
+        let Some(item) = item else { continue };
+        let place = tiles.at(at, (form.margin, top));
+        let parts = node(scene, board, item, place, detailed);
+        if at < tiles.cols {
+            api_links(scene, &parts, item, api, [place[0], top, tiles.w, form.fall]);
         }
     }
-    top + lines as f64 * pitch - between
+    more_row(scene, hidden.into(), [form.margin, w - form.margin], top + tiles.height())
+}
+
+/// Returns the Pods on a node that the worker didn't send.
+fn omitted_pods(board: &Board, node: &Item) -> Overflow {
+    unsent(board, &format!("more/{}", node.name), "Pod", &node.name)
+}
+
+/// Counts a node that has no position, and its Pods.
+fn hide_node(scene: &mut Scene, board: &Board, node: &Item, hidden: &mut [Overflow; 2], by: &str) {
+    let ([nodes, pods], omitted) = (hidden, omitted_pods(board, node));
+    hide(nodes, node);
+    pods.hidden += omitted.hidden;
+    pods.failing += omitted.failing;
+    scene.stand_in(&node.key, by);
+    for kind in [Kind::Pod, Kind::Kubelet, Kind::KubeProxy] {
+        for seat in board.children(Some(&node.key), kind) {
+            scene.stand_in(&seat.item.key, by);
+            if kind == Kind::Pod {
+                hide(pods, &seat.item);
+            }
+        }
+    }
+}
+
+/// Returns the width of kubelet and kube-proxy in a node of width `w`.
+fn part_w(w: f64) -> f64 {
+    (w - 2.0 * PAD - PART_GAP) / 2.0
 }
 
 /// Draws the lines from a node's components to the API server.
-fn api_links(
-    scene: &mut Scene,
-    parts: &[Rc<Item>],
-    node: &Item,
-    (api, hears): (&str, bool),
-    [x, y, w, fall]: [f64; 4],
-) {
-    let up = y - fall;
-    let joined = node.edges.iter().find(|tie| tie.to == api).is_none_or(|tie| tie.live);
-    let joined = joined && hears && runs(node);
-    if parts.is_empty() {
-        let cx = x + w / 2.0;
-        let class = if joined { "edge" } else { "edge gone" };
-        return scene.way(api, &node.key, &[(cx, up), (cx, y)], class);
-    }
-    for (i, part) in parts.iter().enumerate() {
-        let half = (w - 20.0 - 6.0) / 2.0;
-        let cx = x + 10.0 + i as f64 * (half + 6.0) + half / 2.0;
-        let class = if joined && runs(part) { "edge" } else { "edge gone" };
-        scene.way(api, &part.key, &[(cx, up), (cx, y + PARTS_Y)], class);
-    }
-    let cx = x + 10.0 + (w - 26.0) / 4.0;
-    scene.route_only(api, &node.key, &[(cx, up), (cx, y + PARTS_Y)]);
-}
-
-fn components(board: &Board, node: &str) -> Vec<Rc<Item>> {
-    let kinds = [Kind::Kubelet, Kind::KubeProxy].into_iter();
-    let first = kinds.filter_map(|kind| board.children(Some(node), kind).next());
-    first.map(|seat| seat.item.clone()).collect()
-}
-
-fn node(
-    scene: &mut Scene,
-    board: &Board,
-    item: &Rc<Item>,
-    (x, y, w): (f64, f64, f64),
-    room: &PodLayout,
-) {
-    let h = room.height();
-    let (inner, gap) = (w - 20.0, 6.0);
-    let cell = (inner - gap * (room.cols as f64 - 1.0)) / room.cols as f64;
-    let place = |slot: usize| {
-        let (row, col) = ((slot / room.cols) as f64, (slot % room.cols) as f64);
-        let across = if room.chips { CHIP_PITCH.0 } else { cell + gap };
-        (x + 10.0 + col * across, y + room.head + row * room.pitch)
+fn api_links(scene: &mut Scene, parts: &[&Rc<Item>], node: &Item, api: &Item, at: [f64; 4]) {
+    let ([x, y, w, fall], key) = (at, api.key.as_str());
+    let joined = node.edges.iter().find(|tie| tie.to == key).is_none_or(|tie| tie.live);
+    let class = |part: &Item| {
+        if joined && runs(api) && runs(node) && runs(part) { "edge" } else { "edge gone" }
     };
-    let more = board.children(Some(&item.key), Kind::More).next().map(|seat| &*seat.item);
-    scene.item(item, [x, y, w, h, 8.0], "node", |painter| {
-        painter.tray(0.0, 0.0, w, h, room.lip);
-        for slot in (0..room.rows * room.cols).filter(|_| !room.chips) {
-            let (px, py) = place(slot);
-            painter.slot(px - x, py - y, cell, room.pod_h, "");
-        }
-        lip(painter, item, more, (w, h), room);
-    });
-    let parts = components(board, &item.key);
-    let half = (inner - gap) / 2.0;
+    if parts.is_empty() {
+        return scene.way(
+            key,
+            &node.key,
+            &[(x + w / 2.0, y - fall), (x + w / 2.0, y)],
+            class(node),
+        );
+    }
+    let way = |i: usize| {
+        let center = x + PAD + i as f64 * (part_w(w) + PART_GAP) + part_w(w) / 2.0;
+        [(center, y - fall), (center, y + PAD)]
+    };
     for (i, part) in parts.iter().enumerate() {
-        if room.head < 40.0 {
-            scene.stand_in(&part.key, &item.key);
-            continue;
+        scene.way(key, &part.key, &way(i), class(part));
+    }
+    scene.route_only(key, &node.key, &way(0));
+}
+
+/// Draws a node and its Pods. Returns the components that it has space for.
+fn node<'a>(
+    scene: &mut Scene,
+    board: &'a Board,
+    item: &Rc<Item>,
+    [x, y, w, h]: [f64; 4],
+    detailed: bool,
+) -> Vec<&'a Rc<Item>> {
+    scene.item(item, [x, y, w, h, 12.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, LIP);
+        if severity(item) > 0 {
+            painter.rect(0.0, 0.0, w, h, 12.0, "ringbad");
         }
-        let px = x + 10.0 + i as f64 * (half + gap);
-        scene.item(part, [px, y + PARTS_Y, half, 26.0, 4.0], "part", |painter| {
-            painter.machine([0.0, 0.0, half, 26.0], &part.label, "", runs(part));
+        footer(painter, item, w, h - LIP / 2.0);
+    });
+    let key = Some(item.key.as_str());
+    let mut parts: Vec<_> =
+        slots(board, key, &[Kind::Kubelet, Kind::KubeProxy]).into_iter().flatten().collect();
+    if !detailed {
+        parts.drain(..).for_each(|part| scene.stand_in(&part.key, &item.key));
+    }
+    let half = part_w(w);
+    for (i, part) in parts.iter().enumerate() {
+        let left = x + PAD + i as f64 * (half + PART_GAP);
+        scene.item(part, [left, y + PAD, half, PART_H, 8.0], "part", |painter| {
+            painter.machine([0.0, 0.0, half, PART_H], &part.label, "", runs(part));
         });
     }
-    // Requests travel up between the columns of Pods.
-    let aisle = if room.cols > 1 { x + w / 2.0 } else { x + 6.0 };
-    for seat in board.children(Some(&item.key), Kind::Pod) {
-        let (px, py) = place(seat.slot);
-        if room.chips {
-            chip(scene, &seat.item, (px, py));
-        } else {
-            let (mid, near) = (py + room.pod_h / 2.0, if px > aisle { px } else { px + cell });
-            let way = [(aisle, y + h), (aisle, mid), (near, mid)];
-            scene.route_only(&item.key, &seat.item.key, &way);
-            pod(scene, &seat.item, [px, py, cell, room.pod_h, room.pod_h / 2.0]);
-        }
+    let head = PAD + if detailed { PART_H + PAD } else { 0.0 };
+    let (slots, omitted) = (slots(board, key, &[Kind::Pod]), omitted_pods(board, item));
+    let pods = PodGrid { slots, reserve: if detailed { 6 } else { 3 }, omitted, owner: &item.key };
+    pods.draw(scene, [x + PAD, y + head, w - 2.0 * PAD, h - head - LIP - 4.0]);
+    for seat in board.children(key, Kind::Pod) {
+        let figure = scene.figure(&seat.item.key).filter(|pod| pod.w > pod.h && pod.w < w);
+        let Some((left, mid)) = figure.map(|pod| (pod.x, pod.center().1)) else { continue };
+        // Requests travel up beside the Pod's column.
+        let way = [(left - 3.0, y + h), (left - 3.0, mid), (left + 12.0, mid)];
+        scene.route_only(&item.key, &seat.item.key, &way);
     }
-    for seat in board.children(Some(&item.key), Kind::More) {
-        scene.stand_in(&seat.item.key, &item.key);
-    }
+    parts
 }
 
-/// Draws a node's footer: its status, its name, the number of hidden Pods and the resource gauges.
-fn lip(
-    painter: &mut Painter,
-    item: &Item,
-    more: Option<&Item>,
-    (w, h): (f64, f64),
-    room: &PodLayout,
-) {
-    let base = h - room.lip / 2.0 + 4.5;
-    painter.mark(item.state.mark, 10.0, h - room.lip / 2.0 - 7.0, 14.0);
-    let bars = if w < WIDE_NODE {
-        0
-    } else if w < 300.0 {
-        1
-    } else {
-        2
-    };
-    let mut right = w - 12.0;
-    for (gauge, name) in item.gauges.iter().zip(["CPU", t!("plane-memory-short")]).take(bars).rev()
-    {
-        const BAR: f64 = 56.0;
-        right -= BAR;
-        let share = if gauge.max == 0 { 0.0 } else { gauge.value as f64 / gauge.max as f64 };
-        painter.gauge(right, h - room.lip / 2.0 - 4.0, BAR, 8.0, share);
-
-        painter.text(right - 6.0, base, name, "t12 e");
-        right -= 6.0 + width_of(name, "t12") + 12.0;
+/// Draws a node's status and name, and the resource gauges that fit beside them.
+fn footer(painter: &mut Painter, item: &Item, w: f64, mid: f64) {
+    const BAR: f64 = 40.0;
+    painter.mark(item.state.mark, 10.0, mid - 7.0, 14.0);
+    let mut right = w - 10.0;
+    if let Model::NodeRequests(requests) = &item.model {
+        let gauges =
+            [("CPU", requests.cpu_percent), (t!("plane-memory-short"), requests.memory_percent)];
+        let free = w - 48.0 - width_of(&item.label, "t13 b").clamp(52.0, 150.0);
+        for (name, percent) in gauges.into_iter().take((free / (BAR + 42.0)) as usize).rev() {
+            right -= BAR;
+            painter.gauge(right, mid - 3.0, BAR, 6.0, f64::from(percent) / 100.0);
+            painter.text(right - 5.0, mid + 4.5, name, "t12 q e");
+            right -= width_of(name, "t12") + 15.0;
+        }
     }
-    if let Some(number) = more.map(|more| more.name.as_str()) {
-        painter.text(right + 6.0, base, number, "t12 e");
-        right -= width_of(number, "t12") - 4.0;
-    }
-    painter.text(30.0, base, fit(&item.label, right - 34.0, "t13 b"), "t13 b");
+    painter.fitted(30.0, mid + 4.5, right - 28.0, &item.label, "t13 b");
 }

@@ -4,18 +4,20 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind};
+use protocol::{Item, Kind, Model};
 
-use super::{Dimensions, chip, pod, runs};
+use super::{Dimensions, runs};
 use crate::board::Board;
-use crate::diagrams::places;
+use crate::diagrams::fitting::{slots, unsent};
+use crate::diagrams::pod_grid::PodGrid;
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
-use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
 
 /// The key that write pulses target, regardless of the number of etcd members.
 const ETCD: &str = "part/etcd";
+/// The minimum width of the queue of unscheduled Pods in the narrow layout.
+const NARROW_QUEUE_W: f64 = 44.0;
 
 /// Draws kubectl and the control plane components in one row, each with a line to the API server.
 pub(super) fn parts(
@@ -44,9 +46,10 @@ pub(super) fn parts(
     }
     let lane = board.root(Kind::Waiting).map(|seat| seat.item.clone());
     let weight = |item: &Item| match item.kind {
-        _ if form.narrow => 1.0,
-        Kind::Client => 104.0,
-        Kind::Scheduler => 286.0,
+        Kind::Scheduler if form.narrow => width_of(short(item), "t12 b") + 8.0 + NARROW_QUEUE_W,
+        _ if form.narrow => width_of(short(item), "t12 b") + 8.0,
+        Kind::Client => 90.0,
+        Kind::Scheduler => 300.0,
         Kind::ControllerManager => 190.0,
         Kind::CloudControllerManager => 176.0,
         _ => 118.0,
@@ -59,8 +62,12 @@ pub(super) fn parts(
         let width = room * weight(item) / sum;
         let foot = top + form.part_h;
         let scheduler = item.kind == Kind::Scheduler;
-        let lane = lane.as_ref().filter(|_| scheduler && !form.narrow);
-        let body = if lane.is_some() { width * 0.5 } else { width };
+        let lane = lane.as_ref().filter(|_| scheduler);
+        let body = match lane {
+            None => width,
+            Some(_) if form.narrow => width - NARROW_QUEUE_W.max(width * 0.4),
+            Some(_) => (width * 0.46).min(190.0),
+        };
         let cx = match item.kind {
             Kind::Client if !form.narrow => x + 14.0,
             // A stopped scheduler shares one box with the Pod queue.
@@ -68,25 +75,17 @@ pub(super) fn parts(
             _ => x + body / 2.0,
         };
         api_link(scene, api, item, (cx, foot, api_y));
-        // Draw the queue inside the stopped scheduler's empty box.
-        if lane.is_some() && !runs(item) {
-            scene.painter().rect(x, top, width, form.part_h, 4.0, "machine off");
+        if lane.is_some() {
+            let class = if runs(item) { "tray" } else { "machine off" };
+            scene.painter().rect(x, top, width, form.part_h, 8.0, class);
         }
         part(scene, form, item, [x, top, body], lane.is_some());
         if let Some(lane) = lane {
-            waiting(scene, board, lane, [x + body, top, width - body, form.part_h], runs(item));
+            waiting(scene, board, lane, [x + body, top, width - body, form.part_h]);
         }
         x += width + form.gap;
     }
     members(scene, form, api, &etcd, (x, top, api_y));
-    // A narrow layout has no space for the queue. Its Pods still appear in the object tree and the
-    // summary.
-    if let Some(lane) = lane.filter(|_| form.narrow) {
-        scene.stand_in(&lane.key, "part/kube-scheduler");
-        for seat in board.children(Some(&lane.key), Kind::Pod) {
-            scene.stand_in(&seat.item.key, "part/kube-scheduler");
-        }
-    }
 }
 
 /// Draws the line from a component to the API server, or a pulled plug if either is stopped.
@@ -152,8 +151,8 @@ fn members(
                 (h / 2.0 + 14.0, says, size, tone),
             ],
         };
-        scene.item(item, [left, y, each, h, 4.0], "part", |painter| {
-            painter.rect(0.0, 0.0, each, h, 4.0, if on { "machine" } else { "machine off" });
+        scene.item(item, [left, y, each, h, 8.0], "part", |painter| {
+            painter.rect(0.0, 0.0, each, h, 8.0, if on { "machine" } else { "machine off" });
             for (base, text, size, tone) in lines {
                 painter.text(
                     each / 2.0,
@@ -203,7 +202,7 @@ fn role(item: &Item) -> &str {
 
 /// Returns whether an etcd member is the Raft leader.
 fn is_leader(member: &Item) -> bool {
-    member.rank > 0
+    member.model == Model::EtcdLeader
 }
 
 fn short(item: &Item) -> &str {
@@ -219,25 +218,29 @@ fn short(item: &Item) -> &str {
 fn part(scene: &mut Scene, form: &Dimensions, item: &Rc<Item>, [x, y, w]: [f64; 3], open: bool) {
     let h = form.part_h;
     if item.kind == Kind::Client && !form.narrow {
-        return scene.item(item, [x, y, w, h, 4.0], "client", |painter| {
-            painter.rect(0.0, 0.0, w, h, 4.0, "hit");
+        return scene.item(item, [x, y, w, h, 8.0], "client", |painter| {
+            painter.rect(0.0, 0.0, w, h, 8.0, "hit");
             painter.glyph("k-client", 0.0, 6.0, 28.0);
             painter.text(34.0, 20.0, fit(&item.label, w - 34.0, "t13 b"), "t13 b");
             painter.text(34.0, 38.0, t!("plane-you"), "t12 q");
         });
     }
-    scene.item(item, [x, y, w, h, 4.0], "part", |painter| {
+    scene.item(item, [x, y, w, h, 8.0], "part", |painter| {
         if form.narrow {
-            let off = if runs(item) { "machine" } else { "machine off" };
+            let off = match runs(item) {
+                true => "machine",
+                false if open => "hit",
+                false => "machine off",
+            };
             let yours = item.kind == Kind::Client;
-            painter.rect(0.0, 0.0, w, h, 4.0, if yours { "card edged" } else { off });
+            painter.rect(0.0, 0.0, w, h, 8.0, if yours { "card" } else { off });
             let class = if yours || !runs(item) { "t12 b m" } else { "t12 b m inv" };
             painter.text(w / 2.0, h / 2.0 + 4.5, fit(short(item), w - 6.0, "t12 b"), class);
         } else {
             let long = width_of(&item.label, "t13 b") + 26.0 <= w;
             let name = if long { item.label.as_str() } else { short(item) };
             if open && !runs(item) {
-                painter.rect(0.0, 0.0, w, h, 4.0, "hit");
+                painter.rect(0.0, 0.0, w, h, 8.0, "hit");
                 return painter.plate([0.0, 0.0, w, h], name, role(item), false);
             }
             painter.machine([0.0, 0.0, w, h], name, role(item), runs(item));
@@ -245,57 +248,35 @@ fn part(scene: &mut Scene, form: &Dimensions, item: &Rc<Item>, [x, y, w]: [f64; 
     });
 }
 
-/// Draws the unscheduled Pods beside the scheduler: the first with its name, the others as chips.
-fn waiting(
-    scene: &mut Scene,
-    board: &Board,
-    lane: &Rc<Item>,
-    [x, y, w, h]: [f64; 4],
-    scheduled: bool,
-) {
-    const POD_H: f64 = 24.0;
-    const COUNT_W: f64 = 50.0;
-    let room = w - 16.0;
-    let chips = ((room - COUNT_W) / CHIP_PITCH.0) as usize;
-    let (shown, hidden) = places(board, Some(&lane.key), &[Kind::Pod], 1 + chips);
-    scene.item(lane, [x, y, w, h, 4.0], "lane", |painter| {
-        let (right, low) = (n(w - 4.0), n(h - 4.0));
-        let class = if scheduled { "trayf" } else { "hit" };
-        painter.path(format!("M0 0H{right}a4 4 0 0 1 4 4V{low}a4 4 0 0 1 -4 4H0Z"), class);
-        let mut pods = shown.iter().flatten().chain(&hidden);
-        let Some(first) = pods.next() else {
-            painter.fitted(12.0, h / 2.0 - 4.0, w - 18.0, &lane.label, "t12 q");
-            return painter.text(12.0, h / 2.0 + 14.0, t!("plane-none-pending"), "t12 q");
-        };
-        if shown[0].is_none() {
-            painter.pod_name(8.0, h / 2.0 - 4.0, room, &first.label, false);
-        }
-        if pods.next().is_some() {
-            painter.text(
-                w - 6.0,
-                h - 7.0,
-                t!("plane-pending-count", count = lane.state.word),
-                "t12 b e",
-            );
-        } else if shown[0].is_some() {
-            painter.fitted(w / 2.0, h - 9.0, room, t!("plane-pending-pod"), "t12 q m");
+/// Draws the unscheduled Pods beside the scheduler.
+fn waiting(scene: &mut Scene, board: &Board, lane: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
+    let slots = slots(board, Some(&lane.key), &[Kind::Pod]);
+    // Only the regular layout has space for captions.
+    let regular = h > 40.0;
+    scene.item(lane, [x, y, w, h, 8.0], "lane", |painter| {
+        painter.rect(0.0, 0.0, w, h, 8.0, "hit");
+        match slots.iter().rposition(Option::is_some) {
+            None if regular => {
+                painter.fitted(12.0, h / 2.0 - 4.0, w - 18.0, &lane.label, "t12 q");
+                painter.text(12.0, h / 2.0 + 14.0, t!("plane-none-pending"), "t12 q");
+            }
+            Some(0) if regular => {
+                painter.fitted(12.0, h - 10.0, w - 18.0, t!("plane-pending-pod"), "t12 q");
+            }
+            _ => {}
         }
     });
-    for (place, item) in shown.into_iter().enumerate() {
-        let Some(item) = item else { continue };
-        match place.checked_sub(1) {
-            None => pod(scene, item, [x + 8.0, y + 5.0, room, POD_H, POD_H / 2.0]),
-            Some(i) => chip(scene, item, (x + 8.0 + i as f64 * CHIP_PITCH.0, y + h - 18.0)),
-        }
-    }
-    hidden.iter().for_each(|item| scene.stand_in(&item.key, &lane.key));
+    let (omitted, top) =
+        (unsent(board, "more/", "Pod", "Pending"), if regular { 4.0 } else { 7.0 });
+    let pods = PodGrid { slots, reserve: usize::MAX, omitted, owner: &lane.key };
+    pods.draw(scene, [x + 5.0, y + top, w - 10.0, h - 2.0 * top + if regular { 0.0 } else { 2.0 }]);
 }
 
 pub(super) fn api_server(scene: &mut Scene, form: &Dimensions, api: &Rc<Item>, w: f64, y: f64) {
     let (wide, h) = (w - 2.0 * form.margin, form.api_h);
-    scene.item(api, [form.margin, y, wide, h, 4.0], "part", |painter| {
+    scene.item(api, [form.margin, y, wide, h, 8.0], "part", |painter| {
         let on = runs(api);
-        painter.rect(0.0, 0.0, wide, h, 4.0, if on { "machine" } else { "machine off" });
+        painter.rect(0.0, 0.0, wide, h, 8.0, if on { "machine" } else { "machine off" });
         let (bold, quiet) = if on { ("inv t15 b", "invq t13") } else { ("t15 b", "q t13") };
         let all = t!("plane-api-server-role");
         let says = if on { all } else { t!("plane-unplugged") };

@@ -5,20 +5,20 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, StatusIcon, TimeRange};
+use protocol::{Item, Kind, Model, StatusIcon, TimeRange};
 
 use super::{FIRST, begins, names, scale};
 use crate::board::Board;
 use crate::diagrams::axis::Axis;
-use crate::diagrams::tall::acts;
+use crate::diagrams::fitting::buttons;
 use crate::diagrams::{MARGIN, WIDE};
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
 /// The minimum and maximum distance between lanes.
-const PITCH: (f64, f64) = (52.0, 66.0);
-const BAR: f64 = 28.0;
+const PITCH: (f64, f64) = (38.0, 72.0);
+const BAR: f64 = 24.0;
 /// The kinds that have a single lane, from top to bottom.
 const SINGLE: [Kind; 4] = [Kind::Pod, Kind::Kubelet, Kind::ApiServer, Kind::ControllerManager];
 /// The number of lanes reserved for kube-proxy.
@@ -46,7 +46,8 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     lanes.extend(proxies.into_iter().enumerate().map(|(i, proxy)| (SINGLE.len() + i, proxy)));
     let last = SINGLE.len() + board.capacity(Some(&head.key), Kind::KubeProxy).max(NODES);
     lanes.push((last, head.clone()));
-    let pitch = ((size.h - FIRST - 42.0) / (last + 1) as f64).clamp(PITCH.0, PITCH.1);
+    let below = if tall { 74.0 } else { 42.0 };
+    let pitch = ((size.h - FIRST - below) / (last + 1) as f64).clamp(PITCH.0, PITCH.1);
     let rows = Rows(pitch);
     let foot = FIRST + (last + 1) as f64 * pitch;
 
@@ -74,7 +75,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     scale(&mut scene, &axis, foot);
     scene.h = foot + 40.0;
     if tall {
-        scene.h = acts(&mut scene, &board.answer, size.w, foot + 36.0);
+        scene.h = buttons(&mut scene, &board.answer, [MARGIN, right], foot + 36.0);
     } else {
         scene.help(&board.answer, right, rows.y_of(button) + 14.0);
     }
@@ -115,7 +116,7 @@ fn find(lanes: &[(usize, Rc<Item>)], kind: Kind) -> Option<&(usize, Rc<Item>)> {
 
 /// Returns the time at which a node updated its rules.
 fn rules_updated_at(proxy: &Item) -> Option<u64> {
-    proxy.spans.get(1).map(|span| span.from)
+    proxy.spans.iter().find(|span| span.mark == StatusIcon::Ready).map(|span| span.from)
 }
 
 /// Returns the x coordinate of a lane's last point event.
@@ -192,13 +193,10 @@ fn draw_lane(
     let mid = rows.0 / 2.0;
     let y = rows.y_of(lane) - mid;
     let (name, below) = match item.kind {
-        Kind::Service | Kind::Object => {
-            let to = item.facts.first();
-            (
-                t!("lane-requests"),
-                to.map_or_else(String::new, |to| t!("lane-to", target = to.value)),
-            )
-        }
+        Kind::Service | Kind::Object => match &item.model {
+            Model::Timeline(to) => (t!("lane-requests"), t!("lane-to", target = to.target)),
+            _ => (t!("lane-requests"), String::new()),
+        },
         Kind::Pod => (item.label.as_str(), item.state.note.clone()),
         Kind::ControllerManager => (item.label.as_str(), t!("lane-controller").into()),
         Kind::KubeProxy if !item.state.note.is_empty() => {
@@ -223,12 +221,16 @@ fn draw_lane(
 fn requests(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
     let x = |span: &TimeRange| axis.x(span.from as f64) - MARGIN;
     let (later, mut marks): (Vec<&TimeRange>, Vec<&TimeRange>) =
-        item.spans.iter().skip(2).partition(|span| span.mark == StatusIcon::Plain);
+        item.spans.iter().partition(|span| span.mark == StatusIcon::Plain);
     base::sort::by_key(&mut marks, |span| span.from);
     let room = right - axis.from.1;
     let (apart, size, rows) = match marks.len() as f64 {
         few if few * APART <= room => (APART, 5.0, 1.0),
-        many => (CLOSE, 3.0, (many * CLOSE / room).ceil().clamp(1.0, ROWS)),
+        many => (
+            CLOSE,
+            3.0,
+            (many * CLOSE / room).ceil().clamp(1.0, ROWS.min((2.0 * mid / CLOSE).floor())),
+        ),
     };
     let columns = marks.chunks(rows as usize).map(|column| x(column[0])).collect();
     let places = spaced(columns, apart, right - MARGIN - 6.0);

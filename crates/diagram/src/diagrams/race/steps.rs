@@ -8,14 +8,14 @@ use protocol::{Item, Kind, StatusIcon, TimeRange};
 use super::{FIRST, begins, names, scale};
 use crate::board::Board;
 use crate::diagrams::axis::Axis;
-use crate::diagrams::tall::acts;
+use crate::diagrams::fitting::buttons;
 use crate::diagrams::{MARGIN, WIDE};
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{begin, width_of};
 
 /// The minimum and maximum distance between lanes, and the number of lanes reserved.
-const PITCH: (f64, f64) = (37.0, 56.0);
+const PITCH: (f64, f64) = (33.0, 60.0);
 const LANES: f64 = 10.0;
 const BAR: f64 = 20.0;
 /// The radius of a point event. A narrower bar is drawn as a point.
@@ -27,7 +27,8 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     let mut lanes = vec![head];
     lanes.extend(board.children(Some(&head.key), Kind::Cell).map(|seat| &seat.item));
     base::sort::by_key(&mut lanes[1..], |item| -item.rank);
-    let pitch = ((size.h - FIRST - 42.0) / LANES).clamp(PITCH.0, PITCH.1).floor();
+    let below = if size.w < WIDE { 74.0 } else { 42.0 };
+    let pitch = ((size.h - FIRST - below) / LANES).clamp(PITCH.0, PITCH.1).floor();
     let y_of = |lane: usize| FIRST + (lane as f64 + 0.5) * pitch;
     let (foot, right, tall) = (FIRST + lanes.len() as f64 * pitch, axis.to.1, size.w < WIDE);
     let is_longest =
@@ -45,8 +46,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
         scene.item(item, [MARGIN, y_of(lane) - mid, w, pitch, 4.0], "lane", |painter| {
             painter.rect(0.0, 0.0, w, pitch, 4.0, "hit");
             names(painter, &axis, item, mid, (&item.label, &item.state.note));
-            let spans = &item.spans[if lane == 0 { 2 } else { 0 }..];
-            marks(painter, &axis, spans, (mid, w), (lane == 0, is_longest(item)));
+            marks(painter, &axis, &item.spans, (mid, w), (lane == 0, is_longest(item)));
         });
     }
     for (lane, item) in lanes.iter().enumerate() {
@@ -71,7 +71,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     scene.h = foot + 40.0;
     match beside {
         true => scene.help(&board.answer, right, y_of(1) + 14.0),
-        false => scene.h = acts(&mut scene, &board.answer, size.w, foot + 36.0),
+        false => scene.h = buttons(&mut scene, &board.answer, [MARGIN, right], foot + 36.0),
     }
     scene
 }

@@ -1,6 +1,7 @@
 //! Layout tests for the Pod timeline, with few and many requests, nodes and events.
 
-use protocol::{Item, Kind, Op, StatusIcon, TimeRange};
+use protocol::model::pod::{Timeline, Window};
+use protocol::{Item, Kind, Model, Op, StatusIcon, TimeRange};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
@@ -12,16 +13,15 @@ fn span(from: u64, to: Option<u64>, mark: StatusIcon, word: &str) -> TimeRange {
 }
 
 fn race(nodes: usize, lost: u64, closed: u64) -> Vec<Op> {
-    let mut head = vec![
-        span(0, Some(10_000), StatusIcon::Plain, ""),
-        span(9_000, None, StatusIcon::Plain, ""),
-    ];
+    let window = Window { from: 0, to: 10_000_000, now: 9_000_000 };
+    let model = Model::Timeline(Timeline { window, target: "this Pod".into() });
+    let mut head = Vec::new();
     head.extend(
         (0..40).map(|n| span(n * 200, Some(n * 200 + 200), StatusIcon::Ready, "2 requests")),
     );
     head.extend((0..lost).map(|n| span(closed + n * 20, None, StatusIcon::Failed, "lost")));
     head.push(span(closed + 900, None, StatusIcon::Plain, "from here on to other pods"));
-    let mut ops = vec![up(Item { spans: head, ..item(SERVICE, Kind::Service, None) })];
+    let mut ops = vec![up(Item { spans: head, model, ..item(SERVICE, Kind::Service, None) })];
     let mut lane = |key: &str, kind: Kind, spans: Vec<TimeRange>| {
         ops.push(up(Item { spans, ..item(key, kind, Some(SERVICE)) }));
     };

@@ -68,14 +68,11 @@ pub(super) fn draw(
         Some(service) => of_object(service, key),
         None => plain("lane/requests", Kind::Object, t!("pod-timeline-requests")),
     };
-    head.spans = axis(&within, cx.now);
-    head.spans.extend(requests(from, &asked));
+    let target = if shows_pod { t!("pod-timeline-this-pod") } else { key.name.as_str() };
+    head.model = axis(&within, cx.now, target);
+    head.spans = requests(from, &asked);
     head.facts = vec![
-        // The layout reads the first fact.
-        fact(
-            t!("pod-timeline-fact-to"),
-            if shows_pod { t!("pod-timeline-this-pod") } else { key.name.as_str() },
-        ),
+        fact(t!("pod-timeline-fact-to"), target),
         fact(t!("pod-timeline-fact-succeeded"), (asked.len() - lost(&asked)).to_string()),
         fact(t!("pod-timeline-failed"), lost(&asked).to_string()),
     ];

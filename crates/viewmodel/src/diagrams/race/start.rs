@@ -98,7 +98,7 @@ fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
     // While startup is in progress, round up to a power of two so that the scale rarely changes.
     let length = if start.over.is_some() { length } else { length.next_power_of_two().max(4) };
     let within = start.made..start.made + Duration::secs(length as i64);
-    let mut head = Item { spans: axis(&within, cx.now.min(within.end)), ..of_pod(pod) };
+    let mut head = Item { model: axis(&within, cx.now.min(within.end), ""), ..of_pod(pod) };
     head.state.note =
         if of == 1 { t!("pod-timeline-pod").into() } else { t!("pod-timeline-slowest", of) };
     head.spans.push(stretch(

@@ -49,7 +49,7 @@ pub(super) fn draw(cx: &DiagramContext<'_>, within: &Range<Instant>) -> Option<D
         false => t!("pod-timeline-writes-shown", shown, all),
     };
     let mut head = Item {
-        spans: axis(within, cx.now),
+        model: axis(within, cx.now, ""),
         ..plain(HEAD, Kind::Object, t!("pod-timeline-writes"))
     };
     let each = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));

@@ -1,0 +1,200 @@
+//! Fits a list of items into the available space: chooses a grid, decides which items get a
+//! position, and counts the others.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Answer, Item, Kind, Listing, Model, Overflow};
+
+use super::{MARGIN, WIDE, severity};
+use crate::board::Board;
+use crate::scene::{Scene, Size};
+use crate::text::width_of;
+
+/// The height of a row of "+N more" buttons, including the gap above it.
+pub const MORE_ROW: f64 = 30.0;
+
+/// Items by position. `None` is a free position.
+pub type Slots<'a> = Vec<Option<&'a Rc<Item>>>;
+
+/// Returns the left and right margin for a canvas.
+pub fn margin(size: Size) -> f64 {
+    if size.w < WIDE { 12.0 } else { MARGIN }
+}
+
+/// Returns a parent's children by kind and then by slot.
+pub fn slots<'a>(board: &'a Board, parent: Option<&str>, kinds: &[Kind]) -> Slots<'a> {
+    let mut all = Vec::new();
+    for kind in kinds {
+        let first = all.len();
+        all.resize(first + board.capacity(parent, *kind), None);
+        board.children(parent, *kind).for_each(|seat| all[first + seat.slot] = Some(&seat.item));
+    }
+    all
+}
+
+/// Returns how much an item deserves a position: problems most, system objects least.
+pub fn priority(item: &Item) -> u8 {
+    let interest = match &item.model {
+        Model::PlacedPod(pod) if pod.system => 0,
+        Model::ClusterService(service) if service.system => 0,
+        Model::Match(protocol::model::labels::Match::Orphaned) => 2,
+        _ => 1,
+    };
+    3 * severity(item) + interest
+}
+
+/// Moves items into the `first` positions if those are free or hold an item of lower priority. All
+/// other items stay where they are.
+pub fn promote(slots: &mut Slots<'_>, first: usize, priority: &dyn Fn(&Item) -> u8) {
+    if slots.len() <= first {
+        return;
+    }
+    let mut ranks: Vec<_> = slots.iter().map(|slot| slot.map(|item| priority(item))).collect();
+    for from in first..slots.len() {
+        let lowest = (0..first).min_by_key(|at| ranks[*at]);
+        if let Some(to) = lowest.filter(|to| ranks[*to] < ranks[from]) {
+            slots.swap(from, to);
+            ranks.swap(from, to);
+        }
+    }
+}
+
+/// Shortens `slots` to `most` positions, and returns the items of lowest priority that this drops.
+pub fn cut<'a>(
+    slots: &mut Slots<'a>,
+    most: usize,
+    priority: &dyn Fn(&Item) -> u8,
+) -> Vec<&'a Rc<Item>> {
+    promote(slots, most, priority);
+    slots.split_off(most.min(slots.len())).into_iter().flatten().collect()
+}
+
+/// Counts an item that isn't drawn.
+pub fn hide(overflow: &mut Overflow, item: &Item) {
+    overflow.hidden += 1;
+    overflow.failing += u32::from(severity(item) > 0);
+}
+
+/// Returns the entry for a kind, adding it if needed.
+pub fn of_kind<'a>(all: &'a mut Vec<Overflow>, kind: &str, namespace: &str) -> &'a mut Overflow {
+    let at = all.iter().position(|one| one.listing.kind == kind).unwrap_or_else(|| {
+        let listing =
+            Listing { kind: kind.into(), namespace: namespace.into(), ..Listing::default() };
+        all.push(Overflow { listing, ..Overflow::default() });
+        all.len() - 1
+    });
+    &mut all[at]
+}
+
+/// Returns the counts that the worker sent as the item `key`, with a listing of all objects of a
+/// kind that contain `filter`.
+pub fn unsent(board: &Board, key: &str, kind: &str, filter: &str) -> Overflow {
+    let listing = Listing { kind: kind.into(), filter: filter.into(), ..Listing::default() };
+    match board.item(key).map(|item| &item.model) {
+        Some(Model::Overflow(overflow)) => Overflow { listing, ..*overflow },
+        _ => Overflow { listing, ..Overflow::default() },
+    }
+}
+
+/// Returns the width of a "+N more" button with its full label.
+pub fn more_w(&Overflow { hidden, failing, .. }: &Overflow) -> f64 {
+    let label = match failing {
+        0 => t!("drawing-overflow", hidden),
+        _ => t!("drawing-overflow-failing", hidden, failing),
+    };
+    (width_of(&label, "t12 b") + 16.0).ceil()
+}
+
+/// Draws a "+N more" button for each kind that has hidden objects, after the name of the kind.
+/// Returns the bottom y.
+pub fn more_row(scene: &mut Scene, all: Vec<Overflow>, [left, right]: [f64; 2], y: f64) -> f64 {
+    let (mut x, mut bottom) = (right, y);
+    for overflow in all.into_iter().filter(|overflow| overflow.hidden > 0) {
+        let name = match overflow.listing.kind.as_str() {
+            "PersistentVolumeClaim" => "PVCs".to_owned(),
+            "Ingress" => "Ingresses".to_owned(),
+            kind => format!("{kind}s"),
+        };
+        let name_w = width_of(&name, "t12") + 6.0;
+        let w = more_w(&overflow).min(right - left - name_w);
+        if x + name_w + w > right {
+            (x, bottom) = (left, bottom + MORE_ROW);
+        }
+        scene.painter().text(x, bottom - 8.0, name, "t12 q");
+        scene.more([x + name_w, bottom - 24.0, w, 24.0], overflow);
+        x += name_w + w + 14.0;
+    }
+    bottom
+}
+
+/// Draws a summary's buttons without its explanation. Returns the bottom y.
+pub fn buttons(scene: &mut Scene, answer: &Answer, between: [f64; 2], y: f64) -> f64 {
+    scene.footer(&Answer { help: answer.help.clone(), ..Answer::default() }, between, y)
+}
+
+/// The requirements for a grid of equal tiles.
+#[derive(Clone, Copy)]
+pub struct TileSpec {
+    /// The minimum width and height of a tile.
+    pub least: (f64, f64),
+    /// The preferred ratio of width to height.
+    pub aspect: f64,
+    /// The gap between tiles.
+    pub gap: f64,
+    /// The number of tiles that get a position even if the diagram then has to scroll.
+    pub always: usize,
+}
+
+/// A grid of equal tiles.
+#[derive(Clone, Copy)]
+pub struct Tiles {
+    /// The number of columns.
+    pub cols: usize,
+    /// The number of rows.
+    pub rows: usize,
+    /// The width of a tile.
+    pub w: f64,
+    /// The height of a tile.
+    pub h: f64,
+    gap: f64,
+}
+
+impl TileSpec {
+    /// Returns the grid that fills an area with `count` tiles, or with as many as fit.
+    pub fn fit(self, count: usize, (w, h): (f64, f64)) -> Tiles {
+        let TileSpec { least, aspect, gap, always } = self;
+        let fitting = |space: f64, each: f64| (((space + gap) / (each + gap)) as usize).max(1);
+        let (count, cols_max) = (count.max(1), fitting(w, least.0));
+        let rows_max = fitting(h, least.1).max(count.min(always).div_ceil(cols_max));
+        let with = |cols: usize| {
+            let rows = count.div_ceil(cols).min(rows_max);
+            let share = |space: f64, parts: usize| ((space + gap) / parts as f64 - gap).floor();
+            Tiles { cols, rows, w: share(w, cols), h: share(h, rows).max(least.1), gap }
+        };
+        let cost = |tiles: &Tiles| {
+            let ratio = tiles.w / tiles.h / aspect;
+            ratio.max(1.0 / ratio) + 3.0 * (tiles.positions() - count) as f64 / count as f64
+        };
+        let whole = (1..=cols_max).map(with).filter(|tiles| tiles.positions() >= count);
+        whole.min_by(|a, b| cost(a).total_cmp(&cost(b))).unwrap_or_else(|| with(cols_max))
+    }
+}
+
+impl Tiles {
+    /// Returns the number of positions.
+    pub fn positions(&self) -> usize {
+        self.cols * self.rows
+    }
+
+    /// Returns the box of a position in a grid whose top-left corner is at `(x, y)`.
+    pub fn at(&self, position: usize, (x, y): (f64, f64)) -> [f64; 4] {
+        let (col, row) = ((position % self.cols) as f64, (position / self.cols) as f64);
+        [x + col * (self.w + self.gap), y + row * (self.h + self.gap), self.w, self.h]
+    }
+
+    /// Returns the total height.
+    pub fn height(&self) -> f64 {
+        self.rows as f64 * (self.h + self.gap) - self.gap
+    }
+}

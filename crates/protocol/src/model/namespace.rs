@@ -1,0 +1,38 @@
+//! The view model of the Namespace diagram.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{Key, Kind, Overflow};
+
+/// The namespace that the diagram focuses on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamespaceContents {
+    /// The objects that weren't sent, with one entry per kind.
+    pub omitted: Vec<Overflow>,
+    /// The formatted counts of the kinds that are only counted.
+    pub counted: Vec<(Kind, String)>,
+    /// The formatted counts of cluster-scoped objects.
+    pub cluster_scoped: Vec<(Kind, String)>,
+}
+
+/// A workload, or the group of Pods that belong to none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WorkloadCard {
+    /// The kind, such as `Deployment`. Empty for the group of unmanaged Pods.
+    pub kind: String,
+    /// The Service that is drawn on its card.
+    pub service: Option<Key>,
+    /// The number of ready and of desired Pods, formatted. May be empty.
+    pub readiness: String,
+    /// Its Pods that weren't sent.
+    pub omitted: Overflow,
+}
+
+/// An object or namespace that is drawn as a small tile.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tile {
+    /// The kind, such as `Ingress`.
+    pub kind: String,
+    /// The second line, such as a PVC's size.
+    pub detail: String,
+}

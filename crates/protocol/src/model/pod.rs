@@ -1,0 +1,58 @@
+//! The view models of the Pod diagram and the Pod timeline.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{Micros, Overflow, TimeRange};
+
+/// The visible part of a time axis.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Window {
+    /// The left end.
+    pub from: Micros,
+    /// The right end.
+    pub to: Micros,
+    /// The current time.
+    pub now: Micros,
+}
+
+/// The Pod of the Pod diagram.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PodDetail {
+    /// The time axis of its containers.
+    pub window: Window,
+    /// Where it runs, such as `on node-1`.
+    pub placement: String,
+    /// Its IP address. Empty if it has none yet.
+    pub ip: String,
+    /// Its containers and volumes that weren't sent.
+    pub omitted: Overflow,
+}
+
+/// A container. Its item's spans are its runs and backoff delays.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ContainerLane {
+    /// Its role, such as `init container`.
+    pub role: String,
+    /// Its probes.
+    pub probes: Vec<ProbeRow>,
+}
+
+/// One probe of a container.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProbeRow {
+    /// The kind of probe: `startup`, `liveness` or `readiness`.
+    pub name: String,
+    /// Its current effect, such as `gets no traffic`.
+    pub status: String,
+    /// Its results. Those too close together to draw are merged into a range.
+    pub results: Vec<TimeRange>,
+}
+
+/// The lane of the Pod timeline that all other lanes belong to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Timeline {
+    /// The time axis.
+    pub window: Window,
+    /// Where the requests in this lane went. Empty if it shows no requests.
+    pub target: String,
+}

@@ -1,0 +1,227 @@
+//! A property test of all diagrams on generated applications: nothing overlaps or is cut off, every
+//! object is drawn or counted, and the summaries agree with kubectl.
+//!
+//! `DIAGRAM_SEEDS=0..100` runs other seeds. `DRAWINGS=DIR` also writes every diagram to DIR.
+
+mod application;
+mod cluster_checks;
+mod page;
+
+use application::Application;
+use diagram::{Board, Figure, Scene, Size, diagrams::TOP, layout};
+use page::{Object, Page};
+use protocol::{ROWS, Subscription, View};
+
+/// The width and height of the canvas: on a phone, beside the editor, and in two window sizes.
+const SIZES: [(f64, f64); 4] = [(358.0, 420.0), (440.0, 370.0), (918.0, 590.0), (1424.0, 900.0)];
+/// The time in which the Pods start and the control plane notices failed nodes.
+const SETTLE_MS: u64 = 100_000;
+/// The number of objects that each diagram focuses on.
+const SUBJECTS: usize = 3;
+
+/// The cluster according to kubectl.
+struct Truth {
+    app: Application,
+    /// The columns are READY, STATUS, RESTARTS, AGE, IP, NODE, two unused ones and LABELS.
+    pods: Vec<Object>,
+    nodes: Vec<Object>,
+    /// A Service is failing if it has a selector but no ready Pod.
+    services: Vec<Object>,
+}
+
+impl Truth {
+    fn read(app: Application, page: &mut Page) -> Truth {
+        let pods = page.list("pod", "-o wide --show-labels", |columns| {
+            let (ready, all) = columns[0].split_once('/').unwrap();
+            ready != all && !matches!(columns[1].as_str(), "Completed" | "ContainerCreating")
+        });
+        let nodes = page.list("node", "", |columns| columns[0] != "Ready");
+        // kubectl still shows the containers of a Pod on a failed node as ready.
+        let is_lost = |pod: &Object| {
+            pod.columns[1] == "Running"
+                && nodes.iter().any(|node| node.failing && node.name == pod.columns[5])
+        };
+        let pods: Vec<Object> = pods
+            .into_iter()
+            .map(|pod| Object { failing: pod.failing || is_lost(&pod), ..pod })
+            .collect();
+        let mut services = page.list("service", "-o wide", |_| false);
+        for service in services.iter_mut().filter(|service| service.columns[5] != "<none>") {
+            let mut selected = pods.iter().filter(|pod| selects(service, pod));
+            service.failing = !selected.any(|pod| !pod.failing && pod.columns[1] == "Running");
+        }
+        Truth { app, pods, nodes, services }
+    }
+
+    /// Returns the Pods that satisfy a condition.
+    fn pods(&self, condition: impl Fn(&Object) -> bool) -> Vec<Object> {
+        self.pods.iter().filter(|pod| condition(pod)).cloned().collect()
+    }
+}
+
+/// Returns whether a Pod has a label, given as `key=value`.
+fn has_label(pod: &Object, label: &str) -> bool {
+    pod.columns.last().unwrap().split(',').any(|one| one == label)
+}
+
+fn selects(service: &Object, pod: &Object) -> bool {
+    service.namespace == pod.namespace
+        && service.columns[5].split(',').all(|label| has_label(pod, label))
+}
+
+/// One diagram with one subject, at all sizes, and the errors found in it.
+struct Case {
+    board: Board,
+    scenes: Vec<Scene>,
+    errors: Vec<String>,
+}
+
+impl Case {
+    fn of(view: View, board: &Board) -> Case {
+        let scenes = SIZES.map(|(w, h)| layout(view, board, Size { w, h: h + TOP }));
+        Case { board: board.clone(), scenes: scenes.into(), errors: Vec::new() }
+    }
+
+    /// Returns the namespace and name of the object that the diagram focuses on.
+    fn subject(&self) -> Option<(String, String)> {
+        let (_, rest) = self.board.focus.as_deref()?.split_once('/')?;
+        let (namespace, name) = rest.split_once('/').unwrap_or(("", rest));
+        Some((namespace.into(), name.into()))
+    }
+
+    /// Checks that texts and figures neither overlap nor leave the canvas.
+    fn is_tidy(&mut self) {
+        for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
+            let mut errors = scene.faults();
+            errors.extend((scene.w > w + 0.5).then(|| format!("is {} wide", scene.w)));
+            let figures: Vec<&Figure> = scene.figures().map(|figure| &**figure).collect();
+            for (at, a) in figures.iter().enumerate() {
+                if a.x < 0.0 || a.y < TOP || a.w <= 0.0 || a.h <= 0.0 {
+                    errors.push(format!("{:?} is cut off", a.key()));
+                }
+                let crossing = figures[at + 1..].iter().filter(|b| collide(a, b));
+                errors.extend(crossing.map(|b| format!("{:?} and {:?} overlap", a.key(), b.key())));
+            }
+            self.errors.extend(errors.iter().take(3).map(|error| format!("at {w}: {error}")));
+        }
+    }
+
+    /// Checks that each of these objects of a kind is either drawn or counted by a "+N more" button,
+    /// and that the buttons count the failing ones as such.
+    fn accounts_for(&mut self, kind: &str, objects: &[Object]) {
+        for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
+            let is_drawn = |object: &&Object| {
+                scene.items().any(|item| item.key.split('#').next() == Some(&object.key))
+            };
+            let hidden: Vec<&Object> = objects.iter().filter(|object| !is_drawn(object)).collect();
+            let want = (hidden.len(), hidden.iter().filter(|object| object.failing).count());
+            let buttons = scene.figures().filter_map(|figure| figure.overflow.as_ref());
+            let buttons = buttons.filter(|more| more.listing.kind == kind);
+            let got = buttons.fold((0, 0), |sum, more| {
+                (sum.0 + more.hidden as usize, sum.1 + more.failing as usize)
+            });
+            if got != want {
+                self.errors.push(format!(
+                    "at {w}: {kind}: (hidden, failing) is {want:?}, but the buttons say {got:?}"
+                ));
+            }
+        }
+    }
+
+    /// Checks that the summary contains a text.
+    fn says(&mut self, text: &str) {
+        self.expect(self.board.answer.text.contains(text), text);
+    }
+
+    /// Checks a condition on the summary.
+    fn expect(&mut self, holds: bool, what: &str) {
+        if !holds {
+            self.errors
+                .push(format!("expected {what:?}, but the summary is {:?}", self.board.answer));
+        }
+    }
+
+    fn draw(&self, dir: &std::path::Path, name: &str) {
+        let style = [
+            include_str!("../../../../web/styles/tokens.css"),
+            include_str!("../../../../web/styles/stage.css"),
+        ];
+        std::fs::create_dir_all(dir).unwrap();
+        for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
+            let svg = diagram::svg(scene, &self.board.answer, &style.concat());
+            std::fs::write(dir.join(format!("{name}-{w}.svg")), svg).unwrap();
+        }
+    }
+}
+
+/// Returns whether two figures overlap, other than one containing the other.
+fn collide(a: &Figure, b: &Figure) -> bool {
+    let shared = |from: f64, size: f64, other: f64, other_size: f64| {
+        (from + size).min(other + other_size) - from.max(other)
+    };
+    let (w, h) = (shared(a.x, a.w, b.x, b.w), shared(a.y, a.h, b.y, b.h));
+    let is_inside = |figure: &Figure| w >= figure.w - 1.0 && h >= figure.h - 1.0;
+    w > 1.0 && h > 1.0 && !is_inside(a) && !is_inside(b)
+}
+
+/// Returns the errors in all diagrams of one application.
+fn check(seed: u64) -> Vec<String> {
+    let app = Application::generate(seed);
+    let mut page = Page::open(app.scenario());
+    page.pass(SETTLE_MS);
+    let truth = Truth::read(app, &mut page);
+    let (mut rng, mut cases) = (base::Rng::new(seed), Vec::new());
+    for round in 0..SUBJECTS {
+        // The first round shows the objects that the page chooses by default.
+        let views = ROWS.iter().filter_map(|row| {
+            let choices =
+                page.boards.get(&row.view).map(|board| &board.choices).filter(|_| round > 0);
+            let choice =
+                choices.and_then(|all| all.get(rng.below(all.len().max(1) as u64) as usize));
+            (round == 0 || choice.is_some())
+                .then(|| Subscription::new(row.view, choice.map(|one| one.key.clone())))
+        });
+        let views: Vec<Subscription> = views.collect();
+        page.show(views.clone());
+        cases.extend(
+            views
+                .iter()
+                .map(|shown| (shown.view, round, Case::of(shown.view, &page.boards[&shown.view]))),
+        );
+    }
+    let mut errors = Vec::new();
+    for (view, round, mut case) in cases {
+        case.is_tidy();
+        cluster_checks::check(view, &mut case, &truth, &mut page);
+        let name = format!("{seed}-{}-{round}", view.row().name);
+        std::env::var_os("DRAWINGS").inspect(|dir| case.draw(dir.as_ref(), &name));
+        errors.extend(case.errors.iter().map(|error| format!("{name} {error}")));
+    }
+    errors
+}
+
+#[test]
+fn every_diagram_holds_any_application() {
+    let seeds = std::env::var("DIAGRAM_SEEDS").unwrap_or_else(|_| "0..12".into());
+    let (from, to) = seeds.split_once("..").expect("DIAGRAM_SEEDS is a range, such as 0..100");
+    let errors: Vec<String> =
+        (from.parse().unwrap()..to.parse().unwrap()).flat_map(check).collect();
+    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
+}
+
+#[test]
+#[ignore = "needs DIAGRAM_SCENARIO=FILE and DRAWINGS=DIR"]
+fn every_diagram_of_a_scenario_is_drawn() {
+    let file = std::path::PathBuf::from(std::env::var("DIAGRAM_SCENARIO").unwrap());
+    let mut page = Page::open(std::fs::read_to_string(&file).unwrap());
+    page.pass(SETTLE_MS);
+    page.show(ROWS.iter().map(|row| Subscription::new(row.view, None)).collect());
+    let mut errors = Vec::new();
+    for (view, board) in &page.boards {
+        let (mut case, name) = (Case::of(*view, board), view.row().name);
+        case.is_tidy();
+        case.draw(std::env::var("DRAWINGS").unwrap().as_ref(), name);
+        errors.extend(case.errors.iter().map(|error| format!("{name} {error}")));
+    }
+    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
+}

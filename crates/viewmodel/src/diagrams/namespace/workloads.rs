@@ -1,0 +1,150 @@
+//! Groups the Pods of a namespace by workload.
+
+use api::Resource;
+use api::apps::v1::{DaemonSet, Deployment, StatefulSet};
+use api::batch::v1::{CronJob, Job};
+use api::core::v1::Pod;
+use api::object::Key;
+use base::{BTreeMap, Str};
+use i18n::t;
+use protocol::model::namespace::WorkloadCard;
+use protocol::{Item, Kind, Model, StatusIcon};
+
+use crate::diagrams::Subject;
+use crate::diagrams::bounded::{keep_pods, none_of};
+use crate::item::{fact, of_object, of_pod, pairs, plain, state};
+use crate::status::{is_failing, pod_problem};
+use crate::world::World;
+
+/// A workload with its Pods, or the Pods that belong to no workload.
+pub struct Workload<'a> {
+    /// The item, which has the status of the worst Pod if any has a problem.
+    pub item: Item,
+    /// The item's model.
+    pub card: WorkloadCard,
+    /// All its Pods.
+    pub pods: Vec<&'a Pod>,
+    /// The number of its Pods that have a problem, and of those that are failing.
+    pub problems: (usize, usize),
+    /// The labels of the Pod template.
+    labels: Option<&'a api::Map<Str>>,
+}
+
+impl<'a> Workload<'a> {
+    fn of(key: &Key, object: &dyn Resource, labels: Option<&'a api::Map<Str>>) -> Self {
+        let (kind, omitted) = (object.info().kind.into(), none_of("Pod", &key.namespace));
+        let mut card = WorkloadCard { kind, omitted, ..WorkloadCard::default() };
+        if let Some(labels) = labels {
+            card.omitted.listing.selector = pairs(labels.iter()).replace(", ", ",");
+        }
+        Workload { item: of_object(object, key), card, pods: Vec::new(), problems: (0, 0), labels }
+    }
+
+    fn ready(mut self, ready: i32, desired: i32) -> Self {
+        self.card.readiness = t!("namespace-view-ready", ready, desired);
+        self.item.facts.push(fact("Pods", self.card.readiness.as_str()));
+        self
+    }
+
+    fn add(&mut self, pod: &'a Pod) {
+        self.pods.push(pod);
+        let Some(mut problem) = pod_problem(pod) else { return };
+        self.problems.0 += 1;
+        self.problems.1 += usize::from(is_failing(problem.mark));
+        if problem.mark == StatusIcon::NotReady {
+            problem.word = std::mem::take(&mut problem.note);
+        }
+        if !is_failing(self.item.state.mark) {
+            self.item.state = problem;
+        }
+    }
+
+    /// Returns whether a Service's selector matches the workload's Pods.
+    pub fn is_selected_by(&self, selector: &api::Map<Str>) -> bool {
+        let matches =
+            |labels: &api::Map<Str>| selector.iter().all(|(k, v)| labels.get(k) == Some(v));
+        self.labels.is_some_and(matches)
+    }
+
+    /// Returns the workload's item, then those of at most `most` Pods.
+    pub fn into_items(mut self, most: usize) -> Vec<Item> {
+        keep_pods(&mut self.pods, most, &mut self.card.omitted);
+        let parent = Some(self.item.key.clone());
+        let mut items = vec![Item { model: Model::WorkloadCard(self.card), ..self.item }];
+        items.extend(self.pods.iter().map(|pod| Item { parent: parent.clone(), ..of_pod(pod) }));
+        items
+    }
+}
+
+/// Returns whether the API server rejects a Deployment's new Pods.
+pub fn is_rejected(deployment: &Deployment) -> bool {
+    let mut conditions = deployment.status.conditions.iter();
+    conditions.any(|condition| condition.type_ == "ReplicaFailure" && condition.status == "True")
+}
+
+/// Returns all workloads in a namespace. Every Pod is in exactly one of them.
+pub fn all<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
+    let mut all = without_pods(world, name);
+    let index: BTreeMap<(String, String), usize> = all
+        .iter()
+        .enumerate()
+        .map(|(at, one)| ((one.card.kind.clone(), one.item.name.clone()), at))
+        .collect();
+    let mut others = Workload {
+        item: plain("sum/Pod", Kind::Cell, t!("namespace-view-other-pods")),
+        card: WorkloadCard { omitted: none_of("Pod", name), ..WorkloadCard::default() },
+        pods: Vec::new(),
+        problems: (0, 0),
+        labels: None,
+    };
+    // Pods are sorted by name, so most have the same owner as the one before.
+    let mut last = None;
+    for (key, pod) in world.within::<Pod>(name) {
+        let owners = &pod.metadata.owner_references;
+        let at = match last {
+            Some((previous, at)) if previous == owners => at,
+            _ => world.controller(&Subject { kind: "Pod", key: key.clone() }).and_then(|owner| {
+                let top = world.controller(&owner).unwrap_or(owner);
+                index.get(&(top.kind.to_owned(), top.key.name.to_string())).copied()
+            }),
+        };
+        last = Some((owners, at));
+        at.map_or(&mut others, |at| &mut all[at]).add(pod);
+    }
+    all.extend((!others.pods.is_empty()).then_some(others));
+    all
+}
+
+fn without_pods<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
+    let mut all = Vec::new();
+    for (key, one) in world.within::<Deployment>(name) {
+        let desired = one.spec.replicas.unwrap_or(1);
+        let workload = Workload::of(key, one, Some(&one.spec.template.metadata.labels));
+        let mut workload = workload.ready(one.status.ready_replicas, desired);
+        if is_rejected(one) {
+            let count = (desired - one.status.replicas).max(1);
+            workload.item.state =
+                state(StatusIcon::Failed, t!("namespace-view-rejected-pods", count));
+            workload.item.state.note = "ReplicaFailure".into();
+        }
+        all.push(workload);
+    }
+    all.extend(world.within::<StatefulSet>(name).map(|(key, one)| {
+        let workload = Workload::of(key, one, Some(&one.spec.template.metadata.labels));
+        workload.ready(one.status.ready_replicas, one.spec.replicas.unwrap_or(1))
+    }));
+    all.extend(world.within::<DaemonSet>(name).map(|(key, one)| {
+        let workload = Workload::of(key, one, Some(&one.spec.template.metadata.labels));
+        workload.ready(one.status.number_ready, one.status.desired_number_scheduled)
+    }));
+    all.extend(world.within::<CronJob>(name).map(|(key, one)| Workload::of(key, one, None)));
+    let is_standalone = |key: &Key| {
+        let owner = world.controller(&Subject { kind: "Job", key: key.clone() });
+        owner.is_none_or(|owner| owner.kind != "CronJob")
+    };
+    let jobs = world.within::<Job>(name).filter(|(key, _)| is_standalone(key));
+    all.extend(
+        jobs.map(|(key, one)| Workload::of(key, one, Some(&one.spec.template.metadata.labels))),
+    );
+    all
+}
