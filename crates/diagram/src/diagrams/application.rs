@@ -97,6 +97,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 pub fn map(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemory) -> Scene {
     let mut scene = draw(board, size, options, memory);
     crate::goals::mark(&mut scene, board);
+    crate::differences::mark(&mut scene, board);
     scene.close(size);
     scene
 }

@@ -57,7 +57,8 @@ pub fn task(done: u8, board: &Board) -> Option<Task> {
         pods.filter_map(|pod| Some((pod, deployment(pod)?)))
     };
     // Prefer any other Pod to one that generates traffic.
-    Some(match (done, ready().min_by_key(|(_, name)| *name == "client")) {
+    let first = ready().min_by_key(|(pod, name)| (*name == "client", pod.parent.clone()));
+    Some(match (done, first) {
         (TASKS.., _) => return None,
         (0, Some((pod, _))) => {
             Task::Delete(format!("kubectl delete pod {} --wait=false", pod.name))
