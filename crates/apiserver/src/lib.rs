@@ -6,8 +6,7 @@
 //! HTTP ([`ApiServer::http`]). Both go through the same [`registry`].
 //!
 //! Known deviations:
-//! - Webhooks, admission policies and aggregated API servers (except metrics) are stored but never
-//!   called.
+//! - Aggregated API servers (except metrics) are stored but never called.
 
 pub mod access;
 pub mod admission;
@@ -49,6 +48,7 @@ use api::wire::{
 use base::{BTreeMap, BTreeSet, Instant, Rng, Str};
 use etcd::{Etcd, Retention};
 
+pub use admission::dynamic::{WebhookCall, WebhookCalls};
 pub use components::Probed;
 use errors::Refusal;
 use ledger::{Ledger, WriteRecord};
@@ -71,6 +71,11 @@ pub struct ApiServer {
     pub(crate) service_rng: Rng,
     pub(crate) names: names::Names,
     pub(crate) pods: admission::SpecMemo,
+    /// The admission policies and webhooks.
+    pub(crate) dynamic: admission::dynamic::Config,
+    pub(crate) webhook_calls: WebhookCalls,
+    /// The hashes of the assumptions that have been reported as Events.
+    pub(crate) assumptions: BTreeSet<u64>,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
     /// The CustomResourceDefinitions, by name.
@@ -115,6 +120,10 @@ pub(crate) struct Write {
     pub user: Arc<UserInfo>,
     /// Whether the name was generated and is known to be unused.
     pub generated: bool,
+    /// Whether a client asked for this write. The API server's own writes skip dynamic admission.
+    pub is_request: bool,
+    /// The kind that the client asked for, if it isn't the storage version.
+    pub served: Option<&'static api::KindInfo>,
 }
 
 /// The `fieldValidation` mode: how unknown and duplicate fields are handled.
@@ -149,6 +158,8 @@ impl Write {
             labels_defaulted: false,
             user: Arc::default(),
             generated: false,
+            is_request: false,
+            served: None,
         }
     }
 
@@ -202,6 +213,9 @@ impl ApiServer {
             names: names::Names::new(seed),
             pods: admission::SpecMemo::default(),
             services: Arc::new(alloc::Pools::new(options.service_range)),
+            dynamic: admission::dynamic::Config::default(),
+            webhook_calls: WebhookCalls::default(),
+            assumptions: BTreeSet::new(),
             definitions: BTreeMap::new(),
             definition_changes: 0,
             field_order: None,
@@ -244,6 +258,7 @@ impl ApiServer {
         let Some(served) = registry::of(request.kind) else {
             return Err(errors::unknown_resource());
         };
+        write.is_request = true;
         let Some(stored) = &served.stored else {
             let answer = verbs::answer(self, write, served, request)?;
             // The schema of a custom kind may have changed since the object was stored.
@@ -258,6 +273,13 @@ impl ApiServer {
         let mut request = request;
         request.kind = stored.info;
         write.version = Some(served.info.api_version().into());
+        write.served = Some(served.info);
+        if served.custom.is_some() {
+            let is_new = matches!(request.verb, Verb::Create(_));
+            if is_new || self.objects(row, &request.namespace).next().is_some() {
+                self.call_conversion_webhook(write, if is_new { served.info } else { row.info })?;
+            }
+        }
         match &mut request.verb {
             Verb::Create(object) | Verb::Update(object) if object.info() == served.info => {
                 defaults::apply(object);

@@ -139,6 +139,9 @@ impl ApiServer {
             None => self.expiry.record_deletion(write.now, row, object),
         }
         self.note_change(row, old, new);
+        if row.info.group == "admissionregistration.k8s.io" && row.custom.is_none() {
+            self.dynamic.update(row.info, object.name(), new);
+        }
     }
 
     fn index_node(&mut self, row: &Row, old: Option<&Object>, new: Option<&Object>) {

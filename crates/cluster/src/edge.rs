@@ -61,7 +61,8 @@ impl Cluster {
 
     /// Passes a request directly to the API server.
     pub(crate) fn http_now(&mut self, request: &HttpRequest) -> HttpAnswer {
-        match self.server.http(self.now, request) {
+        let now = self.now;
+        match self.with_webhooks(&mut |server| server.http(now, request)).0 {
             apiserver::http::HttpAnswer::Response(response) => {
                 self.pump();
                 HttpAnswer::Response(response)

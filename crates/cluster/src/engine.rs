@@ -148,9 +148,13 @@ impl Cluster {
 
     /// Executes a component's API request and sends the response.
     pub(crate) fn execute_request(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
-        let reply = self.server.handle(self.now, request);
+        let now = self.now;
+        let (reply, waited) = match self.server.has_webhooks() {
+            true => self.with_webhooks(&mut |server| server.handle(now, request.clone())),
+            false => (self.server.handle(now, request), Duration::ZERO),
+        };
         self.pump();
-        self.reply(from, epoch, id, reply);
+        self.reply_after(waited, from, epoch, id, reply);
     }
 
     /// Lets the API server remove expired objects, or retries later if etcd is unavailable.
@@ -166,10 +170,14 @@ impl Cluster {
     }
 
     pub(crate) fn reply(&mut self, to: Pid, epoch: u32, id: u64, reply: Reply) {
+        self.reply_after(Duration::ZERO, to, epoch, id, reply);
+    }
+
+    fn reply_after(&mut self, delay: Duration, to: Pid, epoch: u32, id: u64, reply: Reply) {
         let now = self.now;
         match self.processes[to].arrival(now) {
             Some(at) => {
-                self.queue.schedule(at, Event::Reply { to, epoch, id, reply });
+                self.queue.schedule(at + delay, Event::Reply { to, epoch, id, reply });
             }
             None => self.time_out(to, epoch, id),
         }

@@ -21,6 +21,7 @@ mod quorum;
 mod streams;
 mod terminal;
 mod traffic;
+mod webhooks;
 
 use api::Kind as _;
 use api::core::v1::Pod;

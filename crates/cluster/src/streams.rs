@@ -97,7 +97,8 @@ impl Cluster {
         if let Some(response) = self.refused_by_store(request) {
             return Err(response);
         }
-        let forward = match self.server.http(self.now, request) {
+        let now = self.now;
+        let forward = match self.with_webhooks(&mut |server| server.http(now, request)).0 {
             HttpAnswer::Kubelet(forward) => forward,
             HttpAnswer::Response(response) => return Err(response),
             HttpAnswer::Watch(stream) => {
@@ -106,7 +107,6 @@ impl Cluster {
             }
         };
         let pid = self.kubelet_of(&forward)?;
-        let now = self.now;
         let opened = self
             .at_node(pid, |kubelet| kubelet.open(now, &forward.pod, &forward.what, &forward.query));
         let session = match opened {

@@ -58,3 +58,14 @@ fn account_groups(namespace: &str) -> List<Str> {
 pub fn unauthorized() -> Refusal {
     failure(401, "Unauthorized", "Unauthorized")
 }
+
+/// Returns the user of a ServiceAccount.
+pub(crate) fn account_user(namespace: &str, name: &str) -> UserInfo {
+    let mut groups = account_groups(namespace);
+    groups.push(lit!("system:authenticated"));
+    UserInfo {
+        username: format!("{ACCOUNT_PREFIX}{namespace}:{name}").into(),
+        groups,
+        ..UserInfo::default()
+    }
+}

@@ -1,13 +1,13 @@
 //! The admission chain: one file per plugin, called in upstream's order.
 //!
 //! Known deviations:
-//! - Only the plugins below exist. Of the default plugins, the webhooks and admission policies are
-//!   missing.
+//! - Only the plugins below exist.
 
 mod claim_resize;
 mod default_ingress_class;
 mod default_storage_class;
 mod default_toleration_seconds;
+pub(crate) mod dynamic;
 mod limit_ranger;
 mod memo;
 mod namespace_lifecycle;
@@ -30,6 +30,7 @@ use crate::errors::Refusal;
 use crate::registry::Row;
 use crate::{ApiServer, Write};
 
+use dynamic::Attributes;
 pub use memo::SpecMemo;
 use plugins::Plugin;
 pub use plugins::Plugins;
@@ -49,6 +50,50 @@ pub(crate) fn gate(
 
 /// Runs the mutating plugins on a new object.
 pub(crate) fn admit_create(
+    server: &mut ApiServer,
+    write: &mut Write,
+    row: &'static Row,
+    object: &mut Object,
+) -> Result<(), Refusal> {
+    admit_new(server, write, row, object)?;
+    mutate(server, write, row, None, object, &|server, write, object| {
+        admit_new(server, write, row, object)
+    })
+}
+
+/// Runs the mutating policies and webhooks, and `built_in` again if they change the object.
+fn mutate(
+    server: &mut ApiServer,
+    write: &mut Write,
+    row: &'static Row,
+    old: Option<&Object>,
+    new: &mut Object,
+    built_in: &dyn Fn(&mut ApiServer, &Write, &mut Object) -> Result<(), Refusal>,
+) -> Result<(), Refusal> {
+    if write.is_request && server.dynamic.mutates() {
+        let mut request = Attributes::new(write, row, old, Some(new));
+        server.mutate_dynamically(write, &mut request, built_in)?;
+        *new = request.object.expect("mutations keep the object");
+    }
+    Ok(())
+}
+
+/// Runs the validating policies and webhooks.
+fn validate(
+    server: &mut ApiServer,
+    write: &mut Write,
+    row: &'static Row,
+    old: Option<&Object>,
+    new: &Object,
+) -> Result<(), Refusal> {
+    if !server.has_dynamic_admission(write) {
+        return Ok(());
+    }
+    let request = Attributes::new(write, row, old, Some(new));
+    server.validate_dynamically(write, &request)
+}
+
+fn admit_new(
     server: &mut ApiServer,
     write: &Write,
     row: &'static Row,
@@ -122,6 +167,12 @@ pub(crate) fn validate_create(
     if row.info.namespaced && !known && server.admits(Plugin::PodSecurity) {
         write.warnings.extend(pod_security::validate(server, object)?);
     }
+    if let Some(namespace) =
+        object.get::<Namespace>().filter(|_| server.admits(Plugin::PodSecurity))
+    {
+        pod_security::check_labels(None, namespace)?;
+    }
+    validate(server, write, row, None, object)?;
     match server.admits(Plugin::ResourceQuota) {
         true => resource_quota::charge(server, write, row, None, object),
         false => Ok(()),
@@ -131,13 +182,27 @@ pub(crate) fn validate_create(
 /// Runs the mutating plugins on an updated object.
 pub(crate) fn admit_update(
     server: &mut ApiServer,
-    write: &Write,
-    _: &'static Row,
+    write: &mut Write,
+    row: &'static Row,
     old: &Object,
     new: &mut Object,
 ) -> Result<(), Refusal> {
-    let is_whole = write.subresource == Subresource::None;
-    if is_whole && server.admits(Plugin::DefaultTolerationSeconds) {
+    admit_changed(server, write, old, new)?;
+    mutate(server, write, row, Some(old), new, &|server, write, new| {
+        admit_changed(server, write, old, new)
+    })
+}
+
+fn admit_changed(
+    server: &mut ApiServer,
+    write: &Write,
+    old: &Object,
+    new: &mut Object,
+) -> Result<(), Refusal> {
+    if write.subresource != Subresource::None {
+        return Ok(());
+    }
+    if server.admits(Plugin::DefaultTolerationSeconds) {
         default_toleration_seconds::admit(new);
     }
     if new.get::<PersistentVolumeClaim>().is_some() {
@@ -169,31 +234,37 @@ pub(crate) fn validate_update(
             limit_ranger::validate(server, new)?;
         }
     }
-    if server.admits(Plugin::PodSecurity) && pod_security::matters(old, new) {
+    if server.admits(Plugin::PodSecurity) && pod_security::matters(write, old, new) {
         write.warnings.extend(pod_security::validate(server, new)?);
     }
     if let (Some(before), Some(after)) = (old.get::<Namespace>(), new.get::<Namespace>())
         && server.admits(Plugin::PodSecurity)
     {
+        pod_security::check_labels(Some(before), after)?;
         write.warnings.extend(pod_security::of_namespace(server, before, after));
     }
+    validate(server, write, row, Some(old), new)?;
     match write.subresource {
-        Subresource::None if server.admits(Plugin::ResourceQuota) => {
+        Subresource::None | Subresource::Resize if server.admits(Plugin::ResourceQuota) => {
             resource_quota::charge(server, write, row, Some(old), new)
         }
         _ => Ok(()),
     }
 }
 
-/// Runs the validating plugins on a deletion.
+/// Runs the admission chain on a deletion.
 pub(crate) fn validate_delete(
-    server: &ApiServer,
-    _: &Write,
-    row: &Row,
+    server: &mut ApiServer,
+    write: &mut Write,
+    row: &'static Row,
     old: &Object,
 ) -> Result<(), Refusal> {
-    match server.admits(Plugin::NamespaceLifecycle) {
-        true => namespace_lifecycle::delete(row, old),
-        false => Ok(()),
+    if server.admits(Plugin::NamespaceLifecycle) {
+        namespace_lifecycle::delete(row, old)?;
     }
+    if server.has_dynamic_admission(write) {
+        let request = Attributes::new(write, row, Some(old), None);
+        server.admit_dynamically(write, request)?;
+    }
+    Ok(())
 }

@@ -11,6 +11,8 @@ pub(crate) enum Plugin {
     DefaultStorageClass,
     DefaultTolerationSeconds,
     LimitRanger,
+    MutatingAdmissionPolicy,
+    MutatingAdmissionWebhook,
     NamespaceLifecycle,
     PersistentVolumeClaimResize,
     PodSecurity,
@@ -20,6 +22,8 @@ pub(crate) enum Plugin {
     ServiceAccount,
     StorageObjectInUseProtection,
     TaintNodesByCondition,
+    ValidatingAdmissionPolicy,
+    ValidatingAdmissionWebhook,
 }
 
 /// The names of all upstream plugins, with the variant for those that are simulated.
@@ -40,8 +44,8 @@ const NAMES: &[(&str, Option<Plugin>)] = &[
     ("ImagePolicyWebhook", None),
     ("LimitPodHardAntiAffinityTopology", None),
     ("LimitRanger", Some(Plugin::LimitRanger)),
-    ("MutatingAdmissionPolicy", None),
-    ("MutatingAdmissionWebhook", None),
+    ("MutatingAdmissionPolicy", Some(Plugin::MutatingAdmissionPolicy)),
+    ("MutatingAdmissionWebhook", Some(Plugin::MutatingAdmissionWebhook)),
     ("NamespaceAutoProvision", None),
     ("NamespaceExists", None),
     ("NamespaceLifecycle", Some(Plugin::NamespaceLifecycle)),
@@ -59,8 +63,8 @@ const NAMES: &[(&str, Option<Plugin>)] = &[
     ("ServiceAccount", Some(Plugin::ServiceAccount)),
     ("StorageObjectInUseProtection", Some(Plugin::StorageObjectInUseProtection)),
     ("TaintNodesByCondition", Some(Plugin::TaintNodesByCondition)),
-    ("ValidatingAdmissionPolicy", None),
-    ("ValidatingAdmissionWebhook", None),
+    ("ValidatingAdmissionPolicy", Some(Plugin::ValidatingAdmissionPolicy)),
+    ("ValidatingAdmissionWebhook", Some(Plugin::ValidatingAdmissionWebhook)),
 ];
 
 impl Plugins {

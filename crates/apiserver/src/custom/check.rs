@@ -1,279 +1,336 @@
-//! Pruning, defaulting and validation of custom objects by their schema.
+//! Validates custom objects against their OpenAPI schema. Follows kube-openapi's validator.
 
+use api::Json;
 use api::object::Object;
-use api::{Decode, Json, Value as _};
-use base::Str;
+use base::HashSet;
 
-use super::{CustomKind, pattern};
+use super::schema::{EMBEDDED, INT_OR_STRING, LIST_TYPE, Schema, join};
+use super::{CustomKind, path, rules};
 use crate::errors::field_error;
+use crate::go_quoted;
 use crate::validation::FieldError;
 
+/// The path that upstream prints for an error about the whole object.
+pub(super) const NO_PATH: &str = "<nil>";
+
 impl CustomKind {
-    /// Removes fields that are not in the schema and returns their paths.
-    pub(crate) fn prune(&self, json: &mut Json) -> Vec<String> {
-        let mut unknown = Vec::new();
-        prune(&self.schema, json, "", &mut unknown);
-        unknown
+    /// Validates an object, apart from the rules for all metadata.
+    ///
+    /// On an update, errors in values that haven't changed are ignored (ratcheting), or added to
+    /// `warnings` if they come from a CEL rule.
+    pub(crate) fn validate(
+        &self,
+        new: &Object,
+        old: Option<&Object>,
+        warnings: &mut Vec<String>,
+    ) -> Vec<FieldError> {
+        let (schema, json, old) = (Schema(&self.schema), new.to_json(), old.map(Object::to_json));
+        let mut errors = validate(schema, &json, old.as_ref());
+        self.check_scale(&json, &mut errors);
+        if old.as_ref().is_none_or(|old| duplicates(schema, old, "").is_empty()) {
+            errors.extend(duplicates(schema, &json, ""));
+        }
+        let Some(rules) = self.rules.get_or_init(|| rules::Node::compile(schema, true)) else {
+            return errors;
+        };
+        let blocks = |reason: &str| {
+            ["NotSupported", "Required", "TooLong", "TooMany", "TypeInvalid"]
+                .iter()
+                .any(|end| reason.ends_with(end))
+        };
+        if errors.iter().any(|error| blocks(error.reason)) {
+            let why = "Invalid value: null: some validation rules were not checked because the object was invalid; \
+                       correct the existing errors to complete validation";
+            errors.push(field_error("FieldValueInvalid", NO_PATH, why));
+        } else {
+            errors.extend(rules.validate(schema, &json, old.as_ref(), "", warnings));
+        }
+        errors
     }
 
-    /// Fills in the schema's defaults.
-    pub(crate) fn default(&self, object: &mut Object) {
-        let properties = self.schema.get("properties").map_or(&[][..], Json::fields);
-        for (name, schema) in properties {
-            if name == "metadata" {
-                continue;
-            }
-            let Some(at) = object.resource().schema().index_of(name) else { continue };
-            let old = object.resource().field(at).to_json();
-            let mut new = old.clone();
-            fill(schema, &mut new);
-            if new != old {
-                object.edit().field_mut(at).take(new, &mut Decode::new());
-            }
-        }
-    }
-
-    /// Validates the object against the schema, excluding its metadata.
-    pub(crate) fn validate(&self, object: &Object) -> Vec<FieldError> {
-        let mut wrong = Vec::new();
-        let required = self.schema.get("required").map_or(&[][..], Json::items);
-        let json = object.to_json();
-        for name in required.iter().filter_map(Json::as_str) {
-            if json.get(name).is_none() {
-                wrong.push(field_error("FieldValueRequired", name, "Required value"));
-            }
-        }
-        let properties = self.schema.get("properties").map_or(&[][..], Json::fields);
-        for (name, schema) in properties {
-            if matches!(name.as_str(), "metadata" | "apiVersion" | "kind") {
-                continue;
-            }
-            if let Some(value) = json.get(name) {
-                check(schema, value, name, &mut wrong);
-            }
-        }
-        wrong
-    }
-}
-
-fn flag(schema: &Json, key: &str) -> bool {
-    schema.get(key).and_then(Json::as_bool) == Some(true)
-}
-
-fn prune(schema: &Json, value: &mut Json, at: &str, unknown: &mut Vec<String>) {
-    let open = flag(schema, "x-kubernetes-preserve-unknown-fields");
-    match value {
-        Json::Object(fields) => {
-            let more = schema.get("additionalProperties");
-            let whole = flag(schema, "x-kubernetes-embedded-resource") || at.is_empty();
-            fields.retain_mut(|(name, below)| {
-                let path = if at.is_empty() { name.to_string() } else { format!("{at}.{name}") };
-                if whole && matches!(name.as_str(), "apiVersion" | "kind" | "metadata") {
-                    return true;
+    fn check_scale(&self, json: &Json, errors: &mut Vec<FieldError>) {
+        for at in self.scale.iter().flat_map(|paths| &paths[..2]) {
+            let why = match path::find(json, at).first().and_then(Json::as_i64) {
+                Some(count @ ..0) => {
+                    format!("Invalid value: {count}: should be a non-negative integer")
                 }
-                let property_schema = schema.get("properties").and_then(|all| all.get(name));
-                match property_schema.or(more.filter(|more| more.is_object())) {
-                    Some(schema) => prune(schema, below, &path, unknown),
-                    None if open || more.and_then(Json::as_bool) == Some(true) => {}
-                    None => {
-                        unknown.push(format!("unknown field {path:?}"));
-                        return false;
-                    }
+                Some(count @ 0x8000_0000..) => {
+                    format!("Invalid value: {count}: should be less than or equal to {}", i32::MAX)
                 }
-                true
-            });
-        }
-        Json::Array(items) => {
-            if let Some(schema) = schema.get("items") {
-                for (i, item) in items.iter_mut().enumerate() {
-                    prune(schema, item, &format!("{at}[{i}]"), unknown);
-                }
-            }
-        }
-        _ => {}
-    }
-}
-
-fn fill(schema: &Json, value: &mut Json) {
-    let nullable = flag(schema, "nullable");
-    if value.is_null()
-        && !nullable
-        && let Some(default) = schema.get("default")
-    {
-        *value = default.clone();
-    }
-    match value {
-        Json::Object(_) => {
-            let properties = schema.get("properties").map_or(&[][..], Json::fields);
-            for (name, below) in properties {
-                let mut inner = value.get(name).cloned().unwrap_or_default();
-                let explicit = value.get(name).is_some() && flag(below, "nullable");
-                if !explicit {
-                    fill(below, &mut inner);
-                }
-                if !inner.is_null() {
-                    value.set(name.clone(), inner);
-                }
-            }
-            let more = schema.get("additionalProperties").filter(|more| more.is_object());
-            if let Some(more) = more {
-                value.fields_mut().iter_mut().for_each(|(_, below)| fill(more, below));
-            }
-        }
-        Json::Array(items) => {
-            if let Some(schema) = schema.get("items") {
-                items.iter_mut().for_each(|item| fill(schema, item));
-            }
-        }
-        _ => {}
-    }
-}
-
-fn check(schema: &Json, value: &Json, at: &str, wrong: &mut Vec<FieldError>) {
-    if value.is_null() && flag(schema, "nullable") {
-        return;
-    }
-    if !check_type(schema, value, at, wrong) {
-        return;
-    }
-    check_enum(schema, value, at, wrong);
-    match value {
-        Json::Int(_) | Json::Float(_) => check_number(schema, value, at, wrong),
-        Json::Str(text) => check_text(schema, text, at, wrong),
-        Json::Array(items) => {
-            check_count(schema, items.len(), at, ["minItems", "maxItems"], "items", wrong);
-            if let Some(schema) = schema.get("items") {
-                for (i, item) in items.iter().enumerate() {
-                    check(schema, item, &format!("{at}[{i}]"), wrong);
-                }
-            }
-        }
-        Json::Object(fields) => {
-            let keys = ["minProperties", "maxProperties"];
-            check_count(schema, fields.len(), at, keys, "properties", wrong);
-            check_fields(schema, value, at, wrong);
-        }
-        _ => {}
-    }
-}
-
-fn check_fields(schema: &Json, value: &Json, at: &str, wrong: &mut Vec<FieldError>) {
-    let required = schema.get("required").map_or(&[][..], Json::items);
-    for name in required.iter().filter_map(Json::as_str) {
-        if value.get(name).is_none() {
-            let path = format!("{at}.{name}");
-            wrong.push(field_error("FieldValueRequired", &path, "Required value"));
-        }
-    }
-    let more = schema.get("additionalProperties").filter(|more| more.is_object());
-    for (name, below) in value.fields() {
-        let property_schema = schema.get("properties").and_then(|all| all.get(name));
-        if let Some(schema) = property_schema.or(more) {
-            let path = match property_schema {
-                Some(_) => format!("{at}.{name}"),
-                None => format!("{at}[{name}]"),
+                _ => continue,
             };
-            check(schema, below, &path, wrong);
+            errors.push(field_error("FieldValueInvalid", at, why));
         }
     }
 }
 
-fn check_type(schema: &Json, value: &Json, at: &str, wrong: &mut Vec<FieldError>) -> bool {
-    let is_whole = |n: f64| n.fract() == 0.0;
-    if flag(schema, "x-kubernetes-int-or-string") {
-        return matches!(value, Json::Int(_) | Json::Str(_));
-    }
-    let Some(wanted) = schema.get("type").and_then(Json::as_str) else { return true };
-    let (given, fits) = match value {
-        Json::Null => ("null", false),
-        Json::Bool(_) => ("boolean", wanted == "boolean"),
-        Json::Int(_) => ("integer", matches!(wanted, "integer" | "number")),
-        Json::Float(n) => ("number", wanted == "number" || (wanted == "integer" && is_whole(*n))),
-        Json::Str(_) => ("string", wanted == "string"),
-        Json::Array(_) => ("array", wanted == "array"),
-        Json::Object(_) => ("object", wanted == "object"),
-    };
-    if !fits {
-        let text =
-            format!("Invalid value: {given:?}: {at} in body must be of type {wanted}: {given:?}");
-        wrong.push(field_error("FieldValueTypeInvalid", at, text));
-    }
-    fits
+/// Validates a value against everything in a schema but its list types and CEL rules.
+pub(super) fn validate(schema: Schema<'_>, value: &Json, old: Option<&Json>) -> Vec<FieldError> {
+    let mut report = Report::default();
+    report.check(schema, value, old, "");
+    report.errors
 }
 
-fn check_enum(schema: &Json, value: &Json, at: &str, wrong: &mut Vec<FieldError>) {
-    let Some(allowed) = schema.get("enum").map(Json::items) else { return };
-    if !allowed.contains(value) {
-        let list = allowed.iter().map(Json::to_string).collect::<Vec<_>>().join(", ");
-        let text = format!("Unsupported value: {value}: supported values: {list}");
-        wrong.push(field_error("FieldValueNotSupported", at, text));
+#[derive(Default)]
+struct Report {
+    errors: Vec<FieldError>,
+    /// The number of values checked, which decides whose errors a failed `anyOf` or `oneOf` shows.
+    checked: usize,
+}
+
+impl Report {
+    fn push(&mut self, reason: &'static str, at: &str, message: String) {
+        self.errors.push(field_error(reason, if at.is_empty() { NO_PATH } else { at }, message));
+    }
+
+    fn invalid(&mut self, at: &str, value: &dyn std::fmt::Display, why: &str) {
+        self.push("FieldValueInvalid", at, format!("Invalid value: {value}: {at} in body {why}"));
+    }
+
+    fn wrong_type(&mut self, at: &str, wanted: &str, given: &str) {
+        let given = go_quoted(given);
+        self.push(
+            "FieldValueTypeInvalid",
+            at,
+            format!("Invalid value: {given}: {at} in body must be of type {wanted}: {given}"),
+        );
+    }
+
+    fn check(&mut self, schema: Schema<'_>, value: &Json, old: Option<&Json>, at: &str) {
+        if old == Some(value) || value.is_null() && schema.flag("nullable") {
+            return;
+        }
+        self.checked += 1;
+        self.check_type(schema, value, at);
+        self.check_alternatives(schema, value, at);
+        match value {
+            Json::Int(_) | Json::Float(_) => self.check_number(schema, value, at),
+            Json::Str(text) => self.check_text(schema, text, at),
+            Json::Array(items) => {
+                for (i, item) in items.iter().enumerate() {
+                    let Some(inner) = schema.child("items") else { break };
+                    self.check(inner, item, schema.old_item(item, old), &format!("{at}[{i}]"));
+                }
+                self.check_count(schema, items.len(), at, ["minItems", "maxItems"], "items");
+            }
+            Json::Object(_) => self.check_fields(schema, value, old, at),
+            _ => {}
+        }
+        let allowed = schema.list("enum");
+        if !allowed.is_empty() && !allowed.contains(value) {
+            let quoted = |item: &Json| {
+                go_quoted(&item.as_str().map_or_else(|| item.to_string(), String::from))
+            };
+            let list = allowed.iter().map(quoted).collect::<Vec<_>>().join(", ");
+            self.push(
+                "FieldValueNotSupported",
+                at,
+                format!("Unsupported value: {value}: supported values: {list}"),
+            );
+        }
+    }
+
+    fn check_type(&mut self, schema: Schema<'_>, value: &Json, at: &str) {
+        let wanted =
+            if schema.flag(INT_OR_STRING) { "integer,string" } else { schema.text("type") };
+        let (given, also) = match value {
+            Json::Null => ("null", "null"),
+            Json::Bool(_) => ("boolean", "boolean"),
+            Json::Int(_) => ("integer", "number"),
+            Json::Float(n) => ("number", if n.fract() == 0.0 { "integer" } else { "number" }),
+            Json::Str(_) => ("string", "string"),
+            Json::Array(_) => ("array", "array"),
+            Json::Object(_) => ("object", "object"),
+        };
+        if !wanted.is_empty() && !wanted.split(',').any(|name| name == given || name == also) {
+            self.wrong_type(at, wanted, given);
+        }
+    }
+
+    /// Checks `anyOf`, `oneOf`, `allOf` and `not`.
+    fn check_alternatives(&mut self, schema: Schema<'_>, value: &Json, at: &str) {
+        for key in ["anyOf", "oneOf", "allOf", "not"] {
+            let mut reports = Vec::new();
+            for alternative in schema.list(key).iter().map(Schema).chain(schema.child(key)) {
+                let mut report = Report::default();
+                report.check(alternative, value, None, at);
+                reports.push(report);
+            }
+            let valid = reports.iter().filter(|report| report.errors.is_empty()).count();
+            let why = match (key, valid) {
+                _ if reports.is_empty() => continue,
+                ("anyOf", 0) => "validate at least one schema (anyOf)".into(),
+                ("oneOf", 0) => "validate one and only one schema (oneOf). Found none valid".into(),
+                ("oneOf", 2..) => format!(
+                    "validate one and only one schema (oneOf). Found {valid} valid alternatives"
+                ),
+                ("allOf", 0) => "validate all the schemas (allOf). None validated".into(),
+                ("allOf", _) if valid < reports.len() => "validate all the schemas (allOf)".into(),
+                ("not", 1) => "not validate the schema (not)".into(),
+                _ => continue,
+            };
+            if key == "allOf" {
+                self.errors.extend(reports.drain(..).flat_map(|report| report.errors));
+            }
+            self.push(
+                "FieldValueInvalid",
+                "",
+                format!("Invalid value: \"\": {} must {why}", go_quoted(at)),
+            );
+            let closest = reports
+                .into_iter()
+                .rev()
+                .max_by_key(|report| report.checked)
+                .filter(|_| valid == 0);
+            self.errors.extend(closest.into_iter().flat_map(|report| report.errors));
+        }
+    }
+
+    fn check_fields(&mut self, schema: Schema<'_>, value: &Json, old: Option<&Json>, at: &str) {
+        if !self.check_count(
+            schema,
+            value.fields().len(),
+            at,
+            ["minProperties", "maxProperties"],
+            "properties",
+        ) {
+            return;
+        }
+        for (name, below) in value.fields() {
+            if let Some(inner) = schema.field(name) {
+                self.check(inner, below, old.and_then(|old| old.get(name)), &join(at, name));
+            }
+        }
+        for name in schema
+            .list("required")
+            .iter()
+            .filter_map(Json::as_str)
+            .filter(|name| value.get(name).is_none())
+        {
+            self.push("FieldValueRequired", &join(at, name), "Required value".into());
+        }
+        for name in ["apiVersion", "kind"]
+            .into_iter()
+            .filter(|name| schema.flag(EMBEDDED) && value.get(name).is_none())
+        {
+            self.push("FieldValueRequired", &join(at, name), "Required value".into());
+        }
+    }
+
+    fn check_number(&mut self, schema: Schema<'_>, value: &Json, at: &str) {
+        let number = value.as_f64().unwrap_or(0.0);
+        let limit = |key: &str| schema.0.get(key).and_then(Json::as_f64);
+        let is_whole = |n: f64| (n - n.round()).abs() <= 1e-9 * n.abs();
+        if let Some(step) = limit("multipleOf").filter(|step| !is_whole(number / step)) {
+            self.invalid(at, value, &format!("should be a multiple of {step}"));
+        }
+        for (key, exclusive, word, sign) in [
+            ("minimum", "exclusiveMinimum", "greater", 1.0),
+            ("maximum", "exclusiveMaximum", "less", -1.0),
+        ] {
+            let is_exclusive = schema.flag(exclusive);
+            if let Some(bound) = limit(key)
+                .filter(|bound| number * sign < bound * sign || is_exclusive && number == *bound)
+            {
+                let equal = if is_exclusive { "" } else { " or equal to" };
+                self.invalid(at, value, &format!("should be {word} than{equal} {bound}"));
+            }
+        }
+    }
+
+    fn check_text(&mut self, schema: Schema<'_>, text: &str, at: &str) {
+        let (len, pattern) = (text.chars().count() as u64, schema.text("pattern"));
+        if let Some(max) = schema.limit("maxLength").filter(|max| len > *max) {
+            let unit = if max == 1 { "byte" } else { "bytes" };
+            self.push(
+                "FieldValueTooLong",
+                at,
+                format!("Too long: may not be more than {max} {unit}"),
+            );
+        } else if let Some(min) = schema.limit("minLength").filter(|min| len < *min) {
+            self.invalid(at, &go_quoted(text), &format!("should be at least {min} chars long"));
+        } else if !pattern.is_empty() {
+            match cel::regex::matches(pattern, text) {
+                Ok(true) => {}
+                Ok(false) => {
+                    self.invalid(at, &go_quoted(text), &format!("should match '{pattern}'"))
+                }
+                Err(why) => self.invalid(
+                    at,
+                    &go_quoted(text),
+                    &format!("should match '{pattern}, but pattern is invalid: {why}'"),
+                ),
+            }
+        }
+        if !cel::formats::is_valid(schema.text("format"), text) {
+            self.wrong_type(at, schema.text("format"), text);
+        }
+    }
+
+    /// Checks a number of items or properties, and returns whether it is within its limits.
+    fn check_count(
+        &mut self,
+        schema: Schema<'_>,
+        count: usize,
+        at: &str,
+        [min, max]: [&str; 2],
+        what: &str,
+    ) -> bool {
+        if let Some(min) = schema.limit(min).filter(|min| (count as u64) < *min) {
+            self.invalid(at, &count, &format!("should have at least {min} {what}"));
+        } else if let Some(max) = schema.limit(max).filter(|max| count as u64 > *max) {
+            let unit = if max == 1 { "item" } else { "items" };
+            self.push(
+                "FieldValueTooMany",
+                at,
+                format!("Too many: {count}: must have at most {max} {unit}"),
+            );
+        } else {
+            return true;
+        }
+        false
     }
 }
 
-fn check_number(schema: &Json, value: &Json, at: &str, wrong: &mut Vec<FieldError>) {
-    let number = value.as_f64().unwrap_or(0.0);
-    let limit = |key: &str| schema.get(key).and_then(Json::as_f64);
-    let (low_out, high_out) = (flag(schema, "exclusiveMinimum"), flag(schema, "exclusiveMaximum"));
-    let mut refuse = |why: String| {
-        let text = format!("Invalid value: {value}: {at} in body {why}");
-        wrong.push(field_error("FieldValueInvalid", at, text));
-    };
-    if let Some(low) = limit("minimum").filter(|l| number < *l || (low_out && number == *l)) {
-        let word = if low_out { "greater than" } else { "greater than or equal to" };
-        refuse(format!("should be {word} {low}"));
+/// Reports the first repetition of each item of a set, and of each key of a map list.
+fn duplicates(schema: Schema<'_>, value: &Json, at: &str) -> Vec<FieldError> {
+    let mut errors = Vec::new();
+    for (name, below) in value.fields() {
+        let Some(inner) =
+            schema.field(name).filter(|_| matches!(below, Json::Array(_) | Json::Object(_)))
+        else {
+            continue;
+        };
+        let path =
+            if schema.property(name).is_some() { join(at, name) } else { format!("{at}[{name}]") };
+        errors.extend(duplicates(inner, below, &path));
     }
-    if let Some(high) = limit("maximum").filter(|h| number > *h || (high_out && number == *h)) {
-        let word = if high_out { "less than" } else { "less than or equal to" };
-        refuse(format!("should be {word} {high}"));
+    let (mut seen, mut reported) = (HashSet::default(), HashSet::default());
+    for (i, item) in value.items().iter().enumerate() {
+        let identity = match schema.text(LIST_TYPE) {
+            "set" => Some(item.clone()),
+            "map" => Some(
+                schema
+                    .map_keys()
+                    .filter_map(|key| Some((base::Str::from(key), item.get(key)?.clone())))
+                    .collect(),
+            ),
+            _ => None,
+        };
+        let path = format!("{at}[{i}]");
+        if let Some(identity) = identity.map(|identity| identity.sorted().to_string())
+            && !seen.insert(identity.clone())
+            && reported.insert(identity.clone())
+        {
+            errors.push(field_error(
+                "FieldValueDuplicate",
+                &path,
+                format!("Duplicate value: {identity}"),
+            ));
+        }
+        errors.extend(
+            schema.child("items").into_iter().flat_map(|inner| duplicates(inner, item, &path)),
+        );
     }
-    if let Some(step) = limit("multipleOf").filter(|step| (number / step).fract() != 0.0) {
-        refuse(format!("should be a multiple of {step}"));
-    }
-}
-
-fn check_text(schema: &Json, text: &Str, at: &str, wrong: &mut Vec<FieldError>) {
-    let len = text.chars().count() as i64;
-    let limit = |key: &str| schema.get(key).and_then(Json::as_i64);
-    let quoted = crate::go_quoted(text);
-    if let Some(max) = limit("maxLength").filter(|max| len > *max) {
-        let note = format!("Too long: may not be more than {max} bytes");
-        wrong.push(field_error("FieldValueTooLong", at, note));
-    }
-    if let Some(min) = limit("minLength").filter(|min| len < *min) {
-        let note =
-            format!("Invalid value: {quoted}: {at} in body should be at least {min} chars long");
-        wrong.push(field_error("FieldValueInvalid", at, note));
-    }
-    let Some(source) = schema.get("pattern").and_then(Json::as_str).filter(|s| !s.is_empty())
-    else {
-        return;
-    };
-    let expected = match pattern::matches(source, text) {
-        Ok(true) => return,
-        Ok(false) => source.to_string(),
-        Err(why) => format!("{source}, but pattern is invalid: {why}"),
-    };
-    let note = format!("Invalid value: {quoted}: {at} in body should match '{expected}'");
-    wrong.push(field_error("FieldValueInvalid", at, note));
-}
-
-fn check_count(
-    schema: &Json,
-    count: usize,
-    at: &str,
-    [min, max]: [&str; 2],
-    what: &str,
-    wrong: &mut Vec<FieldError>,
-) {
-    let limit = |key: &str| schema.get(key).and_then(Json::as_i64);
-    let count = count as i64;
-    if let Some(max) = limit(max).filter(|max| count > *max) {
-        let text = format!("Too many: {count}: must have at most {max} items");
-        wrong.push(field_error("FieldValueTooMany", at, text));
-    }
-    if let Some(min) = limit(min).filter(|min| count < *min) {
-        let text =
-            format!("Invalid value: {count}: {at} in body should have at least {min} {what}");
-        wrong.push(field_error("FieldValueInvalid", at, text));
-    }
+    errors
 }

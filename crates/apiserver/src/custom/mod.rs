@@ -4,14 +4,17 @@
 //! and validated against its schema, and a deleted CRD is removed once its objects are gone.
 //!
 //! Known deviations:
-//! - Versions differ only in name: there are no conversion webhooks.
-//! - CEL rules and `allOf`, `anyOf`, `oneOf` and `not` are not checked.
+//! - Versions differ only in name. A conversion webhook has to be reachable, but changes nothing.
 //! - A CRD is established immediately, and name conflicts between CRDs are not detected.
 
+pub(crate) mod cel_types;
 mod check;
 mod columns;
+pub(crate) mod definition;
 mod path;
-mod pattern;
+mod prune;
+pub(crate) mod rules;
+mod schema;
 mod tables;
 
 use std::sync::{Arc, OnceLock, RwLock};
@@ -42,6 +45,8 @@ pub struct CustomKind {
     pub(crate) served: bool,
     /// The version's OpenAPI schema.
     pub(crate) schema: Json,
+    /// The schema's CEL rules, compiled when the first object is validated.
+    rules: OnceLock<Option<rules::Node>>,
     pub(crate) columns: Vec<Column>,
     /// The scale subresource's paths: desired replicas, current replicas and selector.
     pub(crate) scale: Option<[String; 3]>,
@@ -53,6 +58,12 @@ pub struct CustomKind {
 pub(crate) struct Defined {
     spec: Arc<CustomResourceDefinitionSpec>,
     pub rows: Arc<[&'static Row]>,
+}
+
+impl Defined {
+    pub(crate) fn converts_by_webhook(&self) -> bool {
+        self.spec.conversion.as_ref().is_some_and(|conversion| conversion.strategy == "Webhook")
+    }
 }
 
 impl std::fmt::Debug for Defined {
@@ -221,6 +232,7 @@ fn row_of(
             at,
             served: version.served,
             schema: schema_of(version),
+            rules: OnceLock::new(),
             columns: columns::of(version),
             scale,
             deprecation,
@@ -332,7 +344,12 @@ impl ApiServer {
         let Some(home) = defined.rows.iter().copied().find(|row| row.stored.is_none()) else {
             return Ok(true);
         };
-        let mut inner = Write { subresource: Subresource::None, verb: "delete", ..write.clone() };
+        let mut inner = Write {
+            subresource: Subresource::None,
+            verb: "delete",
+            is_request: false,
+            ..write.clone()
+        };
         for object in self.select(home, "", &ListOptions::default()) {
             if object.meta().deletion_timestamp.is_none() {
                 let options = DeleteOptions::default();

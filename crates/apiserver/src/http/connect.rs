@@ -14,9 +14,11 @@ use super::path::{self, ResourcePath, Target};
 use super::query::Query;
 use super::{Forward, HttpRequest, Response, bad};
 use crate::access::Action;
+use crate::admission::dynamic::{Attributes, Operation};
 use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
-use crate::{ApiServer, go_quoted};
+use crate::{ApiServer, Write, go_quoted};
+use api::Json;
 
 /// A connect subresource, such as `pods/exec`.
 pub(super) struct Connect {
@@ -96,6 +98,45 @@ pub(super) fn answer(
     // A WebSocket upgrade is a GET, so also require `create`: read access must not allow exec.
     server.authorize(user, &Action { verb: "create", ..action })?;
     forward(server, row, path, &query, connect.name).map(ConnectOutcome::Forward)
+}
+
+/// Runs the admission policies and webhooks that match `CONNECT`.
+pub(super) fn admit(
+    server: &mut ApiServer,
+    mut write: Write,
+    row: &'static Row,
+    path: &ResourcePath,
+    connect: &Connect,
+    forward: &Forward,
+) -> Result<(), Refusal> {
+    if !server.has_dynamic_admission(&write) {
+        return Ok(());
+    }
+    let mut options = Json::object();
+    options.set("apiVersion", "v1");
+    options.set("kind", connect.kind);
+    for (key, value) in &forward.query {
+        match key.as_str() {
+            "command" => {
+                let words = options.get(key).map_or(&[][..], Json::items).iter().cloned();
+                options.set("command", words.chain([Json::from(value.as_str())]).collect::<Json>());
+            }
+            "container" => options.set("container", value.as_str()),
+            "stdin" | "stdout" | "stderr" | "tty" if matches!(value.as_str(), "true" | "1") => {
+                options.set(key.as_str(), true)
+            }
+            _ => {}
+        }
+    }
+    let request = Attributes {
+        operation: Operation::Connect,
+        subresource: connect.name,
+        namespace: path.namespace.as_str().into(),
+        name: path.name.as_str().into(),
+        connect_options: options,
+        ..Attributes::new(&write, row, None, None)
+    };
+    server.admit_dynamically(&mut write, request).map(drop)
 }
 
 /// Like [`answer`], but accepts only `exec`, `attach` and `portforward`.

@@ -47,7 +47,15 @@ pub(super) fn answer(
     }
     if let Some(connect) = connect::of(row, &path.subresource) {
         return Ok(match connect::answer(server, &user, request, row, path, connect)? {
-            connect::ConnectOutcome::Forward(forward) => Outcome::Kubelet(forward),
+            connect::ConnectOutcome::Forward(forward) => {
+                let write = Write {
+                    user: user.into(),
+                    is_request: true,
+                    ..Write::internal(now, "connect", Str::new())
+                };
+                connect::admit(server, write, row, path, connect, &forward)?;
+                Outcome::Kubelet(forward)
+            }
             connect::ConnectOutcome::Redirect(response) => Outcome::Response(response),
         });
     }
@@ -99,7 +107,15 @@ pub(super) fn answer(
     {
         write.warnings.push(ORPHANS.into());
     }
-    let answer = server.answer(&mut write, typed)?;
+    let answer = match server.answer(&mut write, typed) {
+        Ok(answer) => answer,
+        Err(status) => {
+            return Ok(Outcome::Reply(Reply {
+                warnings: write.warnings,
+                ..super::of_status(&status)
+            }));
+        }
+    };
     let code = match (&answer, method) {
         (Answer::Object(_, true), _) => 201,
         (Answer::Status(status), _) => status.code.filter(|c| *c > 0).unwrap_or(200) as u16,

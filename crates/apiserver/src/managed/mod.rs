@@ -115,7 +115,8 @@ fn writer(write: &Write, row: &Row, operation: Str) -> Manager {
     }
 }
 
-fn part_name(subresource: Subresource) -> &'static str {
+/// Returns a subresource's name in URLs.
+pub(crate) fn part_name(subresource: Subresource) -> &'static str {
     match subresource {
         Subresource::Status => "status",
         Subresource::Scale => "scale",
@@ -123,6 +124,9 @@ fn part_name(subresource: Subresource) -> &'static str {
         Subresource::Resize => "resize",
         Subresource::Approval => "approval",
         Subresource::Finalize => "finalize",
+        Subresource::Binding => "binding",
+        Subresource::Eviction => "eviction",
+        Subresource::Token => "token",
         _ => "",
     }
 }
@@ -360,8 +364,28 @@ fn check_schema(row: &Row, (namespace, name): (&str, &str), body: &Json) -> Resu
     Err(failure(500, "", text))
 }
 
+/// Merges the apply configuration of a MutatingAdmissionPolicy into an object.
+pub(crate) fn merge_configuration(object: &Object, configuration: &Json) -> Result<Json, String> {
+    let shape = Shape::root(object.info().schema);
+    if let Some((path, why)) = walk::faults(shape, configuration).first() {
+        return Err(format!(
+            "failed to convert patch object to typed object: {}: {why}",
+            set::path_text(path)
+        ));
+    }
+    let mut atomic = Vec::new();
+    walk::find_atomic(shape, configuration, "", &mut atomic);
+    if !atomic.is_empty() {
+        return Err(format!(
+            "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {}",
+            atomic.join(", ")
+        ));
+    }
+    Ok(walk::merge(shape, Some(&object.to_json()), Some(configuration)))
+}
+
 /// Formats a group, version and kind like Go, which keeps the slash after the empty core group.
-fn go_kind(api_version: &str, kind: &str) -> String {
+pub(crate) fn go_kind(api_version: &str, kind: &str) -> String {
     let slash = if api_version.contains('/') { "" } else { "/" };
     format!("{slash}{api_version}, Kind={kind}")
 }

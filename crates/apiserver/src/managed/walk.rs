@@ -191,6 +191,23 @@ fn gather(shape: Shape, value: &Json, at: &mut Vec<Str>, set: &mut Set) {
     }
 }
 
+/// Collects the paths of the lists, maps and structs in a value that are replaced as a whole.
+pub(super) fn find_atomic(shape: Shape, value: &Json, at: &str, out: &mut Vec<String>) {
+    match (shape.parts(), value) {
+        (Parts::Leaf, Json::Object(_) | Json::Array(_)) => out.push(at.into()),
+        (_, Json::Object(fields)) => {
+            for (name, below) in fields {
+                find_atomic(shape.field(name).0, below, &format!("{at}.{name}"), out);
+            }
+        }
+        _ => {
+            for (i, item) in value.items().iter().enumerate() {
+                find_atomic(shape.item(), item, &format!("{at}[{i}]"), out);
+            }
+        }
+    }
+}
+
 /// A path in an applied configuration, and the error found there.
 pub(super) type Fault = (Vec<Str>, String);
 
@@ -207,7 +224,9 @@ fn seek(shape: Shape, value: &Json, at: &mut Vec<Str>, out: &mut Vec<Fault>) {
         (_, Json::Null) => {}
         (Ty::Struct(schema), Json::Object(fields)) => {
             for (name, below) in fields {
-                if at.is_empty() && (name == "apiVersion" || name == "kind") {
+                // A kind may also be nested, like the claim templates of a StatefulSet.
+                let is_kind = at.is_empty() || schema.name() == "PersistentVolumeClaim";
+                if is_kind && (name == "apiVersion" || name == "kind") {
                     continue;
                 }
                 at.push(step(name));

@@ -1,5 +1,4 @@
-//! Registry entries for `admissionregistration.k8s.io`. Webhooks and policies are stored but never
-//! called.
+//! Registry entries for `admissionregistration.k8s.io`. `admission::dynamic` applies these objects.
 
 use api::admissionregistration::v1::*;
 use api::object::Kind;

@@ -45,7 +45,7 @@ pub(super) fn create(
     if !write.dry_run {
         mark(server, write, row, &stored)?;
     }
-    let inner = &mut Write { subresource: Subresource::None, ..write.clone() };
+    let inner = &mut Write { subresource: Subresource::None, is_request: false, ..write.clone() };
     server.delete(inner, row, namespace, name, &options)?;
     let status = Status { status: lit!("Success"), code: Some(201), ..Status::default() };
     Ok(Answer::Status(Box::new(status)))

@@ -8,6 +8,7 @@ mod token;
 use api::object::Object;
 use api::wire::{Reply, Subresource, Verb};
 
+use crate::admission::dynamic::Attributes;
 use crate::errors::{self, Refusal};
 use crate::registry::Row;
 use crate::{ApiServer, Write};
@@ -41,8 +42,15 @@ pub(crate) fn answer(
     subresource: Subresource,
     namespace: &str,
     name: &str,
-    verb: Verb,
+    mut verb: Verb,
 ) -> Reply {
+    if let Verb::Create(object) = &mut verb
+        && server.has_dynamic_admission(write)
+    {
+        let mut request = Attributes::new(write, row, None, Some(object));
+        (request.namespace, request.name) = (namespace.into(), name.into());
+        *object = server.admit_dynamically(write, request)?.expect("mutations keep the object");
+    }
     match (subresource, verb) {
         (Subresource::Scale, Verb::Get) => scale::get(server, row, namespace, name),
         (Subresource::Scale, Verb::Update(object)) => {

@@ -12,6 +12,7 @@ use api::selector::Selector;
 use api::wire::{Answer, MODIFIED, Patch, Reply, Subresource, conflict, not_found};
 use base::Str;
 
+use crate::admission::dynamic::Attributes;
 use crate::errors::{self, Refusal, field_error};
 use crate::registry::{self, Row};
 use crate::verbs;
@@ -49,12 +50,23 @@ pub(super) fn update(
     if !version.is_empty() && *version != old.meta().resource_version {
         return Err(conflict(row.info, name, MODIFIED));
     }
+    let mut replicas = scale.spec.replicas;
+    if server.has_dynamic_admission(write) {
+        let before = scale_of(&old);
+        let after = Object::new(Scale { spec: scale.spec.clone(), ..before.clone() });
+        let request = Attributes::new(write, row, Some(&Object::new(before)), Some(&after));
+        let admitted = server.admit_dynamically(write, request)?;
+        replicas = admitted
+            .as_ref()
+            .and_then(Object::get::<Scale>)
+            .map_or(replicas, |scale| scale.spec.replicas);
+    }
     let mut new = old.clone();
     match row.custom {
-        Some(custom) => custom.set_replicas(&mut new, scale.spec.replicas),
-        None => set_replicas(&mut new, scale.spec.replicas),
+        Some(custom) => custom.set_replicas(&mut new, replicas),
+        None => set_replicas(&mut new, replicas),
     }
-    let inner = &mut Write { subresource: Subresource::None, ..write.clone() };
+    let inner = &mut Write { subresource: Subresource::None, is_request: false, ..write.clone() };
     let stored = server.replace(inner, row, old, new)?;
     Ok(Answer::Object(Object::new(scale_of(&stored)), false))
 }

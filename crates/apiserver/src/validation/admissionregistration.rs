@@ -1,9 +1,6 @@
 //! Validation for `admissionregistration.k8s.io`: webhooks and admission policies.
 //!
 //! Follows `pkg/apis/admissionregistration/validation` of Kubernetes.
-//!
-//! Known deviations:
-//! - Only the syntax of CEL expressions is checked.
 
 use api::Object;
 use api::admissionregistration::v1::*;
@@ -14,15 +11,17 @@ use base::{HashSet, Str};
 use super::check::{Errors, json_list};
 use super::path::Path;
 use super::selector;
+use crate::admission::dynamic::environment::{Compiled, Compiler, Purpose};
+use crate::admission::dynamic::webhook_rules;
 
 /// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(config) = object.get::<ValidatingWebhookConfiguration>() {
         let hooks = config.webhooks.iter().map(Hook::of_validating);
-        webhooks(e, hooks.collect());
+        webhooks(e, object, hooks.collect());
     } else if let Some(config) = object.get::<MutatingWebhookConfiguration>() {
         let hooks = config.webhooks.iter().map(Hook::of_mutating);
-        webhooks(e, hooks.collect());
+        webhooks(e, object, hooks.collect());
     } else if let Some(policy) = object.get::<ValidatingAdmissionPolicy>() {
         validating_policy(e, &policy.spec);
     } else if let Some(policy) = object.get::<MutatingAdmissionPolicy>() {
@@ -95,7 +94,10 @@ impl Hook<'_> {
     }
 }
 
-fn webhooks(e: &mut Errors, hooks: Vec<Hook<'_>>) {
+fn webhooks(e: &mut Errors, object: &Object, hooks: Vec<Hook<'_>>) {
+    for problem in webhook_rules::problems(object) {
+        e.forbidden(&Path::root("metadata.annotations").key(webhook_rules::ANNOTATION), &problem);
+    }
     let list = Path::root("webhooks");
     for (i, hook) in hooks.iter().enumerate() {
         self::hook(e, hook, &list.index(i));
@@ -154,7 +156,7 @@ fn hook(e: &mut Errors, hook: &Hook<'_>, at: &Path) {
     let policies = ["IfNeeded", "Never"];
     e.one_of_if(&at.child("reinvocationPolicy"), hook.reinvocation, &policies);
     client(e, hook.client, &at.child("clientConfig"));
-    conditions(e, hook.conditions, &at.child("matchConditions"));
+    conditions(e, &Compiler::new(false, false), hook.conditions, &at.child("matchConditions"));
 }
 
 fn qualified_domain(e: &mut Errors, name: &str, at: &Path) {
@@ -180,11 +182,18 @@ fn client(e: &mut Errors, config: &WebhookClientConfig, at: &Path) {
             match url.split_once("://") {
                 Some(("https", rest)) if !rest.is_empty() && !rest.starts_with('/') => {
                     let why = |what: &str| format!("{what} are not permitted in the URL");
-                    if rest.contains('#') {
-                        e.invalid(&at, "", &why("fragments"));
+                    let (rest, fragment) = rest.split_once('#').unwrap_or((rest, ""));
+                    let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
+                    if let Some((user, _)) =
+                        rest.split('/').next().and_then(|host| host.rsplit_once('@'))
+                    {
+                        e.invalid(&at, user, "user information is not permitted in the URL");
                     }
-                    if rest.contains('?') {
-                        e.invalid(&at, "", &why("query parameters"));
+                    if !fragment.is_empty() {
+                        e.invalid(&at, fragment, &why("fragments"));
+                    }
+                    if !query.is_empty() {
+                        e.invalid(&at, query, &why("query parameters"));
                     }
                 }
                 Some(("https", _)) => {
@@ -297,7 +306,7 @@ fn resources(e: &mut Errors, resources: &[Str], at: &Path) {
     }
 }
 
-fn conditions(e: &mut Errors, conditions: &[MatchCondition], list: &Path) {
+fn conditions(e: &mut Errors, compiler: &Compiler, conditions: &[MatchCondition], list: &Path) {
     if conditions.len() > 64 {
         e.too_many(list, conditions.len(), 64);
     }
@@ -307,7 +316,13 @@ fn conditions(e: &mut Errors, conditions: &[MatchCondition], list: &Path) {
         if condition.expression.trim().is_empty() {
             e.required(&at.child("expression"), "");
         } else {
-            expression(e, &condition.expression, &at.child("expression"));
+            expression(
+                e,
+                compiler,
+                Purpose::MatchCondition,
+                &condition.expression,
+                &at.child("expression"),
+            );
         }
         if condition.name.is_empty() {
             e.required(&at.child("name"), "");
@@ -345,6 +360,7 @@ fn match_resources(e: &mut Errors, of: &MatchResources, at: &Path) {
 
 fn common(
     e: &mut Errors,
+    compiler: &mut Compiler,
     failure: Option<&Str>,
     kind: Option<&ParamKind>,
     constraints: Option<&MatchResources>,
@@ -379,13 +395,16 @@ fn common(
         let at = list.index(i);
         if variable.name.is_empty() || variable.name.trim().is_empty() {
             e.required(&at.child("name"), "name is not specified");
-        } else if !names::c_identifier(&variable.name).is_empty() {
-            e.invalid(&at.child("name"), &variable.name, "name is not a valid CEL identifier");
+        } else if !names::c_identifier(&variable.name).is_empty()
+            || cel::is_reserved(&variable.name)
+        {
+            e.invalid(&at.child("name"), &variable.name, "must be a valid CEL identifier");
         }
         if variable.expression.trim().is_empty() {
             e.required(&at.child("expression"), "expression is not specified");
         } else {
-            expression(e, &variable.expression, &at.child("expression"));
+            let compiled = compiler.variable(&variable.name, &variable.expression);
+            report(e, compiled, &variable.expression, &at.child("expression"));
         }
     }
 }
@@ -393,11 +412,12 @@ fn common(
 fn validating_policy(e: &mut Errors, spec: &ValidatingAdmissionPolicySpec) {
     let kind = spec.param_kind.as_deref();
     let constraints = spec.match_constraints.as_deref();
-    common(e, spec.failure_policy.as_ref(), kind, constraints, &spec.variables);
+    let compiler = &mut Compiler::new(kind.is_some(), false);
+    common(e, compiler, spec.failure_policy.as_ref(), kind, constraints, &spec.variables);
     let at = Path::root("spec");
-    conditions(e, &spec.match_conditions, &at.child("matchConditions"));
+    conditions(e, compiler, &spec.match_conditions, &at.child("matchConditions"));
     if spec.validations.is_empty() && spec.audit_annotations.is_empty() {
-        let why = "validations or auditAnnotations must be non-empty";
+        let why = "validations or auditAnnotations must contain at least one item";
         e.required(&at.child("validations"), why);
         e.required(&at.child("auditAnnotations"), why);
     }
@@ -408,20 +428,28 @@ fn validating_policy(e: &mut Errors, spec: &ValidatingAdmissionPolicySpec) {
         if validation.expression.trim().is_empty() {
             e.required(&at.child("expression"), "expression is not specified");
         } else {
-            expression(e, &validation.expression, &at.child("expression"));
+            expression(
+                e,
+                compiler,
+                Purpose::Validation,
+                &validation.expression,
+                &at.child("expression"),
+            );
         }
         if !validation.message_expression.trim().is_empty() {
-            expression(e, &validation.message_expression, &at.child("messageExpression"));
+            expression(
+                e,
+                compiler,
+                Purpose::Message,
+                &validation.message_expression,
+                &at.child("messageExpression"),
+            );
         }
         if !validation.message.is_empty() && message.is_empty() {
-            let why = "message must be non-empty if specified";
+            let why = "must be non-empty if specified";
             e.invalid(&at.child("message"), &validation.message, why);
         } else if message.contains('\n') {
-            let why = "message must not contain line breaks";
-            e.invalid(&at.child("message"), &validation.message, why);
-        } else if message.is_empty() && validation.expression.contains('\n') {
-            let why = "message must be specified if expression contains line breaks";
-            e.required(&at.child("message"), why);
+            e.invalid(&at.child("message"), &validation.message, "must not contain line breaks");
         }
         let reasons = ["Forbidden", "Invalid", "RequestEntityTooLarge", "Unauthorized"];
         e.one_of_if(&at.child("reason"), validation.reason.as_ref(), &reasons);
@@ -437,7 +465,13 @@ fn validating_policy(e: &mut Errors, spec: &ValidatingAdmissionPolicySpec) {
         if note.value_expression.trim().is_empty() {
             e.required(&at.child("valueExpression"), "valueExpression is not specified");
         } else {
-            expression(e, &note.value_expression, &at.child("valueExpression"));
+            expression(
+                e,
+                compiler,
+                Purpose::AuditAnnotation,
+                &note.value_expression,
+                &at.child("valueExpression"),
+            );
         }
     }
 }
@@ -445,9 +479,10 @@ fn validating_policy(e: &mut Errors, spec: &ValidatingAdmissionPolicySpec) {
 fn mutating_policy(e: &mut Errors, spec: &MutatingAdmissionPolicySpec) {
     let kind = spec.param_kind.as_deref();
     let constraints = spec.match_constraints.as_deref();
-    common(e, spec.failure_policy.as_ref(), kind, constraints, &spec.variables);
+    let compiler = &mut Compiler::new(kind.is_some(), true);
+    common(e, compiler, spec.failure_policy.as_ref(), kind, constraints, &spec.variables);
     let at = Path::root("spec");
-    conditions(e, &spec.match_conditions, &at.child("matchConditions"));
+    conditions(e, compiler, &spec.match_conditions, &at.child("matchConditions"));
     let list = at.child("mutations");
     if spec.mutations.is_empty() {
         e.required(&list, "mutations must contain at least one item");
@@ -466,6 +501,24 @@ fn mutating_policy(e: &mut Errors, spec: &MutatingAdmissionPolicySpec) {
                 e.required(&at.child("jsonPatch"), why);
             }
             _ => {}
+        }
+        if let Some(given) = &mutation.apply_configuration {
+            expression(
+                e,
+                compiler,
+                Purpose::ApplyConfiguration,
+                &given.expression,
+                &at.child("applyConfiguration.expression"),
+            );
+        }
+        if let Some(given) = &mutation.json_patch {
+            expression(
+                e,
+                compiler,
+                Purpose::JsonPatch,
+                &given.expression,
+                &at.child("jsonPatch.expression"),
+            );
         }
     }
     let policies = ["IfNeeded", "Never"];
@@ -486,6 +539,7 @@ fn binding(e: &mut Errors, policy: &str, parameter: Option<&ParamRef>) {
         (false, Some(_)) => {
             let why = "name and selector are mutually exclusive";
             e.forbidden(&at.child("name"), why);
+            e.forbidden(&at.child("selector"), why);
         }
         (_, selector) => selector::check_if(e, &at.child("selector"), selector.as_deref()),
     }
@@ -518,9 +572,13 @@ fn actions(e: &mut Errors, actions: &[Str]) {
     }
 }
 
-/// Reports a CEL expression with a syntax error.
-fn expression(e: &mut Errors, expression: &Str, at: &Path) {
-    if let Err(why) = super::cel::check(expression) {
-        e.invalid(at, expression, &format!("compilation failed: {why}"));
+/// Reports a CEL expression that doesn't compile or has the wrong type.
+fn expression(e: &mut Errors, compiler: &Compiler, purpose: Purpose, source: &str, at: &Path) {
+    report(e, compiler.compile(source, purpose), source, at);
+}
+
+fn report(e: &mut Errors, compiled: Compiled, source: &str, at: &Path) {
+    if let Err(why) = compiled {
+        e.invalid(at, source.trim(), &why);
     }
 }

@@ -3,8 +3,7 @@
 //! Follows `ValidateCustomResourceDefinition` of Kubernetes.
 //!
 //! Known deviations:
-//! - Validation rules of schemas are not compiled; defaults are only type-checked.
-//! - A subresource that all versions share is reported under the first version.
+//! - Rules and defaults are checked only if the rest of their schema is valid.
 
 use api::Object;
 use api::apiextensions::v1::*;
@@ -30,6 +29,53 @@ pub fn validate(e: &mut Errors, object: &Object) {
     if stored.is_empty() {
         let at = Path::root("status.storedVersions");
         e.invalid(&at, &json_list(stored), "must have at least one stored version");
+    } else {
+        stored_versions(e, spec, stored);
+    }
+    approval(e, definition);
+}
+
+fn stored_versions(e: &mut Errors, spec: &CustomResourceDefinitionSpec, stored: &[Str]) {
+    let at = Path::root("status.storedVersions");
+    for version in
+        spec.versions.iter().filter(|version| version.storage && !stored.contains(&version.name))
+    {
+        e.invalid(
+            &at,
+            &json_list(stored),
+            &format!("must have the storage version {}", version.name),
+        );
+    }
+    for (i, name) in stored.iter().enumerate() {
+        if !spec.versions.iter().any(|version| version.name == *name) {
+            let why = format!(
+                "missing from spec.versions; {name} was previously a storage version, and must remain in \
+                 spec.versions until a storage migration ensures no data remains persisted in {name} and removes \
+                 {name} from status.storedVersions"
+            );
+            e.invalid(&at.index(i), name, &why);
+        }
+    }
+}
+
+/// Checks that a CRD in one of Kubernetes' own groups says who approved it.
+fn approval(e: &mut Errors, definition: &CustomResourceDefinition) {
+    const KEY: &str = "api-approved.kubernetes.io";
+    const SEE: &str = "see https://github.com/kubernetes/enhancements/pull/1111";
+    let group = format!(".{}", definition.spec.group);
+    if !group.ends_with(".k8s.io") && !group.ends_with(".kubernetes.io") {
+        return;
+    }
+    let annotations = Path::root("metadata.annotations");
+    let why = format!("protected groups must have approval annotation \"{KEY}\"");
+    match definition.metadata.annotations.text(KEY).unwrap_or_default() {
+        "" => e.required(&annotations.key(KEY), &format!("{why}, {SEE}")),
+        value if value.starts_with("unapproved") || value.contains("://") => {}
+        value => {
+            let why =
+                format!("{why} with either a URL or a reason starting with \"unapproved\", {SEE}");
+            e.invalid(&annotations.key(KEY), value, &why);
+        }
     }
 }
 
@@ -95,7 +141,11 @@ fn versions(e: &mut Errors, spec: &CustomResourceDefinitionSpec, at: &Path) {
             root(e, &schema, &at.child("schema").child("openAPIV3Schema"));
         }
         if let Some(scale) = version.subresources.as_ref().and_then(|s| s.scale.as_ref()) {
-            self::scale(e, scale, &at.child("subresources.scale"));
+            match spec.versions.iter().all(|other| other.subresources == version.subresources) {
+                true if i > 0 => {}
+                true => self::scale(e, scale, &Path::root("spec.subresources.scale")),
+                false => self::scale(e, scale, &at.child("subresources.scale")),
+            }
         }
     }
     if stored != 1 {
@@ -261,6 +311,7 @@ fn conversion(e: &mut Errors, conversion: Option<&CustomResourceConversion>, at:
 
 /// Validates a root schema, which must be structural.
 fn root(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
+    let before = e.len();
     if schema.type_ != "object" {
         match schema.type_.is_empty() {
             true => e.required(&at.child("type"), "must not be empty at the root"),
@@ -278,6 +329,9 @@ fn root(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
         }
     }
     types(e, schema, at);
+    if e.len() == before {
+        e.extend(crate::custom::definition::validate(&api::Value::to_json(schema), &at.text()));
+    }
 }
 
 /// Validates the keywords allowed at any level of a schema.
@@ -318,7 +372,13 @@ fn types(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
     lists(e, schema, at);
     rules(e, schema, at);
-    default_type(e, schema, at);
+    if let Err(why) = cel::regex::check(&schema.pattern) {
+        e.invalid(
+            &at.child("pattern"),
+            &schema.pattern,
+            &format!("must be a valid regular expression, but isn't: {why}"),
+        );
+    }
 }
 
 fn lists(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
@@ -402,7 +462,7 @@ fn map_keys(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
 }
 
-/// Checks that CEL rules are not empty. They are not compiled.
+/// Checks the fields of CEL rules. `custom::definition` compiles them.
 fn rules(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     for (i, rule) in schema.x_kubernetes_validations.iter().enumerate() {
         let list = at.child("x-kubernetes-validations");
@@ -411,37 +471,25 @@ fn rules(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
         if rule.rule.trim().is_empty() {
             e.required(&at.child("rule"), "rule is not specified");
         } else if !rule.message.is_empty() && message.is_empty() {
-            let why = "message must be non-empty if specified";
+            let why = "must be non-empty if specified";
             e.invalid(&at.child("message"), &rule.message, why);
         } else if message.contains('\n') {
-            let why = "message must not contain line breaks";
+            let why = "must not contain line breaks";
             e.invalid(&at.child("message"), &rule.message, why);
-        } else if rule.rule.trim().contains('\n') && message.is_empty() {
+        } else if rule.rule.trim().contains('\n')
+            && message.is_empty()
+            && rule.message_expression.is_empty()
+        {
             let why = "message must be specified if rule contains line breaks";
             e.required(&at.child("message"), why);
         }
-    }
-}
-
-/// Checks that a default matches the schema's type.
-fn default_type(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
-    let found = match &schema.default_ {
-        Json::Null => return,
-        Json::Bool(_) => "boolean",
-        Json::Str(_) => "string",
-        Json::Array(_) => "array",
-        Json::Object(_) => "object",
-        Json::Int(_) => "integer",
-        _ => "number",
-    };
-    let wanted = schema.type_.as_str();
-    let fits = wanted.is_empty()
-        || !TYPES.contains(&wanted)
-        || wanted == found
-        || (wanted == "number" && found == "integer");
-    if !fits {
-        let why = format!(" in body must be of type {wanted}: {}", found.show());
-        e.invalid(&at.child("default"), found, &why);
+        let reasons = [
+            "FieldValueDuplicate",
+            "FieldValueForbidden",
+            "FieldValueInvalid",
+            "FieldValueRequired",
+        ];
+        e.one_of_if(&at.child("reason"), rule.reason.as_ref(), &reasons);
     }
 }
 
@@ -449,6 +497,9 @@ fn default_type(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
 /// `oneOf` and `not`.
 fn structural(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     logic(e, schema, at);
+    if schema.x_kubernetes_embedded_resource {
+        embedded(e, schema, at);
+    }
     for (name, inner) in schema.properties.iter() {
         typed(
             e,
@@ -466,7 +517,9 @@ fn structural(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
         let why = "must not be empty for specified object fields";
         typed(e, &inner, why, &at.child("additionalProperties"));
     }
-    if !schema.properties.is_empty() && matches!(schema.additional_properties, Json::Object(_)) {
+    if !schema.properties.is_empty()
+        && matches!(schema.additional_properties, Json::Object(_) | Json::Bool(false))
+    {
         e.forbidden(
             &at.child("additionalProperties"),
             "additionalProperties and properties are mutual exclusive",
@@ -474,6 +527,20 @@ fn structural(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
 }
 
+fn embedded(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
+    if schema.properties.is_empty() && schema.x_kubernetes_preserve_unknown_fields != Some(true) {
+        let why = "must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields";
+        e.required(&at.child("properties"), why);
+    }
+    let why = "must be object if x-kubernetes-embedded-resource is true";
+    match schema.type_.as_str() {
+        "object" => {}
+        "" => e.required(&at.child("type"), why),
+        other => e.invalid(&at.child("type"), other, why),
+    }
+}
+
+/// Checks the schemas in `allOf`, `anyOf`, `oneOf` and `not`.
 fn logic(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     let plain = |inner: &JSONSchemaProps, kind: &str| {
         *inner == JSONSchemaProps { type_: kind.into(), ..JSONSchemaProps::default() }
@@ -482,35 +549,45 @@ fn logic(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     for (name, list) in
         [("allOf", &schema.all_of), ("anyOf", &schema.any_of), ("oneOf", &schema.one_of)]
     {
-        if name == "anyOf" && schema.x_kubernetes_int_or_string && either(list) {
-            continue;
-        }
-        for (i, inner) in list.iter().enumerate() {
-            let list = at.child(name);
-            let at = list.index(i);
-            let parts = [
-                ("description", !inner.description.is_empty()),
-                ("type", !inner.type_.is_empty()),
-                ("title", !inner.title.is_empty()),
-                ("default", !inner.default_.is_null()),
-                ("nullable", inner.nullable),
-            ];
-            for (part, _) in parts.into_iter().filter(|(_, given)| *given) {
-                let why = match part {
-                    "nullable" => "must be false to be structural",
-                    "default" => "must be undefined to be structural",
-                    _ => "must be empty to be structural",
-                };
-                e.forbidden(&at.child(part), why);
+        // An int-or-string may spell out its two types.
+        if name != "anyOf" || !either(list) {
+            for (i, inner) in list.iter().enumerate() {
+                value_validation(e, inner, &at.child(name).index(i));
             }
         }
+    }
+    if let Some(inner) = &schema.not_ {
+        value_validation(e, inner, &at.child("not"));
+    }
+}
+
+/// Checks that a schema only restricts values, and says nothing about their structure.
+fn value_validation(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
+    let parts = [
+        ("additionalProperties", !schema.additional_properties.is_null(), "undefined"),
+        ("default", !schema.default_.is_null(), "undefined"),
+        ("description", !schema.description.is_empty(), "empty"),
+        ("nullable", schema.nullable, "false"),
+        ("title", !schema.title.is_empty(), "empty"),
+        ("type", !schema.type_.is_empty(), "empty"),
+        ("x-kubernetes-validations", !schema.x_kubernetes_validations.is_empty(), "empty"),
+    ];
+    for (part, _, state) in parts.into_iter().filter(|(_, given, _)| *given) {
+        e.forbidden(&at.child(part), &format!("must be {state} to be structural"));
+    }
+    logic(e, schema, at);
+    for (name, inner) in schema.properties.iter() {
+        value_validation(e, inner, &at.child("properties").key(name));
+    }
+    if let Some(inner) = sub_schema(&schema.items) {
+        value_validation(e, &inner, &at.child("items"));
     }
 }
 
 fn typed(e: &mut Errors, schema: &JSONSchemaProps, why: &str, at: &Path) {
     let free = schema.x_kubernetes_int_or_string
         || schema.x_kubernetes_preserve_unknown_fields == Some(true);
-    if schema.type_.is_empty() && !free {
+    if schema.type_.is_empty() && !free && !schema.x_kubernetes_embedded_resource {
         e.required(&at.child("type"), why);
     }
     structural(e, schema, at);

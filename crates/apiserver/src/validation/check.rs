@@ -115,6 +115,11 @@ impl Errors {
         self.0.len()
     }
 
+    /// Adds errors that were found elsewhere.
+    pub fn extend(&mut self, errors: Vec<FieldError>) {
+        self.0.extend(errors);
+    }
+
     fn push(&mut self, reason: &'static str, at: &Path, word: &str, why: &str) {
         let message = if why.is_empty() { word.into() } else { format!("{word}: {why}") };
         self.0.push(FieldError { reason, field: at.text(), message: message.into() });

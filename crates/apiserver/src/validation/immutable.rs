@@ -36,7 +36,9 @@ const WHEN_SET: &str = "field is immutable when `immutable` is set";
 /// Returns whether the whole object must be validated again, which is when its desired state
 /// changed.
 pub fn rechecks(new: &Object, old: &Object, subresource: Subresource) -> bool {
-    subresource != Subresource::Finalize && !object_fields::same_desired_state(old, new)
+    // An annotation holds the rules of a webhook.
+    new.info().kind.ends_with("WebhookConfiguration")
+        || subresource != Subresource::Finalize && !object_fields::same_desired_state(old, new)
 }
 
 /// Returns whether the whole spec is immutable, in which case no other errors are reported for it.

@@ -42,7 +42,8 @@ impl ApiServer {
             return Ok(object);
         }
         write.labels_defaulted = object.meta().labels.is_empty();
-        let asked = admission::SpecMemo::ask(&object);
+        // A mutating policy or webhook may treat each replica differently.
+        let asked = admission::SpecMemo::ask(&object).filter(|_| !self.dynamic.mutates());
         let known = self.recall(&mut object, asked.as_ref());
         if known {
             admission::gate(self, write, row, &object)?;
@@ -66,6 +67,10 @@ impl ApiServer {
         }
         if !known {
             self.pods.learn(asked, &object);
+        }
+        if let Some(custom) = row.custom.filter(|_| row.resets_status) {
+            // Upstream applies the defaults of the status when it reads the object back.
+            custom.default(&mut object);
         }
         if write.dry_run {
             return Ok(object);
@@ -134,7 +139,7 @@ impl ApiServer {
             false => match row.custom {
                 Some(custom) => {
                     let mut wrong = validation::metadata(object, &cx);
-                    wrong.extend(custom.validate(object));
+                    wrong.extend(custom.validate(object, None, &mut write.warnings));
                     wrong
                 }
                 None => validation::create(object, &cx),

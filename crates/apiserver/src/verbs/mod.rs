@@ -8,6 +8,7 @@ mod patch;
 mod read;
 mod update;
 
+use api::admissionregistration::v1::ValidatingAdmissionPolicy;
 use api::meta::v1::OwnerReference;
 use api::object::Object;
 use api::wire::{Answer, Reply, Request, Subresource, Verb};
@@ -104,7 +105,14 @@ pub(crate) fn answer(
         );
     }
     let mut follow = follow_up(server, write, row, &verb, &name);
+    let is_write = !write.dry_run && !matches!(verb, Verb::Get | Verb::List(_));
     let answer = carry_out(server, write, row, &namespace, &name, verb)?;
+    if let Answer::Object(object, _) = &answer
+        && is_write
+        && object.get::<ValidatingAdmissionPolicy>().is_some()
+    {
+        server.type_check_policy(write, object.name())?;
+    }
     follow.extend(server.terminating_definition_of(row));
     for definition in follow {
         server.settle_definition(write, &definition)?;

@@ -87,15 +87,17 @@ impl ApiServer {
         if write.subresource != Subresource::Status {
             defaults::apply(&mut new);
             (row.settle)(&mut new);
-            if let Some(custom) = row.custom {
-                custom.default(&mut new);
-            }
+        }
+        if let Some(custom) = row.custom {
+            custom.default(&mut new);
         }
         keep_server_fields(&old, &mut new);
         keep_unwritten_fields(row, write.subresource, &old, &mut new);
         crate::managed::on_update(write, row, &old, &mut new, &|| self.last_writer(&old));
-        if write.subresource == Subresource::None {
-            admission::admit_update(self, write, row, &old, &mut new)?;
+        admission::admit_update(self, write, row, &old, &mut new)?;
+        if self.dynamic.mutates() {
+            keep_server_fields(&old, &mut new);
+            keep_unwritten_fields(row, write.subresource, &old, &mut new);
         }
         (row.prepare_update)(&mut new, &old, &write.cx());
         bump_generation(row, write.subresource, &old, &mut new);
@@ -135,7 +137,7 @@ impl ApiServer {
         let wrong = match row.custom {
             Some(custom) => {
                 let mut wrong = validation::metadata(new, &write.validation());
-                wrong.extend(custom.validate(new));
+                wrong.extend(custom.validate(new, Some(old), &mut write.warnings));
                 wrong
             }
             None => validation::update(new, old, &write.validation()),

@@ -24,6 +24,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("network", 1),
     ("protocol", 1),
     ("raft", 1),
+    ("cel", 2),
     ("diagram", 2),
     ("etcd", 2),
     ("pki", 2),

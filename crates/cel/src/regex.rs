@@ -1,13 +1,51 @@
-//! The `pattern` keyword of CRD schemas: Go's regular expression syntax, matched by the `regex-lite` crate.
+//! Go's regular expression syntax, matched by the `regex-lite` crate.
 //!
 //! Known deviations:
 //! - `(?i)` only folds ASCII letters.
-//! - The only Unicode classes are `L`, `Ll`, `Lu`, `N` and `Nd`. Any other makes the pattern invalid.
+//! - The only Unicode classes are `L`, `Ll`, `Lu`, `N` and `Nd`. Matching with any other fails.
+
+use regex_lite::Regex;
 
 /// Returns whether `pattern` matches anywhere in `text`, or why the pattern can't be compiled.
-pub(super) fn matches(pattern: &str, text: &str) -> Result<bool, String> {
-    let regex = regex_lite::Regex::new(&translate(pattern, text)?);
-    Ok(regex.map_err(|error| error.to_string())?.is_match(text))
+pub fn matches(pattern: &str, text: &str) -> Result<bool, String> {
+    Ok(compile(pattern, text)?.is_match(text))
+}
+
+/// Checks a pattern's syntax.
+pub fn check(pattern: &str) -> Result<(), String> {
+    // A class that only the simulator lacks is no reason to reject a CRD or a policy.
+    match translate(pattern, "") {
+        Err(why) if why.starts_with(UNSUPPORTED) => Ok(()),
+        _ => compile(pattern, "").map(drop),
+    }
+}
+
+const UNSUPPORTED: &str = "the simulator doesn't support";
+
+/// Compiles a pattern for matching `text`. Common errors have Go's wording.
+pub(crate) fn compile(pattern: &str, text: &str) -> Result<Regex, String> {
+    Regex::new(&translate(pattern, text)?).map_err(|error| {
+        let error = error.to_string();
+        let from = |start: &str, len: usize| {
+            pattern[pattern.find(start).unwrap_or(0)..].chars().take(len).collect()
+        };
+        let (why, part): (&str, String) = if error.contains("look-around") {
+            ("invalid or unsupported Perl syntax", from("(?", 3))
+        } else if error.contains("backreference") {
+            ("invalid escape sequence", from("\\1", 2))
+        } else if error.contains("without closing ')'") {
+            ("missing closing )", pattern.into())
+        } else if error.contains("without matching '('") {
+            ("unexpected )", pattern.into())
+        } else if error.contains("closing bracket") {
+            ("missing closing ]", from("[", pattern.len()))
+        } else if error.contains("must be applied to a sub-expression") {
+            ("missing argument to repetition operator", from("*", 1))
+        } else {
+            (&error, pattern.into())
+        };
+        format!("error parsing regexp: {why}: `{part}`")
+    })
 }
 
 /// Escapes the characters that are literals in Go but not in `regex-lite`, and expands Unicode classes.
@@ -68,7 +106,7 @@ fn unicode_class(name: &str, text: &str) -> Result<String, String> {
         "Ll" => ("a-z", char::is_lowercase),
         "Lu" => ("A-Z", char::is_uppercase),
         "N" | "Nd" => ("0-9", char::is_numeric),
-        _ => return Err(format!("the simulator doesn't support the Unicode class \\p{{{name}}}")),
+        _ => return Err(format!("{UNSUPPORTED} the Unicode class \\p{{{name}}}")),
     };
     Ok(text.chars().filter(|c| !c.is_ascii() && contains(*c)).chain(ascii.chars()).collect())
 }

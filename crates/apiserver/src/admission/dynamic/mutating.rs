@@ -1,0 +1,58 @@
+//! The MutatingAdmissionPolicy admission plugin.
+
+use api::wire::cause;
+
+use super::evaluation::Scope;
+use super::params::{self, Bound};
+use super::{Attributes, Invocations, is_due};
+use crate::ApiServer;
+use crate::errors::Refusal;
+
+/// Applies every bound policy to the request's object, in order.
+pub(super) fn admit(
+    server: &ApiServer,
+    request: &mut Attributes,
+    earlier: Option<&Invocations>,
+    invoked: &mut Invocations,
+) -> Result<(), Refusal> {
+    for bound in params::bound(server, &server.dynamic.mutating, request) {
+        if !is_due(earlier, &bound.names, bound.policy.reinvokes, request) {
+            continue;
+        }
+        if let Some(why) =
+            apply(server, &bound, request).first().filter(|_| bound.policy.fails_closed)
+        {
+            let [policy, binding] = &bound.names;
+            let message =
+                format!("policy '{policy}' with binding '{binding}' denied request: {why}");
+            let mut status = request.forbidden(&message);
+            status.details.get_or_insert_default().causes.push(cause("", "", &message));
+            status.message = message.into();
+            return Err(status);
+        }
+        invoked.push((bound.names, request.object.clone()));
+    }
+    Ok(())
+}
+
+/// Applies the mutations that succeed, and returns the errors of the others.
+fn apply(server: &ApiServer, bound: &Bound<'_>, request: &mut Attributes) -> Vec<String> {
+    let all_params = match bound.params(server, request) {
+        Ok(all_params) => all_params,
+        Err(wrong) => return vec![wrong.message],
+    };
+    let (logic, mut errors) = (&bound.policy.logic, Vec::new());
+    for params in all_params {
+        let scope = Scope { server, version: bound.version, params };
+        match scope.matches(request, &bound.policy.conditions) {
+            Ok(true) => errors.extend(
+                logic
+                    .mutations
+                    .iter()
+                    .filter_map(|mutation| scope.mutate(request, logic, mutation).err()),
+            ),
+            other => errors.extend(other.err()),
+        }
+    }
+    errors
+}

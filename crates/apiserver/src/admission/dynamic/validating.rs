@@ -1,0 +1,78 @@
+//! The ValidatingAdmissionPolicy admission plugin.
+
+use api::wire::cause;
+
+use super::evaluation::{Failure, Scope};
+use super::{Attributes, params};
+use crate::errors::{self, Refusal};
+use crate::{ApiServer, Write};
+
+/// Evaluates every bound policy, adds the warnings to `write`, and returns the first denial.
+pub(super) fn admit(
+    server: &ApiServer,
+    write: &mut Write,
+    request: &Attributes,
+) -> Result<(), Refusal> {
+    let mut denied = None;
+    for bound in params::bound(server, &server.dynamic.validating, request) {
+        let ([name, binding], policy) = (&bound.names, bound.policy);
+        let both = format!("ValidatingAdmissionPolicy '{name}' with binding '{binding}'");
+        let all_params = bound.params(server, request).unwrap_or_else(|wrong| {
+            if policy.fails_closed {
+                let who = if wrong.in_binding {
+                    both.clone()
+                } else {
+                    format!("ValidatingAdmissionPolicy '{name}'")
+                };
+                denied.get_or_insert(denial(request, &who, &Failure::error(wrong.message)));
+            }
+            Vec::new()
+        });
+        for params in all_params {
+            let scope = Scope { server, version: bound.version, params };
+            let failures = match scope.matches(request, &policy.conditions) {
+                Ok(true) => scope.validate(request, &policy.logic),
+                Ok(false) => continue,
+                Err(why) => vec![Failure::error(why)],
+            };
+            for failure in
+                failures.iter().filter(|failure| policy.fails_closed || !failure.is_error)
+            {
+                if bound.binding.has_action("Deny") {
+                    denied.get_or_insert(denial(request, &both, failure));
+                }
+                let warning = format!("Validation failed for {both}: {}", failure.message);
+                if bound.binding.has_action("Warn") && !write.warnings.contains(&warning) {
+                    write.warnings.push(warning);
+                }
+            }
+        }
+    }
+    denied.map_or(Ok(()), Err)
+}
+
+fn denial(request: &Attributes, who: &str, failure: &Failure) -> Refusal {
+    let message = format!("{who} denied request: {}", failure.message);
+    let mut status = request.forbidden(&message);
+    let (code, reason) = match failure.reason.as_str() {
+        reason @ "Unauthorized" => (401, reason),
+        reason @ "Forbidden" => (403, reason),
+        reason @ "RequestEntityTooLarge" => (413, reason),
+        _ => (422, "Invalid"),
+    };
+    (status.code, status.reason) = (Some(code), reason.into());
+    status.details.get_or_insert_default().causes.push(cause("", "", &message));
+    status
+}
+
+impl Attributes {
+    /// 403, naming the object by its `generateName` if it has no name yet.
+    pub(super) fn forbidden(&self, why: &str) -> Refusal {
+        let prefix = self.object.as_ref().map(|object| &object.meta().generate_name);
+        errors::forbidden(
+            self.requested,
+            prefix.filter(|_| self.name.is_empty()).unwrap_or(&self.name),
+            why,
+        )
+    }
+}
