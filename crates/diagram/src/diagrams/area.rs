@@ -104,9 +104,9 @@ pub fn unsent(board: &Board, parent: Option<&str>, listing: Listing) -> Overflow
 }
 
 /// Adds the `items` that the scene doesn't draw to the count of `unsent` objects.
-pub fn left_out<'a>(
+pub fn left_out(
     scene: &Scene,
-    items: &mut dyn Iterator<Item = &'a Rc<Item>>,
+    items: &mut dyn Iterator<Item = &Rc<Item>>,
     mut unsent: Overflow,
 ) -> Overflow {
     // A Pod without a status is the outline of a lesson's goal.
