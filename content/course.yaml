@@ -55,6 +55,7 @@ tracks:
     api-server: 2
     etcd: 3
     etcd-members: 22
+    troubleshoot-nodes: 38
     controller-manager: 4
     cloud-controller-manager: 6
     digitalocean: 23

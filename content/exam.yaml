@@ -56,6 +56,8 @@ tasks:
 - {name: exam-fix-ingress, domain: troubleshooting, weight: 5, review: ingress}
 - {name: exam-fix-policy, domain: troubleshooting, weight: 5, review: network-policy}
 - {name: exam-fix-node, domain: troubleshooting, weight: 4, review: node-maintenance}
+- {name: exam-fix-kubelet, domain: troubleshooting, weight: 7, review: troubleshoot-nodes}
+- {name: exam-fix-api-server, domain: troubleshooting, weight: 8, review: troubleshoot-nodes}
 - {name: exam-hpa, domain: scheduling, weight: 5, review: autoscaling}
 - {name: exam-dedicated-node, domain: scheduling, weight: 5, review: scheduler}
 - {name: exam-node-affinity, domain: scheduling, weight: 5, review: affinity}
@@ -70,3 +72,5 @@ tasks:
 - {name: exam-crd, domain: architecture, weight: 7, review: custom-resources}
 - {name: exam-custom-resource-access, domain: architecture, weight: 5, review: custom-resources}
 - {name: exam-generator, domain: architecture, weight: 6, review: kustomize}
+- {name: exam-etcd-snapshot, domain: architecture, weight: 6, review: etcd}
+- {name: exam-static-pod, domain: architecture, weight: 5, review: kubelet}

@@ -3,13 +3,12 @@ kind: Pod
 metadata:
   name: etcd
   namespace: kube-system
-  labels: {component: etcd, tier: control-plane}
-  annotations: {kubeadm.kubernetes.io/etcd.advertise-client-urls: "https://ADDRESS:2379"}
+  labels:
+    component: etcd
+    tier: control-plane
+  annotations:
+    kubeadm.kubernetes.io/etcd.advertise-client-urls: "https://ADDRESS:2379"
 spec:
-  hostNetwork: true
-  priority: 2000001000
-  priorityClassName: system-node-critical
-  securityContext: {seccompProfile: {type: RuntimeDefault}}
   containers:
   - name: etcd
     image: registry.k8s.io/etcd:3.6.6-0
@@ -17,28 +16,49 @@ spec:
     command:
     - etcd
     - --advertise-client-urls=https://ADDRESS:2379
+    - --cert-file=/etc/kubernetes/pki/etcd/server.crt
+    - --client-cert-auth=true
     - --data-dir=/var/lib/etcd
+    - --key-file=/etc/kubernetes/pki/etcd/server.key
     - --listen-client-urls=https://127.0.0.1:2379,https://ADDRESS:2379
     - --name=control-plane
+    - --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt
     resources:
-      requests: {cpu: 100m, memory: 100Mi}
+      requests:
+        cpu: 100m
+        memory: 100Mi
     volumeMounts:
-    - {name: etcd-data, mountPath: /var/lib/etcd}
+    - name: etcd-data
+      mountPath: /var/lib/etcd
+    - name: etcd-certs
+      mountPath: /etc/kubernetes/pki/etcd
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  securityContext:
+    seccompProfile:
+      type: RuntimeDefault
   volumes:
-  - {name: etcd-data, hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}}
+  - name: etcd-data
+    hostPath:
+      path: /var/lib/etcd
+      type: DirectoryOrCreate
+  - name: etcd-certs
+    hostPath:
+      path: /etc/kubernetes/pki/etcd
+      type: DirectoryOrCreate
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   name: kube-apiserver
   namespace: kube-system
-  labels: {component: kube-apiserver, tier: control-plane}
-  annotations: {kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: "ADDRESS:6443"}
+  labels:
+    component: kube-apiserver
+    tier: control-plane
+  annotations:
+    kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: "ADDRESS:6443"
 spec:
-  hostNetwork: true
-  priority: 2000001000
-  priorityClassName: system-node-critical
-  securityContext: {seccompProfile: {type: RuntimeDefault}}
   containers:
   - name: kube-apiserver
     image: registry.k8s.io/kube-apiserver:v1.36.2
@@ -48,26 +68,42 @@ spec:
     - --advertise-address=ADDRESS
     - --allow-privileged=true
     - --authorization-mode=Node,RBAC
+    - --client-ca-file=/etc/kubernetes/pki/ca.crt
+    - --etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt
+    - --etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt
+    - --etcd-keyfile=/etc/kubernetes/pki/apiserver-etcd-client.key
     - --etcd-servers=https://127.0.0.1:2379
     - --secure-port=6443
+    - --tls-cert-file=/etc/kubernetes/pki/apiserver.crt
+    - --tls-private-key-file=/etc/kubernetes/pki/apiserver.key
     resources:
-      requests: {cpu: 250m}
+      requests:
+        cpu: 250m
     volumeMounts:
-    - {name: k8s-certs, mountPath: /etc/kubernetes/pki, readOnly: true}
+    - name: k8s-certs
+      mountPath: /etc/kubernetes/pki
+      readOnly: true
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  securityContext:
+    seccompProfile:
+      type: RuntimeDefault
   volumes:
-  - {name: k8s-certs, hostPath: {path: /etc/kubernetes/pki, type: DirectoryOrCreate}}
+  - name: k8s-certs
+    hostPath:
+      path: /etc/kubernetes/pki
+      type: DirectoryOrCreate
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   name: kube-controller-manager
   namespace: kube-system
-  labels: {component: kube-controller-manager, tier: control-plane}
+  labels:
+    component: kube-controller-manager
+    tier: control-plane
 spec:
-  hostNetwork: true
-  priority: 2000001000
-  priorityClassName: system-node-critical
-  securityContext: {seccompProfile: {type: RuntimeDefault}}
   containers:
   - name: kube-controller-manager
     image: registry.k8s.io/kube-controller-manager:v1.36.2
@@ -80,19 +116,33 @@ spec:
     - --kubeconfig=/etc/kubernetes/controller-manager.conf
     - --use-service-account-credentials=true
     resources:
-      requests: {cpu: 200m}
+      requests:
+        cpu: 200m
+    volumeMounts:
+    - name: kubeconfig
+      mountPath: /etc/kubernetes/controller-manager.conf
+      readOnly: true
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  securityContext:
+    seccompProfile:
+      type: RuntimeDefault
+  volumes:
+  - name: kubeconfig
+    hostPath:
+      path: /etc/kubernetes/controller-manager.conf
+      type: FileOrCreate
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   name: kube-scheduler
   namespace: kube-system
-  labels: {component: kube-scheduler, tier: control-plane}
+  labels:
+    component: kube-scheduler
+    tier: control-plane
 spec:
-  hostNetwork: true
-  priority: 2000001000
-  priorityClassName: system-node-critical
-  securityContext: {seccompProfile: {type: RuntimeDefault}}
   containers:
   - name: kube-scheduler
     image: registry.k8s.io/kube-scheduler:v1.36.2
@@ -103,4 +153,20 @@ spec:
     - --kubeconfig=/etc/kubernetes/scheduler.conf
     - --leader-elect=true
     resources:
-      requests: {cpu: 100m}
+      requests:
+        cpu: 100m
+    volumeMounts:
+    - name: kubeconfig
+      mountPath: /etc/kubernetes/scheduler.conf
+      readOnly: true
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  securityContext:
+    seccompProfile:
+      type: RuntimeDefault
+  volumes:
+  - name: kubeconfig
+    hostPath:
+      path: /etc/kubernetes/scheduler.conf
+      type: FileOrCreate

@@ -42,7 +42,7 @@ steps:
     - Write the name of the missing component to `~/component.txt`.
     - Restore the component, so that all 3 replicas run.
 
-    You can reach a node's filesystem through a debugging Pod.
+    You can log in to the node with `ssh`.
   hideDiagnosis: true
   checks:
   - text: component.txt names the component
@@ -62,7 +62,7 @@ steps:
   solution:
   - kubectl get pods -n kube-system
   - echo {component} > ~/component.txt
-  - kubectl debug node/control-plane -it --image=busybox:1.36 -- mv /host/tmp/{component}.yaml /host/etc/kubernetes/manifests/
+  - ssh control-plane mv /tmp/{component}.yaml /etc/kubernetes/manifests/
 next: |
-  The kubelet runs the control plane components as static Pods, from the manifests in `/etc/kubernetes/manifests`. A node
-  debugging Pod starts even without the scheduler, because it already names its node.
+  The kubelet runs the control plane components as static Pods, from the manifests in `/etc/kubernetes/manifests`. It starts
+  one as soon as its file is back.

@@ -7,7 +7,8 @@
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
 /// Files that are loaded lazily, because only commands and the editor read them.
-pub const LATER: [&str; 7] = [
+pub const LATER: [&str; 8] = [
+    "component-flags.txt",
     "elsewhere.txt",
     "examples.txt",
     "fields.txt",

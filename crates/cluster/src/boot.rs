@@ -42,6 +42,8 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         nodes: BTreeMap::new(),
         static_pod_components: Default::default(),
         proxy_pods: BTreeMap::new(),
+        services: BTreeMap::new(),
+        node_mounts: Default::default(),
         off: BTreeMap::new(),
         retired: Vec::new(),
         image_registry: Arc::new(image_registry(&config)),

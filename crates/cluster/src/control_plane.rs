@@ -5,6 +5,8 @@
 //! - The API server and etcd stop together when either Pod terminates.
 //! - A node has iptables rules before its first kube-proxy Pod runs, even if it never gets one.
 
+use std::sync::OnceLock;
+
 use base::{Str, lit};
 use client::Input;
 
@@ -36,12 +38,9 @@ impl Cluster {
     /// Starts the control plane node with a static Pod manifest for each component.
     pub(crate) fn start_control_plane_node(&mut self) {
         self.start_node(0, NODE.into(), Str::new());
-        let text = assets::text(TEXT).replace("ADDRESS", apiserver::bootstrap::ADDRESS);
-        let names = PARTS.iter().flat_map(|(_, names)| *names);
-        let manifests = text.split("---\n").zip(names);
         let Some(pid) = self.nodes.get(NODE).copied() else { return };
         if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
-            for (text, name) in manifests {
+            for (name, text) in manifests() {
                 kubelet.put_manifest(&file(name), text);
             }
         }
@@ -54,18 +53,35 @@ impl Cluster {
             return;
         }
         for (component, names) in PARTS {
-            let Body::Kubelet(kubelet) = &self.processes[pid].body else { return };
-            let runs = |name: &&str| kubelet.runs("kube-system", &format!("{name}-{NODE}"));
-            let runs = names.iter().all(runs);
+            let runs = names.iter().all(|name| self.static_pod_serves(name));
             if runs
                 && self.static_pod_components.insert(component)
                 && !self.component_runs(component)
             {
                 self.apply_fault(&Fault::Plug(component, Str::new()));
-            } else if !runs && self.static_pod_components.remove(&component) {
+            } else if !runs
+                && (self.static_pod_components.remove(&component)
+                    || self.component_runs(component)
+                        && names.iter().any(|name| self.static_pod_is_broken(name)))
+            {
                 self.apply_fault(&Fault::Unplug(component, Str::new()));
             }
         }
+    }
+
+    fn static_pod_serves(&self, name: &str) -> bool {
+        let pod = format!("{name}-{NODE}");
+        self.kubelet(NODE).is_some_and(|kubelet| kubelet.serves_image("kube-system", &pod, name))
+    }
+
+    /// Returns whether a control plane Pod is down and its manifest was changed or removed. One
+    /// with its original manifest may just not have started yet.
+    pub(crate) fn static_pod_is_broken(&self, name: &str) -> bool {
+        let Some(kubelet) = self.kubelet(NODE).filter(|kubelet| kubelet.is_running()) else {
+            return false;
+        };
+        let original = manifests().find(|(known, _)| *known == name).map(|(_, text)| text);
+        kubelet.manifest(&file(name)).map(Str::as_str) != original && !self.static_pod_serves(name)
     }
 
     /// Stops a node's kube-proxy when its Pod terminates, and resumes it with the next Pod, unless
@@ -115,6 +131,14 @@ impl Cluster {
         let epoch = self.processes[pid].epoch;
         self.input(pid, epoch, Input::Wake);
     }
+}
+
+/// Returns the name and original manifest of each control plane Pod.
+fn manifests() -> impl Iterator<Item = (&'static str, &'static str)> {
+    static ALL: OnceLock<String> = OnceLock::new();
+    let all =
+        ALL.get_or_init(|| assets::text(TEXT).replace("ADDRESS", apiserver::bootstrap::ADDRESS));
+    PARTS.iter().flat_map(|(_, names)| names.iter().copied()).zip(all.split("---\n"))
 }
 
 fn file(name: &str) -> String {

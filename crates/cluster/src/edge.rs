@@ -366,8 +366,9 @@ impl Cluster {
     /// Powers on a node.
     pub(crate) fn power_on(&mut self, node: &Str) {
         let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
-        self.off.remove(node);
-        self.start(pid);
+        if self.off.remove(node).is_none() || self.boot_services(node) {
+            self.start(pid);
+        }
     }
 
     /// Returns the process ID of the kubelet that runs a Pod.
@@ -378,7 +379,7 @@ impl Cluster {
         self.nodes.get(&node).copied()
     }
 
-    fn with_kubelet(&mut self, pid: usize, act: impl FnOnce(&mut kubelet::Kubelet)) {
+    pub(crate) fn with_kubelet(&mut self, pid: usize, act: impl FnOnce(&mut kubelet::Kubelet)) {
         if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
             act(kubelet);
         }

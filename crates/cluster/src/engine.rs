@@ -39,6 +39,8 @@ pub(crate) enum Event {
     Discover,
     /// A process that exited is restarted.
     Restart { pid: Pid, epoch: u32 },
+    /// A node runs a tool for one of its containers.
+    Tool { pid: Pid, call: Box<runtime::node_tools::ContainerCall> },
     /// Terminal sessions resume.
     Session(usize),
     /// metrics-server scrapes all kubelets.
@@ -117,6 +119,7 @@ impl Cluster {
                     self.start(pid);
                 }
             }
+            Event::Tool { pid, call } => self.answer_tool_call(pid, &call),
             Event::Measure => self.measure(),
             Event::Session(number) => self.advance_session(number),
             Event::ServerTick => self.tick_server(),
@@ -133,7 +136,7 @@ impl Cluster {
 
     /// Handles a request that has arrived at the API server.
     fn serve(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
-        if !self.server_running {
+        if !self.server_running || self.processes[from].is_misdirected {
             let refused = Err(failure(503, "ServiceUnavailable", "connect: connection refused"));
             self.reply(from, epoch, id, refused);
             return;
@@ -229,6 +232,7 @@ impl Cluster {
         self.network_changed(pid);
         self.follow_static_pods(pid);
         self.follow_proxy_pod(pid);
+        self.schedule_tool_calls(pid);
         if out.exits {
             return self.exit(pid);
         }
@@ -338,10 +342,12 @@ impl Cluster {
 
     /// Starts a process with empty state, then lists and watches its resources.
     pub(crate) fn start(&mut self, pid: Pid) {
-        let process = &mut self.processes[pid];
-        if process.running {
+        let process = &self.processes[pid];
+        let reads_files = process.component == ComponentKind::Kubelet && process.lives > 0;
+        if process.running || reads_files && !self.configure_kubelet(pid) {
             return;
         }
+        let process = &mut self.processes[pid];
         process.running = true;
         let component = process.component;
         process.epoch += 1;
@@ -375,7 +381,7 @@ impl Cluster {
         if process.epoch != epoch || !process.running {
             return;
         }
-        if !self.server_running || process.link.is_partitioned() {
+        if !self.server_running || process.is_misdirected || process.link.is_partitioned() {
             self.queue.schedule(self.now + CONNECT_AGAIN, Event::Connect { pid, epoch });
             return;
         }

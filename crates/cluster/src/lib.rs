@@ -15,6 +15,7 @@ mod edge;
 mod engine;
 pub mod faults;
 mod metrics;
+mod node;
 pub mod process;
 mod proxy;
 mod quorum;
@@ -80,6 +81,9 @@ pub struct Cluster {
     static_pod_components: BTreeSet<ComponentKind>,
     /// The state of each node's kube-proxy Pod.
     proxy_pods: BTreeMap<Str, control_plane::ProxyPod>,
+    /// The systemd state of the nodes whose services have been stopped or started.
+    services: BTreeMap<Str, node::Services>,
+    node_mounts: terminal::NodeMounts,
     /// The nodes that are powered off.
     off: BTreeMap<Str, ()>,
     /// The process slots of terminated nodes, for reuse by new nodes.

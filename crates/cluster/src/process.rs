@@ -29,6 +29,8 @@ pub struct Process {
     pub rng: Rng,
     /// The component's state.
     pub body: Body,
+    /// Whether the process has the wrong address for the API server.
+    pub(crate) is_misdirected: bool,
     pub(crate) inbox: Vec<(usize, Vec<WatchEvent>)>,
     pub(crate) delivery: Option<Ticket>,
     pub(crate) wake: Option<(Instant, Ticket)>,
@@ -88,6 +90,7 @@ impl Process {
             link: Link::new(Duration::micros(low), Duration::micros(high)),
             rng: Rng::stream(seed, &stream),
             body,
+            is_misdirected: false,
             inbox: Vec::new(),
             delivery: None,
             wake: None,

@@ -10,7 +10,8 @@ use apiserver::http::HttpRequest;
 use base::{BTreeMap, Duration, Instant, Str, lit};
 use etcd::members::NoAnswer;
 use kubectl::{Call, Home};
-use shell::files::{Below, Kind, Node, Tree, User, join, size};
+use runtime::node_tools;
+use shell::files::{Below, Kind, Mount, Node, Root, Tree, User, join, size};
 use shell::{Act, Ask, Files, Handle, Host, Processes, Start, State, Terminal, World, compile};
 
 use crate::Cluster;
@@ -19,12 +20,13 @@ use crate::quorum::Waits;
 
 mod context;
 mod editor;
-mod etcdctl;
+mod ssh;
 mod tools;
 
 use context::{EtcdResult, KubectlContext};
 pub(crate) use editor::Pagers;
 pub use editor::{EDITOR_CLOSED, EDITOR_OPENED, EditRequest};
+pub(crate) use ssh::NodeMounts;
 
 /// A request that a terminal command sent over the cluster network.
 #[derive(Clone, Debug)]
@@ -94,7 +96,7 @@ struct Running {
     session: kubectl::Session,
     /// The ID of the waiting shell command, or `None` if it runs without a shell.
     asked: Option<u64>,
-    folder: Str,
+    directory: Directory,
     /// The environment of a child process, and its PID while it runs.
     env: Arc<shell::Env>,
     child: Option<u32>,
@@ -103,6 +105,19 @@ struct Running {
     watches: context::Watches,
     /// The etcd result for the command's current step.
     etcd_result: EtcdResult,
+}
+
+/// A working directory, and the root directory that it is in if that is a node's.
+#[derive(Clone)]
+struct Directory {
+    path: Str,
+    root: Option<Arc<Root>>,
+}
+
+impl Directory {
+    fn local(path: &str) -> Directory {
+        Directory { path: path.into(), root: None }
+    }
 }
 
 impl Running {
@@ -114,6 +129,8 @@ impl Running {
 
 /// The terminal's home directory, which holds the scenario's files.
 const HOME: &str = "/root";
+/// The terminal's empty directories.
+const DIRECTORIES: &str = "etc home mnt opt root srv tmp usr/local/bin var/lib var/log var/tmp";
 /// A command with this prefix applies the manifest that follows, using kubectl's default settings.
 /// The editor and scenarios use it.
 const APPLY: &str = "kubectl apply -f -\n";
@@ -132,7 +149,7 @@ impl Cluster {
         if let Some(yaml) = text.strip_prefix(APPLY) {
             let words = APPLY.split_whitespace().map(String::from).collect();
             let call = Call { words, stdin: Some(yaml.into()), ..Call::default() };
-            self.terminals.begin(number, None, call, HOME.into(), self.now);
+            self.terminals.begin(number, None, call, Directory::local(HOME), self.now);
             return self.advance_session(number);
         }
         let script = kubectl::script(text).and_then(|script| compile(&script));
@@ -181,8 +198,9 @@ impl Cluster {
         let mut all = std::mem::take(&mut self.terminals);
         let mut host = Shells::new(self);
         all.with(&mut host, |processes, world| processes.input(number as u32, text, world));
-        let typed = host.typed;
+        let Shells { typed, ended, .. } = host;
         all.deliver_input(typed, self.now);
+        all.abandon(&ended, self);
         self.terminals = all;
         self.advance_session(number);
     }
@@ -194,6 +212,10 @@ impl Cluster {
 
     /// Interrupts a session, like Ctrl-C.
     pub(crate) fn interrupt(&mut self, number: usize) {
+        // An interactive shell, such as that of `ssh`, ends only if it is at its prompt.
+        if self.terminals.processes.is_at_prompt(number as u32) == Some(false) {
+            return self.type_into(number, "\x03");
+        }
         let mut all = std::mem::take(&mut self.terminals);
         let ids: Vec<u64> = all
             .running
@@ -229,7 +251,9 @@ impl Cluster {
     pub fn take_printed(&mut self) -> Vec<TerminalOutput> {
         let mut printed = std::mem::take(&mut self.printed);
         for output in &mut printed {
-            output.reads = self.terminals.lines.get(output.session).is_some_and(|line| line.reads);
+            let Terminals { lines, processes, .. } = &self.terminals;
+            output.reads = lines.get(output.session).is_some_and(|line| line.reads)
+                || processes.is_at_prompt(output.session as u32).is_some();
         }
         printed
     }
@@ -244,13 +268,25 @@ impl Cluster {
         self.files.contains_key(name) || self.terminals.tree.contains_key(&join(HOME, name)[1..])
     }
 
-    /// Adds a file to the terminal, replacing any that a command wrote under that name.
+    /// Adds a file to the terminal, replacing any that a command wrote under that name. A name such
+    /// as `node-1:/etc/motd` is a file on a node.
     pub(crate) fn put_file(&mut self, name: &Str, text: &Str) {
+        if let Some((node, path)) = name.split_once(':').filter(|(_, path)| path.starts_with('/'))
+            && let Some(mut tree) = self.kubelet(node).map(kubelet::Kubelet::host_files)
+        {
+            if Files::of(Arc::make_mut(&mut tree), self.now).write(path, text, false).is_ok() {
+                self.change_kubelet(node, |kubelet| kubelet.set_host_files(tree));
+            }
+            return;
+        }
         let path = join(HOME, name);
         if name.contains('/') || self.terminals.tree.contains_key(&path[1..]) {
             let given = ProvidedFiles(BTreeMap::new());
-            if files(&mut self.terminals.tree, &given, self.now).write(&path, text, false).is_ok() {
-                return;
+            let (mounts, mut volumes) = self.node_volumes();
+            let mut files =
+                files(&mut self.terminals.tree, &given, (&mounts, &mut volumes), self.now);
+            if files.write(&path, text, false).is_ok() {
+                return self.store_node_files(&volumes);
             }
         }
         self.files.insert(name.clone(), text.clone());
@@ -272,7 +308,7 @@ impl Cluster {
     pub fn complete(&mut self, line: &str) -> kubectl::Completion {
         let mut all = std::mem::take(&mut self.terminals);
         let home = all.home.clone();
-        let folder = all.state.as_ref().map_or(HOME.into(), |state| state.cwd.clone());
+        let folder = Directory::local(all.state.as_ref().map_or(HOME, |state| &state.cwd));
         let now = self.now;
         let mut watches = context::Watches::default();
         let found = all.with_context(self, 0, &folder, &mut watches, EtcdResult::Not, |context| {
@@ -321,6 +357,18 @@ impl Cluster {
         }
     }
 
+    /// Returns whether `call` may change a workload that the same command line has just written.
+    /// A real kubectl starts slowly enough for the controller to record each revision.
+    fn outruns_controller(&self, command: u32, call: &Call) -> bool {
+        let verbs = ["set", "patch", "edit", "rollout"];
+        let mut fresh = self.server.writes().take_while(|write| write.time == self.now);
+        call.words.iter().any(|word| verbs.contains(&word.as_str()))
+            && fresh.any(|write| {
+                write.cause.trigger == api::wire::Trigger::Command(command)
+                    && matches!(write.kind.kind, "Deployment" | "StatefulSet" | "DaemonSet")
+            })
+    }
+
     /// Runs all terminal sessions until they block.
     pub(crate) fn advance_session(&mut self, _: usize) {
         let mut all = std::mem::take(&mut self.terminals);
@@ -333,21 +381,17 @@ impl Cluster {
             let next = all.with(&mut host, |processes, world| processes.run(world));
             let Shells { started, ended, typed, edits, .. } = host;
             all.add_edits(edits, now);
-            all.editors.retain(|editor| !ended.contains(&editor.asked));
             for (asked, line, call, folder) in started {
                 begun += 1;
-                let at = if begun > BEGIN_MAX { now + REST } else { now };
+                let at = match () {
+                    () if begun > BEGIN_MAX => now + REST,
+                    () if self.outruns_controller(all.lines[line].command, &call) => now + SOON,
+                    () => now,
+                };
                 all.begin(line, Some(asked), call, folder, at);
             }
             all.deliver_input(typed, now);
-            for asked in ended {
-                let id = all
-                    .running
-                    .iter()
-                    .find(|(_, running)| running.asked == Some(asked))
-                    .map(|(id, _)| *id);
-                id.into_iter().for_each(|id| all.end(id, self));
-            }
+            all.abandon(&ended, self);
             for ended in all.processes.take_ended() {
                 let mut commands = all.running.values_mut();
                 if let Some(parent) = commands.find(|running| running.child == Some(ended.pid)) {
@@ -373,6 +417,7 @@ impl Cluster {
             }
             due.into_iter().for_each(|id| all.advance(id, self));
         };
+        self.node_mounts.release(&all.processes);
         let commands = all.running.values().filter_map(Running::due).min();
         let editors = all.editors.iter().filter_map(|editor| editor.expires);
         if let Some(next) = editors.chain(shells).chain(commands).min() {
@@ -394,13 +439,29 @@ impl Terminals {
         }
     }
 
-    fn begin(&mut self, line: usize, asked: Option<u64>, call: Call, folder: Str, next: Instant) {
+    fn begin(
+        &mut self,
+        line: usize,
+        asked: Option<u64>,
+        call: Call,
+        directory: Directory,
+        next: Instant,
+    ) {
         self.started += 1;
         let env = Arc::new(call.env.iter().cloned().collect());
         let session = kubectl::Session::start(call);
         let (watches, etcd_result) = Default::default();
-        let running =
-            Running { line, session, asked, folder, env, child: None, next, watches, etcd_result };
+        let running = Running {
+            line,
+            session,
+            asked,
+            directory,
+            env,
+            child: None,
+            next,
+            watches,
+            etcd_result,
+        };
         self.running.insert(self.started, running);
     }
 
@@ -411,10 +472,10 @@ impl Terminals {
         let mut home =
             if running.asked.is_some() { std::mem::take(&mut self.home) } else { Home::default() };
         let now = cluster.now;
-        let Running { line, folder, watches, etcd_result, session, .. } = &mut running;
+        let Running { line, directory, watches, etcd_result, session, .. } = &mut running;
         let before = cluster.may_wait().then(|| (session.clone(), home.clone(), watches.opened()));
         let (progress, waits) =
-            self.with_context(cluster, *line, folder, watches, *etcd_result, |context| {
+            self.with_context(cluster, *line, directory, watches, *etcd_result, |context| {
                 (session.advance(now, context, &mut home), context.waits)
             });
         if let (Some(needs), Some((session, home, opened))) = (waits, before) {
@@ -476,19 +537,31 @@ impl Terminals {
     /// Starts a command's child process.
     fn spawn(&mut self, running: &mut Running, command: &str, now: Instant) {
         let script = shell::command(&["sh", "-c", command]);
-        let (env, cwd) = (running.env.clone(), running.folder.clone());
-        let start = Start { env, cwd, ..shell_start(running.line, script) };
+        let Directory { path: cwd, root } = running.directory.clone();
+        let start =
+            Start { env: running.env.clone(), cwd, root, ..shell_start(running.line, script) };
         running.child = Some(self.processes.start(start, now));
+    }
+
+    /// Ends the commands and editors with these shell command IDs.
+    fn abandon(&mut self, asked: &[u64], cluster: &mut Cluster) {
+        self.editors.retain(|editor| !asked.contains(&editor.asked));
+        for asked in asked {
+            let found = self.running.iter().find(|(_, running)| running.asked == Some(*asked));
+            if let Some(id) = found.map(|(id, _)| *id) {
+                self.end(id, cluster);
+            }
+        }
     }
 
     /// Interrupts a command that its shell no longer waits for.
     fn end(&mut self, id: u64, cluster: &mut Cluster) {
         let Some(mut running) = self.running.remove(&id) else { return };
         let (now, mut home) = (cluster.now, std::mem::take(&mut self.home));
-        let Running { line, folder, watches, session, .. } = &mut running;
+        let Running { line, directory, watches, session, .. } = &mut running;
         // Cleanup requests cannot wait for etcd.
         let etcd_result = EtcdResult::at_once(cluster);
-        self.with_context(cluster, *line, folder, watches, etcd_result, |context| {
+        self.with_context(cluster, *line, directory, watches, etcd_result, |context| {
             session.interrupt(now, context, &mut home)
         });
         self.home = home;
@@ -502,9 +575,12 @@ impl Terminals {
         act: impl FnOnce(&mut Processes, &mut World<'_>) -> R,
     ) -> R {
         let (now, given) = (host.cluster.now, ProvidedFiles(host.cluster.files.clone()));
-        let files = files(&mut self.tree, &given, now);
+        let (mounts, mut volumes) = host.cluster.node_volumes();
+        let files = files(&mut self.tree, &given, (&mounts, &mut volumes), now);
         let mut world = World { now, files, host, hostname: "terminal", memory: 64 << 20 };
-        act(&mut self.processes, &mut world)
+        let result = act(&mut self.processes, &mut world);
+        host.cluster.store_node_files(&volumes);
+        result
     }
 
     /// Calls `act` with a command's context.
@@ -512,25 +588,29 @@ impl Terminals {
         &mut self,
         cluster: &mut Cluster,
         line: usize,
-        folder: &Str,
+        directory: &Directory,
         watches: &mut context::Watches,
         etcd_result: EtcdResult,
         act: impl FnOnce(&mut KubectlContext<'_, '_>) -> R,
     ) -> R {
         let given = ProvidedFiles(cluster.files.clone());
-        let files = files(&mut self.tree, &given, cluster.now);
+        let (mounts, mut volumes) = cluster.node_volumes();
+        let mut files = files(&mut self.tree, &given, (&mounts, &mut volumes), cluster.now);
+        files.root.clone_from(&directory.root);
         let command = self.lines.get(line).map_or(0, |line| line.command);
-        act(&mut KubectlContext {
+        let result = act(&mut KubectlContext {
             cluster,
             files,
-            folder,
+            folder: &directory.path,
             line,
             command,
             watches,
             etcd_result,
             waits: None,
             open: Vec::new(),
-        })
+        });
+        cluster.store_node_files(&volumes);
+        result
     }
 }
 
@@ -545,6 +625,7 @@ fn shell_start(session: usize, script: Arc<shell::Script>) -> Start {
         prompt: lit!("$ "),
         hostname: lit!("terminal"),
         state: None,
+        root: None,
     }
 }
 
@@ -553,20 +634,26 @@ fn failed(message: String, status: i32) -> Act {
     Act::Ends(Duration::ZERO, String::new(), message, status)
 }
 
-fn files<'a>(tree: &'a mut Tree, given: &'a ProvidedFiles, now: Instant) -> Files<'a> {
-    for folder in ["root", "tmp"] {
+fn files<'a>(
+    tree: &'a mut Tree,
+    given: &'a ProvidedFiles,
+    (mounts, volumes): (&'a [Mount], &'a mut [Arc<Tree>]),
+    now: Instant,
+) -> Files<'a> {
+    for folder in DIRECTORIES.split(' ') {
         tree.entry(folder.into()).or_insert_with(|| Node::new(Kind::Dir, 0o755));
     }
     let free = DISK.saturating_sub(size(tree));
     Files {
         own: tree,
-        mounts: &[],
-        volumes: &mut [],
+        mounts,
+        volumes,
         below: given,
         user: User::ROOT,
         read_only: false,
         now,
         free,
+        root: None,
     }
 }
 
@@ -593,7 +680,7 @@ impl Below for ProvidedFiles {
 struct Shells<'a> {
     cluster: &'a mut Cluster,
     /// The commands to start: shell command ID, session number, invocation and working directory.
-    started: Vec<(u64, usize, Call, Str)>,
+    started: Vec<(u64, usize, Call, Directory)>,
     ended: Vec<u64>,
     typed: Vec<(u64, String)>,
     /// The files to open, each with the ID of its shell command.
@@ -618,7 +705,10 @@ impl Host for Shells<'_> {
     }
 
     fn knows(&self, name: &str) -> bool {
-        name == "watch" || editor::knows(name) || kubectl::knows(name)
+        matches!(name, "watch" | "ssh" | "scp")
+            || node_tools::NAMES.contains(&name)
+            || editor::knows(name)
+            || kubectl::knows(name)
     }
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
@@ -633,8 +723,18 @@ impl Host for Shells<'_> {
         if let Some(act) = self.cluster.run_network_tool(ask, files) {
             return Some(act);
         }
-        if name == "etcdctl" {
-            return Some(etcdctl::answer(self.cluster, &ask.words[1..]));
+        match program {
+            "ssh" => {
+                return Some(self.cluster.ssh(&ask.words[1..], files).unwrap_or_else(|act| act));
+            }
+            "scp" => return Some(self.cluster.scp(ask, files).unwrap_or_else(|act| act)),
+            "su" if let Some(root) = &files.root => {
+                return Some(Act::Enters(root.clone(), vec!["bash".into()]));
+            }
+            _ if node_tools::NAMES.contains(&program) => {
+                return Some(self.cluster.run_node_tool_in_shell(ask, files));
+            }
+            _ => {}
         }
         if !kubectl::answers(name) {
             return None;
@@ -649,7 +749,8 @@ impl Host for Shells<'_> {
             env: ask.process.environment().into_iter().chain(ask.env.iter().cloned()).collect(),
             tty: ask.tty,
         };
-        self.started.push((ask.id, line as usize, call, ask.process.cwd.clone()));
+        let directory = Directory { path: ask.process.cwd.clone(), root: files.root.clone() };
+        self.started.push((ask.id, line as usize, call, directory));
         Some(Act::Waits)
     }
 

@@ -66,7 +66,7 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
                         args.command
                     ));
                 };
-                texts.push((text.into(), url.into()));
+                texts.push((for_provider(text, url), url.into()));
             }
             path => match cx.server.file(path) {
                 Some(text) => texts.push((text, path.into())),
@@ -117,11 +117,23 @@ pub fn example(url: &str) -> Option<&'static str> {
     rows.filter_map(|row| row.split_once('\n'))
         .find(|(names, _)| {
             names.split_whitespace().any(|name| {
-                bare.strip_suffix(name)
-                    .is_some_and(|before| before.is_empty() || before.ends_with('/'))
+                let mut parts = bare.rsplit('/');
+                name.rsplit('/')
+                    .all(|wanted| parts.next().is_some_and(|part| wanted == "*" || wanted == part))
             })
         })
         .map(|(_, text)| text.strip_prefix("see ").map_or(text, |file| assets::text(file.trim())))
+}
+
+/// Fills in the ingress controller's manifest, which is published once for each kind of cluster.
+fn for_provider(manifest: &str, url: &str) -> String {
+    let (type_, publish) = match url.contains("/baremetal/") || url.contains("/kind/") {
+        true => ("NodePort", "--report-node-internal-ip-address"),
+        false => ("LoadBalancer", "--publish-service=$(POD_NAMESPACE)/ingress-nginx-controller"),
+    };
+    manifest
+        .replace("type: SERVICE_TYPE", &format!("type: {type_}"))
+        .replace("- PUBLISH", &format!("- {publish}"))
 }
 
 fn read(

@@ -46,6 +46,8 @@ pub struct NodeConfig {
     pub cluster_dns: Vec<IpAddr>,
     /// The cluster's DNS domain.
     pub cluster_domain: Str,
+    /// The directory of the static Pod manifests, or empty for none.
+    pub static_pod_path: Str,
     /// Whether container statuses include `user`, as with runtimes that support
     /// `supplementalGroupsPolicy`.
     pub container_users: bool,
@@ -104,6 +106,7 @@ impl NodeConfig {
             runtime_version: base::lit!("containerd://2.1.4"),
             cluster_dns: vec!["10.96.0.10".parse().expect("a constant address")],
             cluster_domain: base::lit!("cluster.local"),
+            static_pod_path: base::lit!("/etc/kubernetes/manifests"),
             container_users: false,
             times: Times::default(),
         }

@@ -27,6 +27,7 @@ pub(crate) struct Source<'a> {
     pub allocatable: Map<Quantity>,
     /// The node's host filesystem, if it has been initialized.
     pub host: Option<std::sync::Arc<shell::files::Tree>>,
+    pub config: &'a crate::NodeConfig,
     /// The available images.
     pub images: &'a ImageRegistry,
 }

@@ -16,6 +16,7 @@ mod endpoints;
 mod env;
 mod eviction;
 mod exec;
+mod host;
 mod http_hooks;
 mod image_gc;
 mod kill;

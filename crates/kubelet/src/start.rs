@@ -14,6 +14,7 @@ use crate::exec::{ExecResult, Purpose};
 use crate::kubelet::Kubelet;
 use crate::volumes;
 use crate::worker::{Backoff, Job, Stage};
+use runtime::components::misconfigured;
 use runtime::container::{Container, Settings};
 use runtime::image::Reference;
 use runtime::images::{ImageContext, ProcessEnv};
@@ -189,12 +190,20 @@ impl Kubelet {
         let spec = self.agent.workers[uid].spec(index).clone();
         let Ok(reference) = Reference::parse(&spec.image) else { return self.start_next(uid) };
         self.pin_mounts(uid, &mut set.mounts);
+        self.machine.merge_mounts(uid, &mut set.mounts);
         let (now, env) = (self.now, set.env.clone());
         let words = |list: &base::List<Str>| -> Vec<Str> {
             list.iter().map(|w| expand(w, |name| env.get(name).map(Str::as_str)).into()).collect()
         };
         let (command, args) = (words(&spec.command), words(&spec.args));
+        let is_static = self.is_static(uid);
         let made = self.machine.with_files(uid, &set, now, |files| {
+            if is_static
+                && let Some(program) =
+                    misconfigured(&set.image_context.name, &[&*command, &*args].concat(), files)
+            {
+                return Ok(program);
+            }
             if let Some(first) = command.first().filter(|first| first.contains('/'))
                 && let Some(node) = files.node(first)
                 && (node.is_dir() || !files.user.may(&node, 1))

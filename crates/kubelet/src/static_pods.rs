@@ -2,7 +2,7 @@
 //! server.
 //!
 //! Known deviations:
-//! - Invalid manifests are skipped silently, because the kubelet's own log is not simulated.
+//! - A manifest is checked only for its syntax, field types, name, containers and images.
 //! - The only API default applied is the namespace. Other unset fields behave like their defaults.
 
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use api::meta::v1::OwnerReference;
 use api::object::{Key, Kind, Object};
 use api::time::Time;
 use api::wire::{Answer, Reply, Request};
-use api::{Decode, qos};
+use api::{Decode, Json, qos};
 use base::{Duration, Rng, Str, lit};
 use shell::files::{self, Tree, below};
 
@@ -22,9 +22,8 @@ use crate::pods::grace_of;
 use crate::publish::deletion;
 use crate::timers::Timer;
 use crate::volumes::HOST;
-use runtime::rootfs;
 
-/// The static Pod directory on the node.
+/// The default static Pod directory on the node.
 const FOLDER: &str = "etc/kubernetes/manifests/";
 /// The directory for temporarily disabled manifests.
 const HELD: &str = "etc/kubernetes/held/";
@@ -48,13 +47,15 @@ pub(crate) struct Manifest {
     text: Str,
     /// The UID of the static Pod, or `None` if the manifest is invalid.
     uid: Option<Str>,
+    /// Why the manifest is invalid.
+    pub error: Option<String>,
 }
 
 /// Returns the files in the static Pod directory, skipping hidden files and subdirectories.
-fn manifests(tree: &Tree) -> impl Iterator<Item = (&str, &Str)> {
-    let files =
-        below(tree, FOLDER).filter(|(name, _)| !name.contains('/') && !name.starts_with('.'));
-    files.filter_map(|(name, node)| Some((name, node.text()?)))
+fn manifests<'a>(tree: &'a Tree, directory: &'a str) -> impl Iterator<Item = (&'a str, &'a Str)> {
+    let files = directory.strip_prefix('/').into_iter().flat_map(|start| below(tree, start));
+    let files = files.filter_map(|(name, node)| Some((name.strip_prefix('/')?, node.text()?)));
+    files.filter(|(name, _)| !name.contains('/') && !name.starts_with('.'))
 }
 
 /// Returns the static Pod's UID if `pod` is a mirror Pod.
@@ -63,10 +64,19 @@ fn mirrored(pod: &Pod) -> Option<&Str> {
 }
 
 impl Kubelet {
-    /// Returns whether a Pod's first container is running.
-    pub fn runs(&self, namespace: &str, name: &str) -> bool {
+    /// Returns whether a Pod's first container runs a working server from this image.
+    pub fn serves_image(&self, namespace: &str, name: &str, image: &str) -> bool {
         let uid = self.agent.uids.get(&Key::new(namespace, name));
-        uid.and_then(|uid| self.machine.container(uid, 0)).is_some_and(|first| first.running())
+        let first = uid.and_then(|uid| self.machine.container(uid, 0));
+        first.filter(|first| first.set.image_context.name == image).is_some_and(|first| {
+            let is_ending = matches!(first.process, runtime::container::Process::Ending(_));
+            is_ending || first.any_server().is_some_and(|server| !server.ports.is_empty())
+        })
+    }
+
+    /// Returns the text of a file in the static Pod directory, as the kubelet last read it.
+    pub fn manifest(&self, name: &str) -> Option<&Str> {
+        self.agent.manifests.get(name).map(|manifest| &manifest.text)
     }
 
     /// Writes a manifest to the static Pod directory.
@@ -87,9 +97,7 @@ impl Kubelet {
     }
 
     fn edit_host(&mut self, act: impl FnOnce(&mut Tree)) {
-        let tree = self.machine.disk(HOST).cloned();
-        let host_id = crate::node::machine_id(&self.config.name);
-        let mut tree = tree.unwrap_or_else(|| Arc::new(rootfs::node_files(&host_id)));
+        let mut tree = self.host_files();
         act(Arc::make_mut(&mut tree));
         self.machine.insert_disk(HOST.into(), tree);
     }
@@ -98,31 +106,36 @@ impl Kubelet {
     pub(crate) fn sync_manifests(&mut self) {
         let Some(tree) = self.machine.disk(HOST) else { return };
         let known = self.agent.manifests.iter().map(|(name, loaded)| (&**name, &loaded.text));
-        if manifests(tree).eq(known) {
+        if manifests(tree, &self.config.static_pod_path).eq(known) {
             return;
         }
-        let tree = tree.clone();
+        let (tree, directory) = (tree.clone(), self.config.static_pod_path.clone());
         let mut kept = std::mem::take(&mut self.agent.manifests);
         kept.retain(|name, loaded| {
-            let stays =
-                manifests(&tree).any(|(file, text)| file == &**name && *text == loaded.text);
+            let stays = manifests(&tree, &directory)
+                .any(|(file, text)| file == &**name && *text == loaded.text);
             if let Some(uid) = loaded.uid.as_ref().filter(|_| !stays) {
                 self.stop_static(uid);
             }
             stays
         });
-        for (name, text) in manifests(&tree) {
+        for (name, text) in manifests(&tree, &directory) {
             if kept.contains_key(name) {
                 continue;
             }
             let pod = self.static_pod(text);
-            // The same Pod is still terminating. Read the file again later.
-            if pod.as_ref().is_some_and(|pod| self.agent.workers.contains_key(&pod.metadata.uid)) {
+            // A Pod of this name still exists or is terminating. Read the file again later.
+            let is_taken = |pod: &Pod| {
+                let mut workers = self.agent.workers.values();
+                workers.any(|worker| Key::of(&worker.pod.metadata) == Key::of(&pod.metadata))
+            };
+            if pod.as_ref().is_ok_and(is_taken) {
                 continue;
             }
-            let uid = pod.as_ref().map(|pod| pod.metadata.uid.clone());
-            kept.insert(name.into(), Manifest { text: text.clone(), uid });
-            if let Some(pod) = pod {
+            let uid = pod.as_ref().ok().map(|pod| pod.metadata.uid.clone());
+            let error = pod.as_ref().err().cloned();
+            kept.insert(name.into(), Manifest { text: text.clone(), uid, error });
+            if let Ok(pod) = pod {
                 self.agent.mirrors.insert(pod.metadata.uid.clone(), Mirror::default());
                 self.pod_seen(Arc::new(pod));
             }
@@ -130,21 +143,14 @@ impl Kubelet {
         self.agent.manifests = kept;
     }
 
-    /// Builds the static Pod for a manifest, or returns `None` if it is invalid.
-    fn static_pod(&self, text: &str) -> Option<Pod> {
-        let value = manifest::parse(text).ok()?.into_iter().next()?.value;
-        if value.get("kind")?.as_str()? != Pod::INFO.kind {
-            return None;
-        }
-        let mut pod = Object::decode(Pod::INFO, value, &mut Decode::new()).get::<Pod>()?.clone();
+    /// Builds the static Pod for a manifest, or returns why the manifest is invalid.
+    fn static_pod(&self, text: &str) -> Result<Pod, String> {
+        let mut pod = decode(text)?;
         let node = &self.config.name;
         // The UID depends only on the node and the manifest, so it is stable across kubelet
         // restarts.
         let uid: Str = Rng::stream(0, &format!("{node}\n{text}")).uuid().replace('-', "").into();
         let meta = Arc::make_mut(&mut pod.metadata);
-        if meta.name.is_empty() {
-            return None;
-        }
         meta.name = format!("{}-{node}", meta.name).into();
         if meta.namespace.is_empty() {
             meta.namespace = lit!("default");
@@ -163,7 +169,7 @@ impl Kubelet {
         };
         pod.spec.edit().tolerations.push(all);
         Arc::make_mut(&mut pod.status).qos_class = qos::class_of(&pod.spec);
-        Some(pod)
+        Ok(pod)
     }
 
     fn stop_static(&mut self, uid: &Str) {
@@ -260,9 +266,18 @@ impl Kubelet {
         mirror.asking = false;
         match reply {
             Ok(Answer::Object(object, _)) => {
-                if let Some(pod) = object.arc::<Pod>() {
-                    self.mirror_seen(&pod);
+                let pod = object.arc::<Pod>();
+                if pod.is_some_and(|pod| !self.mirror_seen(&pod) || mirrored(&pod) != Some(uid)) {
+                    // Another Pod has the name. Try again once it may be gone.
+                    self.later(RETRY, Timer::Publish(uid.clone()));
                 }
+            }
+            // The deletion of an earlier mirror Pod was lost while the API server was down.
+            Err(status) if status.reason == "AlreadyExists" => {
+                let Some(worker) = self.agent.workers.get(uid) else { return };
+                let request = crate::kubelet::get(Pod::INFO, &Key::of(&worker.pod.metadata));
+                mirror.asking = true;
+                self.ask(PendingRequest::Mirror(uid.clone()), request);
             }
             _ => self.later(RETRY, Timer::Publish(uid.clone())),
         }
@@ -272,6 +287,32 @@ impl Kubelet {
     pub(crate) fn is_static(&self, uid: &str) -> bool {
         self.agent.mirrors.contains_key(uid)
     }
+}
+
+/// Parses a manifest, or returns why it isn't a valid Pod.
+fn decode(text: &str) -> Result<Pod, String> {
+    let documents = manifest::parse(text).map_err(|why| why.to_string())?;
+    let value = documents.into_iter().next().map_or(Json::Null, |document| document.value);
+    let field = |name| value.get(name).and_then(Json::as_str).unwrap_or_default();
+    match (field("kind"), field("apiVersion")) {
+        ("Pod", "v1") => {}
+        ("", _) => return Err("Object 'Kind' is missing".into()),
+        (kind, version) => {
+            return Err(format!("no kind {kind:?} is registered for version {version:?}"));
+        }
+    }
+    let mut decode = Decode::new();
+    let object = Object::decode(Pod::INFO, value, &mut decode);
+    let pod = object.get::<Pod>().filter(|_| decode.error.is_none());
+    let pod = pod.cloned().ok_or_else(|| decode.error.unwrap_or_default())?;
+    let containers = &pod.spec.containers;
+    let missing = match containers.iter().position(|container| container.image.is_empty()) {
+        _ if pod.metadata.name.is_empty() => "metadata.name".into(),
+        _ if containers.is_empty() => "spec.containers".into(),
+        Some(index) => format!("spec.containers[{index}].image"),
+        None => return Ok(pod),
+    };
+    Err(format!("invalid pod: [{missing}: Required value]"))
 }
 
 fn owner(node: &Node) -> OwnerReference {

@@ -196,6 +196,7 @@ impl Kubelet {
         Source {
             pod: &worker.pod,
             refs: &self.agent.refs,
+            config: &self.config,
             pod_ip: ip.unwrap_or_default().into(),
             host_ip: self.config.internal_ip.to_string().into(),
             allocatable: self.config.allocatable(),

@@ -20,9 +20,9 @@ use crate::env::{Source, field_value, resource_value, text};
 use crate::kubelet::Kubelet;
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
+use runtime::Disks;
 use runtime::image::Reference;
 use runtime::tokens::marker;
-use runtime::{Disks, rootfs};
 
 /// The contents of a Pod's volumes and the name of the disk behind each. The name is empty for
 /// ephemeral volumes.
@@ -100,17 +100,17 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String
         };
         volume.tree.insert(Str::new(), root);
         if host_directory(source.pod, spec, source.refs).is_some() {
-            volume.tree = node_files(source.pod);
+            volumes.push(host_files(source));
+        } else {
+            volumes.push(Arc::new(volume.tree));
         }
-        volumes.push(Arc::new(volume.tree));
         disks.push(disk(source, spec));
     }
     if failed.is_empty() { Ok((volumes, disks)) } else { Err(failed) }
 }
 
-/// Returns the initial host filesystem of the Pod's node.
-fn node_files(pod: &Pod) -> Tree {
-    rootfs::node_files(&crate::node::machine_id(&pod.spec.node_name))
+fn host_files(source: &Source<'_>) -> Arc<Tree> {
+    source.host.clone().unwrap_or_else(|| Arc::new(crate::host::initial_files(source.config)))
 }
 
 /// Returns the host directory of a `hostPath` volume, or of a PVC bound to a statically provisioned
@@ -213,7 +213,7 @@ fn host_path(source: &Source<'_>, path: &str, type_: &str) -> Result<(), String>
     };
     let path = path.trim_end_matches('/');
     let key = path.trim_start_matches('/');
-    let tree = source.host.clone().unwrap_or_else(|| Arc::new(node_files(source.pod)));
+    let tree = host_files(source);
     let node = tree.get(key);
     let inside = format!("{key}/");
     let implied = below(&tree, &inside).next().is_some();

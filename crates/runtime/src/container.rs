@@ -12,6 +12,7 @@ use shell::{Env, Handle, Processes, Start, Terminal, World, command};
 use super::cpu::CpuAccount;
 use super::images::ImageContext;
 use super::log::Log;
+use super::node_tools::{ContainerCall, ToolOutput};
 use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall, ending};
 use super::program::Program;
 use super::rootfs::{RootFs, at};
@@ -320,9 +321,11 @@ impl Container {
             read_only: set.read_only,
             now,
             free: host.free,
+            root: None,
         };
         let mut signals = Vec::new();
-        let ProcessTable { processes, calls, planned, servers, .. } = &mut *process_table;
+        let ProcessTable { processes, calls, planned, servers, tool_calls, .. } =
+            &mut *process_table;
         let due: Vec<(u32, i32)> = servers
             .iter()
             .filter_map(|serving| {
@@ -341,6 +344,7 @@ impl Container {
             next_call: host.next_call,
             calls,
             planned,
+            tool_calls,
             servers,
             signals: &mut signals,
             taken: host.taken,
@@ -444,6 +448,22 @@ impl Container {
         {
             self.plan(ScheduledCall { at: host.now + pause, ask, call, tool });
         }
+    }
+
+    /// Drains the calls that processes made to the node's tools.
+    pub(crate) fn take_tool_calls(&mut self) -> Vec<ContainerCall> {
+        let table = self.process_table.as_mut();
+        table.map(|table| std::mem::take(&mut table.tool_calls)).unwrap_or_default()
+    }
+
+    /// Delivers a tool's output to the process that called it.
+    pub fn answer_tool(&mut self, call: &ContainerCall, output: &ToolOutput, host: &mut Host<'_>) {
+        self.step(host, &mut |processes, world| {
+            world.files.root.clone_from(&call.root);
+            let output = output.clone().written(&call.call.cwd, &mut world.files);
+            world.files.root = None;
+            processes.answer(call.ask, &output.out, &output.err, Some(output.status), world);
+        });
     }
 
     fn plan(&mut self, next: ScheduledCall) {
@@ -619,5 +639,6 @@ fn start(set: &Settings, name: Str, hostname: &str) -> Start {
         prompt: if bash { system.bash } else { system.prompt }.into(),
         hostname: hostname.into(),
         state: None,
+        root: None,
     }
 }

@@ -376,6 +376,10 @@ impl ImageRegistry {
         }
         // Don't validate tags of mirrored images, which may have additional tags.
         let is_canonical = hub && short == known.name || known.name.contains('/');
+        let absent = absent
+            || reference.registry == "registry.k8s.io"
+                && !reference.tag.is_empty()
+                && crate::components::is_unpublished(&reference.repository, &reference.tag);
         if absent || is_canonical && !known.has_tag(&reference.tag) {
             return Some(format!("rpc error: code = NotFound desc = {resolve}: {full}: not found"));
         }

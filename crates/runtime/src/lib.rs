@@ -8,6 +8,7 @@
 //! - A server's memory usage is a constant of its image. Scripts use the memory held by their
 //!   variables and pipes.
 
+pub mod components;
 pub mod container;
 pub mod cpu;
 pub mod image;
@@ -15,6 +16,8 @@ pub mod images;
 pub mod log;
 pub mod machine;
 pub mod net;
+pub mod node_files;
+pub mod node_tools;
 pub mod probe;
 pub mod process_table;
 pub mod program;

@@ -15,6 +15,7 @@ use shell::files::{Files, Tree};
 
 use super::container::{Container, ExecIo, Host, Sandbox, Settings, Slot};
 use super::image::ImageRegistry;
+use super::node_tools::ContainerCall;
 use super::program::Program;
 use super::rootfs::RootFs;
 use super::server::Server;
@@ -100,6 +101,8 @@ pub struct Machine {
     next_call: u64,
     /// The queue of outgoing network calls.
     pub outgoing: Vec<(u64, Call)>,
+    /// The containers' calls to the node's tools. Drained by the cluster.
+    pub tool_calls: Vec<ContainerCall>,
     /// The Pod UID and time of each container exit. Drained by the kubelet.
     pub ended: Vec<(Str, Instant)>,
     changes: Vec<PodIpChange>,
@@ -153,6 +156,7 @@ impl Machine {
             calls: HashMap::default(),
             next_call: 1,
             outgoing: Vec::new(),
+            tool_calls: Vec::new(),
             ended: Vec::new(),
             changes: Vec::new(),
             moments: Vec::new(),
@@ -475,6 +479,7 @@ impl Machine {
             read_only: set.read_only,
             now,
             free: self.free,
+            root: None,
         };
         let result = see(&files);
         exchange(&mut self.disks, sandbox);
@@ -602,6 +607,9 @@ impl Machine {
         }
         for (id, _) in self.outgoing.iter().rev().take_while(|(id, _)| *id >= first_call) {
             self.calls.insert(*id, (uid.clone(), index, container.id.clone()));
+        }
+        for call in container.take_tool_calls() {
+            self.tool_calls.push(ContainerCall { container: (uid.clone(), index), ..call });
         }
         let closed = listened && container.any_server().is_none();
         if ran && container.exit.is_some() {

@@ -8,6 +8,7 @@ use shell::{Act, Ask, Files, Processes};
 use super::images::{self, ImageContext, ProcessEnv};
 use super::log::Log;
 use super::net::{self, Tool};
+use super::node_tools::{self, ContainerCall, ToolCall};
 use super::rootfs::System;
 use super::server::{Server, Term};
 use super::streams::Streams;
@@ -27,6 +28,8 @@ pub struct ProcessTable {
     pub calls: Vec<(u64, u64, Tool)>,
     /// Network calls scheduled for later.
     pub planned: Vec<ScheduledCall>,
+    /// New calls to the node's tools.
+    pub tool_calls: Vec<ContainerCall>,
     /// The PID and stream ID of each `exec` command.
     pub streams: Vec<(u32, u32)>,
     /// The PID of the main process, or 0 if the main process is a server.
@@ -85,6 +88,8 @@ pub struct ContainerHost<'a> {
     pub servers: &'a mut Vec<RunningServer>,
     /// Network calls scheduled for later.
     pub planned: &'a mut Vec<ScheduledCall>,
+    /// New calls to the node's tools.
+    pub tool_calls: &'a mut Vec<ContainerCall>,
     /// Signals to deliver to servers, by PID.
     pub signals: &'a mut Vec<(u32, Str)>,
     /// Ports that other containers in the Pod listen on.
@@ -183,6 +188,12 @@ impl shell::Host for ContainerHost<'_> {
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
         let name = ask.words[0].rsplit('/').next().unwrap_or_default();
+        if node_tools::is_available(name, &self.image_context.name, files) {
+            let (call, root) = (ToolCall::new(ask, files), files.root.clone());
+            let container = Default::default();
+            self.tool_calls.push(ContainerCall { container, ask: ask.id, call, root });
+            return Some(Act::Waits);
+        }
         if let ("nginx" | "nginx-debug", Some("-s")) = (name, ask.words.get(1).map(String::as_str))
         {
             let signal =

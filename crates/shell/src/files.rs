@@ -104,6 +104,17 @@ pub struct Mount {
     pub memory: bool,
 }
 
+/// A directory that a process has as its root, after `chroot` or a remote login.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Root {
+    /// The volume and the directory in it. The mount point is empty.
+    pub mount: Mount,
+    /// The hostname that the process sees.
+    pub hostname: Str,
+    /// Whether the process starts in root's home directory without its parent's variables.
+    pub is_login: bool,
+}
+
 /// The read-only lower layer: the image, and virtual files such as `/proc`. It has no symlinks.
 pub trait Below {
     /// Returns the node at an absolute path.
@@ -192,6 +203,8 @@ pub struct Files<'a> {
     pub now: Instant,
     /// Free disk space in bytes.
     pub free: u64,
+    /// The current process's root directory, which hides all layers and mounts.
+    pub root: Option<Arc<Root>>,
 }
 
 /// An error message, as `strerror` words it.
@@ -222,6 +235,7 @@ impl<'a> Files<'a> {
             read_only: false,
             now,
             free: 1 << 40,
+            root: None,
         }
     }
 
@@ -240,7 +254,7 @@ impl<'a> Files<'a> {
 
     /// Resolves symlinks. Returns the resolved path and its node, if any.
     fn place(&self, path: &str) -> (String, Option<Node>) {
-        let mut path = clean(path);
+        let mut path = self.through_var_run(clean(path));
         for _ in 0..LINKS_MAX {
             match self.at(&path) {
                 Some(Node { kind: Kind::Link(to), .. }) => {
@@ -255,6 +269,19 @@ impl<'a> Files<'a> {
             }
         }
         (path, None)
+    }
+
+    /// Maps a path under `/run` to a volume under `/var/run`, which most images link to `/run`.
+    fn through_var_run(&self, path: String) -> String {
+        let first =
+            |path: &str, start| Some(path.strip_prefix(start)?.split('/').next()?.to_owned());
+        let Some(name) = first(&path, "/run/") else { return path };
+        let has = |start| {
+            self.visible_mounts()
+                .iter()
+                .any(|mount| first(&mount.path, start).as_ref() == Some(&name))
+        };
+        if has("/var/run/") && !has("/run/") { format!("/var{path}") } else { path }
     }
 
     /// Resolves the first symlink in a path. Returns `None` if there is none.
@@ -294,7 +321,7 @@ impl<'a> Files<'a> {
     fn implied(&self, path: &str) -> bool {
         let start = [path.trim_end_matches('/'), "/"].concat();
         path == "/"
-            || self.mounts.iter().any(|m| m.path == path || m.path.starts_with(&start))
+            || self.visible_mounts().iter().any(|m| m.path == path || m.path.starts_with(&start))
             || self.holds(path, &start)
     }
 
@@ -463,7 +490,7 @@ impl<'a> Files<'a> {
         if parent.is_some_and(|parent| !self.user.may(&parent, 2)) {
             return Err(DENIED);
         }
-        if self.mounts.iter().any(|mount| mount.path == path) {
+        if self.visible_mounts().iter().any(|mount| mount.path == path) {
             return Err("Resource busy");
         }
         let under = self.below.node(&path).is_some() || {
@@ -498,7 +525,7 @@ impl<'a> Files<'a> {
 
     /// Returns the names in a directory, sorted.
     pub fn list(&self, path: &str) -> Vec<String> {
-        let path = clean(path);
+        let path = self.through_var_run(clean(path));
         let start = if path == "/" { path.clone() } else { format!("{path}/") };
         let mut names = Vec::new();
         let mut gone = Vec::new();
@@ -529,10 +556,14 @@ impl<'a> Files<'a> {
             let rest = mount.path.strip_prefix(start.as_str())?;
             rest.split('/').next().filter(|first| !first.is_empty()).map(str::to_string)
         };
-        names.extend(self.mounts.iter().filter_map(inside));
+        names.extend(self.visible_mounts().iter().filter_map(inside));
         base::sort::naturally(&mut names);
         names.dedup();
         names
+    }
+
+    fn visible_mounts(&self) -> &[Mount] {
+        self.root.as_ref().map_or(self.mounts, |root| std::slice::from_ref(&root.mount))
     }
 
     /// Returns the mount that contains a path, and the path inside its volume.
@@ -541,7 +572,8 @@ impl<'a> Files<'a> {
             path.strip_prefix(mount.path.as_str())
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
         };
-        let mount = self.mounts.iter().filter(fits).max_by_key(|mount| mount.path.len())?;
+        let mount =
+            self.visible_mounts().iter().filter(fits).max_by_key(|mount| mount.path.len())?;
         let rest = path[mount.path.len()..].trim_start_matches('/');
         let inner = match (mount.sub_path.as_str(), rest) {
             ("", rest) => rest.to_string(),
@@ -603,6 +635,7 @@ mod tests {
             read_only: false,
             now: Instant::START,
             free: 1 << 30,
+            root: None,
         });
     }
 

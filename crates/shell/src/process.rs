@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use base::{BTreeMap, Instant, Str};
 
+use crate::files::Root;
 use crate::parse::Script;
 
 /// Environment variables.
@@ -80,8 +81,8 @@ pub enum Handle {
     From(u32),
     /// The write end of a pipe.
     Into(u32),
-    /// A file that is opened for appending.
-    File(Str),
+    /// A file that is opened for appending, and the root directory that its path is in.
+    File(Str, Option<Arc<Root>>),
     /// Buffered input and the read offset.
     Text(Str, usize),
 }
@@ -144,6 +145,8 @@ pub(crate) struct Running {
     pub gathers: bool,
     /// The command's PID, assigned when it first blocks.
     pub pid: u32,
+    /// The root directory for the command's child process, if it differs.
+    pub root: Option<Arc<Root>>,
 }
 
 /// A simulated process.
@@ -161,6 +164,8 @@ pub struct Process {
     pub cwd: Str,
     /// The controlling terminal, regardless of redirections.
     pub terminal: Option<u32>,
+    /// The root directory, if it has been changed.
+    pub root: Option<Arc<Root>>,
     pub(crate) script: Arc<Script>,
     pub(crate) pc: usize,
     pub(crate) args: Vec<Str>,
@@ -225,6 +230,7 @@ impl Process {
             started: Instant::START,
             cwd: base::lit!("/"),
             terminal: None,
+            root: None,
             script,
             pc: 0,
             args,

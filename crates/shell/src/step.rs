@@ -215,7 +215,7 @@ impl Processes {
         let text = form
             .replace("\\w", &dir)
             .replace("\\W", dir.rsplit('/').next().unwrap_or("/"))
-            .replace("\\h", world.hostname)
+            .replace("\\h", world.hostname())
             .replace("\\u", if root { "root" } else { "I have no name!" })
             .replace("\\$", if root { "#" } else { "$" });
         self.print(at, 2, &text, world);
@@ -412,7 +412,7 @@ impl Process {
             "/proc/1/fd/1" | "/dev/console" => Handle::Terminal(0, 1),
             "/proc/1/fd/2" => Handle::Terminal(0, 2),
             _ => match world.files.write(&full, "", append) {
-                Ok(()) => Handle::File(full.into()),
+                Ok(()) => Handle::File(full.into(), world.files.root.clone()),
                 Err(why) => return Err(format!("sh: can't create {path}: {why}\n")),
             },
         })

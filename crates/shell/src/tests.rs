@@ -71,6 +71,7 @@ impl Harness {
                 prompt: "\\w \\$ ".into(),
                 hostname: "web-7".into(),
                 state: None,
+                root: None,
             },
             Instant::START,
         );

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use base::{BTreeMap, Duration, Instant, Str};
 
-use crate::files::{FILE_BYTES_MAX, Files};
+use crate::files::{FILE_BYTES_MAX, Files, Root};
 use crate::parse::Script;
 use crate::process::{Env, Flags, Handle, Process, Variable, Wait};
 use crate::terminal::{Key, Terminal};
@@ -43,6 +43,8 @@ pub struct Start {
     pub hostname: Str,
     /// State inherited from an earlier shell.
     pub state: Option<State>,
+    /// The root directory, if it isn't the default one.
+    pub root: Option<Arc<Root>>,
 }
 
 /// The state that carries over from one shell to the next.
@@ -122,6 +124,7 @@ impl Processes {
         process.flags.bash = start.name.split(' ').next().is_some_and(|sh| sh.ends_with("bash"));
         process.name = start.name;
         process.cwd = start.cwd;
+        process.root = start.root;
         process.reads = reads;
         if let Handle::Terminal(id, _) = start.streams[0] {
             process.flags.prompts = reads && self.terminals.get(&id).is_some_and(|t| t.is_tty);
@@ -226,6 +229,7 @@ impl Processes {
             return false;
         }
         self.list[at].limits_variables = !world.host.ends_when_full();
+        world.files.root.clone_from(&self.list[at].root);
         for _ in 0..SLICE {
             if self.list[at].wait != Wait::Ready || *budget == 0 || self.full {
                 break;
@@ -237,6 +241,7 @@ impl Processes {
             self.kill_if_full(at, world);
             *budget = budget.saturating_sub(1 + std::mem::take(&mut self.work));
         }
+        world.files.root = None;
         true
     }
 
@@ -434,12 +439,20 @@ impl Processes {
         }
     }
 
-    /// Returns the index of the shell that reads commands from a terminal.
+    /// Returns the index of the innermost shell that reads commands from a terminal.
     fn reader(&self, id: u32) -> Option<usize> {
-        self.list.iter().position(|process| {
+        self.list.iter().rposition(|process| {
             process.reads
+                && process.lives()
                 && matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id)
         })
+    }
+
+    /// Returns whether the shell that reads commands from a terminal is at its prompt, or `None` if
+    /// there is no such shell.
+    pub fn is_at_prompt(&self, id: u32) -> Option<bool> {
+        let shell = &self.list[self.reader(id)?];
+        Some(shell.wait == Wait::Input(0) && shell.running.is_none())
     }
 
     /// Returns whether a process is still waiting for the host command `id`.
@@ -510,7 +523,11 @@ impl Processes {
                 self.pipes.entry(pipe).or_default().push_str(text);
                 self.account_memory(text.len(), world);
             }
-            Handle::File(path) => self.append(at, stream, &path, text, world),
+            Handle::File(path, root) => {
+                let own_root = std::mem::replace(&mut world.files.root, root);
+                self.append(at, stream, &path, text, world);
+                world.files.root = own_root;
+            }
         }
     }
 

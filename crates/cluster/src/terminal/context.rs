@@ -99,6 +99,20 @@ impl KubectlContext<'_, '_> {
         }
     }
 
+    /// Replaces a node's name with its address. `localhost` is the node that the shell is logged in
+    /// to, or else the control plane node.
+    fn resolve_node(&self, to: &mut To, node: Option<&str>) {
+        let name = match &*to {
+            To::Name(name) if name != "localhost" => name.as_str(),
+            To::Ip(ip) if !ip.is_loopback() => return,
+            _ => node.unwrap_or(crate::control_plane::NODE),
+        };
+        let site = self.cluster.fabric.node(name).filter(|_| self.cluster.nodes.contains_key(name));
+        if let Some(ip) = site.and_then(|site| site.ips.first()) {
+            *to = To::Ip(*ip);
+        }
+    }
+
     /// Sends a call, reusing a keep-alive connection to the same server.
     fn send(&mut self, call: &mut network::Call) -> network::Trace {
         let ends = (call.from.clone(), call.to.clone(), call.port, call.server_name.clone());
@@ -239,13 +253,18 @@ impl kubectl::Server for KubectlContext<'_, '_> {
 
     fn curl(&mut self, from: &str, question: &Question) -> Reply {
         let failed = |code, why: String| Reply { error: Some((code, why)), ..Reply::default() };
-        let Some(origin) = self.cluster.origin(from) else {
+        let node =
+            self.files.root.as_ref().map(|root| root.hostname.clone()).filter(|_| from.is_empty());
+        let Some(origin) = self.cluster.origin(node.as_deref().unwrap_or(from)) else {
             return failed(7, format!("no node or Pod with an IP address matches {from}"));
         };
         let Some(mut call) = crate::traffic::call_of(&question.url) else {
             return failed(3, "URL rejected: Bad hostname".into());
         };
         call.from = origin;
+        if from.is_empty() {
+            self.resolve_node(&mut call.to, node.as_deref());
+        }
         call.trust = match question.trust {
             kubectl::Trust::Public => Trust::Public,
             kubectl::Trust::Given => Trust::Given,

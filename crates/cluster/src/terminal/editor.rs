@@ -106,6 +106,10 @@ impl Shells<'_> {
             Err(why) => return failed(format!("{name}: {file}: {why}\n"), 1),
         };
         let (session, vim) = (line as usize, VIM.contains(&name));
+        let path = match &files.root {
+            Some(root) => format!("{}:{path}", root.hostname),
+            None => path,
+        };
         let name = path.strip_prefix(HOME).and_then(|rest| rest.strip_prefix('/'));
         let waits = vim || name.is_none() || !ask.last || ask.process.parent != 0;
         let name = name.unwrap_or(&path).into();

@@ -1,8 +1,9 @@
-//! Runs container network tools in the terminal, as a client outside the cluster.
+//! Runs the network tools of containers and the tools of nodes in the terminal.
 
 use base::Duration;
 use network::Origin;
 use runtime::net::{self, ToolStart};
+use runtime::node_tools::{ToolCall, ToolOutput};
 use shell::{Act, Ask, Files};
 
 use crate::Cluster;
@@ -11,7 +12,18 @@ use crate::traffic::EXTERNAL_CLIENT_IP;
 const NAMES: [&str; 4] = ["openssl", "nc", "netcat", "telnet"];
 
 impl Cluster {
-    /// Runs `openssl`, `nc` or `telnet`. Returns `None` for other commands.
+    /// Runs a tool such as `systemctl` on the node that the shell is logged in to.
+    pub(super) fn run_node_tool_in_shell(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Act {
+        let call = ToolCall::new(ask, files);
+        let node =
+            files.root.as_ref().filter(|root| root.is_login).map(|root| root.hostname.clone());
+        let output =
+            self.with_stored_files(files, |cluster| cluster.run_node_tool(node.as_ref(), &call));
+        let ToolOutput { out, err, status, takes, .. } = output.written(&call.cwd, files);
+        Act::Ends(takes, out, err, status)
+    }
+
+    /// Runs `openssl`, `nc` or `telnet` as a client outside the cluster. Returns `None` for other commands.
     pub(super) fn run_network_tool(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
         let name = ask.words.first().filter(|name| NAMES.contains(&name.as_str()))?;
         Some(match net::begin(name, ask, EXTERNAL_CLIENT_IP, files) {

@@ -158,6 +158,10 @@ fn container(args: &Args, name: &str) -> Json {
             made.set(field, true);
         }
     }
+    // Let the container see the end of piped input, so that the command ends with all output.
+    if args.is("stdin") && args.stdin.is_some() {
+        made.set("stdinOnce", true);
+    }
     if let Some(policy) = args.text("image-pull-policy") {
         made.set("imagePullPolicy", policy);
     }

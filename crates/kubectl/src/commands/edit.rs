@@ -50,8 +50,6 @@ struct Edit {
     /// How often the editor has been opened.
     rounds: u32,
     manager: String,
-    /// The path suffix of the subresource, such as `/status`.
-    subresource: String,
 }
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -62,7 +60,6 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if !matches!(format, "yaml" | "json") {
         return fail("the flag 'output' must be one of yaml|json");
     }
-    let subresource = args.text("subresource").map(|name| format!("/{name}")).unwrap_or_default();
     let (mut originals, mut texts) = (Vec::new(), Vec::new());
     for target in super::scale::named(cx, args)? {
         let (kind, name) = (target.kind, target.name.as_deref().unwrap_or_default().to_string());
@@ -82,7 +79,6 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         offered: texts.join("---\n"),
         rounds: 0,
         manager: args.text("field-manager").unwrap_or("kubectl-edit").into(),
-        subresource,
     };
     edit.open(cx, "")?;
     Ok(Outcome::Follow(Box::new(edit)))
@@ -198,7 +194,7 @@ impl Edit {
             return Ok(());
         }
         let query = [("fieldManager", self.manager.as_str()), ("fieldValidation", "Strict")];
-        let path = resource::with_query(&(original.path() + &self.subresource), &query);
+        let path = resource::with_query(&original.path(), &query);
         cx.patch(&path, apply::patch_type(original), &patch)?;
         cx.print(&format!("{name} edited\n"));
         Ok(())

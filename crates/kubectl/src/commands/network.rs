@@ -392,6 +392,11 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
         let number = port.parse().unwrap_or(if scheme == "https" { 443 } else { 80 });
         let forwarded = cx.home.ports.iter_mut().find(|port| port.number == number);
         let Some(forwarded) = forwarded else {
+            // On a node, a node port also answers on the loopback address.
+            let on_node = (30_000..=32_767).contains(&number).then(|| cx.server.curl("", question));
+            if let Some(reply) = on_node.filter(|reply| reply.error.is_none()) {
+                return reply;
+            }
             let why = format!(
                 "Failed to connect to {host} port {number} after 0 ms: Could not connect to server"
             );

@@ -1,6 +1,7 @@
 //! `kubectl run`.
 
-use api::Json;
+use api::core::v1::Pod;
+use api::{Json, Kind as _, patch};
 
 use super::create::{plain, submit};
 use super::stream::{Attached, Input, StreamTarget};
@@ -29,6 +30,7 @@ const FLAGS: &[Flag] = &[
     text("annotations"),
     text("restart"),
     text("overrides"),
+    text("override-type"),
     switch("command"),
     switch("expose"),
     switch("rm"),
@@ -149,14 +151,20 @@ fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
     put(&mut made, "spec.containers", Json::Array(vec![container]));
     put(&mut made, "spec.dnsPolicy", "ClusterFirst");
     put(&mut made, "spec.restartPolicy", restart);
-    match args.text("overrides").map(|text| Json::parse(text.as_bytes())) {
-        None => Ok(made),
-        Some(Ok(overrides)) => match api::patch::merge::apply(made, &overrides) {
-            Ok(whole) => Ok(whole),
-            Err(error) => fail(error.to_string()),
-        },
-        Some(Err(_)) => fail("Invalid JSON Patch"),
-    }
+    overridden(made, args)
+}
+
+/// Applies `--overrides` to the generated Pod.
+fn overridden(pod: Json, args: &Args) -> Result<Json> {
+    let Some(text) = args.text("overrides") else { return Ok(pod) };
+    let Ok(overrides) = Json::parse(text.as_bytes()) else { return fail("Invalid JSON Patch") };
+    let patched = match args.text("override-type").unwrap_or("merge") {
+        "merge" => patch::merge::apply(pod, &overrides),
+        "json" => patch::json_patch::apply(&pod, &overrides),
+        "strategic" => patch::strategic::apply(pod, overrides, Pod::INFO.schema),
+        other => return fail(format!("invalid override type: {other}")),
+    };
+    patched.or_else(|error| fail(error.to_string()))
 }
 
 fn exposed(cx: &mut Cx<'_>, args: &Args, name: &str, dry_run: DryRun) -> Result<Json> {

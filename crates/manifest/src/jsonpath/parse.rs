@@ -38,8 +38,10 @@ pub(super) fn template(text: &str) -> Parsed<Vec<Node>> {
             push(&mut stack, Node::Path(steps(inner, 0)?));
         }
     }
-    if stack.len() > 1 {
-        return Err("unterminated range".into());
+    // As in kubectl, the end of the template also ends its ranges.
+    while stack.len() > 1 {
+        let (path, nodes) = stack.pop().unwrap_or_default();
+        push(&mut stack, Node::Range(path, nodes));
     }
     Ok(stack.pop().unwrap_or_default().1)
 }
@@ -202,7 +204,7 @@ fn bracket(inner: &str, depth: usize) -> Parsed<Step> {
         return Ok(Step::Union(each.collect::<Parsed<_>>()?));
     }
     match inner {
-        "" => Err("invalid array index ".into()),
+        "" => Ok(Step::Index(0)),
         "*" => Ok(Step::All),
         _ if inner.starts_with(['"', '\'']) => Ok(Step::Field(quoted(inner)?.0)),
         _ if inner.contains(':') => slice(inner),

@@ -55,6 +55,7 @@ impl Container {
                 read_only: set.read_only,
                 now: host.now,
                 free: host.free,
+                root: None,
             },
             log: &mut self.log,
             hostname: host.hostname,

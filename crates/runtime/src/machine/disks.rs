@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use base::{BTreeMap, Str};
-use shell::files::Tree;
+use shell::files::{Mount, Tree};
 
 use super::Machine;
 use crate::container::Sandbox;
@@ -45,6 +45,16 @@ impl Machine {
         changed
     }
 
+    /// Points the mounts of volumes that share a disk, such as `hostPath` volumes, to the first one.
+    pub fn merge_mounts(&self, uid: &str, mounts: &mut [Mount]) {
+        let Some(Sandbox { disks, .. }) = self.pods.get(uid) else { return };
+        for mount in mounts {
+            let disk = disks.get(mount.volume).filter(|disk| !disk.is_empty());
+            let first = disks.iter().position(|other| Some(other) == disk);
+            mount.volume = first.unwrap_or(mount.volume);
+        }
+    }
+
     /// Adds or replaces a disk.
     pub fn insert_disk(&mut self, name: Str, tree: Arc<Tree>) {
         self.disks.insert(name, tree);
@@ -65,10 +75,12 @@ impl Machine {
     }
 }
 
-/// Swaps disk contents into a sandbox's volumes. A second call swaps them back.
+/// Swaps disk contents into a sandbox's volumes. A second call swaps them back. A disk that backs
+/// several volumes goes into the first of them.
 pub(super) fn exchange(disks: &mut Disks, sandbox: &mut Sandbox) {
-    for (disk, volume) in sandbox.disks.iter().zip(&mut sandbox.volumes) {
+    for (at, (disk, volume)) in sandbox.disks.iter().zip(&mut sandbox.volumes).enumerate() {
         if !disk.is_empty()
+            && !sandbox.disks[..at].contains(disk)
             && let Some(kept) = disks.get_mut(disk)
         {
             std::mem::swap(kept, volume);

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
 
-use crate::files::{Kind, join};
+use crate::files::{Kind, Root, join};
 use crate::parse::{Script, command, compile};
 use crate::process::{Handle, Process, Running, Wait};
 use crate::tools;
@@ -76,6 +76,7 @@ const TOOLS: &[(&str, Tool)] = &[
     ("chgrp", disk::chown),
     ("chmod", disk::chmod),
     ("chown", disk::chown),
+    ("chroot", system::chroot),
     ("cp", disk::copy),
     ("date", output::date),
     ("dd", disk::dd),
@@ -355,8 +356,12 @@ impl Processes {
         };
         let words = self.list[at].running.as_ref().map(|r| r.words.clone()).unwrap_or_default();
         let vars = self.list[at].running.as_ref().map(|r| r.vars.clone()).unwrap_or_default();
+        let root = self.list[at].running.as_ref().and_then(|running| running.root.clone());
         let tty = self.is_tty(place);
         let child = &mut self.list[place];
+        if let Some(root) = root {
+            child.enter_root(root);
+        }
         for (name, value) in vars {
             child.set(&name, value);
             child.export(&name);
@@ -410,7 +415,7 @@ impl Processes {
             step
         } else if let Some(step) = program(full, words, &mut cx) {
             step
-        } else if cx.world.host.lacks(name, &cx.world.files) {
+        } else if cx.world.files.root.is_none() && cx.world.host.lacks(name, &cx.world.files) {
             missing(full, &mut cx)
         } else if cx.world.host.knows(name) {
             host(words, &mut self.asked, open, &mut cx).unwrap_or_else(|| missing(full, &mut cx))
@@ -486,6 +491,10 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
             Step::More
         }
         Act::Runs(script, args) => Step::Child(script, args, None),
+        Act::Enters(root, words) => {
+            cx.running.root = Some(root);
+            Step::Becomes(words)
+        }
         Act::RunsForever => Step::RunsForever,
     })
 }
@@ -600,6 +609,18 @@ fn read_text(cx: &mut Cx<'_, '_>, args: &[&str]) -> Step {
 }
 
 impl Process {
+    /// Changes the root directory of a new process.
+    fn enter_root(&mut self, root: Arc<Root>) {
+        self.cwd = if root.is_login { "/root" } else { "/" }.into();
+        if root.is_login {
+            self.vars = Arc::default();
+            self.set("PS1", "\\u@\\h:\\w\\$ ");
+            self.set("HOSTNAME", root.hostname.clone());
+            self.export("HOSTNAME");
+        }
+        self.root = Some(root);
+    }
+
     /// Returns whether the current command is the script's last.
     fn is_last(&self) -> bool {
         use crate::parse::Code;

@@ -374,8 +374,11 @@ pub(super) fn head(cx: &mut Cx<'_, '_>) -> Step {
 pub(super) fn zeros(cx: &mut Cx<'_, '_>, count: u64) -> Step {
     match cx.process.stream(1) {
         Handle::Null => Step::Done(0),
-        Handle::File(path) => {
-            if let Err(why) = cx.world.files.write_more(&path, "", count, true) {
+        Handle::File(path, root) => {
+            let own_root = std::mem::replace(&mut cx.world.files.root, root);
+            let written = cx.world.files.write_more(&path, "", count, true);
+            cx.world.files.root = own_root;
+            if let Err(why) = written {
                 cx.err = format!("{}: write error: {why}\n", cx.name);
             }
             cx.ended()

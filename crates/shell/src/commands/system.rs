@@ -1,8 +1,11 @@
 //! Commands for the user, host and environment, and wrappers that run other commands.
 
+use std::sync::Arc;
+
 use base::{Duration, Str};
 
 use super::{Cx, Step, commands, is_shell, knows, script};
+use crate::files::{MISSING, Mount, Root};
 use crate::parse::command;
 
 /// About 300 years.
@@ -82,7 +85,7 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
         Some(&"-i" | &"-I") => {
             let hosts = cx.world.files.read("/etc/hosts").unwrap_or_default();
             let has_hostname =
-                |line: &&str| line.split_whitespace().skip(1).any(|n| n == cx.world.hostname);
+                |line: &&str| line.split_whitespace().skip(1).any(|n| n == cx.world.hostname());
             let line = hosts.lines().find(has_hostname).unwrap_or_default();
             format!("{}\n", line.split_whitespace().next().unwrap_or_default())
         }
@@ -90,17 +93,17 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
         Some(&"-f" | &"--fqdn") => {
             let hosts = cx.world.files.read("/etc/hosts").unwrap_or_default();
             let mut lines = hosts.lines().map(|line| line.split_whitespace().skip(1));
-            let line = lines.find(|names| names.clone().any(|name| name == cx.world.hostname));
+            let line = lines.find(|names| names.clone().any(|name| name == cx.world.hostname()));
             let name = line.and_then(|mut names| names.next());
-            format!("{}\n", name.unwrap_or(cx.world.hostname))
+            format!("{}\n", name.unwrap_or(cx.world.hostname()))
         }
-        _ => format!("{}\n", cx.world.hostname),
+        _ => format!("{}\n", cx.world.hostname()),
     };
     Step::Done(0)
 }
 
 pub(super) fn uname(cx: &mut Cx<'_, '_>) -> Step {
-    let (host, kernel) = (cx.world.hostname, "6.1.0-generic");
+    let (host, kernel) = (cx.world.hostname(), "6.1.0-generic");
     let parts = [
         ('s', "Linux"),
         ('n', host),
@@ -200,7 +203,43 @@ pub(super) fn instead(cx: &mut Cx<'_, '_>) -> Step {
         Some(rest) if !rest.is_empty() => {
             Step::Becomes(rest.iter().map(|arg| arg.to_string()).collect())
         }
+        _ if cx.name == "sudo" && cx.world.files.root.is_some() && (cx.has('i') || cx.has('s')) => {
+            Step::Becomes(vec!["bash".into()])
+        }
         _ => Step::Done(1),
+    }
+}
+
+/// Implements `chroot`, for directories in a volume.
+pub(super) fn chroot(cx: &mut Cx<'_, '_>) -> Step {
+    let Some((directory, words)) =
+        cx.args.split_first().filter(|(first, _)| !first.starts_with('-'))
+    else {
+        cx.err = "Usage: chroot NEWROOT [PROG ARGS]\n".into();
+        return Step::Done(1);
+    };
+    let (files, path) = (&cx.world.files, cx.path(directory));
+    let mount = match files.mounted(&path) {
+        _ if !files.is_dir(&path) => Err(MISSING),
+        _ if files.user.uid != 0 => Err("Operation not permitted"),
+        None => Err("the simulator supports this only for a directory in a volume"),
+        Some((mount, inner)) => {
+            Ok(Mount { path: Str::new(), sub_path: inner.into(), ..mount.clone() })
+        }
+    };
+    match mount {
+        Ok(mount) => {
+            let hostname = cx.world.hostname().into();
+            cx.running.root = Some(Arc::new(Root { mount, hostname, is_login: false }));
+            match words {
+                [] => Step::Becomes(vec!["sh".into()]),
+                words => Step::Child(command(words), Vec::new(), None),
+            }
+        }
+        Err(why) => {
+            cx.err = format!("chroot: can't change root directory to '{directory}': {why}\n");
+            Step::Done(1)
+        }
     }
 }
 

@@ -16,6 +16,10 @@ struct Command {
 enum Address {
     Line(usize),
     Last,
+    /// `first~step`: every `step`th line from `first` on.
+    Every(usize, usize),
+    /// `+count`: the end of a range, this many lines after its start.
+    After(usize),
     Pattern(Regex),
 }
 
@@ -82,9 +86,9 @@ pub(super) fn sed(given: &mut Invocation<'_>) -> Result<Done, Done> {
 fn edit(commands: &[Command], text: &str, quiet: bool) -> Option<String> {
     let lines: Vec<&str> = text.lines().collect();
     let mut out: Vec<String> = Vec::new();
-    // Whether each command's address range is active.
-    let from_zero = |command: &Command| matches!(command.from, Some(Address::Line(0)));
-    let mut within: Vec<bool> = commands.iter().map(from_zero).collect();
+    // The line at which each command's address range started, while it is active.
+    let from_zero = |command: &Command| matches!(command.from, Some(Address::Line(0))).then_some(0);
+    let mut within: Vec<Option<usize>> = commands.iter().map(from_zero).collect();
     let (mut at, mut bytes) = (0, 0);
     while at < lines.len() {
         let printed = out.len();
@@ -121,7 +125,7 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> Option<String> {
                 Action::Text('i', text) => out.push(text.clone()),
                 Action::Text(_, text) => {
                     // A range is replaced once, at its end.
-                    if !within[pc - 1] {
+                    if within[pc - 1].is_none() {
                         out.push(text.clone());
                     }
                     deleted = true;
@@ -174,22 +178,35 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> Option<String> {
     Some(out.join("\n") + end)
 }
 
-fn applies(command: &Command, within: &mut bool, number: usize, last: usize, line: &str) -> bool {
+fn applies(
+    command: &Command,
+    within: &mut Option<usize>,
+    number: usize,
+    last: usize,
+    line: &str,
+) -> bool {
     let fits = |address: &Address| match address {
         Address::Line(wanted) => *wanted == number,
         Address::Last => number == last,
+        Address::Every(first, step) => number >= *first && (number - first).is_multiple_of(*step),
+        Address::After(_) => false,
         Address::Pattern(regex) => regex.is_match(line),
+    };
+    let is_reached = |to: &Address, start: usize| match to {
+        Address::Line(end) => *end <= number,
+        Address::After(count) => number - start >= *count,
+        _ => false,
     };
     let hits = match (&command.from, &command.to) {
         (None, _) => true,
         (Some(from), None) => fits(from),
-        (Some(_), Some(to)) if *within => {
-            *within = !fits(to) && !matches!(to, Address::Line(end) if *end <= number);
+        (Some(_), Some(to)) if within.is_some() => {
+            *within = within.filter(|start| !fits(to) && !is_reached(to, *start));
             true
         }
         (Some(from), Some(to)) => {
             let begins = fits(from);
-            *within = begins && !matches!(to, Address::Line(end) if *end <= number);
+            *within = (begins && !is_reached(to, number)).then_some(number);
             begins
         }
     };
@@ -256,7 +273,7 @@ impl Parser {
             let from = self.address()?;
             let comma = self.text.get(self.at) == Some(&',') && from.is_some();
             self.at += usize::from(comma);
-            let to = if comma { self.address()? } else { None };
+            let to = if comma { Some(self.range_end()?) } else { None };
             self.skip(" ");
             let not = self.text.get(self.at) == Some(&'!');
             self.at += usize::from(not);
@@ -349,16 +366,43 @@ impl Parser {
             Some('/') => {
                 self.at += 1;
                 let pattern = self.until('/')?;
-                Some(Address::Pattern(self.regex(&pattern, false)?))
+                let fold = self.take('I');
+                Some(Address::Pattern(self.regex(&pattern, fold)?))
             }
             Some(c) if c.is_ascii_digit() => {
-                let digits: String =
-                    self.text[self.at..].iter().take_while(|c| c.is_ascii_digit()).collect();
-                self.at += digits.len();
-                Some(Address::Line(digits.parse().unwrap_or(usize::MAX)))
+                let first = self.number()?;
+                Some(match self.take('~') {
+                    true => Address::Every(first, self.number()?),
+                    false => Address::Line(first),
+                })
             }
             _ => None,
         })
+    }
+
+    fn range_end(&mut self) -> Result<Address, String> {
+        self.skip(" ");
+        if self.take('+') {
+            return Ok(Address::After(self.number()?));
+        }
+        self.address()?.ok_or_else(|| "unexpected `,'".into())
+    }
+
+    fn number(&mut self) -> Result<usize, String> {
+        let digits: String =
+            self.text[self.at..].iter().take_while(|c| c.is_ascii_digit()).collect();
+        self.at += digits.len();
+        if digits.is_empty() {
+            return Err("expected number".into());
+        }
+        Ok(digits.parse().unwrap_or(usize::MAX))
+    }
+
+    /// Skips the next character if it is `wanted`, and returns whether it is.
+    fn take(&mut self, wanted: char) -> bool {
+        let is_next = self.text.get(self.at) == Some(&wanted);
+        self.at += usize::from(is_next);
+        is_next
     }
 
     /// Reads up to the next unescaped `mark`.

@@ -33,7 +33,8 @@ impl Processes {
         for at in (0..self.list.len()).rev() {
             let process = &self.list[at];
             let here = matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id);
-            if !here || !process.lives() {
+            // The processes that started the shell are not in the foreground.
+            if !here || !process.lives() || Some(process.pid) < reader {
                 continue;
             }
             if Some(process.pid) != reader {

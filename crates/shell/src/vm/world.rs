@@ -16,6 +16,13 @@ pub struct World<'a> {
     pub memory: u64,
 }
 
+impl World<'_> {
+    /// Returns the hostname that the current process sees.
+    pub fn hostname(&self) -> &str {
+        self.files.root.as_ref().map_or(self.hostname, |root| &root.hostname)
+    }
+}
+
 /// The embedder of the shell. It runs the commands that the shell doesn't implement and receives
 /// output.
 pub trait Host {
@@ -78,6 +85,8 @@ pub enum Act {
     Reads,
     /// Runs this script with these arguments.
     Runs(Arc<Script>, Vec<Str>),
+    /// Runs a shell with these words in another root directory.
+    Enters(Arc<Root>, Vec<String>),
     /// Runs until a signal ends it.
     RunsForever,
 }

@@ -1,0 +1,264 @@
+//! Simulates `etcdctl` and `etcdutl`: reading keys, the state of the members, and snapshots.
+//!
+//! Known deviations:
+//! - Values are printed as JSON, whereas a real API server stores most kinds as protobuf.
+//! - All members are queried, as with `--cluster`, and status output is always a table.
+//! - The ID, version and size columns of `endpoint status` are omitted.
+//! - A snapshot holds only what `snapshot status` prints, so it can't be restored.
+//! - In the terminal itself, the certificate flags are optional.
+
+use base::{Duration, Str};
+use etcd::Range;
+use runtime::components::etcd_error;
+use runtime::node_tools::{ToolCall, ToolOutput};
+
+use super::ToolResult;
+use super::options::Options;
+use crate::control_plane::NODE;
+use crate::{Cluster, ComponentKind, MemberState};
+
+/// The timeout for an unresponsive member.
+const TIMEOUT: Duration = Duration::secs(5);
+/// The maximum number of keys printed.
+const KEYS_MAX: usize = 1_000;
+const OPTIONS: &str = "w|write-out= endpoints= cacert= cert= key= prefix keys-only print-value-only \
+                       cluster data-dir= command-timeout= dial-timeout=";
+/// The first line of a snapshot file.
+const SNAPSHOT: &str = "simulated etcd snapshot\n";
+
+/// Runs `etcdctl` or `etcdutl` on a node, or with `None` in the terminal.
+pub(super) fn run(cluster: &Cluster, node: Option<&Str>, call: &ToolCall) -> ToolResult {
+    let args: Vec<&str> = call.args.iter().map(String::as_str).collect();
+    if args.contains(&"restore") {
+        let why =
+            "restoring a snapshot needs a real cluster; in the simulator, rewind the timeline";
+        return Err(ToolOutput::error(format!("{}: {why}", call.name), 1));
+    }
+    let options = Options::parse(&call.name, OPTIONS, &args)?;
+    let as_table = options.get("write-out") == Some("table");
+    let is_online = call.name == "etcdctl";
+    let connect = || connect(cluster, node, call, &options);
+    let (members, answers) = (cluster.etcd_members(), cluster.store_answers());
+    let needs_quorum =
+        || connect().and_then(|()| if answers { Ok(()) } else { Err(timed_out("")) });
+    let (out, err) = match options.words[..] {
+        ["version"] => (format!("{} version: 3.6.6\nAPI version: 3.6\n", call.name), String::new()),
+        ["snapshot", "status", path] => {
+            return snapshot_status(call, path, options.get("write-out"));
+        }
+        ["snapshot", "save", path] if is_online => return connect().map(|()| save(cluster, path)),
+        ["get", key] if is_online => {
+            needs_quorum()?;
+            let (out, err) = get(cluster, key, &options);
+            return Ok(ToolOutput { err, ..ToolOutput::of(out) });
+        }
+        ["member", "list"] if is_online => {
+            return needs_quorum().map(|()| ToolOutput::of(member_list(&members, as_table)));
+        }
+        ["endpoint", what @ ("status" | "health")] if is_online => {
+            connect()?;
+            match what {
+                _ if members.is_empty() => (single_endpoint(cluster, what), String::new()),
+                "status" => status(&members, answers),
+                _ => health(&members, answers),
+            }
+        }
+        _ => {
+            let why = "the simulator supports only `get KEY [--prefix] [--keys-only]`, `member list`, \
+                       `endpoint status|health` and `snapshot save|status FILE`";
+            return Err(ToolOutput::error(format!("{}: {why}", call.name), 1));
+        }
+    };
+    let takes = if members.iter().all(is_reached) { Duration::ZERO } else { TIMEOUT };
+    Ok(ToolOutput { out, status: (!err.is_empty()).into(), err, takes, file: None })
+}
+
+fn timed_out(warning: &str) -> ToolOutput {
+    let error = ToolOutput::error(format!("{warning}Error: context deadline exceeded"), 1);
+    ToolOutput { takes: TIMEOUT, ..error }
+}
+
+/// Checks the endpoint and the certificates, if etcd runs on a control plane node.
+fn connect(
+    cluster: &Cluster,
+    node: Option<&Str>,
+    call: &ToolCall,
+    options: &Options<'_>,
+) -> Result<(), ToolOutput> {
+    if !cluster.config.control_plane_node {
+        return Ok(());
+    }
+    let setting = |name: &str| {
+        let variable = || call.env.get(&*format!("ETCDCTL_{}", name.to_uppercase()));
+        options.get(name).or_else(|| variable().map(Str::as_str))
+    };
+    let read = |name: &str| {
+        let missing =
+            |path| ToolOutput::error(format!("Error: open {path}: no such file or directory"), 128);
+        let text = |path| call.files.get(path).map(Str::as_str).ok_or_else(|| missing(path));
+        setting(name).map(text).transpose()
+    };
+    let (ca, certificate, key) = (read("cacert")?, read("cert")?, read("key")?);
+    let endpoints = setting("endpoints").unwrap_or("127.0.0.1:2379");
+    let is_local = endpoints.contains("127.0.0.1") || endpoints.contains("localhost");
+    let is_down = !cluster.has_power(NODE) || cluster.static_pod_is_broken("etcd");
+    let error = match () {
+        () if is_down || is_local && node.is_some_and(|node| node != NODE) => Some(format!(
+            "dial tcp {}: connect: connection refused",
+            endpoints.trim_start_matches("https://")
+        )),
+        () if node.is_none() && ca.or(certificate).or(key).is_none() => None,
+        () => etcd_error(endpoints, ca, certificate.zip(key)),
+    };
+    error.map_or(Ok(()), |why| {
+        let warning = "retrying of unary invoker failed";
+        Err(timed_out(&format!("{{\"level\":\"warn\",\"msg\":{warning:?},\"error\":{why:?}}}\n")))
+    })
+}
+
+fn save(cluster: &Cluster, path: &str) -> ToolOutput {
+    let store = cluster.server.etcd().store();
+    let (hash, revision, keys) = (cluster.trace as u32, store.revision(), store.len());
+    let summary = format!("{SNAPSHOT}{hash:x}, {revision}, {keys}, {} kB\n", 20 + 4 * keys);
+    let file = Some((path.into(), summary));
+    ToolOutput { file, ..ToolOutput::of(format!("Snapshot saved at {path}\n")) }
+}
+
+fn snapshot_status(call: &ToolCall, path: &str, format: Option<&str>) -> ToolResult {
+    let missing = || ToolOutput::error(format!("Error: stat {path}: no such file or directory"), 1);
+    let text = call.files.get(path).ok_or_else(missing)?;
+    let summary = text.strip_prefix(SNAPSHOT).unwrap_or_default();
+    let cells: Vec<String> = summary.trim_end().split(", ").map(String::from).collect();
+    let cells = cells.try_into().map_err(|_| ToolOutput::error("Error: invalid database", 1))?;
+    let head = ["HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE"].map(String::from);
+    match format {
+        None | Some("simple") => Ok(ToolOutput::of(summary)),
+        Some("table") => Ok(ToolOutput::of(table(&[head, cells]))),
+        Some(other) => {
+            Err(ToolOutput::error(format!("Error: the format {other} is not simulated"), 1))
+        }
+    }
+}
+
+fn member_list(members: &[MemberState], as_table: bool) -> String {
+    let row = |name: &str, host: &str| {
+        let id = format!("{:x}", base::fnv::extend(base::fnv::OFFSET_64, name.as_bytes()));
+        let url = |port: u16| format!("https://{host}:{port}");
+        [id, "started".into(), name.into(), url(2380), url(2379), "false".into()]
+    };
+    let names = members.iter().map(|member| ComponentKind::Etcd(member.id).as_str());
+    let mut rows: Vec<_> = names.map(|name| row(name, name)).collect();
+    if rows.is_empty() {
+        rows.push(row(NODE, apiserver::bootstrap::ADDRESS));
+    }
+    if !as_table {
+        return rows.iter().map(|row| row.join(", ") + "\n").collect();
+    }
+    let head = ["ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER"];
+    rows.insert(0, head.map(String::from));
+    table(&rows)
+}
+
+/// Returns the status or health of an etcd that has one member.
+fn single_endpoint(cluster: &Cluster, what: &str) -> String {
+    let endpoint = "127.0.0.1:2379";
+    if what == "health" {
+        return format!("{endpoint} is healthy: successfully committed proposal: took = 1.6ms\n");
+    }
+    let revision = cluster.server.revision().to_string();
+    table(
+        &[["ENDPOINT", "IS LEADER", "REVISION"], [endpoint, "true", &revision]]
+            .map(|row| row.map(String::from)),
+    )
+}
+
+/// Returns the matching keys and values, and a notice if some were omitted.
+fn get(cluster: &Cluster, key: &str, options: &Options<'_>) -> (String, String) {
+    let store = cluster.server.etcd().store();
+    let range = if options.has("prefix") { Range::prefix(key) } else { Range::key(key) };
+    let mut out = String::new();
+    for entry in store.iter(&range).take(KEYS_MAX) {
+        if !options.has("print-value-only") {
+            out += &format!("{}\n", entry.key);
+        }
+        if !options.has("keys-only") {
+            out += &entry.value.to_json().to_string();
+        }
+        out.push('\n');
+    }
+    let more = store.count(&range).saturating_sub(KEYS_MAX);
+    let note = (more > 0).then(|| format!("etcdctl: {more} more keys; use a longer prefix\n"));
+    (out, note.unwrap_or_default())
+}
+
+/// Returns whether a client can reach the member.
+fn is_reached(member: &MemberState) -> bool {
+    member.running && !member.cut
+}
+
+fn endpoint(member: &MemberState) -> String {
+    format!("https://{}:2379", ComponentKind::Etcd(member.id).as_str())
+}
+
+fn status(members: &[MemberState], has_leader: bool) -> (String, String) {
+    let head = ["ENDPOINT", "IS LEADER", "RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX", "ERRORS"];
+    let mut rows = vec![head.map(String::from)];
+    let mut errors = String::new();
+    for member in members {
+        let endpoint = endpoint(member);
+        if !is_reached(member) {
+            let why = "context deadline exceeded";
+            errors += &format!("Failed to get the status of endpoint {endpoint} ({why})\n");
+            continue;
+        }
+        rows.push([
+            endpoint,
+            member.leads.to_string(),
+            member.term.to_string(),
+            member.index.to_string(),
+            member.applied.to_string(),
+            if has_leader { String::new() } else { "etcdserver: no leader".into() },
+        ]);
+    }
+    (table(&rows), errors)
+}
+
+fn health(members: &[MemberState], has_leader: bool) -> (String, String) {
+    let (mut out, mut errors) = (String::new(), String::new());
+    for member in members {
+        let endpoint = endpoint(member);
+        match is_reached(member) && has_leader {
+            true => out += &format!("{endpoint} is healthy: successfully committed proposal\n"),
+            false => {
+                let why = "failed to commit proposal: context deadline exceeded";
+                errors += &format!("{endpoint} is unhealthy: {why}\n");
+            }
+        }
+    }
+    if !errors.is_empty() {
+        errors += "Error: unhealthy cluster\n";
+    }
+    (out, errors)
+}
+
+/// Formats rows as a table with borders. The first row is the header.
+fn table<const N: usize>(rows: &[[String; N]]) -> String {
+    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
+    let widths: [usize; N] = std::array::from_fn(width);
+    let line: String = widths.iter().map(|width| format!("+{}", "-".repeat(width + 2))).collect();
+    let mut text = format!("{line}+\n");
+    for (number, row) in rows.iter().enumerate() {
+        for (cell, width) in row.iter().zip(widths) {
+            text += &match (number, cell.parse::<u64>()) {
+                (0, _) => format!("| {cell:^width$} "),
+                (_, Ok(_)) => format!("| {cell:>width$} "),
+                _ => format!("| {cell:<width$} "),
+            };
+        }
+        text += "|\n";
+        if number == 0 {
+            text += &format!("{line}+\n");
+        }
+    }
+    text + &line + "+\n"
+}

@@ -1,0 +1,99 @@
+//! The node as an administrator sees it: its files, its containers and the kubelet's current errors.
+
+use std::sync::Arc;
+
+use base::{Instant, Str};
+use runtime::node_tools::{ContainerCall, ToolOutput};
+use runtime::{Machine, node_files, rootfs};
+use shell::files::Tree;
+
+use crate::config::NodeConfig;
+use crate::kubelet::Kubelet;
+use crate::volumes::HOST;
+
+/// Returns the filesystem that a node starts with.
+pub(crate) fn initial_files(config: &NodeConfig) -> Tree {
+    let mut tree = rootfs::node_files(&crate::node::machine_id(&config.name));
+    let dns = config.cluster_dns.first().map(ToString::to_string).unwrap_or_default();
+    let pods = config.pods.to_string();
+    let values = [
+        ("name", &*config.name),
+        ("dns", &dns),
+        ("domain", &config.cluster_domain),
+        ("pods", &pods),
+    ];
+    let is_control_plane = config.labels.contains_key("node-role.kubernetes.io/control-plane");
+    node_files::add(&mut tree, is_control_plane, &values);
+    tree
+}
+
+impl Kubelet {
+    /// Returns a new copy of the files that the node started with.
+    pub fn original_files(&self) -> Tree {
+        initial_files(&self.config)
+    }
+
+    /// Returns the node's filesystem.
+    pub fn host_files(&self) -> Arc<Tree> {
+        self.machine.disk(HOST).cloned().unwrap_or_else(|| Arc::new(self.original_files()))
+    }
+
+    /// Replaces the node's filesystem. The kubelet notices changed manifests with its next input.
+    pub fn set_host_files(&mut self, tree: Arc<Tree>) {
+        self.machine.insert_disk(HOST.into(), tree);
+    }
+
+    /// Replaces the configuration. Call this before the kubelet starts.
+    pub fn set_config(&mut self, config: NodeConfig) {
+        self.config = Arc::new(config);
+    }
+
+    /// Returns the node's container runtime.
+    pub fn runtime(&self) -> &Machine {
+        &self.machine
+    }
+
+    /// Returns the name of a Pod's container.
+    pub fn container_name(&self, uid: &str, index: usize) -> Option<&Str> {
+        let worker = self.agent.workers.get(uid).filter(|worker| index < worker.units.len())?;
+        Some(&worker.spec(index).name)
+    }
+
+    /// Returns the errors that the kubelet keeps logging: invalid manifests, and containers that
+    /// can't start. Each has the source location and the message of its log line.
+    pub fn current_errors(&self) -> Vec<(&'static str, String)> {
+        let manifests = self.agent.manifests.iter().filter_map(|(name, manifest)| {
+            let (path, why) =
+                (format!("{}/{name}", self.config.static_pod_path), manifest.error.as_ref()?);
+            let why = format!("{path}: couldn't parse as pod({why}), please check config file");
+            let message = format!("\"Could not process manifest file\" err={why:?} path={path:?}");
+            Some(("file.go:187", message))
+        });
+        let containers = self.agent.workers.values().flat_map(|worker| {
+            worker.units.iter().enumerate().filter_map(|(index, unit)| {
+                let (reason, message) =
+                    unit.waiting.as_deref().filter(|(_, why)| !why.is_empty())?;
+                let (name, meta) = (&worker.spec(index).name, &worker.pod.metadata);
+                let why =
+                    format!("failed to \"StartContainer\" for \"{name}\" with {reason}: {message}");
+                let pod = format!("{}/{}", meta.namespace, meta.name);
+                let message = format!("\"Error syncing pod, skipping\" err={why:?} pod={pod:?}");
+                Some(("pod_workers.go:1324", message))
+            })
+        });
+        manifests.chain(containers).collect()
+    }
+
+    /// Drains the calls that containers made to the node's tools.
+    pub fn take_tool_calls(&mut self) -> Vec<ContainerCall> {
+        std::mem::take(&mut self.machine.tool_calls)
+    }
+
+    /// Delivers a tool's output to the container that called it.
+    pub fn answer_tool(&mut self, call: &ContainerCall, output: &ToolOutput, now: Instant) {
+        let (uid, index) = &call.container;
+        self.machine.with_container(uid, *index, now, |container, host| {
+            container.answer_tool(call, output, host);
+        });
+    }
+}

@@ -1,0 +1,201 @@
+//! Checks the command lines of the control plane components and the kubelet, as they do at startup.
+//!
+//! Known deviations:
+//! - A valid flag changes nothing, unless it names a file, a port or a server that is then wrong.
+
+use std::sync::Arc;
+
+use base::{Duration, Instant, Str};
+use shell::Files;
+
+use crate::node_files::{etcd_handshake, server_of, unreachable};
+use crate::program::Program;
+use crate::server::{DefaultResponse, Server};
+
+/// The components that kubeadm runs as static Pods.
+const NAMES: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+const AUTHORIZERS: [&str; 6] = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"];
+
+/// The flags of a command line, as names without dashes and their values.
+pub struct Flags<'a>(Vec<(&'a str, &'a str)>);
+
+impl<'a> Flags<'a> {
+    /// Parses the arguments of `program`, or returns the error of its flag parser.
+    pub fn parse(program: &str, args: &[&'a str]) -> Result<Flags<'a>, String> {
+        let (mut flags, mut args) = (Vec::new(), args.iter().copied());
+        while let Some(arg) = args.next() {
+            if !arg.starts_with('-') {
+                return Err(format!("{program:?} does not take any arguments, got [{arg:?}]"));
+            }
+            let flag = arg.trim_start_matches('-');
+            let (name, value) = flag.split_once('=').map_or((flag, None), |(n, v)| (n, Some(v)));
+            // The list of flags is a separate download, which an unchanged cluster doesn't need.
+            let is_stock = assets::text("control-plane.yaml").split("---\n").any(|manifest| {
+                manifest.contains(&format!("- {program}\n"))
+                    && (manifest.contains(&format!("- {arg}\n"))
+                        || arg.contains("172.18.0.2") && manifest.contains(&format!("--{name}=")))
+            });
+            let is_boolean = match is_stock {
+                true => false,
+                false => is_boolean(program, name).ok_or_else(|| match program {
+                    "etcd" => format!("flag provided but not defined: -{name}"),
+                    _ => format!("unknown flag: --{name}"),
+                })?,
+            };
+            let value = value.or_else(|| if is_boolean { Some("true") } else { args.next() });
+            let value = value.ok_or_else(|| format!("flag needs an argument: --{name}"))?;
+            let booleans = ["true", "false", "t", "f", "1", "0"];
+            if is_boolean && !booleans.contains(&value.to_lowercase().as_str()) {
+                return Err(format!(
+                    "invalid argument {value:?} for \"--{name}\" flag: \
+                     strconv.ParseBool: parsing {value:?}: invalid syntax"
+                ));
+            }
+            flags.push((name, value));
+        }
+        Ok(Flags(flags))
+    }
+
+    /// Returns the last value of a flag.
+    pub fn get(&self, name: &str) -> Option<&'a str> {
+        self.0.iter().rfind(|(flag, _)| *flag == name).map(|(_, value)| *value)
+    }
+}
+
+/// Returns whether a flag is a Boolean, or `None` if the program has no such flag.
+fn is_boolean(program: &str, name: &str) -> Option<bool> {
+    let rows = assets::text("component-flags.txt").lines().filter_map(|line| line.split_once(": "));
+    let rows = rows.filter(|(programs, _)| programs.split(' ').any(|known| known == program));
+    let matches = |known: &&str| match known.strip_suffix('*') {
+        Some(prefix) => name.starts_with(prefix),
+        None => known.trim_end_matches('?') == name,
+    };
+    rows.flat_map(|(_, flags)| flags.split(' ')).find(matches).map(|known| known.ends_with('?'))
+}
+
+/// Formats a line of klog, the logging library of Kubernetes. `level` is `I`, `W` or `E`.
+pub fn klog(level: char, now: Instant, source: &str, message: &str) -> String {
+    let time = shell::commands::date(now, "%m%d %H:%M:%S");
+    format!("{level}{time}.{:06}       1 {source}] {message}", now.0.rem_euclid(1_000_000))
+}
+
+/// Returns what a control plane component does instead of serving, if its command line is wrong.
+pub fn misconfigured(image: &str, words: &[Str], files: &Files<'_>) -> Option<Program> {
+    let (program, args) = words.split_first()?;
+    if !NAMES.contains(&image) || program.rsplit('/').next() != Some(image) {
+        return None;
+    }
+    let args: Vec<&str> = args.iter().map(Str::as_str).collect();
+    let flags = match Flags::parse(image, &args) {
+        Ok(flags) => flags,
+        Err(why) if image == "etcd" => return Some(exits(0, format!("{why}\n"), 2)),
+        Err(why) => return Some(exits(0, format!("Error: {why}\n"), 1)),
+    };
+    let failed = |why: String| {
+        klog('E', files.now, "run.go:72", &format!("\"command failed\" err={why:?}\n"))
+    };
+    for (name, path) in &flags.0 {
+        let is_file = ["file", "config", "-certificate", "-key"].iter().any(|e| name.ends_with(e));
+        if let Some(Err(why)) = (is_file && path.starts_with('/')).then(|| files.load(&clean(path)))
+        {
+            return Some(exits(0, failed(format!("open {path}: {}", why.to_lowercase())), 1));
+        }
+    }
+    let read = |flag: &str| flags.get(flag).and_then(|path| files.read(&clean(path)));
+    match image {
+        "etcd" => {
+            let urls = flags.get("listen-client-urls").unwrap_or("http://localhost:2379");
+            let line =
+                format!(r#"{{"level":"info","msg":"serving client traffic","urls":"{urls}"}}"#);
+            (!urls.split(',').any(is_etcd)).then(|| idles(line))
+        }
+        "kube-apiserver" => {
+            let mut modes = flags.get("authorization-mode").unwrap_or("AlwaysAllow").split(',');
+            if let Some(mode) = modes.find(|mode| !AUTHORIZERS.contains(mode)) {
+                let why = format!("authorization-mode {mode:?} is not a valid mode");
+                return Some(exits(0, failed(why), 1));
+            }
+            let Some(servers) = flags.get("etcd-servers") else {
+                return Some(exits(0, failed("--etcd-servers must be specified".into()), 1));
+            };
+            let (ca, client) =
+                (read("etcd-cafile"), read("etcd-certfile").zip(read("etcd-keyfile")));
+            let client = client.as_ref().map(|(certificate, key)| (&**certificate, &**key));
+            if let Some(why) = etcd_error(servers, ca.as_deref(), client) {
+                let warning = klog('W', files.now, "logging.go:55", &why);
+                let end = "Error creating leases: error creating storage factory: context deadline exceeded";
+                let end = klog('F', files.now + Duration::secs(20), "instance.go:232", end);
+                return Some(exits(20, format!("{warning}\n{end}\n"), 1));
+            }
+            let port = flags.get("secure-port").filter(|port| *port != "6443")?;
+            let line = format!("Serving securely on [::]:{port}");
+            Some(idles(klog('I', files.now, "secure_serving.go:211", &line)))
+        }
+        _ => {
+            let kubeconfig = read("kubeconfig").unwrap_or_default();
+            let Some(server) = server_of(&kubeconfig) else {
+                let why = "invalid configuration: no configuration has been provided";
+                return flags.get("config").is_none().then(|| exits(0, failed(why.into()), 1));
+            };
+            let why = unreachable(&server.replace("127.0.0.1", "172.18.0.2"))?;
+            let line = format!("\"Error retrieving lease lock\" err=\"Get {server}: {why}\"");
+            Some(idles(klog('E', files.now, "leaderelection.go:452", &line)))
+        }
+    }
+}
+
+fn clean(path: &str) -> String {
+    shell::files::join("/", path)
+}
+
+/// Returns whether a URL is the one at which etcd serves its clients on the control plane node.
+pub fn is_etcd(url: &str) -> bool {
+    let address = url.strip_prefix("https://").unwrap_or(url).trim_end_matches('/');
+    let hosts = ["127.0.0.1", "localhost", "[::1]", "0.0.0.0", "172.18.0.2", "control-plane"];
+    address.strip_suffix(":2379").is_some_and(|host| hosts.contains(&host))
+}
+
+/// Returns the gRPC error of a client that can't connect to etcd with these URLs and PEM files.
+pub fn etcd_error(urls: &str, ca: Option<&str>, client: Option<(&str, &str)>) -> Option<String> {
+    let address = urls.split(',').next().unwrap_or_default();
+    let address = address.split_once("://").map_or(address, |(_, address)| address);
+    let why = match urls.split(',').any(is_etcd) {
+        true => format!("authentication handshake failed: {}", etcd_handshake(ca, client).err()?),
+        false => format!("Error while dialing: dial tcp {address}: connect: connection refused"),
+    };
+    Some(format!(
+        "grpc: addrConn.createTransport failed to connect to {{Addr: \"{address}\"}}. \
+         Err: connection error: desc = \"transport: {why}\""
+    ))
+}
+
+/// Returns a program that prints `text` and exits after a number of seconds.
+fn exits(seconds: i64, text: String, code: i32) -> Program {
+    let takes = Duration::secs(seconds) + Duration::millis(300);
+    Program::Task { takes, prints: text.into(), code }
+}
+
+/// Returns a program that logs a line and keeps running without doing its job.
+fn idles(line: String) -> Program {
+    let server = Server { greeting: vec![line.into()], ..Server::new(&[], DefaultResponse::Fine) };
+    Program::Server(Arc::new(server))
+}
+
+/// Returns whether `registry.k8s.io` lacks an image that looks like a control plane component's.
+pub(crate) fn is_unpublished(repository: &str, tag: &str) -> bool {
+    let name = repository.trim_end_matches("-amd64").trim_end_matches("-arm64");
+    let numbers = |text: &str| -> Option<Vec<u32>> {
+        text.split('-').next()?.split('.').map(|number| number.parse().ok()).collect()
+    };
+    match name {
+        "etcd" => {
+            !matches!(numbers(tag.trim_start_matches('v')).as_deref(), Some([2 | 3, 0..=7, 0..=40]))
+        }
+        _ if NAMES.contains(&name) => {
+            !matches!(tag.strip_prefix('v').and_then(numbers).as_deref(), Some([1, 0..=36, 0..=20]))
+        }
+        _ => ["etc", "kube-api", "kube-con", "kube-sch", "kube-she"].iter().any(|start| {
+            name.starts_with(start) && !name.starts_with("etcd-") && !name.contains('/')
+        }),
+    }
+}

@@ -1,0 +1,100 @@
+//! The files that a node starts with, from `node-files.txt`, and the certificates among them.
+
+use base::{Duration, Instant, Rng};
+use pki::{Certificate, Name, Terms};
+use shell::files::{Kind, Node, Tree};
+
+/// The API server's URL in the kubeconfig files on a node.
+pub const SERVER: &str = "https://172.18.0.2:6443";
+/// The container runtime's socket.
+pub const SOCKET: &str = "/run/containerd/containerd.sock";
+/// The common name of the CA that etcd trusts.
+const ETCD_CA: &str = "etcd-ca";
+
+/// Adds kubeadm's files to a node's filesystem. `values` replaces the placeholders in their text.
+pub fn add(tree: &mut Tree, is_control_plane: bool, values: &[(&str, &str)]) {
+    let sections = assets::text("node-files.txt").split("\n=").skip(1);
+    for section in sections.filter(|section| is_control_plane || !section.starts_with('*')) {
+        let (paths, text) = section[2..].split_once('\n').unwrap_or((&section[2..], ""));
+        let mut text = format!("{}\n", text.trim_end()).replace("{{server}}", SERVER);
+        for (name, value) in values {
+            text = text.replace(&["{{", name, "}}"].concat(), value);
+        }
+        for path in paths.split(' ') {
+            let mut put = |end: &str, text: &str, mode| {
+                let node = Node::new(Kind::File(text.into(), 0), mode);
+                tree.insert([path, end].concat().into(), node);
+            };
+            match text.split_whitespace().take(3).collect::<Vec<_>>()[..] {
+                ["@program"] | [] => put("", "", 0o755),
+                ["@ca"] => {
+                    let der = pki::authority(Instant::START, Instant::START + days(3650));
+                    put("", &pki::to_pem(&der, pki::CERTIFICATE), 0o644);
+                }
+                ["@pair", name, issuer] => {
+                    put(".crt", &certificate(name, issuer), 0o644);
+                    put(".key", &key(name), 0o600);
+                }
+                _ => put("", &text, 0o644),
+            }
+        }
+    }
+}
+
+fn days(count: i64) -> Duration {
+    Duration::secs(count * 86_400)
+}
+
+fn certificate(name: &str, issuer: &str) -> String {
+    let common = |name: &str| Name::parse([format!("CN={name}").as_str()].into_iter());
+    let terms = Terms {
+        serial: &[1],
+        not_before: Instant::START,
+        not_after: Instant::START + days(if name == issuer { 3650 } else { 365 }),
+        usages: &["digital signature", "server auth", "client auth"],
+    };
+    pki::to_pem(&pki::like(common(name), common(issuer), Vec::new(), &terms), pki::CERTIFICATE)
+}
+
+/// Returns the simulated private key of the certificate with this common name.
+fn key(name: &str) -> String {
+    let mut rng = Rng::stream(0, name);
+    let bytes: Vec<u8> = (0..192).map(|_| rng.below(256) as u8).collect();
+    pki::to_pem(&bytes, "RSA PRIVATE KEY")
+}
+
+/// Checks the TLS handshake of an etcd client with these PEM files, and returns Go's error.
+pub fn etcd_handshake(ca: Option<&str>, client: Option<(&str, &str)>) -> Result<(), &'static str> {
+    let read = |text: &str| Certificate::of_pem(text.as_bytes());
+    let client = client.map(|(certificate, key)| (read(certificate), key));
+    match &client {
+        Some((None, _)) => return Err("tls: failed to find any PEM data in certificate input"),
+        Some((Some(certificate), text)) if key(certificate.subject.common_name()) != *text => {
+            return Err("tls: private key does not match public key");
+        }
+        _ => {}
+    }
+    if ca.and_then(read).is_none_or(|ca| ca.subject.common_name() != ETCD_CA) {
+        return Err(
+            "tls: failed to verify certificate: x509: certificate signed by unknown authority",
+        );
+    }
+    match client {
+        Some((Some(certificate), _)) if certificate.issuer.common_name() == ETCD_CA => Ok(()),
+        Some(_) => Err("remote error: tls: unknown certificate authority"),
+        None => Err("remote error: tls: certificate required"),
+    }
+}
+
+/// Returns the error of a client that connects to the API server at `url`, if the URL is wrong.
+pub fn unreachable(url: &str) -> Option<String> {
+    let address = url.strip_prefix("https://").unwrap_or(url).trim_end_matches('/');
+    let is_right = url.trim_end_matches('/') == SERVER || address == "control-plane:6443";
+    (!is_right).then(|| format!("dial tcp {address}: connect: connection refused"))
+}
+
+/// Returns the `server` of the first cluster in a kubeconfig.
+pub fn server_of(kubeconfig: &str) -> Option<&str> {
+    let value = kubeconfig.lines().find_map(|line| line.trim().strip_prefix("server:"))?;
+    Some(value.trim().trim_matches(['"', '\'']))
+}
