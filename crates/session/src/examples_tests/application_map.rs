@@ -55,8 +55,8 @@ fn apply(yaml: &str) -> String {
 }
 
 fn policy(spec: &str) -> String {
-    let head = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}";
-    apply(&format!("--- {{{head}, spec: {spec}}}"))
+    let head = "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: p}";
+    apply(&format!("{head}\nspec: {spec}"))
 }
 
 fn state<'a>(page: &'a Page, key: &str) -> (StatusIcon, &'a str) {

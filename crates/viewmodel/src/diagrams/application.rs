@@ -194,14 +194,16 @@ fn items(mut nodes: Vec<Node>) -> Vec<Item> {
     let (mut totals, mut items) = (Vec::<Totals>::new(), Vec::new());
     for (index, node) in nodes.into_iter().enumerate() {
         let at = *namespaces.entry(node.item.namespace.clone()).or_insert(totals.len());
-        if at == totals.len() {
+        let is_first = at == totals.len();
+        if is_first {
             totals.push(Totals::default());
         }
         let (sums, failing) = (&mut totals[at], u32::from(node.card.is_failing()));
         sums.workloads += u32::from(node.card.role == Role::Workload);
         sums.pods += node.census.live();
         sums.failing += failing;
-        if index < CARDS_MAX {
+        // A namespace needs one card to get a tray, which holds its "+N more" button.
+        if index < CARDS_MAX || is_first {
             let model = Model::Application(MapItem::Card(Box::new(node.card)));
             items.push(Item { model, ..node.item });
             items.extend(node.children);
