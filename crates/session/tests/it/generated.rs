@@ -71,6 +71,7 @@ fn selects(service: &Object, pod: &Object) -> bool {
 
 /// One diagram with one subject, at all sizes, and the errors found in it.
 struct Case {
+    view: View,
     board: Board,
     scenes: Vec<Scene>,
     errors: Vec<String>,
@@ -79,7 +80,7 @@ struct Case {
 impl Case {
     fn of(view: View, board: &Board) -> Case {
         let scenes = SIZES.map(|(w, h)| layout(view, board, Size { w, h: h + TOP }));
-        Case { board: board.clone(), scenes: scenes.into(), errors: Vec::new() }
+        Case { view, board: board.clone(), scenes: scenes.into(), errors: Vec::new() }
     }
 
     /// Returns the namespace and name of the object that the diagram focuses on.
@@ -93,7 +94,9 @@ impl Case {
     fn is_tidy(&mut self) {
         for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
             let mut errors = scene.faults();
-            errors.extend((scene.w > w + 0.5).then(|| format!("is {} wide", scene.w)));
+            // The application map is panned, so it may be wider than the canvas.
+            let is_too_wide = scene.w > w + 0.5 && self.view != View::Application;
+            errors.extend(is_too_wide.then(|| format!("is {} wide", scene.w)));
             let figures: Vec<&Figure> = scene.figures().map(|figure| &**figure).collect();
             for (at, a) in figures.iter().enumerate() {
                 if a.x < 0.0 || a.y < TOP || a.w <= 0.0 || a.h <= 0.0 {
