@@ -20,6 +20,8 @@ use lexopt::prelude::*;
 
 use crate::{process, tools};
 
+pub use binaries::headless;
+
 /// Lets the page load only its own files. Nothing inline is allowed except style attributes.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
      worker-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
@@ -146,7 +148,7 @@ pub fn read_dir(dir: &Path) -> Result<Files> {
 }
 
 /// Replaces the contents of `dir` with `files`.
-fn write_dir(files: &Files, dir: &Path) -> Result<()> {
+pub fn write_dir(files: &Files, dir: &Path) -> Result<()> {
     if dir.exists() {
         std::fs::remove_dir_all(dir)?;
     }

@@ -6,6 +6,7 @@ mod cases;
 mod codegen;
 mod golden;
 mod lint;
+mod package;
 mod pages;
 mod play;
 mod process;
@@ -45,9 +46,21 @@ const COMMANDS: &[Command] = &[
         run: build::run,
     },
     Command {
+        name: "package",
+        options: "[--quick]",
+        about: "build the npm package in target/package",
+        run: package::run,
+    },
+    Command {
+        name: "release",
+        options: "DIR [--web]",
+        about: "write this platform's binary to DIR (--web: the single HTML file and the npm package)",
+        run: package::release,
+    },
+    Command {
         name: "test",
         options: "[--quick] [--only STEP,…] [--skip STEP,…] [--fail-fast]",
-        about: "run what CI runs: fmt tidy lint deny clippy native cases clients wasm build size browser trunk",
+        about: "run what CI runs: fmt tidy lint workflows deny clippy native cases clients wasm build size browser",
         run: test::run,
     },
     Command {

@@ -13,30 +13,41 @@ use crate::{build, lint, process, size, tidy, tools};
 
 struct Step {
     name: &'static str,
-    /// Whether `--quick` includes it.
-    quick: bool,
+    when: When,
     run: fn(&mut Report) -> Result<()>,
+}
+
+/// Which runs include a step.
+#[derive(Clone, Copy, PartialEq)]
+enum When {
+    /// Every run, including `--quick`.
+    Always,
+    FullRun,
+    /// Only with `--only`, because the step compiles the simulator for wasm once more.
+    OnRequest,
 }
 
 /// Cheap checks come first. `size` and `browser` use the output of `build`.
 const STEPS: &[Step] = &[
-    Step { name: "fmt", quick: true, run: |_| cargo(&["fmt", "--all", "--check"]) },
-    Step { name: "tidy", quick: true, run: |_| tidy::check() },
-    Step { name: "lint", quick: true, run: |_| lint::check() },
-    Step { name: "deny", quick: false, run: |_| deny() },
+    Step { name: "fmt", when: When::Always, run: |_| cargo(&["fmt", "--all", "--check"]) },
+    Step { name: "tidy", when: When::Always, run: |_| tidy::check() },
+    Step { name: "lint", when: When::Always, run: |_| lint::check() },
+    Step { name: "workflows", when: When::FullRun, run: workflows },
+    Step { name: "deny", when: When::FullRun, run: |_| deny() },
     Step {
         name: "clippy",
-        quick: true,
+        when: When::Always,
         run: |_| cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]),
     },
-    Step { name: "native", quick: true, run: rust::native },
-    Step { name: "cases", quick: false, run: rust::recorded_cases },
-    Step { name: "clients", quick: false, run: node::clients },
-    Step { name: "wasm", quick: false, run: rust::wasm },
-    Step { name: "build", quick: false, run: |_| build::page(build::Mode::Release) },
-    Step { name: "size", quick: false, run: |_| size::check() },
-    Step { name: "browser", quick: false, run: node::browser },
-    Step { name: "trunk", quick: false, run: trunk::check },
+    Step { name: "native", when: When::Always, run: rust::native },
+    Step { name: "cases", when: When::FullRun, run: rust::recorded_cases },
+    Step { name: "clients", when: When::FullRun, run: node::clients },
+    Step { name: "wasm", when: When::FullRun, run: rust::wasm },
+    Step { name: "build", when: When::FullRun, run: |_| build::page(build::Mode::Release) },
+    Step { name: "size", when: When::FullRun, run: |_| size::check() },
+    Step { name: "browser", when: When::FullRun, run: node::browser },
+    Step { name: "trunk", when: When::OnRequest, run: trunk::check },
+    Step { name: "package", when: When::OnRequest, run: node::package },
 ];
 
 /// The results that a test step adds to the summary.
@@ -85,7 +96,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         }
     }
     let is_selected = |step: &&Step| match only.is_empty() {
-        true => step.quick || !quick,
+        true => step.when == When::Always || !quick,
         false => only.contains(&step.name),
     };
     let mut outcomes: Vec<Outcome> = Vec::new();
@@ -96,9 +107,8 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         println!("\n==> {}", step.name);
         let build_failed = outcomes.iter().any(|o| o.step == "build" && o.result.is_err());
         let (start, mut report) = (Instant::now(), Report { quick, ..Report::default() });
-        let result = if step.name == "trunk" && !only.contains(&step.name) {
-            // Trunk compiles the page a second time, which a slow CI machine has no time for.
-            report.skipped.push("Trunk (run `cargo xtask test --only trunk`)".to_owned());
+        let result = if step.when == When::OnRequest && !only.contains(&step.name) {
+            report.skipped.push(format!("run `cargo xtask test --only {}`", step.name));
             Ok(())
         } else if build_failed {
             report.skipped.push("the page did not build".to_owned());
@@ -125,10 +135,10 @@ fn summarize(outcomes: &[Outcome]) -> Result<()> {
             Ok(()) if report.totals.is_empty() && !report.skipped.is_empty() => "skipped",
             Ok(()) => "ok",
         };
-        println!("{step:<8} {status:<7} {:>7.1} s", elapsed.as_secs_f64());
+        println!("{step:<9} {status:<7} {:>7.1} s", elapsed.as_secs_f64());
     }
     let total: Duration = outcomes.iter().map(|outcome| outcome.elapsed).sum();
-    println!("{:<16} {:>7.1} s", "total", total.as_secs_f64());
+    println!("{:<17} {:>7.1} s", "total", total.as_secs_f64());
     let failed: Vec<_> = outcomes.iter().filter(|o| o.result.is_err()).map(|o| o.step).collect();
     if !failed.is_empty() {
         bail!("failed: {}", failed.join(", "));
@@ -147,6 +157,17 @@ fn step_names(list: &str) -> Result<Vec<&'static str>> {
 
 fn cargo(args: &[&str]) -> Result<()> {
     process::run(&mut process::cargo(args))
+}
+
+/// Lints the GitHub workflows.
+fn workflows(report: &mut Report) -> Result<()> {
+    if !tools::actionlint() {
+        report.skipped.push("actionlint isn't installed".to_owned());
+        return Ok(());
+    }
+    let files = crate::tidy::tracked_files()?.into_iter();
+    let workflows = files.filter(|path| path.starts_with(".github/workflows/"));
+    process::run(process::command("actionlint").args(workflows))
 }
 
 /// Runs cargo-deny. Skips advisories, which need the network and can change without a commit.

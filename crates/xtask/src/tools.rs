@@ -90,6 +90,11 @@ pub fn wasm_opt() -> Result<()> {
     node_packages()
 }
 
+/// Returns whether actionlint is available, installing it from conda-forge if possible.
+pub fn actionlint() -> bool {
+    process::find(&["actionlint"]).is_some() || install_from_conda_forge("actionlint")
+}
+
 /// Tries to install a package from conda-forge, and returns whether it succeeded.
 fn install_from_conda_forge(package: &str) -> bool {
     let Some(micromamba) = process::find(&["micromamba"]) else { return false };

@@ -1,6 +1,7 @@
 //! Compiles the page and the worker to wasm, generates their JavaScript bindings, and optimizes them.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use anyhow::{Context, Result};
 
@@ -34,9 +35,7 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     println!("compiling for the browser: {}", names.join(", "));
     let tool = compile(mode, names)?;
 
-    let profile_dir = if mode == Mode::Quick { "debug" } else { "page" };
-    let compiled = process::target_dir().join(tools::WASM_TARGET).join(profile_dir);
-    let bound = process::target_dir().join("bound").join(profile_dir);
+    let (compiled, bound) = output_dirs(mode);
     let wasm = |name: &&str| compiled.join(format!("{name}.wasm"));
     let is_stale =
         |name: &&&str| !process::is_newer(&bound.join(format!("{name}.js")), &wasm(name));
@@ -59,13 +58,36 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     Ok(files)
 }
 
-/// Compiles the binaries while the tools for the later steps install. Returns `wasm-split`.
-fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
+/// Returns `headless.js` and `headless_bg.wasm`, the simulator for Node.js. It has its data files
+/// compiled in.
+pub fn headless(mode: Mode) -> Result<Files> {
+    process::run(cargo_for_wasm(mode).arg("--package=headless"))?;
+    let (compiled, bound) = output_dirs(mode);
+    let mut bindgen = process::command(&tools::wasm_split()?);
+    process::run(bindgen.arg("bindgen").arg(&bound).arg(compiled.join("headless.wasm")))?;
+    let read = |name: &str| Ok((name.to_owned(), std::fs::read(bound.join(name))?));
+    ["headless.js", "headless_bg.wasm"].into_iter().map(read).collect()
+}
+
+fn cargo_for_wasm(mode: Mode) -> Command {
     let mut cargo = process::cargo(["build", "--locked", "--target", tools::WASM_TARGET]);
     match mode {
         Mode::Quick => cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", QUICK_RUSTFLAGS),
         Mode::Release => cargo.args(["--profile", "page"]),
     };
+    cargo
+}
+
+/// Returns the directories of Cargo's binaries and of their bindings.
+fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
+    let profile_dir = if mode == Mode::Quick { "debug" } else { "page" };
+    let dir = |name| process::target_dir().join(name).join(profile_dir);
+    (dir(tools::WASM_TARGET), dir("bound"))
+}
+
+/// Compiles the binaries while the tools for the later steps install. Returns `wasm-split`.
+fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
+    let mut cargo = cargo_for_wasm(mode);
     // Both packages are always selected, so that their dependencies get the same features each time.
     cargo.args(["--package=web", "--package=worker", "--features=worker/external-assets"]);
     cargo.args(names.iter().map(|name| format!("--bin={name}")));

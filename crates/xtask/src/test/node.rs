@@ -24,6 +24,13 @@ pub fn browser(report: &mut Report) -> Result<()> {
     report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_URL", &server.url))
 }
 
+/// Packs the npm package, installs it outside the checkout, and builds the example sites with it.
+pub fn package(report: &mut Report) -> Result<()> {
+    let tarball = crate::package::npm(crate::build::Mode::Release)?;
+    let mut node = test_runner(&["tests/package"])?;
+    report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_PACKAGE", tarball))
+}
+
 /// Creates a `node --test` command for the tests in `dirs`. Files are listed explicitly, because
 /// Node 20 doesn't accept globs and later versions don't accept directories.
 pub fn test_runner(dirs: &[&str]) -> Result<Command> {

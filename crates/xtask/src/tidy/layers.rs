@@ -47,6 +47,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("wasm-split", 7),
     ("session", 7),
     ("worker", 8),
+    ("headless", 8),
     ("orrery", 7),
     ("web", 7),
     ("xtask", 7),

@@ -1,0 +1,33 @@
+# Attaches the single HTML file, the npm package and the native binaries to a published release.
+name: Release
+
+on:
+  release:
+    types: [published]
+
+permissions:
+  contents: write
+
+jobs:
+  attach:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, flags: --web }
+          - { os: ubuntu-latest, flags: "" }
+          - { os: macos-latest, flags: "" }
+          - { os: windows-latest, flags: "" }
+    runs-on: ${{ matrix.os }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      # The version is a hash of the sources, so every platform needs the same line endings.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      - run: cargo xtask release target/assets ${{ matrix.flags }}
+      - run: gh release upload "$TAG" target/assets/* --clobber
+        env:
+          GH_TOKEN: ${{ github.token }}
+          TAG: ${{ github.event.release.tag_name }}

@@ -1,0 +1,86 @@
+// Installs the packed npm package in an empty directory outside the checkout, and uses it as its README says.
+// `cargo xtask test --only package` sets ORRERY_PACKAGE to the tarball.
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import sirv from "sirv";
+import { close, launch } from "../browser/harness.mjs";
+
+const project = mkdtempSync(join(tmpdir(), "orrery-package-"));
+const bin = (name) => join(project, "node_modules/.bin", name);
+const env = { ...process.env, ASTRO_TELEMETRY_DISABLED: "1" };
+const run = (program, args, cwd = project) => execFileSync(program, args, { cwd, env, encoding: "utf8", stdio: "pipe" });
+
+before(() => {
+  writeFileSync(join(project, "package.json"), '{"type": "module", "private": true}');
+  run("npm", ["install", "--no-audit", "--no-fund", process.env.ORRERY_PACKAGE, "@11ty/eleventy@3", "astro@5"]);
+  cpSync(join(project, "node_modules/orrery-playground/examples"), project, { recursive: true });
+});
+
+after(async () => {
+  await close();
+  rmSync(project, { recursive: true });
+});
+
+/** Opens a built site, activates its figure, and checks that the fence's Deployment runs in it. */
+async function checkSite(t, directory) {
+  const server = createServer(sirv(directory)).listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  const page = await (await launch()).newPage();
+  await page.goto(`http://127.0.0.1:${server.address().port}/`);
+  const picture = await page.locator("orrery-cluster > picture img").getAttribute("src");
+  assert.match(atob(picture.split(",")[1]), /shop/);
+  await page.evaluate(() => customElements.whenDefined("orrery-cluster").then(() => {}));
+  const { text } = await page.locator("orrery-cluster").evaluate((figure) => figure.run("kubectl get deployment shop"));
+  assert.match(text, /shop +3\/3/);
+}
+
+test("the command serves a working page", async (t) => {
+  const server = spawn(bin("orrery-playground"), ["serve", "--port", "0"]);
+  t.after(() => server.kill());
+  const [line] = await once(server.stdout, "data");
+  const page = await (await launch()).newPage();
+  await page.goto(/http\S+/.exec(line)[0]);
+  await page.locator("[data-key^='pod/']").first().waitFor({ timeout: 60_000 });
+});
+
+test("a scenario runs headless, with the same result every time", () => {
+  writeFileSync(
+    join(project, "run.js"),
+    `import { Cluster } from "orrery-playground";
+     const cluster = new Cluster("apiVersion: orrery.dev/v1\\nkind: Scenario\\nmetadata: {name: a}\\ncluster: {nodes: 2}");
+     cluster.run("kubectl create deployment web --image=nginx --replicas=2");
+     cluster.wait(30);
+     console.log(cluster.run("kubectl get pods -o wide").text);`,
+  );
+  const output = run("node", ["run.js"]);
+  assert.equal(output.match(/^web-\S+ +1\/1 +Running/gm)?.length, 2, output);
+  assert.equal(run("node", ["run.js"]), output);
+});
+
+test("the Eleventy example has a live figure", (t) => {
+  run(bin("eleventy"), [], join(project, "eleventy"));
+  return checkSite(t, join(project, "eleventy/_site"));
+});
+
+test("the Astro example has a live figure", (t) => {
+  run(bin("astro"), ["build"], join(project, "astro"));
+  return checkSite(t, join(project, "astro/dist"));
+});
+
+test("`figures` replaces escaped blocks in built HTML, and names the file with an error", () => {
+  const page = join(project, "site/index.html");
+  const write = (yaml) => writeFileSync(page, `<pre class="orrery"><code># orrery: show=configmap\n${yaml}</code></pre>`);
+  mkdirSync(join(project, "site"));
+  write("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {page: &quot;&lt;b&gt;&#34;}}");
+  run(bin("orrery-playground"), ["figures", "site"]);
+  assert.match(readFileSync(page, "utf8"), /^<script [^>]+><\/script><orrery-cluster src="#1\S+" show="configmap"/);
+  write("kind: [");
+  assert.throws(() => run(bin("orrery-playground"), ["figures", "site"]), /site\/index.html: in the orrery block/);
+});

@@ -1,0 +1,12 @@
+/** The bindings of crates/headless, which `cargo xtask package` generates. */
+export function initSync(options: { module: Uint8Array }): unknown;
+
+export class Simulator {
+  constructor(source: string);
+  seconds(): number;
+  wait(seconds: number): void;
+  run(line: string, limitSeconds: number): { text: string; code: number | undefined; free(): void };
+  link(diagram: string): string;
+  picture(diagram: string, width: number, height: number, style: string): { svg: string; summary: string; free(): void };
+  free(): void;
+}

@@ -1,0 +1,99 @@
+// @ts-check
+// The headless API: a simulated cluster in Node.js, without a browser.
+import { cpSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { initSync, Simulator } from "./headless.js";
+
+/** The directory with the built page. */
+export const siteDirectory = fileURLToPath(new URL("site/", import.meta.url));
+
+/**
+ * Copies the built page into a directory, from which any static file server can serve it.
+ * @param {string} directory
+ */
+export function copySite(directory) {
+  cpSync(siteDirectory, directory, { recursive: true });
+}
+
+let isLoaded = false;
+
+/**
+ * Calls the simulator, which reports errors as strings.
+ * @template T
+ * @param {() => T} action
+ */
+function call(action) {
+  if (!isLoaded) initSync({ module: readFileSync(new URL("headless_bg.wasm", import.meta.url)) });
+  isLoaded = true;
+  try {
+    return action();
+  } catch (error) {
+    throw typeof error === "string" ? new Error(error) : error;
+  }
+}
+
+/** A simulated cluster. Virtual time passes only in `run` and `wait`, so the same calls always give the same results. */
+export class Cluster {
+  #simulator;
+
+  /**
+   * Starts a cluster. Throws if the source is invalid or the API server rejects a manifest.
+   * @param {string} [source] A scenario file, a lesson file or Kubernetes manifests.
+   */
+  constructor(source = "") {
+    this.#simulator = call(() => new Simulator(source));
+  }
+
+  /** The virtual time since the start, in seconds. */
+  get seconds() {
+    return this.#simulator.seconds();
+  }
+
+  /**
+   * Advances virtual time, by at most a day.
+   * @param {number} seconds
+   */
+  wait(seconds) {
+    call(() => this.#simulator.wait(seconds));
+  }
+
+  /**
+   * Runs a command line in the cluster's terminal.
+   * @param {string} line
+   * @param {{timeout?: number}} [options] How long to wait, in virtual seconds. The default is 300.
+   * @returns {{text: string, code: number | undefined}} The output, and the exit code unless the command is still running.
+   */
+  run(line, { timeout = 300 } = {}) {
+    const output = call(() => this.#simulator.run(line, timeout));
+    const { text, code } = output;
+    output.free();
+    return { text, code };
+  }
+
+  /**
+   * Returns the fragment of a share link to the current time, with its `#`.
+   * @param {{show?: string}} [options] The diagram that the link opens.
+   */
+  link({ show = "" } = {}) {
+    return this.#simulator.link(show);
+  }
+
+  /**
+   * Draws a diagram at the current time.
+   * @param {string} show The name of the diagram.
+   * @param {{width?: number, height?: number}} [options] The space to lay it out for, in pixels.
+   * @returns {{svg: string, summary: string}}
+   */
+  picture(show, { width = 720, height = 324 } = {}) {
+    const style = readFileSync(new URL("diagram.css", import.meta.url), "utf8");
+    const picture = call(() => this.#simulator.picture(show, width, height, style));
+    const { svg, summary } = picture;
+    picture.free();
+    return { svg, summary };
+  }
+
+  /** Frees the cluster's memory. */
+  close() {
+    this.#simulator.free();
+  }
+}
