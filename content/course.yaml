@@ -39,10 +39,12 @@ tracks:
     secret: 19
     kustomize: 32
     custom-resources: 33
+    crd-validation: 39
 - track: security
   lessons:
     rbac: 34
     pod-security: 35
+    admission-policies: 38
 - track: scheduling
   lessons:
     scheduler: 5
@@ -96,3 +98,4 @@ incidents:
   policy-too-wide: 33
   quota-blocks-pods: 34
   expired-certificate: 35
+  webhook-outage: 36
