@@ -86,12 +86,19 @@ impl Reconcile for Disruption {
         if pods.is_empty() {
             plan.event(budget, "Normal", "NoPods", "No matching pods found");
         }
-        let pods: Vec<&Pod> = pods.into_iter().filter(|pod| !pods::is_terminal(pod)).collect();
+        if needs_scale(budget) && pods.iter().any(|pod| controller_of(&pod.metadata).is_none()) {
+            let message = format!(
+                "Pods selected by this PodDisruptionBudget (selector: {selector}) were found to be unmanaged. As a \
+                 result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. \
+                 To account for these pods please set \".spec.minAvailable\" field of the PDB to an integer value."
+            );
+            plan.event(budget, "Warning", "UnmanagedPods", message);
+        }
         let status = match expected(cx, budget, &pods) {
             Ok((expected, desired)) => observed(cx, budget, &pods, expected, desired, &mut plan),
             Err(message) => {
-                let message = format!("Failed to calculate the number of expected pods: {message}");
-                plan.event(budget, "Warning", "CalculateExpectedPodCountFailed", message.clone());
+                let event = format!("Failed to calculate the number of expected pods: {message}");
+                plan.event(budget, "Warning", "CalculateExpectedPodCountFailed", event);
                 plan.again_with_backoff();
                 let mut status = (*budget.status).clone();
                 status.disruptions_allowed = Some(0);
@@ -106,6 +113,16 @@ impl Reconcile for Disruption {
         }
         plan
     }
+}
+
+/// Returns whether a budget is relative to the replica counts of the Pods' controllers.
+fn needs_scale(budget: &PodDisruptionBudget) -> bool {
+    let is_percent = budget
+        .spec
+        .min_available
+        .as_ref()
+        .is_some_and(|value| matches!(value.int_or_percent(), Ok((_, true))));
+    is_percent || budget.spec.max_unavailable.is_some()
 }
 
 /// Returns the expected and the desired healthy Pod counts.
@@ -132,9 +149,11 @@ fn scale_of(cx: &Cx<'_>, pods: &[&Pod]) -> Result<i32, String> {
     let mut scales: BTreeMap<Str, i32> = BTreeMap::new();
     for pod in pods {
         let meta = &pod.metadata;
-        let Some(owner) = controller_of(meta) else {
-            return Err(format!("found no controller ref for pod {:?}", &*meta.name));
-        };
+        let Some(owner) = controller_of(meta) else { continue };
+        if owner.kind == "Job" || owner.kind == "DaemonSet" {
+            let resource = if owner.kind == "Job" { "jobs.batch" } else { "daemonsets.apps" };
+            return Err(format!("{resource} does not implement the scale subresource"));
+        }
         if !scales.contains_key(&owner.uid) {
             let (uid, replicas) = controller_scale(cx, &meta.namespace, owner)
                 .ok_or_else(|| format!("found no controllers for pod {:?}", &*meta.name))?;

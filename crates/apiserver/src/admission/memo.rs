@@ -13,7 +13,7 @@ use api::scheduling::v1::PriorityClass;
 use base::{BTreeMap, HashSet, Str};
 
 use crate::ApiServer;
-use crate::registry::Row;
+use crate::registry::{self, Row};
 
 const LIMIT_NOTE: &str = "kubernetes.io/limit-ranger";
 const MIRROR: &str = "kubernetes.io/config.mirror";
@@ -70,11 +70,13 @@ impl SpecMemo {
         let pod = object.get::<Pod>()?;
         let owner = pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;
         let annotations = &pod.metadata.annotations;
-        (!annotations.contains_key(MIRROR)).then(|| SubmittedSpec {
-            key: (pod.metadata.namespace.clone(), owner.uid.clone()),
-            spec: pod.spec.shared().clone(),
-            noted: annotations.contains_key(LIMIT_NOTE),
-        })
+        (!annotations.contains_key(MIRROR) && !registry::pod::has_label_keys(&pod.spec)).then(
+            || SubmittedSpec {
+                key: (pod.metadata.namespace.clone(), owner.uid.clone()),
+                spec: pod.spec.shared().clone(),
+                noted: annotations.contains_key(LIMIT_NOTE),
+            },
+        )
     }
 
     /// Caches the admitted spec for the submitted one.

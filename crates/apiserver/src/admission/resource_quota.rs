@@ -35,7 +35,9 @@ pub(super) fn charge(
     }
     let quota_row = registry::of(ResourceQuota::INFO).expect("registered");
     let mut quotas = server.objects(quota_row, new.namespace()).peekable();
-    if quotas.peek().is_none() || (old.is_some() && !changes_use(new)) {
+    if quotas.peek().is_none()
+        || (old.is_some() && !changes_use(new) && write.subresource != Subresource::Resize)
+    {
         return Ok(());
     }
     let quotas: Vec<Object> = quotas.cloned().collect();

@@ -15,7 +15,7 @@ mod core;
 mod events;
 mod networking;
 mod node;
-mod pod;
+pub(crate) mod pod;
 mod policy;
 mod resource;
 mod service;

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use api::core::v1::{AppArmorProfile, Pod, PodStatus};
+use api::core::v1::{Affinity, AppArmorProfile, Pod, PodAffinityTerm, PodSpec, PodStatus};
+use api::meta::v1::LabelSelectorRequirement;
 use api::object::{Kind, Object};
 use api::wire::Subresource;
 use base::{Str, lit};
@@ -58,6 +59,66 @@ fn prepare_create(object: &mut Object, cx: &Cx) {
     }
     pod.status = Arc::new(status);
     settle_apparmor(pod);
+    if has_label_keys(&pod.spec) {
+        merge_label_keys(pod);
+    }
+}
+
+/// Returns whether a Pod's affinity depends on its labels, through `matchLabelKeys` or
+/// `mismatchLabelKeys`.
+pub(crate) fn has_label_keys(spec: &PodSpec) -> bool {
+    let has_keys = |term: &mut PodAffinityTerm| {
+        !term.match_label_keys.is_empty() || !term.mismatch_label_keys.is_empty()
+    };
+    spec.affinity.clone().is_some_and(|mut affinity| terms(&mut affinity).into_iter().any(has_keys))
+}
+
+fn terms(affinity: &mut Affinity) -> Vec<&mut PodAffinityTerm> {
+    let near = affinity.pod_affinity.as_deref_mut().map(|near| {
+        (
+            &mut near.required_during_scheduling_ignored_during_execution,
+            &mut near.preferred_during_scheduling_ignored_during_execution,
+        )
+    });
+    let far = affinity.pod_anti_affinity.as_deref_mut().map(|far| {
+        (
+            &mut far.required_during_scheduling_ignored_during_execution,
+            &mut far.preferred_during_scheduling_ignored_during_execution,
+        )
+    });
+    let mut terms = Vec::new();
+    for (required, preferred) in near.into_iter().chain(far) {
+        terms.extend(
+            required
+                .iter_mut()
+                .chain(preferred.iter_mut().map(|weighted| &mut weighted.pod_affinity_term)),
+        );
+    }
+    terms
+}
+
+/// Adds the Pod's own values for those keys to the label selectors.
+fn merge_label_keys(pod: &mut Pod) {
+    let labels = &pod.metadata.labels;
+    for term in pod.spec.edit().affinity.iter_mut().flat_map(|affinity| terms(affinity)) {
+        let Some(selector) = &mut term.label_selector else { continue };
+        for (keys, operator) in
+            [(&term.match_label_keys, "In"), (&term.mismatch_label_keys, "NotIn")]
+        {
+            for (key, value) in
+                keys.iter().filter_map(|key| Some((key.clone(), labels.get(key)?.clone())))
+            {
+                let requirement = LabelSelectorRequirement {
+                    key,
+                    operator: operator.into(),
+                    values: base::list![value],
+                };
+                if !selector.match_expressions.contains(&requirement) {
+                    selector.match_expressions.push(requirement);
+                }
+            }
+        }
+    }
 }
 
 const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";

@@ -1,12 +1,9 @@
 //! Validation for `batch`: Jobs and CronJobs.
 //!
 //! Follows `pkg/apis/batch/validation` of Kubernetes.
-//!
-//! Known deviations:
-//! - The indexes of a success policy are not parsed.
 
 use api::Object;
-use api::batch::v1::{CronJob, CronJobSpec, Job, JobSpec, PodFailurePolicy};
+use api::batch::v1::{CronJob, CronJobSpec, Job, JobSpec, PodFailurePolicy, SuccessPolicyRule};
 use api::codec::Map;
 use api::selector::Selector;
 use base::Str;
@@ -126,6 +123,9 @@ fn job_spec(e: &mut Errors, spec: &JobSpec, at: &Path) {
                 &at.child("rules"),
                 "at least one rules must be specified when the successPolicy is specified",
             );
+        }
+        for (i, rule) in policy.rules.iter().enumerate() {
+            success_rule(e, rule, spec.completions.unwrap_or(0), &at.child("rules").index(i));
         }
     }
     let policies = match spec.pod_failure_policy.is_some() {
@@ -248,6 +248,8 @@ fn cron_job(e: &mut Errors, spec: &CronJobSpec, at: &Path) {
             e.invalid(&at, zone, "timeZone must be nil or non-empty string");
         } else if zone.eq_ignore_ascii_case("Local") {
             e.invalid(&at, zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
+        } else if let Err(why) = api::cron::zone::Zone::named(zone) {
+            e.invalid(&at, zone, &why);
         }
     }
     let policies = ["Allow", "Forbid", "Replace"];
@@ -279,5 +281,104 @@ fn schedule(e: &mut Errors, spec: &CronJobSpec, at: &Path) {
             let why = "cannot use TZ or CRON_TZ in schedule, use timeZone field instead";
             e.invalid(&at, &spec.schedule, why);
         }
+    }
+}
+
+fn success_rule(e: &mut Errors, rule: &SuccessPolicyRule, completions: i32, at: &Path) {
+    if rule.succeeded_count.is_none() && rule.succeeded_indexes.is_none() {
+        e.required(at, "at least one of succeededCount or succeededIndexes must be specified");
+    }
+    let listed = rule.succeeded_indexes.as_ref().and_then(|text| {
+        let report = |why| {
+            e.invalid(
+                &at.child("succeededIndexes"),
+                text,
+                &format!("error parsing succeededIndexes: {why}"),
+            )
+        };
+        count_indexes(text, completions).map_err(report).ok()
+    });
+    let (Some(count), at) = (rule.succeeded_count, at.child("succeededCount")) else { return };
+    e.not_negative(&at, count.into());
+    if count > completions {
+        let why = format!(
+            "must be less than or equal to {completions} (the number of specified completions)"
+        );
+        e.invalid(&at, &count, &why);
+    }
+    if let Some(listed) = listed.filter(|listed| count > *listed) {
+        let why = format!(
+            "must be less than or equal to {listed} (the number of indexes in the specified succeededIndexes field)"
+        );
+        e.invalid(&at, &count, &why);
+    }
+}
+
+/// Counts the indexes in a list of ascending intervals, such as `1,3-5`.
+fn count_indexes(text: &str, completions: i32) -> Result<i32, String> {
+    let (mut count, mut previous) = (0, None);
+    for interval in text.split(',').filter(|_| !text.is_empty()) {
+        let ends: Vec<&str> = interval.split('-').collect();
+        if ends.len() > 2 {
+            return Err(format!(
+                "the fragment {interval:?} violates the requirement that an index interval can have at most two parts separated by '-'"
+            ));
+        }
+        let mut first = None;
+        for end in ends {
+            let index: i32 = end
+                .parse()
+                .map_err(|_| format!("cannot convert string to integer for index: {end:?}"))?;
+            if index >= completions {
+                return Err(format!("too large index: {end:?}"));
+            }
+            if let Some(previous) = previous.replace(index).filter(|previous| *previous >= index) {
+                return Err(format!(
+                    "non-increasing order, previous: {previous}, current: {index}"
+                ));
+            }
+            count += first.replace(index).map_or(1, |first| index - first);
+        }
+    }
+    Ok(count)
+}
+
+/// Validates a change to the conditions of a Job, which must agree with its times and counts.
+pub fn job_status(e: &mut Errors, new: &Job, old: &Job) {
+    let (status, at) = (&new.status, Path::root("status"));
+    let has = |job: &Job, kind: &str| {
+        job.status
+            .conditions
+            .iter()
+            .any(|condition| condition.type_ == kind && condition.status == "True")
+    };
+    let (is_complete, is_failed) = (has(new, "Complete"), has(new, "Failed"));
+    if (is_complete, is_failed) == (has(old, "Complete"), has(old, "Failed")) {
+        return;
+    }
+    let conditions = [
+        (is_complete && is_failed, "cannot set Complete=True and Failed=true conditions"),
+        (
+            is_failed && !has(new, "FailureTarget"),
+            "cannot set Failed=True condition without the FailureTarget=true condition",
+        ),
+        (
+            is_complete && !has(new, "SuccessCriteriaMet"),
+            "cannot set Complete=True condition without the SuccessCriteriaMet=true condition",
+        ),
+        (
+            !is_complete && has(old, "Complete"),
+            "cannot disable the terminal Complete=True condition",
+        ),
+        (!is_failed && has(old, "Failed"), "cannot disable the terminal Failed=True condition"),
+    ];
+    for (_, why) in conditions.into_iter().filter(|(is_wrong, _)| *is_wrong) {
+        e.invalid(&at.child("conditions"), &json(&status.conditions), why);
+    }
+    if is_complete && status.completion_time.is_none() {
+        e.required(&at.child("completionTime"), "completionTime is required for Complete jobs");
+    }
+    if (is_complete || is_failed) && status.start_time.is_none() && new.spec.suspend != Some(true) {
+        e.required(&at.child("startTime"), "startTime is required for finished job");
     }
 }

@@ -298,11 +298,17 @@ fn stateful_set(e: &mut Errors, new: &StatefulSetSpec, old: &StatefulSetSpec, at
 
 fn job(e: &mut Errors, new: &Job, old: &Job, at: &Path) {
     let (spec, was) = (&*new.spec, &*old.spec);
-    let elastic = spec.completion_mode.as_deref() == Some("Indexed")
-        && spec.completions == spec.parallelism
-        && spec.completions.is_some();
-    if !elastic {
+    if spec.completion_mode.as_deref() != Some("Indexed") {
         e.immutable(&at.child("completions"), &spec.completions, &was.completions);
+    } else if let Some(count) = spec
+        .completions
+        .filter(|count| ![was.completions, spec.parallelism].contains(&Some(*count)))
+    {
+        e.invalid(
+            &at.child("completions"),
+            &count,
+            "can only be modified in tandem with spec.parallelism",
+        );
     }
     if spec.selector != was.selector {
         let given = spec.selector.as_deref().cloned().unwrap_or_default();
@@ -510,6 +516,8 @@ pub fn status(e: &mut Errors, new: &Object, old: &Object) {
         at_most(e, &at, "availableReplicas", status.available_replicas, status.replicas);
     } else if let (Some(new), Some(old)) = (new.get::<ResourceClaim>(), old.get()) {
         super::resource::status(e, new, old);
+    } else if let (Some(new), Some(old)) = (new.get::<Job>(), old.get()) {
+        super::batch::job_status(e, new, old);
     } else if let Some(node) = new.get::<Node>() {
         super::core::node_status(e, node);
     }

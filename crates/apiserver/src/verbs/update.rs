@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use api::core::v1::{Namespace, Pod};
+use api::core::v1::{Container, Namespace, Pod};
 use api::object::Object;
 use api::wire::{MODIFIED, Subresource, conflict, failure, not_found};
 use base::{Str, lit};
@@ -229,6 +229,11 @@ fn keep_unwritten_fields(row: &Row, subresource: Subresource, old: &Object, new:
         _ if separate => object_fields::copy_field(new, old, "status"),
         _ => {}
     }
+    if subresource == Subresource::Resize
+        && let (Some(pod), Some(before)) = (new.edit_as::<Pod>(), old.get::<Pod>())
+    {
+        keep_all_but_resources(pod, before);
+    }
     if subresource == Subresource::EphemeralContainers
         && let (Some(pod), Some(before)) = (new.edit_as::<Pod>(), old.get::<Pod>())
     {
@@ -239,6 +244,32 @@ fn keep_unwritten_fields(row: &Row, subresource: Subresource, old: &Object, new:
             pod.spec.edit().ephemeral_containers = containers;
         }
     }
+}
+
+/// Drops everything from a resize but the resources and the resize policies.
+fn keep_all_but_resources(pod: &mut Pod, old: &Pod) {
+    let given = pod.spec.clone();
+    let names = |list: &[Container]| {
+        list.iter().map(|container| container.name.clone()).collect::<Vec<_>>()
+    };
+    // Validation reports containers that were added, removed or reordered.
+    if names(&given.containers) != names(&old.spec.containers)
+        || names(&given.init_containers) != names(&old.spec.init_containers)
+    {
+        return;
+    }
+    pod.spec = old.spec.clone();
+    let spec = pod.spec.edit();
+    spec.resources = given.resources.clone();
+    let containers = spec.containers.iter_mut().chain(&mut spec.init_containers);
+    for (container, given) in containers.zip(given.containers.iter().chain(&given.init_containers))
+    {
+        container.resources = given.resources.clone();
+        container.resize_policy = given.resize_policy.clone();
+    }
+    let metadata = Arc::make_mut(&mut pod.metadata);
+    (metadata.labels, metadata.annotations) =
+        (old.metadata.labels.clone(), old.metadata.annotations.clone());
 }
 
 fn bump_generation(row: &Row, subresource: Subresource, old: &Object, new: &mut Object) {

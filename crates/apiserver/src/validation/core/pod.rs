@@ -28,6 +28,12 @@ pub fn pod(e: &mut Errors, pod: &Pod) {
     if !pod.spec.node_name.is_empty() {
         e.subdomain(&at.child("nodeName"), &pod.spec.node_name);
     }
+    if !pod.spec.node_name.is_empty() && !pod.spec.scheduling_gates.is_empty() {
+        e.forbidden(
+            &at.child("nodeName"),
+            "cannot be set until all schedulingGates have been cleared",
+        );
+    }
     if pod.spec.service_account_name.is_empty() {
         token_without_account(e, &pod.spec, &at);
     }
@@ -118,6 +124,16 @@ pub fn spec(e: &mut Errors, spec: &PodSpec, meta: Option<&ObjectMeta>, at: &Path
     let constraints = &spec.topology_spread_constraints;
     scheduling::spread(e, constraints, &at.child("topologySpreadConstraints"));
     names_of(e, spec, at);
+    if spec.host_users == Some(false) {
+        let shared = [
+            ("hostNetwork", spec.host_network),
+            ("HostPID", spec.host_pid),
+            ("HostIPC", spec.host_ipc),
+        ];
+        for (name, _) in shared.into_iter().filter(|(_, is_shared)| *is_shared) {
+            e.forbidden(&at.child(name), "when `hostUsers` is false");
+        }
+    }
 }
 
 fn claims(e: &mut Errors, spec: &PodSpec, at: &Path) {

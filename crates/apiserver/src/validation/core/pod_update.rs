@@ -10,7 +10,7 @@ use api::core::v1::{Container, Pod, PodSpec};
 use api::wire::Subresource;
 use base::{List, Str};
 
-use crate::validation::check::{Errors, Raw};
+use crate::validation::check::{Errors, Raw, json};
 use crate::validation::path::Path;
 use api::qos;
 
@@ -48,10 +48,12 @@ fn whole(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
         return;
     }
     tolerations(e, spec, was, at);
-    for gate in spec.scheduling_gates.iter().filter(|gate| !was.scheduling_gates.contains(gate)) {
-        let why =
-            format!("only deletion is allowed, but found new scheduling gate '{}'", gate.name);
-        e.forbidden(&at.child("schedulingGates"), &why);
+    for (i, gate) in spec.scheduling_gates.iter().enumerate() {
+        if !was.scheduling_gates.contains(gate) {
+            let why =
+                format!("only deletion is allowed, but found new scheduling gate '{}'", gate.name);
+            e.forbidden(&at.child("schedulingGates").index(i).child("name"), &why);
+        }
     }
     let mut given = spec.clone();
     given.active_deadline_seconds = was.active_deadline_seconds;
@@ -117,28 +119,43 @@ fn tolerations(e: &mut Errors, spec: &PodSpec, was: &PodSpec, at: &Path) {
 /// While a Pod has scheduling gates, its node selector and affinity may be tightened.
 fn gated(e: &mut Errors, given: &mut PodSpec, was: &PodSpec, at: &Path) {
     let narrowed = was.node_selector.iter().all(|(key, v)| given.node_selector.get(key) == Some(v));
-    if narrowed {
-        given.node_selector = was.node_selector.clone();
-    } else {
-        let why = "only additions are allowed";
-        e.invalid(
-            &at.child("nodeSelector"),
-            &crate::validation::check::json(&given.node_selector),
-            why,
-        );
+    if !narrowed {
+        let why = "only additions to spec.nodeSelector are allowed (no mutations or deletions)";
+        e.invalid(&at.child("nodeSelector"), &json(&given.node_selector), why);
     }
+    given.node_selector = was.node_selector.clone();
     let of =
         |spec: &PodSpec| spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.clone());
-    if of(was).is_none() {
-        if let Some(affinity) = &mut given.affinity {
-            affinity.node_affinity = None;
-        }
-        if was.affinity.is_none()
-            && given.affinity.as_ref().is_some_and(|a| **a == Default::default())
-        {
-            given.affinity = None;
+    let terms = |spec: &PodSpec| {
+        let required = of(spec)
+            .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution);
+        required.map(|required| required.node_selector_terms).unwrap_or_default()
+    };
+    let (now, before) = (terms(given), terms(was));
+    let at = at.child(
+        "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms",
+    );
+    if !before.is_empty() && now.len() != before.len() {
+        e.invalid(
+            &at,
+            &json(&now),
+            "no additions/deletions to non-empty NodeSelectorTerms list are allowed",
+        );
+    } else {
+        for (i, (now, before)) in now.iter().zip(&before).enumerate() {
+            if !now.match_expressions.starts_with(&before.match_expressions)
+                || !now.match_fields.starts_with(&before.match_fields)
+            {
+                e.invalid(
+                    &at.index(i),
+                    &json(now),
+                    "only additions are allowed (no mutations or deletions)",
+                );
+            }
         }
     }
+    given.affinity.get_or_insert_default().node_affinity = of(was);
+    given.affinity.take_if(|affinity| was.affinity.is_none() && **affinity == Default::default());
 }
 
 fn keep_images(given: &mut List<Container>, was: &List<Container>) {
@@ -176,8 +193,8 @@ fn ephemeral(e: &mut Errors, new: &PodSpec, old: &PodSpec, at: &Path) {
 /// A resize may change only container resources, and must keep the Pod's QoS class.
 fn resize(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
     let (spec, was): (&PodSpec, &PodSpec) = (&new.spec, &old.spec);
-    let class: Str = qos::class_of(spec);
-    if class != qos::class_of(was) {
+    let class: Str = qos::class_of(was);
+    if class != qos::class_of(spec) {
         let why = "Pod QOS Class may not change as a result of resizing";
         e.invalid(at, &class, why);
     }
