@@ -1,0 +1,172 @@
+// The Browser tab, Present mode's controls, the guide for a first visit and the steps of a shared link.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { breakIt, keys, select, tabTo } from "./hands.mjs";
+import { assertQuiet, close, open, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
+
+after(close);
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @param {Page} page */
+const site = (page) => page.frameLocator(".browser-page");
+
+/**
+ * Like `assertQuiet`, but ignores the listeners that Playwright adds to the frame, which its sandbox blocks on each click.
+ * @param {{ errors: string[], foreign: string[] }} opened
+ */
+const assertSiteQuiet = ({ errors, foreign }) =>
+  assertQuiet({ errors: errors.filter((error) => !error.startsWith("Blocked script execution in 'about:srcdoc'")), foreign });
+
+/**
+ * Enters an address in the Browser tab.
+ * @param {Page} page
+ * @param {string} address
+ */
+async function visit(page, address) {
+  await press(page, "Browser");
+  await page.getByLabel("Address", { exact: true }).fill(address);
+  await keys(page, "Enter");
+}
+
+test("the demo application takes an order, and its error page leads to Follow", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await page.getByLabel("Speed").selectOption("4×");
+  await press(page, "Browser");
+  await press(page, "Deploy the demo application");
+  await site(page).getByText("Orders: 0").waitFor();
+  await site(page).getByText("Order now").click();
+  await site(page).getByText("Orders: 1").waitFor();
+  assert.equal(await site(page).locator("body").evaluate((body) => getComputedStyle(body).backgroundColor), "rgb(248, 241, 230)");
+  await select(page, "service/default/web");
+  await press(page, "Open");
+  await site(page).getByText("Welcome to nginx!").waitFor();
+  await page.locator(".browser-status", { hasText: /200 OK.*web-.*on node-/ }).waitFor();
+  await visit(page, "wbe");
+  await page.getByText("Cluster DNS has no address for wbe").waitFor();
+  assert.deepEqual(await violations(page), []);
+  await press(page, "Follow the request");
+  await page.locator("#told", { hasText: "requests http://wbe/" }).waitFor();
+  assertSiteQuiet(opened);
+});
+
+test("by keyboard alone: generate YAML, edit it in vim, apply it, expose it and open it", async () => {
+  const opened = await play();
+  const { page } = opened;
+  /** @param {string} line */
+  const run = async (line) => {
+    await page.locator("#command:focus").waitFor();
+    await page.keyboard.insertText(line);
+    await keys(page, "Enter");
+  };
+  await keys(page, "/");
+  await run("kubectl create deployment cafe --image=orbit-cafe/web:1.0 --dry-run=client -o yaml > cafe.yaml; vim cafe.yaml");
+  await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
+  await page.locator(".cm-editor.cm-focused .cm-content", { hasText: "kind: Deployment" }).waitFor();
+  await page.keyboard.type(":%s/web:1.0/web:2.0/\n:wq\n");
+  await run("kubectl apply -f cafe.yaml && kubectl expose deployment cafe --port=80 --target-port=8080");
+  await page.locator(".terminal pre", { hasText: "service/cafe exposed" }).waitFor();
+  await tabTo(page, "Browser", { back: true });
+  await keys(page, "Enter");
+  await page.locator(".browser").waitFor();
+  await tabTo(page, "Address");
+  await keys(page, "ControlOrMeta+a");
+  await page.keyboard.type("cafe\n");
+  await site(page).getByText("Now open all night.").waitFor();
+  assertSiteQuiet(opened);
+});
+
+test("HTML in a response stays inert", async () => {
+  const opened = await play();
+  const { page } = opened;
+  const html = [
+    `<html><head><base href="https://a.example/"><meta http-equiv="refresh" content="0;url=https://a.example/">`,
+    `<link rel="stylesheet" href="https://a.example/x.css"><script>top.ran = 1</script><script src="https://a.example/x.js"></script>`,
+    `<style>@import "https://a.example/y.css"; h1 { color: rgb(1, 2, 3); background: \\75rl(https://a.example/a.png) }</style></head>`,
+    `<body onload="top.ran = 1"><h1 style="border-image: url(https://a.example/b.png)">Hello</h1>`,
+    `<img src="https://a.example/c.png" onerror="top.ran = 1" alt="Logo"><iframe src="https://a.example/"></iframe>`,
+    `<svg><image href="https://a.example/d.png"/></svg><a href="javascript:top.ran = 1">Script</a>`,
+    `<a target="_top" href="https://kubernetes.io/docs">Docs</a></body></html>`,
+  ].join("");
+  await type(page, `kubectl run site --image=hashicorp/http-echo --port=5678 --expose -- '-text=${html}'`);
+  await visit(page, "site:5678");
+  const heading = site(page).getByRole("heading", { name: "Hello" });
+  assert.equal(await heading.evaluate((h1) => getComputedStyle(h1).color), "rgb(1, 2, 3)");
+  assert.equal(await site(page).locator("body :is(script, iframe, image, [src], [onerror], [target])").count(), 0);
+  await site(page).getByText("Script").click();
+  await site(page).getByText("Docs").click();
+  await site(page).getByRole("heading", { name: "kubernetes.io" }).waitFor();
+  assert.equal(await page.getByLabel("Address", { exact: true }).inputValue(), "https://kubernetes.io/docs");
+  assert.equal(await page.evaluate(() => globalThis.ran), undefined);
+  assertSiteQuiet(opened);
+});
+
+test("Present mode runs commands and faults from the keyboard, and Follow's caption matches the cluster", async () => {
+  const { page } = await play();
+  await press(page, "Present");
+  await page.locator(".stage [role=application]:focus").waitFor();
+  await keys(page, "/");
+  await page.locator("#present-command:focus").waitFor();
+  await page.keyboard.type("kubectl set image deploy/web nginx=nginx:1.28\n");
+  await page.locator(".present-last", { hasText: /set image.*image updated/ }).waitFor();
+  await page.locator(".stage [role=application]:focus").waitFor();
+  await page.locator("#next-hop").click();
+  for (let hop = 1; ; hop++) {
+    await page.getByRole("img", { name: new RegExp(`\\b${hop} of`) }).waitFor();
+    if (/ is ready\./.test(await page.locator("#told").textContent())) break;
+    await page.locator("#next-hop").click();
+  }
+  const suffix = /(\w{5}) is ready\./.exec(await page.locator("#told").textContent())[1];
+  await page.locator(`[role=treeitem][data-key$="${suffix}"]`, { hasText: "Running" }).waitFor({ state: "attached" });
+  const [exit, code] = [await page.locator("#leave").boundingBox(), await page.locator(".wall").boundingBox()];
+  assert.ok(exit.x + exit.width <= code.x, "the QR code is to the right of the buttons");
+  await page.locator("#end-follow").click();
+  await keys(page, "b");
+  await page.locator("#present-faults li button:focus", { hasText: "Power off node-1" }).waitFor();
+  await keys(page, "Enter");
+  await page.locator(".toast").waitFor();
+  await page.getByLabel("Diagram to show").focus();
+  await page.getByLabel("Diagram to show").selectOption("deployment");
+  await page.getByRole("heading", { name: "Deployment", level: 1 }).waitFor({ state: "attached" });
+  assert.deepEqual(await violations(page), []);
+});
+
+test("the guide offers each of its four steps once", async () => {
+  const { page } = await play();
+  const guide = page.locator(".guide");
+  const before = await page.locator(".stage").boundingBox();
+  await guide.getByText("kubectl delete pod").click();
+  await guide.getByText("The clock is paused").waitFor();
+  assert.deepEqual(await page.locator(".stage").boundingBox(), before);
+  await page.locator("#end-follow").click();
+  await guide.getByText("--replicas=6").click();
+  await page.waitForFunction(() => document.querySelector("#speed").value.startsWith("0.25"));
+  await waitForOutline(page, "six Pods", (items) => web(items).length >= 6);
+  await guide.getByRole("button", { name: /^Power off node-/ }).click();
+  await guide.getByText("The clock speeds up").waitFor();
+  await press(page, "Open the lessons");
+  await page.locator(".desk.learning").waitFor();
+  assert.equal(await page.evaluate(() => localStorage.getItem("guide")), "4");
+});
+
+test("a shared link lists its author's steps and replays them", async () => {
+  const { page } = await play();
+  await type(page, "kubectl scale deployment web --replicas=5");
+  await page.locator(".typed .follow").waitFor();
+  await breakIt(page, "Power off node-1");
+  await press(page, "Share");
+  await page.waitForFunction(() => document.querySelector("dialog .linkrow input")?.value.includes("#"));
+  const link = await page.getByLabel("Link", { exact: true }).inputValue();
+  await page.close();
+  const guest = (await open(new URL(link).hash)).page;
+  await guest.locator(".link-steps li").first().waitFor();
+  assert.match(await guest.locator(".link-steps ol").innerText(), /kubectl scale deployment web --replicas=5.*node-1/s);
+  await guest.evaluate(() => {
+    const note = () => (globalThis.rewound ||= !document.querySelector(".link-steps [aria-current]"));
+    new MutationObserver(note).observe(document.querySelector(".link-steps"), { attributes: true, subtree: true });
+  });
+  await press(guest, "Replay the steps");
+  await guest.waitForFunction(() => globalThis.rewound && document.querySelector(".link-steps li:last-child[aria-current]"));
+});
