@@ -44,7 +44,7 @@ tracks:
   lessons:
     rbac: 34
     pod-security: 35
-    admission-policies: 38
+    admission-policies: 40
 - track: scheduling
   lessons:
     scheduler: 5

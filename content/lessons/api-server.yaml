@@ -363,7 +363,7 @@ next: |
   4. Forbidden (403) with any other reason: usually admission, such as a **LimitRange**.
   5. No error and no Pods: a controller's request was rejected, so read the events.
 
-  Real clusters often add their own admission rules with webhooks and CEL policies. The simulator doesn't run those.
+  Real clusters often add their own admission rules with webhooks and CEL policies.
 
   In the Kubernetes documentation:
 

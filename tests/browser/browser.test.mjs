@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, keys, select, tabTo } from "./hands.mjs";
+import { breakIt, diagram, keys, tabTo } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
@@ -40,7 +40,8 @@ test("the demo application takes an order, and its error page leads to Follow", 
   await site(page).getByText("Order now").click();
   await site(page).getByText("Orders: 1").waitFor();
   assert.equal(await site(page).locator("body").evaluate((body) => getComputedStyle(body).backgroundColor), "rgb(248, 241, 230)");
-  await select(page, "service/default/web");
+  await diagram(page, "Application");
+  await page.locator('.stage [data-key="service/default/web"]').first().dispatchEvent("click");
   await press(page, "Open");
   await site(page).getByText("Welcome to nginx!").waitFor();
   await page.locator(".browser-status", { hasText: /200 OK.*web-.*on node-/ }).waitFor();
@@ -97,7 +98,7 @@ test("HTML in a response stays inert", async () => {
   assert.equal(await site(page).locator("body :is(script, iframe, image, [src], [onerror], [target])").count(), 0);
   await site(page).getByText("Script").click();
   await site(page).getByText("Docs").click();
-  await site(page).getByRole("heading", { name: "kubernetes.io" }).waitFor();
+  await page.getByRole("heading", { name: "Connection timed out" }).waitFor();
   assert.equal(await page.getByLabel("Address", { exact: true }).inputValue(), "https://kubernetes.io/docs");
   assert.equal(await page.evaluate(() => globalThis.ran), undefined);
   assertSiteQuiet(opened);
@@ -119,7 +120,7 @@ test("Present mode runs commands and faults from the keyboard, and Follow's capt
     await page.locator("#next-hop").click();
   }
   const suffix = /(\w{5}) is ready\./.exec(await page.locator("#told").textContent())[1];
-  await page.locator(`[role=treeitem][data-key$="${suffix}"]`, { hasText: "Running" }).waitFor({ state: "attached" });
+  await page.locator(`[role=treeitem][data-key$="${suffix}"][aria-label*=Running]`).waitFor({ state: "attached" });
   const [exit, code] = [await page.locator("#leave").boundingBox(), await page.locator(".wall").boundingBox()];
   assert.ok(exit.x + exit.width <= code.x, "the QR code is to the right of the buttons");
   await page.locator("#end-follow").click();
@@ -139,7 +140,8 @@ test("the guide offers each of its four steps once", async () => {
   const before = await page.locator(".stage").boundingBox();
   await guide.getByText("kubectl delete pod").click();
   await guide.getByText("The clock is paused").waitFor();
-  assert.deepEqual(await page.locator(".stage").boundingBox(), before);
+  // Follow's caption takes a little height from the bottom, but the diagram stays in place.
+  assert.deepEqual({ ...(await page.locator(".stage").boundingBox()), height: before.height }, before);
   await page.locator("#end-follow").click();
   await guide.getByText("--replicas=6").click();
   await page.waitForFunction(() => document.querySelector("#speed").value.startsWith("0.25"));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, elapse, select, transitionsEnded } from "./hands.mjs";
+import { diagram, breakIt, elapse, select, transitionsEnded } from "./hands.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 import { SIZES, faults } from "./layout.mjs";
 import { alive, assertQuiet, baseUrl, close, open, play, podsOf, press, type, waitForOutline, web } from "./harness.mjs";
@@ -16,7 +16,7 @@ for (const [width, height] of SIZES.filter(([width]) => width >= 768)) {
   test(`nothing overlaps, is cut, scrolls or is too small at ${width} by ${height}`, async () => {
     const { page } = await play("", { width, height });
     for (const view of SHOWN) {
-      await press(page, view);
+      await diagram(page, view);
       await page.getByRole("application", { name: new RegExp(`^${view} diagram`) }).waitFor();
       await elapse(page, 0.5);
       await transitionsEnded(page);

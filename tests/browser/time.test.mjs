@@ -20,8 +20,9 @@ const earlier = (page, second) =>
 const pods = (page, count) => waitForOutline(page, `${count} pods of web`, (items) => web(items).length === count);
 
 /** A cluster that was given more pods a moment ago; returns when that was. */
-async function scaled(options) {
+async function scaled(options, settleSeconds = 0) {
   const opened = await play("", options);
+  if (settleSeconds) await elapse(opened.page, settleSeconds);
   const at = await clock(opened.page);
   await type(opened.page, "kubectl scale deployment web --replicas=5");
   await pods(opened.page, 5);
@@ -30,7 +31,7 @@ async function scaled(options) {
 }
 
 test("look back, ask there, act there and go on with the old branch, by mouse", async () => {
-  const opened = await scaled();
+  const opened = await scaled({}, 5);
   const { page, at } = opened;
   const then = await place(page, at - 3);
   await page.mouse.move(then.x + 60, then.y);

@@ -3,7 +3,7 @@ kind: Scenario
 metadata:
   name: first
   title: A running cluster
-cluster: {nodes: 3, provider: none, addons: [dns, metrics, ingress, storage], controlPlane: node}
+cluster: {nodes: 3, provider: none, addons: [dns, metrics, ingress, gateway, storage], controlPlane: node}
 seed: 1
 manifests: |
   apiVersion: apps/v1

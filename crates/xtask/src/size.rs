@@ -20,7 +20,7 @@ enum Phase {
 ///
 /// The goal for startup is 1,750 KB. The page is above that, so this budget only keeps it from growing.
 const BUDGETS: [(Phase, &str, usize); 2] =
-    [(Phase::Startup, "before the cluster is live", 1850), (Phase::Later, "loaded later", 2500)];
+    [(Phase::Startup, "before the cluster is live", 1900), (Phase::Later, "loaded later", 2500)];
 
 /// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {

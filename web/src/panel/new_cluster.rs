@@ -19,7 +19,7 @@ const FILE_MAX: f64 = 3_000_000.0;
 const ADDONS: [(&str, Message, bool); 5] = [
     ("dns", msg!("web-cluster-dns"), true),
     ("ingress", msg!("web-cluster-ingress"), true),
-    ("gateway", msg!("web-cluster-gateway"), false),
+    ("gateway", msg!("web-cluster-gateway"), true),
     ("metrics", msg!("web-cluster-metrics"), true),
     ("storage", msg!("web-cluster-storage"), true),
 ];

@@ -90,7 +90,10 @@ fn concatenate(list: &Collection, more: &[Value]) -> Value {
 pub(crate) fn index(operand: &Value, key: &Value, is_optional: bool) -> Outcome {
     let found = match (operand, key) {
         (Optional(inner), _) => {
-            return inner.items.first().map_or(Ok(operand.clone()), |inner| index(inner, key, true));
+            return inner
+                .items
+                .first()
+                .map_or(Ok(operand.clone()), |inner| index(inner, key, true));
         }
         (Map(map), _) => map.get(key),
         (List(list), Int(at)) => usize::try_from(*at).ok().and_then(|at| list.items.get(at)),

@@ -119,6 +119,7 @@ Session Affinity:         None
 Internal Traffic Policy:  Cluster
 Events:                   <none>
 $ kubectl get ep web
+Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice
 Error from server (NotFound): endpoints "web" not found
 (exit 1)"#,
     );

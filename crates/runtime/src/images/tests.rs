@@ -124,7 +124,7 @@ fn known_servers_return_their_usual_responses() {
         "[]",
         9080,
         "/reviews/0",
-        r#""color": "red""#,
+        r#"to: Name("ratings"), port: 9080"#,
     );
     check("dockersamples/examplevotingapp_vote", "[]", 80, "/", "Cats vs Dogs!");
     check("dockersamples/k8s-wordsmith-web", "[]", 80, "/words/noun", "asks Name(\"api\") 8080");

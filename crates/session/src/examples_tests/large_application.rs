@@ -1,7 +1,7 @@
 //! Checks that diagrams tell the truth about an application that is too large to draw in full.
 
 use base::Duration;
-use diagram::{Size, layout};
+use diagram::{Size, layout, svg};
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{Page, SIZES, fits, layout_errors};

@@ -33,6 +33,8 @@ const MAKE_ROOM: &[(View, Kind)] = &[
 const MOVES: &[(View, Kind)] = &[
     // The newest revision is on top.
     (View::Deployment, Kind::ReplicaSet),
+    // The nodes beside the grid are listed by rank, so that the one with its Pods comes first.
+    (View::Dense, Kind::Node),
     // Each completion shows its last two attempts, in order.
     (View::Job, Kind::Pod),
     // Pods are packed together, so that free capacity is one contiguous bar.

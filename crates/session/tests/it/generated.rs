@@ -6,6 +6,7 @@
 mod application;
 mod cluster_checks;
 mod page;
+mod workload_checks;
 
 use application::Application;
 use diagram::{Board, Figure, Scene, Size, diagrams::TOP, layout};
@@ -196,6 +197,7 @@ fn check(seed: u64) -> Vec<String> {
     for (view, round, mut case) in cases {
         case.is_tidy();
         cluster_checks::check(view, &mut case, &truth, &mut page);
+        workload_checks::check(view, &mut case, &truth, &mut page);
         let name = format!("{seed}-{}-{round}", view.row().name);
         std::env::var_os("DRAWINGS").inspect(|dir| case.draw(dir.as_ref(), &name));
         errors.extend(case.errors.iter().map(|error| format!("{name} {error}")));

@@ -25,7 +25,8 @@ pub fn bundle() -> Result<Vec<u8>> {
         "--target=es2022",
     ]);
     esbuild.args(["--loader:.css=text", "--legal-comments=none", "--log-level=warning"]);
-    esbuild.arg(format!("--banner:js=/* CodeMirror, its Vim mode and Lezer. {} */", licence.trim()));
+    esbuild
+        .arg(format!("--banner:js=/* CodeMirror, its Vim mode and Lezer. {} */", licence.trim()));
     process::run(esbuild.arg(format!("--outfile={}", out.display())))?;
     std::fs::read(&out).with_context(|| format!("reading {}", out.display()))
 }

@@ -348,7 +348,7 @@ fn published_schemas_are_limited_to_their_openapi_version() {
         "open":{"type":"object","x-kubernetes-preserve-unknown-fields":true,"properties":{"a":{"type":"string"}}},
         "port":{"x-kubernetes-int-or-string":true,"anyOf":[{"type":"integer"},{"type":"string"}]},
         "maybe":{"type":"string","nullable":true,"format":"nonsense"},
-        "size":{"type":"string","default":"small","format":"date"}}}"#;
+        "size":{"type":"string","default":"2030-01-01","format":"date"}}}"#;
     let (code, made) = define(&mut server, schema, "");
     assert_eq!(code, 201, "{made}");
     let definition = |server: &mut ApiServer, path: &str, at: &[&str]| {
@@ -371,5 +371,5 @@ fn published_schemas_are_limited_to_their_openapi_version() {
     let path = "/openapi/v3/apis/example.com/v1";
     let new = definition(&mut server, path, &["components", "schemas"]);
     check(&new, "maybe", r#"{"nullable":true,"type":"string"}"#);
-    check(&new, "size", r#"{"default":"small","format":"date","type":"string"}"#);
+    check(&new, "size", r#"{"default":"2030-01-01","format":"date","type":"string"}"#);
 }
