@@ -1,6 +1,6 @@
 //! The string formats of OpenAPI schemas. Follows kube-openapi's `strfmt` package.
 
-use std::net::{IpAddr, Ipv6Addr};
+use core::net::{IpAddr, Ipv6Addr};
 
 use api::names;
 use base64::Engine as _;

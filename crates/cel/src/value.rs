@@ -1,7 +1,7 @@
 //! Runtime values, with their equality and order.
 
+use core::net::IpAddr;
 use std::cmp::Ordering;
-use std::net::IpAddr;
 use std::sync::Arc;
 
 use api::Json;

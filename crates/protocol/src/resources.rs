@@ -12,7 +12,7 @@ pub struct ResourceQuery {
     /// Whether to add the columns of `kubectl get -o wide`.
     pub wide: bool,
     /// The heading of the column to sort by. Empty for kubectl's order: by namespace, then name.
-    pub sort_by: String,
+    pub sort_column: String,
     /// Whether to reverse the order.
     pub descending: bool,
     /// The index of the first row to send.

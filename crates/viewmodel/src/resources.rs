@@ -88,7 +88,7 @@ pub struct Resources(Option<Table>);
 /// The objects that match one listing, in the order of one column.
 struct Table {
     listing: Listing,
-    sort_by: String,
+    sort_column: String,
     kind: &'static KindInfo,
     namespace: Str,
     selector: Selector,
@@ -125,7 +125,7 @@ impl Resources {
             return window;
         };
         let kept = self.0.take().filter(|table| {
-            (&table.listing, &table.sort_by) == (listing, &query.sort_by)
+            (&table.listing, &table.sort_column) == (listing, &query.sort_column)
                 && std::ptr::eq(table.kind, *kind)
         });
         match kept.map_or_else(|| Table::new(query, kind, source, world), Ok) {
@@ -190,7 +190,7 @@ impl Table {
         columns.insert(0, Column { name: NAMESPACE.into(), is_wide: false, is_age: false });
         Ok(Table {
             listing: listing.clone(),
-            sort_by: query.sort_by.clone(),
+            sort_column: query.sort_column.clone(),
             kind,
             namespace: if kind.namespaced { listing.namespace.as_str().into() } else { Str::new() },
             selector,
@@ -237,7 +237,7 @@ impl Table {
         if !is_in_scope || !self.selector.matches(|key| meta.labels.text(key)) {
             return None;
         }
-        let column = self.columns.iter().rposition(|column| column.name == *self.sort_by);
+        let column = self.columns.iter().rposition(|column| column.name == *self.sort_column);
         if column.is_none() && self.words.is_empty() {
             return Some(SortValue::default());
         }

@@ -1,6 +1,6 @@
 //! Kubernetes' IP and CIDR libraries.
 
-use std::net::IpAddr;
+use core::net::IpAddr;
 
 use api::selector::quote;
 

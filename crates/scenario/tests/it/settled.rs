@@ -32,6 +32,8 @@ const MASKED: &[&str] = &[
     "bootID",
     "lastState",
     "timeAdded",
+    // An issued certificate has a random serial number.
+    "certificate",
 ];
 
 /// A normalized cluster state, with one line per object.

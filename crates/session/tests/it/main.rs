@@ -1,5 +1,5 @@
 //! Integration tests of `session`, in one binary so that they link once.
 
 mod cells;
-mod generated;
+mod random_apps;
 mod suggested_fixes;

@@ -68,10 +68,16 @@ impl TableSource for Server {
     }
 }
 
-fn query(sort_by: &str, first: u32, count: u32) -> ResourceQuery {
+fn query(sort_column: &str, first: u32, count: u32) -> ResourceQuery {
     let (kind, namespace) = ("ConfigMap".into(), "default".into());
     let listing = Listing { kind, namespace, ..Listing::default() };
-    ResourceQuery { listing, sort_by: sort_by.into(), first, count, ..ResourceQuery::default() }
+    ResourceQuery {
+        listing,
+        sort_column: sort_column.into(),
+        first,
+        count,
+        ..ResourceQuery::default()
+    }
 }
 
 fn values(resources: &mut Resources, query: &ResourceQuery, server: &Server) -> Vec<String> {

@@ -40,7 +40,7 @@ pub fn Grid(props: &GridProps) -> Html {
     let (first, cursor) = (use_state_eq(|| 0), use_state_eq(|| 0));
     let sort = use_state(|| (String::new(), false));
     let GridProps { listing, wide, table, selected } = props.clone();
-    let (sort_by, descending) = (*sort).clone();
+    let (sort_column, descending) = (*sort).clone();
     {
         let (frame, cursor) = (frame.clone(), cursor.setter());
         use_effect_with((listing.clone(), (*sort).clone()), move |_| {
@@ -49,7 +49,7 @@ pub fn Grid(props: &GridProps) -> Html {
         });
     }
     let (kind, count) = (listing.kind.clone(), page_rows + 3 * OVERSCAN);
-    use_query(ResourceQuery { listing, wide, sort_by, descending, first: *first, count }, &bus);
+    use_query(ResourceQuery { listing, wide, sort_column, descending, first: *first, count }, &bus);
     let onscroll = Callback::from(move |event: Event| {
         let top = event.target_unchecked_into::<Element>().scroll_top().max(0) as u32 / ROW_PX;
         first.set((top / OVERSCAN).saturating_sub(1) * OVERSCAN);

@@ -70,6 +70,7 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
     let mut peers = vec![outside()];
     peers.extend(dns(world));
     let fixed = peers.len();
+    let mut unhealthy = base::BTreeSet::new();
     let local = world.within::<Pod>(space).take(PODS_MAX);
     let system = |name: &str| name.starts_with("kube-") || name == INGRESS || name == space;
     let others = world.all::<Pod>().take(PODS_MAX).filter(|(key, _)| !system(&key.namespace));
@@ -82,6 +83,7 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
         let labels =
             pod.metadata.labels.iter().filter(|(name, _)| !PER_POD_LABELS.contains(&name.as_str()));
         let labels: BTreeMap<Str, Str> = labels.map(|(k, v)| (k.clone(), v.clone())).collect();
+        unhealthy.extend(pod_problem(pod).map(|_| ip));
         let workload = workload(world, key);
         let group = peers[fixed..].iter().position(|end| {
             let same = end.namespace == key.namespace && end.labels == labels;
@@ -108,6 +110,8 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
         }
     }
     for end in &mut peers[fixed..] {
+        // Probes use the first Pod. One on a lost node would time out before any policy applies.
+        base::sort::by_key(&mut end.pods, |(_, ip)| unhealthy.contains(ip));
         end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
         let (pods, example) = (end.pods.len() as u32, end.pods[0].0.name.to_string());
         end.item.model = Model::Peer(model::Peer { pods, example });

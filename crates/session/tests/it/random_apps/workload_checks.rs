@@ -105,9 +105,8 @@ fn policies(case: &mut Case, truth: &Truth, page: &mut Page) {
         let label = format!("app={}", workload.app);
         let mut pods = truth.pods.iter().filter(|pod| pod.namespace == group.namespace);
         // A Pod on a lost node is unreachable, whatever the policies allow.
-        let is_lost = |pod: &Object| {
-            truth.nodes.iter().any(|node| node.failing && node.name == pod.columns[5])
-        };
+        let is_lost =
+            |pod: &Object| pod.columns.iter().any(|column| truth.app.failed_nodes.contains(column));
         pods.find(|pod| has_label(pod, &label) && is_ready(pod) && !is_lost(pod))
     };
     let cells = case.board.items().filter(|item| item.kind == Kind::Cell);

@@ -213,20 +213,3 @@ fn every_diagram_holds_any_application() {
         (from.parse().unwrap()..to.parse().unwrap()).flat_map(check).collect();
     assert!(errors.is_empty(), "\n{}", errors.join("\n"));
 }
-
-#[test]
-#[ignore = "needs DIAGRAM_SCENARIO=FILE and DRAWINGS=DIR"]
-fn every_diagram_of_a_scenario_is_drawn() {
-    let file = std::path::PathBuf::from(std::env::var("DIAGRAM_SCENARIO").unwrap());
-    let mut page = Page::open(std::fs::read_to_string(&file).unwrap());
-    page.pass(SETTLE_MS);
-    page.show(ROWS.iter().map(|row| Subscription::new(row.view, None)).collect());
-    let mut errors = Vec::new();
-    for (view, board) in &page.boards {
-        let (mut case, name) = (Case::of(*view, board), view.row().name);
-        case.is_tidy();
-        case.draw(std::env::var("DRAWINGS").unwrap().as_ref(), name);
-        errors.extend(case.errors.iter().map(|error| format!("{name} {error}")));
-    }
-    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
-}
