@@ -37,7 +37,7 @@ const PICTURES = {
     async go(page) {
       await more(page, "New cluster");
       await page.locator(".fileline input").setInputFiles("content/examples/dense.yaml");
-      await page.locator('.stage [data-key="node/node-101"]').first().click({ timeout: 120_000 });
+      await page.locator('.stage [data-key="node/node-101"]').first().click({ timeout: 120_000, position: { x: 12, y: 12 } });
     },
   },
   figure: {

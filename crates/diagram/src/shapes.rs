@@ -123,7 +123,7 @@ impl Painter {
         w.min(ICON + width_of(name, "t13 b"))
     }
 
-    /// Draws a tray, the rounded background of a group of objects.
+    /// Draws a panel, the rounded background of a group of objects.
     pub fn group(&mut self, [x, y, w, h]: [f64; 4]) {
         self.rect(x, y, w, h, 12.0, "tray");
     }
@@ -153,7 +153,7 @@ impl Painter {
         self.glyph(format!("c-{name}"), x, y, CHIP.0);
     }
 
-    /// Draws a node as a tray. Its footer, `lip` high, is for the name and gauges.
+    /// Draws a node as a panel. Its footer, `lip` high, is for the name and gauges.
     pub fn tray(&mut self, x: f64, y: f64, w: f64, h: f64, lip: f64) {
         self.group([x, y, w, h]);
         let (left, top, side, across) = (n(x), n(y + h - lip), n(lip - 12.0), n(w - 24.0));

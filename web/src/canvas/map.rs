@@ -46,7 +46,7 @@ pub fn use_start(map: &Map, overflows: bool, zoom: f64) {
     });
 }
 
-/// Returns whether a key is that of a namespace's tray, which opens the namespace's own map.
+/// Returns whether a key is that of a namespace's panel, which opens the namespace's own map.
 pub fn is_tray(key: &str) -> bool {
     key.starts_with("namespace/") && !key.contains('#')
 }

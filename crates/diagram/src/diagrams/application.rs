@@ -29,7 +29,7 @@ use plan::Plan;
 /// The space around the map.
 const MARGIN_X: f64 = 16.0;
 const MARGIN_Y: f64 = 6.0;
-/// The padding of a namespace's tray, the height of its header, and the gap between trays.
+/// The padding of a namespace's panel, the height of its header, and the gap between panels.
 const TRAY_PADDING: f64 = 14.0;
 const TRAY_HEADER: f64 = 36.0;
 const TRAY_GAP: f64 = 12.0;
@@ -138,7 +138,7 @@ fn by_namespace<'a, 'b>(cards: &'b [CardView<'a>]) -> impl Iterator<Item = &'b [
     cards.chunk_by(|a, b| a.item.namespace == b.item.namespace)
 }
 
-/// Returns the space that a tray adds around a graph. A single namespace has no tray.
+/// Returns the space that a panel adds around a graph. A single namespace has no panel.
 fn tray_extra(trays: usize) -> Size {
     match trays {
         0 | 1 => Size { w: 0.0, h: 0.0 },
@@ -207,7 +207,7 @@ fn arrange<'a>(
     graphs
 }
 
-/// Wraps trays into rows. Returns each row's number of trays and size.
+/// Wraps panels into rows. Returns each row's number of panels and size.
 fn wrap(graphs: &[Graph<'_>], extra: Size, width: f64) -> Vec<(usize, Size)> {
     let mut rows: Vec<(usize, Size)> = Vec::new();
     for size in graphs.iter().map(Graph::size) {
@@ -227,7 +227,7 @@ fn stacked_height(rows: &[(usize, Size)]) -> f64 {
     rows.iter().map(|(_, row)| row.h + TRAY_GAP).sum::<f64>() - TRAY_GAP
 }
 
-/// Draws the trays, edges and cards.
+/// Draws the panels, edges and cards.
 fn paint(
     scene: &mut Scene,
     board: &Board,
@@ -272,7 +272,7 @@ fn paint(
     }
 }
 
-/// Draws a namespace's tray. Its header is the namespace's figure.
+/// Draws a namespace's panel. Its header is the namespace's figure.
 fn tray(scene: &mut Scene, board: &Board, namespace: &str, [x, y, w, h]: [f64; 4]) {
     scene.painter().rect(x, y, w, h, 12.0, "map-tray");
     let Some(item) = board.item(&format!("namespace/{namespace}")) else { return };

@@ -27,7 +27,7 @@ const CARD_Y: f64 = TOP + 8.0;
 const FIRST: f64 = CARD_Y + BAND + PAD;
 /// Below this card width, a row has three lines instead of two.
 const STACKED_W: f64 = 270.0;
-/// The minimum height of the tray with the other Pods.
+/// The minimum height of the panel with the other Pods.
 const OTHERS_H: f64 = 58.0;
 
 /// A key, an environment variable or file of the Pod, or both side by side.

@@ -1,4 +1,4 @@
-//! Lays out the DaemonSet diagram: a tray per node, with the daemon Pod or the reason that the node
+//! Lays out the DaemonSet diagram: a panel per node, with the daemon Pod or the reason that the node
 //! has none.
 
 use std::rc::Rc;

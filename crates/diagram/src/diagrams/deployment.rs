@@ -1,7 +1,7 @@
-//! Lays out the Deployment diagram: a gauge with the rollout's limits, then a tray per ReplicaSet,
+//! Lays out the Deployment diagram: a gauge with the rollout's limits, then a panel per ReplicaSet,
 //! newest first.
 //!
-//! If every allowed Pod can have a column, the limit lines continue through the trays. Old Pods
+//! If every allowed Pod can have a column, the limit lines continue through the panels. Old Pods
 //! then fill columns from the left, and new Pods start to the right of the `maxUnavailable` line.
 
 use std::collections::VecDeque;
@@ -23,7 +23,7 @@ use crate::text::{begin, fit, width_of};
 const HEADER_H: f64 = TITLE_H + 54.0;
 /// The height of a ReplicaSet's title, and of a ReplicaSet without Pods.
 const SET_H: f64 = 30.0;
-/// The height of a tray with one row of Pods.
+/// The height of a panel with one row of Pods.
 const TRAY_H: f64 = SET_H + 36.0 + PADDING;
 const PADDING: f64 = 8.0;
 /// The usual and the minimum width of a Pod's column.
@@ -79,7 +79,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let reserved = if empty.is_empty() { 0.0 } else { SET_H + gap };
     let has_lines = lines_are_true(&rows, &model);
     for (i, row) in rows.iter().enumerate() {
-        // Share the spare height among the remaining trays by their weight.
+        // Share the spare height among the remaining panels by their weight.
         let rest = &rows[i..];
         let spare = area.bottom() - reserved - y - rest.len() as f64 * (TRAY_H + gap);
         let share = row.weight() as f64 / rest.iter().map(Row::weight).sum::<usize>().max(1) as f64;
@@ -214,7 +214,7 @@ fn tray(
         Some(&set.key),
         listing("Pod", &set.namespace, &model!(set, Revision).selector),
     );
-    // A tray with space for only one row has its "+N more" button beside the Pods.
+    // A panel with space for only one row has its "+N more" button beside the Pods.
     let count = row.pods.iter().flatten().count();
     let is_inline = inner.h < tile.h + MORE_H && (count > tile.columns(inner) || unsent.hidden > 0);
     if is_inline {

@@ -1,4 +1,4 @@
-//! Lays out the Job diagram: its failures against `backoffLimit`, then a tray per completion with
+//! Lays out the Job diagram: its failures against `backoffLimit`, then a panel per completion with
 //! the Pods that attempted it.
 
 use std::rc::Rc;
@@ -17,12 +17,12 @@ use crate::scene::{Scene, Size};
 use crate::text::{begin, fit, width_of};
 
 const HEADER_H: f64 = TITLE_H + 56.0;
-/// The size of an attempt inside a completion's tray.
+/// The size of an attempt inside a completion's panel.
 const ATTEMPT: Tile = Tile { w: 170.0, w_max: 260.0, h: 36.0, gap: 6.0 };
-/// The height of a tray's title, and the padding on its other sides.
+/// The height of a panel's title, and the padding on its other sides.
 const TRAY_TITLE_H: f64 = 24.0;
 const PADDING: f64 = 5.0;
-/// The size of a completion that shows only its latest attempt, without a tray.
+/// The size of a completion that shows only its latest attempt, without a panel.
 const COMPACT: Tile = Tile::new(104.0, 36.0, 6.0);
 
 /// Lays out the Job diagram.

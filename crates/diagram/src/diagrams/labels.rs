@@ -1,5 +1,5 @@
 //! Lays out the labels diagram: the selector on top, and below it the Pods as cards with a line to
-//! each match. If the cards don't fit, the matching Pods and the others each get a tray.
+//! each match. If the cards don't fit, the matching Pods and the others each get a panel.
 
 use std::rc::Rc;
 
@@ -95,7 +95,7 @@ fn selector(scene: &mut Scene, head: &Rc<Item>, selection: &Selection, [x, y, w]
     });
 }
 
-/// Draws the matching Pods and the others in two trays. Returns the bottom y.
+/// Draws the matching Pods and the others in two panels. Returns the bottom y.
 fn trays(
     scene: &mut Scene,
     head: &Item,

@@ -1,4 +1,4 @@
-//! Lays out the namespace diagram: a tray with the quota, a card per workload and a tile per other
+//! Lays out the namespace diagram: a panel with the quota, a card per workload and a tile per other
 //! object, next to the other namespaces.
 
 mod cards;
@@ -17,7 +17,7 @@ use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{lines, width_of};
 
-/// The padding inside the tray, and the height of its heading.
+/// The padding inside the panel, and the height of its heading.
 const PAD: f64 = 12.0;
 const HEAD: f64 = 38.0;
 const GAP: f64 = 8.0;
@@ -42,7 +42,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let w = right - left - if beside { SIDE + 16.0 } else { 0.0 };
     let below = if beside { 0.0 } else { TILE.1 + GAP };
     let limit = size.h - below - 10.0 - Scene::footer_h(&board.answer, w);
-    // The tray's height depends on its contents, which are drawn on top of it.
+    // The panel's height depends on its contents, which are drawn on top of it.
     let inside = |scene: &mut Scene| {
         objects(
             scene,
@@ -96,7 +96,7 @@ fn heading(painter: &mut Painter, namespace: &Item, contents: &NamespaceContents
     }
 }
 
-/// Draws the contents of the tray, ending near `limit`. Returns their bottom y.
+/// Draws the contents of the panel, ending near `limit`. Returns their bottom y.
 fn objects(
     scene: &mut Scene,
     board: &Board,

@@ -18,7 +18,7 @@ use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{begin, width_of};
 
-/// The padding inside the node's tray, and the height of its heading.
+/// The padding inside the node's panel, and the height of its heading.
 const PAD: f64 = 12.0;
 const HEAD: f64 = 26.0;
 /// The height of the caption above a bar.
@@ -88,7 +88,7 @@ fn resources_of(pod: &Item) -> Option<&PodResources> {
     if let Model::PodResources(resources) = &pod.model { Some(resources) } else { None }
 }
 
-/// Draws the node's tray, with its name and, if there is space, the legend.
+/// Draws the node's panel, with its name and, if there is space, the legend.
 fn tray(scene: &mut Scene, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     scene.item(node, [x, y, w, h, 12.0], "node", |painter| {
         painter.group([0.0, 0.0, w, h]);
@@ -217,7 +217,7 @@ fn pending_pod(scene: &mut Scene, node: &NodeCapacity, pod: &Rc<Item>, at: [f64;
     let index = usize::from(*index).min(1);
     let (all, demand) = (&node.resources[index], &resources.resources[index]);
     let scale = w / all.allocatable.max(all.requested).max(1) as f64;
-    // Measure from the edge of the node's tray, which is slightly outside the bars.
+    // Measure from the edge of the node's panel, which is slightly outside the bars.
     let (wall, from) = (left + w + PAD, left + PAD + all.requested as f64 * scale);
     // Clip a very large Pod at the canvas edge, and widen a small one to fit its name.
     let end = (from + demand.request as f64 * scale).max(wall + 24.0).min(right);

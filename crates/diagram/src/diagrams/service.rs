@@ -19,7 +19,7 @@ use crate::scene::{Scene, Size};
 use crate::text::{begin, fit, lines, width_of};
 
 const CLIENT_H: f64 = 28.0;
-/// The height of the text at the top of the EndpointSlice tray.
+/// The height of the text at the top of the EndpointSlice panel.
 const TRAY_TITLE_H: f64 = 32.0;
 /// The width that each trunk needs with its two columns of Pods, and the most that it takes.
 const TRUNK_W: (f64, f64) = (380.0, 640.0);
@@ -208,7 +208,7 @@ impl Trunks {
     }
 }
 
-/// Draws the EndpointSlice tray, connected to the Service's card at `card_y`. Returns the bottom y.
+/// Draws the EndpointSlice panel, connected to the Service's card at `card_y`. Returns the bottom y.
 fn endpoints(
     scene: &mut Scene,
     board: &Board,
@@ -276,7 +276,7 @@ fn endpoints(
     tray.bottom()
 }
 
-/// Draws the tray's background and titles, clear of the outermost trunks.
+/// Draws the panel's background and titles, clear of the outermost trunks.
 fn draw_tray(
     scene: &mut Scene,
     tray: Area,

@@ -1,4 +1,4 @@
-//! Lays out the StatefulSet diagram: a tray per ordinal with its Pod and, as space allows, its DNS
+//! Lays out the StatefulSet diagram: a panel per ordinal with its Pod and, as space allows, its DNS
 //! name, PVCs and PVs.
 
 use std::rc::Rc;
@@ -17,10 +17,10 @@ use crate::scene::{Scene, Size};
 use crate::text::{begin, width_of};
 
 const HEADER_H: f64 = TITLE_H + 28.0;
-/// The maximum number of empty trays for Pods that don't exist yet.
+/// The maximum number of empty panels for Pods that don't exist yet.
 const WAITING_MAX: u32 = 100;
 
-/// The heights of the parts of an ordinal's tray. A part with height 0 is left out.
+/// The heights of the parts of an ordinal's panel. A part with height 0 is left out.
 #[derive(Clone, Copy)]
 struct Detail {
     w: f64,
@@ -150,7 +150,7 @@ fn replicas<'a>(board: &'a Board, set: &Item, wanted: u32, first: u32) -> Vec<(i
     for n in 0..wanted {
         all.entry(i64::from(first) + i64::from(n)).or_default();
     }
-    // The outline of a lesson's goal has no ordinal, and an empty tray already marks its place.
+    // The outline of a lesson's goal has no ordinal, and an empty panel already marks its place.
     for pod in
         children(board, Some(&set.key), Kind::Pod).filter(|pod| pod.state.mark != StatusIcon::Plain)
     {

@@ -1,4 +1,4 @@
-//! The layout of the All nodes diagram for a small cluster: each node as a tray with its Pods.
+//! The layout of the All nodes diagram for a small cluster: each node as a panel with its Pods.
 
 use std::rc::Rc;
 

@@ -202,7 +202,7 @@ fn items(mut nodes: Vec<Node>) -> Vec<Item> {
         sums.workloads += u32::from(node.card.role == Role::Workload);
         sums.pods += node.census.live();
         sums.failing += failing;
-        // A namespace needs one card to get a tray, which holds its "+N more" button.
+        // A namespace needs one card to get a panel, which holds its "+N more" button.
         if index < CARDS_MAX || is_first {
             let model = Model::Application(MapItem::Card(Box::new(node.card)));
             items.push(Item { model, ..node.item });

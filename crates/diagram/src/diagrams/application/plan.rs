@@ -10,7 +10,7 @@ use crate::scene::Size;
 /// The positions of one namespace's nodes, relative to its area.
 #[derive(Clone)]
 pub struct Plan {
-    /// The row of trays that the namespace is in.
+    /// The row of panels that the namespace is in.
     pub row: usize,
     /// The space that the graph was given.
     pub area: Size,

@@ -13,17 +13,17 @@ use crate::text::width_of;
 
 const PITCH: f64 = 16.0;
 const PADDING: f64 = 10.0;
-/// The least width of a tray, and of a named problem in it.
+/// The least width of a panel, and of a named problem in it.
 const TRAY_W: f64 = 200.0;
 /// The height of a named problem with the gap above it.
 const PROBLEM_PITCH: f64 = 48.0;
-/// The most rows of named problems in a tray.
+/// The most rows of named problems in a panel.
 const PROBLEM_ROWS: usize = 3;
 
-/// Draws the trays, each in the column that is shortest so far.
+/// Draws the panels, each in the column that is shortest so far.
 pub fn draw(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], room: Size) {
     let mut groups: Vec<&[CardView]> = by_namespace(cards).collect();
-    // Where trays need scrolling, those with problems come first.
+    // Where panels need scrolling, those with problems come first.
     let fitting = ((room.w + TRAY_GAP) / (TRAY_W + TRAY_GAP)) as usize;
     if groups.len() > 4 * fitting {
         base::sort::by_key(&mut groups, |group| !group.iter().any(|view| view.card.is_failing()));

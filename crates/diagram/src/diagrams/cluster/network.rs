@@ -16,7 +16,7 @@ use crate::text::{begin, width_of};
 /// The distance from the nodes to the bus, and from the bus to the Services.
 const DROP: f64 = 20.0;
 const SERVICE_H: f64 = 38.0;
-/// The padding of the Services' tray, which is also the gap between them.
+/// The padding of the Services' panel, which is also the gap between them.
 const PAD: f64 = 5.0;
 /// The minimum width of a Service in the regular and the narrow layout.
 const SERVICE_W: (f64, f64) = (156.0, 104.0);
