@@ -82,6 +82,15 @@ spec:
       tolerations:
       - {key: CriticalAddonsOnly, operator: Exists}
       - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+      # Without these two, both replicas would start on whichever node of a new cluster is ready first.
+      - {key: node.kubernetes.io/not-ready, effect: NoSchedule}
+      - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists, effect: NoSchedule}
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels: {k8s-app: kube-dns}
       containers:
       - name: coredns
         image: registry.k8s.io/coredns/coredns:v1.14.2

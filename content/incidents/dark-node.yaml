@@ -88,7 +88,7 @@ next: |
   **Cause:** `{node}` lost power. Its Pods were marked not ready and stopped getting Service traffic, but they still showed Running, the
   last status that the kubelet reported. By default, they're evicted 300 seconds after the node becomes unreachable.
 
-  **How to find it:** run `kubectl get nodes`, then `kubectl get pods -A -o wide` to see what else is affected. This cluster started with
-  both CoreDNS Pods on `node-2`, so losing that node also breaks DNS.
+  **How to find it:** run `kubectl get nodes`, then `kubectl get pods -A -o wide` to see what else is affected. Add-ons such as
+  CoreDNS run as Pods too, and survive the loss of a node only if their replicas are spread.
 
   Read more: [Taints and tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
