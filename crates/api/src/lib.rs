@@ -4,6 +4,7 @@ pub mod classes;
 pub mod codec;
 pub mod cron;
 pub mod custom;
+pub mod evidence;
 pub mod expansion;
 pub mod generated;
 mod go_types;

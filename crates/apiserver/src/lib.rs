@@ -18,6 +18,7 @@ mod components;
 mod custom;
 pub mod defaults;
 pub mod errors;
+mod evidence;
 mod expiry;
 pub mod http;
 mod http_request;
@@ -66,6 +67,7 @@ pub struct ApiServer {
     pub(crate) etcd: Etcd<Object>,
     pub(crate) hub: Hub,
     pub(crate) ledger: Ledger,
+    pub(crate) refusals: evidence::Refusals,
     pub(crate) rng: Rng,
     /// The RNG that picks cluster IPs and node ports.
     pub(crate) service_rng: Rng,
@@ -208,6 +210,7 @@ impl ApiServer {
             etcd: storage::store(retention),
             hub: Hub::default(),
             ledger: Ledger::default(),
+            refusals: evidence::Refusals::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
             service_rng: Rng::stream(seed, "kube-apiserver/services"),
             names: names::Names::new(seed),
@@ -254,7 +257,7 @@ impl ApiServer {
         self.answer(&mut write, request)
     }
 
-    pub(crate) fn answer(&mut self, write: &mut Write, request: Request) -> Reply {
+    fn answer_in_any_version(&mut self, write: &mut Write, request: Request) -> Reply {
         let Some(served) = registry::of(request.kind) else {
             return Err(errors::unknown_resource());
         };

@@ -1,8 +1,9 @@
 //! The interface of a cluster component: a sans-IO state machine that talks to the API server.
 
+use api::evidence::Evidence;
 use api::object::{KindInfo, Object};
 use api::wire::{Reply, Request, WatchEvent, WatchSpec};
-use base::Instant;
+use base::{Instant, Str};
 use network::{Call, Trace};
 
 use crate::cloud::{CloudReply, CloudRequest};
@@ -74,6 +75,8 @@ pub struct Outbox {
     pub calls: Vec<(u64, Call)>,
     /// Cloud provider requests, each with the ID that its reply will carry.
     pub cloud: Vec<(u64, CloudRequest)>,
+    /// Records of decisions, each with the name of the component or controller that decided.
+    pub evidence: Vec<(Str, Evidence)>,
     /// Set when the process exits and should be restarted.
     pub exits: bool,
 }

@@ -1,6 +1,7 @@
 //! The result of a reconcile: the writes to send, the events to record and when to requeue.
 
 use api::core::v1::ObjectReference;
+use api::evidence::{Evidence, Topic};
 use api::json::Json;
 use api::meta::v1::{DeleteOptions, ObjectMeta, Preconditions, Status};
 use api::object::{Key, KindInfo, Object, Resource};
@@ -17,6 +18,7 @@ use crate::owner::reference_to;
 pub struct Plan {
     pub(crate) steps: Vec<Step>,
     pub(crate) notes: Vec<EventSpec>,
+    pub(crate) evidence: Vec<Evidence>,
     pub(crate) again: Option<Duration>,
     pub(crate) retry: bool,
 }
@@ -210,6 +212,18 @@ impl Plan {
         self.notes.push(EventSpec::new(about, type_, reason, message));
     }
 
+    /// Records a decision about an object. Add the inputs that decided it to the result.
+    pub fn decided(
+        &mut self,
+        about: &dyn Resource,
+        topic: Topic,
+        reason: &str,
+        message: &str,
+    ) -> &mut Evidence {
+        self.evidence.push(Evidence::new(about, topic, reason, message));
+        self.evidence.last_mut().expect("a record was just added")
+    }
+
     /// Records a prepared event before the first write.
     pub fn note(&mut self, note: EventSpec) {
         self.notes.push(note);
@@ -229,6 +243,7 @@ impl Plan {
     pub fn then(&mut self, other: Plan) {
         self.steps.extend(other.steps);
         self.notes.extend(other.notes);
+        self.evidence.extend(other.evidence);
         self.retry |= other.retry;
         if let Some(wait) = other.again {
             self.again(wait);

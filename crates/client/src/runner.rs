@@ -345,8 +345,9 @@ impl Runner {
             }
             let trigger = slot.triggers.remove(&key).unwrap_or(Trigger::Timer);
             let cx = Cx { now, caches: &self.caches, trigger };
-            let plan = slot.logic.reconcile(&cx, &key);
+            let mut plan = slot.logic.reconcile(&cx, &key);
             let cause = Cause { actor: slot.logic.name().into(), trigger };
+            out.evidence.extend(plan.evidence.drain(..).map(|one| (cause.actor.clone(), one)));
             slot.start(now, &key, plan, cause);
             self.proceed(now, at, &key, out);
         }

@@ -66,6 +66,8 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         lost: Default::default(),
         asked: (0, 0),
         moments: Default::default(),
+        omitted: None,
+        evidence: Default::default(),
         system_pods: BTreeMap::new(),
         scraper: None,
         terminals: Default::default(),

@@ -245,6 +245,9 @@ impl Cluster {
 
     /// Runs a command without logging it, as cluster startup and the timeline do.
     pub(crate) fn run(&mut self, command: &Command) {
+        if self.skips(command) {
+            return;
+        }
         match command {
             Command::Apply(yaml) => self.open_session(&format!("kubectl apply -f -\n{yaml}")),
             Command::Terminal(line) => self.open_session(line),

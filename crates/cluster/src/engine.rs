@@ -210,6 +210,7 @@ impl Cluster {
     pub(crate) fn schedule_output(&mut self, pid: Pid, out: Outbox) {
         let now = self.now;
         let epoch = self.processes[pid].epoch;
+        self.keep_evidence(out.evidence);
         for (id, request) in out.requests {
             match self.processes[pid].arrival(now) {
                 Some(at) => {
@@ -273,6 +274,8 @@ impl Cluster {
             self.definitions_known = self.server.definition_changes();
             self.queue.schedule(self.now + DISCOVER, Event::Discover);
         }
+        let refusals = self.server.take_evidence();
+        self.keep_evidence(refusals);
         self.note_writes();
         self.set_server_wake();
     }

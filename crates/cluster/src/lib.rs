@@ -13,6 +13,7 @@ mod control_plane;
 mod disks;
 mod edge;
 mod engine;
+mod evidence;
 pub mod faults;
 mod metrics;
 mod node;
@@ -40,6 +41,7 @@ pub use command::{Command, Entry, LogError, read_log, write_log};
 pub use config::{Components, Config, NodeGroup, Provider, SchedulerConfig};
 pub use edge::{HttpAnswer, HttpWatch};
 pub use etcd::members::{MEMBERS_MAX, MemberState};
+pub use evidence::EvidenceRecord;
 pub use faults::{ComponentKind, Fault};
 pub use process::{Body, Pid, Process};
 pub use quorum::Later;
@@ -104,6 +106,9 @@ pub struct Cluster {
     log: Shared<Vec<Entry>>,
     /// The number of the current or most recent command.
     commands: u32,
+    /// The number of a command to skip, in a replay that tests its effect.
+    omitted: Option<u32>,
+    evidence: evidence::EvidenceLog,
     events_done: u64,
     trace: u64,
     traced: i64,

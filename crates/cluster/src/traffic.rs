@@ -207,7 +207,8 @@ impl Cluster {
             }
             Origin::Node(_) => return,
         };
-        if from.is_some() {
+        if let Some((namespace, name)) = &from {
+            self.keep_failed_request(namespace, name, trace);
             self.asked.0 += 1;
             self.asked.1 += u64::from(trace.outcome.error().is_some());
         }

@@ -6,6 +6,7 @@
 //! - If the driver fails a detach, the controller waits instead of restarting the operation.
 
 use api::core::v1::{AttachedVolume, Node, PersistentVolume, Pod};
+use api::evidence::{Input, Topic};
 use api::json::Json;
 use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, KindInfo};
@@ -190,6 +191,8 @@ impl AttachDetach {
                 &**volume, error.message
             );
             for pod in &wish.pods {
+                plan.decided(*pod, Topic::Volume, "FailedAttachVolume", &text)
+                    .input(Input::of(wish.volume, "spec.csi"));
                 plan.event(*pod, "Warning", "FailedAttachVolume", text.clone());
             }
         }
@@ -206,6 +209,15 @@ impl AttachDetach {
             if self.reported.insert((volume.clone(), node.clone())) {
                 for pod in &wish.pods {
                     let message = multi_attach(cx, wish.volume, pod, node);
+                    let claim = wish.volume.spec.claim_ref.as_ref().map_or("", |claim| &claim.name);
+                    let modes = Input::named::<api::core::v1::PersistentVolumeClaim>(
+                        &pod.metadata.namespace,
+                        claim,
+                        "spec.accessModes",
+                    );
+                    plan.decided(*pod, Topic::Volume, "FailedAttachVolume", &message)
+                        .input(modes)
+                        .suspect(Input::of(*pod, ""));
                     plan.event(*pod, "Warning", "FailedAttachVolume", message);
                 }
             }

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use api::batch::v1::{CronJob, CronJobStatus, Job};
 use api::core::v1::ObjectReference;
 use api::cron::{self, Schedule, zone::Zone};
+use api::evidence::Topic;
 use api::meta::v1::{DeleteOptions, ObjectMeta};
 use api::object::{Key, Kind, KindInfo};
 use api::time::Time;
@@ -100,6 +101,9 @@ impl Sync<'_> {
             && let Err(error) = Zone::named(name)
         {
             let message = format!("invalid timeZone: {name:?}: {error}");
+            self.plan
+                .decided(cron, Topic::Status, "UnknownTimeZone", &message)
+                .field("spec.timeZone");
             self.plan.event(cron, "Warning", "UnknownTimeZone", message);
             return None;
         }
@@ -215,6 +219,9 @@ impl Sync<'_> {
         } else if cron.spec.concurrency_policy == "Forbid" && !self.status.active.is_empty() {
             let message = "Not starting job because prior execution is running and concurrency \
                            policy is Forbid";
+            self.plan
+                .decided(cron, Topic::Status, "JobAlreadyActive", message)
+                .field("spec.concurrencyPolicy");
             self.plan.event(cron, "Normal", "JobAlreadyActive", message);
         } else {
             self.create(at, name);

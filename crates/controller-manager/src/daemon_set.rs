@@ -97,8 +97,9 @@ impl Reconcile for DaemonSets {
         let history = revisions::history(cx.revisions().owned_by(&set.metadata.uid));
         let hash = current_hash(set, &history, &mut plan);
         let failures = &mut self.failures;
-        let nodes =
+        let nodes: Vec<_> =
             cx.nodes().all().map(|node| (node, placement::eligibility(set, node))).collect();
+        placement::record_ineligible(set, &nodes, &mut plan);
         let mut sync =
             DaemonSetSync { cx: *cx, set, hash, nodes, by_node: BTreeMap::new(), plan, failures };
         for pod in claimed.owned {

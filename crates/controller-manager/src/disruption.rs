@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use api::apps::v1::{Deployment, ReplicaSet, StatefulSet};
 use api::core::v1::{Pod, ReplicationController};
+use api::evidence::Topic;
 use api::meta::v1::{Condition, OwnerReference};
 use api::object::{Key, Kind, KindInfo};
 use api::policy::v1::{PodDisruptionBudget, PodDisruptionBudgetStatus};
@@ -106,6 +107,16 @@ impl Reconcile for Disruption {
                 status
             }
         };
+        if status.disruptions_allowed.unwrap_or(0) == 0 {
+            let (needed, healthy) =
+                (status.desired_healthy.unwrap_or(0), status.current_healthy.unwrap_or(0));
+            let message = format!("The budget needs {needed} healthy Pods and has {healthy}");
+            plan.decided(budget, Topic::Status, "InsufficientPods", &message).field(match () {
+                () if pods.is_empty() => "spec.selector",
+                () if budget.spec.max_unavailable.is_some() => "spec.maxUnavailable",
+                () => "spec.minAvailable",
+            });
+        }
         if *budget.status != status {
             let mut new = budget.clone();
             new.status = Arc::new(status);

@@ -12,6 +12,7 @@ use api::core::v1::{Node, ObjectReference, Pod, Service};
 use api::discovery::v1::{
     Endpoint, EndpointConditions, EndpointHints, EndpointPort, EndpointSlice, ForNode, ForZone,
 };
+use api::evidence::Topic;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 use base::{BTreeMap, BTreeSet, List, Str, list, lit};
@@ -91,6 +92,10 @@ impl Reconcile for EndpointSlices {
         let pods: Vec<&Pod> = cx.pods().selected(&key.namespace, &selector).collect();
         let changed_at = self.times.changed(service, &pods);
         let mut plan = Plan::settled();
+        if pods.is_empty() {
+            let message = format!("No Pod has the labels {selector}");
+            plan.decided(service, Topic::Status, "NoPods", &message).field("spec.selector");
+        }
         let slices: Vec<&EndpointSlice> = cx
             .endpoint_slices()
             .owned_by(&service.metadata.uid)

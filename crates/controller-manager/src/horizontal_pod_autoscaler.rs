@@ -12,6 +12,7 @@ use api::autoscaling::v2::{
     MetricStatus,
 };
 use api::core::v1::{Namespace, Pod, ReplicationController, Service};
+use api::evidence::{Evidence, Input, Topic};
 use api::json::Json;
 use api::object::{Key, Kind, KindInfo, Object};
 use api::selector::Selector;
@@ -126,11 +127,17 @@ impl<'a> HpaSync<'a> {
         set(&self.cx, &mut self.status, type_, is, reason, message.into());
     }
 
+    /// Records why the HPA doesn't scale as its metrics ask.
+    fn decided(&mut self, reason: &str, message: &str) -> &mut Evidence {
+        self.plan.decided(self.scaler, Topic::Status, reason, message)
+    }
+
     fn run(&mut self) {
         let spec = &self.scaler.spec;
         let object = match self.object() {
             Ok(object) => object,
             Err(error) => {
+                self.decided("FailedGetScale", &error).field("spec.scaleTargetRef");
                 self.plan.event(self.scaler, "Warning", "FailedGetScale", error.clone());
                 let message = format!(
                     "the HPA controller was unable to get the target's current scale: {error}"
@@ -149,6 +156,8 @@ impl<'a> HpaSync<'a> {
         let (min, max) = (spec.min_replicas.unwrap_or(1), spec.max_replicas);
         let (wanted, reason) = if current == 0 && min != 0 {
             let message = "scaling is disabled since the replica count of the target is zero";
+            self.decided("ScalingDisabled", message)
+                .input(Input::of(object.resource(), "spec.replicas"));
             self.set("ScalingActive", false, "ScalingDisabled", message);
             (0, String::new())
         } else if current > max {
@@ -179,6 +188,7 @@ impl<'a> HpaSync<'a> {
             None => self.propose(target),
             Some(message) => {
                 let reason = "AmbiguousSelector";
+                self.decided(reason, &message).field("spec.scaleTargetRef");
                 self.plan.event(self.scaler, "Warning", reason, message.clone());
                 self.set("ScalingActive", false, reason, message.clone());
                 Err(message)
@@ -206,6 +216,13 @@ impl<'a> HpaSync<'a> {
             Bounds { min: spec.min_replicas.unwrap_or(1), max: spec.max_replicas, current };
         let limited = self.history.limit(now, stable.replicas, bounds, rules);
         let is_limited = limited.replicas != stable.replicas;
+        if is_limited {
+            self.decided(limited.reason, limited.message).field(match limited.reason {
+                "TooManyReplicas" => "spec.maxReplicas",
+                "TooFewReplicas" => "spec.minReplicas",
+                _ => "spec.behavior",
+            });
+        }
         self.set("ScalingLimited", is_limited, limited.reason, limited.message);
         Some((limited.replicas, reason))
     }

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use api::core::v1::{Node, Pod, PodCondition};
+use api::evidence::{Input, Topic};
 use api::object::{Key, Kind, KindInfo};
 use api::wire::time_of;
 use base::{BTreeMap, Instant, lit};
@@ -79,12 +80,12 @@ impl Reconcile for TaintEviction {
                     plan.event(pod, "Normal", "TaintManagerEviction", message);
                 }
             }
-            Stay::No => evict(cx.now, pod, &mut plan),
+            Stay::No => evict(cx.now, pod, taints, &mut plan),
             Stay::For(span) => {
                 let since = *self.since.entry(key.clone()).or_insert(cx.now);
                 let left = since + span;
                 if left <= cx.now {
-                    evict(cx.now, pod, &mut plan)
+                    evict(cx.now, pod, taints, &mut plan)
                 } else {
                     plan.again(left - cx.now)
                 }
@@ -94,7 +95,15 @@ impl Reconcile for TaintEviction {
     }
 }
 
-fn evict(now: Instant, pod: &Pod, plan: &mut Plan) {
+fn evict(now: Instant, pod: &Pod, taints: &[api::core::v1::Taint], plan: &mut Plan) {
+    let is_fatal =
+        |taint| !matches!(stay(std::slice::from_ref(taint), &pod.spec.tolerations), Stay::Forever);
+    if let Some(taint) = taints.iter().find(|taint| is_fatal(*taint)) {
+        let (node, key) = (&pod.spec.node_name, &taint.key);
+        let message = format!("Evicted from {node} because of its NoExecute taint {key}");
+        let taint = Input::named::<Node>("", node, &format!("spec.taints[{key}]"));
+        plan.decided(pod, Topic::Removal, "TaintManagerEviction", &message).input(taint);
+    }
     let condition = PodCondition {
         type_: lit!("DisruptionTarget"),
         status: lit!("True"),

@@ -136,6 +136,7 @@ impl Kubelet {
         for one in uses {
             let Some(worker) = self.agent.workers.get(&one.uid) else { continue };
             if let Some(why) = self.beyond_limits(one, worker) {
+                self.record_eviction(&one.uid, None, &why);
                 self.evict(&one.uid, why);
             }
         }
@@ -219,6 +220,7 @@ impl Kubelet {
             }
         }
         let uid = first.uid.clone();
+        self.record_eviction(&uid, Some(resource), &why);
         self.evict(&uid, why);
     }
 

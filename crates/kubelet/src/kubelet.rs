@@ -56,6 +56,8 @@ pub(crate) struct KubeletState {
     /// The port-forward session of each in-flight call.
     pub port_calls: HashMap<u64, u32>,
     pub recorder: Recorder,
+    /// The records of decisions that haven't been sent yet.
+    pub evidence: Vec<(Str, api::evidence::Evidence)>,
     pub refs: References,
     pub trigger: Trigger,
     pub requests: Vec<(u64, Request)>,
@@ -121,6 +123,7 @@ impl KubeletState {
             hook_calls: Vec::new(),
             execs: HashMap::default(),
             port_calls: HashMap::default(),
+            evidence: Vec::new(),
             recorder: Recorder::new("kubelet", config.name.clone(), "kubelet")
                 .remembering(EVENTS_MAX),
             refs: References::default(),
@@ -406,12 +409,14 @@ impl Kubelet {
 
     fn notice_ended(&mut self) {
         while let Some((uid, at)) = self.machine.ended.pop() {
+            self.record_exits(&uid, at);
             self.container_ended(&uid, at);
         }
         self.execs_ended();
     }
 
     fn flush(&mut self, out: &mut Outbox) {
+        out.evidence.extend(std::mem::take(&mut self.agent.evidence));
         for (token, request) in self.agent.recorder.drain() {
             let id = self.next_ask;
             self.next_ask += 1;

@@ -15,6 +15,7 @@ mod config;
 mod endpoints;
 mod env;
 mod eviction;
+mod evidence;
 mod exec;
 mod host;
 mod http_hooks;

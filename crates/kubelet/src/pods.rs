@@ -150,6 +150,7 @@ impl Kubelet {
     }
 
     fn reject(&mut self, uid: &Str, reason: &'static str, message: String) {
+        self.record_rejection(uid, reason, &message);
         self.pod_event(uid, None, "Warning", reason, message.clone());
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.rejected = true;

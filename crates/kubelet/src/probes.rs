@@ -243,6 +243,9 @@ impl Kubelet {
             fatal: counts && !good && kind != Kind::Readiness,
             every: idle.then_some(period),
         };
+        if let Err(why) = &result {
+            self.record_probe(uid, index, kind.name(), why, reported.fatal);
+        }
         self.machine.record_event(uid, self.now, LifecycleEvent::Probed(reported));
         if !held && !idle {
             self.next_tick(uid, index, place);
@@ -508,6 +511,7 @@ impl Kubelet {
     /// Reports a probe that could not run. The attempt doesn't count toward any threshold.
     fn errored(&mut self, uid: &Str, index: usize, place: usize, why: &str) {
         let kind = self.agent.workers[uid].units[index].probes[place].kind;
+        self.record_probe(uid, index, kind.name(), why, false);
         let text = format!("{} probe errored and resulted in unknown state: {why}", kind.name());
         self.pod_event(uid, Some(index), "Warning", "Unhealthy", text);
         self.next_tick(uid, index, place);

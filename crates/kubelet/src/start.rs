@@ -65,6 +65,7 @@ impl Kubelet {
 
     /// Records a container's waiting reason and marks the sync for retry.
     pub(crate) fn fails(&mut self, uid: &Str, index: usize, reason: Str, message: Str) {
+        self.record_waiting(uid, index, &reason, &message);
         if let Some(worker) = self.agent.workers.get_mut(uid) {
             worker.units[index].waiting = Some(Box::new((reason, message)));
             worker.errors = true;
@@ -94,7 +95,7 @@ impl Kubelet {
     }
 
     /// Enforces `runAsNonRoot`.
-    fn check_user(&self, uid: &Str, index: usize) -> Result<(), String> {
+    pub(crate) fn check_user(&self, uid: &Str, index: usize) -> Result<(), String> {
         let worker = &self.agent.workers[uid];
         let spec = worker.spec(index);
         let container_context = spec.security_context.as_deref();

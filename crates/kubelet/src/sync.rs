@@ -143,6 +143,9 @@ impl Kubelet {
                 self.act_with(uid, Some((volumes, disks)));
             }
             Err(failed) => {
+                if let Some((name, why)) = failed.first() {
+                    self.record_mount(uid, name, why);
+                }
                 let (claims, others): (Vec<_>, Vec<_>) =
                     failed.into_iter().partition(|(_, why)| why.starts_with(volumes::PROCESSING));
                 for (name, why) in &others {

@@ -13,6 +13,7 @@ mod candidate;
 mod component_tests;
 pub mod cycle;
 pub mod decision;
+mod evidence;
 #[cfg(test)]
 mod golden_tests;
 pub mod hints;

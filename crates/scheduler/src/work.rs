@@ -13,6 +13,7 @@ use crate::binding::InFlight;
 use crate::cache::Placed;
 use crate::cycle::{self, Cycle, Outcome, REPORT_NODES_MAX};
 use crate::decision::Decision;
+use crate::evidence;
 use crate::memo::{Failure, Memo};
 use crate::plugins::Incoming;
 use crate::preemption;
@@ -151,6 +152,8 @@ impl Scheduler {
     ) {
         let pod = &waiting.pod;
         let Failure { diagnosis, preemption: outcome, reports, .. } = failure;
+        let evidence = evidence::unschedulable(&self.cache, incoming, &diagnosis);
+        out.evidence.push((self.name_for(pod), evidence));
         let mut message = diagnosis.message();
         let mut nominated = Some(Str::new());
         let mut candidate = None;
@@ -234,6 +237,7 @@ impl Scheduler {
             if pod.metadata.deletion_timestamp.is_some() {
                 return;
             }
+            out.evidence.push((name.clone(), evidence::preempted(&pod, preemptor, node)));
             let condition = report::preempted(now, &pod, &name);
             if let Some(request) = report::status(&pod, condition, None) {
                 let request = self.signed(request, preemptor, trigger);

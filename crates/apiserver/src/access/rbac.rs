@@ -84,6 +84,7 @@ impl ApiServer {
             crate::go_quoted(&resource),
             crate::go_quoted(action.group)
         );
+        self.record_forbidden(user, action.namespace, &text);
         let mut status = failure(403, "Forbidden", text);
         status.details = Some(Box::new(StatusDetails {
             name: action.name.into(),

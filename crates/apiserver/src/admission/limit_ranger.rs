@@ -9,6 +9,7 @@ use std::sync::Arc;
 use api::Quantity;
 use api::codec::Map;
 use api::core::v1::*;
+use api::evidence::Input;
 use api::object::{Kind, Object};
 
 use crate::ApiServer;
@@ -107,6 +108,12 @@ pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<(), Refusa
         {
             check_claim(item, claim, &mut wrong);
         }
+    }
+    if !wrong.is_empty() {
+        let ranges =
+            server.objects(registry::of(LimitRange::INFO).expect("registered"), object.namespace());
+        ranges.for_each(|range| server.refuse_for(Input::of(range.resource(), "spec.limits")));
+        server.refuse_for_field(if is_pod { "spec.containers" } else { "spec.resources" });
     }
     match wrong.as_slice() {
         [] => Ok(()),

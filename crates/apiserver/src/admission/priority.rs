@@ -1,6 +1,7 @@
 //! The Priority admission plugin: resolves `priorityClassName` to a numeric priority.
 
 use api::core::v1::Pod;
+use api::evidence::Input;
 use api::object::{Kind, Object};
 use api::scheduling::v1::PriorityClass;
 use base::{Str, lit};
@@ -25,6 +26,8 @@ pub(super) fn admit(server: &ApiServer, object: &mut Object) -> Result<(), Refus
     } else {
         let class = server.stored(row, "", name).and_then(|o| o.get::<PriorityClass>());
         let Some(class) = class else {
+            server.refuse_for_field("spec.priorityClassName");
+            server.refuse_for(Input::named::<PriorityClass>("", name, ""));
             return Err(refuse(format!("no PriorityClass with name {name} was found")));
         };
         parts(class)

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use api::Quantity;
 use api::codec::Map;
 use api::core::v1::*;
+use api::evidence::Input;
 use api::object::{Kind, Object};
 use api::quota;
 use api::wire::Subresource;
@@ -48,13 +49,13 @@ pub(super) fn charge(
         if !quota::is_in_scope(quota, new) {
             continue;
         }
-        check_specified(row, quota, new)?;
+        check_specified(server, row, quota, new)?;
         let touched: Vec<_> =
             delta.iter().filter(|(name, _)| quota.status.hard.contains_key(name)).collect();
         if touched.is_empty() {
             continue;
         }
-        charged.push((object.clone(), check_within_quota(row, quota, new, &touched)?));
+        charged.push((object.clone(), check_within_quota(server, row, quota, new, &touched)?));
     }
     if write.dry_run {
         return Ok(());
@@ -72,6 +73,7 @@ pub(super) fn charge(
 
 /// Returns the quota's new usage, or an error if it would exceed the hard limit.
 fn check_within_quota(
+    server: &ApiServer,
     row: &Row,
     quota: &ResourceQuota,
     new: &Object,
@@ -88,9 +90,8 @@ fn check_within_quota(
         }
         used.insert((*name).clone(), sum);
     }
-    if over.is_empty() {
-        return Ok(used);
-    }
+    let Some((first, _)) = over.first() else { return Ok(used) };
+    server.refuse_for(hard_limit(quota, first));
     let list = |value: &dyn Fn(&str) -> String| {
         over.iter().map(|(n, _)| format!("{n}={}", value(n))).collect::<Vec<_>>().join(",")
     };
@@ -108,7 +109,12 @@ fn check_within_quota(
 }
 
 /// A quota on CPU or memory requires every container to specify that request or limit.
-fn check_specified(row: &Row, quota: &ResourceQuota, new: &Object) -> Result<(), Refusal> {
+fn check_specified(
+    server: &ApiServer,
+    row: &Row,
+    quota: &ResourceQuota,
+    new: &Object,
+) -> Result<(), Refusal> {
     let Some(pod) = new.get::<Pod>() else { return Ok(()) };
     let mut missing: Vec<(Str, Vec<Str>)> = Vec::new();
     for (name, _) in quota.status.hard.iter() {
@@ -134,9 +140,9 @@ fn check_specified(row: &Row, quota: &ResourceQuota, new: &Object) -> Result<(),
             missing.push((name.clone(), names));
         }
     }
-    if missing.is_empty() {
-        return Ok(());
-    }
+    let Some((resource, containers)) = missing.first() else { return Ok(()) };
+    server.refuse_for(hard_limit(quota, resource));
+    server.refuse_for_field(&format!("spec.containers[{}].resources", containers[0]));
     let parts = missing.iter().map(|(resource, names)| {
         format!("{resource} for: {}", names.iter().map(Str::as_str).collect::<Vec<_>>().join(","))
     });
@@ -146,6 +152,13 @@ fn check_specified(row: &Row, quota: &ResourceQuota, new: &Object) -> Result<(),
         parts.collect::<Vec<_>>().join("; ")
     );
     Err(errors::forbidden(row.info, new.name(), &why))
+}
+
+fn hard_limit(quota: &ResourceQuota, resource: &str) -> Input {
+    match resource.contains('.') {
+        true => Input::of(quota, &format!("spec.hard[{resource}]")),
+        false => Input::of(quota, &format!("spec.hard.{resource}")),
+    }
 }
 
 fn changes_use(new: &Object) -> bool {

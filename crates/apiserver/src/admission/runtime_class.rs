@@ -2,6 +2,7 @@
 //! to a Pod.
 
 use api::core::v1::Pod;
+use api::evidence::Input;
 use api::node::v1::RuntimeClass;
 use api::object::{Kind, Object};
 
@@ -19,6 +20,8 @@ pub(super) fn admit(server: &ApiServer, object: &mut Object) -> Result<(), Refus
     let row = registry::of(RuntimeClass::INFO).expect("registered");
     let class = server.stored(row, "", &name).and_then(|o| o.get::<RuntimeClass>()).cloned();
     let Some(class) = class else {
+        server.refuse_for_field("spec.runtimeClassName");
+        server.refuse_for(Input::named::<RuntimeClass>("", &name, ""));
         return Err(refuse(&format!("pod rejected: RuntimeClass {:?} not found", &*name)));
     };
     if let Some(overhead) = &class.overhead {

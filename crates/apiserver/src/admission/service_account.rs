@@ -7,6 +7,7 @@
 //!   assumed to exist.
 
 use api::core::v1::*;
+use api::evidence::Input;
 use api::object::{Kind, Object};
 use base::{List, Rng, Str, list, lit};
 
@@ -36,6 +37,8 @@ pub(super) fn admit(server: &ApiServer, write: &Write, object: &mut Object) -> R
     let usual = ServiceAccount::default();
     let found = stored.as_ref().and_then(|object| object.get::<ServiceAccount>());
     let Some(account) = found.or(coming.then_some(&usual)) else {
+        server.refuse_for_field("spec.serviceAccountName");
+        server.refuse_for(Input::named::<ServiceAccount>(&namespace, &account_name, ""));
         let why = format!(
             "error looking up service account {namespace}/{account_name}: serviceaccount {account_name:?} not found"
         );

@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use api::core::v1::{Pod, PodCondition};
+use api::evidence::Input;
 use api::meta::v1::{DeleteOptions, Status, StatusCause, StatusDetails};
 use api::object::{Kind, Object};
 use api::policy::v1::{Eviction, PodDisruptionBudget};
@@ -97,6 +98,9 @@ fn charge_budget(server: &mut ApiServer, write: &Write, pod: &Pod) -> Result<(),
         [] => return Ok(()),
         [one] => one.clone(),
         _ => {
+            found
+                .iter()
+                .for_each(|one| server.refuse_for(Input::of(one.resource(), "spec.selector")));
             let text = "This pod has more than one PodDisruptionBudget, which the eviction \
                 subresource does not support.";
             return Err(errors::internal(text));
@@ -116,6 +120,7 @@ fn charge_budget(server: &mut ApiServer, write: &Write, pod: &Pod) -> Result<(),
         return Err(refusal(&why, 10));
     }
     if allowed(budget) <= 0 {
+        server.refuse_for(Input::of(&*budget, "status.disruptionsAllowed"));
         let why = format!(
             "The disruption budget {name} needs {} healthy pods and has {} currently",
             desired(budget),

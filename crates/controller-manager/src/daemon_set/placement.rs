@@ -2,8 +2,10 @@
 
 use api::apps::v1::DaemonSet;
 use api::core::v1::{Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod};
+use api::evidence::{Input, Topic};
 use api::node_fit;
 use base::{Str, list, lit};
+use client::Plan;
 
 use super::tolerated;
 
@@ -30,6 +32,26 @@ pub fn eligibility(set: &DaemonSet, node: &Node) -> Eligibility {
         return Eligibility { should_run: true, may_stay: true };
     }
     Eligibility { should_run: false, may_stay: tolerated(set, node, &["NoExecute"]) }
+}
+
+/// Records why some nodes get no Pod. A taint on a node that the Pod selects takes precedence.
+pub fn record_ineligible(set: &DaemonSet, nodes: &[(&Node, Eligibility)], plan: &mut Plan) {
+    let spec = &set.spec.template.spec;
+    let skipped = || nodes.iter().filter(|(_, fit)| !fit.should_run).map(|(node, _)| *node);
+    let tainted = skipped().rfind(|node| node_fit::fits_affinity(spec, node));
+    let Some(node) = tainted.or_else(|| skipped().next()) else { return };
+    let message =
+        format!("{} of {} nodes aren't eligible for a Pod", skipped().count(), nodes.len());
+    let evidence = plan.decided(set, Topic::Status, "NodesNotEligible", &message);
+    let blocks = |taint: &&api::core::v1::Taint| {
+        !spec.tolerations.iter().any(|one| node_fit::tolerates(one, taint))
+    };
+    match tainted.and_then(|node| node.spec.taints.iter().find(blocks)) {
+        Some(taint) => evidence.input(Input::of(node, &format!("spec.taints[{}]", taint.key))),
+        None if spec.node_selector.is_empty() => evidence.field("spec.template.spec.affinity"),
+        None => evidence.field("spec.template.spec.nodeSelector"),
+    };
+    evidence.suspect(Input::any::<Node>("")).suspect(Input::of(set, "spec.template.spec"));
 }
 
 /// Pins the Pod to one node with node affinity.

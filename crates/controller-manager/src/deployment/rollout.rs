@@ -1,6 +1,7 @@
 //! The RollingUpdate and Recreate strategies.
 
 use api::apps::v1::ReplicaSet;
+use api::evidence::Topic;
 use client::Write;
 
 use super::{Rollout, annotations, oldest_first, replicas, status};
@@ -31,6 +32,12 @@ impl Rollout<'_> {
                 self.resize_old(at, 0);
                 shrunk = true;
             }
+        }
+        if shrunk {
+            let message = "Stopped all old Pods before starting new ones";
+            self.plan
+                .decided(&self.deployment, Topic::Status, "Recreate", message)
+                .field("spec.strategy.type");
         }
         if shrunk || self.old_pods_run() {
             return self.write_rollout_status();
@@ -108,6 +115,13 @@ impl Rollout<'_> {
             let down = have.min(most - total);
             self.resize_old(at, have - down);
             total += down;
+        }
+        if total > 0 && available - total < self.want() {
+            let message = format!("Stopped old Pods until {} were available", available - total);
+            let field = "spec.strategy.rollingUpdate.maxUnavailable";
+            self.plan
+                .decided(&self.deployment, Topic::Status, "RollingUpdate", &message)
+                .field(field);
         }
         total
     }

@@ -5,6 +5,7 @@ use api::autoscaling::v2::{
     MetricSpec, MetricStatus, MetricTarget, MetricValueStatus, ObjectMetricSource,
     ObjectMetricStatus, PodsMetricSource, PodsMetricStatus, ResourceMetricStatus,
 };
+use api::evidence::Input;
 use api::object::Key;
 use api::quantity::Quantity;
 
@@ -42,6 +43,13 @@ impl HpaSync<'_> {
         }
         let shrinks = best.as_ref().is_none_or(|(count, _)| *count < target.wanted);
         if let Some(first) = first.filter(|_| shrinks) {
+            let evidence = self.decided(first.reason, &first.message);
+            match super::calculator::missing_request(specs, &target.pods) {
+                Some(request) => evidence.input(request),
+                None => evidence
+                    .field("spec.metrics")
+                    .suspect(Input::of(target.object.resource(), "spec")),
+            };
             let message =
                 format!("the HPA was unable to compute the replica count: {}", first.message);
             self.set("ScalingActive", false, first.reason, message);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use api::batch::v1::{Job, JobStatus};
 use api::core::v1::Pod;
+use api::evidence::Topic;
 use base::{HashSet, Str};
 use client::EventSpec;
 
@@ -140,6 +141,12 @@ impl Sync<'_> {
             self.note = Some(EventSpec::new(job, "Normal", "Completed", "Job completed"));
         } else {
             let (reason, message) = (finished.reason.clone(), finished.message.clone());
+            self.plan.decided(job, Topic::Status, &reason, &message).field(match reason.as_str() {
+                "DeadlineExceeded" => "spec.activeDeadlineSeconds",
+                "PodFailurePolicy" => "spec.podFailurePolicy",
+                "BackoffLimitExceeded" => "spec.backoffLimit",
+                _ => "spec.backoffLimitPerIndex",
+            });
             self.note = Some(EventSpec::new(job, "Warning", reason, message));
         }
         self.status.conditions.push(finished);

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use api::classes::{CLASS_BETA, default_class};
 use api::core::v1::PersistentVolumeClaim;
+use api::evidence::{Input, Topic};
 use api::storage::v1::StorageClass;
 use base::Str;
 use client::{Cx, Plan};
@@ -41,7 +42,37 @@ pub(super) fn sync(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) 
     } else {
         provision(claim, class, plan);
     }
+    record_pending(claim, class, waits, plan);
     set_phase(claim, "Pending", plan);
+}
+
+/// Records why a PVC that matches no volume stays pending.
+fn record_pending(
+    claim: &PersistentVolumeClaim,
+    class: Option<&StorageClass>,
+    waits: bool,
+    plan: &mut Plan,
+) {
+    let name = class_of(claim);
+    let own = Input::of(claim, "spec.storageClassName");
+    let (reason, message, input) = match class {
+        None if name.is_empty() => {
+            ("FailedBinding", "No volume matches, and no StorageClass is set".into(), own)
+        }
+        None => ("ProvisioningFailed", format!("StorageClass {name} doesn't exist"), own),
+        Some(class) if waits && class.provisioner != "kubernetes.io/no-provisioner" => {
+            let message = "No scheduled Pod uses the claim yet".into();
+            ("WaitForFirstConsumer", message, Input::of(class, "volumeBindingMode"))
+        }
+        Some(class) => {
+            let message =
+                format!("No volume matches, and {} hasn't created one", class.provisioner);
+            ("ExternalProvisioning", message, Input::of(class, "provisioner"))
+        }
+    };
+    let evidence = plan.decided(claim, Topic::Status, reason, &message);
+    evidence.input(input).suspect(Input::any::<StorageClass>(""));
+    evidence.suspect(Input::any::<api::core::v1::PersistentVolume>(""));
 }
 
 /// Retroactively assigns the default StorageClass to a PVC that has none.
@@ -99,6 +130,8 @@ fn sync_wanted(cx: &Cx<'_>, claim: &PersistentVolumeClaim, name: &str, plan: &mu
             Ok(()) => bind(cx.now, volume, claim, plan),
             Err(why) => {
                 let message = format!("Cannot bind to requested volume {name:?}: {why}");
+                plan.decided(claim, Topic::Status, "VolumeMismatch", &message)
+                    .field("spec.volumeName");
                 plan.event(claim, "Warning", "VolumeMismatch", message);
                 set_phase(claim, "Pending", plan);
             }
@@ -106,6 +139,8 @@ fn sync_wanted(cx: &Cx<'_>, claim: &PersistentVolumeClaim, name: &str, plan: &mu
         Some(reference) if refers_to(reference, claim) => bind(cx.now, volume, claim, plan),
         Some(_) => {
             let message = format!("volume {name:?} already bound to a different claim.");
+            plan.decided(claim, Topic::Status, "FailedBinding", &message)
+                .input(Input::of(volume, "spec.claimRef"));
             plan.event(claim, "Warning", "FailedBinding", message);
             set_phase(claim, "Pending", plan);
         }

@@ -1,5 +1,7 @@
 //! The ValidatingAdmissionPolicy admission plugin.
 
+use api::admissionregistration::v1::{ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding};
+use api::evidence::Input;
 use api::wire::cause;
 
 use super::evaluation::{Failure, Scope};
@@ -15,6 +17,7 @@ pub(super) fn admit(
 ) -> Result<(), Refusal> {
     let mut denied = None;
     for bound in params::bound(server, &server.dynamic.validating, request) {
+        let was_allowed = denied.is_none();
         let ([name, binding], policy) = (&bound.names, bound.policy);
         let both = format!("ValidatingAdmissionPolicy '{name}' with binding '{binding}'");
         let all_params = bound.params(server, request).unwrap_or_else(|wrong| {
@@ -46,6 +49,15 @@ pub(super) fn admit(
                     write.warnings.push(warning);
                 }
             }
+        }
+        if was_allowed && denied.is_some() {
+            server.refuse_for(Input::named::<ValidatingAdmissionPolicy>(
+                "",
+                name,
+                "spec.validations",
+            ));
+            server
+                .refuse_for(Input::named::<ValidatingAdmissionPolicyBinding>("", binding, "spec"));
         }
     }
     denied.map_or(Ok(()), Err)

@@ -4,6 +4,7 @@
 //! responds, the verdict comes from [`webhook_rules`], or else is assumed to be "allowed".
 
 use api::KindInfo;
+use api::evidence::Input;
 use api::wire::failure;
 
 use super::config::Webhook;
@@ -99,6 +100,13 @@ impl Webhook {
                     })
                 }
             };
+        if let Err(is_error) = outcome.as_ref().map_err(|failure| failure.is_error)
+            && (self.fails_closed || !is_error)
+        {
+            let field = if is_error { "failurePolicy" } else { "rules" };
+            server
+                .refuse_for(Input::of(self.owner.resource(), &format!("webhooks[{name}].{field}")));
+        }
         match outcome {
             Ok(()) => Ok(()),
             Err(Failure { is_error: true, .. })

@@ -40,7 +40,7 @@ pub struct WebhookCalls {
 }
 
 impl WebhookCalls {
-    pub(super) fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         !self.wanted.is_empty()
     }
 }

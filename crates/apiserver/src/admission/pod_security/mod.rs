@@ -11,6 +11,7 @@ use std::fmt;
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
 use api::core::v1::*;
+use api::evidence::Input;
 use api::meta::v1::ObjectMeta;
 use api::object::{Kind, Object};
 use api::wire::{Subresource, WatchSpec};
@@ -111,6 +112,9 @@ pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<Option<Str
         (!wrong.is_empty()).then(|| format!("PodSecurity {standard}: {}", wrong.join(", ")))
     };
     if let Some(text) = object.get::<Pod>().and_then(|_| describe(enforce)) {
+        let label = "metadata.labels[pod-security.kubernetes.io/enforce]";
+        server.refuse_for(Input::named::<Namespace>("", object.namespace(), label));
+        server.refuse_for_field("spec");
         return Err(errors::forbidden(Pod::INFO, object.name(), &format!("violates {text}")));
     }
     Ok(describe(warn).map(|text| format!("would violate {text}")))

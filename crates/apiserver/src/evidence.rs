@@ -1,0 +1,143 @@
+//! Records why the API server refused a request.
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use api::authentication::v1::UserInfo;
+use api::core::v1::ServiceAccount;
+use api::evidence::{Evidence, Input, Topic};
+use api::meta::v1::ObjectMeta;
+use api::rbac::v1::{ClusterRole, ClusterRoleBinding, Role, RoleBinding, RoleRef, Subject};
+use api::wire::{Reply, Request, Subresource, Verb};
+use api::{Kind, Resource};
+use base::{Str, lit};
+
+use crate::{ApiServer, Write, registry};
+
+/// The maximum number of records that wait for [`ApiServer::take_evidence`].
+const PENDING_MAX: usize = 64;
+
+/// The evidence that is being collected. Plugins add to it through a shared reference.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Refusals {
+    /// The inputs behind the refusal of the current request. `None` stands for its own object.
+    inputs: RefCell<Vec<(Option<Input>, Str)>>,
+    pending: RefCell<Vec<(Str, Evidence)>>,
+}
+
+impl ApiServer {
+    /// Drains the records of refused requests, each with the name of the component.
+    pub fn take_evidence(&mut self) -> Vec<(Str, Evidence)> {
+        self.refusals.pending.take()
+    }
+
+    /// Notes an input because of which the current request is refused.
+    pub(crate) fn refuse_for(&self, input: Input) {
+        self.refusals.inputs.borrow_mut().push((Some(input), Str::new()));
+    }
+
+    /// Notes a field of the request's own object because of which it is refused.
+    pub(crate) fn refuse_for_field(&self, field: &str) {
+        self.refusals.inputs.borrow_mut().push((None, field.into()));
+    }
+
+    /// Handles a request, and records the evidence if admission or validation refuses it.
+    pub(crate) fn answer(&mut self, write: &mut Write, request: Request) -> Reply {
+        let (kind, namespace, name) =
+            (request.kind, request.namespace.clone(), request.name.clone());
+        let created = match &request.verb {
+            Verb::Create(object) if request.subresource == Subresource::None => {
+                Some(object.meta().clone())
+            }
+            _ => None,
+        };
+        let reply = self.answer_in_any_version(write, request);
+        let inputs = self.refusals.inputs.take();
+        let Err(status) = &reply else { return reply };
+        let is_refusal = !inputs.is_empty() || matches!(status.code, Some(403 | 422));
+        if !is_refusal || write.dry_run || kind.kind == "Event" || self.webhook_calls.is_waiting() {
+            return reply;
+        }
+        let stored = || Some(self.get(kind, &namespace, &name)?.meta().clone());
+        let Some(mut subject) = created.or_else(stored) else { return reply };
+        Arc::make_mut(&mut subject).namespace = namespace;
+        let mut evidence =
+            Evidence::about(kind, subject, Topic::Admission, &status.reason, &status.message);
+        for (input, field) in inputs {
+            evidence.input(input.unwrap_or_else(|| evidence.own(&field)));
+        }
+        let invalid = status.details.iter().flat_map(|details| &details.causes);
+        for cause in invalid.filter(|cause| !cause.field.is_empty()).take(1) {
+            evidence.field(&cause.field);
+        }
+        self.keep_refusal(evidence);
+        reply
+    }
+
+    /// Records that RBAC denied a ServiceAccount's request in `namespace`, with the bindings that
+    /// name an account like it.
+    pub(crate) fn record_forbidden(&self, user: &UserInfo, namespace: &str, message: &str) {
+        let account = user.username.strip_prefix("system:serviceaccount:");
+        let Some((home, name)) = account.and_then(|account| account.split_once(':')) else {
+            return;
+        };
+        let subject =
+            ObjectMeta { namespace: home.into(), name: name.into(), ..ObjectMeta::default() };
+        let mut evidence = Evidence::about(
+            ServiceAccount::INFO,
+            Arc::new(subject),
+            Topic::Authorization,
+            "Forbidden",
+            message,
+        );
+        let mut check = |binding: &dyn Resource, subjects: &[Subject], role: &RoleRef| {
+            let scope = &binding.meta().namespace;
+            let mut named = subjects
+                .iter()
+                .filter(|one| one.kind == "ServiceAccount" && one.name == name)
+                .peekable();
+            if named.peek().is_none() {
+                return;
+            }
+            let rules = match role.kind.as_str() {
+                "Role" => Input::named::<Role>(scope, &role.name, "rules"),
+                _ => Input::named::<ClusterRole>("", &role.name, "rules"),
+            };
+            let is_ours =
+                named.any(|one| one.namespace == home || one.namespace.is_empty() && scope == home);
+            if !is_ours && name != "default" && (scope.is_empty() || scope == namespace) {
+                evidence.input(Input::of(binding, "subjects"));
+            } else if !is_ours {
+            } else if !scope.is_empty() && scope != namespace {
+                evidence.input(Input::of(binding, "metadata.namespace"));
+            } else if self.get(rules.kind, &rules.key.namespace, &rules.key.name).is_none() {
+                evidence.input(Input::of(binding, "roleRef"));
+            } else {
+                evidence.input(rules);
+            }
+        };
+        for kind in [RoleBinding::INFO, ClusterRoleBinding::INFO] {
+            for object in self.objects(registry::of(kind).expect("registered"), "") {
+                if let Some(binding) = object.get::<RoleBinding>() {
+                    check(binding, &binding.subjects, &binding.role_ref);
+                } else if let Some(binding) = object.get::<ClusterRoleBinding>() {
+                    check(binding, &binding.subjects, &binding.role_ref);
+                }
+            }
+        }
+        evidence
+            .suspect(Input::any::<RoleBinding>(namespace))
+            .suspect(Input::any::<Role>(namespace));
+        evidence
+            .suspect(Input::any::<ClusterRoleBinding>(""))
+            .suspect(Input::any::<ClusterRole>(""));
+        self.keep_refusal(evidence);
+    }
+
+    fn keep_refusal(&self, evidence: Evidence) {
+        let mut pending = self.refusals.pending.borrow_mut();
+        if pending.len() < PENDING_MAX {
+            pending.push((lit!("kube-apiserver"), evidence));
+        }
+    }
+}

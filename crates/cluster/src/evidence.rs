@@ -1,0 +1,133 @@
+//! Keeps the latest [`Evidence`] from the components, the API server and the network.
+
+use std::sync::Arc;
+
+use api::Kind as _;
+use api::core::v1::Pod;
+use api::evidence::{Evidence, Topic};
+use base::{BTreeMap, Duration, Instant, Shared, Str, fnv, lit};
+use network::Trace;
+
+use crate::{Cluster, Command};
+
+/// The number of records in a generation. The log keeps two.
+const GENERATION_LEN: usize = 1_024;
+/// The minimum interval between two records of one Pod's failed requests.
+const REQUEST_INTERVAL: Duration = Duration::secs(1);
+
+/// A decision, with when it was made and by whom.
+#[derive(Clone, Debug)]
+pub struct EvidenceRecord {
+    /// The decision.
+    pub evidence: Evidence,
+    /// The component that decided.
+    pub actor: Str,
+    /// The time of the decision.
+    pub at: Instant,
+    /// The store's revision at that time.
+    pub revision: i64,
+    /// The path of the request, for [`Topic::Request`].
+    pub trace: Option<Trace>,
+}
+
+/// The latest record for each subject and topic. When the newer generation is full, the older one
+/// is dropped.
+#[derive(Clone, Default)]
+pub(crate) struct EvidenceLog {
+    newer: Shared<BTreeMap<u64, Arc<EvidenceRecord>>>,
+    older: Shared<BTreeMap<u64, Arc<EvidenceRecord>>>,
+}
+
+impl EvidenceLog {
+    fn insert(&mut self, record: EvidenceRecord) {
+        let Evidence { kind, subject, topic, container, .. } = &record.evidence;
+        let name = if subject.name.is_empty() { &subject.generate_name } else { &subject.name };
+        let slot = slot(*topic, [kind.kind, &subject.namespace, name, container]);
+        if self.newer.len() >= GENERATION_LEN && !self.newer.contains_key(&slot) {
+            self.older = std::mem::take(&mut self.newer);
+        }
+        self.newer.insert(slot, Arc::new(record));
+    }
+}
+
+fn slot(topic: Topic, names: [&str; 4]) -> u64 {
+    names.iter().fold(topic as u64, |hash, name| fnv::mix(hash, fnv::fnv64a(name.as_bytes())))
+}
+
+impl Cluster {
+    /// Returns the latest record for each subject and topic, in no particular order.
+    pub fn evidence(&self) -> impl Iterator<Item = &EvidenceRecord> {
+        let EvidenceLog { newer, older } = &self.evidence;
+        let older = older.iter().filter(|(slot, _)| !newer.contains_key(*slot));
+        newer.iter().chain(older).map(|(_, record)| &**record)
+    }
+
+    /// Makes the cluster skip the command with this number, to find out what happens without it.
+    /// Other commands and terminal sessions keep their numbers.
+    pub fn omit_command(&mut self, number: u32) {
+        self.omitted = Some(number);
+    }
+
+    /// Returns `true`, after opening an empty session in its place, if `command` is to be skipped.
+    pub(crate) fn skips(&mut self, command: &Command) -> bool {
+        let skips = self.omitted == Some(self.commands);
+        if skips && matches!(command, Command::Apply(_) | Command::Terminal(_)) {
+            self.open_session("true");
+        }
+        skips
+    }
+
+    pub(crate) fn keep_evidence(&mut self, all: Vec<(Str, Evidence)>) {
+        for (actor, evidence) in all {
+            self.keep_record(actor, evidence, None);
+        }
+    }
+
+    fn keep_record(&mut self, actor: Str, evidence: Evidence, trace: Option<Trace>) {
+        let (at, revision) = (self.now, self.server.revision());
+        self.evidence.insert(EvidenceRecord { evidence, actor, at, revision, trace });
+    }
+
+    /// Records a Pod's request if it got no response, or a server error.
+    pub(crate) fn keep_failed_request(&mut self, namespace: &str, name: &str, trace: &Trace) {
+        if trace.connected() && trace.http().is_none_or(|response| response.status < 500) {
+            return;
+        }
+        let last = self.evidence.newer.get(&slot(Topic::Request, ["Pod", namespace, name, ""]));
+        if last.is_some_and(|last| self.now - last.at < REQUEST_INTERVAL) {
+            return;
+        }
+        let Some(pod) = self.server.get(Pod::INFO, namespace, name) else { return };
+        let message = trace.outcome.to_string();
+        let evidence = Evidence::new(pod.resource(), Topic::Request, "RequestFailed", &message);
+        self.keep_record(lit!("network"), evidence, Some(trace.clone()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use api::meta::v1::ObjectMeta;
+
+    use super::*;
+    use crate::Config;
+
+    #[test]
+    fn the_log_is_bounded_and_keeps_the_latest_record_of_a_subject() {
+        let mut cluster = Cluster::new(Config::default());
+        let record = |name: String, message: &str| {
+            let subject = Arc::new(ObjectMeta { name: name.into(), ..ObjectMeta::default() });
+            (lit!("test"), Evidence::about(Pod::INFO, subject, Topic::Exit, "Error", message))
+        };
+        for number in 0..5 * GENERATION_LEN {
+            let message = number.to_string();
+            cluster.keep_evidence(vec![
+                record(format!("p{number}"), ""),
+                record("web".into(), &message),
+            ]);
+        }
+        assert!(cluster.evidence().count() <= 2 * GENERATION_LEN);
+        let web = cluster.evidence().filter(|record| record.evidence.subject.name == "web");
+        let messages: Vec<&str> = web.map(|record| record.evidence.message.as_str()).collect();
+        assert_eq!(messages, [(5 * GENERATION_LEN - 1).to_string()]);
+    }
+}

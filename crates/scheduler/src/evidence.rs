@@ -1,0 +1,190 @@
+//! Records the constraint that kept a Pod off every node, and the preemptor that displaced one.
+
+use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim, Pod, PodSpec};
+use api::evidence::{Evidence, Input, Topic};
+use api::node_fit::{fits_affinity, tolerates};
+use api::object::Key;
+use api::scheduling::v1::PriorityClass;
+
+use crate::cache::{Cache, NodeInfo};
+use crate::decision::Diagnosis;
+use crate::plugins::{Incoming, inter_pod_affinity, set_of, volume_restrictions};
+use crate::volumes::is_bound;
+
+/// The maximum number of rejected nodes that are looked at.
+const NODES_MAX: usize = 128;
+/// The maximum number of nodes whose inputs are recorded for one verdict.
+const EXAMPLES_MAX: usize = 6;
+
+/// Explains a failed cycle. The deciding verdict is the one on the nodes that passed the most
+/// filters, among those that the Pod's node affinity allows. The other verdicts are suspects.
+pub fn unschedulable(cache: &Cache, pod: &Incoming, diagnosis: &Diagnosis) -> Evidence {
+    let message = diagnosis.message();
+    let mut evidence = Evidence::new(&*pod.pod, Topic::Scheduling, "FailedScheduling", &message);
+    let mut rejected = Vec::new();
+    let mut examples = vec![0; diagnosis.rejections.len() + 1];
+    for (id, at) in diagnosis.nodes.iter().take(NODES_MAX) {
+        let info = &cache.nodes[*id as usize];
+        let Some(node) = info.node.as_deref() else { continue };
+        let (plugin, verdict) = &diagnosis.rejections[usize::from(*at)];
+        let (rank, plugin, at) = match fits_affinity(&pod.pod.spec, node) {
+            true => (set_of(&[plugin]), *plugin, usize::from(*at)),
+            false => (0, "NodeAffinity", diagnosis.rejections.len()),
+        };
+        examples[at] += 1;
+        if examples[at] <= EXAMPLES_MAX {
+            rejected.push((rank, plugin, verdict.reasons().first(), info, node));
+        }
+    }
+    base::sort::by_key(&mut rejected, |(rank, ..)| std::cmp::Reverse(*rank));
+    let mut inputs = Vec::new();
+    if diagnosis.before_filtering.is_some() {
+        inputs.extend(claims(cache, pod, ""));
+    }
+    for (_, plugin, reason, info, node) in rejected {
+        inputs.extend(read_by(plugin, reason.map_or("", |reason| reason), cache, pod, info, node));
+    }
+    let mut inputs = inputs.into_iter();
+    evidence.inputs.extend(inputs.next());
+    evidence.suspect(Input::any::<Node>(""));
+    inputs.for_each(|input| _ = evidence.suspect(input));
+    evidence
+}
+
+/// Returns what a filter plugin read to reject a node, the deciding input first.
+fn read_by(
+    plugin: &str,
+    reason: &str,
+    cache: &Cache,
+    incoming: &Incoming,
+    info: &NodeInfo,
+    node: &Node,
+) -> Vec<Input> {
+    let (pod, spec) = (&*incoming.pod, &*incoming.needs.spec);
+    let own = |field: &str| Input::of(pod, field);
+    let mut inputs = match plugin {
+        "NodeUnschedulable" => return vec![Input::of(node, "spec.unschedulable")],
+        "TaintToleration" => {
+            let blocking = node.spec.taints.iter().filter(|taint| {
+                taint.effect != "PreferNoSchedule"
+                    && !spec.tolerations.iter().any(|one| tolerates(one, taint))
+            });
+            let taints =
+                blocking.map(|taint| Input::of(node, &format!("spec.taints[{}]", taint.key)));
+            return taints.chain([own("spec.tolerations")]).collect();
+        }
+        "NodeAffinity" => {
+            let labels = &node.metadata.labels;
+            let is_selected =
+                spec.node_selector.iter().all(|(key, value)| labels.get(key) == Some(value));
+            let field =
+                if is_selected { "spec.affinity.nodeAffinity" } else { "spec.nodeSelector" };
+            return vec![own(field), Input::of(node, "metadata.labels")];
+        }
+        "NodeResourcesFit" => match reason.strip_prefix("Insufficient ") {
+            Some(resource) => vec![own(&largest_request(spec, resource))],
+            None => vec![Input::of(node, "status.allocatable.pods")],
+        },
+        "NodePorts" => {
+            let binds =
+                spec.containers.iter().find(|one| one.ports.iter().any(|port| port.host_port > 0));
+            binds
+                .map(|one| own(&format!("spec.containers[{}].ports", one.name)))
+                .into_iter()
+                .collect()
+        }
+        "PodTopologySpread" => {
+            vec![own("spec.topologySpreadConstraints"), Input::of(node, "metadata.labels")]
+        }
+        "InterPodAffinity" => match reason {
+            inter_pod_affinity::REASON_AFFINITY => {
+                vec![own("spec.affinity.podAffinity"), Input::any::<api::apps::v1::Deployment>("")]
+            }
+            inter_pod_affinity::REASON_ANTI => vec![own("spec.affinity.podAntiAffinity")],
+            _ => {
+                let repels =
+                    info.pods.iter().find(|(_, placed)| cache.anti_affine.contains(&placed.class));
+                repels
+                    .map(|(key, _)| other(key, "spec.affinity.podAntiAffinity"))
+                    .into_iter()
+                    .collect()
+            }
+        },
+        _ => claims(cache, incoming, reason),
+    };
+    // These filters also depend on the other Pods, of which the newest is the likeliest cause.
+    inputs.push(own(""));
+    let others = info.pods.iter().filter(|(_, placed)| placed.class != incoming.class);
+    if let Some((key, _)) = others.max_by_key(|(_, placed)| placed.start) {
+        inputs.extend([other(key, ""), other(key, "spec.containers")]);
+    }
+    inputs
+}
+
+fn other(pod: &Key, field: &str) -> Input {
+    Input::named::<Pod>(&pod.namespace, &pod.name, field)
+}
+
+/// Returns the path of the largest container request for a resource.
+fn largest_request(spec: &PodSpec, resource: &str) -> String {
+    let inits = spec.init_containers.iter().map(|one| ("initContainers", one));
+    let all = inits.chain(spec.containers.iter().map(|one| ("containers", one)));
+    let largest = all.max_by_key(|(_, one)| {
+        one.resources.requests.get(resource).map(|request| request.milli_value())
+    });
+    let (list, name) = largest.map_or(("", ""), |(list, one)| (list, &one.name));
+    let resource =
+        if resource.contains('.') { format!("[{resource}]") } else { format!(".{resource}") };
+    format!("spec.{list}[{name}].resources.requests{resource}")
+}
+
+/// Returns what the volume plugins read: missing and unbound PVCs first, then the volumes' zones.
+fn claims(cache: &Cache, pod: &Incoming, reason: &str) -> Vec<Input> {
+    let (mut unusable, mut bound) = (Vec::new(), Vec::new());
+    let volumes =
+        pod.needs.spec.volumes.iter().filter(|volume| {
+            volume.persistent_volume_claim.is_some() || volume.ephemeral.is_some()
+        });
+    for (volume, key) in volumes.zip(crate::volumes::claims_of(&pod.key, &pod.needs.spec)) {
+        let field = |field| Input::named::<PersistentVolumeClaim>(&key.namespace, &key.name, field);
+        match cache.volumes.claims.get(&key) {
+            None => {
+                let reference =
+                    format!("spec.volumes[{}].persistentVolumeClaim.claimName", volume.name);
+                unusable.extend([Input::of(&*pod.pod, &reference), field("")]);
+            }
+            Some(claim) if claim.metadata.deletion_timestamp.is_some() => {
+                unusable.insert(0, field("metadata.deletionTimestamp"));
+            }
+            Some(_) if reason == volume_restrictions::REASON_ONE_POD => {
+                unusable.push(field("spec.accessModes"))
+            }
+            Some(claim) if !is_bound(claim) => unusable.push(field("status.phase")),
+            Some(claim) => bound.push(Input::named::<PersistentVolume>(
+                "",
+                &claim.spec.volume_name,
+                "spec.nodeAffinity",
+            )),
+        }
+    }
+    unusable.extend(bound);
+    unusable
+}
+
+/// Explains the preemption of `victim`.
+pub fn preempted(victim: &Pod, preemptor: &Pod, node: &str) -> Evidence {
+    let [low, high] = [victim, preemptor].map(|pod| pod.spec.priority.unwrap_or(0));
+    let by = Key::of(&preemptor.metadata);
+    let message =
+        format!("Preempted on node {node} by Pod {by}, whose priority {high} is above {low}");
+    let mut evidence = Evidence::new(victim, Topic::Removal, "Preempted", &message);
+    evidence
+        .input(Input::of(preemptor, "spec.priorityClassName"))
+        .suspect(Input::of(preemptor, ""));
+    evidence.suspect(Input::named::<PriorityClass>(
+        "",
+        &preemptor.spec.priority_class_name,
+        "value",
+    ));
+    evidence
+}
