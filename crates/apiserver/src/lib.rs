@@ -12,6 +12,7 @@ pub mod access;
 pub mod admission;
 mod age;
 pub mod alloc;
+mod assumptions;
 mod base64;
 pub mod bootstrap;
 mod components;
@@ -50,6 +51,7 @@ use base::{BTreeMap, BTreeSet, Instant, Rng, Str};
 use etcd::{Etcd, Retention};
 
 pub use admission::dynamic::{WebhookCall, WebhookCalls};
+pub use assumptions::Assumption;
 pub use components::Probed;
 use errors::Refusal;
 use ledger::{Ledger, WriteRecord};
@@ -76,8 +78,7 @@ pub struct ApiServer {
     /// The admission policies and webhooks.
     pub(crate) dynamic: admission::dynamic::Config,
     pub(crate) webhook_calls: WebhookCalls,
-    /// The hashes of the assumptions that have been reported as Events.
-    pub(crate) assumptions: BTreeSet<u64>,
+    pub(crate) assumptions: assumptions::Assumptions,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
     /// The CustomResourceDefinitions, by name.
@@ -218,7 +219,7 @@ impl ApiServer {
             services: Arc::new(alloc::Pools::new(options.service_range)),
             dynamic: admission::dynamic::Config::default(),
             webhook_calls: WebhookCalls::default(),
-            assumptions: BTreeSet::new(),
+            assumptions: Default::default(),
             definitions: BTreeMap::new(),
             definition_changes: 0,
             field_order: None,
@@ -254,6 +255,13 @@ impl ApiServer {
             cause: request.cause.clone(),
             ..Write::internal(now, verbs::name(&request), request.manager.clone())
         };
+        if let Verb::Create(object) = &request.verb
+            && let Some(event) = object.get::<api::core::v1::Event>()
+            && event.reason == assumptions::REASON
+        {
+            self.assume_reported(&write, event);
+            return Ok(Answer::Object(object.clone(), true));
+        }
         self.answer(&mut write, request)
     }
 

@@ -138,6 +138,9 @@ impl ApiServer {
             Some(new) => self.expiry.note(write.now, new, revision),
             None => self.expiry.record_deletion(write.now, row, object),
         }
+        if let Some(old) = old {
+            self.assumptions.note_write(write, old, new.is_none());
+        }
         self.note_change(row, old, new);
         if row.info.group == "admissionregistration.k8s.io" && row.custom.is_none() {
             self.dynamic.update(row.info, object.name(), new);

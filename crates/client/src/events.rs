@@ -124,7 +124,11 @@ impl Recorder {
     ) {
         let cause = Cause { actor: self.component.clone(), trigger };
         let mut event = self.event(now, note);
-        if self.series {
+        if note.reason == EventSpec::ASSUMPTION {
+            // The API server drops repeats, and the spam filter must not hide an assumption.
+            let request = Request::create(Object::new(event)).by(self.manager.clone(), cause);
+            self.outgoing.push((0, request));
+        } else if self.series {
             event.action = action.into();
             event.related = related.map(Box::new);
             self.observe_series(now, event, cause);

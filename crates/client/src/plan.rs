@@ -99,6 +99,17 @@ impl EventSpec {
             message: message.into(),
         }
     }
+
+    /// The reason of an event that reports an assumption.
+    pub const ASSUMPTION: &str = "SimulationAssumption";
+
+    /// Reports what the simulator guessed or ignored about an object. The message also says how to
+    /// state the real behavior.
+    ///
+    /// The API server shows it once, so it may be repeated. Editing the object withdraws it.
+    pub fn assumption(about: &dyn Resource, message: impl Into<Str>) -> EventSpec {
+        EventSpec::new(about, "Normal", EventSpec::ASSUMPTION, message)
+    }
 }
 
 impl Plan {
@@ -222,6 +233,11 @@ impl Plan {
     ) -> &mut Evidence {
         self.evidence.push(Evidence::new(about, topic, reason, message));
         self.evidence.last_mut().expect("a record was just added")
+    }
+
+    /// Records an assumption about an object. See [`EventSpec::assumption`].
+    pub fn assume(&mut self, about: &dyn Resource, message: impl Into<Str>) {
+        self.notes.push(EventSpec::assumption(about, message));
     }
 
     /// Records a prepared event before the first write.

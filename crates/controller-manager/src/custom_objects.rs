@@ -1,8 +1,6 @@
-//! Records an event on each custom resource whose operator is installed, saying that the operator
-//! isn't simulated.
+//! Records an assumption on each custom resource, because no controller acts on it.
 //!
-//! This isn't part of the real kube-controller-manager. Without an operator there is no event,
-//! since a real cluster would do nothing either. The one simulated operator is cert-manager,
+//! This isn't part of the real kube-controller-manager. The one simulated operator is cert-manager,
 //! because Pods depend on it: each Certificate gets its Secret.
 
 use api::apps::v1::Deployment;
@@ -20,10 +18,11 @@ use crate::kinds;
 #[derive(Clone)]
 pub struct CustomObjects {
     certificate: Str,
+    /// The UIDs of the objects that were handled since their last change.
     reported: HashSet<Str>,
 }
 
-/// The maximum number of objects that get the event.
+/// The maximum number of objects that get the assumption.
 const REPORTED_MAX: usize = 200;
 
 impl CustomObjects {
@@ -72,7 +71,11 @@ impl Reconcile for CustomObjects {
                 let before = delta.before::<Deployment>().is_some_and(runs);
                 runs(deployment) && !before && operates(deployment)
             }
-            None => delta.added() && !delta.is::<Deployment>(),
+            None if delta.is::<Deployment>() => false,
+            None => {
+                self.reported.remove(&delta.meta().uid);
+                !delta.deleted()
+            }
         };
         if comes {
             queue.named("", "");
@@ -81,28 +84,28 @@ impl Reconcile for CustomObjects {
 
     fn reconcile(&mut self, cx: &Cx<'_>, _: &Key) -> Plan {
         let mut plan = Plan::settled();
-        let mut operators =
-            cx.all::<Deployment>().all().filter(|candidate| runs(candidate) && operates(candidate));
-        let Some(operator) = operators.next().filter(|_| self.reported.len() < REPORTED_MAX) else {
-            return plan;
-        };
+        let mut deployments = cx.all::<Deployment>().all();
+        let has_operator = deployments.any(|candidate| runs(candidate) && operates(candidate));
         // Custom kinds in Kubernetes' own API groups are simulated.
         let others = kinds::custom(cx).filter(|kind| !kind.group.ends_with("k8s.io"));
         let objects: Vec<&Object> = others.flat_map(|kind| cx.caches.objects(kind)).collect();
         for object in objects.into_iter().take(REPORTED_MAX) {
-            if !self.reported.insert(object.meta().uid.clone()) {
+            let secret = self.issued(object);
+            if secret.is_some() && !has_operator || !self.reported.insert(object.meta().uid.clone())
+            {
                 continue;
             }
-            if let Some(secret) = self.issued(object) {
+            if let Some(secret) = secret {
                 let text = "The certificate has been successfully issued";
                 plan.event(object.resource(), "Normal", "Issuing", text);
                 plan.create(secret).ignore_exists();
             } else {
-                let (kind, name) = (object.info().kind, &operator.metadata.name);
+                let kind = object.info().kind;
                 let text = format!(
-                    "This cluster is simulated: {name} runs, but does not reconcile this {kind}"
+                    "No controller acts on this {kind}, because the simulator doesn't run operators. \
+                     To see its effect, apply the objects that the operator would create."
                 );
-                plan.event(object.resource(), "Normal", "NotModelled", text);
+                plan.assume(object.resource(), text);
             }
         }
         plan

@@ -417,6 +417,9 @@ impl Kubelet {
 
     fn flush(&mut self, out: &mut Outbox) {
         out.evidence.extend(std::mem::take(&mut self.agent.evidence));
+        for (uid, message) in std::mem::take(&mut self.machine.assumed) {
+            self.assume(&uid, message);
+        }
         for (token, request) in self.agent.recorder.drain() {
             let id = self.next_ask;
             self.next_ask += 1;

@@ -8,6 +8,7 @@
 //! - There are no checkpoints, device plugins, or CPU, memory and topology managers.
 
 mod admit;
+mod assumptions;
 mod attach;
 mod capabilities;
 mod conditions;

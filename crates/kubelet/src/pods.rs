@@ -118,6 +118,7 @@ impl Kubelet {
             allocated: pod.spec.shared().clone(),
             actuated: pod.spec.shared().clone(),
             resize_blocker: None,
+            assumed: Vec::new(),
             pod: pod.clone(),
         };
         self.agent.uids.insert(key, uid.clone());

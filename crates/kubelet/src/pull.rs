@@ -8,7 +8,6 @@ use api::Bytes;
 use api::core::v1::{ConfigMap, Pod, Secret};
 use api::meta::v1::ObjectMeta;
 use api::object::{Key, Object};
-use api::operator::is_operator;
 use api::wire::Request;
 use base::{Duration, Str};
 
@@ -72,10 +71,6 @@ impl Kubelet {
         let (pod, spec) = (worker.pod.clone(), worker.spec(index));
         let words: Vec<String> =
             spec.command.iter().chain(&spec.args).map(Str::to_string).collect();
-        if image.open && is_operator(spec) {
-            let text = "This cluster is simulated: the operator runs, but does not reconcile its custom resources";
-            self.pod_event(uid, Some(index), "Normal", "NotModelled", text);
-        }
         for (name, keys) in &image.installs {
             let option = |name: &str| {
                 let value =

@@ -7,16 +7,17 @@ use api::core::v1::{LifecycleHandler, Pod, PodSpec};
 use api::expansion::expand;
 use base::{Duration, Instant, Str};
 use shell::Env;
-use shell::files::User;
+use shell::files::{Files, User};
 
 use crate::env;
 use crate::exec::{ExecResult, Purpose};
 use crate::kubelet::Kubelet;
 use crate::volumes;
-use crate::worker::{Backoff, Job, Stage};
+use crate::worker::{Backoff, Job, Stage, container};
 use runtime::components::misconfigured;
 use runtime::container::{Container, Settings};
 use runtime::image::Reference;
+use runtime::images::description::Description;
 use runtime::images::{ImageContext, ProcessEnv};
 use runtime::process_table::FileTree;
 use runtime::program::Program;
@@ -26,6 +27,7 @@ impl Kubelet {
     /// Handles a Pod's sandbox becoming ready.
     pub(crate) fn sandbox_ready(&mut self, uid: &Str) {
         self.publish_sandbox(uid);
+        self.report_ignored(uid);
         self.acted(uid);
     }
 
@@ -77,6 +79,7 @@ impl Kubelet {
         let source = self.source(uid);
         let made = env::environment(&source, index)
             .and_then(|env| volumes::check_mounts(source.pod, index, &env))
+            .and_then(|()| Description::of(source.pod, container(source.pod, index)).map(drop))
             .and_then(|()| self.check_user(uid, index));
         match made {
             Ok(()) => {
@@ -135,7 +138,10 @@ impl Kubelet {
     fn settings(&self, uid: &Str, index: usize, mut env: Env) -> Settings {
         let worker = &self.agent.workers[uid];
         let (pod, spec) = (&worker.pod, worker.spec(index));
-        let image_context = ImageContext::new(&self.machine.image_registry, &pod.spec, index);
+        let image_context = ImageContext {
+            description: Description::of(pod, spec).ok().flatten().map(Arc::new),
+            ..ImageContext::new(&self.machine.image_registry, &pod.spec, index)
+        };
         for (name, value) in image_context.env() {
             env.entry(name).or_insert(value);
         }
@@ -177,6 +183,7 @@ impl Kubelet {
             cpu: self.cpu_limit(&pod.spec, spec),
             node: (self.config.cpu.milli_value(), self.config.memory.value()),
             near,
+            locked: Vec::new(),
             others: shares.then_some(base::lit!("/pause")).into_iter().chain(titles).collect(),
         }
     }
@@ -192,37 +199,22 @@ impl Kubelet {
         let Ok(reference) = Reference::parse(&spec.image) else { return self.start_next(uid) };
         self.pin_mounts(uid, &mut set.mounts);
         self.machine.merge_mounts(uid, &mut set.mounts);
-        let (now, env) = (self.now, set.env.clone());
-        let words = |list: &base::List<Str>| -> Vec<Str> {
-            list.iter().map(|w| expand(w, |name| env.get(name).map(Str::as_str)).into()).collect()
-        };
-        let (command, args) = (words(&spec.command), words(&spec.args));
-        let is_static = self.is_static(uid);
+        set.locked = self.machine.locked_dirs(uid, &set.mounts);
+        let (now, is_static, mut assumed) = (self.now, self.is_static(uid), Vec::new());
         let made = self.machine.with_files(uid, &set, now, |files| {
-            if is_static
-                && let Some(program) =
-                    misconfigured(&set.image_context.name, &[&*command, &*args].concat(), files)
-            {
-                return Ok(program);
-            }
-            if let Some(first) = command.first().filter(|first| first.contains('/'))
-                && let Some(node) = files.node(first)
-                && (node.is_dir() || !files.user.may(&node, 1))
-            {
-                return Err(not_allowed(first));
-            }
-            if let Some(program) = rootfs::cannot_write(&set, files) {
-                return Ok(program);
-            }
-            let process_env =
-                ProcessEnv { env: &env, hostname: &hostname, files: &FileTree(files) };
-            set.image_context.program(&command, &args, &process_env)
+            let program = resolve(&set, &spec, is_static, &hostname, files, &mut assumed)?;
+            Ok(prepare(program, &set, files))
         });
-        let made = made.unwrap_or_else(|| Err("the sandbox is gone".into()));
+        let made: Result<Program, String> =
+            made.unwrap_or_else(|| Err("the sandbox is gone".into()));
+        assumed.into_iter().for_each(|message| self.assume(uid, message));
+        let described =
+            set.image_context.description.as_ref().and_then(|description| description.memory);
         let memory = match &made {
-            Ok(Program::Server(server)) => server.memory.unwrap_or(set.image_context.image.memory),
-            _ => set.image_context.image.memory,
+            Ok(Program::Server(server)) => server.memory,
+            _ => described,
         };
+        let memory = memory.unwrap_or(set.image_context.image.memory);
         let too_little = set.memory < memory;
         let before = self.machine.container(uid, index).map(|container| container.attempt + 1);
         let mut container =
@@ -366,6 +358,56 @@ impl Kubelet {
     /// Returns the start time of a container's current instance.
     pub(crate) fn began(&self, uid: &Str, index: usize) -> Option<Instant> {
         self.machine.container(uid, index).map(|container| container.started)
+    }
+}
+
+/// Resolves a container's main program, or returns the runtime's start error.
+fn resolve(
+    set: &Settings,
+    spec: &api::core::v1::Container,
+    is_static: bool,
+    hostname: &str,
+    files: &Files<'_>,
+    assumed: &mut Vec<String>,
+) -> Result<Program, String> {
+    let words = |list: &base::List<Str>| -> Vec<Str> {
+        list.iter().map(|w| expand(w, |name| set.env.get(name).map(Str::as_str)).into()).collect()
+    };
+    let (command, args) = (words(&spec.command), words(&spec.args));
+    if is_static
+        && let Some(program) =
+            misconfigured(&set.image_context.name, &[&*command, &*args].concat(), files)
+    {
+        return Ok(program);
+    }
+    if let Some(first) = command.first().filter(|first| first.contains('/'))
+        && let Some(node) = files.node(first)
+        && (node.is_dir() || !files.user.may(&node, 1))
+    {
+        return Err(not_allowed(first));
+    }
+    if let Some(program) = rootfs::cannot_write(set, files) {
+        return Ok(program);
+    }
+    let tree = FileTree(files);
+    let process_env = ProcessEnv::new(&set.env, hostname, &tree);
+    let program = set.image_context.program(&command, &args, &process_env);
+    assumed.extend(process_env.into_assumptions());
+    program
+}
+
+/// Lets a server open its files. Returns the program that fails instead if it can't.
+fn prepare(program: Program, set: &Settings, files: &mut Files<'_>) -> Program {
+    let Program::Server(mut server) = program else { return program };
+    let starting = Arc::make_mut(&mut server);
+    starting.throttle_startup(set.cpu);
+    match starting.open_files(files, &set.locked) {
+        Ok(()) => Program::Server(server),
+        Err(why) => Program::Task {
+            takes: Duration::millis(300),
+            prints: format!("{why}\n").into(),
+            code: 1,
+        },
     }
 }
 

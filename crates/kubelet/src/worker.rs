@@ -72,6 +72,8 @@ pub(crate) struct Worker {
     pub resize_blocker: Option<Box<(Str, Str)>>,
     /// The Pod's CPU request in millicores and memory request in bytes.
     pub takes: (i64, i64),
+    /// The hashes of the assumptions that have been reported.
+    pub assumed: Vec<u64>,
 }
 
 /// The lifecycle stage of a Pod worker.

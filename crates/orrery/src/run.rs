@@ -85,6 +85,9 @@ pub fn main(args: Args) -> Result<ExitCode> {
         Output::Table => print!("{}", outcome.table),
     }
     eprintln!("trace {:016x} at {}", outcome.trace, outcome.at);
+    for assumption in &outcome.assumptions {
+        eprintln!("assumed: {assumption}");
+    }
     for failed in &outcome.failed {
         eprintln!("check failed: {failed}");
     }

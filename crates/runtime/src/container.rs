@@ -1,5 +1,6 @@
 //! Pod sandboxes, containers and their processes.
 
+mod requirements;
 mod serve;
 
 use std::sync::Arc;
@@ -12,6 +13,7 @@ use shell::{Env, Handle, Processes, Start, Terminal, World, command};
 use super::cpu::CpuAccount;
 use super::images::ImageContext;
 use super::log::Log;
+use super::net::Tool;
 use super::node_tools::{ContainerCall, ToolOutput};
 use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall, ending};
 use super::program::Program;
@@ -121,6 +123,8 @@ pub struct Settings {
     pub cpu: i64,
     /// The node's CPU capacity in millicores and memory capacity in bytes.
     pub node: (i64, i64),
+    /// The data directories, as this container sees them, that other containers have locked.
+    pub locked: Vec<Str>,
     /// The command lines of other containers' processes that are visible in a shared PID namespace.
     pub others: Vec<Str>,
     /// The settings of those other containers, by PID.
@@ -206,6 +210,8 @@ pub struct Host<'a> {
     pub streams: &'a mut Streams,
     /// Free bytes on the node's disk.
     pub free: u64,
+    /// Receives the assumptions that the container's programs make.
+    pub assumed: &'a mut Vec<String>,
     /// Ports that other containers in the Pod listen on.
     pub taken: &'a [(u16, Protocol)],
 }
@@ -244,10 +250,9 @@ impl Container {
     pub fn begin(&mut self, program: &Program, host: &mut Host<'_>) {
         match program {
             Program::Server(server) => {
-                let at = host.now + server.starts_in;
-                server.greeting.iter().for_each(|line| self.log.line(at, line.clone()));
                 self.due = server.ends.map(|(after, _)| host.now + after);
                 self.process = Process::Server(server.clone());
+                self.check_requirement(0, 0, host);
             }
             Program::Script(script, args) => {
                 self.process = Process::Script;
@@ -279,9 +284,8 @@ impl Container {
         if self.due.take_if(|due| *due <= host.now).is_some() {
             match &self.process {
                 Process::Server(server) => {
-                    if let Some((_, code)) = server.ends {
-                        return self.end(host.now, code, "");
-                    }
+                    let code = server.ends.map_or(0, |(_, code)| code);
+                    return self.end(host.now, code, "");
                 }
                 Process::Task(prints, code) => {
                     let (prints, code) = (prints.clone(), *code);
@@ -292,7 +296,9 @@ impl Container {
                     let code = *code;
                     return self.end(host.now, code, "");
                 }
-                Process::Script | Process::Gone => {}
+                // The script was replaced by a server that has finished draining.
+                Process::Script => return self.end(host.now, 0, ""),
+                Process::Gone => {}
             }
         }
         self.step(host, &mut |_, _| {});
@@ -335,6 +341,8 @@ impl Container {
         let mut reach = ContainerHost {
             now,
             image_context: &set.image_context,
+            set: &set,
+            assumed: host.assumed,
             system,
             hostname: host.hostname,
             ip: host.ip,
@@ -433,6 +441,9 @@ impl Container {
         else {
             return;
         };
+        if let Tool::Requires(pid, index) = tool {
+            return self.requirement_checked(pid, index, trace, host);
+        }
         let mut next = None;
         self.step(host, &mut |processes, world| {
             let (out, err, status) = tool.finish(trace, &mut world.files);
@@ -530,12 +541,9 @@ impl Container {
 
     /// Sends SIGTERM. Any delayed shutdown is scheduled through `wake`.
     pub fn terminate(&mut self, host: &mut Host<'_>) {
-        let ends = |term: Term| {
-            if let Term::Ends(code, after) = term { Some((code, after)) } else { None }
-        };
-        let ending = match &self.process {
-            Process::Server(server) => ends(server.term),
-            Process::Task(..) => Some((143, Duration::millis(5))),
+        let term = match &self.process {
+            Process::Server(server) => server.term,
+            Process::Task(..) => Term::Ends(143, Duration::millis(5)),
             Process::Ending(_) | Process::Gone => return,
             Process::Script => {
                 let process_table = self.process_table.as_ref();
@@ -546,7 +554,7 @@ impl Container {
                     process_table.servers.iter().find(|serving| serving.pid == main)
                 });
                 match main_server {
-                    Some(serving) => ends(serving.server.term),
+                    Some(serving) => serving.server.term,
                     None => {
                         return self.step(host, &mut |processes, world| {
                             processes.signal(main, "TERM", true, world);
@@ -555,11 +563,14 @@ impl Container {
                 }
             }
         };
-        if let Some((code, after)) = ending {
-            self.process = Process::Ending(code);
-            self.due = Some(host.now + after);
-            self.step(host, &mut |_, _| {});
+        match term {
+            Term::Ends(code, after) => {
+                (self.process, self.due) = (Process::Ending(code), Some(host.now + after));
+            }
+            Term::Drains(after) => self.due = Some(host.now + after),
+            Term::Ignores => return,
         }
+        self.step(host, &mut |_, _| {});
     }
 
     /// Terminates the container. An empty `reason` is derived from the exit code.

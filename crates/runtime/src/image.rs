@@ -322,7 +322,8 @@ impl ImageRegistry {
         let short = reference.short();
         let tagged = format!("{short}:{}", reference.tag);
         let full = format!("{}/{short}", reference.registry);
-        let names = [tagged.as_str(), short, reference.repository.as_str(), &full];
+        let full_tagged = format!("{full}:{}", reference.tag);
+        let names = [&full_tagged, tagged.as_str(), short, reference.repository.as_str(), &full];
         names.into_iter().find_map(|name| self.images.get(name))
     }
 

@@ -25,6 +25,7 @@ pub mod rootfs;
 pub mod server;
 pub mod shell;
 pub mod spec;
+pub mod startup;
 pub mod streams;
 pub mod tokens;
 

@@ -105,6 +105,8 @@ pub struct Machine {
     pub tool_calls: Vec<ContainerCall>,
     /// The Pod UID and time of each container exit. Drained by the kubelet.
     pub ended: Vec<(Str, Instant)>,
+    /// The Pod UID and message of each assumption about a program. Drained by the kubelet.
+    pub assumed: Vec<(Str, String)>,
     changes: Vec<PodIpChange>,
     moments: Vec<PodEvent>,
     rng: Rng,
@@ -158,6 +160,7 @@ impl Machine {
             outgoing: Vec::new(),
             tool_calls: Vec::new(),
             ended: Vec::new(),
+            assumed: Vec::new(),
             changes: Vec::new(),
             moments: Vec::new(),
             rng,
@@ -454,13 +457,14 @@ impl Machine {
         }
     }
 
-    /// Calls `see` with the filesystem that a container with these settings would have.
+    /// Calls `see` with the filesystem that a container with these settings would have. Only
+    /// writes to volumes are kept.
     pub fn with_files<R>(
         &mut self,
         uid: &str,
         set: &Settings,
         now: Instant,
-        see: impl FnOnce(&Files<'_>) -> R,
+        see: impl FnOnce(&mut Files<'_>) -> R,
     ) -> Option<R> {
         let sandbox = self.pods.get_mut(uid)?;
         exchange(&mut self.disks, sandbox);
@@ -470,7 +474,7 @@ impl Machine {
             .map(|container| container.files.clone())
             .unwrap_or_default();
         let rootfs = RootFs::new(set, &sandbox.hostname, now, "");
-        let files = Files {
+        let mut files = Files {
             own: &mut layer,
             mounts: &set.mounts,
             volumes: &mut sandbox.volumes,
@@ -481,7 +485,7 @@ impl Machine {
             free: self.free,
             root: None,
         };
-        let result = see(&files);
+        let result = see(&mut files);
         exchange(&mut self.disks, sandbox);
         Some(result)
     }
@@ -584,7 +588,9 @@ impl Machine {
         let (before, ran) = (container.wake, container.exit.is_none());
         let listened = container.any_server().is_some();
         let first_call = self.next_call;
+        let mut assumed = Vec::new();
         let mut host = Host {
+            assumed: &mut assumed,
             now,
             rng: &mut self.rng,
             volumes: &mut sandbox.volumes,
@@ -597,6 +603,7 @@ impl Machine {
             taken: &taken,
         };
         let result = act(container, &mut host);
+        self.assumed.extend(assumed.into_iter().map(|message| (uid.clone(), message)));
         if before != container.wake
             && let Some(at) = before
         {

@@ -47,6 +47,8 @@ pub enum Tool {
     Asks(Box<images::Ask>),
     /// A database replica at this IP address, polling its source in the background.
     Follows(Arc<Store>, IpAddr),
+    /// A starting server that checks a requirement: its PID (0 for the main process) and the index.
+    Requires(u32, usize),
 }
 
 /// The result of starting a network tool.

@@ -5,6 +5,7 @@ use base::{Duration, Instant, Str};
 use network::{Call, IpAddr, Origin, Protocol};
 use shell::{Act, Ask, Files, Processes};
 
+use super::container::Settings;
 use super::images::{self, ImageContext, ProcessEnv};
 use super::log::Log;
 use super::net::{self, Tool};
@@ -68,6 +69,10 @@ pub struct ContainerHost<'a> {
     pub now: Instant,
     /// The container's image.
     pub image_context: &'a ImageContext,
+    /// The container's configuration.
+    pub set: &'a Settings,
+    /// Receives the assumptions that programs make.
+    pub assumed: &'a mut Vec<String>,
     /// The image's base OS.
     pub system: &'static System,
     /// The Pod's hostname.
@@ -110,6 +115,13 @@ impl ProcessTable {
             || self.planned.iter().any(|next| next.ask == NO_COMMAND)
     }
 
+    /// Returns whether a starting server is waiting for one of its requirements.
+    pub fn checks_requirements(&self) -> bool {
+        let sent = self.calls.iter().map(|(.., tool)| tool);
+        sent.chain(self.planned.iter().map(|next| &next.tool))
+            .any(|tool| matches!(tool, Tool::Requires(..)))
+    }
+
     /// Returns the next time the processes need to run.
     pub fn next(&self) -> Option<Instant> {
         let ends = self.servers.iter().filter_map(|serving| serving.ends.map(|(at, _)| at));
@@ -132,7 +144,7 @@ impl images::Tree for FileTree<'_, '_> {
 
 impl ContainerHost<'_> {
     /// Starts a server for process `pid`, or fails if one of its ports is in use.
-    fn serve(&mut self, pid: u32, server: Server) -> Act {
+    fn serve(&mut self, pid: u32, mut server: Server, files: &mut Files<'_>) -> Act {
         let used = |port: &&(u16, Protocol)| {
             let bound_here = self.servers.iter().any(|serving| serving.server.ports.contains(port));
             bound_here || self.taken.contains(port)
@@ -141,8 +153,16 @@ impl ContainerHost<'_> {
             let why = format!("listen tcp :{port}: bind: address already in use\n");
             return Act::Ends(Duration::ZERO, String::new(), why, 1);
         }
-        let at = self.now + server.starts_in;
-        server.greeting.iter().for_each(|line| self.log.line(at, line.clone()));
+        if let Err(why) = server.open_files(files, &self.set.locked) {
+            return Act::Ends(Duration::millis(300), String::new(), why + "\n", 1);
+        }
+        server.throttle_startup(self.set.cpu);
+        if let Some((requirement, ip)) = server.requires.first().zip(self.ip) {
+            self.call(NO_COMMAND, requirement.call(ip), Tool::Requires(pid, 0));
+        } else {
+            let at = self.now + server.starts_in;
+            server.greeting.iter().for_each(|line| self.log.line(at, line.clone()));
+        }
         let ends = server.ends.map(|(after, code)| (self.now + after, code));
         self.servers.push(RunningServer { pid, since: self.now, server: Box::new(server), ends });
         Act::RunsForever
@@ -210,7 +230,7 @@ impl shell::Host for ContainerHost<'_> {
                     Act::Ends(Duration::ZERO, out, err, status)
                 }
                 net::ToolStart::Calls(call, tool) => self.call(ask.id, *call, tool),
-                net::ToolStart::Listens(server) => self.serve(ask.process.pid, *server),
+                net::ToolStart::Listens(server) => self.serve(ask.process.pid, *server, files),
                 net::ToolStart::Runs(script) => Act::Runs(script, Vec::new()),
                 net::ToolStart::Reads => Act::Reads,
             });
@@ -222,16 +242,17 @@ impl shell::Host for ContainerHost<'_> {
             None if ask.open || ask.piped => None,
             None => Some(""),
         };
-        let process_env =
-            ProcessEnv { env: &env, hostname: self.hostname, files: &FileTree(files) };
+        let tree = FileTree(files);
+        let process_env = ProcessEnv::new(&env, self.hostname, &tree);
         // Only the main script's last command can start the container's server; `exec` commands
         // cannot.
         let last = ask.last && ask.process.terminal == Some(0);
         let folder = ask.process.cwd.trim_end_matches('/').into();
         let here = ImageContext { folder, ..self.image_context.clone() };
         let act = here.command(ask.words, input, last, &process_env)?;
+        self.assumed.extend(process_env.into_assumptions());
         Some(match act {
-            images::Act::Serves(server) => self.serve(ask.process.pid, *server),
+            images::Act::Serves(server) => self.serve(ask.process.pid, *server, files),
             images::Act::Runs(..)
                 if ask.piped && self.image_context.image.clients.iter().any(|c| c == name) =>
             {
@@ -276,6 +297,7 @@ pub fn ending(server: &Server, signal: &str) -> Option<(i32, Duration)> {
     match (signal, server.term) {
         ("KILL", _) => Some((137, Duration::ZERO)),
         ("TERM" | "QUIT" | "INT", Term::Ends(code, after)) => Some((code, after)),
+        ("TERM" | "QUIT" | "INT", Term::Drains(after)) => Some((0, after)),
         _ => None,
     }
 }

@@ -55,8 +55,11 @@ pub fn program(start: &Start<'_>) -> Result<Program, String> {
         runs_to_completion: false,
         alone: false,
         is_operator_image: false,
+        container: Str::new(),
+        declared_ports: start.ports.len(),
+        description: None,
     };
-    let process_env = ProcessEnv { env: start.env, hostname: start.hostname, files: &EmptyTree };
+    let process_env = ProcessEnv::new(start.env, start.hostname, &EmptyTree);
     image_context.program(start.command, start.args, &process_env)
 }
 

@@ -11,6 +11,7 @@ use super::images::dependencies::{Dependency, DependentRoute};
 use super::images::fill::{Known, fill};
 use super::images::store::{DbProtocol, Store};
 use super::log::Log;
+use super::startup::{DataDir, Requirement};
 
 /// A program that listens on ports and runs until it is terminated.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,6 +21,8 @@ pub struct Server {
     /// Whether to accept any TCP port that the Pod doesn't otherwise use, because the real port is
     /// unknown.
     pub any_port: bool,
+    /// The ports that are bound to the loopback interface, so that only the Pod itself reaches them.
+    pub loopback: Vec<u16>,
     /// The HTTP routes. The first match wins.
     pub rows: Arc<[Row]>,
     /// The response when no route matches.
@@ -30,6 +33,12 @@ pub struct Server {
     pub store: Option<Arc<Store>>,
     /// The delay between starting and listening.
     pub starts_in: Duration,
+    /// The CPU time that starting takes. A low CPU limit stretches the delay.
+    pub startup_cpu: Duration,
+    /// The data directory, if the server has one.
+    pub data: Option<Arc<DataDir>>,
+    /// The hosts that the server contacts before it listens.
+    pub requires: Vec<Requirement>,
     /// The lines logged once the server is listening.
     pub greeting: Vec<Str>,
     /// The reaction to SIGTERM.
@@ -55,6 +64,8 @@ pub struct Server {
 pub enum Term {
     /// Exits with this code after this delay.
     Ends(i32, Duration),
+    /// Keeps serving for this long, and then exits with code 0.
+    Drains(Duration),
     /// Ignores the signal and has to be killed.
     Ignores,
 }
@@ -110,6 +121,10 @@ impl Server {
         Server {
             ports: ports.iter().map(|port| (*port, Protocol::Tcp)).collect(),
             any_port: false,
+            loopback: Vec::new(),
+            startup_cpu: Duration::ZERO,
+            data: None,
+            requires: Vec::new(),
             rows: Arc::new([]),
             says,
             each: Str::new(),
@@ -143,6 +158,12 @@ impl Server {
     pub fn on_term(mut self, term: Term) -> Server {
         self.term = term;
         self
+    }
+
+    /// Stretches the startup delay to the time that its work takes at a CPU limit in millicores.
+    pub fn throttle_startup(&mut self, limit: i64) {
+        let takes = Duration(self.startup_cpu.0.saturating_mul(1_000) / limit.clamp(1, 1_000));
+        self.starts_in = self.starts_in.max(takes);
     }
 
     /// Returns whether the server listens on a port.

@@ -22,6 +22,8 @@ pub struct Outcome {
     pub at: String,
     /// The scenario's checks that failed at the end, each with its reason.
     pub failed: Vec<String>,
+    /// What the simulator guessed or ignored, each after the object that it is about.
+    pub assumptions: Vec<String>,
 }
 
 /// The interval between check evaluations.
@@ -59,11 +61,18 @@ pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcom
     let failed = unmet.map(|(progress, check)| format!("{}: {}", check.describe(), progress.why));
     Ok(Outcome {
         failed: failed.collect(),
+        assumptions: assumptions(&cluster),
         objects: objects(&cluster),
         trace: cluster.trace_hash(),
         at: format_span(cluster.since_start()),
         table: table(&mut cluster),
     })
+}
+
+/// Returns the cluster's assumptions, each as `Kind namespace/name: message`.
+fn assumptions(cluster: &Cluster) -> Vec<String> {
+    let all = cluster.server().assumptions().into_iter();
+    all.map(|one| format!("{} {}: {}", one.kind.kind, one.key, one.message)).collect()
 }
 
 /// Watches every kind except Events and Leases, to build the [`History`] that checks read.

@@ -38,6 +38,12 @@ impl Container {
         take: &mut dyn FnMut(Reply),
     ) -> bool {
         let Some(server) = self.listener(requests, host.now) else { return false };
+        let is_local = requests.client.is_loopback() || Some(requests.client) == host.ip;
+        if server.loopback.contains(&requests.at.port()) && !is_local
+            || self.process_table.as_ref().is_some_and(|table| table.checks_requirements())
+        {
+            return false;
+        }
         let set = &*self.set;
         let rootfs = RootFs::new(set, host.hostname, host.now, "").for_server();
         let mut cx = RequestContext {

@@ -288,7 +288,7 @@ mod tests {
     fn check(line: &str, want: &str) {
         let words: Vec<String> = line.split(' ').map(str::to_string).collect();
         let env: Env = [("PGPASSWORD".into(), "word".into())].into_iter().collect();
-        let process_env = ProcessEnv { env: &env, hostname: "a", files: &EmptyTree };
+        let process_env = ProcessEnv::new(&env, "a", &EmptyTree);
         let got = match catalog().client(&words[0]).unwrap().act(&words, None, &process_env) {
             Act::Asks(ask) => {
                 let parsed = match &ask.payload {

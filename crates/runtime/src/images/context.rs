@@ -1,5 +1,6 @@
 //! Resolves commands and files in a container, based on its image and its role in the Pod.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use api::core::v1::{Container, PodSpec, Probe};
@@ -11,6 +12,7 @@ use network::Protocol;
 use super::behavior::{Behavior, Line, version};
 use super::catalog::catalog;
 use super::client::{Ask, Client};
+use super::description::Description;
 use super::fill::{Known, fill};
 use super::{file_server, is_userland, language, unknown};
 use crate::image::{Image, ImageRegistry, Reference};
@@ -37,6 +39,24 @@ pub struct ProcessEnv<'a> {
     pub hostname: &'a str,
     /// The container's filesystem.
     pub files: &'a dyn Tree,
+    assumed: RefCell<Vec<String>>,
+}
+
+impl<'a> ProcessEnv<'a> {
+    /// Creates the environment of a program.
+    pub fn new(env: &'a Env, hostname: &'a str, files: &'a dyn Tree) -> ProcessEnv<'a> {
+        ProcessEnv { env, hostname, files, assumed: RefCell::default() }
+    }
+
+    /// Notes what was guessed about the program.
+    pub fn assume(&self, message: String) {
+        self.assumed.borrow_mut().push(message);
+    }
+
+    /// Returns the messages that [`ProcessEnv::assume`] noted.
+    pub fn into_assumptions(self) -> Vec<String> {
+        self.assumed.into_inner()
+    }
 }
 
 /// The simulated behavior of a command.
@@ -79,6 +99,12 @@ pub struct ImageContext {
     /// Whether the container looks like an operator, which would reconcile custom resources on a
     /// real cluster.
     pub is_operator_image: bool,
+    /// The container's name.
+    pub container: Str,
+    /// How many of `ports` the container declares. The others follow them.
+    pub declared_ports: usize,
+    /// What the Pod's annotation states about the container's program.
+    pub description: Option<Arc<Description>>,
 }
 
 impl PartialEq for ImageContext {
@@ -87,6 +113,7 @@ impl PartialEq for ImageContext {
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
             && (&self.ports, self.runs_to_completion, self.alone)
                 == (&other.ports, other.runs_to_completion, other.alone)
+            && (&self.container, &self.description) == (&other.container, &other.description)
     }
 }
 
@@ -127,6 +154,9 @@ impl ImageContext {
             ports,
             alone: pod.containers.len() == 1,
             is_operator_image: is_operator(spec),
+            container: spec.name.clone(),
+            declared_ports: spec.ports.len(),
+            description: None,
         }
     }
 
@@ -141,7 +171,12 @@ impl ImageContext {
         if let Some(program) = &image.program
             && command.is_empty()
         {
-            return Ok(program.clone());
+            let (Program::Server(server), Some(description)) = (program, &self.description) else {
+                return Ok(program.clone());
+            };
+            let mut server = Server::clone(server);
+            description.apply_to_server(&mut server, process_env.env);
+            return Ok(Program::Server(Arc::new(server)));
         }
         let words = image.command_line(command, args);
         let name = words.first().map_or("", |word| base_name(word));
@@ -160,7 +195,9 @@ impl ImageContext {
             return Ok(Program::Script(quoted(&words), Vec::new()));
         }
         match self.command(&words, Some(""), true, process_env) {
-            Some(Act::Serves(server)) if self.is_unknown_program(name) => {
+            Some(Act::Serves(server))
+                if self.is_unknown_program(name) && self.description.is_none() =>
+            {
                 Ok(unknown::with_calls(*server, &words, process_env.env))
             }
             Some(Act::Serves(server)) => Ok(Program::Server(Arc::new(*server))),
@@ -206,6 +243,11 @@ impl ImageContext {
                 && server.greeting.is_empty()
             {
                 server.greeting.push(unknown::greeting(self, &server.ports));
+            }
+            if let Some(description) = &self.description
+                && (last || matches!(act, Act::Serves(_)))
+            {
+                description.apply(&mut act, process_env.env);
             }
             return Some(act);
         }

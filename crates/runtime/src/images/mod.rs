@@ -8,6 +8,7 @@ pub mod catalog;
 pub mod client;
 mod context;
 pub mod dependencies;
+pub mod description;
 mod file_server;
 pub mod fill;
 mod language;
@@ -42,7 +43,7 @@ impl Tree for EmptyTree {
 /// Returns the well-known server that a command line starts, if any.
 pub fn server(words: &[String], env: &Env, hostname: &str) -> Option<Server> {
     let name = words.first()?.rsplit('/').next()?;
-    let process_env = ProcessEnv { env, hostname, files: &EmptyTree };
+    let process_env = ProcessEnv::new(env, hostname, &EmptyTree);
     let mut programs = catalog::catalog().official().flat_map(|image| image.programs.iter());
     let program = programs.find(|program| program.fits(name, words.get(1)))?;
     match program.act(&behavior::Line { words, tag: "", process_env: &process_env }) {

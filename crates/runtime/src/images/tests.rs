@@ -46,8 +46,8 @@ fn start(spec: &str, files: &[(&str, &str)]) -> Result<Program, String> {
     let env: Env = spec.env.iter().map(|var| (var.name.clone(), var.value.clone())).collect();
     let disk: Disk =
         files.iter().map(|(path, text)| (Str::from(*path), Str::from(*text))).collect();
-    let process_env =
-        ProcessEnv { env: &env, hostname: "web-0", files: &Mounted(&disk, &image_context) };
+    let files = Mounted(&disk, &image_context);
+    let process_env = ProcessEnv::new(&env, "web-0", &files);
     image_context.program(&words(&spec.command), &words(&spec.args), &process_env)
 }
 
@@ -203,16 +203,16 @@ fn an_unknown_server_answers_on_declared_and_probed_ports() {
     let declared = one(r#","ports":[{"containerPort":8080}]"#);
     assert_eq!(ask(&declared, 8080, "/"), "200 OK\n");
     assert_eq!(ask(&declared, 9001, "/"), "refused");
-    assert_eq!(declared.greeting, ["api is ready on port 8080"]);
+    assert_eq!(
+        declared.greeting,
+        ["orrery: the program of api isn't run. A stand-in listens on port 8080."]
+    );
     let probed = one(r#","livenessProbe":{"httpGet":{"path":"/healthz","port":9001}}"#);
     assert_eq!(ask(&probed, 9001, "/healthz"), "200 OK\n");
     // A server without a known port accepts any port.
     assert_eq!(ask(&one(""), 3000, "/"), "200 OK\n");
     let beside = format!(r#"{{"containers":[{{{container}}},{{"name":"b","image":"nginx"}}]}}"#);
     assert_eq!(ask(&server(start(&beside, &[])), 3000, "/"), "refused");
-    let operator =
-        start(r#"{"containers":[{"name":"c","image":"quay.io/acme/shop-operator:v1"}]}"#, &[]);
-    assert!(server(operator).greeting[1].contains("this cluster is simulated"));
 }
 
 #[test]

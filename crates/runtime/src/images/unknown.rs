@@ -2,6 +2,7 @@
 //!
 //! An init container or Job succeeds after a short time. A server listens on the declared or probed
 //! ports, logs one line, and periodically calls the Services named in its environment variables.
+//! Each guess is recorded as an assumption, unless the Pod describes the image.
 
 use std::sync::Arc;
 
@@ -9,6 +10,7 @@ use base::{Duration, Str};
 use network::Protocol;
 
 use super::context::{Act, ImageContext, ProcessEnv, ends};
+use super::description::ANNOTATION;
 use super::language;
 use crate::program::{Program, quote};
 use crate::server::{Answer, DefaultResponse, Row, Server, Term};
@@ -27,15 +29,73 @@ pub fn act(
     process_env: &ProcessEnv<'_>,
 ) -> Act {
     let asks = |word: &String| matches!(word.as_str(), "--version" | "-v" | "--help" | "version");
+    let ImageContext { container, name, description, .. } = image_context;
     if !last || words.len() == 2 && asks(&words[1]) {
+        process_env.assume(not_run(container, words));
         return ends(20, "", 0);
     }
-    if image_context.runs_to_completion {
-        let text = language::prints(image_context, words, process_env);
-        let done = || format!("{}: done\n", image_context.name);
-        return ends(1_500, text.unwrap_or_else(done), 0);
+    let listens = description.as_ref().is_some_and(|description| description.listens.is_some());
+    let mut act = if image_context.runs_to_completion && !listens {
+        let text = language::prints(image_context, words, process_env).unwrap_or_default();
+        ends(1_500, format!("orrery: the program of {name} isn't run.\n{text}"), 0)
+    } else {
+        Act::Serves(Box::new(server(image_context, words, process_env)))
+    };
+    match description {
+        Some(description) => description.apply(&mut act, process_env.env),
+        None => process_env.assume(assumption(image_context, &act)),
     }
-    Act::Serves(Box::new(server(image_context, words, process_env)))
+    if let Act::Serves(server) = &mut act {
+        server.greeting.push(greeting(image_context, &server.ports));
+    }
+    act
+}
+
+/// Returns the assumption for a command that succeeds without being run.
+pub fn not_run(container: &str, words: &[String]) -> String {
+    let program: String = words.first().iter().flat_map(|word| word.chars()).take(80).collect();
+    format!(
+        "The simulator doesn't run {program} in container {container}, and assumes that it succeeds and \
+         changes nothing. To see what a failure does, replace it with a command such as false."
+    )
+}
+
+/// Returns what is assumed about the main program of a container that isn't described.
+fn assumption(image_context: &ImageContext, act: &Act) -> String {
+    let ImageContext { container, declared_ports, .. } = image_context;
+    let list = |ports: &[(u16, Protocol)], separator| {
+        ports.iter().map(|(port, _)| port.to_string()).collect::<Vec<_>>().join(separator)
+    };
+    let (mut behavior, example) = match act {
+        Act::Serves(server) if server.any_port => {
+            ("answers with 200 on every port".into(), "listens: [8080], startsIn: 5s".into())
+        }
+        Act::Serves(server) if !server.ports.is_empty() => {
+            let (declared, probed) = server.ports.split_at(server.ports.len().min(*declared_ports));
+            let mut text = format!("answers with 200 on port {}", list(&server.ports, " and "));
+            if !declared.is_empty() && !probed.is_empty() {
+                text += &format!(
+                    ", although only a probe or hook names port {}",
+                    list(probed, " and ")
+                );
+            }
+            let listens = list(if declared.is_empty() { probed } else { declared }, ", ");
+            (text, format!("listens: [{listens}], startsIn: 5s"))
+        }
+        Act::Serves(_) => (
+            "keeps running without listening on a port".into(),
+            "listens: [], memory: 100Mi".into(),
+        ),
+        _ => ("exits with code 0 after 1.5s".into(), "runsFor: 30s, exitCode: 1".into()),
+    };
+    if image_context.is_operator_image {
+        behavior += ". As an operator, it reconciles nothing";
+    }
+    format!(
+        "The simulator doesn't run the program of container {container}, and assumes that it {behavior}. \
+         To state its real behavior, add the annotation {ANNOTATION} to the Pod template, such as \
+         '{container}: {{{example}}}'."
+    )
 }
 
 /// Builds the server for a long-running container.
@@ -61,19 +121,15 @@ pub fn server(
     }
     server.starts_in = Duration::millis(200);
     server.term = Term::Ends(0, Duration::millis(100));
-    server.greeting.push(greeting(image_context, &server.ports));
-    if image_context.is_operator_image {
-        let text = "this cluster is simulated: the operator runs, but does not reconcile its custom resources";
-        server.greeting.push(text.into());
-    }
     server
 }
 
-/// Returns the generic startup log line of an unknown server.
+/// Returns the startup log line of a server that stands in for an unknown program.
 pub fn greeting(image_context: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
+    let start = format!("orrery: the program of {} isn't run.", image_context.name);
     match ports.first() {
-        Some((port, _)) => format!("{} is ready on port {port}", image_context.name).into(),
-        None => format!("{} is ready", image_context.name).into(),
+        Some((port, _)) => format!("{start} A stand-in listens on port {port}.").into(),
+        None => start.into(),
     }
 }
 
@@ -115,6 +171,11 @@ const PORTS: &[(&str, u16)] = &[
 /// The maximum number of Services that a program calls.
 const CALLS_MAX: usize = 8;
 
+/// Returns the default port of the protocol that a text mentions.
+pub fn default_port(text: &str) -> Option<u16> {
+    PORTS.iter().find(|(word, _)| text.contains(word)).map(|(_, port)| *port)
+}
+
 /// Returns shell commands that call the Services named in environment variables.
 fn calls(env: &Env) -> Vec<String> {
     let mut all = Vec::new();
@@ -130,7 +191,7 @@ fn calls(env: &Env) -> Vec<String> {
             continue;
         }
         let words = format!("{scheme} {name} {host}").to_lowercase();
-        let usual = PORTS.iter().find(|(word, _)| words.contains(word)).map(|(_, port)| *port);
+        let usual = default_port(&words);
         let companion =
             name.strip_suffix("HOST").and_then(|start| env.get(format!("{start}PORT").as_str()));
         let port = port.parse().ok().or_else(|| companion?.parse().ok()).or(usual);

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use base::{BTreeMap, Str};
-use shell::files::{Mount, Tree};
+use shell::files::{Mount, Tree, clean};
 
 use super::Machine;
 use crate::container::Sandbox;
@@ -55,6 +55,43 @@ impl Machine {
         }
     }
 
+    /// Returns the data directories that running servers have locked, as a container of Pod `uid`
+    /// with these mounts sees them.
+    pub fn locked_dirs(&self, uid: &str, mounts: &[Mount]) -> Vec<Str> {
+        let Some(own) =
+            self.pods.get(uid).filter(|pod| pod.disks.iter().any(|disk| !disk.is_empty()))
+        else {
+            return Vec::new();
+        };
+        let mut locked = Vec::new();
+        for pod in self.pods.values() {
+            for container in pod.slots.iter().filter_map(|slot| slot.current.as_deref()) {
+                let Some(data) = container.any_server().and_then(|server| server.data.as_ref())
+                else {
+                    continue;
+                };
+                let held = container.set.mounts.iter().filter_map(|mount| {
+                    let rest = below(&data.path, &mount.path)?;
+                    Some((
+                        pod.disks.get(mount.volume)?,
+                        clean(&format!("/{}{rest}", mount.sub_path)),
+                    ))
+                });
+                for (disk, inner) in held.filter(|(disk, _)| !disk.is_empty()) {
+                    for mount in
+                        mounts.iter().filter(|mount| own.disks.get(mount.volume) == Some(disk))
+                    {
+                        let rest = below(&inner, &clean(&format!("/{}", mount.sub_path)));
+                        locked.extend(
+                            rest.map(|rest| Str::from(clean(&format!("{}/{rest}", mount.path)))),
+                        );
+                    }
+                }
+            }
+        }
+        locked
+    }
+
     /// Adds or replaces a disk.
     pub fn insert_disk(&mut self, name: Str, tree: Arc<Tree>) {
         self.disks.insert(name, tree);
@@ -73,6 +110,12 @@ impl Machine {
             None => sandbox.volumes.get_mut(volume),
         }
     }
+}
+
+/// Returns the rest of `path` if it is the directory `dir` or inside it.
+fn below<'a>(path: &'a str, dir: &str) -> Option<&'a str> {
+    path.strip_prefix(dir.trim_end_matches('/'))
+        .filter(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// Swaps disk contents into a sandbox's volumes. A second call swaps them back. A disk that backs

@@ -52,6 +52,7 @@ impl Tool {
             Tool::Ping(host, count) => pinged(trace, host, *count),
             Tool::Tls(client) => client.finish(trace, files.now),
             Tool::Asks(question) => question.answered(trace),
+            Tool::Requires(..) => says(String::new(), 0),
             Tool::Follows(store, _) => {
                 store.follow(trace, files);
                 says(String::new(), 0)

@@ -82,12 +82,7 @@ impl Webhook {
             match (server.call_webhook(name, &self.client, self.timeout_seconds), &self.logic) {
                 (Err(why), _) => Err(Failure::error(why)),
                 (Ok(()), None) => {
-                    server.record_assumption(
-                        write,
-                        &self.owner,
-                        name,
-                        webhook_rules::assumption(name),
-                    );
+                    server.assume(write, &self.owner, webhook_rules::assumption(name).into());
                     Ok(())
                 }
                 (Ok(()), Some(logic)) => {

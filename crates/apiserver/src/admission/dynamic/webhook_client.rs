@@ -4,15 +4,14 @@
 //! fails before it stores anything. The host then makes the call and submits the request again.
 
 use api::apiextensions::v1::CustomResourceDefinition;
-use api::core::v1::{Event, EventSource, ObjectReference, Service};
-use api::meta::v1::ObjectMeta;
+use api::core::v1::Service;
 use api::wire::failure;
 use api::{Json, Kind, KindInfo, Object};
-use base::{Duration, Str, lit};
+use base::{Duration, Str};
 
 use super::config::text;
 use crate::errors::Refusal;
-use crate::{ApiServer, Write, registry};
+use crate::{ApiServer, Write};
 
 /// The timeout of a conversion webhook, in seconds.
 const CONVERSION_TIMEOUT: i64 = 30;
@@ -144,44 +143,7 @@ impl ApiServer {
         })?;
         let message = "The conversion webhook is reachable, but the simulator doesn't run its program and assumes \
                        that the versions have the same fields. Set spec.conversion.strategy to None to state that.";
-        self.record_assumption(write, &definition, "conversion", message.into());
+        self.assume(write, &definition, message.into());
         Ok(())
-    }
-
-    /// Reports as an Event what was assumed about one of an object's webhooks, unless that was done before.
-    pub(super) fn record_assumption(
-        &mut self,
-        write: &Write,
-        object: &Object,
-        webhook: &str,
-        message: String,
-    ) {
-        let id = base::fnv::fnv64a(format!("{}/{webhook}", object.meta().uid).as_bytes());
-        if write.dry_run || !self.assumptions.insert(id) {
-            return;
-        }
-        let (info, now) = (object.info(), Some(write.now.into()));
-        let prefix: String = object.name().chars().take(200).collect();
-        let mut event = Event {
-            metadata: ObjectMeta {
-                name: format!("{prefix}.{id:016x}").into(),
-                ..ObjectMeta::default()
-            }
-            .into(),
-            reason: lit!("SimulationAssumption"),
-            message: message.into(),
-            type_: lit!("Normal"),
-            ..Event::default()
-        };
-        (event.first_timestamp, event.last_timestamp, event.count) = (now, now, 1);
-        event.source = EventSource { component: lit!("orrery"), ..EventSource::default() };
-        let mut reference = ObjectReference::default();
-        (reference.api_version, reference.kind) = (info.api_version().into(), info.kind.into());
-        (reference.name, reference.uid) = (object.name().clone(), object.meta().uid.clone());
-        event.involved_object = reference;
-        let row = registry::of(Event::INFO).expect("registered");
-        let mut inner = Write::internal(write.now, "create", lit!("kube-apiserver"));
-        // The request goes on even if the Event can't be stored.
-        let _ = self.create(&mut inner, row, "default", Object::new(event));
     }
 }

@@ -1,0 +1,192 @@
+//! The record of what the simulator guessed or ignored about each object. It has no upstream counterpart.
+//!
+//! A component reports an assumption as an Event with the reason [`REASON`], as often as it likes.
+//! The API server stores that Event once, and keeps the assumption after the Event expires. It is
+//! dropped when its object is deleted or, except for a Pod, edited. The component then reports it
+//! again if it still applies.
+
+use std::sync::Arc;
+
+use api::core::v1::{Event, EventSource, ObjectReference};
+use api::meta::v1::ObjectMeta;
+use api::object::{Key, Kind, KindInfo, Object};
+use api::wire::Subresource;
+use base::{BTreeMap, Str, lit};
+
+use crate::{ApiServer, Write, registry};
+
+/// The reason of the Event that reports an assumption. Components use `client::EventSpec::assumption`.
+pub(crate) const REASON: &str = "SimulationAssumption";
+/// The maximum number of assumptions per object.
+const PER_OBJECT_MAX: usize = 32;
+/// The maximum number of a workload's Pods that have an Event for the same assumption.
+const EVENTS_PER_WORKLOAD_MAX: u32 = 20;
+
+/// Something that the simulator guessed or ignored, so that a real cluster may behave differently.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Assumption {
+    /// The kind of the object to edit: for a Pod, the workload that has its template.
+    pub kind: &'static KindInfo,
+    /// The namespace and name of that object.
+    pub key: Key,
+    /// What was assumed, and how to state the real behavior.
+    pub message: Str,
+}
+
+/// The current assumptions. The Pods of a workload share theirs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Assumptions {
+    /// Each assumption, and the number of objects that it applies to, by its hash.
+    all: BTreeMap<u64, (Arc<Assumption>, u32)>,
+    /// The hashes of each object's assumptions, by UID.
+    by_object: BTreeMap<Str, Vec<u64>>,
+}
+
+impl Assumptions {
+    /// Adds an assumption to an object. Returns how many objects now share it, or `None` if nothing was added.
+    fn insert(&mut self, uid: &Str, assumption: Assumption) -> Option<u32> {
+        let Assumption { kind, key, message } = &assumption;
+        let id = base::fnv::fnv64a(format!("{} {key} {message}", kind.kind).as_bytes());
+        let ids = self.by_object.entry(uid.clone()).or_default();
+        if ids.contains(&id) || ids.len() >= PER_OBJECT_MAX {
+            return None;
+        }
+        ids.push(id);
+        let (_, count) = self.all.entry(id).or_insert_with(|| (Arc::new(assumption), 0));
+        *count += 1;
+        Some(*count)
+    }
+
+    /// Drops an object's assumptions if the write deletes or edits it.
+    pub(crate) fn note_write(&mut self, write: &Write, old: &Object, is_deleted: bool) {
+        let is_edit = write.subresource == Subresource::None && old.info().kind != "Pod";
+        if self.by_object.is_empty() || !(is_deleted || is_edit) {
+            return;
+        }
+        for id in self.by_object.remove(&old.meta().uid).unwrap_or_default() {
+            let Some((_, count)) = self.all.get_mut(&id) else { continue };
+            *count -= 1;
+            if *count == 0 {
+                self.all.remove(&id);
+            }
+        }
+    }
+}
+
+impl ApiServer {
+    /// Returns all current assumptions, ordered by object. A workload's Pods count once.
+    pub fn assumptions(&self) -> Vec<&Assumption> {
+        let mut all: Vec<&Assumption> =
+            self.assumptions.all.values().map(|(one, _)| &**one).collect();
+        base::sort::by(&mut all, |a, b| {
+            (&a.key, a.kind.kind, &a.message).cmp(&(&b.key, b.kind.kind, &b.message))
+        });
+        all
+    }
+
+    /// Returns the assumptions about an object. For a workload, they include those about its Pods.
+    pub fn assumptions_of(&self, object: &Object) -> Vec<&Assumption> {
+        if let Some(ids) = self.assumptions.by_object.get(&object.meta().uid)
+            && object.info().kind == "Pod"
+        {
+            return ids.iter().filter_map(|id| Some(&*self.assumptions.all.get(id)?.0)).collect();
+        }
+        let (mut all, key) = (self.assumptions(), Key::of(object.meta()));
+        all.retain(|one| one.kind.kind == object.info().kind && one.key == key);
+        all
+    }
+
+    /// Records an assumption that the API server itself makes while it handles a request.
+    pub(crate) fn assume(&mut self, write: &Write, object: &Object, message: Str) {
+        let shared_by = match write.dry_run {
+            true => None,
+            false => {
+                let (kind, key) = self.workload_of(object);
+                self.assumptions
+                    .insert(&object.meta().uid, Assumption { kind, key, message: message.clone() })
+            }
+        };
+        if shared_by.is_some_and(|count| count <= EVENTS_PER_WORKLOAD_MAX) {
+            self.store_assumption_event(write, object, message);
+        }
+    }
+
+    /// Records the assumption that a component's Event reports, unless its object is gone.
+    pub(crate) fn assume_reported(&mut self, write: &Write, event: &Event) {
+        let about = &event.involved_object;
+        let object =
+            self.find_object(&about.api_version, &about.kind, &about.namespace, &about.name);
+        if let Some(object) = object.filter(|object| object.meta().uid == about.uid).cloned() {
+            self.assume(write, &object, event.message.clone());
+        }
+    }
+
+    fn find_object(
+        &self,
+        api_version: &str,
+        kind: &str,
+        namespace: &str,
+        name: &str,
+    ) -> Option<&Object> {
+        let group = api_version.split_once('/').map_or("", |(group, _)| group);
+        let custom = self.definitions.values().flat_map(|defined| defined.rows.iter().copied());
+        let mut rows = registry::rows().iter().copied().chain(custom);
+        let row = rows.find(|row| row.info.kind == kind && row.info.group == group)?;
+        self.stored(crate::stored_row(row.info)?, namespace, name)
+    }
+
+    /// Follows the controller references of a Pod to the object that a user manages.
+    fn workload_of<'a>(&'a self, mut object: &'a Object) -> (&'static KindInfo, Key) {
+        // Two steps lead from a Pod to a Deployment or CronJob.
+        for _ in 0..if object.info().kind == "Pod" { 2 } else { 0 } {
+            let owners = object.meta().owner_references.iter();
+            let owner = owners
+                .filter(|owner| owner.controller == Some(true))
+                .filter(|owner| {
+                    matches!(&*owner.api_version, "v1" | "apps/v1" | "batch/v1")
+                        && owner.kind != "Node"
+                })
+                .find_map(|owner| {
+                    self.find_object(
+                        &owner.api_version,
+                        &owner.kind,
+                        object.namespace(),
+                        &owner.name,
+                    )
+                });
+            object = owner.unwrap_or(object);
+        }
+        (object.info(), Key::of(object.meta()))
+    }
+
+    fn store_assumption_event(&mut self, write: &Write, object: &Object, message: Str) {
+        let (info, meta, now) = (object.info(), object.meta(), Some(write.now.into()));
+        // The same name makes a second Event fail with AlreadyExists.
+        let id = base::fnv::fnv64a(format!("{}/{message}", meta.uid).as_bytes());
+        let prefix: String = meta.name.chars().take(200).collect();
+        let name = format!("{prefix}.{id:016x}").into();
+        let metadata = ObjectMeta { name, ..ObjectMeta::default() }.into();
+        let mut event = Event {
+            metadata,
+            reason: REASON.into(),
+            message,
+            type_: lit!("Normal"),
+            ..Event::default()
+        };
+        (event.first_timestamp, event.last_timestamp, event.count) = (now, now, 1);
+        event.source = EventSource { component: lit!("orrery"), ..EventSource::default() };
+        event.involved_object = ObjectReference {
+            api_version: info.api_version().into(),
+            kind: info.kind.into(),
+            namespace: meta.namespace.clone(),
+            name: meta.name.clone(),
+            uid: meta.uid.clone(),
+            ..ObjectReference::default()
+        };
+        let namespace = if meta.namespace.is_empty() { "default" } else { &meta.namespace };
+        let row = registry::of(Event::INFO).expect("registered");
+        let mut inner = Write::internal(write.now, "create", lit!("kube-apiserver"));
+        // The assumption stands even if its Event can't be stored.
+        let _ = self.create(&mut inner, row, namespace, Object::new(event));
+    }
+}

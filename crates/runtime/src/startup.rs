@@ -1,0 +1,149 @@
+//! What a server needs before it listens: its data directory and its dependencies.
+//!
+//! Known deviations:
+//! - A lock on a data directory excludes only servers on the same node.
+
+use base::{Duration, Str};
+use network::{Call, IpAddr, Origin, Outcome, Payload, To, Trace};
+use shell::files::{Files, Kind, Why};
+
+use crate::images::fill::{Known, fill};
+use crate::server::Server;
+
+/// The file that marks a data directory as initialized.
+const MARKER: &str = ".initialized";
+
+/// A directory that a server keeps its state in. The messages are templates with `{{dir}}`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DataDir {
+    /// The path in the container.
+    pub path: Str,
+    /// The error if the directory isn't writable, with `{{why}}`.
+    pub denied: Str,
+    /// The error if another server uses the directory. Empty if the server takes no lock.
+    pub locked: Str,
+    /// The error if a new directory contains `lost+found`. Empty if the server accepts that.
+    pub unclean: Str,
+    /// The log line for a new directory, if any.
+    pub created: Str,
+    /// The log line for a directory with existing data, if any.
+    pub reused: Str,
+}
+
+/// A host that a server contacts at startup. It exits with code 1 if that fails.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Requirement {
+    /// The host name or IP address.
+    pub host: Str,
+    /// The port.
+    pub port: u16,
+    /// Whether it is enough that the name resolves.
+    pub only_resolves: bool,
+    /// The error to log, with `{{why}}`.
+    pub failure: Str,
+}
+
+impl DataDir {
+    /// Returns the behavior of a program that isn't known in more detail.
+    pub fn generic() -> DataDir {
+        DataDir {
+            path: Str::new(),
+            denied: base::lit!("fatal: cannot write to {{dir}}: {{why}}"),
+            locked: base::lit!("fatal: cannot lock {{dir}}: another process is using it"),
+            unclean: Str::new(),
+            created: base::lit!("Initialized an empty data directory in {{dir}}"),
+            reused: base::lit!("Found existing data in {{dir}}"),
+        }
+    }
+
+    fn message(&self, template: &str, why: &str) -> String {
+        fill(template, &|name| Known::Value(if name == "dir" { &self.path } else { why }.into()))
+    }
+
+    /// Opens the directory, creating it if necessary. Returns what its first start stored, or
+    /// `None` if this is the first start, which stores `initial`.
+    fn open(
+        &self,
+        files: &mut Files<'_>,
+        locked: &[Str],
+        initial: &str,
+    ) -> Result<Option<Str>, String> {
+        let (path, marker) = (&self.path, format!("{}/{MARKER}", self.path));
+        let denied = |why| self.message(&self.denied, why);
+        if !self.locked.is_empty() && locked.contains(path) {
+            return Err(self.message(&self.locked, ""));
+        }
+        make_dirs(files, path).map_err(denied)?;
+        if let Some(why) = files.refuses(&marker) {
+            return Err(denied(why));
+        }
+        if let Some(node) = files.node(&marker) {
+            return Ok(node.text().cloned());
+        }
+        if !self.unclean.is_empty() && files.is_dir(&format!("{path}/lost+found")) {
+            return Err(self.message(&self.unclean, ""));
+        }
+        files.write(&marker, initial, false).map_err(denied)?;
+        Ok(None)
+    }
+}
+
+/// Creates a directory and its parents, like `mkdir -p`.
+fn make_dirs(files: &mut Files<'_>, path: &str) -> Result<(), Why> {
+    for end in path.match_indices('/').skip(1).map(|(at, _)| at).chain([path.len()]) {
+        if !files.is_dir(&path[..end]) {
+            files.make(&path[..end], Kind::Dir, 0o755)?;
+        }
+    }
+    Ok(())
+}
+
+impl Server {
+    /// Opens the server's data directory. `locked` lists the directories that other servers have
+    /// locked. Returns the error that the server exits with.
+    pub fn open_files(&mut self, files: &mut Files<'_>, locked: &[Str]) -> Result<(), String> {
+        let Some(data) = self.data.clone() else { return Ok(()) };
+        // An image's own data directory is writable for its user, and lost with the container.
+        let is_volume = files.mounted(&data.path).is_some();
+        if !is_volume && files.read_only {
+            return Err(data.message(&data.denied, "Read-only file system"));
+        }
+        let stored = if is_volume { data.open(files, locked, "")? } else { None };
+        let line = if stored.is_some() { &data.reused } else { &data.created };
+        if !line.is_empty() {
+            self.greeting.insert(0, data.message(line, "").into());
+        }
+        Ok(())
+    }
+}
+
+impl Requirement {
+    /// Returns the call that checks the requirement from a Pod.
+    pub fn call(&self, from: IpAddr) -> Call {
+        let to = match self.host.parse() {
+            _ if is_loopback(&self.host) => To::Ip(from),
+            Ok(ip) => To::Ip(ip),
+            Err(_) => To::Name(self.host.clone()),
+        };
+        let timeout = Duration::secs(if self.only_resolves { 1 } else { 5 });
+        Call {
+            timeout,
+            detail: false,
+            ..Call::new(Origin::Pod(from), to, self.port, Payload::Connect)
+        }
+    }
+
+    /// Returns the error to log if the call failed.
+    pub fn error(&self, trace: &Trace) -> Option<String> {
+        let counts = !self.only_resolves || matches!(trace.outcome, Outcome::Unresolved { .. });
+        let why = trace.outcome.error().filter(|_| counts)?;
+        Some(fill(&self.failure, &|_| Known::Value(why.clone())))
+    }
+}
+
+/// Returns whether `HOST` or `HOST:PORT` names the loopback interface.
+pub fn is_loopback(address: &str) -> bool {
+    let host = address.split(':').next().unwrap_or_default();
+    let is_loopback_ip = host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback());
+    is_loopback_ip || host == "localhost" || address == "::1" || address.starts_with("[::1]")
+}
