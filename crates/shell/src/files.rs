@@ -4,8 +4,8 @@
 //! Known deviations:
 //! - Only the permissions of a file and its parent directory are checked, not those of other
 //!   ancestors.
-//! - A file stores at most 1 MiB. A larger write fails. A file that outgrows the limit through appends, such as a
-//!   log, loses its oldest lines, which still count toward its size.
+//! - A file stores at most 8 MiB in the terminal and 1 MiB in a container. A larger write fails. In a container, a file
+//!   that outgrows the limit through appends, such as a log, loses its oldest lines, which still count toward its size.
 
 use std::ops::Bound;
 use std::sync::Arc;
@@ -130,6 +130,10 @@ pub trait Below {
     fn asked(&self, _path: &str) -> Option<Str> {
         None
     }
+    /// Returns whether files may be large, and an append beyond the limit fails instead of dropping old lines.
+    fn keeps_whole_files(&self) -> bool {
+        false
+    }
 }
 
 /// An empty lower layer.
@@ -220,6 +224,8 @@ const IS_DIR: Why = "Is a directory";
 
 /// The maximum number of bytes stored per file.
 pub(crate) const FILE_BYTES_MAX: usize = 1 << 20;
+/// The maximum size of a file with [`Below::keeps_whole_files`].
+const WHOLE_FILE_BYTES_MAX: usize = 8 << 20;
 const LINKS_MAX: usize = 16;
 const FILES_MAX: usize = 20_000;
 
@@ -368,7 +374,13 @@ impl<'a> Files<'a> {
         let needed = more.saturating_add(crate::bytes::len(text) as u64);
         let free = self.free.saturating_add(released).checked_sub(needed);
         let free = free.filter(|_| path != "/dev/full").ok_or(FULL)?;
-        if text.len() > FILE_BYTES_MAX {
+        let is_whole = self.below.keeps_whole_files();
+        let kept = old.as_ref().and_then(Node::text).filter(|_| add).map_or(0, |old| old.len());
+        let fits = match is_whole {
+            true => kept + text.len() <= WHOLE_FILE_BYTES_MAX,
+            false => text.len() <= FILE_BYTES_MAX,
+        };
+        if !fits {
             return Err("File too large");
         }
         let mut node = match old {
@@ -384,9 +396,9 @@ impl<'a> Files<'a> {
             Kind::File(old, counted) if add => (old.as_str(), *counted),
             _ => ("", 0),
         };
-        let mut full = format!("{old}{text}");
+        let mut full = [old, text].concat();
         let mut counted = counted + more;
-        if full.len() > FILE_BYTES_MAX {
+        if full.len() > FILE_BYTES_MAX && !is_whole {
             // Drop the oldest lines.
             let cut = full.ceil_char_boundary(full.len() - FILE_BYTES_MAX / 2);
             let cut = full[cut..].find('\n').map_or(cut, |at| cut + at + 1);
@@ -451,7 +463,7 @@ impl<'a> Files<'a> {
             }
             None => (&mut *self.own, path[1..].to_string()),
         };
-        if tree.len() >= FILES_MAX {
+        if tree.len() >= FILES_MAX && !tree.contains_key(key.as_str()) {
             return Err(FULL);
         }
         tree.insert(key.into(), node);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
 
-use crate::files::{Files, Node, Tree};
+use crate::files::{Below, Files, Node, Nothing, Tree};
 use crate::process::Handle;
 use crate::{Act, Ask, Host, Processes, Start, Terminal, World, command, compile};
 
@@ -45,6 +45,21 @@ impl Host for TestHost {
     }
 }
 
+/// An empty lower layer with the terminal's file size limit.
+struct TerminalDisk;
+
+impl Below for TerminalDisk {
+    fn node(&self, _: &str) -> Option<Node> {
+        None
+    }
+
+    fn names(&self, _: &str, _: &mut dyn FnMut(&str)) {}
+
+    fn keeps_whole_files(&self) -> bool {
+        true
+    }
+}
+
 /// One shell with a file system and a virtual clock.
 struct Harness {
     processes: Processes,
@@ -52,6 +67,7 @@ struct Harness {
     root: Tree,
     now: Instant,
     full: bool,
+    disk_bytes: u64,
 }
 
 impl Harness {
@@ -78,13 +94,20 @@ impl Harness {
         let mut root = Tree::new();
         root.insert("tmp".into(), Node::new(crate::files::Kind::Dir, 0o1777));
         root.insert("etc/passwd".into(), Node::file("root:x:0:0:root:/root:/bin/sh\n"));
-        Harness { processes, host: TestHost::default(), root, now: Instant::START, full: false }
+        Harness {
+            processes,
+            host: TestHost::default(),
+            root,
+            now: Instant::START,
+            full: false,
+            disk_bytes: 1 << 40,
+        }
     }
 
     fn with<R>(&mut self, act: impl FnOnce(&mut Processes, &mut World<'_>) -> R) -> R {
-        let disk: u64 = if self.host.is_terminal { 1 << 20 } else { 1 << 40 };
-        let free = disk.saturating_sub(crate::files::size(&self.root));
-        let files = Files { free, ..Files::of(&mut self.root, self.now) };
+        let free = self.disk_bytes.saturating_sub(crate::files::size(&self.root));
+        let below: &dyn Below = if self.host.is_terminal { &TerminalDisk } else { &Nothing };
+        let files = Files { free, below, ..Files::of(&mut self.root, self.now) };
         let mut world = World {
             now: self.now,
             files,

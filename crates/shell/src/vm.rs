@@ -542,7 +542,10 @@ impl Processes {
                 self.list[at].write_failed |= stream != 2;
                 format!("sh: write error: {why}\n")
             }
-            Ok(()) if before + text.len() > FILE_BYTES_MAX => {
+            Ok(())
+                if before + text.len() > FILE_BYTES_MAX
+                    && !world.files.below.keeps_whole_files() =>
+            {
                 format!(
                     "sh: {path}: dropped the oldest lines; the simulator stores 1 MiB of a file\n"
                 )

@@ -321,7 +321,9 @@ pub(super) fn expr(cx: &mut Cx<'_, '_>) -> Step {
 
 pub(super) fn yes(cx: &mut Cx<'_, '_>) -> Step {
     let text = if cx.args.is_empty() { "y".to_string() } else { cx.args.join(" ") };
-    cx.out = format!("{text}\n").repeat((4_096 / (text.len() + 1)).max(1));
+    // Every append copies the file, so fill one in large steps.
+    let bytes = if matches!(cx.process.stream(1), Handle::File(..)) { 256 << 10 } else { 4_096 };
+    cx.out = format!("{text}\n").repeat((bytes / (text.len() + 1)).max(1));
     Step::Again(Duration::ZERO)
 }
 

@@ -2,10 +2,10 @@
 
 use super::{Harness, Terminal, bash, check};
 
-/// Runs a script as the browser's terminal would, and returns its output.
+/// Runs a script as the browser's terminal would, on a disk of 1 MiB, and returns its output.
 fn in_terminal(script: &str, seconds: i64) -> String {
     let mut harness = Harness::new("bash", Some(script), Terminal::default());
-    harness.host.is_terminal = true;
+    (harness.host.is_terminal, harness.disk_bytes) = (true, 1 << 20);
     let output = harness.run(seconds);
     assert!(!harness.full, "the shell is stuck after: {script}");
     output
@@ -28,6 +28,14 @@ fn files_are_written_whole() {
         "printf '%70000s' | wc -c; echo a > f; sed -i.bak s/a/b/ f; cat f f.bak",
         "70000\nb\na\n",
     );
+}
+
+#[test]
+fn the_terminal_holds_large_files_whole() {
+    let script = "seq 700000 > a; cat a >> a; echo $?; head -1 a; wc -l < a";
+    let mut harness = Harness::new("bash", Some(script), Terminal::default());
+    harness.host.is_terminal = true;
+    assert_eq!(harness.run(100), "sh: write error: File too large\n1\n1\n700000\n");
 }
 
 #[test]
@@ -69,8 +77,8 @@ fn the_terminal_survives_growing_values() {
     let too_large = "sh: x: value too large (the limit is 1 MiB)\nafter\n";
     check_terminal("(x=a; while true; do x=$x$x; done); echo after", too_large);
     check_terminal("(x=(aaaaaaaa); while true; do x[0]+=${x[0]}; done); echo after", too_large);
-    let killed = "sh: out of memory (the limit is 16 MiB)\n137\n";
-    check_terminal("tail /dev/zero; echo $?", "sh: out of memory (the limit is 16 MiB)\n");
+    let killed = "sh: out of memory (the limit is 32 MiB)\n137\n";
+    check_terminal("tail /dev/zero; echo $?", "sh: out of memory (the limit is 32 MiB)\n");
     check_terminal("(tail /dev/zero); echo $?", killed);
     check_terminal("(f() { f \"$1$1\"; }; f a); echo $?", killed);
 }

@@ -1,0 +1,115 @@
+//! The terminal's file system: an ordinary directory tree with a quota, and the files that a scenario provides.
+
+use std::ops::Bound;
+
+use super::*;
+
+/// The terminal's disk quota in bytes.
+const DISK_BYTES: u64 = 32 << 20;
+/// The directories that always exist.
+const DIRECTORIES: &str = "bin etc home media mnt opt root run sbin srv tmp usr/bin usr/local/bin \
+    usr/local/share usr/share var/lib var/log var/tmp";
+/// The files that come with the terminal.
+const SYSTEM_FILES: &[(&str, &str)] = &[
+    ("/etc/group", "root:x:0:\n"),
+    ("/etc/hostname", "terminal\n"),
+    ("/etc/hosts", "127.0.0.1\tlocalhost\n127.0.1.1\tterminal\n"),
+    ("/etc/os-release", "NAME=\"Orrery\"\nID=orrery\nPRETTY_NAME=\"Orrery simulated terminal\"\n"),
+    ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
+];
+
+impl Cluster {
+    /// Returns whether the terminal has a file with this name.
+    pub fn has_file(&self, name: &str) -> bool {
+        self.files.contains_key(name) || self.terminals.tree.contains_key(&join(HOME, name)[1..])
+    }
+
+    /// Adds a file to the terminal, replacing any that a command wrote under that name. A name such
+    /// as `node-1:/etc/motd` is a file on a node.
+    pub(crate) fn put_file(&mut self, name: &Str, text: &Str) {
+        if let Some((node, path)) = name.split_once(':').filter(|(_, path)| path.starts_with('/'))
+            && let Some(mut tree) = self.kubelet(node).map(kubelet::Kubelet::host_files)
+        {
+            if Files::of(Arc::make_mut(&mut tree), self.now).write(path, text, false).is_ok() {
+                self.change_kubelet(node, |kubelet| kubelet.set_host_files(tree));
+            }
+            return;
+        }
+        let path = join(HOME, name);
+        if name.contains('/') || self.terminals.tree.contains_key(&path[1..]) {
+            let given = ProvidedFiles(BTreeMap::new());
+            let (mounts, mut volumes) = self.node_volumes();
+            let mut files =
+                files(&mut self.terminals.tree, &given, (&mounts, &mut volumes), self.now);
+            if files.write(&path, text, false).is_ok() {
+                return self.store_node_files(&volumes);
+            }
+        }
+        self.files.insert(name.clone(), text.clone());
+    }
+}
+
+/// Returns the terminal's view of its files and of the nodes' volumes.
+pub(super) fn files<'a>(
+    tree: &'a mut Tree,
+    given: &'a ProvidedFiles,
+    (mounts, volumes): (&'a [Mount], &'a mut [Arc<Tree>]),
+    now: Instant,
+) -> Files<'a> {
+    for folder in DIRECTORIES.split_whitespace() {
+        if !tree.contains_key(folder) {
+            let mode = if folder.ends_with("tmp") { 0o1777 } else { 0o755 };
+            tree.insert(folder.into(), Node::new(Kind::Dir, mode));
+        }
+    }
+    // This runs before every command, so it doesn't decode binary files to get their exact size.
+    let size = |node: &Node| match &node.kind {
+        Kind::File(text, more) => text.len() as u64 + more,
+        _ => 0,
+    };
+    let free = DISK_BYTES.saturating_sub(tree.values().map(size).sum());
+    Files {
+        own: tree,
+        mounts,
+        volumes,
+        below: given,
+        user: User::ROOT,
+        read_only: false,
+        now,
+        free,
+        root: None,
+    }
+}
+
+/// The terminal's lower layer: the system files, and the host application's files in the home directory.
+pub(super) struct ProvidedFiles(pub BTreeMap<Str, Str>);
+
+impl Below for ProvidedFiles {
+    fn node(&self, path: &str) -> Option<Node> {
+        if let Some((_, text)) = SYSTEM_FILES.iter().find(|(known, _)| *known == path) {
+            return Some(Node::file(*text));
+        }
+        let name = path.strip_prefix(HOME)?.strip_prefix('/')?;
+        self.0.get(name).map(|text| Node::file(text.clone()))
+    }
+
+    fn names(&self, start: &str, add: &mut dyn FnMut(&str)) {
+        SYSTEM_FILES
+            .iter()
+            .filter(|(path, _)| path.starts_with(start))
+            .for_each(|(path, _)| add(path));
+        let home = format!("{HOME}/");
+        let Some(prefix) = start.strip_prefix(&home).or(home.starts_with(start).then_some(""))
+        else {
+            return;
+        };
+        let names = self.0.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
+        for (name, _) in names.take_while(|(name, _)| name.starts_with(prefix)) {
+            add(&format!("{home}{name}"));
+        }
+    }
+
+    fn keeps_whole_files(&self) -> bool {
+        true
+    }
+}
