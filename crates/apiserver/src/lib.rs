@@ -24,6 +24,7 @@ mod expiry;
 pub mod http;
 mod http_request;
 pub mod ledger;
+mod limits;
 mod managed;
 mod names;
 mod needs;
@@ -70,6 +71,7 @@ pub struct ApiServer {
     pub(crate) hub: Hub,
     pub(crate) ledger: Ledger,
     pub(crate) refusals: evidence::Refusals,
+    pub(crate) usage: limits::Usage,
     pub(crate) rng: Rng,
     /// The RNG that picks cluster IPs and node ports.
     pub(crate) service_rng: Rng,
@@ -212,6 +214,7 @@ impl ApiServer {
             hub: Hub::default(),
             ledger: Ledger::default(),
             refusals: evidence::Refusals::default(),
+            usage: limits::Usage::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
             service_rng: Rng::stream(seed, "kube-apiserver/services"),
             names: names::Names::new(seed),

@@ -24,7 +24,7 @@ fn stamp(object: &mut Object, revision: i64) {
 }
 
 /// Returns the size in bytes, which is exact only for kinds that can exceed etcd's size limit.
-fn size(object: &Object) -> usize {
+pub(crate) fn size(object: &Object) -> usize {
     use api::core::v1::{ConfigMap, Secret};
     const REST: usize = 1_000;
     if let Some(map) = object.get::<ConfigMap>() {
@@ -134,6 +134,7 @@ impl ApiServer {
         let at = registry::index_of(row.info).expect("the row is registered");
         self.hub.publish(row, at, old, new, revision);
         self.index_node(row, old, new);
+        self.usage.record(old, new);
         match new {
             Some(new) => self.expiry.note(write.now, new, revision),
             None => self.expiry.record_deletion(write.now, row, object),

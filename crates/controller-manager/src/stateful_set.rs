@@ -155,7 +155,7 @@ impl<'a> StatefulSetSync<'a> {
     }
 
     fn ordinals(&self) -> std::ops::Range<i32> {
-        self.start()..self.start() + self.set.spec.replicas.unwrap_or(1)
+        self.start()..self.start().saturating_add(self.set.spec.replicas.unwrap_or(1))
     }
 
     fn in_order(&self) -> bool {
@@ -219,10 +219,13 @@ impl<'a> StatefulSetSync<'a> {
 
     /// Creates missing Pods, then removes surplus ones, then replaces outdated ones.
     fn establish(&mut self) {
+        let mut created = 0;
         for ordinal in self.ordinals() {
             let Some(pod) = self.replicas.get(&ordinal).copied() else {
                 self.create(ordinal);
-                if self.in_order() {
+                created += 1;
+                // The new Pods trigger the reconcile that creates the next ones.
+                if self.in_order() || created == crate::replica_set::BURST_MAX {
                     return;
                 }
                 continue;

@@ -160,6 +160,7 @@ impl ApiServer {
         if !write.generated && self.stored(row, object.namespace(), object.name()).is_some() {
             return Err(already_exists(row.info, object.name()));
         }
+        self.usage.check(None, object)?;
         admission::validate_create(self, write, row, object, known)
     }
 

@@ -148,6 +148,7 @@ impl ApiServer {
         if write.is_http {
             write.warnings.extend(validation::warnings(new, Some(old)));
         }
+        self.usage.check(Some(old), new)?;
         admission::validate_update(self, write, row, old, new)
     }
 }

@@ -25,7 +25,7 @@ impl StatefulSetSync<'_> {
         let rolls = self.set.spec.update_strategy.type_ != "OnDelete";
         let strategy = &self.set.spec.update_strategy;
         let keeps = match &strategy.rolling_update {
-            None => ordinal < self.start() + self.set.status.current_replicas,
+            None => ordinal < self.start().saturating_add(self.set.status.current_replicas),
             Some(_) => ordinal < self.partition(),
         };
         if rolls && keeps { self.current.clone() } else { self.update.clone() }
