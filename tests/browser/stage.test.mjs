@@ -76,8 +76,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   await chips.click({ position: { x: 10, y: 6 } });
   const heading = page.locator(".inspector").getByRole("heading", { name: /·\w{5}$/ });
   assert.ok(read.includes((await heading.textContent()).slice(-5)), read);
-  const { x, y } = await chips.boundingBox();
-  await page.mouse.click(x + 23, y + 15.5);
+  await chips.click({ position: { x: 23, y: 15.5 }, force: true });
   await page.locator(".inspector").getByRole("heading", { name: /^node-\d+$/ }).waitFor();
   assertQuiet(opened);
 });

@@ -144,7 +144,7 @@ export function dress(field, before, worker) {
   new MutationObserver(() => openDraft(field.value, true)).observe(field, { attributeFilter: ["data-draft"] });
   new MutationObserver(() => (files.translate(messagesOf(field)), programs.draw())).observe(field, { attributeFilter: ["data-messages"] });
   field.addEventListener("focus", () =>
-    setTimeout(() => {
+    queueMicrotask(() => {
       const at = Math.min(field.selectionStart, view.state.doc.length);
       view.dispatch({ selection: { anchor: at }, scrollIntoView: true });
       view.focus();

@@ -13,6 +13,7 @@ mod table;
 mod toolbar;
 mod zoom;
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use diagram::diagrams::{TOP, application};
@@ -332,19 +333,25 @@ fn of_group(group: usize, now: View) -> Option<View> {
     Some(views[at.map_or(0, |at| (at + 1) % views.len())])
 }
 
-/// Focuses the first element that matches `selector`, after pending renders have finished.
-pub fn focus(selector: &'static str) {
-    focus_soon(selector, 20);
+thread_local! {
+    /// The timer of the pending [`focus`] request. Dropping it cancels the request.
+    static PENDING_FOCUS: Cell<Option<Timeout>> = const { Cell::new(None) };
 }
 
-fn focus_soon(selector: &'static str, tries: u32) {
-    let look = move || {
+/// Focuses the first element that matches `selector`, after pending renders have finished. Replaces
+/// an earlier request that is still pending.
+pub fn focus(selector: &'static str) {
+    focus_after(0, selector, 20);
+}
+
+fn focus_after(delay_ms: u32, selector: &'static str, tries: u32) {
+    let attempt = move || {
         // Retry, because an element can't take focus until it's visible.
         if !focus_now(selector) && tries > 0 {
-            Timeout::new(25, move || focus_soon(selector, tries - 1)).forget();
+            focus_after(25, selector, tries - 1);
         }
     };
-    Timeout::new(0, look).forget();
+    PENDING_FOCUS.set(Some(Timeout::new(delay_ms, attempt)));
 }
 
 /// Clicks the first element that matches `selector`.
@@ -361,6 +368,10 @@ pub fn found(selector: &str) -> Option<HtmlElement> {
 /// Tries to focus an element, and returns whether it now has focus.
 fn focus_now(selector: &str) -> bool {
     let Some(element) = found(selector) else { return false };
+    // CodeMirror stands in for the editor's field. Taking its focus would lose the next keys.
+    if element.matches("[data-dressed]:has(+ :focus-within)").unwrap_or(false) {
+        return true;
+    }
     // Success is checked below.
     let _ = element.focus();
     element.owner_document().and_then(|document| document.active_element()).as_ref()
