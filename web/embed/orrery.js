@@ -205,7 +205,7 @@ export class OrreryCluster extends HTMLElement {
 
   /** Starts what is to run as soon as it is seen, and tells the figure when it is hidden: on another slide, for instance. */
   #look() {
-    const hidden = !this.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+    const hidden = !(this.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) ?? this.getClientRects().length);
     if (!hidden && this.hasAttribute("live")) this.start();
     if (hidden === this.#hidden) return;
     this.#hidden = hidden;

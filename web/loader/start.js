@@ -2,6 +2,12 @@
 // still picture that index.html shows meanwhile. `cargo xtask build` puts the names and sizes in.
 const FILES = "FILES";
 
+const unsupported = document.getElementById("unsupported");
+if (!globalThis.WebAssembly?.compileStreaming || !("adoptedStyleSheets" in document)) unsupported.style.display = "block";
+// Leave the message on the screen, and never start.
+if (getComputedStyle(unsupported).display !== "none") await new Promise(() => {});
+unsupported.remove();
+
 const here = (name) => new URL(name, import.meta.url);
 /** In somebody's article the page is a figure, with a script that talks to the article. */
 const isFigure = new URLSearchParams(location.search).has("embed");

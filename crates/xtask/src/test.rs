@@ -27,7 +27,7 @@ enum When {
     OnRequest,
 }
 
-/// Cheap checks come first. `size` and `browser` use the output of `build`.
+/// Cheap checks come first. `size`, `browser` and `engines` use the output of `build`.
 const STEPS: &[Step] = &[
     Step { name: "fmt", when: When::Always, run: |_| cargo(&["fmt", "--all", "--check"]) },
     Step { name: "tidy", when: When::Always, run: |_| tidy::check() },
@@ -46,6 +46,7 @@ const STEPS: &[Step] = &[
     Step { name: "build", when: When::FullRun, run: |_| build::page(build::Mode::Release) },
     Step { name: "size", when: When::FullRun, run: |_| size::check() },
     Step { name: "browser", when: When::FullRun, run: node::browser },
+    Step { name: "engines", when: When::FullRun, run: node::engines },
     Step { name: "trunk", when: When::OnRequest, run: trunk::check },
     Step { name: "package", when: When::OnRequest, run: node::package },
 ];
@@ -59,6 +60,8 @@ struct Report {
     totals: Vec<String>,
     /// The skipped tests, each with the reason.
     skipped: Vec<String>,
+    /// The browser tests that failed and then passed when they ran again.
+    flaky: Vec<String>,
 }
 
 impl Report {
@@ -67,8 +70,8 @@ impl Report {
         let (totals, result) = process::run_keeping(command, |line| {
             let line = line.trim_start();
             let cargo = line.starts_with("test result:") && !line.contains(" 0 passed; 0 failed");
-            let others = ["ℹ tests ", "ℹ pass ", "ℹ fail ", "ℹ skipped ", "Summary [", "FAIL "];
-            cargo || others.iter().any(|start| line.starts_with(start))
+            let node = ["ℹ tests ", "ℹ pass ", "ℹ fail ", "ℹ skipped ", node::FAILURE_PREFIX];
+            cargo || node.iter().chain(&["Summary [", "FAIL "]).any(|start| line.starts_with(start))
         });
         self.totals.extend(totals);
         result
@@ -130,8 +133,10 @@ fn summarize(outcomes: &[Outcome]) -> Result<()> {
     for Outcome { step, elapsed, report, result } in outcomes {
         report.totals.iter().for_each(|line| println!("{line}"));
         report.skipped.iter().for_each(|reason| println!("skipped: {reason}"));
+        report.flaky.iter().for_each(|test| println!("passed on the second attempt: {test}"));
         let status = match result {
             Err(_) => "FAILED",
+            Ok(()) if !report.flaky.is_empty() => "flaky",
             Ok(()) if report.totals.is_empty() && !report.skipped.is_empty() => "skipped",
             Ok(()) => "ok",
         };

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::process;
 
@@ -181,18 +181,44 @@ pub fn chromium() -> Result<PathBuf> {
     }
     let advice = "no Chromium or Chrome found: install `chromium` with the system's package manager, or set \
                   CHROME to the path of a browser";
-    if process::find(&["apt-get"]).is_none() || !is_root() {
-        bail!(advice);
+    ensure!(can_use_apt(), advice);
+    install_with_apt(&["chromium", "fonts-dejavu-core", "fonts-liberation"])?;
+    installed_chromium().context(advice)
+}
+
+/// Tries to install each browser engine that is missing, with its WebDriver server.
+pub fn web_drivers() {
+    let is_missing = |program| process::find(&[program]).is_none();
+    let packages: [(&str, &[&str]); 4] = [
+        ("chromedriver", &["chromium", "chromium-driver"]),
+        ("firefox", &["firefox-esr"]),
+        ("WebKitWebDriver", &["webkit2gtk-driver"]),
+        ("xvfb-run", &["xvfb", "xauth"]),
+    ];
+    for (_, packages) in packages.iter().filter(|(program, _)| is_missing(program)) {
+        if can_use_apt()
+            && let Err(error) = install_with_apt(packages)
+        {
+            println!("{error:#}");
+        }
     }
-    println!("installing chromium with apt-get");
+    if is_missing("geckodriver") && !is_missing("firefox") {
+        install_from_conda_forge("geckodriver");
+    }
+}
+
+fn can_use_apt() -> bool {
+    process::find(&["apt-get"]).is_some() && is_root()
+}
+
+fn install_with_apt(packages: &[&str]) -> Result<()> {
+    println!("installing {} with apt-get", packages.join(", "));
     let apt = |args: &[&str]| {
         let mut command = process::command("apt-get");
         process::run(command.args(args).env("DEBIAN_FRONTEND", "noninteractive"))
     };
     apt(&["update", "-qq"])?;
-    let packages = ["chromium", "fonts-dejavu-core", "fonts-liberation"];
-    apt(&[&["install", "-y", "-qq", "--no-install-recommends"], packages.as_slice()].concat())?;
-    installed_chromium().context(advice)
+    apt(&[&["install", "-y", "-qq", "--no-install-recommends"], packages].concat())
 }
 
 fn installed_chromium() -> Option<PathBuf> {

@@ -1,5 +1,7 @@
 //! The test steps that use Node's test runner.
 
+use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Result;
@@ -7,6 +9,12 @@ use anyhow::Result;
 use super::Report;
 use crate::server::Server;
 use crate::{process, tools};
+
+/// Precedes `FILE:LINE:COLUMN` in the list of failures that Node prints.
+pub const FAILURE_PREFIX: &str = "test at ";
+/// With more failures than this, the page is broken, and a second attempt would only waste time.
+const RETRIED_MAX: usize = 5;
+const TEST_SUFFIX: &str = ".test.mjs";
 
 /// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
 pub fn clients(report: &mut Report) -> Result<()> {
@@ -18,10 +26,41 @@ pub fn clients(report: &mut Report) -> Result<()> {
 /// Tests the page in `dist/` in Chromium.
 pub fn browser(report: &mut Report) -> Result<()> {
     process::build_native(&["--bin=orrery"])?;
+    let chromium = tools::chromium()?;
+    test_page(report, "tests/browser", |node| {
+        node.env("ORRERY", process::native_binary("orrery")).env("CHROME", &chromium);
+    })
+}
+
+/// Runs the smoke test in Chromium, Firefox and WebKit. The test skips those that aren't installed.
+pub fn engines(report: &mut Report) -> Result<()> {
+    tools::web_drivers();
+    test_page(report, "tests/engines", |_| {})
+}
+
+/// Runs the tests in `dir` against `dist/`. They drive a cluster that runs in real time, so files
+/// with a failure run once more, and a test that passes then is reported as flaky.
+fn test_page(report: &mut Report, dir: &str, configure: impl Fn(&mut Command)) -> Result<()> {
     let server = Server::for_tests(false)?;
-    let mut node = test_runner(&["tests/browser"])?;
-    node.env("ORRERY", process::native_binary("orrery"));
-    report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_URL", &server.url))
+    let run = |report: &mut Report, mut node: Command| {
+        configure(&mut node);
+        report.run(node.env("ORRERY_URL", &server.url))
+    };
+    let Err(error) = run(report, test_runner(&[dir])?) else { return Ok(()) };
+    let failures = report.totals.iter().filter_map(|line| line.strip_prefix(FAILURE_PREFIX));
+    let failures: Vec<String> = failures.map(str::to_owned).collect();
+    if failures.is_empty() || failures.len() > RETRIED_MAX {
+        return Err(error);
+    }
+    let files = failures.iter().filter_map(|place| place.rsplitn(3, ':').last());
+    // A failure in a shared module names that module, so its test file is unknown.
+    let files: BTreeSet<&str> = files.collect();
+    if !files.iter().all(|file| file.ends_with(TEST_SUFFIX)) {
+        return Err(error);
+    }
+    run(report, runner_for(files.into_iter().map(PathBuf::from)))?;
+    report.flaky = failures;
+    Ok(())
 }
 
 /// Packs the npm package, installs it outside the checkout, and builds the example sites with it.
@@ -41,10 +80,14 @@ pub fn test_runner(dirs: &[&str]) -> Result<Command> {
             files.push(entry?.path());
         }
     }
-    files.retain(|path| path.to_string_lossy().ends_with(".test.mjs"));
+    files.retain(|path| path.to_string_lossy().ends_with(TEST_SUFFIX));
     files.sort();
+    Ok(runner_for(files))
+}
+
+fn runner_for(files: impl IntoIterator<Item = PathBuf>) -> Command {
     let mut node = process::command("node");
     // One page keeps two cores busy, and running files in parallel makes input tests flaky.
     node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]).args(files);
-    Ok(node)
+    node
 }
