@@ -6,6 +6,7 @@ mod output;
 mod bench;
 mod bench_api;
 mod bench_scheduler;
+mod chart;
 mod export;
 mod files;
 mod lesson;
@@ -49,6 +50,8 @@ enum Command {
     Trace(trace::Args),
     /// Explain which component set a field in a scenario's cluster, and why.
     Why(why::Args),
+    /// Render Helm charts.
+    Helm(Box<chart::Args>),
     /// Benchmark the simulator on this machine.
     Bench(bench::Args),
 }
@@ -62,6 +65,7 @@ fn main() -> ExitCode {
         Command::Export(args) => export::main(&args),
         Command::Trace(args) => trace::main(&args),
         Command::Why(args) => why::main(&args),
+        Command::Helm(args) => chart::main(&args),
         Command::Bench(args) => bench::main(args),
     };
     match result {

@@ -9,6 +9,7 @@
 //!   flag.
 
 mod der;
+pub mod generate;
 mod issue;
 mod key;
 mod name;

@@ -3,6 +3,7 @@
 mod bench;
 mod build;
 mod cases;
+mod charts;
 mod codegen;
 mod golden;
 mod lint;
@@ -98,6 +99,12 @@ const COMMANDS: &[Command] = &[
         options: "[DIR] [--show N]",
         about: "check the simulator against results recorded from a real cluster",
         run: cases::run,
+    },
+    Command {
+        name: "charts",
+        options: "DIR [--helm FILE] [--orrery FILE] [--cache DIR]",
+        about: "compare `orrery helm template` with the real Helm on a folder of charts",
+        run: charts::run,
     },
     Command {
         name: "golden",

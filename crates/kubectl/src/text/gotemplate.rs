@@ -1,67 +1,48 @@
-//! Go templates for `-o go-template` and `--template`.
-//!
-//! Follows Go's `text/template`, with the functions that kubectl adds.
-//!
-//! Known deviations:
-//! - No `define`, `template` or `block` actions, and no `call`, `js` or `urlquery` functions.
-
-mod evaluate;
-mod parse;
+//! Go templates for `-o go-template` and `--template`, with the two functions that kubectl adds.
 
 use api::Json;
+use gotemplate::{Error, Executor, Library, Templates, Value};
+
+/// The name of the template in error messages.
+const NAME: &str = "output";
 
 /// A parsed Go template.
 #[derive(Clone, Debug)]
-pub(crate) struct GoTemplate {
-    nodes: Vec<Node>,
-}
-
-/// A template node: an action in `{{ }}`, or literal text.
-#[derive(Clone, Debug)]
-enum Node {
-    Text(String),
-    Print(Pipe),
-    If(Vec<(Pipe, Vec<Node>)>, Vec<Node>),
-    With(Pipe, Vec<Node>, Vec<Node>),
-    Range(Pipe, Vec<Node>, Vec<Node>),
-    Break,
-    Continue,
-}
-
-/// A pipeline, in which each command receives the previous one's result.
-#[derive(Clone, Debug, Default)]
-struct Pipe {
-    /// The variables that the result is assigned to.
-    sets: Vec<String>,
-    declares: bool,
-    commands: Vec<Vec<Term>>,
-}
-
-/// An operand with its chain of field accesses.
-#[derive(Clone, Debug)]
-struct Term {
-    base: Base,
-    fields: Vec<String>,
-}
-
-#[derive(Clone, Debug)]
-enum Base {
-    Dot,
-    Variable(String),
-    Value(Json),
-    Function(String),
-    Group(Pipe),
-}
+pub(crate) struct GoTemplate(Templates);
 
 impl GoTemplate {
     /// Parses a template such as `{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}`.
     pub fn parse(text: &str) -> Result<GoTemplate, String> {
-        Ok(GoTemplate { nodes: parse::template(text)? })
+        let mut templates = Templates::default();
+        templates.parse(NAME, text, &|name| Functions.has(name)).map_err(|error| error.message)?;
+        Ok(GoTemplate(templates))
     }
 
     /// Renders the template for a document.
     pub fn print(&self, document: &Json) -> Result<String, String> {
-        evaluate::print(&self.nodes, document)
+        let mut executor = Executor::new(self.0.clone(), &Functions);
+        executor.render(NAME, &Value::decoded(document)).map_err(|error| error.message)
+    }
+}
+
+struct Functions;
+
+impl Library for Functions {
+    fn has(&self, name: &str) -> bool {
+        matches!(name, "base64decode" | "exists")
+    }
+
+    fn call(&self, _: &mut Executor<'_>, name: &str, arguments: &[Value]) -> Result<Value, Error> {
+        match (name, arguments) {
+            ("base64decode", [Value::Str(text)]) => Ok(crate::home::decoded(text).into()),
+            ("exists", [value, keys @ ..]) => {
+                let found = keys
+                    .iter()
+                    .try_fold(value.clone(), |value, key| gotemplate::index(&value, key));
+                Ok(found.is_ok_and(|found| !matches!(found, Value::Nil)).into())
+            }
+            _ => Err(format!("wrong number or type of arguments for {name}").into()),
+        }
     }
 }
 
@@ -123,7 +104,10 @@ mod tests {
         check("{{$x}}", "! undefined variable \"$x\"");
         check("{{range .text}}{{end}}", "! range can't iterate over it's");
         check("{{index .items 7}}", "! error calling index: index out of range: 7");
-        check("{{.text.more}}", "! can't evaluate field more in type interface {}");
+        check(
+            "{{.text.more}}",
+            "! at <.text.more>: can't evaluate field more in type interface {}",
+        );
         check(&"{{if 1}}".repeat(200), "! actions are nested too deeply");
     }
 

@@ -30,6 +30,8 @@ const LAYERS: &[(&str, u8)] = &[
     ("pki", 2),
     ("manifest", 2),
     ("shell", 2),
+    ("gotemplate", 2),
+    ("helm", 3),
     ("apiserver", 3),
     ("client", 3),
     ("runtime", 3),

@@ -1,0 +1,198 @@
+//! Selects the enabled subcharts, and combines the user's values with the charts' defaults.
+//!
+//! Follows `ProcessDependencies` and `CoalesceValues` in Helm.
+
+use api::Json;
+use gotemplate::{Dict, Value};
+
+use crate::semver::Version;
+use crate::{Chart, Values, items, text};
+
+/// The most subcharts that aliases may multiply to.
+const CHARTS_MAX: usize = 1000;
+
+/// Whether null values stay, or remove the default that they override.
+#[derive(Clone, Copy, PartialEq)]
+enum Nulls {
+    Keep,
+    Remove,
+}
+
+/// Returns the chart with aliases applied and disabled subcharts removed, and its final values.
+pub fn resolve(chart: &Chart, values: &Values) -> Result<(Chart, Dict), String> {
+    let mut chart = chart.clone();
+    select_subcharts(&mut chart, &values.0, "", &mut { CHARTS_MAX })?;
+    import_values(&mut chart)?;
+    let combined = combine(&chart, table(&values.0), Nulls::Remove)?;
+    Ok((chart, combined))
+}
+
+fn table(object: &Json) -> Dict {
+    if let Value::Map(dict) = Value::from(object) { dict } else { Dict::default() }
+}
+
+/// Converts back to JSON without turning whole floats into integers.
+fn exact_json(value: &Value) -> Json {
+    match (value, value.as_list()) {
+        (Value::Float(number), _) => Json::Float(*number),
+        (Value::Map(dict), _) => {
+            dict.entries().into_iter().map(|(key, value)| (key, exact_json(&value))).collect()
+        }
+        (_, Some(items)) => items.iter().map(exact_json).collect(),
+        _ => value.to_json().unwrap_or_default(),
+    }
+}
+
+/// Returns the value at a path such as `redis.enabled`.
+pub fn at(values: &Dict, path: &str) -> Option<Value> {
+    path.split('.').try_fold(Value::Map(values.clone()), |value, key| match value {
+        Value::Map(dict) => dict.get(key),
+        _ => None,
+    })
+}
+
+/// `values` are those of the root chart, in which `path` leads to this chart's.
+fn select_subcharts(
+    chart: &mut Chart,
+    values: &Json,
+    path: &str,
+    room: &mut usize,
+) -> Result<(), String> {
+    let mut dependencies = chart.dependencies().to_vec();
+    if dependencies.is_empty() {
+        return Ok(());
+    }
+    let provides = |chart: &Chart, dependency: &Json| {
+        let version = Version::parse(chart.field("version")).unwrap_or_default();
+        chart.name() == text(dependency, "name")
+            && version.satisfies(text(dependency, "version")) == Ok(true)
+    };
+    let available = std::mem::take(&mut chart.subcharts);
+    let unlisted = available.iter().filter(|sub| !dependencies.iter().any(|d| provides(sub, d)));
+    chart.subcharts.extend(unlisted.cloned());
+    for dependency in &mut dependencies {
+        *room = room.checked_sub(1).ok_or("the chart has too many dependencies")?;
+        let mut found = available.iter().find(|sub| provides(sub, dependency)).cloned();
+        if let Some(alias) = dependency.get("alias").filter(|alias| **alias != "".into()).cloned() {
+            found.iter_mut().for_each(|sub| sub.metadata.set("name", alias.clone()));
+            dependency.set("name", alias);
+        }
+        dependency.set("enabled", true);
+        chart.subcharts.extend(found);
+    }
+    let combined = combine(chart, table(values), Nulls::Remove)?;
+    dependencies.retain(|dependency| {
+        let is_kept = is_enabled(dependency, &combined, path);
+        chart.subcharts.retain(|sub| is_kept || sub.name() != text(dependency, "name"));
+        is_kept
+    });
+    chart.metadata.set("dependencies", dependencies);
+    let combined = exact_json(&combined.into());
+    chart.subcharts.iter_mut().try_for_each(|sub| {
+        let path = format!("{path}{}.", sub.name());
+        select_subcharts(sub, &combined, &path, room)
+    })
+}
+
+/// The first condition that is set decides. Otherwise, one true tag is enough.
+fn is_enabled(dependency: &Json, values: &Dict, path: &str) -> bool {
+    let flag = |path: String| match at(values, &path) {
+        Some(Value::Bool(flag)) => Some(flag),
+        _ => None,
+    };
+    let mut conditions = text(dependency, "condition").trim().split(',');
+    let tags = items(dependency, "tags").iter().filter_map(Json::as_str);
+    let tags = tags.filter_map(|tag| flag(format!("tags.{tag}")));
+    conditions.find_map(|key| flag(format!("{path}{key}"))).or_else(|| tags.max()).unwrap_or(true)
+}
+
+/// Copies what `import-values` names from the subcharts' defaults into the chart's.
+fn import_values(chart: &mut Chart) -> Result<(), String> {
+    chart.subcharts.iter_mut().try_for_each(import_values)?;
+    if chart.dependencies().is_empty() {
+        return Ok(());
+    }
+    let (defaults, imported) = (combine(chart, Dict::default(), Nulls::Keep)?, Dict::default());
+    for dependency in chart.dependencies() {
+        for import in items(dependency, "import-values") {
+            let (child, parent) = match import.as_str() {
+                Some(name) => (format!("exports.{name}"), "."),
+                None => (text(import, "child").into(), text(import, "parent")),
+            };
+            let found = at(&defaults, &format!("{}.{child}", text(dependency, "name")));
+            let Some(found @ Value::Map(_)) = found else { continue };
+            let keys = parent.rsplit('.').filter(|key| !key.is_empty());
+            let nested = keys.fold(found, |inner, key| Value::map([(key, inner)]));
+            if let Value::Map(nested) = nested.deep_copy()? {
+                fill(&imported, &nested, Nulls::Keep);
+            }
+        }
+    }
+    fill(&defaults, &imported, Nulls::Keep);
+    chart.values = Values(exact_json(&defaults.into()));
+    Ok(())
+}
+
+/// Adds the defaults of a chart and its subcharts to `values`.
+fn combine(chart: &Chart, values: Dict, nulls: Nulls) -> Result<Dict, String> {
+    for (key, default) in table(&chart.values.0).entries() {
+        // A null for a subchart must survive until that chart's defaults are added.
+        let is_subchart = chart.subcharts.iter().any(|sub| sub.name() == key);
+        match (values.get(&key), &default) {
+            (Some(Value::Nil), _) if nulls == Nulls::Remove => values.remove(&key),
+            (Some(Value::Map(given)), Value::Map(defaults)) => {
+                let nulls = if is_subchart { Nulls::Keep } else { nulls };
+                fill(&given, without_nulls(defaults, nulls), nulls);
+            }
+            (Some(_), _) => {}
+            (None, Value::Nil) if nulls == Nulls::Remove => {}
+            (None, Value::Map(defaults)) => values.set(key, without_nulls(defaults, nulls).clone()),
+            (None, _) => values.set(key, default),
+        }
+    }
+    for sub in &chart.subcharts {
+        let inner = match values.get(sub.name()) {
+            None => Dict::default(),
+            Some(Value::Map(inner)) => inner,
+            Some(other) => return Err(format!("type mismatch on {}: {other}", sub.name())),
+        };
+        inherit_globals(&inner, &values)?;
+        values.set(sub.name(), combine(sub, inner, nulls)?);
+    }
+    Ok(values)
+}
+
+fn without_nulls(values: &Dict, nulls: Nulls) -> &Dict {
+    for (key, value) in if nulls == Nulls::Remove { values.entries() } else { Vec::new() } {
+        match value {
+            Value::Nil => values.remove(&key),
+            Value::Map(inner) => drop(without_nulls(&inner, nulls)),
+            _ => {}
+        }
+    }
+    values
+}
+
+/// Adds the entries that `target` lacks, at every depth.
+fn fill(target: &Dict, defaults: &Dict, nulls: Nulls) {
+    for (key, default) in defaults.entries() {
+        match (target.get(&key), default) {
+            (None, default) => target.set(key, default),
+            (Some(Value::Map(inner)), Value::Map(defaults)) => fill(&inner, &defaults, nulls),
+            (_, Value::Nil) => {}
+            (Some(Value::Nil), _) if nulls == Nulls::Remove => target.remove(&key),
+            _ => {}
+        }
+    }
+}
+
+/// Copies a chart's `global` values into a subchart's, where they take precedence.
+fn inherit_globals(child: &Dict, parent: &Dict) -> Result<(), String> {
+    let globals = |values: &Dict| values.get("global").unwrap_or(Dict::default().into());
+    if let (Value::Map(own), Value::Map(inherited)) = (globals(child), globals(parent).deep_copy()?)
+    {
+        fill(&inherited, &own, Nulls::Keep);
+        child.set("global", inherited);
+    }
+    Ok(())
+}

@@ -1,0 +1,83 @@
+//! Loads and renders Helm charts, following Helm 4.2. Nothing here does I/O.
+//!
+//! ```
+//! let mut files = helm::Files::new();
+//! files.insert("Chart.yaml".into(), "apiVersion: v2\nname: demo\nversion: 1.0.0".into());
+//! files.insert("templates/a.yaml".into(), "kind: {{ .Values.kind }}".into());
+//! let chart = helm::Chart::load(&files)?;
+//! let mut values = helm::Values::default();
+//! values.set(helm::SetKind::Typed, "kind=Pod")?;
+//! let rendered = helm::render(&chart, &values, &helm::Options::new("web"))?;
+//! assert_eq!(rendered.manifest(), "---\n# Source: demo/templates/a.yaml\nkind: Pod\n");
+//! # Ok::<(), helm::Error>(())
+//! ```
+//!
+//! Known deviations:
+//! - Dependencies are never downloaded, and neither are schemas that `$ref` names by URL.
+//! - Errors give the file and line, but no column.
+//! - Each module in `functions` lists its own deviations.
+
+pub mod archive;
+mod capabilities;
+mod chart;
+mod coalesce;
+mod functions;
+mod ignore;
+mod manifests;
+mod pattern;
+mod render;
+mod schema;
+pub mod semver;
+#[cfg(test)]
+mod tests;
+mod values;
+
+use std::fmt;
+
+use base::{BTreeMap, Str};
+
+pub use capabilities::{Capabilities, HELM_VERSION};
+pub use chart::Chart;
+pub use ignore::Ignore;
+pub use manifests::{Manifest, split};
+pub use render::{Lookup, Options, Rendered, check_release_name, computed_values, render};
+pub use values::{SetKind, Values};
+
+/// File contents by relative path, such as `templates/service.yaml`. Binary contents are encoded
+/// with [`shell::bytes::text`].
+pub type Files = BTreeMap<Str, Str>;
+
+/// Why a chart can't be loaded or rendered.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Error {
+    /// The complete message, which Helm prints after `Error: `.
+    pub message: String,
+    /// The file at fault, relative to the chart's folder. Empty if unknown.
+    pub file: Str,
+    /// The line in that file, starting at 1, or 0 if unknown.
+    pub line: u32,
+}
+
+impl From<String> for Error {
+    fn from(message: String) -> Error {
+        Error { message, file: Str::new(), line: 0 }
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl std::error::Error for Error {}
+
+/// Returns a string field of a JSON object, or an empty string.
+fn text<'a>(object: &'a api::Json, key: &str) -> &'a str {
+    object.get(key).and_then(api::Json::as_str).unwrap_or_default()
+}
+
+/// Returns the elements of a list field of a JSON object.
+fn items<'a>(object: &'a api::Json, key: &str) -> &'a [api::Json] {
+    object.get(key).map(api::Json::items).unwrap_or_default()
+}
