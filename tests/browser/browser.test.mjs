@@ -150,7 +150,7 @@ test("the guide offers each of its four steps once", async () => {
   await guide.getByText("The clock speeds up").waitFor();
   await press(page, "Open the lessons");
   await page.locator(".desk.learning").waitFor();
-  assert.equal(await page.evaluate(() => localStorage.getItem("guide")), "4");
+  assert.equal(await page.evaluate(() => localStorage.getItem("orrery:guide")), "4");
 });
 
 test("a shared link lists its author's steps and replays them", async () => {

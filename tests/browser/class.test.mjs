@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { keys, more, tabTo, toStage } from "./hands.mjs";
+import { keys, more, storedRun, tabTo, toStage } from "./hands.mjs";
 import { courseOrder, lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, baseUrl, close, launch, open, play, press, type, violations } from "./harness.mjs";
@@ -117,12 +117,6 @@ async function assertUnsolved(page) {
   assert.equal(await page.getByText("Done.", { exact: true }).count(), 0);
 }
 
-/** Waits until local storage has a run under `key`, and returns its share link. */
-async function savedRun(page, key) {
-  const find = (key) => Object.entries(localStorage).find(([name, entry]) => name.startsWith("run-of-link") && entry.startsWith(`${key}\n`))?.[1];
-  return (await (await page.waitForFunction(find, key)).jsonValue()).split("\n")[1];
-}
-
 /** Switches to another student on an open class link. */
 async function switchStudent(page, name) {
   await press(page, "Switch student");
@@ -134,7 +128,7 @@ async function switchStudent(page, name) {
 test("students who share a browser each resume their own work", async () => {
   const { page, context } = await sitDown(LESSON, "Anna");
   await solve(page);
-  await savedRun(page, `${LESSON}\tname:Anna`);
+  await storedRun(page, ({ key }) => key === `${LESSON}\tname:Anna`);
   await switchStudent(page, "Ben");
   await assertUnsolved(page);
   await page.reload();
@@ -305,7 +299,7 @@ test("a talk goes from one named moment to the next, and one key leads back from
   await page.getByRole("img", { name: "Bookmark 1 of 2" }).waitFor();
   // The clock may still be seeking. The saved bookmarks start with the time of the first one, in microseconds.
   const reached = () => {
-    const bookmark = parseInt(localStorage.getItem("tour").split("\n")[1], 10) / 1e6;
+    const bookmark = parseInt(localStorage.getItem("orrery:tour").split("\n")[1], 10) / 1e6;
     const text = document.querySelector(".time").textContent;
     return Math.abs(text.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) - bookmark) < 0.1 && text;
   };

@@ -64,7 +64,7 @@ test("a task keeps its cluster and earns partial credit", async () => {
   const [, namespace, name] = /namespace (\S+), run a Pod named (\S+)/.exec(await page.locator(".lesson .prose").innerText());
   const hasPod = (items) => items.some((item) => item.includes(`${namespace}/${name}, Running`));
   await type(page, `kubectl run ${name} -n ${namespace} --image=redis:7`);
-  await page.waitForFunction(() => localStorage.getItem("exam").includes("exam-pod~1:100:"));
+  await page.waitForFunction(() => localStorage.getItem("orrery:exam")?.includes("exam-pod~1:100:"));
   await task(page, "2", false).click();
   await task(page, "2", true).waitFor();
   await task(page, "1", false).click();

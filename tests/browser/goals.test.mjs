@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { autosaved, keys, tabTo } from "./hands.mjs";
+import { autosaved, keys, storedRun, tabTo } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
 
@@ -98,19 +98,17 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
 test("a recording is there after a reload, and so is the lesson that came of it", async () => {
   const { page } = await play();
   page.setDefaultTimeout(SOLVED_MS_MAX);
-  /** Does something, and reloads once the browser has kept it. */
-  const reload = async (does) => {
-    await autosaved(page, does);
-    await page.reload();
-  };
   await press(page, "Learn");
   await press(page, "Record a lesson");
-  await page.waitForFunction(() => localStorage.getItem("run"));
   await page.getByLabel("Step instructions").fill("Keep pods away.");
-  await reload(() => type(page, "kubectl cordon node-1"));
+  await type(page, "kubectl cordon node-1");
+  await autosaved(page, "cordon");
+  await page.reload();
   await page.getByRole("list", { name: "Your actions" }).getByText("kubectl cordon").waitFor();
   assert.equal(await page.getByLabel("Step instructions").inputValue(), "Keep pods away.");
-  await reload(() => press(page, "Create lesson"));
+  await press(page, "Create lesson");
+  await storedRun(page, ({ detail }) => detail === "");
+  await page.reload();
   await page.locator(".lesson .prose").getByText("Keep pods away.").waitFor();
   await page.getByText("Your cluster is as you left it.").waitFor();
   await type(page, "kubectl cordon node-1");

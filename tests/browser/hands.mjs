@@ -92,12 +92,34 @@ export async function transitionsEnded(page) {
 }
 
 /**
- * Runs `action` and waits until the page has saved the changed run in local storage. No earlier save may be pending.
+ * Returns the runs that IndexedDB has committed.
  * @param {import("playwright-core").Page} page
- * @param {() => Promise<unknown>} action
+ * @returns {Promise<{ key: string, text: string, name: string, detail: string, unsavedUntil: number }[]>}
  */
-export async function autosaved(page, action) {
-  const before = await page.evaluate(() => localStorage.getItem("run"));
-  await action();
-  await page.waitForFunction((before) => ![before, "", null].includes(localStorage.getItem("run")), before);
+export const storedRuns = (page) =>
+  page.evaluate(async () => {
+    const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const database = await result(indexedDB.open(`orrery:${new URL(".", location.href).pathname}`));
+    return result(database.transaction("runs").objectStore("runs").getAll()).finally(() => database.close());
+  });
+
+/**
+ * Waits until IndexedDB has a run that `accept` is true for, and returns it.
+ * @param {import("playwright-core").Page} page
+ * @param {(run: Awaited<ReturnType<typeof storedRuns>>[number]) => unknown} accept
+ */
+export async function storedRun(page, accept = () => true) {
+  for (const deadline = Date.now() + 60_000; ; await page.waitForTimeout(50)) {
+    const runs = await storedRuns(page);
+    const found = runs.find(accept);
+    if (found) return found;
+    if (Date.now() > deadline) throw new Error(`no stored run matches ${accept}: ${runs.map(({ key, detail }) => `${key} ${detail}`).join("; ")}`);
+  }
 }
+
+/**
+ * Waits until the page has saved a run whose last command contains `command`.
+ * @param {import("playwright-core").Page} page
+ * @param {string} command
+ */
+export const autosaved = (page, command) => storedRun(page, ({ detail }) => detail.includes(command));

@@ -6,6 +6,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { autosaved } from "./hands.mjs";
 import { alive, apply, assertQuiet, close, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
 
 after(close);
@@ -94,7 +95,7 @@ test("a model that stops goes back to just before, and its report repeats the ru
   await page.keyboard.press("Escape");
   await type(page, "kubectl get configmap before-the-crash -o name");
   await page.locator(".terminal pre", { hasText: "configmap/before-the-crash" }).waitFor();
-  await page.waitForFunction(() => localStorage.getItem("run"));
+  await autosaved(page, "get configmap");
 
   // The same stop once more is for the person to decide.
   await type(page, "orrery crash");

@@ -107,9 +107,10 @@ test("a real cluster is dropped onto the page, and its secrets go nowhere", asyn
   }, REAL);
   await page.getByRole("status").getByText("Secret values are blank").waitFor();
   await waitForOutline(page, "two pods in shop", copied);
-  await autosaved(page, () => type(page, "kubectl -n shop get secret db -o yaml"));
+  await type(page, "kubectl -n shop get secret db -o yaml");
+  const run = await autosaved(page, "get secret");
   await page.locator(".terminal pre", { hasText: "kind: Secret" }).waitFor();
-  const kept = await page.evaluate(() => JSON.stringify({ ...localStorage }) + document.documentElement.innerHTML);
+  const kept = JSON.stringify(run) + (await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]) + document.documentElement.innerHTML));
   for (const secret of ["hunter2", "aHVudGVyMg", "s3cr3t"]) assert.ok(!kept.includes(secret), secret);
   assertQuiet(opened);
 });
@@ -180,4 +181,9 @@ test("a run is saved as a file and opens again", async () => {
     window.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
   }, text);
   await other.page.getByText("Same state as the author's.").waitFor();
+  // The opened file is saved without any further command.
+  await autosaved(other.page, "create deployment own");
+  await other.page.reload();
+  await other.page.getByText("Your cluster is as you left it.").waitFor();
+  await waitForOutline(other.page, "the Pod from the file", (items) => podsOf(items).some(({ name }) => name.startsWith("own-")));
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { breakIt, keys, more, select } from "./hands.mjs";
+import { autosaved, breakIt, keys, more, select } from "./hands.mjs";
 import { assertQuiet, close, nodesOf, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -146,7 +146,7 @@ test("after a reload the terminal shows what it showed, and its names select", a
   await press(page, "New terminal");
   await type(page, "echo second");
   await printed(page, "second");
-  await page.waitForFunction(() => localStorage.getItem("run"));
+  await autosaved(page, "echo second");
   await page.reload();
   await page.getByText("Your cluster is as you left it.").waitFor();
   await press(page, "Terminal");

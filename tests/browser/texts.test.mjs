@@ -78,7 +78,7 @@ test("a failed download shows a notice and leaves the page in English", async ()
   await page.getByRole("alert").getByText(english["web-notice-language-failed"]).waitFor();
   await button(page, english["web-header-present"]).waitFor();
   assert.equal(await lang(page), "en");
-  assert.equal(await page.evaluate(() => localStorage.getItem("language")), null);
+  assert.equal(await page.evaluate(() => localStorage.getItem("orrery:language")), null);
   assertQuiet(opened);
   await opened.context.close();
 });

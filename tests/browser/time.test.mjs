@@ -141,8 +141,8 @@ test("a reload finds the branch that runs", async () => {
   const then = await place(page, at - 3);
   await page.mouse.click(then.x, then.y);
   await bygone(page).waitFor();
-  await page.waitForFunction(() => localStorage.getItem("run"));
-  await autosaved(page, () => type(page, "kubectl scale deployment web --replicas=2"));
+  await type(page, "kubectl scale deployment web --replicas=2");
+  await autosaved(page, "--replicas=2");
   await pods(page, 2);
   await page.reload();
   await page.getByText("Your cluster is as you left it.").waitFor();

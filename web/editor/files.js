@@ -112,8 +112,11 @@ export class Files {
     this.ask({ Files: this.texts.map((text, at) => [this.name(at), this.programs.visible(this.name(at), text)]) });
     const stays = (_, at) => !isTransient(this.names[at] ?? "");
     try {
-      localStorage.setItem(KEPT_AS, JSON.stringify(this.texts.filter(stays)));
-      localStorage.setItem(NAMES_AS, JSON.stringify(this.texts.map((_, at) => this.names[at] ?? "").filter(stays)));
+      // A reload gets this tab's files, and a new tab those that were edited last.
+      for (const storage of [sessionStorage, localStorage]) {
+        storage.setItem(KEPT_AS, JSON.stringify(this.texts.filter(stays)));
+        storage.setItem(NAMES_AS, JSON.stringify(this.texts.map((_, at) => this.names[at] ?? "").filter(stays)));
+      }
     } catch {
       // A browser that keeps nothing, or no more: the files are there until the tab is closed.
     }
@@ -135,7 +138,7 @@ export class Files {
 
 function kept(name) {
   try {
-    const texts = JSON.parse(localStorage.getItem(name) ?? "[]");
+    const texts = JSON.parse(sessionStorage.getItem(name) ?? localStorage.getItem(name) ?? "[]");
     return Array.isArray(texts) ? texts.filter((text) => typeof text === "string") : [];
   } catch {
     return [];

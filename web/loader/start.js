@@ -13,9 +13,36 @@ const here = (name) => new URL(name, import.meta.url);
 const isFigure = new URLSearchParams(location.search).has("embed");
 /** A page that is one file has everything with it, and nowhere to fetch from later. */
 const inside = globalThis.orreryInside;
-const figure = isFigure ? import(here(FILES.figure)) : Promise.resolve();
+/** How often a script or file is requested before its download counts as failed, and the pause in between. */
+const [ATTEMPTS, RETRY_MS] = [3, 500];
+/** The number of failed imports of each script. Browsers remember a failed URL, so a retry needs another one. */
+const failures = {};
+const figure = isFigure ? script(FILES.figure) : Promise.resolve();
 const total = FILES.page.bytes + FILES.worker.bytes;
 let arrived = 0;
+
+async function retried(attempt, left = ATTEMPTS) {
+  try {
+    return await attempt();
+  } catch (error) {
+    if (left === 1) throw error;
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    return retried(attempt, left - 1);
+  }
+}
+
+/** Imports a script. If that fails, the page shows a notice, and the next use tries again. */
+function script(name) {
+  const attempt = () =>
+    import(here(failures[name] ? `${name}?retry=${failures[name]}` : name)).catch((error) => {
+      failures[name] = (failures[name] ?? 0) + 1;
+      throw error;
+    });
+  return retried(attempt).catch((error) => {
+    dispatchEvent(new Event("orrery-download-failed"));
+    throw error;
+  });
+}
 
 function tell() {
   const still = document.getElementById("still");
@@ -41,10 +68,12 @@ async function loadFont() {
 }
 
 /** Names hold a hash: what the browser has is right, whatever the server says, and ten figures of an article ask once. */
-async function fetched(name) {
-  const response = await (inside?.fetch ?? fetch)(here(name), isFigure ? { cache: "force-cache" } : undefined);
-  if (!response.ok) throw new Error(`${name} did not arrive: ${response.status}`);
-  return response;
+function fetched(name) {
+  return retried(async () => {
+    const response = await (inside?.fetch ?? fetch)(here(name), isFigure ? { cache: "force-cache" } : undefined);
+    if (!response.ok) throw new Error(`${name} did not arrive: ${response.status}`);
+    return response;
+  });
 }
 
 /** Compiles while it loads, whatever type the server gives the file. Figures that load it at the same time share one
@@ -81,14 +110,11 @@ const restOfModel = Promise.all([page, model])
   .then(() => FILES.worker.rest && compiled(FILES.worker.rest, () => new TransformStream()))
   .catch(() => undefined);
 
+/** The saved runs, which the page reads as soon as it starts. A figure has none. */
+const runs = isFigure ? Promise.resolve() : script(FILES.runs).then((module) => (globalThis.orreryRuns = module).load());
+
 /** Whoever was here before, or follows a link, gets another cluster than the first one. */
-function isFirstVisit() {
-  try {
-    return !location.hash && !location.search && !localStorage.getItem("run")?.includes("\n");
-  } catch {
-    return false;
-  }
-}
+const isFirstVisit = () => runs.then(() => !location.hash && !location.search && !globalThis.orreryRuns.find("")).catch(() => false);
 
 /** A worker that starts the model. What it says before the page listens is kept. */
 function start(expects = false) {
@@ -101,7 +127,7 @@ function start(expects = false) {
     async ([module, texts]) => {
       const late = inside?.late ?? here(FILES.late).href;
       const rest = inside ? { module: await restOfModel } : { url: here(FILES.worker.rest).href };
-      worker.postMessage({ loader: { module, texts, late, expects, rest } });
+      worker.postMessage({ loader: { module, texts, late, expects: await expects, rest } });
       restOfModel.then((rest) => rest && worker.postMessage({ loader: { rest } }));
     },
     ({ message }) => worker.dispatchEvent(new ErrorEvent("error", { message })),
@@ -132,7 +158,7 @@ globalThis.orreryWorker = (aside) => {
 
 /** Shows the output of `less`. The pager is part of the editor's bundle; without it, the text is only printed. */
 function paged({ data }) {
-  if (data?.Terminal?.Page) import(here(FILES.editor)).then(({ page }) => page(data.Terminal.Page)).catch(() => {});
+  if (data?.Terminal?.Page) script(FILES.editor).then(({ page }) => page(data.Terminal.Page)).catch(() => {});
 }
 
 // The editor comes when somebody first goes into its field. Until then, and if it does not come, the field is plain.
@@ -141,14 +167,14 @@ document.addEventListener("focusin", ({ target }) => {
   const before = target.value;
   // Keys that are pressed before Vim has loaded are commands, not text.
   target.readOnly = target.dataset.keys === "vim";
-  import(here(FILES.editor))
+  script(FILES.editor)
     .then(({ dress }) => dress(target, before, () => running))
     .catch(() => {})
     .finally(() => (target.readOnly = false));
 });
 
 /** Shows HTML in the Browser tab's frame. The code for that is loaded on first use. */
-globalThis.orreryRenderPage = (...args) => void import(here(FILES.sandbox)).then(({ render }) => render(...args));
+globalThis.orreryRenderPage = (...args) => void script(FILES.sandbox).then(({ render }) => render(...args), () => {});
 
 /** Resolves to the Fluent catalog of a language other than English. */
 globalThis.orreryLoadLanguage = async (code) => {
@@ -158,7 +184,10 @@ globalThis.orreryLoadLanguage = async (code) => {
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
-const [{ default: init }, module] = await Promise.all([import(here(FILES.page.script)), page, figure]);
+const [{ default: init }, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch((error) => {
+  still.querySelector("strong").textContent = "Orrery couldn't be downloaded. Check your connection and reload the page.";
+  throw error;
+});
 document.documentElement.append(still);
 await init({ module_or_path: module });
 

@@ -1,13 +1,41 @@
 // Starts the simulator in its worker, with the compiled binary and the data files that the page fetched for it.
 import { imports, start } from "./worker.js";
 
-/** Fetches a file while the simulator waits. Only the worker blocks; the page stays responsive. */
-function fetchNow(url, responseType) {
-  const request = new XMLHttpRequest();
-  request.open("GET", url, false);
-  request.responseType = responseType;
-  request.send();
-  return request.status === 200 ? request.response : undefined;
+/** How often a lesson is requested before its download counts as failed. */
+const ATTEMPTS = 2;
+const RETRY_MS = 1_000;
+
+/** Blocks the worker. Without cross-origin isolation, only a wasm memory provides a buffer to wait on. */
+function sleep(ms) {
+  const end = Date.now() + ms;
+  try {
+    Atomics.wait(new Int32Array(new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true }).buffer), 0, 0, ms);
+  } catch {
+    while (Date.now() < end);
+  }
+}
+
+/** Fetches a file while the simulator waits. Only the worker blocks; the page stays responsive. The simulator can't continue
+ * without a required file, so that is retried until it arrives. */
+function fetchNow(url, responseType, isRequired) {
+  for (let attempt = 1; ; attempt++) {
+    const request = new XMLHttpRequest();
+    request.open("GET", url, false);
+    request.responseType = responseType;
+    try {
+      request.send();
+    } catch {
+      // A network error leaves the status at 0.
+    }
+    if (request.status === 200) {
+      if (attempt > ATTEMPTS) postMessage({ Download: "Done" });
+      return request.response;
+    }
+    if (request.status === 404 && !isRequired) return undefined;
+    if (attempt === ATTEMPTS) postMessage({ Download: isRequired ? "Retrying" : "Failed" });
+    if (attempt === ATTEMPTS && !isRequired) return undefined;
+    sleep(RETRY_MS);
+  }
 }
 
 let first;
@@ -21,11 +49,7 @@ function link(rest) {
 /** The imports that fill those slots until then: each loads the second module and repeats the call. */
 function placeholders(url) {
   const placeholder = (_, slot) => (...values) => {
-    if (!linked) {
-      const bytes = fetchNow(url, "arraybuffer");
-      if (!bytes) throw new Error(`${url} could not be downloaded`);
-      link(new WebAssembly.Module(bytes));
-    }
+    if (!linked) link(new WebAssembly.Module(fetchNow(url, "arraybuffer", true)));
     return first.table.get(parseInt(slot, 36))(...values);
   };
   return new Proxy({}, { get: placeholder });
@@ -34,7 +58,7 @@ function placeholders(url) {
 async function begin({ module, texts, late, expects, rest }) {
   globalThis.texts = texts;
   globalThis.expects = expects;
-  globalThis.late = (name) => (typeof late === "string" ? fetchNow(`${late}${name}.yaml`, "text") : late[`${name}.yaml`]);
+  globalThis.late = (name, isRequired) => (typeof late === "string" ? fetchNow(`${late}${name}.yaml`, "text", isRequired) : late[`${name}.yaml`]);
   const instance = await WebAssembly.instantiate(module, { ...imports(), late: placeholders(rest.url) });
   first = instance.exports;
   if (rest.module) link(rest.module);

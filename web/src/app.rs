@@ -4,16 +4,17 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use i18n::t;
-use protocol::{Command, Start, Value, View};
+use protocol::{Command, Value, View};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
 use crate::autosave;
 use crate::canvas::{Canvas, focus};
-use crate::connection::{start_from_url, use_bus, use_commands};
+use crate::connection::{use_bus, use_commands};
 use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
+use crate::notice_action::NoticeAction;
 use crate::page::{
     Action, BottomTab, Bus, Dialog, MobilePanel, Notice, Page, PanelLayout, Phase, Screen,
     is_window_wide,
@@ -406,14 +407,15 @@ fn use_global_handlers(bus: &Bus) {
         event.prevent_default();
     });
     let handler_bus = bus.clone();
-    use_window_event("hashchange", move |_| {
-        let left = autosave::saved_run();
-        if left.is_some() {
-            handler_bus.act.emit(Action::Resumed(None));
-        }
-        handler_bus
-            .send
-            .emit(Command::Boot { start: left.map_or_else(start_from_url, Start::Share) });
+    use_window_event("hashchange", move |_| autosave::open_url(&handler_bus));
+    let act = bus.act.clone();
+    use_window_event("orrery-save-failed", move |_| {
+        let notice = Notice::bad(t!("web-notice-save-failed"));
+        act.emit(Action::Notify(notice.with(NoticeAction::SaveFile)));
+    });
+    let act = bus.act.clone();
+    use_window_event("orrery-download-failed", move |_| {
+        act.emit(Action::Notify(Notice::bad(t!("web-notice-download-failed"))));
     });
     let act = bus.act.clone();
     use_window_event("resize", move |_| act.emit(Action::Resized(is_window_wide())));

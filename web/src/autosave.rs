@@ -1,288 +1,281 @@
-//! Saves runs in local storage as share links, and restores them after a reload or navigation.
+//! Decides when the current run is saved, and which saved run a URL restores.
 //!
-//! It stores the main page's run, the runs of the most recently opened lessons and links, and the
-//! run that a new cluster last replaced. A lesson's URL only ever holds that lesson's run: any
-//! other cluster opened there gets a new `#own/` URL.
+//! The worker answers in order, so a serialized run belongs to the cluster whose `Ready` message
+//! came last. A lesson's URL only ever holds that lesson's run: any other cluster opened there gets
+//! a new `#own/` URL.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use i18n::t;
-use protocol::{Command, LessonCommand, RecordCommand, Start, TimeCommand};
+use protocol::{Command, LessonCommand, Micros, RecordCommand, Start, TimeCommand};
 use wasm_bindgen::JsValue;
+use yew::Callback;
 
 use crate::connection::start_from_url;
+use crate::page::{Action, Bus};
 use crate::panel::class;
 use crate::query::is_figure;
+use crate::saved_runs::{self, SavedRun, call};
 use crate::{lms, storage, student};
 
-/// The debounce delay between the last user action and saving.
-const DEBOUNCE_MS: u32 = 1_200;
-/// The longest link that is saved. Local storage holds only a few megabytes, and longer links
-/// couldn't be opened.
-const LENGTH_MAX: usize = 200_000;
-/// Storage key of the newest run of a lesson or link. Older runs have the suffix `-2`, `-3` and so
-/// on.
-const LINK_RUN_KEY: &str = "run-of-link";
+/// The longest delay between a user action and saving. Later actions don't extend it.
+const DELAY_MS: u32 = 400;
 /// Storage key of the terminal output that belongs to the most recent lesson or link.
 pub const TERMINAL_OF_LINK: &str = "terminal-of-link";
-/// The maximum number of saved lesson and link runs. It fits all lessons, incidents and one exam.
-const LINKS_MAX: usize = 120;
-/// The maximum total length of those runs.
-const ALL_LENGTH_MAX: usize = 1_000_000;
 /// The URL fragment prefix of a lesson.
 pub const LESSON: &str = "#lesson/";
 /// The URL fragment prefix of a cluster that the user created while a lesson's URL was open. A
 /// number follows it.
 pub const OWN: &str = "#own/";
-/// Storage key of the previous run, saved when a new run replaces it at the same URL.
-const BEFORE: &str = "run-before";
-/// Storage key of the replaced run on a class link, saved together with its [`key`].
-const BEFORE_OF_STUDENT: &str = "run-before-of-student";
 /// Storage key that is set once [`migrate`] has assigned the runs of older releases to students.
 const MIGRATED: &str = "runs-by-student";
 /// Separates the URL fragment from the student in a [`key`]. URLs never contain a tab.
 const OWNER_SEPARATOR: char = '\t';
 
-/// Where a run is saved.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SaveSlot {
-    /// Under this [`key`], which starts with the run's URL fragment.
-    Address(String),
-    /// In the slot for a run that was replaced at the same URL.
-    Before,
-}
-
 /// Saves the current run whenever the user changes it.
-#[derive(Clone, Default)]
-pub struct Autosave(Rc<RefCell<State>>);
+#[derive(Clone)]
+pub struct Autosave {
+    state: Rc<RefCell<State>>,
+    /// Asks the worker to serialize the run.
+    request: Callback<()>,
+}
 
 #[derive(Default)]
 struct State {
-    timer: Option<Timeout>,
-    /// The [`key`] of the current run.
-    address: String,
-    /// Whether the run has changes worth saving.
-    has_changes: bool,
-    /// Whether the next run needs a new `#own/` URL.
-    needs_new_url: bool,
-    /// Where to save each link that was requested from the worker, in request order.
-    pending: VecDeque<SaveSlot>,
-    /// The key of the run that is being replaced, if it has changes.
-    replaced: Option<String>,
+    /// The runs that the worker was asked to boot and hasn't answered for, oldest first.
+    booting: VecDeque<NextRun>,
+    /// The run that the last lesson or editor command starts, if that command succeeds.
+    expected: Option<NextRun>,
+    /// Whether the worker has a cluster.
+    has_run: bool,
+    /// Whether the user has changed the run since this page opened it.
+    is_edited: bool,
+    is_scheduled: bool,
     /// Whether saving is suspended because another user's cluster is being viewed.
     is_suspended: bool,
-    /// Whether the simulator crashed.
-    stopped: bool,
-    /// Whether the student has been warned that the run is too large to save in the LMS.
-    lms_warned: bool,
+    has_crashed: bool,
+    /// Whether the next save goes to the LMS too. Saves that only advance the clock don't.
+    is_lms_due: bool,
+    has_warned_of_lms: bool,
+}
+
+/// A run that is about to replace the current one.
+#[derive(Default)]
+struct NextRun {
+    key: String,
+    /// Whether it's the saved run of `key`.
+    is_resumed: bool,
+    /// Whether it's neither that nor the run that the URL names.
+    is_other: bool,
+    /// Whether the user has already sent it a command.
+    is_edited: bool,
 }
 
 impl Autosave {
-    /// Resets the state for a new worker. Set `resumed` if it restores a saved run.
-    pub fn begin(&self, resumed: bool) {
-        if self.is_suspended() {
-            return;
-        }
-        let address = key();
-        *self.0.borrow_mut() = State { address, has_changes: resumed, ..State::default() };
+    /// Creates an autosave that calls `request` to have the worker serialize the run.
+    pub fn new(request: Callback<()>) -> Autosave {
+        Autosave { state: Rc::default(), request }
     }
 
-    /// Suspends saving while another user's cluster is viewed. A pending save is requested
-    /// immediately.
-    pub fn suspend(&self, ask: impl FnOnce()) {
-        let mut state = self.0.borrow_mut();
-        if state.timer.take().is_some() {
-            let address = SaveSlot::Address(state.address.clone());
-            state.pending.push_back(address);
-            ask();
+    /// Resets the state for a new worker that boots `start`.
+    pub fn begin(&self, start: &Start) {
+        if !self.is_suspended() {
+            // Recovery from a crash continues the same run.
+            let booting = (!matches!(start, Start::Report(_))).then(|| next_run(start));
+            self.state
+                .replace(State { booting: booting.into_iter().collect(), ..State::default() });
         }
-        state.is_suspended = true;
+    }
+
+    /// Saves the run, then suspends saving while another user's cluster is viewed.
+    pub fn suspend(&self) {
+        self.save_now();
+        self.state.borrow_mut().is_suspended = true;
     }
 
     /// Resumes saving after returning to the user's own cluster.
     pub fn wake(&self) {
-        self.0.borrow_mut().is_suspended = false;
+        self.state.borrow_mut().is_suspended = false;
     }
 
     /// Returns whether saving is suspended.
     pub fn is_suspended(&self) -> bool {
-        self.0.borrow().is_suspended
+        self.state.borrow().is_suspended
     }
 
-    /// Inspects a command before it goes to the worker, and calls `ask` to request a link when the
-    /// run needs saving: after a delay if the command changes the cluster, or immediately if it
-    /// replaces it. Returns where a replaced run is saved.
-    pub fn heard(&self, command: &Command, ask: impl Fn() + 'static) -> Option<SaveSlot> {
+    /// Inspects a command before it goes to the worker. A run that it replaces is saved first.
+    pub fn before_command(&self, command: &Command) {
         if self.is_suspended() {
-            return None;
+            return;
         }
-        let is_file = |yaml: &str| yaml.contains("apiVersion: orrery.dev/");
-        let left = match command {
+        let new_run = |is_other| Some(NextRun { key: key(), is_other, ..NextRun::default() });
+        let expected = match command {
             Command::Boot { start } => {
-                let resumes = saved_run().map(Start::Share).as_ref() == Some(start);
-                // Pressing Back quickly fires several `hashchange` events that all see the final
-                // URL.
-                if resumes && self.0.borrow().address == key() {
-                    return None;
-                }
-                return self.leave(&ask, !resumes && *start != start_from_url());
+                self.state.borrow_mut().booting.push_back(next_run(start));
+                None
             }
-            Command::Record(RecordCommand::Write { .. }) => self.leave(&ask, true),
-            Command::Apply { yaml } if is_file(yaml) => self.leave(&ask, true),
-            Command::Lesson(LessonCommand::Anew) => self.leave(&ask, false),
-            Command::Lesson(LessonCommand::Start(_)) => self.leave(&ask, true),
+            Command::Record(RecordCommand::Write { .. })
+            | Command::Lesson(LessonCommand::Start(_)) => new_run(true),
+            Command::Apply { yaml } if yaml.contains("apiVersion: orrery.dev/") => new_run(true),
+            Command::Lesson(LessonCommand::Anew) => new_run(false),
+            Command::Lesson(LessonCommand::Again) => None,
+            _ => return,
+        };
+        self.state.borrow_mut().expected = expected;
+        self.save_now();
+    }
+
+    /// Inspects a command that has gone to the worker, and saves the run if it changes it.
+    pub fn after_command(&self, command: &Command) {
+        match command {
+            Command::Lesson(LessonCommand::Anew | LessonCommand::Start(_)) => {}
             Command::Lesson(LessonCommand::Leave | LessonCommand::Return)
-            | Command::Record(RecordCommand::Revise(_)) => {
-                self.progressed(ask);
-                return None;
-            }
+            | Command::Record(RecordCommand::Revise(_)) => self.progressed(),
             // Save immediately, because the user could reload right after answering.
             Command::Lesson(_) | Command::Record(_) => {
-                self.save_after(0, ask);
-                return None;
+                self.changed();
+                self.save_now();
             }
             Command::Apply { .. }
             | Command::Terminal(_)
             | Command::Fault(_)
+            | Command::Request { .. }
             | Command::Browser(protocol::BrowserCommand::Open(_))
-            | Command::Time(TimeCommand::Undo | TimeCommand::Redo | TimeCommand::Switch(_)) => None,
-            _ => return None,
-        };
-        self.changed(ask);
-        left
-    }
-
-    /// Marks the run as changed, and calls `ask` to request a link once the user is idle.
-    pub fn changed(&self, ask: impl FnOnce() + 'static) {
-        self.save_after(DEBOUNCE_MS, ask);
-    }
-
-    /// Saves the run immediately after it has progressed, if the user has worked on it.
-    pub fn progressed(&self, ask: impl FnOnce() + 'static) {
-        if self.0.borrow().has_changes && !self.is_suspended() {
-            self.save_after(0, ask);
-        }
-    }
-
-    fn save_after(&self, ms: u32, ask: impl FnOnce() + 'static) {
-        let shared = self.0.clone();
-        let mut state = self.0.borrow_mut();
-        state.has_changes = true;
-        // Replacing the timer cancels any pending save.
-        state.timer = Some(Timeout::new(ms, move || {
-            let mut state = shared.borrow_mut();
-            // A run that is waiting for its new URL is saved once it has it.
-            if !state.needs_new_url {
-                let address = SaveSlot::Address(state.address.clone());
-                state.pending.push_back(address);
-                ask();
+            | Command::Time(TimeCommand::Undo | TimeCommand::Redo | TimeCommand::Switch(_)) => {
+                self.changed()
             }
-        }));
+            _ => {}
+        }
     }
 
-    /// Saves the current run before it's replaced. `is_other` is true if the next run differs from
-    /// the one in the URL.
-    fn leave(&self, ask: &impl Fn(), is_other: bool) -> Option<SaveSlot> {
-        let mut state = self.0.borrow_mut();
-        let (before, now) = (std::mem::replace(&mut state.address, key()), key());
-        // Never offer to restore a different student's run.
-        let is_other_student = before != now && fragment_of(&before) == fragment_of(&now);
-        state.timer = None;
-        state.needs_new_url = is_other && now.starts_with(LESSON) && !is_figure();
-        let has_changes = std::mem::take(&mut state.has_changes);
-        state.replaced = has_changes.then(|| before.clone());
-        let left = if before == now && !state.needs_new_url {
-            SaveSlot::Before
-        } else {
-            SaveSlot::Address(before)
-        };
-        if has_changes {
-            state.pending.push_back(left.clone());
-            ask();
+    /// Marks the run as changed, and saves it shortly.
+    pub fn changed(&self) {
+        let mut state = self.state.borrow_mut();
+        if state.is_suspended {
+            return;
         }
-        if left == SaveSlot::Before {
-            forget();
+        match state.booting.back_mut() {
+            Some(next) => next.is_edited = true,
+            None => (state.is_edited, state.is_lms_due) = (true, true),
         }
-        // A run restored from storage already counts as changed.
-        state.has_changes = self::saved_run().is_some();
-        (has_changes && !is_other_student).then_some(left)
+        if !std::mem::replace(&mut state.is_scheduled, true) {
+            let autosave = self.clone();
+            let save = move || {
+                autosave.state.borrow_mut().is_scheduled = false;
+                autosave.save_now();
+            };
+            Timeout::new(DELAY_MS, save).forget();
+        }
     }
 
-    /// Handles the start of a new cluster. If it needs its own URL, assigns one and calls `ask` to
-    /// save it there.
-    pub fn ready(&self, ask: impl FnOnce() + 'static) {
-        self.0.borrow_mut().replaced = None;
-        if std::mem::take(&mut self.0.borrow_mut().needs_new_url) {
+    /// Saves the run and its lesson progress, if the user has worked on it.
+    pub fn progressed(&self) {
+        self.state.borrow_mut().is_lms_due = true;
+        self.save_now();
+    }
+
+    /// Handles the passing of virtual time. See [`protocol::TimeMessage::Elapsed`].
+    pub fn elapsed(&self, unsaved_until: Option<Micros>) {
+        match unsaved_until {
+            Some(at) if self.is_saving() => drop(call("markUnsaved", &[(at as f64).into()])),
+            _ => self.save_now(),
+        }
+    }
+
+    fn is_saving(&self) -> bool {
+        let state = self.state.borrow();
+        state.is_edited && !state.is_suspended && !is_figure()
+    }
+
+    fn save_now(&self) {
+        if self.is_saving() {
+            self.request.emit(());
+        }
+    }
+
+    /// Handles the start of a cluster. Returns the ID of the run that it replaced, if that is saved
+    /// and the user may return to it.
+    pub fn ready(&self) -> Option<String> {
+        let mut state = self.state.borrow_mut();
+        if state.is_suspended || is_figure() {
+            return None;
+        }
+        let had_run = std::mem::replace(&mut state.has_run, true);
+        let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
+        state.is_edited = false;
+        drop(state);
+        if next.is_other && next.key.starts_with(LESSON) {
             let number = storage::get("own").and_then(|last| last.parse::<u32>().ok()).unwrap_or(0);
             let number = number.wrapping_add(1).to_string();
             storage::set("own", &number);
-            let history = web_sys::window().and_then(|window| window.history().ok());
-            let address = format!("{OWN}{number}");
-            // `pushState` fires no `hashchange` event. If the browser rejects it, the old URL
-            // stays.
-            let _ = history.map(|all| all.push_state_with_url(&JsValue::NULL, "", Some(&address)));
-            self.0.borrow_mut().address = key();
-            self.changed(ask);
+            next.key = format!("{OWN}{number}");
+            push_url(&next.key);
         }
+        let previous = call("activate", &[next.key.as_str().into(), next.is_resumed.into()]);
+        let previous = previous.filter(|_| had_run);
+        let previous_key = previous.as_ref().map(|run| run.text("key"));
+        if previous_key.as_ref() == Some(&next.key) && !next.is_resumed && class::link().is_some() {
+            lms::save_run("");
+        }
+        if next.is_other || next.is_edited {
+            self.changed();
+            self.save_now();
+        }
+        // Never offer to restore a different student's run.
+        let is_other_student = previous_key
+            .is_some_and(|key| key != next.key && fragment_of(&key) == fragment_of(&next.key));
+        previous.filter(|_| !is_other_student).map(|run| run.text("id"))
     }
 
-    /// Handles a replacement that failed to open: the current run continues and is saved again.
-    pub fn refused(&self, ask: impl FnOnce()) {
-        let mut state = self.0.borrow_mut();
-        state.needs_new_url = false;
-        if let Some(address) = state.replaced.take().filter(|_| !state.is_suspended) {
-            state.has_changes = true;
-            state.pending.push_back(SaveSlot::Address(address));
-            ask();
+    /// Handles a run that failed to open. The current one continues. If there is none, the worker
+    /// boots the default cluster, which must not take the failed run's place in storage.
+    pub fn refused(&self) {
+        let mut state = self.state.borrow_mut();
+        if !state.is_suspended {
+            state.booting.pop_front();
+            if !state.has_run {
+                state.booting.push_front(NextRun { key: format!("{OWN}0"), ..NextRun::default() });
+            }
         }
     }
 
     /// Records a crash. The run saved before the crash is left intact.
-    pub fn stopped(&self) {
-        let mut state = self.0.borrow_mut();
-        state.stopped = !state.is_suspended;
+    pub fn crashed(&self) {
+        let mut state = self.state.borrow_mut();
+        state.has_crashed = !state.is_suspended;
     }
 
-    /// Deletes the saved run if it crashed the simulator and the user chose to start fresh.
+    /// Stops restoring the saved run if it crashed the simulator and the user chose to start fresh.
     pub fn discard_crashed(&self) {
-        if self.0.borrow().stopped {
-            forget();
+        if self.state.borrow().has_crashed {
+            if class::link().is_some() {
+                lms::save_run("");
+            }
+            forget_at(&key());
         }
     }
 
-    /// Saves a share link that the worker was asked for. Returns a warning for the user if the link
-    /// is too long for local storage or, the first time only, for the LMS.
-    pub fn keep(&self, fragment: &str) -> Result<(), &'static str> {
-        let Some(left) = self.0.borrow_mut().pending.pop_front() else { return Ok(()) };
-        if fragment.len() > LENGTH_MAX {
-            return Err(t!("web-notice-too-long"));
+    /// Stores a run that the worker serialized. Returns false the first time that it's too long for
+    /// the LMS.
+    pub fn keep(&self, text: &str, title: &str, detail: &str) -> bool {
+        let mut state = self.state.borrow_mut();
+        if !state.is_edited {
+            return true;
         }
-        let is_assigned = class::link().is_some();
-        let lms_full = is_assigned && left == SaveSlot::Address(key()) && !lms::save_run(fragment);
-        match left {
-            SaveSlot::Before if is_assigned => {
-                storage::set(BEFORE_OF_STUDENT, &format!("{}\n{fragment}", key()))
-            }
-            SaveSlot::Before => storage::set(BEFORE, fragment),
-            SaveSlot::Address(hash) if hash.is_empty() => {
-                storage::set("run", &format!("\n{fragment}"))
-            }
-            SaveSlot::Address(hash) => {
-                let all: Vec<String> =
-                    storage_keys(&hash).map_while(|name| storage::get(&name)).collect();
-                let (before, mut all) = (all.len(), insert_run(all, &hash, fragment));
-                all.resize(all.len().max(before), String::new());
-                storage_keys(&hash).zip(all).for_each(|(name, run)| storage::set(&name, &run));
-            }
-        }
-        if lms_full && !std::mem::replace(&mut self.0.borrow_mut().lms_warned, true) {
-            return Err(t!("web-notice-too-long-for-lms"));
-        }
-        Ok(())
+        call("save", &[text.into(), title.into(), detail.into()]);
+        let is_due = std::mem::take(&mut state.is_lms_due) && class::link().is_some();
+        !(is_due && is_open(&key()))
+            || lms::save_run(text)
+            || std::mem::replace(&mut state.has_warned_of_lms, true)
     }
+}
+
+fn next_run(start: &Start) -> NextRun {
+    let is_resumed = saved_run().map(Start::Share).as_ref() == Some(start);
+    let is_other = !is_resumed && *start != start_from_url();
+    NextRun { key: key(), is_resumed, is_other, is_edited: false }
 }
 
 /// Returns the saved run for the current URL and student, from the LMS if its copy is newer.
@@ -294,9 +287,39 @@ pub fn saved_run() -> Option<String> {
     }
 }
 
-/// Returns the run in local storage that was saved under `key`.
 fn find(key: &str) -> Option<String> {
-    storage_keys(key).find_map(|name| of(key, &storage::get(&name)?))
+    Some(call("find", &[key.into()])?.text("text"))
+}
+
+/// Returns whether the running cluster belongs to this [`key`]. It doesn't if the URL failed to open.
+pub fn is_open(key: &str) -> bool {
+    saved_runs::current().is_some_and(|run| run.text("key") == key)
+}
+
+/// Opens the current URL: its saved run, or else the cluster that it names.
+pub fn open_url(bus: &Bus) {
+    let saved = saved_run();
+    if saved.is_some() {
+        bus.act.emit(Action::Resumed(None));
+    }
+    bus.send.emit(Command::Boot { start: saved.map_or_else(start_from_url, Start::Share) });
+}
+
+/// Opens a saved run at its URL.
+pub fn reopen(bus: &Bus, id: &str) {
+    let Some(run) = call("choose", &[id.into()]) else { return };
+    // Saving is suspended while another user's cluster is viewed.
+    bus.visit.emit(None);
+    push_url(fragment_of(&run.text("key")));
+    open_url(bus);
+}
+
+/// Changes the URL fragment without a `hashchange` event.
+fn push_url(fragment: &str) {
+    let Some(window) = web_sys::window().filter(|_| hash() != fragment) else { return };
+    let url = if fragment.is_empty() { "#" } else { fragment };
+    // If the browser rejects it, the old URL stays.
+    let _ = window.history().map(|all| all.push_state_with_url(&JsValue::NULL, "", Some(url)));
 }
 
 /// Returns the key under which the current run is saved: the URL fragment, followed on a class link
@@ -340,10 +363,9 @@ pub fn migrate() {
 
 /// Moves the run and the terminal output saved under the key `from` to the key `to`.
 fn rekey(from: &str, to: &str) {
-    for name in storage_keys(from).chain([TERMINAL_OF_LINK.to_owned()]) {
-        if let Some(value) = storage::get(&name).and_then(|entry| of(from, &entry)) {
-            storage::set(&name, &format!("{to}\n{value}"));
-        }
+    call("rekey", &[from.into(), to.into()]);
+    if let Some(output) = storage::get(TERMINAL_OF_LINK).and_then(|entry| of(from, &entry)) {
+        storage::set(TERMINAL_OF_LINK, &format!("{to}\n{output}"));
     }
 }
 
@@ -352,57 +374,29 @@ pub fn unclaimed() -> Option<String> {
     class::link().and_then(|_| find(&hash()))
 }
 
-/// Returns the run that was last replaced by another one.
+/// Returns the ID of the run that was last replaced by another one.
 pub fn before() -> Option<String> {
-    if class::link().is_some() {
-        return of(&key(), &storage::get(BEFORE_OF_STUDENT)?);
-    }
-    storage::get(BEFORE).filter(|fragment| !fragment.is_empty())
+    let (key, is_class) = (key(), class::link().is_some());
+    let fits = |run: &SavedRun| run.is_replaced() && (!is_class || run.text("key") == key);
+    saved_runs::list(&key).into_iter().find(fits).map(|run| run.text("id"))
 }
 
-/// Deletes the saved run for the current URL and student.
-pub fn forget() {
-    if class::link().is_some() {
-        lms::save_run("");
-    }
-    forget_at(&key());
+/// Makes the [`key`] open from the start next time. Its saved run stays in My clusters.
+pub fn forget_at(key: &str) {
+    call("detach", &[key.into()]);
 }
 
-/// Deletes the run in local storage that was saved under the [`key`] `hash`.
-pub fn forget_at(hash: &str) {
-    let has_run = |name: &String| storage::get(name).is_some_and(|kept| of(hash, &kept).is_some());
-    storage_keys(hash).filter(has_run).for_each(|name| storage::set(&name, ""));
-}
-
-/// Navigates to a URL fragment or [`key`], which restores the run saved there.
+/// Navigates to a URL fragment, which restores the run saved there.
 pub fn go(hash: &str) {
     let location = web_sys::window().map(|window| window.location());
     // The `hashchange` handler opens the run. Setting the fragment can't fail.
-    let _ = location.map(|location| location.set_hash(fragment_of(hash)));
-}
-
-/// Returns the storage keys that can hold the run of a URL fragment.
-fn storage_keys(hash: &str) -> impl Iterator<Item = String> {
-    let (first, count) = if hash.is_empty() { ("run", 1) } else { (LINK_RUN_KEY, LINKS_MAX) };
-    std::iter::once(first.to_owned()).chain((2..=count).map(move |at| format!("{first}-{at}")))
+    let _ = location.map(|location| location.set_hash(hash));
 }
 
 /// Returns the value of a stored `key\nvalue` entry if its key is `hash` and the value isn't empty.
 pub fn of(hash: &str, kept: &str) -> Option<String> {
     let (of, fragment) = kept.split_once('\n')?;
     (of == hash && !fragment.is_empty()).then(|| fragment.to_owned())
-}
-
-/// Puts a run first in the list, replacing the one with the same key. Drops the oldest runs that
-/// exceed the size limit.
-fn insert_run(all: Vec<String>, hash: &str, fragment: &str) -> Vec<String> {
-    let others = all.into_iter().filter(|kept| !kept.is_empty() && of(hash, kept).is_none());
-    let mut length = 0;
-    let fits = |kept: &String| {
-        length += kept.len();
-        length <= ALL_LENGTH_MAX
-    };
-    std::iter::once(format!("{hash}\n{fragment}")).chain(others).take_while(fits).collect()
 }
 
 /// Returns the URL fragment including `#`, or an empty string if there is none.
@@ -417,36 +411,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finds_a_run_only_under_its_key() {
+    fn finds_a_value_only_under_its_key() {
         assert_eq!(of("", "\n#1x"), Some("#1x".into()));
         assert_eq!(of("#lesson/a", "#lesson/a\n#1x"), Some("#1x".into()));
         assert_eq!(of("#lesson/b", "#lesson/a\n#1x"), None);
         assert_eq!(of("", ""), None);
     }
     #[test]
-    fn students_on_the_same_class_link_have_separate_runs() {
+    fn students_on_the_same_class_link_have_separate_keys() {
         let [anna, ben] = ["id:1", "id:2"].map(|owner| student_key("#class/lesson/a", owner));
-        let all = insert_run(insert_run(Vec::new(), &anna, "#1"), &ben, "#2");
-        let saved = |key: &str| all.iter().find_map(|entry| of(key, entry));
-        assert_eq!((saved(&anna), saved(&ben)), (Some("#1".into()), Some("#2".into())));
-        assert_eq!(saved("#class/lesson/a"), None);
+        assert_ne!(anna, ben);
         assert_eq!(fragment_of(&anna), "#class/lesson/a");
-    }
-    #[test]
-    fn saving_a_run_keeps_the_others() {
-        let all = insert_run(vec!["#a\n#1".into(), String::new(), "#b\n#2".into()], "#b", "#3");
-        assert_eq!(all, ["#b\n#3", "#a\n#1"]);
-        assert_eq!(insert_run(all, "#c", "#4"), ["#c\n#4", "#b\n#3", "#a\n#1"]);
-    }
-    #[test]
-    fn evicts_oldest_runs_and_keeps_storage_keys() {
-        let long = "x".repeat(LENGTH_MAX);
-        let all = (0..9).fold(Vec::new(), |all, at| insert_run(all, &format!("#{at}"), &long));
-        assert_eq!(all.iter().map(|kept| &kept[..2]).collect::<Vec<_>>(), ["#8", "#7", "#6", "#5"]);
-        assert_eq!(
-            storage_keys("#a").take(2).collect::<Vec<_>>(),
-            ["run-of-link", "run-of-link-2"]
-        );
-        assert_eq!(storage_keys("").collect::<Vec<_>>(), ["run"]);
     }
 }

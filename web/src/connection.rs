@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Command, Message, Start, Subscription, TerminalCommand, TimeCommand, TimeMessage, View,
+    Command, Message, Micros, Start, Subscription, TerminalCommand, TimeCommand, TimeMessage, View,
 };
 use yew::prelude::*;
 
 use crate::app::use_window_event;
 use crate::autosave::{self, Autosave};
 use crate::canvas::save_text;
+use crate::display::moment;
 use crate::frame_pacing::FramePacer;
 use crate::language;
 use crate::notice_action::NoticeAction;
@@ -22,6 +23,7 @@ use crate::panel::visit::Guest;
 use crate::panel::{bookmarks, class};
 use crate::presentation;
 use crate::query::{self, is_figure};
+use crate::saved_runs;
 use crate::worker_handle::WorkerHandle;
 
 type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
@@ -39,20 +41,22 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
             let worker = worker.clone();
             FramePacer::new(move |seq| send_to(&worker, Command::Ack { seq }))
         };
-        let autosave = Autosave::default();
+        let autosave = {
+            let worker = worker.clone();
+            Autosave::new(Callback::from(move |()| {
+                send_to(&worker, Command::Time(TimeCommand::Keep))
+            }))
+        };
         let send = {
             let (worker, pacer, autosave) = (worker.clone(), pacer.clone(), autosave.clone());
             let act = act.clone();
             Callback::from(move |command: Command| {
-                let to = worker.clone();
-                let ask = move || send_to(&to, Command::Time(TimeCommand::Keep));
-                if let Some(left) = autosave.heard(&command, ask) {
-                    act.emit(Action::Replaced(left));
-                }
+                autosave.before_command(&command);
                 if bookmarks::leaves(&command) {
                     act.emit(Action::Moved);
                 }
-                send_to(&worker, command);
+                send_to(&worker, command.clone());
+                autosave.after_command(&command);
                 pacer.wake();
             })
         };
@@ -73,7 +77,7 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
             Callback::from(move |to: Option<Guest>| match to {
                 Some(Guest { name, link }) => {
                     if !autosave.is_suspended() {
-                        autosave.suspend(|| send_to(&worker, Command::Time(TimeCommand::Keep)));
+                        autosave.suspend();
                         *suspended_worker.borrow_mut() = worker.take();
                         suspended_worker.borrow().iter().for_each(WorkerHandle::leave);
                     }
@@ -162,43 +166,42 @@ fn start(
 ) {
     let heard = {
         let (act, pacer, autosave) = (act.clone(), pacer.clone(), autosave.clone());
-        let to = worker.clone();
         let recovers =
             Cell::new(matches!(requested, Some(Start::Report(_))) && !autosave.is_suspended());
         let passed = Cell::new(false);
         Callback::from(move |mut message: Message| {
-            let keep = || {
-                let to = to.clone();
-                move || send_to(&to, Command::Time(TimeCommand::Keep))
-            };
+            let mut follow_up = None;
             match &mut message {
                 Message::Ready { show, .. } => {
                     apply_show_param(show);
-                    autosave.ready(keep());
+                    autosave.ready().into_iter().for_each(|id| act.emit(Action::Replaced(id)));
                 }
                 // An embedded figure doesn't show the "Opened at" notice.
                 Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
+                Message::Repeated { moment, same: Some(true) } if !autosave.is_suspended() => {
+                    follow_up = resumed_earlier(moment.at);
+                }
                 Message::Frame(frame) => {
                     pacer.drawing(frame);
                     // The clock pauses once the replay after a crash has finished.
                     if !frame.clock.playing && recovers.take() {
-                        autosave.changed(keep());
+                        autosave.changed();
                     }
                 }
-                Message::Time(TimeMessage::Kept { fragment }) => {
-                    if let Err(warning) = autosave.keep(fragment) {
-                        act.emit(Action::Notify(Notice::bad(warning)));
-                    }
+                Message::Time(TimeMessage::Kept { fragment, title, detail }) => {
+                    let fits = autosave.keep(fragment, title, detail);
+                    follow_up = (!fits).then(|| Notice::bad(t!("web-notice-too-long-for-lms")));
                 }
-                Message::Refused { .. } => autosave.refused(keep()),
-                Message::Applied { problems, .. } if !problems.is_empty() => {
-                    autosave.refused(keep())
+                Message::Time(TimeMessage::Elapsed { unsaved_until }) => {
+                    return autosave.elapsed(*unsaved_until);
                 }
+                Message::Time(TimeMessage::TooLong) if is_figure() => return,
+                Message::Refused { .. } => autosave.refused(),
                 Message::Saved { text } => {
                     // The browser reports a blocked download itself.
                     let _ = save_text("orrery-run.txt", "text/plain", text);
                 }
-                Message::Crashed { .. } => autosave.stopped(),
+                Message::Crashed { .. } => autosave.crashed(),
                 Message::ExamDrawn(text) => exam::begin(text),
                 Message::Lesson(Some(lesson)) => {
                     // A summary that reappears would reveal that an exam task is solved.
@@ -213,12 +216,13 @@ fn start(
                     let mut checks = lesson.steps.last().into_iter().flat_map(|step| &step.checks);
                     let passes = checks.all(|check| check.done);
                     if !passed.replace(passes) && passes {
-                        autosave.progressed(keep());
+                        autosave.progressed();
                     }
                 }
                 _ => {}
             }
             act.emit(Action::Worker(Box::new(message)));
+            follow_up.into_iter().for_each(|notice| act.emit(Action::Notify(notice)));
         })
     };
     let lost = {
@@ -228,7 +232,6 @@ fn start(
     match WorkerHandle::start(heard, lost, autosave.is_suspended()) {
         Ok(link) => {
             let left = autosave::saved_run().filter(|_| requested.is_none());
-            autosave.begin(left.is_some());
             if left.is_some() {
                 act.emit(Action::Resumed(terminal::load_saved()));
             } else if let Some(link) = autosave::unclaimed().filter(|_| requested.is_none()) {
@@ -239,11 +242,19 @@ fn start(
                 }));
             }
             let start = requested.or(left.map(Start::Share)).unwrap_or_else(start_from_url);
+            autosave.begin(&start);
             link.send(Command::Boot { start });
             *worker.borrow_mut() = Some(link);
         }
         Err(why) => act.emit(Action::Lost(why)),
     }
+}
+
+/// Returns a notice if the run that was restored at `at` had been left running for much longer.
+fn resumed_earlier(at: Micros) -> Option<Notice> {
+    let reached = saved_runs::current()?.number("unsavedUntil") as Micros;
+    let text = t!("web-notice-resumed-earlier", at = moment(at), reached = moment(reached));
+    (reached > at).then(|| Notice::of(text).with(NoticeAction::Anew))
 }
 
 /// Lets the `show` query parameter override the scenario's initial diagram.

@@ -26,6 +26,7 @@ mod panel;
 mod presentation;
 mod query;
 mod roving_tabindex;
+mod saved_runs;
 mod select;
 mod status_icon;
 mod storage;
@@ -46,6 +47,7 @@ i18n::catalog!(
     "web-diagram",
     "web-timeline",
     "web-share",
+    "web-storage",
     "web-learn"
 );
 

@@ -1,9 +1,9 @@
 //! The navigation buttons of notices, such as the one that returns to a replaced cluster.
 
 use i18n::t;
-use protocol::{Command, Start};
+use protocol::{Command, LinkCommand};
 
-use crate::autosave::{self, SaveSlot};
+use crate::autosave;
 use crate::connection::start_from_url;
 use crate::page::{Action, Bus, Dialog};
 use crate::panel::visit::Guest;
@@ -11,8 +11,12 @@ use crate::panel::visit::Guest;
 /// What the navigation button of a notice does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoticeAction {
-    /// Returns to a saved run.
-    To(SaveSlot),
+    /// Returns to the saved run with this ID.
+    To(String),
+    /// Downloads the run as a file.
+    SaveFile,
+    /// Opens the current URL again after a failed download.
+    Retry,
     /// Opens the current URL from the start, ignoring saved work.
     Anew,
     /// Shows the crash report.
@@ -26,6 +30,8 @@ impl NoticeAction {
     pub fn words(&self) -> &'static str {
         match self {
             NoticeAction::To(_) => t!("web-notice-back"),
+            NoticeAction::SaveFile => t!("web-share-save"),
+            NoticeAction::Retry => t!("web-crash-retry"),
             NoticeAction::Anew => t!("web-notice-reset"),
             NoticeAction::Report => t!("web-notice-report"),
             NoticeAction::Unclaimed(_) => t!("web-notice-view"),
@@ -35,11 +41,9 @@ impl NoticeAction {
     /// Performs the navigation.
     pub fn go(&self, bus: &Bus) {
         match self {
-            NoticeAction::To(SaveSlot::Address(hash)) => autosave::go(hash),
-            NoticeAction::To(SaveSlot::Before) => {
-                let before = autosave::before().map(Start::Share);
-                before.into_iter().for_each(|start| bus.send.emit(Command::Boot { start }));
-            }
+            NoticeAction::To(id) => autosave::reopen(bus, id),
+            NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
+            NoticeAction::Retry => autosave::open_url(bus),
             NoticeAction::Report => bus.act.emit(Action::Dialog(Some(Dialog::Report))),
             NoticeAction::Anew => bus.send.emit(Command::Boot { start: start_from_url() }),
             NoticeAction::Unclaimed(link) => {

@@ -14,7 +14,6 @@ use protocol::{
 };
 use yew::{AttrValue, Callback};
 
-use crate::autosave::SaveSlot;
 use crate::board::Board;
 use crate::notice_action::NoticeAction;
 use crate::panel::browser::BrowserState;
@@ -98,6 +97,8 @@ pub enum Dialog {
     Help,
     /// Configures a new cluster.
     NewCluster,
+    /// Lists the saved runs.
+    MyClusters,
     /// Creates class links and grades submissions.
     Teach,
     /// Searches for objects and diagrams.
@@ -128,6 +129,11 @@ impl Notice {
     /// Creates an informational notice.
     pub fn of(text: impl Into<String>) -> Notice {
         Notice { bad: false, text: text.into(), undo: None, back: None }
+    }
+
+    /// Adds a button.
+    pub fn with(self, action: NoticeAction) -> Notice {
+        Notice { back: Some(action), ..self }
     }
 
     /// Returns how long the notice is shown. Errors stay, and so does the only way back to a saved run.
@@ -283,8 +289,8 @@ pub struct Page {
     pub spotlight: bool,
     /// Whether the run being opened was restored from storage.
     pub resumed: bool,
-    /// Where the run that is being replaced was saved.
-    pub left: Option<SaveSlot>,
+    /// The ID of the saved run that is being replaced.
+    pub left: Option<String>,
     /// The progress through the guide for a first visit.
     pub guide: GuideState,
     /// The actions of the opened link's author.
@@ -373,8 +379,8 @@ pub enum Action {
     Restarted,
     /// A saved run is being restored, with its terminal output if there is any.
     Resumed(Option<terminal::Screen>),
-    /// The current run is being replaced. Holds where it was saved.
-    Replaced(SaveSlot),
+    /// The current run is being replaced. Holds its ID among the saved runs.
+    Replaced(String),
     /// Shows the named user's cluster, or the current user's if `None`.
     Guest(Option<AttrValue>),
     /// Switches to a diagram.

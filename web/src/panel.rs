@@ -18,6 +18,7 @@ pub mod header;
 pub mod history;
 pub mod inspector;
 pub mod learn;
+pub mod my_clusters;
 pub mod new_cluster;
 pub mod object_tree;
 pub mod present_bar;

@@ -99,7 +99,10 @@ impl Presentation {
 
     /// Saves the bookmarks so that they survive a reload.
     pub fn keep(&self, is_there: impl Fn(&Bookmark) -> bool) {
-        storage::set(STORAGE_KEY, &format!("{}\n{}", autosave::hash(), self.write(is_there)));
+        storage::set_for_tab(
+            STORAGE_KEY,
+            &format!("{}\n{}", autosave::hash(), self.write(is_there)),
+        );
     }
 
     /// Loads the bookmarks saved for the current URL, or else those encoded in it.

@@ -1,23 +1,43 @@
-//! Reads and writes `localStorage`, which holds settings and saved work between visits.
+//! Reads and writes settings in `localStorage`. Runs are in [`crate::saved_runs`].
+//!
+//! Names get a prefix, because other sites can share the origin. Earlier releases used none, so a
+//! read falls back to the bare name.
+
+use web_sys::Storage;
 
 use crate::query;
 
 /// Returns the value stored under `name`, or `None` if there is none or storage is unavailable.
 pub fn get(name: &str) -> Option<String> {
-    storage()?.get_item(name).ok().flatten()
+    let read = |is_tab, name: &str| storage(is_tab)?.get_item(name).ok().flatten();
+    let prefixed = prefixed(name);
+    read(true, &prefixed).or_else(|| read(false, &prefixed)).or_else(|| read(false, name))
 }
 
 /// Stores a value. Does nothing if storage is full or unavailable.
 pub fn set(name: &str, value: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(name, value);
+    write(false, name, value);
+}
+
+/// Stores a value that belongs to this tab's run. Other open tabs keep their own value, and a new
+/// tab starts with this one.
+pub fn set_for_tab(name: &str, value: &str) {
+    write(true, name, value);
+    set(name, value);
+}
+
+fn write(is_tab: bool, name: &str, value: &str) {
+    if let Some(storage) = storage(is_tab) {
+        let _ = storage.set_item(&prefixed(name), value);
     }
 }
 
+fn prefixed(name: &str) -> String {
+    format!("orrery:{name}")
+}
+
 /// Returns `None` in an embedded figure, which must not share state with the full application.
-fn storage() -> Option<web_sys::Storage> {
-    if query::is_figure() {
-        return None;
-    }
-    web_sys::window()?.local_storage().ok().flatten()
+fn storage(is_tab: bool) -> Option<Storage> {
+    let window = web_sys::window().filter(|_| !query::is_figure())?;
+    if is_tab { window.session_storage() } else { window.local_storage() }.ok().flatten()
 }

@@ -178,7 +178,13 @@ mod tests {
 
     #[test]
     fn buffers_messages_while_suspended() {
-        let kept = || Message::Time(TimeMessage::Kept { fragment: "#1".into() });
+        let kept = || {
+            Message::Time(TimeMessage::Kept {
+                fragment: "#1".into(),
+                title: String::new(),
+                detail: String::new(),
+            })
+        };
         let told = || Message::Notice { text: "x".into() };
         let suspension = Suspension::default();
         assert!(suspension.route(told()).is_some());

@@ -13,7 +13,6 @@ web-notice-view = Ansehen
 web-notice-unclaimed = In diesem Browser liegt ein älterer Arbeitsstand dieser Lektion. Von wem er stammt, ist unbekannt. Du kannst ihn ansehen, aber nicht abgeben.
 web-notice-unknown-student = einer unbekannten Person
 web-notice-language-failed = Die Übersetzung konnte nicht geladen werden, deshalb ist die Seite auf Englisch. Prüfe deine Verbindung und versuche es erneut.
-web-notice-too-long = Dieser Lauf ist zu lang, um ihn im Browser zu speichern. Unter „Teilen“ kannst du ihn als Datei speichern.
 web-notice-too-long-for-lms = Dein Arbeitsstand ist jetzt zu groß für die Lernplattform. Deine Punkte werden weiter gemeldet, alles Weitere wird aber nur in diesem Browser gespeichert.
 web-notice-bad-file = Orrery kann diese Datei nicht öffnen. Verwende ein Szenario, eine Lektion, einen gespeicherten Lauf oder Kubernetes-Objekte in YAML.
 web-notice-build-mismatch = Seite und Simulator haben verschiedene Versionen. Lade die Seite neu.

@@ -13,7 +13,6 @@ web-notice-view = View it
 web-notice-unclaimed = This browser has older saved work for this lesson. Its student is unknown, so you can view it but not submit it.
 web-notice-unknown-student = an unknown student
 web-notice-language-failed = The translation couldn't be downloaded, so the page is in English. Check your connection and try again.
-web-notice-too-long = This run is too long to save in the browser. Use Share to save it as a file.
 web-notice-too-long-for-lms = Your work is now too large to save on the learning platform. Your score is still reported, but further work is saved only in this browser.
 web-notice-bad-file = Orrery can't open this file. Use a scenario, a lesson, a saved run or Kubernetes objects in YAML.
 web-notice-build-mismatch = The page and the simulator have different versions. Reload the page.

@@ -123,6 +123,17 @@ pub struct Moment {
     pub trace: String,
 }
 
+/// The state of a file that the worker failed to download.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Download {
+    /// The worker has given up, and refuses whatever needed the file.
+    Failed,
+    /// The worker can't continue without the file, and keeps trying.
+    Retrying,
+    /// A retry has succeeded.
+    Done,
+}
+
 /// A message from the worker to the page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Message {
@@ -152,6 +163,8 @@ pub enum Message {
         /// The error message.
         reason: String,
     },
+    /// A download failed or recovered. Sent by the worker's loader script.
+    Download(Download),
     /// An informational notice about the opened cluster.
     Notice {
         /// The message.
@@ -204,7 +217,7 @@ pub enum Message {
     Time(TimeMessage),
     /// A share link.
     Share {
-        /// The fragment, with its `#`.
+        /// The fragment, with its `#`. Empty if the run is too long for a link.
         fragment: String,
         /// The time and fingerprint at which the link opens, or `None` for the start of the run.
         moment: Option<Moment>,

@@ -24,6 +24,8 @@ pub enum LinkCommand {
     },
     /// Serializes the run as text, to be saved in a file.
     Save,
+    /// Converts a stored run to such a file, without opening it.
+    Export(String),
     /// Dismisses the question or answer, and keeps the cluster.
     Close,
 }

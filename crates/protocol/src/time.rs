@@ -220,9 +220,21 @@ pub enum TimeMessage {
     Compared(Option<Box<Compared>>),
     /// The response to [`TimeCommand::Keep`]: a link to the live run.
     Kept {
-        /// The fragment, with its `#`.
+        /// The fragment, with its `#`, or a run file if the run is too long for a link.
+        /// [`Start::Share`](crate::Start::Share) opens both.
         fragment: String,
+        /// The title of the run's scenario.
+        title: String,
+        /// A description of the last action.
+        detail: String,
     },
+    /// The live run has advanced since the page last asked for it.
+    Elapsed {
+        /// The current time, if the run has been idle for too long to be worth saving.
+        unsaved_until: Option<Micros>,
+    },
+    /// The run no longer fits in a link. Sent once per run.
+    TooLong,
 }
 
 #[cfg(test)]

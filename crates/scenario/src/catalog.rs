@@ -142,11 +142,29 @@ pub(crate) fn with_variant(text: &str, number: u64) -> Str {
 /// Loads the built-in lesson at `address`, with its translation applied.
 pub fn lesson(address: &str) -> Option<Scenario> {
     let mut lesson = Scenario::parse(&text(address)?).ok()?;
-    if let Some(texts) = texts(address) {
+    match texts(address) {
         // An archived edition stays untranslated if the current translation doesn't match it.
-        lesson.say(&texts).unwrap_or_default();
+        Some(texts) => lesson.say(&texts).unwrap_or_default(),
+        None if is_translated(address) => return None,
+        None => {}
     }
     Some(lesson)
+}
+
+/// Returns whether `address` names a built-in lesson. If so, only a failed download keeps it from
+/// loading.
+pub fn exists(address: &str) -> bool {
+    let Some(Address { name, edition, .. }) = Address::parse(address) else { return false };
+    let is_archived = |edition| archived().any(|file| file == format!("{name}@{edition}"));
+    names().chain(task_names()).any(|known| known == name) && edition.is_none_or(is_archived)
+}
+
+fn is_translated(address: &str) -> bool {
+    let Some(Address { name, language: Some(language), .. }) = Address::parse(address) else {
+        return false;
+    };
+    let card = cards().into_iter().find(|card| card.name == name);
+    card.is_some_and(|card| card.languages.iter().any(|(code, _)| code == language))
 }
 
 /// Returns the translation file for the language in `address`, or `None` if there is none.

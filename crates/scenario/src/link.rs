@@ -33,9 +33,6 @@ pub const LINK_CHARS_MAX: usize = 200_000;
 /// Maximum size of a decompressed payload, in bytes.
 pub const UNPACKED_BYTES_MAX: usize = 1 << 20;
 
-/// Maximum virtual time that a link replays.
-const RUN_MAX: Duration = Duration::secs(24 * 3_600);
-
 const VERSION: char = '1';
 pub(crate) const CHECKSUM_CHARS: usize = 6;
 
@@ -148,6 +145,9 @@ pub enum LinkError {
         /// The closest known name, or empty if none is close.
         hint: String,
     },
+    /// The lesson exists, but its file couldn't be downloaded.
+    #[error("{}", t!("link-error-download", name = .0))]
+    Download(String),
     /// The scenario file in the link is invalid.
     #[error("{}", t!("link-error-scenario", reason = .0))]
     Invalid(#[from] Invalid),
@@ -199,6 +199,9 @@ impl LinkSize {
 }
 
 impl Share {
+    /// Maximum virtual time that a link replays.
+    pub const RUN_MAX: Duration = Duration::secs(24 * 3_600);
+
     /// Creates a share for the start of a run, with no actions.
     pub fn new(origin: Origin) -> Share {
         Share {
@@ -228,13 +231,24 @@ impl Share {
 
     /// Encodes the share as a URL fragment, including the `#`.
     pub fn to_fragment(&self) -> String {
-        let payload = URL_SAFE_NO_PAD.encode(compress::deflate(&fields::write(self)));
-        let body = format!("{VERSION}{}.{payload}", payload.len());
-        format!("#{body}.{}", checksum(&body))
+        encode(&fields::write(self))
+    }
+
+    /// Like [`Share::to_fragment`], but returns `None` if the link would be too long to open.
+    pub fn to_link(&self) -> Option<String> {
+        let fields = fields::write(self);
+        let fits =
+            self.moment.unwrap_or_default() <= Share::RUN_MAX && fields.len() <= UNPACKED_BYTES_MAX;
+        fits.then(|| encode(&fields)).filter(|fragment| fragment.len() <= LINK_CHARS_MAX)
     }
 
     /// Returns the commands to replay and the time at which the replay ends.
     pub fn run(&self) -> Result<(Vec<Entry>, Instant), ReplayError> {
+        self.run_within(Share::RUN_MAX)
+    }
+
+    /// Like [`Share::run`], with another limit on the run's virtual time.
+    pub fn run_within(&self, max: Duration) -> Result<(Vec<Entry>, Instant), ReplayError> {
         let log = read_log(&self.log).map_err(|why| ReplayError::Damaged(why.to_string()))?;
         if log.iter().any(|entry| matches!(entry.command, Command::Panic(_))) {
             return Err(ReplayError::Stops);
@@ -244,7 +258,7 @@ impl Share {
         }
         let moment = Instant::START + self.moment.unwrap_or_default();
         let end = log.last().map_or(moment, |last| last.at.max(moment));
-        if end - Instant::START > RUN_MAX {
+        if end - Instant::START > max {
             return Err(ReplayError::Long);
         }
         Ok((log, end))
@@ -260,6 +274,12 @@ impl Share {
             }
         }
     }
+}
+
+fn encode(fields: &[u8]) -> String {
+    let payload = URL_SAFE_NO_PAD.encode(compress::deflate(fields));
+    let body = format!("{VERSION}{}.{payload}", payload.len());
+    format!("#{body}.{}", checksum(&body))
 }
 
 /// Parses a fragment, with or without the `#`. For any input, the work is bounded by
@@ -315,6 +335,9 @@ fn unknown_lesson(name: &str, suggestion: &str) -> String {
 }
 
 fn no_lesson(name: &str) -> LinkError {
+    if catalog::exists(name) {
+        return LinkError::Download(name.to_owned());
+    }
     let near = catalog::names().map(|known| (distance(known, name), known));
     let hint = match near.min().filter(|(distance, _)| *distance <= 4) {
         Some((_, known)) => known.to_owned(),

@@ -1,6 +1,8 @@
 //! The session's main loop: handles commands, advances virtual time and queues messages for the
 //! page.
 
+use std::collections::VecDeque;
+
 use base::{Duration, Instant};
 use cluster::{Command as Input, Fault};
 use i18n::t;
@@ -20,6 +22,7 @@ use crate::milestones::TimerLookahead;
 use crate::playback::Playback;
 use crate::requests::RecentRequests;
 use crate::run::{OutputTarget, Run};
+use crate::saving::SaveReports;
 use crate::source::ClusterSource;
 use crate::{actions, apply, bench, faults, feed, terminal};
 
@@ -87,6 +90,9 @@ pub struct Host {
     pub(crate) grader: Option<Grader>,
     /// The editor's files.
     pub(crate) drafts: Drafts,
+    /// Commands that wait for the run to open, oldest first.
+    pub(crate) waiting: VecDeque<Command>,
+    pub(crate) save_reports: SaveReports,
 }
 
 /// When to call [`Host::slice`] next.
@@ -132,6 +138,8 @@ impl Default for Host {
             recorded: None,
             grader: None,
             drafts: Drafts::default(),
+            waiting: VecDeque::new(),
+            save_reports: SaveReports::default(),
         }
     }
 }
@@ -169,8 +177,13 @@ impl Host {
         if work(run, nearly, clock(), clock) { Next::Now } else { Next::Never }
     }
 
-    /// Handles a command. `clock` returns wall-clock milliseconds, and `memory` the bytes in use.
-    pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
+    /// Executes a command at once. See [`Host::handle`].
+    pub(crate) fn execute(
+        &mut self,
+        command: Command,
+        clock: &dyn Fn() -> f64,
+        memory: &dyn Fn() -> f64,
+    ) {
         let wall = clock();
         match command {
             Command::Boot { start: Start::Bench { nodes, pods } } => {
@@ -318,6 +331,7 @@ impl Host {
         self.browser = Browser::default();
         (self.history_view, self.timer_lookahead, self.comparison) = (None, None, None);
         self.boots += 1;
+        self.save_reports = SaveReports::default();
         self.drafts.forget_opened();
         self.out.push(Message::Ready {
             version: "v1.36".into(),
@@ -386,8 +400,8 @@ impl Host {
         self.frame_needed = true;
     }
 
-    /// Runs the simulation for one time slice and queues the resulting messages.
-    pub fn slice(&mut self, clock: &dyn Fn() -> f64) -> Next {
+    /// Advances the simulation. See [`Host::slice`].
+    pub(crate) fn simulate(&mut self, clock: &dyn Fn() -> f64) -> Next {
         if self.advance_grading(clock) {
             return Next::Now;
         }
@@ -682,7 +696,9 @@ impl CommandContext<'_> {
     fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
         let fragment = match from_start {
             true => self.run.link_to_start(),
-            false => Share { view, ..self.run.share_at(&self.run.cluster) }.to_fragment(),
+            false => {
+                Share { view, ..self.run.share_at(&self.run.cluster) }.to_link().unwrap_or_default()
+            }
         };
         let moment = (!from_start).then(|| self.run.moment());
         self.out.push(Message::Share { fragment, moment });

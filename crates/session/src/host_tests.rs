@@ -166,7 +166,7 @@ impl Page {
                 Message::Time(TimeMessage::Branches { runs, all, undo }) => {
                     (self.branches, self.undo) = ((runs, all), undo);
                 }
-                Message::Time(TimeMessage::Kept { fragment }) => self.fragment = fragment,
+                Message::Time(TimeMessage::Kept { fragment, .. }) => self.fragment = fragment,
                 Message::Time(TimeMessage::Written(written)) => self.written = Some(written),
                 Message::Time(TimeMessage::Compared(found)) => {
                     self.compared = found.map(|found| *found);
@@ -274,7 +274,7 @@ fn autosave_during_a_link_replay_keeps_the_whole_log() {
     host.take();
     host.handle(Command::Time(TimeCommand::Keep), &|| 0.0, &|| 0.0);
     let kept = host.take().into_iter().find_map(|message| match message {
-        Message::Time(TimeMessage::Kept { fragment }) => Some(fragment),
+        Message::Time(TimeMessage::Kept { fragment, .. }) => Some(fragment),
         _ => None,
     });
     assert!(log(&page.fragment).contains("create deployment own"));

@@ -38,6 +38,7 @@ mod host_tests;
 #[cfg(test)]
 mod large_cluster_tests;
 mod milestones;
+mod opening;
 mod playback;
 #[cfg(test)]
 mod pod_timeline_tests;
@@ -48,6 +49,9 @@ mod requests;
 mod resources;
 mod resume;
 mod run;
+mod saving;
+#[cfg(test)]
+mod saving_tests;
 mod sliced_seek;
 mod source;
 mod terminal;

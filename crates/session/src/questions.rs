@@ -3,6 +3,7 @@
 //! A question link opens at the time it was asked, and the actions from then on form the answer. An
 //! answer link compares two branches side by side: with and without those actions.
 
+use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use base::{Instant, Str};
@@ -116,7 +117,18 @@ impl Run {
         if let Some(share) = self.opening_link.as_ref().filter(|_| self.is_fast_forwarding()) {
             return (**share).clone();
         }
-        let cluster = self.live();
+        // A replay runs all events of its last instant, but a time slice can end between them.
+        let mut cluster = Cow::Borrowed(self.live());
+        let now = cluster.now();
+        if cluster.next_event().is_some_and(|next| next <= now) {
+            cluster.to_mut().run_until(now);
+        }
+        let mut share = self.share_at(&cluster);
+        if self.is_fast_forwarding() {
+            let log: Vec<Entry> = cluster.log().iter().chain(&self.replay).cloned().collect();
+            share.log = cluster::write_log(&log).into();
+            (share.moment, share.trace) = (Some(self.fast_forward_to - Instant::START), None);
+        }
         let open = self.talk.as_ref().filter(|talk| talk.said.says.is_none());
         let talk = open.map(|talk| talk.placed(cluster.log(), None));
         let session = self.last_lesson();
@@ -126,7 +138,7 @@ impl Run {
             opened: session.map(|session| session.opened() - Instant::START),
             standing: self.standing(),
             recording: self.recorder.as_ref().map(Recorder::keep).unwrap_or_default().into(),
-            ..self.share_at(cluster)
+            ..share
         }
     }
 
@@ -157,11 +169,13 @@ impl Host {
     pub(crate) fn link(&mut self, command: LinkCommand) {
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
+        run.cluster.run_until(run.cluster.now());
         let here = Share { view, ..run.share_at(&run.cluster) };
         let share = match command {
             LinkCommand::Save => {
                 return self.out.push(Message::Saved { text: run.saved(self.version) });
             }
+            LinkCommand::Export(stored) => return self.export(stored),
             LinkCommand::Close => {
                 run.talk = None;
                 return self.send_question();
@@ -178,7 +192,7 @@ impl Host {
             }
         };
         let moment = Some(run.moment());
-        self.out.push(Message::Share { fragment: share.to_fragment(), moment });
+        self.out.push(Message::Share { fragment: share.to_link().unwrap_or_default(), moment });
     }
 
     /// Sends the question or answer to the page if it changed.

@@ -11,8 +11,8 @@ use cluster::{Cluster, Entry, read_log, write_log};
 use history::{BranchId, RunHistory};
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
-    Fragment, History, LessonProgress, Names, Origin, Recorder, Report, Scenario, Session, Share,
-    ViewSpec, Way, catalogue, copy, parse_fragment, places, way_to,
+    Fragment, History, LessonProgress, LinkError, Names, Origin, Recorder, Report, Scenario,
+    Session, Share, ViewSpec, Way, catalogue, copy, parse_fragment, places, way_to,
 };
 use viewmodel::{HistorySnapshot, Views};
 
@@ -24,6 +24,8 @@ use crate::{actions, apply};
 
 /// The scenario that the page opens by default.
 const DEFAULT: &str = include_str!("default.yaml");
+/// Maximum virtual time that a run file replays.
+const FILE_RUN_MAX: Duration = Duration::secs(366 * 24 * 3_600);
 /// The first branch has no name until the user gives it one, so that its label follows the language.
 const FIRST_BRANCH_NAME: &str = "";
 
@@ -70,6 +72,8 @@ pub struct Run {
     pub inspected: Option<Key>,
     /// The seed of the random number generator.
     pub seed: u64,
+    /// The title of the scenario.
+    pub(crate) title: Str,
     /// The diagram to show first.
     pub show: Option<Subscription>,
     /// Whether to pause on reaching the opening time.
@@ -121,6 +125,7 @@ impl Run {
             Start::Pupil { lesson, name } => Run::for_student(lesson, name),
             Start::File(text) => Run::file(text),
             Start::Report(text) => Run::from_crash_report(text),
+            Start::Share(text) if Report::is_saved(text) => Run::from_saved(text),
             Start::Share(fragment) => match parse_fragment(fragment) {
                 Ok(Fragment::Nothing) => Ok(Run::default_cluster()),
                 Ok(Fragment::Lesson { address, step }) => Run::lesson(&address, step),
@@ -143,7 +148,10 @@ impl Run {
 
     /// Opens the built-in lesson at address `name`, at `step` (1-based).
     pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, StartError> {
-        let lesson = catalogue::lesson(name).ok_or_else(|| t!("open-unknown-lesson", name))?;
+        let lesson = catalogue::lesson(name).ok_or_else(|| match catalogue::exists(name) {
+            true => t!("open-link-error", error = LinkError::Download(name.into())),
+            false => t!("open-unknown-lesson", name),
+        })?;
         let mut run = Run::of(&lesson, Origin::Lesson(name.into()))?;
         run.open_step(lesson, step.saturating_sub(1));
         Ok(run)
@@ -180,15 +188,21 @@ impl Run {
             return Err(t!("open-file-incomplete").into());
         };
         let step = Report::read_step(text);
-        Run::share(&Share {
+        let share = Share {
             log: text.into(),
             moment: Some(seen.at),
-            trace: Some(seen.trace),
+            // A run that was saved while it was opening has no trace hash.
+            trace: Some(seen.trace).filter(|trace| *trace != 0),
             step: step.map(|(step, _)| step),
             opened: step.map(|(_, opened)| opened),
             standing: Report::read_standing(text),
             ..Share::new(Origin::File(scenario.into()))
-        })
+        };
+        let mut run = Run::share_within(&share, FILE_RUN_MAX)?;
+        if seen.at > Share::RUN_MAX {
+            run.notice = Some(t!("open-long-run", hours = seen.at.as_micros() / 3_600_000_000));
+        }
+        Ok(run)
     }
 
     /// Imports objects exported from a real cluster.
@@ -233,8 +247,12 @@ impl Run {
     }
 
     pub(crate) fn share(share: &Share) -> Result<Run, StartError> {
+        Run::share_within(share, Share::RUN_MAX)
+    }
+
+    fn share_within(share: &Share, max: Duration) -> Result<Run, StartError> {
         let scenario = share.scenario().map_err(|error| t!("open-link-error", error))?;
-        let (log, end) = share.run().map_err(|error| t!("open-link-error", error))?;
+        let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
         let mut run = Run::of(&scenario, share.origin.clone())?;
         run.opening_link = Some(Box::new(share.clone()));
         // A link to a lesson with no recorded actions opens it from scratch.
@@ -308,6 +326,7 @@ impl Run {
             pending_restore: PendingRestore::default(),
             inspected: None,
             seed: scenario.seed,
+            title: scenario.title.clone(),
             show,
             pause_on_open: false,
             notice,

@@ -11,8 +11,7 @@ use base::{Duration, Instant};
 use cluster::{Cluster, Command as Input};
 use history::BranchId;
 use i18n::t;
-use protocol::{Clock, Command, Message, TimeCommand, TimeMessage};
-use scenario::Share;
+use protocol::{Clock, Command, Message, TimeCommand};
 use viewmodel::reference;
 
 use crate::Host;
@@ -59,13 +58,7 @@ impl Host {
                 Some(to) => self.switch(to, wall),
                 None => self.notice(t!("notice-nothing-to-redo")),
             },
-            TimeCommand::Keep => {
-                let view = self.shown();
-                let kept = self.run.as_ref().map(|run| Share { view, ..run.kept() });
-                let fragment = kept.map(|share| share.to_fragment());
-                let kept = |fragment| Message::Time(TimeMessage::Kept { fragment });
-                self.out.extend(fragment.map(kept));
-            }
+            TimeCommand::Keep => self.keep(),
         }
     }
 

@@ -39,8 +39,8 @@ fn main() {
     {
         return report(&error);
     }
-    lessons::fetch_with(fetch_asset);
-    assets::fetch_with(fetch_asset);
+    lessons::fetch_with(|name| fetch_asset(name, false));
+    assets::fetch_with(|name| fetch_asset(name, true));
     let Ok(channel) = MessageChannel::new() else { return };
     let (wake, echo) = (channel.port1(), channel.port2());
     let onwake = Closure::new(|event: MessageEvent| {
@@ -73,11 +73,11 @@ fn texts(scope: &DedicatedWorkerGlobalScope) -> Option<String> {
 }
 
 /// Fetches a lesson or another lazily loaded file through the loader script, blocking until it
-/// arrives.
-fn fetch_asset(name: &str) -> Option<String> {
+/// arrives. The loader retries a required file for as long as it takes.
+fn fetch_asset(name: &str, is_required: bool) -> Option<String> {
     let fetch = js_sys::Reflect::get(&js_sys::global(), &"late".into()).ok()?;
-    let fetch_asset = fetch.dyn_ref::<js_sys::Function>()?.call1(&JsValue::NULL, &name.into());
-    fetch_asset.ok()?.as_string()
+    let fetch = fetch.dyn_ref::<js_sys::Function>()?;
+    fetch.call2(&JsValue::NULL, &name.into(), &is_required.into()).ok()?.as_string()
 }
 
 fn command(event: &MessageEvent) {

@@ -82,6 +82,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     }
     files.insert("editor.js".to_owned(), editor::bundle()?);
     files.insert("sandbox.js".to_owned(), std::fs::read(root.join("web/browser/sandbox.js"))?);
+    files.insert("runs.js".to_owned(), std::fs::read(root.join("web/storage/runs.js"))?);
     files.insert("figure.js".to_owned(), figures::frame()?);
     for (name, ..) in site::ICONS {
         files.insert(name.to_owned(), std::fs::read(root.join("web/icons").join(name))?);

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    FollowCommand, Frame, Inspection, Key, Message, Micros, Moment, Subscription, Talk,
+    Download, FollowCommand, Frame, Inspection, Key, Message, Micros, Moment, Subscription, Talk,
     TerminalMessage, TimeMessage, View,
 };
 use yew::Reducible;
@@ -74,8 +74,19 @@ impl Page {
                 }
             }
             Message::Refused { reason } => {
-                self.notice = Some(Notice::bad(reason));
+                let back = self.notice.take().and_then(|notice| notice.back);
+                let back = back.filter(|back| *back == NoticeAction::Retry);
+                self.notice = Some(Notice { back, ..Notice::bad(reason) });
                 (self.left, self.resumed) = (None, false);
+            }
+            Message::Download(state) => {
+                self.notice = Some(match state {
+                    Download::Failed => {
+                        Notice::bad(t!("web-notice-download-failed")).with(NoticeAction::Retry)
+                    }
+                    Download::Retrying => Notice::bad(t!("web-notice-download-retrying")),
+                    Download::Done => Notice::of(t!("web-notice-download-done")),
+                })
             }
             Message::Notice { text } => self.notice = Some(self.with_navigation(Notice::of(text))),
             // The steps of the user's own saved run, or of a lesson, aren't another author's.
@@ -153,7 +164,7 @@ impl Page {
             }
             Message::Share { fragment, moment } => {
                 let fragment: Rc<str> = Rc::from(fragment);
-                self.link = Some(fragment.clone());
+                self.link = Some(fragment.clone()).filter(|link| !link.is_empty());
                 self.share.fragment = Some(fragment);
                 self.share.moment = moment;
             }
@@ -197,8 +208,12 @@ impl Page {
     }
 
     /// Copies the current notice's navigation button to `notice`, unless `notice` already has one.
+    /// A warning that the run isn't saved is never replaced.
     fn with_navigation(&self, notice: Notice) -> Notice {
         let before = self.notice.as_ref().and_then(|notice| notice.back.clone());
+        if before == Some(NoticeAction::SaveFile) {
+            return self.notice.clone().unwrap_or(notice);
+        }
         Notice { back: notice.back.clone().or(before), ..notice }
     }
 
@@ -260,7 +275,11 @@ impl Page {
                 self.selected = self.selected.take().or_else(|| Some(first?.1.clone()));
             }
             // The connection's message handler saves the run.
-            TimeMessage::Kept { .. } => {}
+            TimeMessage::Kept { .. } | TimeMessage::Elapsed { .. } => {}
+            TimeMessage::TooLong => {
+                self.notice =
+                    Some(Notice::bad(t!("web-notice-too-long")).with(NoticeAction::SaveFile));
+            }
         }
     }
 
@@ -443,6 +462,7 @@ fn repeated(moment: &Moment, same: Option<bool>, resumed: bool) -> Notice {
     let text = match same {
         Some(true) if resumed => t!("web-notice-resumed").into(),
         Some(true) => t!("web-notice-opened-same", at),
+        Some(false) if resumed => t!("web-notice-resumed-different", at),
         Some(false) => t!("web-notice-opened-different", at),
         None => t!("web-notice-opened", at),
     };

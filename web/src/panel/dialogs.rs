@@ -13,6 +13,7 @@ use crate::keys::{self, HELP};
 use crate::page::{Action, Bus, Dialog, ShareState};
 use crate::panel::crash::{Report, crash_report};
 use crate::panel::find::Find;
+use crate::panel::my_clusters::MyClusters;
 use crate::panel::new_cluster::NewCluster;
 use crate::panel::share::{AnswerForm, ShareForm};
 use crate::panel::teach::Teach;
@@ -126,6 +127,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         ),
         Some(Dialog::Help) => (t!("web-shortcuts"), html! { <Help /> }),
         Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),
+        Some(Dialog::MyClusters) => (t!("web-clusters"), html! { <MyClusters /> }),
         Some(Dialog::Teach) => (t!("web-teach"), Html::default()),
     };
     html! {

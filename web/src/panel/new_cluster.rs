@@ -73,8 +73,11 @@ pub fn NewCluster() -> Html {
         })
     };
     let before = autosave::before().map(|before| {
-        let start = start.clone();
-        let onclick = Callback::from(move |_: MouseEvent| start.emit(Start::Share(before.clone())));
+        let bus = bus.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            autosave::reopen(&bus, &before);
+            bus.act.emit(Action::Dialog(None));
+        });
         html! { <button type="button" class="button" {onclick}>{ t!("web-cluster-previous") }</button> }
     });
     let onchange = Callback::from(move |event: Event| {

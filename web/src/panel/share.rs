@@ -179,14 +179,27 @@ struct LinkDetailsProps {
 /// Renders the link with its length meter, its QR code and the other sharing options.
 #[component]
 fn LinkDetails(props: &LinkDetailsProps) -> Html {
-    crate::language::use_language();
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let ShareState { fragment, moment, copies, .. } = &props.share;
-    let link = fragment.as_ref().map(|fragment| AttrValue::from(format!("{}{fragment}", here())));
+    let is_too_long = fragment.as_deref() == Some("");
+    let link = fragment
+        .as_ref()
+        .filter(|_| !is_too_long)
+        .map(|fragment| AttrValue::from(format!("{}{fragment}", here())));
     use_effect_with((link.clone(), *copies), |(link, copies)| {
         if let Some(link) = link.as_ref().filter(|_| *copies) {
             copy(link);
         }
     });
+    if is_too_long {
+        let onclick = bus.send.reform(|_: MouseEvent| Command::Link(LinkCommand::Save));
+        return html! {
+            <>
+                <p role="status">{ t!("web-notice-too-long") }</p>
+                <p><button type="button" class="button primary" {onclick}>{ t!("web-share-save") }</button></p>
+            </>
+        };
+    }
     let Some(link) = link else {
         return html! { <p role="status">{ t!("web-share-creating") }</p> };
     };

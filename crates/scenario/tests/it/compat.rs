@@ -260,3 +260,16 @@ fn a_stored_run_keeps_its_answer_and_recording() {
     let recorder = scenario::Recorder::resume(&records.recording, after).expect("it records");
     assert!(recorder.file("A").contains("kubectl create configmap a"));
 }
+
+/// Submission codes from the release that called its build `dev`: an incident, and a lesson with a
+/// quiz.
+const SUBMISSIONS: &str = include_str!("../../../../tests/compat/submissions.txt");
+
+#[test]
+fn submissions_keep_their_grade() {
+    let mut grader = scenario::Grader::new(SUBMISSIONS, "1.0.0+test");
+    while grader.work() {}
+    let report = grader.report();
+    let grades: Vec<_> = report.all.iter().map(|row| (row.done, row.steps, row.deeds)).collect();
+    assert_eq!(grades, [(1, 1, 6), (3, 3, 6)]);
+}

@@ -149,6 +149,8 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let figure = rename(files, "figure.js")?;
     let font = rename(files, "inter.woff2")?;
     let sandbox = rename(files, "sandbox.js")?;
+    let runs = files.remove("runs.js").context("runs.js is missing")?;
+    let runs = add(files, "runs.js", pack("js", runs)?);
     let update = add(files, "update.js", UPDATE.into());
     let catalogs: Vec<String> =
         files.keys().filter(|name| name.starts_with(LOCALES)).cloned().collect();
@@ -160,6 +162,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let late = add_late(files, late);
     let names = json!({
         "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
+        "runs": runs,
         "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
     let script = replace_once(START, "\"FILES\"", &names.to_string())?;
@@ -241,6 +244,7 @@ mod tests {
             "icon-mask.png",
             "inter.woff2",
             "locales/de.ftl",
+            "runs.js",
             "sandbox.js",
             "web.js",
             "web/page.css",

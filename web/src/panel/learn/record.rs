@@ -27,7 +27,7 @@ pub struct RecordProps {
 pub fn begin(bus: &Bus) -> Callback<MouseEvent> {
     let send = bus.send.clone();
     Callback::from(move |_| {
-        [TEXT, TITLE].into_iter().for_each(|name| storage::set(name, ""));
+        [TEXT, TITLE].into_iter().for_each(|name| storage::set_for_tab(name, ""));
         send.emit(Command::Record(RecordCommand::Begin));
     })
 }
@@ -63,11 +63,11 @@ pub fn Record(props: &RecordProps) -> Html {
     let oninput = {
         let (told, title, step) = (told.clone(), title.clone(), *step);
         Callback::from(move |_: InputEvent| {
-            storage::set(TEXT, &format!("{step}\n{}", told()));
+            storage::set_for_tab(TEXT, &format!("{step}\n{}", told()));
             title
                 .cast::<HtmlInputElement>()
                 .iter()
-                .for_each(|field| storage::set(TITLE, &field.value()));
+                .for_each(|field| storage::set_for_tab(TITLE, &field.value()));
         })
     };
     let tell = |command: Box<dyn Fn() -> RecordCommand>| {

@@ -129,9 +129,12 @@ impl LessonList<'_> {
             return (title, tell(self.bus, LessonCommand::Start(address)));
         }
         let hash = format!("{}{address}", autosave::LESSON);
+        let bus = self.bus.clone();
         let resume = tell(self.bus, LessonCommand::Return);
         let onclick = Callback::from(move |event| match autosave::hash() == hash {
-            true => resume.emit(event),
+            true if autosave::is_open(&hash) => resume.emit(event),
+            // The lesson failed to open, so try again.
+            true => autosave::open_url(&bus),
             false => autosave::go(&hash),
         });
         (title, onclick)

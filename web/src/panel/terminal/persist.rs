@@ -35,7 +35,7 @@ pub fn use_saved_output(screen: Option<Rc<Screen>>) {
     let used = *used.borrow();
     use_window_event_while(used, "visibilitychange", move |_| {
         let hash = autosave::key();
-        storage::set(name(&hash), &format!("{hash}\n{}", write(&last.borrow())));
+        storage::set_for_tab(name(&hash), &format!("{hash}\n{}", write(&last.borrow())));
     });
 }
 

@@ -1,0 +1,23 @@
+### Gespeicherte Läufe und fehlgeschlagene Downloads.
+
+web-clusters = Meine Cluster
+web-clusters-intro = Diese Cluster sind in diesem Browser gespeichert. Wähle einen Namen aus, um ihn zu ändern, und lade herunter, was dir wichtig ist.
+web-clusters-empty = Es gibt noch keine gespeicherten Cluster. Ein Cluster wird in diesem Browser gespeichert, sobald du ihn änderst.
+web-clusters-unavailable = Der Speicher dieses Browsers ist voll oder deaktiviert. Lade deine Cluster herunter, bevor du den Tab schließt.
+web-clusters-name = Name des Clusters
+web-clusters-untitled = Unbenannter Cluster
+web-clusters-open-now = In diesem Tab geöffnet
+web-clusters-earlier = Von einer früheren Version gespeichert
+web-clusters-open = Öffnen
+web-clusters-download = Herunterladen
+web-clusters-delete = Löschen
+web-clusters-confirm = Endgültig löschen
+web-clusters-cancel = Abbrechen
+
+web-notice-save-failed = Dein Cluster kann nicht gespeichert werden, weil der Speicher dieses Browsers voll oder deaktiviert ist. Speichere ihn als Datei, bevor du den Tab schließt.
+web-notice-too-long = Dieser Lauf ist jetzt zu lang für einen Link, der bis zu 24 Stunden Clusterzeit und 200.000 Zeichen fasst. Speichere ihn als Datei, um ihn zu teilen.
+web-notice-resumed-earlier = Bei { $at } mit allen deinen Befehlen wiederhergestellt. Die Uhr war bis etwa { $reached } weitergelaufen, was für eine Wiederholung zu lang ist.
+web-notice-resumed-different = Deine Befehle wurden bis { $at } wiederholt. Eine andere Version von Orrery hat sie gespeichert, daher weicht der Zustand ab.
+web-notice-download-failed = Ein Teil von Orrery konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es erneut.
+web-notice-download-retrying = Ein Teil des Simulators konnte nicht heruntergeladen werden, daher wartet der Cluster. Orrery versucht es weiter. Prüfe deine Verbindung oder lade die Seite neu.
+web-notice-download-done = Der Download ist abgeschlossen, und der Cluster läuft wieder.

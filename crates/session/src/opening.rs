@@ -1,0 +1,77 @@
+//! Holds back input while a run is still replaying to its opening time.
+//!
+//! Without this, an early command would run in the past: before a lesson's Pods exist, or in the
+//! middle of a link's log.
+
+use protocol::{Clock, Command, LessonCommand, LinkCommand, TimeCommand};
+
+use crate::host::SLICE_MS;
+use crate::run::Run;
+use crate::{Host, Next, apply};
+
+impl Host {
+    /// Handles a command. `clock` returns wall-clock milliseconds, and `memory` the bytes in use.
+    ///
+    /// A command that depends on the cluster's state waits until the run has opened. Opening
+    /// another run discards the waiting commands.
+    pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
+        if self.is_opening() && needs_open_run(&command) {
+            self.waiting.push_back(command);
+            let begun = clock();
+            while self.is_opening() && clock() - begun < SLICE_MS {
+                self.slice(clock);
+            }
+            return;
+        }
+        let boots = self.boots;
+        self.execute(command, clock, memory);
+        if self.boots != boots {
+            self.waiting.clear();
+        }
+    }
+
+    /// Runs the simulation for one time slice and queues the resulting messages.
+    pub fn slice(&mut self, clock: &dyn Fn() -> f64) -> Next {
+        let next = self.simulate(clock);
+        if self.is_opening() {
+            return next;
+        }
+        if self.waiting.is_empty() {
+            self.report_elapsed(clock());
+            return next;
+        }
+        while !self.is_opening()
+            && let Some(command) = self.waiting.pop_front()
+        {
+            self.execute(command, clock, &|| 0.0);
+        }
+        self.request_save();
+        Next::Now
+    }
+
+    fn is_opening(&self) -> bool {
+        self.following.is_none() && self.run.as_ref().is_some_and(Run::is_fast_forwarding)
+    }
+}
+
+/// Returns false for commands that replace the run, or only choose what the page shows of it.
+fn needs_open_run(command: &Command) -> bool {
+    match command {
+        Command::Apply { yaml } => !apply::is_scenario(yaml),
+        Command::Boot { .. }
+        | Command::Lesson(LessonCommand::Start(_) | LessonCommand::Anew)
+        | Command::Ack { .. }
+        | Command::Subscribe(_)
+        | Command::Clock(Clock::Play | Clock::Pause | Clock::Speed(_))
+        | Command::Inspect(_)
+        | Command::Find(_)
+        | Command::Resources(_)
+        | Command::Time(TimeCommand::Keep)
+        | Command::Link(LinkCommand::Export(_))
+        | Command::DrawExam { .. }
+        | Command::ScoreExam(_)
+        | Command::Grade(_)
+        | Command::Translation(_) => false,
+        _ => true,
+    }
+}

@@ -1,0 +1,224 @@
+// Saved runs: tabs, My clusters, storage that fails, earlier releases' storage, killed tabs and failed downloads.
+//
+// ORRERY_KILLS sets how often the tab is killed (default 3), and ORRERY_SEED chooses the moments.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { autosaved, more, storedRun, storedRuns } from "./hands.mjs";
+import { alive, assertQuiet, baseUrl, close, launch, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
+import { faults } from "./layout.mjs";
+import { lessonFile } from "./lesson-files.mjs";
+
+after(close);
+
+const RESUMED = "Your cluster is as you left it.";
+const fixture = (name) => readFileSync(new URL(`../compat/${name}`, import.meta.url), "utf8");
+const printed = (page, text) => page.locator(".terminal pre", { hasText: text }).last().waitFor();
+
+/** Creates a ConfigMap with the label that `marks` looks for. */
+async function mark(page, name) {
+  await type(page, `kubectl create configmap mark-${name}`);
+  await printed(page, `configmap/mark-${name} created`);
+}
+
+let queries = 0;
+/** Returns the names that were passed to `mark` in the page's cluster. */
+async function marks(page) {
+  const end = `end${++queries}.`;
+  await type(page, `echo $(kubectl get configmap -o name) ${end}`);
+  const text = await page.locator(".terminal pre", { hasText: end }).last().textContent();
+  return [...text.matchAll(/mark-(\w+)/g)].map(([, name]) => name);
+}
+
+async function newTab(context) {
+  const page = await context.newPage();
+  await page.goto(await baseUrl());
+  await waitForOutline(page, "the cluster", alive);
+  return page;
+}
+
+async function download(page, click) {
+  const [file] = await Promise.all([page.waitForEvent("download"), click()]);
+  return readFileSync(await file.path(), "utf8");
+}
+
+test("each tab gets its own run back, and so does a duplicated tab", async () => {
+  const { page: a, context } = await play();
+  const b = await newTab(context);
+  await mark(a, "a");
+  await mark(b, "b");
+  await autosaved(a, "mark-a");
+  // Like Duplicate Tab, `window.open` copies session storage.
+  const [copy] = await Promise.all([context.waitForEvent("page"), a.evaluate(() => void window.open(location.href))]);
+  await copy.getByText(RESUMED).waitFor();
+  await mark(copy, "copy");
+  for (const name of ["a", "b", "copy"]) await autosaved(a, `mark-${name}`);
+  for (const [page, expected] of [[copy, ["a", "copy"]], [b, ["b"]], [a, ["a"]]]) {
+    await page.reload();
+    await page.getByText(RESUMED).waitFor();
+    assert.deepEqual(await marks(page), expected);
+    await page.close();
+  }
+});
+
+test("My clusters names, reopens, downloads and deletes runs", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await mark(page, "first");
+  await more(page, "New cluster");
+  await press(page, "Start empty");
+  await page.getByText("Your previous cluster was saved.").waitFor();
+  await mark(page, "second");
+  await autosaved(page, "mark-second");
+  const row = (name) => page.locator(".saved-runs li", { hasText: `mark-${name}` });
+  await more(page, "My clusters");
+  await row("first").getByLabel("Cluster name").fill("<b>Shop</b>");
+  await storedRun(page, ({ name }) => name === "<b>Shop</b>");
+  assert.deepEqual([await faults(page), await violations(page)], [[], []]);
+  const file = await download(page, () => press(row("first"), "Download"));
+  assert.match(file, /^# A run of Orrery\.[^]*create configmap mark-first[^]*# end\n$/);
+
+  await press(row("second"), "Delete");
+  await press(row("second"), "Delete permanently");
+  await press(row("first"), "Open");
+  await page.getByText(RESUMED).waitFor();
+  await page.reload();
+  await page.getByText(RESUMED).waitFor();
+  assert.deepEqual(await marks(page), ["first"]);
+  assert.deepEqual((await storedRuns(page)).map(({ name }) => name), ["<b>Shop</b>"]);
+  assertQuiet(opened);
+});
+
+const BROKEN_STORAGE = {
+  full: () => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function (value) {
+      put.call(this, value);
+      this.transaction.abort();
+    };
+  },
+  unavailable: () => Object.defineProperty(globalThis, "indexedDB", { value: undefined }),
+};
+
+for (const [state, init] of Object.entries(BROKEN_STORAGE)) {
+  test(`the page offers a file if IndexedDB is ${state}, and a reload still works`, async () => {
+    const opened = await play("", { init });
+    const { page } = opened;
+    await mark(page, "own");
+    const notice = page.getByRole("alert").filter({ hasText: "can't be saved" });
+    assert.match(await download(page, () => press(notice, "Save as file")), /mark-own/);
+    await page.reload();
+    await waitForOutline(page, "the cluster", alive);
+    assert.deepEqual(await marks(page), ["own"]);
+    assertQuiet(opened);
+  });
+}
+
+test("a run that outgrows a link says so at once, in Share and after a reload", async () => {
+  const { page } = await play();
+  await more(page, "New cluster");
+  await page.locator("[name=nodes]").fill("0");
+  for (const box of await page.getByRole("dialog").getByRole("checkbox").all()) await box.uncheck();
+  await press(page, "Start empty");
+  await mark(page, "long");
+  await page.getByLabel("Speed").selectOption("max");
+  await page.getByRole("alert").getByText("too long for a link").waitFor();
+  await press(page, "Pause");
+  await press(page, "Share");
+  await page.getByRole("dialog").getByText("too long for a link").waitFor();
+  await storedRun(page, ({ unsavedUntil }) => unsavedUntil);
+  await page.reload();
+  await page.getByText(/^Restored at .* with all your commands.* too long to replay/).waitFor();
+  assert.deepEqual(await marks(page), ["long"]);
+});
+
+test("runs and settings that earlier releases stored are imported once", async () => {
+  const [lesson, recording] = fixture("left.txt").trim().split("\n");
+  const [replaced] = fixture("links.txt").split("\n");
+  const stored = { theme: "dark", run: `\n${recording}`, "run-of-link": `#lesson/self-heal\n${lesson}`, "run-before": replaced };
+  const { page } = await open("", { init: `Object.assign(localStorage, ${JSON.stringify(stored)})` });
+  await page.getByLabel("Step instructions").waitFor({ state: "attached" });
+  await type(page, "kubectl get configmap a -o name");
+  await printed(page, "configmap/a");
+  await autosaved(page, "get configmap a");
+  const keys = async () => (await storedRuns(page)).map(({ key, text }) => key || (text === replaced ? "replaced" : "main")).toSorted();
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  assert.deepEqual(await keys(), ["#lesson/self-heal", "main", "replaced"]);
+  await page.evaluate(() => (location.hash = "#lesson/self-heal"));
+  await page.getByRole("button", { name: "Next step", disabled: false }).waitFor();
+
+  await more(page, "My clusters");
+  await press(page.locator(".saved-runs li").last(), "Delete");
+  await press(page, "Delete permanently");
+  await page.reload();
+  await more(page, "My clusters");
+  assert.deepEqual(await keys(), ["#lesson/self-heal", "main"]);
+});
+
+test("a lesson that can't be downloaded is reported, and opens on the next click", async () => {
+  const context = await (await launch()).newContext({ serviceWorkers: "block" });
+  const page = await newTab(context);
+  await mark(page, "own");
+  await context.route(/late-/, (route) => route.abort());
+  await press(page, "Learn");
+  const { title } = lessonFile("job");
+  const lesson = page.getByRole("button", { name: title });
+  await lesson.click();
+  await page.getByRole("alert").filter({ hasText: `the lesson "job" couldn't be downloaded` }).getByRole("button", { name: "Try again" }).waitFor();
+  await context.unrouteAll();
+  await lesson.click();
+  await page.getByRole("heading", { name: title }).waitFor();
+  await press(page, "Go back to it");
+  await page.getByText(RESUMED).waitFor();
+  await press(page, "Play");
+
+  // A command waits for the data that it needs, instead of running without it.
+  await context.route(/late-/, (route) => route.abort());
+  await type(page, "kubectl explain pods.spec.hostname");
+  await page.getByRole("alert").getByText("Orrery keeps trying").waitFor();
+  await context.unrouteAll();
+  await printed(page, "The name of the host");
+  assert.deepEqual(await marks(page), ["own"]);
+});
+
+/** How much of the latest work a killed tab may lose. */
+const LOSS_MS_MAX = 2_000;
+const KILLS = Number(process.env.ORRERY_KILLS ?? 3);
+
+test(`killing the tab at ${KILLS} random moments loses at most two seconds of work`, async (t) => {
+  let seed = Number(process.env.ORRERY_SEED ?? 1);
+  const random = () => (seed = (seed * 48_271) % 0x7fff_ffff) / 0x7fff_ffff;
+  const context = await (await launch()).newContext({ serviceWorkers: "block" });
+  context.setDefaultTimeout(60_000);
+  /** The marks that must have survived. */
+  const due = [];
+  let [count, worstMs] = [0, 0];
+  let confirmed = [];
+  for (let kill = 0; ; kill++) {
+    const page = await newTab(context);
+    const found = await marks(page);
+    assert.deepEqual(due.filter((name) => !found.includes(name)), [], `lost in kill ${kill}`);
+    for (const { name, ageMs } of confirmed) {
+      if (found.includes(name)) due.push(name);
+      else worstMs = Math.max(worstMs, ageMs);
+    }
+    assert.ok(worstMs <= LOSS_MS_MAX, `kill ${kill} lost a command that was ${worstMs} ms old`);
+    if (kill === KILLS) break;
+
+    // Commands follow each other without a pause, which must not postpone saving.
+    const session = await context.newCDPSession(page);
+    const times = [];
+    for (const end = Date.now() + LOSS_MS_MAX * (0.5 + 1.5 * random()); Date.now() < end; ) {
+      await mark(page, ++count);
+      times.push([String(count), Date.now()]);
+    }
+    await page.waitForTimeout(500 * random());
+    confirmed = times.map(([name, at]) => ({ name, ageMs: Date.now() - at }));
+    // A crash runs no `pagehide` handler, and never answers.
+    session.send("Page.crash").catch(() => {});
+    await page.waitForEvent("crash");
+    await page.close();
+  }
+  t.diagnostic(`${due.length} of ${count} commands survived; the oldest lost one was ${worstMs} ms old`);
+});

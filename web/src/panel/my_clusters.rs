@@ -1,0 +1,99 @@
+//! The My clusters dialog: the runs saved in this browser, to name, reopen, download or delete.
+
+use i18n::t;
+use protocol::{Command, LinkCommand};
+use wasm_bindgen::JsValue;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::autosave;
+use crate::canvas::focus;
+use crate::page::{Action, Bus, Screen};
+use crate::saved_runs::{self, SavedRun, call};
+
+/// Renders the list, newest first.
+#[component]
+pub fn MyClusters() -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    // The ID of the run whose deletion waits for confirmation.
+    let deleting = use_state(String::new);
+    let runs = saved_runs::list(&autosave::key());
+    let open = saved_runs::current().map(|run| run.text("id"));
+    html! {
+        <>
+            if call("isUnavailable", &[]).is_some() {
+                <p class="problem">{ t!("web-clusters-unavailable") }</p>
+            }
+            <p>{ if runs.is_empty() { t!("web-clusters-empty") } else { t!("web-clusters-intro") } }</p>
+            <ul class="saved-runs">
+                { for runs.iter().map(|run| row(run, open == Some(run.text("id")), &deleting, &bus)) }
+            </ul>
+        </>
+    }
+}
+
+fn row(run: &SavedRun, is_open: bool, deleting: &UseStateHandle<String>, bus: &Bus) -> Html {
+    let id = run.text("id");
+    let is_deleting = **deleting == id;
+    let button = |class: &'static str, label: &'static str, act: fn(&Bus, &str)| {
+        let (bus, id, deleting) = (bus.clone(), id.clone(), deleting.setter());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            act(&bus, &id);
+            deleting.set(if class == "plain" { id.clone() } else { String::new() });
+        });
+        html! { <button type="button" class={classes!("button", class)} {onclick}>{ label }</button> }
+    };
+    let oninput = {
+        let id = id.clone();
+        Callback::from(move |event: InputEvent| {
+            let name = event.target_unchecked_into::<HtmlInputElement>().value();
+            call("rename", &[id.as_str().into(), name.into()]);
+        })
+    };
+    let title = [run.text("title"), run.text("key").replace(autosave::LESSON, "")];
+    let title = title.into_iter().find(|title| !title.is_empty() && !title.starts_with('#'));
+    let saved = match run.number("savedAt") {
+        _ if is_open => t!("web-clusters-open-now").into(),
+        at if at > 0.0 => local_time(at, &bus.language),
+        _ => t!("web-clusters-earlier").into(),
+    };
+    html! {
+        <li key={id.clone()} class={classes!(is_open.then_some("open"))}>
+            <input type="text" maxlength="80" aria-label={t!("web-clusters-name")} value={run.text("name")} {oninput}
+                placeholder={title.unwrap_or_else(|| t!("web-clusters-untitled").into())} />
+            <p class="note quiet">{ saved }<code>{ run.text("detail") }</code></p>
+            <p>
+                { if is_deleting { button("harm", t!("web-clusters-confirm"), delete) } else { button("soft", t!("web-clusters-open"), open) } }
+                { if is_deleting { Html::default() } else { button("", t!("web-clusters-download"), download) } }
+                { if is_deleting { button("", t!("web-clusters-cancel"), |_, _| ()) } else { button("plain", t!("web-clusters-delete"), |_, _| ()) } }
+            </p>
+        </li>
+    }
+}
+
+fn open(bus: &Bus, id: &str) {
+    bus.act.emit(Action::Dialog(None));
+    if saved_runs::current().is_none_or(|run| run.text("id") != id) {
+        autosave::reopen(bus, id);
+        // The lesson list would hide a cluster that has no lesson.
+        if matches!(autosave::hash().split('/').next(), Some("" | "#own")) {
+            bus.act.emit(Action::Screen(Screen::Play));
+        }
+    }
+}
+
+fn download(bus: &Bus, id: &str) {
+    if let Some(run) = saved_runs::list(&autosave::key()).iter().find(|run| run.text("id") == id) {
+        bus.send.emit(Command::Link(LinkCommand::Export(run.text("text"))));
+    }
+}
+
+fn delete(_: &Bus, id: &str) {
+    call("remove", &[id.into()]);
+    focus("dialog .end button");
+}
+
+fn local_time(unix_ms: f64, language: &str) -> String {
+    let language = if language.is_empty() { "en" } else { language };
+    js_sys::Date::new(&unix_ms.into()).to_locale_string(language, &JsValue::UNDEFINED).into()
+}

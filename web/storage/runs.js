@@ -1,0 +1,284 @@
+// @ts-check
+// Saved runs in IndexedDB. `web/src/saved_runs.rs` calls the exports, which answer synchronously from a copy in memory.
+//
+// A tab also keeps its open run in session storage, so a reload gets that run back whatever other tabs did. Tabs take no locks,
+// which plain HTTP lacks. A write checks the record's revision instead, and stores a copy if another tab has changed it.
+
+/**
+ * @typedef {object} Run
+ * @property {string} id
+ * @property {string} key The URL fragment that opens the run. On a class link, the student follows it.
+ * @property {string} text A share link or a run file. Empty until the run is first saved.
+ * @property {string} name The name that the user gave it.
+ * @property {string} title The title of its scenario.
+ * @property {string} detail Its last command.
+ * @property {number} savedAt Unix milliseconds.
+ * @property {number} unsavedUntil The virtual time that the clock reached after the last save, or 0.
+ * @property {boolean} isReplaced Whether another run has taken over its URL.
+ * @property {string} revision
+ */
+
+/**
+ * The tab's open run. `base` is the stored revision that it continues, `isAuthor` is set once this tab has saved it, and
+ * `deletedAt` holds its last command when the user deleted it.
+ * @typedef {Run & { base: string, isAuthor?: boolean, deletedAt?: string, hasWarned?: boolean }} OpenRun
+ */
+
+/** Sites that share an origin, such as GitHub Pages projects, each get their own database. */
+const NAME = `orrery:${location.protocol === "file:" ? "file" : new URL(".", location.href).pathname}`;
+/** Some browsers never answer a request to open a database. */
+const OPEN_MS_MAX = 10_000;
+const CLASS_LINK = "#class/";
+
+const randomId = () => crypto.getRandomValues(new Uint32Array(2)).join("-");
+/** The prefix of the revisions that this page writes. */
+const WRITER = randomId();
+const channel = new BroadcastChannel(NAME);
+
+/** @type {Map<string, Run>} */
+const runs = new Map();
+/** @type {Record<string, string>} The run that this tab last had at each key. */
+let visited = {};
+/** @type {OpenRun | undefined} */
+let open;
+/** @type {Run | undefined} The run that the user asked to reopen. */
+let chosen;
+/** @type {Promise<IDBDatabase> | undefined} */
+let connection;
+let isFailing = false;
+
+/** @type {(key: string) => Run} */
+const emptyRun = (key) => ({ id: randomId(), key, text: "", name: "", title: "", detail: "", savedAt: 0, unsavedUntil: 0, isReplaced: false, revision: "" });
+const newestFirst = () => [...runs.values()].sort((a, b) => b.savedAt - a.savedAt);
+
+/** @returns {Promise<IDBDatabase>} */
+function connect() {
+  return new Promise((resolve, reject) => {
+    const request = indexedDB.open(NAME, 1);
+    request.onupgradeneeded = () => ["runs", "imported"].forEach((store) => request.result.createObjectStore(store, { keyPath: "id" }));
+    request.onsuccess = () => {
+      request.result.onversionchange = () => request.result.close();
+      resolve(request.result);
+    };
+    request.onerror = reject;
+    setTimeout(reject, OPEN_MS_MAX);
+  });
+}
+
+/**
+ * Runs one transaction, and resolves to whether it was committed. After a failure, the next one reconnects.
+ * @param {(runs: IDBObjectStore, imported: IDBObjectStore) => void} body
+ */
+async function transact(body) {
+  try {
+    const transaction = (await (connection ??= connect())).transaction(["runs", "imported"], "readwrite");
+    await new Promise((resolve, reject) => {
+      transaction.oncomplete = resolve;
+      transaction.onabort = reject;
+      body(transaction.objectStore("runs"), transaction.objectStore("imported"));
+    });
+    isFailing = false;
+  } catch {
+    [connection, isFailing] = [undefined, true];
+  }
+  return !isFailing;
+}
+
+/**
+ * Replaces a stored record with the result of `change`, if there is one, and tells the other tabs.
+ * @param {{ id: string }} run
+ * @param {(stored: Run | undefined) => Run | undefined} change
+ */
+async function update(run, change) {
+  /** @type {Run | undefined} */
+  let record;
+  const isCommitted = await transact((store) => {
+    store.get(run.id).onsuccess = ({ target }) => {
+      record = change(/** @type {IDBRequest} */ (target).result);
+      try {
+        if (record) store.put(record);
+      } catch {
+        store.transaction.abort();
+      }
+    };
+  });
+  if (isCommitted && record) channel.postMessage(record);
+  return isCommitted;
+}
+
+/**
+ * Changes fields that don't affect the replay, so the revision stays.
+ * @param {string} id
+ * @param {Partial<Run>} fields
+ */
+function patch(id, fields) {
+  for (const run of [runs.get(id), open]) if (run?.id === id) Object.assign(run, fields);
+  rememberTab();
+  void update({ id }, (stored) => stored && { ...stored, ...fields });
+}
+
+/** @type {(run: OpenRun, stored: Run) => boolean} */
+const isChangedElsewhere = (run, { revision }) => ![run.base, run.revision].includes(revision) && !revision.startsWith(WRITER);
+
+/** @param {OpenRun} run */
+async function write(run) {
+  const { revision } = run;
+  runs.set(run.id, run);
+  rememberTab();
+  const isCommitted = await update(run, (stored) => {
+    if (stored?.id === run.id && isChangedElsewhere(run, stored)) {
+      runs.set(stored.id, stored);
+      visited[run.key] = run.id = randomId();
+      runs.set(run.id, run);
+    }
+    return run.text ? run : undefined;
+  });
+  if (isCommitted) run.base = revision;
+  else if (!run.hasWarned) dispatchEvent(new Event("orrery-save-failed"));
+  run.hasWarned = !isCommitted;
+  rememberTab();
+}
+
+function rememberTab() {
+  // If the open run doesn't fit, its ID in `visited` still finds it.
+  for (const state of [{ visited, open }, { visited }]) {
+    try {
+      return sessionStorage.setItem(NAME, JSON.stringify(state));
+    } catch {
+      continue;
+    }
+  }
+}
+
+/** Returns the runs that earlier releases kept in local storage, newest first, by their storage key. */
+function legacyRuns() {
+  /** @type {Map<string, Run>} */
+  const found = new Map();
+  const names = ["run", "run-of-link", ...Array.from({ length: 119 }, (_, at) => `run-of-link-${at + 2}`), "run-before", "run-before-of-student"];
+  try {
+    names.forEach((name, at) => {
+      const entry = localStorage.getItem(name) ?? "";
+      const [key, text = ""] = name === "run-before" ? ["", entry] : entry.split("\n");
+      if (!/^#1\d+\./.test(text)) return;
+      // A link ends with its checksum. The time of saving is unknown, so `savedAt` only keeps the order.
+      const id = `${key} ${text.slice(-6)}`;
+      found.set(name, { ...emptyRun(key), id, text, savedAt: -at, isReplaced: name.startsWith("run-before") });
+    });
+  } catch {
+    // Local storage is disabled.
+  }
+  return found;
+}
+
+/** Reads all runs, and imports those of earlier releases once. They stay in local storage for other sites on this origin. */
+export async function load() {
+  const legacy = [...legacyRuns().values()];
+  const isLoaded = await transact((store, imported) => {
+    imported.getAllKeys().onsuccess = ({ target }) => {
+      const known = /** @type {IDBRequest<string[]>} */ (target).result;
+      for (const run of legacy.filter(({ id }) => !known.includes(id))) {
+        store.put(run);
+        imported.put({ id: run.id });
+      }
+      store.getAll().onsuccess = ({ target }) => /** @type {IDBRequest<Run[]>} */ (target).result.forEach((run) => runs.set(run.id, run));
+    };
+  });
+  if (!isLoaded) for (const run of legacy) if (!runs.has(run.id)) runs.set(run.id, run);
+  try {
+    ({ visited = {}, open } = JSON.parse(sessionStorage.getItem(NAME) ?? "{}"));
+  } catch {
+    // Session storage is disabled, so the tab starts with the newest run.
+  }
+  if (!open) return;
+  const stored = runs.get(open.id);
+  Object.assign(open, { hasWarned: false, name: stored?.name ?? open.name });
+  if (open.isAuthor && open.text && stored?.revision !== open.revision) await write(open);
+}
+
+channel.onmessage = (/** @type {MessageEvent<Run>} */ { data: stored }) => {
+  if (!stored.text) return void runs.delete(stored.id);
+  runs.set(stored.id, stored);
+  if (open?.id !== stored.id) return;
+  if (!isChangedElsewhere(open, stored)) open.name = stored.name;
+  // Another tab continues this tab's work, so keep a copy of it as it is here.
+  else if (open.isAuthor) void write(open);
+};
+
+/**
+ * Returns the run to restore at `key`: this tab's own, or else the newest.
+ * @param {string} key
+ */
+export function find(key) {
+  if (chosen?.key === key) return chosen;
+  if (open?.key === key) return open.text && !open.isReplaced ? open : undefined;
+  return runs.get(visited[key]) ?? newestFirst().find((run) => run.key === key && !run.isReplaced);
+}
+
+/**
+ * Lists the runs that can be reopened from `key`, newest first. A student's runs are listed only on their class link.
+ * @param {string} key
+ */
+export const list = (key) => newestFirst().filter((run) => run.key === key || !run.key.startsWith(CLASS_LINK));
+
+export const current = () => open;
+export const isUnavailable = () => isFailing;
+
+/**
+ * Makes `find` return this run for its key, and returns it.
+ * @param {string} id
+ */
+export const choose = (id) => (chosen = runs.get(id));
+
+/**
+ * Switches the tab to the saved run at `key`, or to a new one. Returns the previous run if it was saved.
+ * @param {string} key
+ * @param {boolean} isResumed
+ */
+export function activate(key, isResumed) {
+  const [previous, next] = [open, (isResumed && find(key)) || emptyRun(key)];
+  chosen = undefined;
+  if (next === previous) return undefined;
+  if (previous?.key === key) patch(previous.id, { isReplaced: true });
+  open = { ...next, base: next.revision, isAuthor: false, hasWarned: false };
+  visited[key] = open.id;
+  if (open.isReplaced) patch(open.id, { isReplaced: false });
+  rememberTab();
+  return previous && runs.get(previous.id);
+}
+
+/** @type {(text: string, title: string, detail: string) => void} */
+export function save(text, title, detail) {
+  // A deleted run is saved again only after another command.
+  if (!open || open.deletedAt === detail || open.text === text) return;
+  const revision = `${WRITER} ${randomId()}`;
+  void write(Object.assign(open, { text, title, detail, revision, savedAt: Date.now(), unsavedUntil: 0, isAuthor: true, deletedAt: undefined }));
+}
+
+/** @param {number} unsavedUntil */
+export const markUnsaved = (unsavedUntil) => open && patch(open.id, { unsavedUntil });
+
+/** @type {(id: string, name: string) => void} */
+export const rename = (id, name) => patch(id, { name });
+
+/**
+ * Makes `key` open from the start. Its runs stay in the list.
+ * @param {string} key
+ */
+export function detach(key) {
+  delete visited[key];
+  for (const run of [...runs.values(), open]) if (run?.key === key) patch(run.id, { isReplaced: true });
+}
+
+/** @type {(from: string, to: string) => void} */
+export function rekey(from, to) {
+  for (const run of runs.values()) if (run.key === from) patch(run.id, { key: to });
+}
+
+/** @param {string} id */
+export function remove(id) {
+  runs.delete(id);
+  if (open?.id === id) Object.assign(open, { text: "", name: "", deletedAt: open.detail });
+  rememberTab();
+  for (const [name, run] of legacyRuns()) if (run.id === id) localStorage.setItem(name, "");
+  void transact((store) => store.delete(id)).then(() => channel.postMessage({ id }));
+}
