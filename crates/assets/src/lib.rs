@@ -76,14 +76,14 @@ pub fn fetch_with(fetch: Fetch) {
 mod beside {
     use std::sync::Mutex;
 
-    /// Returns the contents of a data file. If a fetch fails, returns an empty string and retries
-    /// on the next call.
+    /// Returns the contents of a data file. The host retries a failed download, so a file is never
+    /// silently empty.
     ///
     /// # Panics
     /// Panics if the host has not provided the file.
     pub fn text(name: &str) -> &'static str {
         if crate::LATER.contains(&name) {
-            return fetched(name).unwrap_or_default();
+            return fetched(name).unwrap_or_else(|| panic!("{name} could not be downloaded"));
         }
         let texts = super::PROVIDED.get();
         let texts = texts.expect("the host provides the texts before the model starts");
