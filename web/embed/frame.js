@@ -212,7 +212,7 @@ const DEEDS = {
   seek: [seek, { at: number(86_400) }],
   play: [play(true), {}],
   pause: [play(false), {}],
-  link: [(_, done) => link((fragment) => done({ link: addressOf(fragment) })), {}],
+  link: [(_, done, refuse) => link((fragment) => (fragment ? done({ link: addressOf(fragment) }) : refuse("the run is too long for a link"))), {}],
   theme: [({ theme }, done) => done({ theme: show(theme) }), { theme: one("light", "dark") }],
   hide: [
     ({ on }, done) => {

@@ -39,6 +39,11 @@ addEventListener("fetch", (event) => {
   if (request.mode === "navigate") {
     const page = async () => (await caches.open(CACHE)).match("./");
     event.respondWith(fetch(request).catch(async () => (await page()) ?? Response.error()));
+  } else if (request.cache === "no-cache" && /\.ya?ml$/.test(request.url)) {
+    // The site's own course and lessons have no hash in their names, so the cache is only their fallback.
+    const store = async (response) => (await (await caches.open(CACHE)).put(request, response.clone()).catch(() => {}), response);
+    const none = () => (request.url.endsWith("/course.yaml") ? new Response("") : Response.error());
+    event.respondWith(fetch(request).then(store, async () => (await caches.match(request)) ?? none()));
   } else {
     event.respondWith(caches.match(request, { ignoreSearch: true }).then((response) => response ?? fetch(request)));
   }

@@ -176,6 +176,9 @@ document.addEventListener("focusin", ({ target }) => {
 /** Shows HTML in the Browser tab's frame. The code for that is loaded on first use. */
 globalThis.orreryRenderPage = (...args) => void script(FILES.sandbox).then(({ render }) => render(...args), () => {});
 
+/** Calls a function of the script that opens files from an address, and passes its result to `done`. */
+globalThis.orreryRemote = (name, args, done) => void script(FILES.remote).then((remote) => remote[name](...args)).then(done, () => done({ state: "failed" }));
+
 /** Resolves to the Fluent catalog of a language other than English. */
 globalThis.orreryLoadLanguage = async (code) => {
   if (!Object.hasOwn(FILES.languages, code)) throw new Error(`there is no translation into ${code}`);

@@ -1,6 +1,7 @@
 // @ts-check
 // The headless API: a simulated cluster in Node.js, without a browser.
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { initSync, Simulator } from "./headless.js";
 
@@ -12,7 +13,9 @@ export const siteDirectory = fileURLToPath(new URL("site/", import.meta.url));
  * @param {string} directory
  */
 export function copySite(directory) {
-  cpSync(siteDirectory, directory, { recursive: true });
+  // Keep the site's own course.
+  const course = join(directory, "course.yaml");
+  cpSync(siteDirectory, directory, { recursive: true, filter: (_, to) => resolve(to) !== resolve(course) || !existsSync(course) });
 }
 
 let isLoaded = false;

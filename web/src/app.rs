@@ -68,6 +68,7 @@ pub fn App() -> Html {
     use_theme(page.screen);
     use_present_mode(&page, &bus);
     use_saved_bookmarks(&page);
+    use_course(&page, &bus);
     terminal::use_saved_output(page.guest.is_none().then(|| page.terminal.clone()));
     let cluster = page.board(View::Cluster);
     let running = page.phase == Phase::Running;
@@ -140,7 +141,7 @@ pub fn App() -> Html {
                         failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
                     <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
-                        <Learn exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
+                        <Learn course={page.course.clone()} exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
                             recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} />
                     </section>
                     if let Some(look) = page.look.clone() {
@@ -188,7 +189,7 @@ pub fn App() -> Html {
                     presentation={page.presentation.clone()} off_bookmark={page.off_bookmark()} />
             </div>
             <Announce log={page.log.clone()} logged={page.logged} />
-            <Dialogs dialog={page.dialog} share={page.share.clone()} version={page.version.clone()}
+            <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
                 view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
                 report={page.reports.last().cloned()} />
@@ -339,6 +340,21 @@ fn use_present_mode(page: &UseReducerHandle<Page>, bus: &Bus) {
             focus(".stage [role=application]");
         }
     });
+}
+
+/// Looks for an author's course whenever the lesson list appears without one.
+#[hook]
+fn use_course(page: &Page, bus: &Bus) {
+    let shows_list = page.screen == Screen::Learn && page.lesson.is_none();
+    let bus = bus.clone();
+    use_effect_with(
+        shows_list && page.course.is_none() && page.guest.is_none(),
+        move |is_needed| {
+            if *is_needed {
+                crate::panel::remote::load_course(&bus);
+            }
+        },
+    );
 }
 
 /// Saves the bookmarks so that they survive a reload.

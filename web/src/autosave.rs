@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use protocol::{Command, LessonCommand, Micros, RecordCommand, Start, TimeCommand};
+use protocol::{Command, FROM, LessonCommand, Micros, RecordCommand, Start, TimeCommand};
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
@@ -17,7 +17,7 @@ use crate::connection::start_from_url;
 use crate::page::{Action, Bus};
 use crate::panel::class;
 use crate::query::is_figure;
-use crate::saved_runs::{self, SavedRun, call};
+use crate::saved_runs::{self, JsRecord, call};
 use crate::{lms, storage, student};
 
 /// The longest delay between a user action and saving. Later actions don't extend it.
@@ -119,6 +119,9 @@ impl Autosave {
             Command::Record(RecordCommand::Write { .. })
             | Command::Lesson(LessonCommand::Start(_)) => new_run(true),
             Command::Apply { yaml } if yaml.contains("apiVersion: orrery.dev/") => new_run(true),
+            Command::Open(file) if !file.address.is_empty() => {
+                Some(NextRun { key: format!("{FROM}{}", file.address), ..NextRun::default() })
+            }
             Command::Lesson(LessonCommand::Anew) => new_run(false),
             Command::Lesson(LessonCommand::Again) => None,
             _ => return,
@@ -206,12 +209,16 @@ impl Autosave {
         let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
         state.is_edited = false;
         drop(state);
-        if next.is_other && next.key.starts_with(LESSON) {
+        if next.is_other && (next.key.starts_with(LESSON) || next.key.starts_with(FROM)) {
             let number = storage::get("own").and_then(|last| last.parse::<u32>().ok()).unwrap_or(0);
             let number = number.wrapping_add(1).to_string();
             storage::set("own", &number);
             next.key = format!("{OWN}{number}");
-            push_url(&next.key);
+            set_url(&next.key, true);
+        } else if next.key.starts_with(FROM) {
+            set_url(&next.key, false);
+            // The browser may have percent-encoded it.
+            next.key = hash();
         }
         let previous = call("activate", &[next.key.as_str().into(), next.is_resumed.into()]);
         let previous = previous.filter(|_| had_run);
@@ -298,11 +305,26 @@ pub fn is_open(key: &str) -> bool {
 
 /// Opens the current URL: its saved run, or else the cluster that it names.
 pub fn open_url(bus: &Bus) {
-    let saved = saved_run();
-    if saved.is_some() {
-        bus.act.emit(Action::Resumed(None));
+    let Some(saved) = saved_run() else { return open_url_anew(bus) };
+    bus.act.emit(Action::Resumed(None));
+    bus.send.emit(Command::Boot { start: Start::Share(saved) });
+}
+
+/// Opens the cluster that the current URL names, ignoring saved work.
+pub fn open_url_anew(bus: &Bus) {
+    let current = saved_runs::current().map(|run| run.text("key")).unwrap_or_default();
+    match take_address(fragment_of(&current)) {
+        Some(address) => bus.act.emit(Action::OpenAddress(address.into())),
+        None => bus.send.emit(Command::Boot { start: start_from_url() }),
     }
-    bus.send.emit(Command::Boot { start: saved.map_or_else(start_from_url, Start::Share) });
+}
+
+/// If the URL names a file to download, returns its address and changes the fragment to `instead`
+/// until the file has opened.
+pub fn take_address(instead: &str) -> Option<String> {
+    let address = hash().strip_prefix(FROM).filter(|_| !is_figure())?.to_owned();
+    set_url(instead, false);
+    Some(address)
 }
 
 /// Opens a saved run at its URL.
@@ -310,16 +332,19 @@ pub fn reopen(bus: &Bus, id: &str) {
     let Some(run) = call("choose", &[id.into()]) else { return };
     // Saving is suspended while another user's cluster is viewed.
     bus.visit.emit(None);
-    push_url(fragment_of(&run.text("key")));
+    set_url(fragment_of(&run.text("key")), true);
     open_url(bus);
 }
 
-/// Changes the URL fragment without a `hashchange` event.
-fn push_url(fragment: &str) {
+/// Changes the URL fragment without a `hashchange` event, in a new history entry if `is_new`.
+fn set_url(fragment: &str, is_new: bool) {
     let Some(window) = web_sys::window().filter(|_| hash() != fragment) else { return };
     let url = if fragment.is_empty() { "#" } else { fragment };
     // If the browser rejects it, the old URL stays.
-    let _ = window.history().map(|all| all.push_state_with_url(&JsValue::NULL, "", Some(url)));
+    let _ = window.history().map(|history| match is_new {
+        true => history.push_state_with_url(&JsValue::NULL, "", Some(url)),
+        false => history.replace_state_with_url(&JsValue::NULL, "", Some(url)),
+    });
 }
 
 /// Returns the key under which the current run is saved: the URL fragment, followed on a class link
@@ -377,7 +402,7 @@ pub fn unclaimed() -> Option<String> {
 /// Returns the ID of the run that was last replaced by another one.
 pub fn before() -> Option<String> {
     let (key, is_class) = (key(), class::link().is_some());
-    let fits = |run: &SavedRun| run.is_replaced() && (!is_class || run.text("key") == key);
+    let fits = |run: &JsRecord| run.flag("isReplaced") && (!is_class || run.text("key") == key);
     saved_runs::list(&key).into_iter().find(fits).map(|run| run.text("id"))
 }
 

@@ -231,6 +231,12 @@ fn start(
     };
     match WorkerHandle::start(heard, lost, autosave.is_suspended()) {
         Ok(link) => {
+            if requested.is_none()
+                && autosave::saved_run().is_none()
+                && let Some(address) = autosave::take_address("")
+            {
+                act.emit(Action::OpenAddress(address.into()));
+            }
             let left = autosave::saved_run().filter(|_| requested.is_none());
             if left.is_some() {
                 act.emit(Action::Resumed(terminal::load_saved()));

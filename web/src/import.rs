@@ -41,8 +41,9 @@ fn classify(text: &str) -> Option<Import<'_>> {
     let is_address = text.starts_with("http") || text.starts_with('#');
     if is_address && !text.contains(char::is_whitespace) {
         let (_, fragment) = text.split_once('#')?;
-        let is_orrery_link =
-            fragment.starts_with("lesson/") || fragment.starts_with(|c: char| c.is_ascii_digit());
+        let is_orrery_link = fragment.starts_with("lesson/")
+            || fragment.starts_with("from/")
+            || fragment.starts_with(|c: char| c.is_ascii_digit());
         return is_orrery_link.then_some(Import::Link(fragment));
     }
     let is_cluster = CLUSTER_MARKERS.iter().any(|word| text.contains(word));

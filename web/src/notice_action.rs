@@ -4,7 +4,6 @@ use i18n::t;
 use protocol::{Command, LinkCommand};
 
 use crate::autosave;
-use crate::connection::start_from_url;
 use crate::page::{Action, Bus, Dialog};
 use crate::panel::visit::Guest;
 
@@ -45,7 +44,7 @@ impl NoticeAction {
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
             NoticeAction::Retry => autosave::open_url(bus),
             NoticeAction::Report => bus.act.emit(Action::Dialog(Some(Dialog::Report))),
-            NoticeAction::Anew => bus.send.emit(Command::Boot { start: start_from_url() }),
+            NoticeAction::Anew => autosave::open_url_anew(bus),
             NoticeAction::Unclaimed(link) => {
                 let name = t!("web-notice-unknown-student").into();
                 bus.visit.emit(Some(Guest { name, link: link.clone() }));

@@ -97,6 +97,8 @@ pub enum Dialog {
     Help,
     /// Configures a new cluster.
     NewCluster,
+    /// Opens a file from an address.
+    OpenAddress,
     /// Lists the saved runs.
     MyClusters,
     /// Creates class links and grades submissions.
@@ -264,6 +266,10 @@ pub struct Page {
     pub requests: Requests,
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// The course of this site or tab, if there is one.
+    pub course: Option<Rc<protocol::Course>>,
+    /// The address that the Open from address dialog starts with.
+    pub address: AttrValue,
     /// The current lesson.
     pub lesson: Option<Rc<LessonState>>,
     /// The results of the last exam.
@@ -347,6 +353,8 @@ impl Default for Page {
             requests: Requests::default(),
             lessons: Rc::default(),
             exam_results: Rc::default(),
+            course: None,
+            address: AttrValue::default(),
             lesson: None,
             recording: None,
             submission: None,
@@ -422,6 +430,8 @@ pub enum Action {
     ObjectTree(bool),
     /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
+    /// Opens the Open from address dialog, which starts downloading unless the address is empty.
+    OpenAddress(AttrValue),
     /// Opens the Share dialog.
     Share {
         /// Whether the link opens at the start of the run instead of the current time.

@@ -24,6 +24,7 @@ pub mod object_tree;
 pub mod present_bar;
 pub mod problems;
 pub mod question;
+pub mod remote;
 pub mod resources;
 pub mod share;
 pub mod sidebar;

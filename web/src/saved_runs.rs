@@ -5,10 +5,10 @@
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// A saved run. Its fields are documented in `runs.js`.
-pub struct SavedRun(JsValue);
+/// An object from `web/storage/`, such as a saved run. The JSDoc types there document its fields.
+pub struct JsRecord(pub JsValue);
 
-impl SavedRun {
+impl JsRecord {
     /// Returns a text field.
     pub fn text(&self, name: &str) -> String {
         field(&self.0, name).as_string().unwrap_or_default()
@@ -19,29 +19,29 @@ impl SavedRun {
         field(&self.0, name).as_f64().unwrap_or_default()
     }
 
-    /// Returns whether another run has taken over its URL.
-    pub fn is_replaced(&self) -> bool {
-        field(&self.0, "isReplaced").is_truthy()
+    /// Returns a boolean field.
+    pub fn flag(&self, name: &str) -> bool {
+        field(&self.0, name).is_truthy()
     }
 }
 
 /// Calls a function of `runs.js`, and returns its result unless that is falsy.
-pub fn call(name: &str, args: &[JsValue]) -> Option<SavedRun> {
+pub fn call(name: &str, args: &[JsValue]) -> Option<JsRecord> {
     let function: Function =
         field(&field(&js_sys::global(), "orreryRuns"), name).dyn_into().ok()?;
     let result = function.apply(&JsValue::NULL, &args.iter().collect()).ok()?;
-    result.is_truthy().then_some(SavedRun(result))
+    result.is_truthy().then_some(JsRecord(result))
 }
 
 /// Returns the run that this tab has open, which may not be saved yet.
-pub fn current() -> Option<SavedRun> {
+pub fn current() -> Option<JsRecord> {
     call("current", &[])
 }
 
 /// Lists the runs that can be reopened from the URL and student `key`, newest first.
-pub fn list(key: &str) -> Vec<SavedRun> {
+pub fn list(key: &str) -> Vec<JsRecord> {
     let all = call("list", &[key.into()]).map(|all| all.0.unchecked_into::<Array>());
-    all.iter().flat_map(Array::iter).map(SavedRun).collect()
+    all.iter().flat_map(Array::iter).map(JsRecord).collect()
 }
 
 fn field(object: &JsValue, name: &str) -> JsValue {

@@ -33,7 +33,6 @@ const CLASS_LINK = "#class/";
 const randomId = () => crypto.getRandomValues(new Uint32Array(2)).join("-");
 /** The prefix of the revisions that this page writes. */
 const WRITER = randomId();
-const channel = new BroadcastChannel(NAME);
 
 /** @type {Map<string, Run>} */
 const runs = new Map();
@@ -46,6 +45,8 @@ let chosen;
 /** @type {Promise<IDBDatabase> | undefined} */
 let connection;
 let isFailing = false;
+/** @type {BroadcastChannel | undefined} Tells other tabs about changes. */
+let channel;
 
 /** @type {(key: string) => Run} */
 const emptyRun = (key) => ({ id: randomId(), key, text: "", name: "", title: "", detail: "", savedAt: 0, unsavedUntil: 0, isReplaced: false, revision: "" });
@@ -102,7 +103,7 @@ async function update(run, change) {
       }
     };
   });
-  if (isCommitted && record) channel.postMessage(record);
+  if (isCommitted && record) channel?.postMessage(record);
   return isCommitted;
 }
 
@@ -186,8 +187,9 @@ export async function load() {
   if (!isLoaded) for (const run of legacy) if (!runs.has(run.id)) runs.set(run.id, run);
   try {
     ({ visited = {}, open } = JSON.parse(sessionStorage.getItem(NAME) ?? "{}"));
+    channel = Object.assign(new BroadcastChannel(NAME), { onmessage: changedElsewhere });
   } catch {
-    // Session storage is disabled, so the tab starts with the newest run.
+    // Storage is disabled, so the tab starts with the newest run.
   }
   if (!open) return;
   const stored = runs.get(open.id);
@@ -195,14 +197,15 @@ export async function load() {
   if (open.isAuthor && open.text && stored?.revision !== open.revision) await write(open);
 }
 
-channel.onmessage = (/** @type {MessageEvent<Run>} */ { data: stored }) => {
+/** @param {MessageEvent<Run>} event A record that another tab has written, or only the ID of one that it has deleted. */
+function changedElsewhere({ data: stored }) {
   if (!stored.text) return void runs.delete(stored.id);
   runs.set(stored.id, stored);
   if (open?.id !== stored.id) return;
   if (!isChangedElsewhere(open, stored)) open.name = stored.name;
   // Another tab continues this tab's work, so keep a copy of it as it is here.
   else if (open.isAuthor) void write(open);
-};
+}
 
 /**
  * Returns the run to restore at `key`: this tab's own, or else the newest.
@@ -280,5 +283,5 @@ export function remove(id) {
   if (open?.id === id) Object.assign(open, { text: "", name: "", deletedAt: open.detail });
   rememberTab();
   for (const [name, run] of legacyRuns()) if (run.id === id) localStorage.setItem(name, "");
-  void transact((store) => store.delete(id)).then(() => channel.postMessage({ id }));
+  void transact((store) => store.delete(id)).then(() => channel?.postMessage({ id }));
 }

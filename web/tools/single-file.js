@@ -36,7 +36,7 @@ const held = (name, content) => `<script type="text/plain" data-name="${name}">$
 const packed = names.filter((name) => /\.(wasm|ftl|woff2)$/.test(name) || name.startsWith("texts-"));
 const late = names.find((name) => name.startsWith("late-"));
 const texts = readdirSync(join(dist, late)).map((name) => [name, text(join(late, name))]);
-const scripts = [find("web", ".js"), find("editor", ".js"), find("sandbox", ".js"), find("runs", ".js")].map((name) => {
+const scripts = [find("web", ".js"), find("editor", ".js"), find("sandbox", ".js"), find("runs", ".js"), find("remote", ".js")].map((name) => {
   return [`./${name}`, `data:text/javascript;charset=utf-8;base64,${Buffer.from(bundle(name, "esm")).toString("base64")}`];
 });
 const start = text(find("start", ".js"));

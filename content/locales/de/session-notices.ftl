@@ -7,6 +7,7 @@ open-file-incomplete = Diese Datei ist unvollständig und lässt sich nicht öff
 open-import-error = Diese Objekte lassen sich nicht importieren: { $error }.
 open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: { $error }
 open-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
+open-remote-unknown = Diese Datei lässt sich nicht öffnen, weil sie weder Szenario noch Lektion, Kurs, gespeicherter Lauf oder Kubernetes-Manifest ist.
 open-long-run = { $hours } Stunden Clusterzeit werden wiederholt. Das kann einige Minuten dauern, und deine Befehle warten so lange.
 open-link-without-lesson = Dieser Link führt zu keiner Lektion. Frag deine Lehrkraft nach dem vollständigen Link.
 open-steps-completed =

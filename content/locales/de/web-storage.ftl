@@ -21,3 +21,22 @@ web-notice-resumed-different = Deine Befehle wurden bis { $at } wiederholt. Eine
 web-notice-download-failed = Ein Teil von Orrery konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es erneut.
 web-notice-download-retrying = Ein Teil des Simulators konnte nicht heruntergeladen werden, daher wartet der Cluster. Orrery versucht es weiter. Prüfe deine Verbindung oder lade die Seite neu.
 web-notice-download-done = Der Download ist abgeschlossen, und der Cluster läuft wieder.
+
+web-remote = Von Adresse öffnen
+web-remote-address = Adresse der Datei
+web-remote-intro = Gib die HTTPS-Adresse einer Lektion, eines Szenarios, eines Kurses oder eines Kubernetes-Manifests ein. Adressen von GitHub-Dateien und Gists funktionieren auch.
+web-remote-consent = Diese Datei liegt auf { $host }. Dieser Host und jeder, zu dem er weiterleitet, sieht deine IP-Adresse. Orrery sendet keine Cookies oder Zugangsdaten und führt die Datei nur im Simulator aus.
+web-remote-loading = Wird heruntergeladen …
+web-remote-open = Datei öffnen
+web-remote-allow = Von { $host } herunterladen
+web-remote-badge = Badge kopieren
+web-remote-error = { $state ->
+    [address] Die Adresse muss mit https:// beginnen und darf keinen Benutzernamen und kein Passwort enthalten.
+    [off] Diese Website öffnet keine Dateien von { $host }. Lade die Datei selbst herunter und zieh sie auf die Seite.
+    [status] { $host } hat mit Status { $status } geantwortet. Prüfe die Adresse und ob die Datei öffentlich ist.
+    [large] Die Datei ist größer als die erlaubten 3 MB.
+    [slow] { $host } hat die Datei nicht innerhalb von 20 Sekunden geliefert. Versuche es später erneut.
+    [html] Diese Adresse ist eine Webseite und keine YAML-Datei. Verwende die Adresse der Rohdatei.
+    [cors] Der Browser konnte die Datei nicht lesen. Entweder ist { $host } nicht erreichbar, oder der Host erlaubt anderen Websites das Lesen nicht (CORS); dafür muss er den Header „Access-Control-Allow-Origin: *“ senden. Du kannst die Datei selbst herunterladen und auf die Seite ziehen.
+   *[other] { web-notice-download-failed }
+}

@@ -7,6 +7,7 @@ open-file-incomplete = Can't open this file because it's incomplete. Save the ru
 open-import-error = Can't import these objects: { $error }.
 open-manifests-error = Can't apply the scenario's manifests: { $error }
 open-unknown-lesson = There is no lesson named "{ $name }".
+open-remote-unknown = Can't open this file because it isn't a scenario, lesson, course, saved run or Kubernetes manifest.
 open-long-run = Replaying { $hours } hours of cluster time. This can take a few minutes, and your commands wait until it's done.
 open-link-without-lesson = This link doesn't point to a lesson. Ask your teacher for the full link.
 open-steps-completed =

@@ -21,3 +21,22 @@ web-notice-resumed-different = Your commands were replayed up to { $at }. Anothe
 web-notice-download-failed = Part of Orrery couldn't be downloaded. Check your connection and try again.
 web-notice-download-retrying = Part of the simulator couldn't be downloaded, so the cluster is waiting. Orrery keeps trying. Check your connection, or reload the page.
 web-notice-download-done = The download has finished, and the cluster is running again.
+
+web-remote = Open from address
+web-remote-address = Address of the file
+web-remote-intro = Enter the HTTPS address of a lesson, scenario, course or Kubernetes manifest. GitHub file and gist addresses work too.
+web-remote-consent = This file is on { $host }. That host, and any that it redirects to, will see your IP address. Orrery sends no cookies or credentials, and runs the file only in the simulator.
+web-remote-loading = Downloading…
+web-remote-open = Open file
+web-remote-allow = Download from { $host }
+web-remote-badge = Copy badge
+web-remote-error = { $state ->
+    [address] The address must start with https:// and can't contain a user name or password.
+    [off] This site doesn't open files from { $host }. Download the file yourself and drop it on the page.
+    [status] { $host } answered with status { $status }. Check the address, and that the file is public.
+    [large] The file is larger than the limit of 3 MB.
+    [slow] { $host } didn't deliver the file within 20 seconds. Try again later.
+    [html] This address is a web page, not a YAML file. Use the address of the raw file.
+    [cors] The browser couldn't read the file. Either { $host } is unreachable, or it doesn't allow other sites to read it (CORS), for which it must send the header "Access-Control-Allow-Origin: *". You can download the file yourself and drop it on the page.
+   *[other] { web-notice-download-failed }
+}

@@ -100,6 +100,8 @@ pub enum Command {
         /// The source of the cluster.
         start: Start,
     },
+    /// Opens a file that the page has downloaded. Anything but a course replaces the cluster.
+    Open(crate::RemoteFile),
     /// Sets the diagrams to send. The next frame contains them in full.
     Subscribe(Vec<Subscription>),
     /// Acknowledges that a frame was drawn, so that the worker may send the next one.

@@ -10,6 +10,7 @@
 mod browser;
 mod class;
 mod command;
+mod course;
 mod editor;
 mod exam;
 mod follow;
@@ -30,6 +31,7 @@ mod view;
 pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
+pub use course::{Course, FROM, RemoteFile};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
 pub use exam::{EXAM_DOMAINS, Exam, ExamSection, ExamTask, exam_domain_title};
 pub use follow::{FollowCommand, FollowState, Stop};

@@ -153,6 +153,8 @@ pub enum Message {
         /// The diagram to show first, if the scenario names one.
         show: Option<Subscription>,
     },
+    /// An author's course, from [`Command::Open`](crate::Command::Open).
+    Course(Box<crate::Course>),
     /// A new [`Exam`](crate::Exam), as text.
     ExamDrawn(String),
     /// The results of an exam: the summary, then one section per task.

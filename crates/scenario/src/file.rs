@@ -1,6 +1,7 @@
 //! The scenario and lesson file format.
 
 mod checks;
+mod course;
 mod environment;
 mod lesson;
 mod paste;
@@ -17,6 +18,7 @@ use network::outside::Host;
 use crate::check::Check;
 use crate::read::{Fields, Invalid, Problem, Reader};
 
+pub use course::{is_course, parse_course};
 pub use environment::{Image, ViewSpec};
 pub use lesson::{Failed, Feedback, Hint, Predict, PredictionAnswer, Quiz, Step, WrongSolution};
 pub use spec::{Addon, ClusterSpec};

@@ -45,6 +45,7 @@ pub use file::{
     PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
     Variant, ViewSpec, WrongSolution,
 };
+pub use file::{is_course, parse_course};
 pub use import::{ImportedCluster, copy};
 pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
 pub use markdown::blocks;

@@ -45,6 +45,7 @@ mod pod_timeline_tests;
 mod questions;
 #[cfg(test)]
 mod questions_tests;
+mod remote;
 mod requests;
 mod resources;
 mod resume;

@@ -23,10 +23,10 @@ impl Host {
             }
             return;
         }
-        let boots = self.boots;
+        let (boots, earlier) = (self.boots, self.waiting.len());
         self.execute(command, clock, memory);
         if self.boots != boots {
-            self.waiting.clear();
+            self.waiting.drain(..earlier);
         }
     }
 
@@ -60,6 +60,7 @@ fn needs_open_run(command: &Command) -> bool {
         Command::Apply { yaml } => !apply::is_scenario(yaml),
         Command::Boot { .. }
         | Command::Lesson(LessonCommand::Start(_) | LessonCommand::Anew)
+        | Command::Open(_)
         | Command::Ack { .. }
         | Command::Subscribe(_)
         | Command::Clock(Clock::Play | Clock::Pause | Clock::Speed(_))

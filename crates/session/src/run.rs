@@ -23,7 +23,7 @@ use crate::resume::PendingRestore;
 use crate::{actions, apply};
 
 /// The scenario that the page opens by default.
-const DEFAULT: &str = include_str!("default.yaml");
+pub(crate) const DEFAULT: &str = include_str!("default.yaml");
 /// Maximum virtual time that a run file replays.
 const FILE_RUN_MAX: Duration = Duration::secs(366 * 24 * 3_600);
 /// The first branch has no name until the user gives it one, so that its label follows the language.

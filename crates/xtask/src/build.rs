@@ -22,9 +22,11 @@ use crate::{process, tools};
 
 pub use binaries::headless;
 
-/// Lets the page load only its own files. Nothing inline is allowed except style attributes.
+/// Lets the page load only its own files, and fetch those that the user opens from an address.
+/// Nothing inline is allowed except style attributes.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
-     worker-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
+     worker-src 'self'; connect-src 'self' https: http://localhost:* http://127.0.0.1:*; \
+     style-src 'self'; style-src-attr 'unsafe-inline'; \
      img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
 /// The npm package that provides the page's font.
@@ -82,7 +84,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     }
     files.insert("editor.js".to_owned(), editor::bundle()?);
     files.insert("sandbox.js".to_owned(), std::fs::read(root.join("web/browser/sandbox.js"))?);
-    files.insert("runs.js".to_owned(), std::fs::read(root.join("web/storage/runs.js"))?);
+    files.extend(read_dir(&root.join("web/storage"))?);
     files.insert("figure.js".to_owned(), figures::frame()?);
     for (name, ..) in site::ICONS {
         files.insert(name.to_owned(), std::fs::read(root.join("web/icons").join(name))?);
@@ -94,6 +96,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let pack: site::Pack = if mode == Mode::Quick { |_, text| Ok(text) } else { editor::minify };
     let build_id = site::finish(&mut files, page, &startup_data(), &late, pack)?;
     files.extend(figures::for_articles(mode)?);
+    files.extend(read_dir(&root.join("web/site"))?);
     files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
     println!("built {build_id}: {} files", files.len());
     Ok(files)

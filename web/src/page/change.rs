@@ -176,6 +176,10 @@ impl Page {
                 self.lesson = lesson.map(|lesson| Rc::new(*lesson));
                 self.aim();
             }
+            Message::Course(course) => {
+                (self.screen, self.sheet) = (Screen::Learn, MobilePanel::Lessons);
+                self.course = Some(Rc::new(*course));
+            }
             Message::ExamDrawn(_) => self.exam_results = Rc::default(),
             Message::ExamResults(results) => self.exam_results = Rc::new(results),
             Message::Recording(recording) => self.recording = recording,
@@ -530,6 +534,9 @@ impl Reducible for Page {
                     page.share = ShareState::default();
                 }
                 (page.dialog, page.found) = (dialog, None);
+            }
+            Action::OpenAddress(address) => {
+                (page.dialog, page.address) = (Some(Dialog::OpenAddress), address);
             }
             Action::Share { from_start } => {
                 page.share = ShareState {

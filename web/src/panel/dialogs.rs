@@ -15,6 +15,7 @@ use crate::panel::crash::{Report, crash_report};
 use crate::panel::find::Find;
 use crate::panel::my_clusters::MyClusters;
 use crate::panel::new_cluster::NewCluster;
+use crate::panel::remote::OpenAddress;
 use crate::panel::share::{AnswerForm, ShareForm};
 use crate::panel::teach::Teach;
 
@@ -58,6 +59,8 @@ pub fn Copy(props: &CopyProps) -> Html {
 pub struct DialogsProps {
     /// The open dialog.
     pub dialog: Option<Dialog>,
+    /// The address for the Open from address dialog.
+    pub address: AttrValue,
     /// The state of the requested share link.
     pub share: ShareState,
     /// The simulated Kubernetes version.
@@ -127,6 +130,13 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         ),
         Some(Dialog::Help) => (t!("web-shortcuts"), html! { <Help /> }),
         Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),
+        Some(Dialog::OpenAddress) => {
+            let address = props.address.clone();
+            (
+                t!("web-remote"),
+                html! { <OpenAddress key={address.to_string()} address={address.clone()} /> },
+            )
+        }
         Some(Dialog::MyClusters) => (t!("web-clusters"), html! { <MyClusters /> }),
         Some(Dialog::Teach) => (t!("web-teach"), Html::default()),
     };

@@ -131,6 +131,7 @@ fn More(props: &MoreProps) -> Html {
                 <ul>
                     { row(t!("web-new-cluster"), "", Action::Dialog(Some(Dialog::NewCluster))) }
                     { row(t!("web-clusters"), "", Action::Dialog(Some(Dialog::MyClusters))) }
+                    { row(t!("web-remote"), "", Action::OpenAddress(AttrValue::default())) }
                     { row(t!("web-teach"), "", Action::Dialog(Some(Dialog::Teach))) }
                     { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(Some(Dialog::Find))) }
                     { row(outline, "f", Action::ObjectTree(!props.outline)) }

@@ -26,6 +26,8 @@ use record::Record;
 pub struct LearnProps {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// The course of this site or tab, if there is one.
+    pub course: Option<Rc<protocol::Course>>,
     /// The results of the last exam.
     pub exam_results: Rc<Vec<ExamSection>>,
     /// The current lesson.
@@ -62,7 +64,7 @@ pub fn Learn(props: &LearnProps) -> Html {
         // The worker hasn't sent the lessons yet.
         (None, _) if lessons.is_empty() => Html::default(),
         (None, _) => {
-            html! { <Course {lessons} exam_results={props.exam_results.clone()} is_viewing={props.is_viewing} /> }
+            html! { <Course {lessons} own={props.course.clone()} exam_results={props.exam_results.clone()} is_viewing={props.is_viewing} /> }
         }
     }
 }

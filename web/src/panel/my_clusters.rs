@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::autosave;
 use crate::canvas::focus;
 use crate::page::{Action, Bus, Screen};
-use crate::saved_runs::{self, SavedRun, call};
+use crate::saved_runs::{self, JsRecord, call};
 
 /// Renders the list, newest first.
 #[component]
@@ -32,7 +32,7 @@ pub fn MyClusters() -> Html {
     }
 }
 
-fn row(run: &SavedRun, is_open: bool, deleting: &UseStateHandle<String>, bus: &Bus) -> Html {
+fn row(run: &JsRecord, is_open: bool, deleting: &UseStateHandle<String>, bus: &Bus) -> Html {
     let id = run.text("id");
     let is_deleting = **deleting == id;
     let button = |class: &'static str, label: &'static str, act: fn(&Bus, &str)| {

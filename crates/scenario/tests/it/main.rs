@@ -8,6 +8,7 @@ mod question_links;
 mod recorded;
 mod restarts;
 mod scenarios;
+mod schema;
 mod scripts;
 mod settled;
 mod validation;

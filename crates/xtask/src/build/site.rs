@@ -149,8 +149,11 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let figure = rename(files, "figure.js")?;
     let font = rename(files, "inter.woff2")?;
     let sandbox = rename(files, "sandbox.js")?;
-    let runs = files.remove("runs.js").context("runs.js is missing")?;
-    let runs = add(files, "runs.js", pack("js", runs)?);
+    let mut packed = |name: &str| -> Result<String> {
+        let script = files.remove(name).with_context(|| format!("{name} is missing"))?;
+        Ok(add(files, name, pack("js", script)?))
+    };
+    let (runs, remote) = (packed("runs.js")?, packed("remote.js")?);
     let update = add(files, "update.js", UPDATE.into());
     let catalogs: Vec<String> =
         files.keys().filter(|name| name.starts_with(LOCALES)).cloned().collect();
@@ -162,7 +165,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let late = add_late(files, late);
     let names = json!({
         "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
-        "runs": runs,
+        "runs": runs, "remote": remote,
         "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
     let script = replace_once(START, "\"FILES\"", &names.to_string())?;
@@ -244,6 +247,7 @@ mod tests {
             "icon-mask.png",
             "inter.woff2",
             "locales/de.ftl",
+            "remote.js",
             "runs.js",
             "sandbox.js",
             "web.js",

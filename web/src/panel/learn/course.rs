@@ -20,6 +20,8 @@ use crate::panel::dialogs::Copy;
 pub struct CourseProps {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// An author's course, which comes first.
+    pub own: Option<Rc<protocol::Course>>,
     /// The results of the last exam.
     pub exam_results: Rc<Vec<ExamSection>>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
@@ -30,6 +32,8 @@ pub struct CourseProps {
 /// A tab of the lesson list.
 #[derive(Clone, Copy, PartialEq)]
 enum Tab {
+    /// An author's course. Without one, this tab shows the built-in lessons.
+    Own,
     Lessons,
     Incidents,
     Exam,
@@ -37,7 +41,7 @@ enum Tab {
 
 thread_local! {
     /// The open tab. It outlives the component, so that leaving an incident or exam returns to its tab.
-    static TAB: Cell<Tab> = Cell::new(if exam::unfinished().is_some() { Tab::Exam } else { Tab::Lessons });
+    static TAB: Cell<Tab> = Cell::new(if exam::unfinished().is_some() { Tab::Exam } else { Tab::Own });
 }
 
 /// Makes the lesson list open on the exam tab.
@@ -53,10 +57,13 @@ pub fn Course(props: &CourseProps) -> Html {
     let render = use_force_update();
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
-    let next = course.iter().copied().find(|card| !done.contains(&card.name));
+    let own: Vec<_> = props.own.iter().flat_map(|own| &own.lessons).collect();
+    let open = if TAB.get() == Tab::Own && own.is_empty() { Tab::Lessons } else { TAB.get() };
+    let featured = if open == Tab::Own { &own } else { &course };
+    let next = featured.iter().copied().find(|card| !done.contains(&card.name));
     let list = LessonList { bus: &bus, done: &done, next, is_viewing: props.is_viewing };
-    let tab = |tab: Tab, title: &'static str, cards: &[&LessonCard]| {
-        let (is_open, render) = (TAB.get() == tab, render.clone());
+    let tab = |tab: Tab, title: &str, cards: &[&LessonCard]| {
+        let (is_open, render) = (open == tab, render.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             TAB.set(tab);
             render.force_update();
@@ -70,8 +77,9 @@ pub fn Course(props: &CourseProps) -> Html {
             </button>
         }
     };
-    let content = match TAB.get() {
-        Tab::Lessons => list.tracks(&course),
+    let content = match open {
+        Tab::Own => list.tracks(&own, props.own.as_ref().map_or(&[], |own| &own.summaries)),
+        Tab::Lessons => list.tracks(&course, &[]),
         Tab::Incidents => incident_lists(&list, &incidents),
         Tab::Exam => {
             html! { <section class="course-wide"><ExamPanel at={None::<usize>} results={props.exam_results.clone()} /></section> }
@@ -80,9 +88,12 @@ pub fn Course(props: &CourseProps) -> Html {
     let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(Some(Dialog::Teach)));
     html! {
         <div class="body course">
-            { list.banner(&course) }
+            { list.banner(featured) }
             <div class="course-bar">
                 <div class="tabs" role="group" aria-label={t!("web-course-title")}>
+                    if let Some(course) = &props.own {
+                        { tab(Tab::Own, &course.title, &own) }
+                    }
                     { tab(Tab::Lessons, t!("web-course-tab-lessons"), &course) }
                     { tab(Tab::Incidents, t!("web-course-tab-incidents"), &incidents) }
                     { tab(Tab::Exam, t!("web-course-exam"), &[]) }

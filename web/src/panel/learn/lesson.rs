@@ -42,7 +42,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let (name, at) = (lesson.card.name.clone(), lesson.at);
     use_effect_with((name.clone(), lesson.done && !props.is_viewing), |(name, done)| {
         if *done {
-            progress::add([name.clone()]);
+            // A lesson from an address is known by its URL, because authors choose names freely.
+            let url = Some(crate::autosave::hash()).filter(|hash| hash.starts_with(protocol::FROM));
+            progress::add([url.unwrap_or_else(|| name.clone())]);
         }
     });
     let solved = lesson.at + u32::from(lesson.steps.last().is_some_and(|step| step.done));

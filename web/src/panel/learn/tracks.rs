@@ -1,7 +1,7 @@
 //! The course's tracks with their progress, and the banner that suggests the next lesson.
 
 use i18n::t;
-use protocol::{LessonCard, LessonCommand};
+use protocol::{FROM, LessonCard, LessonCommand};
 use yew::prelude::*;
 
 use super::orbits::orbits;
@@ -66,11 +66,13 @@ impl LessonList<'_> {
     }
 
     /// Renders one section per track. The lessons of a track must be adjacent in `course`.
-    pub fn tracks(&self, course: &[&LessonCard]) -> Html {
-        course.chunk_by(|a, b| a.track == b.track).map(|cards| self.track(cards)).collect()
+    /// `summaries` is empty for the built-in tracks, whose summaries are translated.
+    pub fn tracks(&self, course: &[&LessonCard], summaries: &[String]) -> Html {
+        let tracks = course.chunk_by(|a, b| a.track == b.track).enumerate();
+        tracks.map(|(at, cards)| self.track(cards, summaries.get(at))).collect()
     }
 
-    fn track(&self, cards: &[&LessonCard]) -> Html {
+    fn track(&self, cards: &[&LessonCard], summary: Option<&String>) -> Html {
         let (track, done, total) = (&cards[0].track, self.count_done(cards), cards.len());
         let minutes: u32 =
             cards.iter().filter(|card| !self.is_done(card)).map(|card| card.minutes).sum();
@@ -82,7 +84,7 @@ impl LessonList<'_> {
                     <h2>{ t!("web-course-track", track) }</h2>
                     <p class="quiet note">{ t!("web-course-track-progress", done, total, minutes) }</p>
                 </div>
-                <p class="quiet">{ t!("web-course-track-summary", track) }</p>
+                <p class="quiet">{ summary.cloned().unwrap_or_else(|| t!("web-course-track-summary", track)) }</p>
                 <p class="steps" aria-hidden="true">{ for cards.iter().map(segment) }</p>
                 { self.rows(cards) }
             </section>
@@ -128,7 +130,8 @@ impl LessonList<'_> {
         if self.is_viewing {
             return (title, tell(self.bus, LessonCommand::Start(address)));
         }
-        let hash = format!("{}{address}", autosave::LESSON);
+        let prefix = if address.starts_with(FROM) { "" } else { autosave::LESSON };
+        let hash = format!("{prefix}{address}");
         let bus = self.bus.clone();
         let resume = tell(self.bus, LessonCommand::Return);
         let onclick = Callback::from(move |event| match autosave::hash() == hash {

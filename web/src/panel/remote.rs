@@ -1,0 +1,137 @@
+//! Opens a file from an address: the consent dialog, and the course of this site or tab.
+//!
+//! `web/storage/remote.js` does the downloads. The page's URL changes to `#from/ADDRESS` only once
+//! the file has opened, so a refusal or a failure leaves the running cluster as it is.
+
+use i18n::t;
+use js_sys::{Function, Reflect};
+use protocol::{Command, FROM, RemoteFile};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::page::{Action, Bus};
+use crate::panel::dialogs::Copy;
+use crate::panel::share::here;
+use crate::saved_runs::JsRecord;
+
+/// Properties of [`OpenAddress`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct OpenAddressProps {
+    /// The address from the page's URL, or empty if the user has yet to enter one.
+    pub address: AttrValue,
+}
+
+/// Renders the address field, and the request for consent, the progress or the error.
+#[component]
+pub fn OpenAddress(props: &OpenAddressProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let address = use_state(|| props.address.to_string());
+    // The result of the last attempt, which is empty while that is in progress.
+    let result = use_state(|| None::<JsRecord>);
+    // Cleared when the dialog closes or the address changes, so that a late result is ignored.
+    let wanted = use_mut_ref(|| props.address.to_string());
+    let download = {
+        let (result, wanted) = (result.setter(), wanted.clone());
+        move |is_allowed: bool| {
+            let (bus, result, wanted) = (bus.clone(), result.clone(), wanted.clone());
+            let address = wanted.borrow().clone();
+            result.set(Some(JsRecord(JsValue::NULL)));
+            call("download", &[address.trim().into(), is_allowed.into()], move |found| {
+                if *wanted.borrow() != address {
+                    return;
+                }
+                if found.text("state") != "done" {
+                    return result.set(Some(found));
+                }
+                bus.act.emit(Action::Dialog(None));
+                open(&bus, address.trim(), &found);
+            });
+        }
+    };
+    {
+        let (download, wanted) = (download.clone(), wanted.clone());
+        use_effect_with((), move |()| {
+            if !wanted.borrow().is_empty() {
+                download(false);
+            }
+            move || {
+                wanted.take();
+                call("cancel", &[], drop);
+            }
+        });
+    }
+    let oninput = {
+        let (address, result) = (address.setter(), result.setter());
+        Callback::from(move |event: InputEvent| {
+            let value = event.target_unchecked_into::<HtmlInputElement>().value();
+            wanted.replace(value.clone());
+            address.set(value);
+            result.set(None);
+        })
+    };
+    let field = |name| result.as_ref().map(|result| result.text(name)).unwrap_or_default();
+    let (state, host) = (field("state"), field("host"));
+    let is_asking = state == "ask";
+    let message = match result.as_ref() {
+        None => t!("web-remote-intro").to_owned(),
+        Some(_) if state.is_empty() => t!("web-remote-loading").to_owned(),
+        Some(_) if is_asking => t!("web-remote-consent", host = &host),
+        Some(result) => {
+            t!(
+                "web-remote-error",
+                state = &state,
+                host = &host,
+                status = result.number("status") as u32
+            )
+        }
+    };
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        download(is_asking);
+    });
+    let site = here();
+    let badge = format!("[![Open in Orrery]({site}badge.svg)](<{site}{FROM}{}>)", address.trim());
+    html! {
+        <form class="remote" {onsubmit}>
+            <input type="text" class="field" inputmode="url" required=true aria-label={t!("web-remote-address")}
+                placeholder="https://github.com/…/lesson.yaml" value={(*address).clone()} {oninput} />
+            <p role="status" class={classes!((!is_asking && !state.is_empty()).then_some("problem"))}>{ message }</p>
+            <p class="row">
+                <button type="submit" class="button primary">
+                    { if is_asking { t!("web-remote-allow", host) } else { t!("web-remote-open").into() } }
+                </button>
+                if address.starts_with("http") && site.starts_with("http") && site.ends_with('/') {
+                    <Copy text={badge} label={t!("web-remote-badge")} />
+                }
+            </p>
+        </form>
+    }
+}
+
+/// Sends the worker the course of this tab or site, if there is one.
+pub fn load_course(bus: &Bus) {
+    let bus = bus.clone();
+    call("course", &[], move |found| {
+        if found.text("state") == "done" {
+            open(&bus, "", &found);
+        }
+    });
+}
+
+fn open(bus: &Bus, address: &str, found: &JsRecord) {
+    let (url, text) = (found.text("url"), found.text("text"));
+    bus.send.emit(Command::Open(RemoteFile { address: address.into(), url, text }));
+}
+
+/// Calls a function of `remote.js` through `orreryRemote`, which `web/loader/start.js` defines.
+fn call(name: &str, args: &[JsValue], done: impl FnOnce(JsRecord) + 'static) {
+    let done: Box<dyn FnOnce(JsValue)> = Box::new(move |result| done(JsRecord(result)));
+    let remote = Reflect::get(&js_sys::global(), &"orreryRemote".into()).unwrap_or_default();
+    if let Some(remote) = remote.dyn_ref::<Function>() {
+        let args: js_sys::Array = args.iter().collect();
+        // The function reports its failures to `done`.
+        let _ = remote.call3(&JsValue::NULL, &name.into(), &args, &Closure::once_into_js(done));
+    }
+}
