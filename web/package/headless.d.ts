@@ -7,6 +7,6 @@ export class Simulator {
   wait(seconds: number): void;
   run(line: string, limitSeconds: number): { text: string; code: number | undefined; free(): void };
   link(diagram: string): string;
-  picture(diagram: string, width: number, height: number, style: string): { svg: string; summary: string; free(): void };
+  picture(diagram: string, width: number, height: number): { svg: string; summary: string; free(): void };
   free(): void;
 }

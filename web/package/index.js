@@ -88,8 +88,7 @@ export class Cluster {
    * @returns {{svg: string, summary: string}}
    */
   picture(show, { width = 720, height = 324 } = {}) {
-    const style = readFileSync(new URL("diagram.css", import.meta.url), "utf8");
-    const picture = call(() => this.#simulator.picture(show, width, height, style));
+    const picture = call(() => this.#simulator.picture(show, width, height));
     const { svg, summary } = picture;
     picture.free();
     return { svg, summary };

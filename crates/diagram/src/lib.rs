@@ -30,7 +30,7 @@ pub use marks::{DEFS, glyph_of, mark_name};
 pub use painter::{Class, Painter, Run, Shape};
 pub use scene::{Figure, Part, Scene, Size, Way, along};
 pub use shapes::BAND;
-pub use svg::{markup, svg};
+pub use svg::{STYLE, markup, svg};
 pub use text::{fit, width_of};
 
 i18n::catalog!(

@@ -9,6 +9,13 @@ use crate::marks::{DEFS, mark_name};
 use crate::painter::{Shape, n};
 use crate::scene::{Part, Scene};
 
+/// The style sheets that a diagram needs outside the page.
+pub const STYLE: &str = concat!(
+    include_str!("../../../web/styles/tokens.css"),
+    include_str!("../../../web/styles/stage.css"),
+    include_str!("../../../web/styles/map.css")
+);
+
 /// Renders a scene with its summary as the headline. `style` is the CSS for its classes. User text
 /// is escaped.
 pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {

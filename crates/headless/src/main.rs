@@ -49,9 +49,7 @@ impl Simulator {
     /// Starts a cluster from a scenario file, a lesson file or Kubernetes manifests.
     #[wasm_bindgen(constructor)]
     pub fn new(source: &str) -> Result<Simulator, String> {
-        let is_file = source
-            .lines()
-            .any(|line| line.starts_with("apiVersion:") && line.contains("orrery.dev/"));
+        let is_file = session::is_scenario(source);
         let parsed = Scenario::parse(if is_file { source } else { DEFAULT_CLUSTER });
         let mut scenario = parsed.map_err(|error| error.to_string())?;
         let origin = if is_file {
@@ -101,9 +99,9 @@ impl Simulator {
         share.to_fragment()
     }
 
-    /// Draws a diagram at the current time. `style` is the page's CSS.
-    pub fn picture(&self, diagram: &str, w: f64, h: f64, style: &str) -> Result<Picture, String> {
-        picture::draw(self.link(""), diagram, Size { w, h }, style)
+    /// Draws a diagram at the current time.
+    pub fn picture(&self, diagram: &str, w: f64, h: f64) -> Result<Picture, String> {
+        picture::draw(self.link(""), diagram, Size { w, h })
     }
 }
 
@@ -126,7 +124,7 @@ mod tests {
         let create = "kubectl create deployment shop --image=nginx && kubectl rollout status deployment shop";
         let output = simulator.run(create, 60.0).unwrap();
         assert_eq!(output.code, Some(0), "{}", output.text);
-        let picture = simulator.picture("deployment", 720.0, 324.0, "").unwrap();
+        let picture = simulator.picture("deployment", 720.0, 324.0).unwrap();
         assert!(picture.svg.contains("shop"), "{}", picture.svg);
         assert!(simulator.run("kubectl get pod solo", 5.0).unwrap().text.contains("Running"));
     }
@@ -144,7 +142,7 @@ mod tests {
         assert!(Simulator::new("apiVersion: orrery.dev/v1\nkind: Cake").is_err());
         let mut simulator = Simulator::new("").unwrap();
         assert!(simulator.wait(f64::NAN).is_err());
-        let error = simulator.picture("cake", 720.0, 324.0, "").err().unwrap();
+        let error = simulator.picture("cake", 720.0, 324.0).err().unwrap();
         assert!(error.starts_with("there is no diagram \"cake\""), "{error}");
     }
 }

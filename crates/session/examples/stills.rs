@@ -8,10 +8,9 @@ use std::error::Error;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use diagram::{Board, Size, svg, whole};
-use protocol::{Command, Message, ROWS, Start, Subscription, View};
+use diagram::{Board, STYLE, Size, svg, whole};
+use protocol::{ROWS, Start, View};
 use scenario::catalogue;
-use session::{Host, Next};
 
 /// The size of an embedded diagram, without the timeline bar and the summary line.
 const SIZE: Size = Size { w: 720.0, h: 324.0 };
@@ -19,13 +18,6 @@ const SIZE: Size = Size { w: 720.0, h: 324.0 };
 /// lesson.
 const FIRST_S: u32 = 40;
 const LESSON_S: u32 = 3;
-const LOOKS_A_SECOND: u32 = 4;
-
-const STYLE: &str = concat!(
-    include_str!("../../../web/styles/tokens.css"),
-    include_str!("../../../web/styles/stage.css"),
-    include_str!("../../../web/styles/map.css")
-);
 
 fn main() -> Result<(), Box<dyn Error>> {
     let dir = PathBuf::from(std::env::args().nth(1).ok_or("name the folder for the pictures")?);
@@ -34,7 +26,10 @@ fn main() -> Result<(), Box<dyn Error>> {
     let style = STYLE.replace(":root[data-theme=\"dark\"]", ":root:target");
     let mut list = String::new();
     let mut write = |name: &str, start: Start, view: Option<View>, seconds: u32| {
-        let (view, board) = played(start, view, seconds).map_err(|why| format!("{name}: {why}"))?;
+        let mut board = Board::default();
+        let view =
+            session::still::play(start, view, seconds.into(), &mut |frame| board.apply(frame));
+        let view = view.map_err(|why| format!("{name}: {why}"))?;
         if board.is_empty() && board.grid.blocks.is_empty() {
             return Ok::<_, Box<dyn Error>>(());
         }
@@ -51,38 +46,4 @@ fn main() -> Result<(), Box<dyn Error>> {
         write(&format!("lesson/{name}"), Start::Lesson(name.into()), None, LESSON_S)?;
     }
     Ok(std::fs::write(dir.join("list.txt"), list)?)
-}
-
-/// Returns a diagram's contents `seconds` after the cluster opens. Uses `view`, or else the
-/// scenario's own diagram.
-fn played(start: Start, view: Option<View>, seconds: u32) -> Result<(View, Board), String> {
-    let (mut host, mut board, mut wall) = (Host::default(), Board::default(), 0.0);
-    host.handle(Command::Boot { start }, &|| wall, &|| 0.0);
-    let mut shown = Subscription::new(View::Cluster, None);
-    for message in host.take() {
-        match message {
-            Message::Ready { show, .. } => shown = show.unwrap_or(shown),
-            Message::Refused { reason } => return Err(reason),
-            _ => {}
-        }
-    }
-    if let Some(view) = view {
-        shown = Subscription::new(view, None);
-    }
-    host.handle(Command::Subscribe(vec![shown.clone()]), &|| wall, &|| 0.0);
-    let mut left = seconds * LOOKS_A_SECOND;
-    while left > 0 {
-        // The host returns `Next::Now` until it has fast-forwarded to the opening time.
-        if host.slice(&|| wall) != Next::Now {
-            wall += 1e3 / f64::from(LOOKS_A_SECOND);
-            left -= 1;
-        }
-        for message in host.take() {
-            if let Message::Frame(frame) = message {
-                frame.views.iter().for_each(|view| board.apply(view));
-                host.handle(Command::Ack { seq: frame.seq }, &|| wall, &|| 0.0);
-            }
-        }
-    }
-    Ok((shown.view, board))
 }

@@ -26,7 +26,8 @@ pub fn problems(text: &str) -> Vec<Problem> {
 
 /// Returns whether `text` is a scenario or lesson file.
 pub fn is_scenario(text: &str) -> bool {
-    text.lines().any(|line| line.starts_with("apiVersion: orrery.dev/"))
+    let mut versions = text.lines().filter_map(|line| line.strip_prefix("apiVersion:"));
+    versions.any(|version| version.trim_start_matches([' ', '"', '\'']).starts_with("orrery.dev/"))
 }
 
 /// Validates a scenario or lesson file, which the editor opens instead of applying. Returns `None`

@@ -197,7 +197,7 @@ impl Page {
     fn draw(&self, dir: &Path, name: &str) {
         for (size, dir) in [(Size { w: 900.0, h: 480.0 }, dir), (NARROW, &dir.join("narrow"))] {
             let scene = layout(self.view, &self.board, size);
-            let text = svg(&scene.still(&self.board.pulses), self.answer(), &style());
+            let text = svg(&scene.still(&self.board.pulses), self.answer(), diagram::STYLE);
             std::fs::create_dir_all(dir).unwrap();
             std::fs::write(dir.join(format!("{name}.svg")), text).unwrap();
         }
@@ -309,12 +309,6 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
         wrong.push(format!("then says {:?}, not {then:?}", page.answer().text));
     }
     wrong
-}
-
-/// Returns the style sheets that diagram SVGs need.
-fn style() -> String {
-    let read = |name: &str| std::fs::read_to_string(root().join("web").join(name)).unwrap();
-    read("styles/tokens.css") + &read("styles/stage.css") + &read("styles/map.css")
 }
 
 fn root() -> PathBuf {

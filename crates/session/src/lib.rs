@@ -55,6 +55,7 @@ mod saving;
 mod saving_tests;
 mod sliced_seek;
 mod source;
+pub mod still;
 mod terminal;
 mod time_travel;
 #[cfg(test)]
@@ -64,6 +65,7 @@ mod values;
 mod values_tests;
 mod why;
 
+pub use apply::is_scenario;
 pub use crash_record::CrashRecord;
 pub use host::{Host, Next};
 

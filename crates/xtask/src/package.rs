@@ -1,7 +1,7 @@
 //! `cargo xtask package` and `cargo xtask release`: the files for people who don't build Orrery.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 use lexopt::prelude::*;
@@ -34,7 +34,6 @@ pub fn npm(mode: Mode) -> Result<PathBuf> {
     files.extend(site.map(|(name, content)| (format!("site/{name}"), content)));
     files.extend(build::headless(mode)?);
     files.insert("LICENSE".into(), std::fs::read(root.join("LICENSE"))?);
-    files.insert("diagram.css".into(), diagram_style(&root)?.into_bytes());
     let mut manifest: serde_json::Value = serde_json::from_slice(&files["package.json"])?;
     manifest["version"] = env!("CARGO_PKG_VERSION").into();
     files.insert("package.json".into(), serde_json::to_vec_pretty(&manifest)?);
@@ -49,12 +48,6 @@ pub fn npm(mode: Mode) -> Result<PathBuf> {
     let mut pack = process::command("npm");
     let name = process::output(pack.args(["pack", "--silent", "./contents"]).current_dir(&out))?;
     Ok(out.join(name.trim()))
-}
-
-/// Returns the style sheets that an exported diagram needs.
-fn diagram_style(root: &Path) -> Result<String> {
-    let read = |name: &&str| std::fs::read_to_string(root.join("web/styles").join(name));
-    Ok(["tokens.css", "stage.css", "map.css"].iter().map(read).collect::<Result<_, _>>()?)
 }
 
 /// Runs `cargo xtask release DIR [--web]`: writes this platform's binary to `DIR`, or with `--web`

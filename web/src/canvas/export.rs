@@ -1,17 +1,11 @@
 //! Exports the diagram as an SVG file, or as a PNG file at twice its size.
 
-use diagram::{Board, Scene, Size, layout, svg};
+use diagram::{Board, STYLE, Scene, Size, layout, svg};
 use protocol::{Answer, View};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
 
-/// The page's CSS for diagrams, embedded in exported files.
-const STYLE: &str = concat!(
-    include_str!("../../styles/tokens.css"),
-    include_str!("../../styles/stage.css"),
-    include_str!("../../styles/map.css")
-);
 /// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 

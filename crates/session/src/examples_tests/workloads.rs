@@ -98,7 +98,7 @@ impl Page {
                 std::fs::create_dir_all(&dir).unwrap();
                 std::fs::write(
                     dir.join(format!("{name}.svg")),
-                    svg(scene, self.answer(), &super::style()),
+                    svg(scene, self.answer(), diagram::STYLE),
                 )
                 .unwrap();
             }

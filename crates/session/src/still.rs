@@ -1,0 +1,43 @@
+//! Runs a session without a page, to take a still image of one of its diagrams.
+
+use protocol::{Command, Message, Start, Subscription, View, ViewFrame};
+
+use crate::{Host, Next};
+
+const FRAMES_PER_SECOND: u32 = 8;
+
+/// Opens a cluster and passes a diagram's updates to `apply`, for `seconds` after the time at which
+/// it opens. Shows `view`, or else the cluster's own diagram. Returns the diagram that was shown.
+pub fn play(
+    start: Start,
+    view: Option<View>,
+    seconds: f64,
+    apply: &mut dyn FnMut(&ViewFrame),
+) -> Result<View, String> {
+    let (mut host, mut wall_ms) = (Host::default(), 0.0);
+    host.handle(Command::Boot { start }, &|| 0.0, &|| 0.0);
+    let mut shown = Subscription::new(view.unwrap_or(View::Cluster), None);
+    for message in host.take() {
+        match message {
+            Message::Ready { show: Some(own), .. } if view.is_none_or(|it| it == own.view) => {
+                shown = own;
+            }
+            Message::Refused { reason } => return Err(reason),
+            _ => {}
+        }
+    }
+    host.handle(Command::Subscribe(vec![shown.clone()]), &|| 0.0, &|| 0.0);
+    while wall_ms < seconds * 1e3 {
+        // The host returns `Next::Now` until it has fast-forwarded to the opening time.
+        if host.slice(&|| wall_ms) != Next::Now {
+            wall_ms += 1e3 / f64::from(FRAMES_PER_SECOND);
+        }
+        for message in host.take() {
+            if let Message::Frame(frame) = message {
+                frame.views.iter().for_each(&mut *apply);
+                host.handle(Command::Ack { seq: frame.seq }, &|| wall_ms, &|| 0.0);
+            }
+        }
+    }
+    Ok(shown.view)
+}
