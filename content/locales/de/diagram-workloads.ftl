@@ -14,6 +14,7 @@ service-label-no-client = zuletzt keine Anfragen von Pods
 service-label-list-all = Alle { $count } Pods auflisten
 service-label-requests = Anfragen in 30 s
 service-label-no-endpoints = Keine Endpoints
+service-label-refused = Verbindung abgelehnt
 service-label-no-match = Kein Pod passt zum Selector
 service-label-not-selected = Nicht gewählt: { $label }
 

@@ -25,6 +25,7 @@ map-starting = Startet
 map-no-replicas = Keine Replicas
 map-no-pods = Keine Pods erstellt
 map-not-run-yet = Noch kein Lauf
+map-missing-config = { $kind } fehlt
 map-not-found = nicht gefunden
 map-optional-not-found = optional, nicht gefunden
 map-no-address = Keine Adresse

@@ -97,6 +97,11 @@ network-policy-view-nothing-denied = Aller Traffic ist erlaubt: { $policies ->
 } nichts.
 network-policy-view-two-policies = { $first } und { $second }
 network-policy-view-policies = { $count } NetworkPolicies
+network-policy-view-unreachable = unbekannt: ein Node ist nicht erreichbar
+network-policy-view-unchecked = { $count ->
+    [one] 1 Verbindung ist
+   *[other] { $count } Verbindungen sind
+} nicht prüfbar, weil ein Node nicht erreichbar ist.
 network-policy-view-sample-allowed = Nur { $groups } der Workloads wurden geprüft. Ihr Traffic ist erlaubt.
 network-policy-view-sample-denied = { $count ->
     [one] Mindestens 1 Verbindung wird durch { $by } blockiert.

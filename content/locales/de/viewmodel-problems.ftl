@@ -17,6 +17,12 @@ problem-no-endpoints = Keine Endpoints
 problem-target-port = Falscher targetPort
 problem-missing-backend = Backend fehlt
 problem-no-controller = Kein Ingress-Controller
+problem-bad-certificate = Ungültiges TLS-Zertifikat
+problem-denied = Aufrufe blockiert
+problem-dns-denied = DNS-Anfragen blockiert
+problem-missing-service = Service nicht gefunden
+problem-wrong-port = Ruft einen falschen Port auf
+problem-missing-config = { $kind } nicht gefunden
 problem-no-certificate = TLS-Secret fehlt
 
 ## Causes.
@@ -34,6 +40,13 @@ problem-no-service = Der Backend-Service { $name } existiert nicht.
 problem-no-port = Der Backend-Service { $name } hat keinen Port { $port }.
 problem-no-class = Die IngressClass { $name } existiert nicht, daher bedient kein Controller diesen Ingress.
 problem-unserved = Kein Ingress-Controller hat eine Adresse für diesen Ingress veröffentlicht. Prüfe, ob einer installiert ist und ob ingressClassName seine Klasse nennt.
+problem-policy = { $rules }. Blockierte Verbindungen laufen in einen Timeout.
+problem-policy-dns = { $rules }. Ohne Egress zum DNS können Pods keine Namen auflösen.
+problem-call-configured = Die Pods rufen { $address } auf, laut { $source }.
+problem-call-observed = Die Pods senden Anfragen an { $address }.
+problem-call-no-service = Der Service { $name } existiert nicht.
+problem-call-no-port = Der Service { $name } hat diesen Port nicht.
+problem-no-config = { $kind } { $name } existiert nicht. Laufende Container behalten ihre Werte, aber neue können nicht starten.
 problem-no-secret = Das TLS-Secret { $name } existiert nicht.
 
 ## Impacts.
@@ -60,6 +73,8 @@ problem-impact-metrics = HPA { $name } hat keine Metriken
 problem-impact-autoscaling = { $kind } { $name } wird nicht automatisch skaliert
 problem-impact-service = Service { $name } hat keine bereiten Endpoints
 problem-impact-caller = { $caller } hängt von { $name } ab
+problem-impact-call = { $caller } kann { $name } nicht aufrufen
+problem-impact-config = { $workload } braucht { $name }
 problem-impact-route = { $object } leitet an einen gestörten Service weiter
 
 ## The Resources table.

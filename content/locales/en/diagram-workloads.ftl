@@ -14,6 +14,7 @@ service-label-no-client = no recent requests from Pods
 service-label-list-all = List all { $count } Pods
 service-label-requests = Requests, last 30 s
 service-label-no-endpoints = No endpoints
+service-label-refused = Connection refused
 service-label-no-match = No Pod matches the selector
 service-label-not-selected = Not selected: { $label }
 

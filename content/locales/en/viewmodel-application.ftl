@@ -25,6 +25,7 @@ map-starting = Starting
 map-no-replicas = No replicas
 map-no-pods = No Pods created
 map-not-run-yet = Not run yet
+map-missing-config = { $kind } not found
 map-not-found = not found
 map-optional-not-found = optional, not found
 map-no-address = No address

@@ -97,6 +97,11 @@ network-policy-view-nothing-denied = All traffic is allowed: { $policies ->
 } nothing.
 network-policy-view-two-policies = { $first } and { $second }
 network-policy-view-policies = { $count } NetworkPolicies
+network-policy-view-unreachable = unknown: a node is unreachable
+network-policy-view-unchecked = { $count ->
+    [one] 1 connection
+   *[other] { $count } connections
+} can't be checked, because a node is unreachable.
 network-policy-view-sample-allowed = Only { $groups } of the workloads could be checked. Their traffic is allowed.
 network-policy-view-sample-denied = { $count ->
     [one] At least 1 connection is denied by { $by }.

@@ -17,6 +17,12 @@ problem-no-endpoints = No endpoints
 problem-target-port = Wrong targetPort
 problem-missing-backend = Missing backend
 problem-no-controller = No Ingress controller
+problem-bad-certificate = Invalid TLS certificate
+problem-denied = Calls denied
+problem-dns-denied = DNS lookups denied
+problem-missing-service = Service not found
+problem-wrong-port = Calls a wrong port
+problem-missing-config = { $kind } not found
 problem-no-certificate = Missing TLS Secret
 
 ## Causes.
@@ -34,6 +40,13 @@ problem-no-service = The backend Service { $name } doesn't exist.
 problem-no-port = The backend Service { $name } has no port { $port }.
 problem-no-class = IngressClass { $name } doesn't exist, so no controller serves this Ingress.
 problem-unserved = No Ingress controller has published an address for this Ingress. Check that one is installed and that ingressClassName names its class.
+problem-policy = { $rules }. Denied connections time out.
+problem-policy-dns = { $rules }. Without egress to DNS, Pods can't resolve names.
+problem-call-configured = Its Pods call { $address }, from { $source }.
+problem-call-observed = Its Pods send requests to { $address }.
+problem-call-no-service = Service { $name } doesn't exist.
+problem-call-no-port = Service { $name } has no such port.
+problem-no-config = { $kind } { $name } doesn't exist. Running containers keep their values, but new ones can't start.
 problem-no-secret = The TLS Secret { $name } doesn't exist.
 
 ## Impacts.
@@ -60,6 +73,8 @@ problem-impact-metrics = HPA { $name } has no metrics
 problem-impact-autoscaling = { $kind } { $name } isn't autoscaled
 problem-impact-service = Service { $name } has no ready endpoints
 problem-impact-caller = { $caller } depends on { $name }
+problem-impact-call = { $caller } can't call { $name }
+problem-impact-config = { $workload } needs { $name }
 problem-impact-route = { $object } routes to a failing Service
 
 ## The Resources table.

@@ -29,6 +29,9 @@ const SCALED_MAX: usize = 32;
 const SCALERS_MAX: usize = 128;
 const SAMPLES_MAX: usize = 240;
 
+/// The maximum number of recorded deletions.
+const DELETED_MAX: usize = 128;
+
 /// A finished run of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
@@ -92,6 +95,8 @@ pub struct Memory {
     hpa_samples: BTreeMap<Key, VecDeque<Point>>,
     /// Recent replica changes, as the revision and the previous replica count.
     scaled: VecDeque<(Str, usize)>,
+    /// The recently deleted objects of the kinds that workloads refer to.
+    deleted: VecDeque<(&'static str, Key, Instant)>,
 }
 
 impl Memory {
@@ -113,6 +118,19 @@ impl Memory {
         } else if let Some(scaler) = after.get::<HorizontalPodAutoscaler>() {
             self.record_hpa(now, key, scaler);
         }
+    }
+
+    /// Records a deletion, if workloads can refer to objects of this kind.
+    pub fn note_deleted(&mut self, now: Instant, kind: &'static str, key: &Key) {
+        if matches!(kind, "Service" | "ConfigMap" | "Secret") {
+            self.deleted.truncate(DELETED_MAX - 1);
+            self.deleted.push_front((kind, key.clone(), now));
+        }
+    }
+
+    /// Returns when a Service, ConfigMap or Secret was last deleted.
+    pub fn deleted_at(&self, kind: &str, key: &Key) -> Option<Instant> {
+        self.deleted.iter().find(|(of, name, _)| *of == kind && name == key).map(|(.., at)| *at)
     }
 
     /// Records a probe result.
@@ -218,6 +236,7 @@ impl Memory {
         for changes in self.changed.values_mut().flat_map(|all| all.values_mut()) {
             changes.retain(|change| change.at <= now);
         }
+        self.deleted.retain(|(.., at)| *at <= now);
         self.hpa_samples
             .values_mut()
             .for_each(|record_hpa| record_hpa.retain(|point| point.at <= now));

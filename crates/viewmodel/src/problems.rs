@@ -8,6 +8,7 @@
 //! Ready Pods cost nothing, because only the others are tracked. Large scans are spaced out, and
 //! only the listed problems are explained.
 
+mod dependencies;
 mod infrastructure;
 mod network;
 mod pods;
@@ -21,8 +22,7 @@ use i18n::t;
 use protocol::{Answer, ClusterProblem, ProblemList, StatusIcon, View};
 
 use crate::changes::micros;
-use crate::diagrams::Subject;
-use crate::facts::Facts;
+use crate::diagrams::{DependencyTracker, DiagramContext, Subject};
 use crate::item::key_of;
 use crate::world::{ChangedObject, World};
 use scan::{Finding, Scan};
@@ -48,6 +48,7 @@ pub struct Problems {
     suspects: BTreeSet<Key>,
     /// The objects other than Pods that are being deleted.
     deleting: BTreeSet<Subject>,
+    dependencies: DependencyTracker,
     /// Whether the last scan covered the current objects.
     is_current: bool,
     scanned: Instant,
@@ -57,6 +58,7 @@ pub struct Problems {
     /// What is known about each listed problem, by its ID.
     known: BTreeMap<String, Known>,
     list: ProblemList,
+    worst: Option<Answer>,
     is_unsent: bool,
 }
 
@@ -73,6 +75,7 @@ impl Problems {
     /// Notes a changed object, after the change was applied to `world`.
     pub fn touched(&mut self, world: &World, changed: &ChangedObject) {
         self.is_current = false;
+        self.dependencies.touched(changed);
         let object = world.object(changed.kind, &changed.key);
         if changed.kind == "Pod" {
             match object.and_then(|object| object.get::<Pod>()).is_some_and(pods::is_suspect) {
@@ -107,8 +110,14 @@ impl Problems {
         std::mem::take(&mut self.is_unsent).then(|| self.list.clone())
     }
 
-    /// Scans the cluster if a scan is due, and updates [`World::worst_problem`].
-    pub fn refresh(&mut self, world: &mut World, facts: &dyn Facts, now: Instant) {
+    /// Returns the status line for the most serious problem.
+    pub fn worst(&self) -> &Option<Answer> {
+        &self.worst
+    }
+
+    /// Scans the cluster if a scan is due.
+    pub fn refresh(&mut self, cx: &DiagramContext<'_>) {
+        let DiagramContext { world, facts, now, .. } = *cx;
         let is_due = !self.is_current || now.since(self.scanned) >= SCAN_EVERY;
         if !is_due || self.wall_ms.is_some_and(|wall| wall < self.next_scan_ms) {
             return;
@@ -122,6 +131,7 @@ impl Problems {
         pods::scan(&mut scan, &self.suspects);
         workloads::scan(&mut scan);
         network::scan(&mut scan);
+        dependencies::scan(&mut scan, cx, &self.dependencies.find(cx));
         infrastructure::deletions(&mut scan, &self.deleting);
 
         let mut findings = std::mem::take(&mut scan.findings);
@@ -130,12 +140,10 @@ impl Problems {
         let total = findings.len() as u32;
         base::sort::by_key(&mut findings, Finding::order);
         findings.truncate(LISTED_MAX);
-        findings.iter_mut().for_each(|finding| network::add_callers(&mut scan, finding));
         self.explain(&mut scan, &findings);
         self.next_scan_ms = self.wall_ms.unwrap_or(0.0) + scan.visits as f64 / VISITS_PER_MS;
 
-        drop(scan);
-        world.worst_problem = findings.first().map(summary);
+        self.worst = findings.first().map(summary);
         let problems = findings.into_iter().map(|finding| self.describe(finding)).collect();
         let list = ProblemList { total, by_view: by_view.into_iter().collect(), problems };
         self.is_unsent |= list != self.list;

@@ -354,9 +354,18 @@ impl Views {
     pub fn frame(&mut self, facts: &dyn Facts) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let fewer = self.traffic.forget(self.now);
         self.pod_lifecycles.follow(self.now, &self.world, facts);
-        let worst = self.world.worst_problem.clone();
-        self.problems.refresh(&mut self.world, facts, self.now);
-        if worst != self.world.worst_problem {
+        self.problems.refresh(&DiagramContext {
+            world: &self.world,
+            now: self.now,
+            facts,
+            traffic: &self.traffic,
+            pod_lifecycles: &self.pod_lifecycles,
+            about: &Subject::default(),
+            wanted: None,
+            grid_options: GridOptions::default(),
+        });
+        if *self.problems.worst() != self.world.worst_problem {
+            self.world.worst_problem = self.problems.worst().clone();
             self.refresh(View::Cluster);
         }
         let choices_changed = std::mem::take(&mut self.choices_changed);
@@ -469,14 +478,20 @@ impl Open {
     }
 }
 
-/// Returns the default focus: a ConfigMap or Secret that Pods use, the largest Deployment, or the
-/// first object of another kind.
+/// Returns the default focus: a ConfigMap or Secret that Pods use, the largest Deployment, the
+/// namespace of a sizable application, or the first object of another kind.
 fn largest(world: &World, list: &[Subject]) -> Option<Subject> {
     if let Some(settings) = settings_shown(world, list) {
         return Some(settings.clone());
     }
     type Deployment = api::apps::v1::Deployment;
+    /// A namespace with fewer Pods doesn't replace the first one as the default.
+    const APPLICATION_PODS: usize = 8;
     let size = |subject: &Subject| {
+        if subject.kind == "Namespace" && !subject.key.name.starts_with("kube-") {
+            let pods = world.within::<api::core::v1::Pod>(&subject.key.name).take(1_000).count();
+            return if pods < APPLICATION_PODS { 0 } else { pods as i32 };
+        }
         let deployment = world.get::<Deployment>(&subject.key);
         let deployment = deployment.filter(|_| subject.kind == "Deployment");
         deployment.and_then(|deployment| deployment.spec.replicas).unwrap_or(0)

@@ -57,8 +57,9 @@ impl World {
         } else {
             objects.insert(key.clone(), event.object.clone())
         };
-        if !gone {
-            self.memory.note(now, &key, before.as_ref(), &event.object);
+        match gone {
+            true => self.memory.note_deleted(now, kind, &key),
+            false => self.memory.note(now, &key, before.as_ref(), &event.object),
         }
         let (was, is) =
             (before.as_ref().and_then(controlling_owner), controlling_owner(&event.object));

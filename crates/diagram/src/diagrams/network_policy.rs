@@ -23,7 +23,7 @@ const PANEL_W: f64 = 270.0;
 const PANEL_H: f64 = 118.0;
 const HEADER_H: f64 = 34.0;
 /// The minimum and maximum distance between columns, and between rows.
-const PITCH_X: (f64, f64) = (28.0, 96.0);
+const PITCH_X: (f64, f64) = (24.0, 96.0);
 const PITCH_Y: (f64, f64) = (22.0, 56.0);
 const GAP: f64 = 3.0;
 
@@ -212,7 +212,7 @@ fn row_header(
 }
 
 /// Draws a matrix cell: an arrow if the connection is allowed, or a bar if it is denied. The arrow
-/// has a bar too if only some ports are allowed.
+/// has a bar too if only some ports are allowed. A connection that couldn't be checked has a "?".
 fn cell(scene: &mut Scene, item: &Rc<Item>, Area { x, y, w, h }: Area) {
     let is_open = item.edges.iter().any(|edge| edge.live);
     let ports =
@@ -225,6 +225,9 @@ fn cell(scene: &mut Scene, item: &Rc<Item>, Area { x, y, w, h }: Area) {
     };
     scene.item(item, [x, y, w, h, 5.0], "cell", |painter| {
         painter.rect(0.0, 0.0, w, h, 5.0, class);
+        if item.state.mark == StatusIcon::Unknown {
+            return painter.text(w / 2.0, h / 2.0 + 4.5, "?", "t12 b q m");
+        }
         let has_label = !ports.is_empty() && h >= 36.0 && w >= 50.0;
         let (cx, cy) = (w / 2.0, h / 2.0 - if has_label { 8.0 } else { 0.0 });
         let half = (h.min(w) * 0.26).min(10.0);

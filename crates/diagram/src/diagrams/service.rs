@@ -81,6 +81,9 @@ fn port_words(port: &Port) -> Vec<(String, &'static str)> {
         let name = if words.is_empty() { name.into() } else { format!("→ {name}") };
         words.extend([(name, "t12 q"), (value, "t12 b")]);
     }
+    if port.is_wrong {
+        words.iter_mut().rev().take(2).for_each(|(_, class)| *class = "t12 b badt");
+    }
     words
 }
 
@@ -113,6 +116,9 @@ fn card(scene: &mut Scene, service: &Rc<Item>, model: &Service, area: Area) -> A
         ["Service", &format!("{}  {address}", model.type_)],
         &|painter| {
             selector(painter, &model.selector, w - 20.0);
+            if model.ports.iter().any(|port| port.is_wrong) {
+                painter.rect(0.0, 0.0, w, h, 8.0, "ringbad");
+            }
             for (i, row) in rows.iter().enumerate() {
                 let words: Vec<_> =
                     row.iter().map(|(text, class)| (text.as_str(), *class)).collect();
@@ -222,7 +228,7 @@ fn endpoints(
         children(board, parent, Kind::Endpoint).filter(|end| end.edges.is_empty()).map(Some),
     );
     let priority = |pod: &Rc<Item>| match model!(pod, Backend) {
-        backend if !backend.mismatch.is_empty() => 3,
+        backend if !backend.mismatch.is_empty() || backend.is_closed => 3,
         _ if severity(pod) > 0 => 1 + severity(pod),
         backend => u8::from(backend.latest),
     };
@@ -347,6 +353,7 @@ fn connected_pods(
             route[0].0 = trunk;
         }
         match model!(pod, Backend) {
+            model if model.is_closed => scene.way(&service.key, &pod.key, &route, "edge bad"),
             model if model.routed && model.latest => latest = Some((pod, route)),
             model if model.routed => scene.way(&service.key, &pod.key, &route, "edge arrow"),
             _ => scene.route_only(&service.key, &pod.key, &route),
@@ -364,12 +371,13 @@ fn connected_pods(
 /// Draws a Pod with its address and recent requests, or with the reason that it gets no traffic.
 fn backend(scene: &mut Scene, pod: &Rc<Item>, at: Area) {
     let Model::Backend(model) = &pod.model else { return pill(scene, pod, at, Pill::default()) };
-    let is_serving = model.routed && pod.state.mark == StatusIcon::Ready;
+    let is_serving = model.routed && !model.is_closed && pod.state.mark == StatusIcon::Ready;
     let detail = match () {
         () if !model.mismatch.is_empty() => {
             let text = t!("service-label-not-selected", label = model.mismatch);
             if width_of(&text, "t12") <= at.w - 42.0 { text } else { model.mismatch.clone() }
         }
+        () if model.is_closed => t!("service-label-refused").into(),
         () if !is_serving => String::new(),
         () if at.w > 230.0 && !model.node.is_empty() => {
             format!("{} · {}", model.address, model.node)
@@ -377,7 +385,7 @@ fn backend(scene: &mut Scene, pod: &Rc<Item>, at: Area) {
         () => model.address.clone(),
     };
     let count = if model.requests > 0 { model.requests.to_string() } else { String::new() };
-    let mark = (!model.mismatch.is_empty()).then_some(StatusIcon::Failed);
+    let mark = (!model.mismatch.is_empty() || model.is_closed).then_some(StatusIcon::Failed);
     pill(
         scene,
         pod,

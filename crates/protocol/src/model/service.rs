@@ -30,6 +30,8 @@ pub struct Port {
     pub port: i32,
     /// `targetPort`. A name is followed by the number that it resolves to.
     pub target: String,
+    /// Whether the Pods have no such port, or don't listen on it.
+    pub is_wrong: bool,
 }
 
 /// A Pod or IP address that the Service routes to, or was probably meant to.
@@ -41,6 +43,8 @@ pub struct Backend {
     pub node: String,
     /// Whether the Service sends it traffic.
     pub routed: bool,
+    /// Whether it refuses that traffic, because nothing listens on the port.
+    pub is_closed: bool,
     /// The label that keeps the selector from matching. Empty if it matches.
     pub mismatch: String,
     /// The number of requests that it received recently.

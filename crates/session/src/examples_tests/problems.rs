@@ -50,7 +50,7 @@ pub(super) fn open(more: &str) -> Page {
     open_on("{nodes: 2}", more)
 }
 
-fn open_on(cluster: &str, more: &str) -> Page {
+pub(super) fn open_on(cluster: &str, more: &str) -> Page {
     let manifests = app("web", 80) + more.trim();
     let manifests = manifests.trim_end().trim_end_matches("---").trim_end().replace('\n', "\n  ");
     Page::open(&format!(
@@ -227,6 +227,130 @@ fn an_ingress_with_a_missing_backend() {
         "No Ingress controller | Ingress shop2 | IngressClass none doesn't exist",
     ] {
         assert!(listed(&page).contains(want), "{want:?} isn't in {}", listed(&page));
+    }
+}
+
+/// Opens a cluster in which `front` has the address of `web` in the ConfigMap `urls`.
+fn with_caller(cluster: &str) -> Page {
+    let front = "{apiVersion: v1, kind: ConfigMap, metadata: {name: urls}, data: {API_URL: 'http://api'}}\n---\n\
+        {apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: web}, ports: [{port: 80}]}}\n---\n\
+        {apiVersion: apps/v1, kind: Deployment, metadata: {name: front}, spec: {selector: {matchLabels: {app: front}}, \
+        template: {metadata: {labels: {app: front}}, spec: {containers: [{name: a, image: nginx, \
+        envFrom: [{configMapRef: {name: urls}}]}]}}}}";
+    let mut page = open_on(cluster, front);
+    page.until(Duration::secs(30));
+    assert_eq!(listed(&page), "");
+    page
+}
+
+fn check_caller(line: &str, want: &str) -> Page {
+    let mut page = with_caller("{nodes: 2, addons: [dns]}");
+    page.run(line).unwrap();
+    expect(&mut page, want);
+    page
+}
+
+fn policy(app: &str, spec: &str) -> String {
+    apply(&format!(
+        "{{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {{name: lock}}, \
+         spec: {{podSelector: {{matchLabels: {{app: {app}}}}}, {spec}}}}}"
+    ))
+}
+
+#[test]
+fn a_call_to_a_deleted_service() {
+    let mut page = check_caller(
+        "kubectl delete service api",
+        "Service not found | Deployment front | Its Pods call api:80, from API_URL. \
+         Service api doesn't exist. | front can't call api",
+    );
+    page.run("kubectl expose deployment web --name=api --port=80").unwrap();
+    assert!(page.waits(Duration::secs(10), |page| page.problems.total == 0));
+}
+
+#[test]
+fn a_call_to_a_port_that_the_service_lacks() {
+    check_caller(
+        "kubectl set env deployment/front API_URL=http://api:81",
+        "Calls a wrong port | Deployment front | …api:81…has no such port. | front can't call api",
+    );
+}
+
+#[test]
+fn a_deleted_config_map_is_listed_before_a_pod_fails() {
+    let mut page = check_caller(
+        "kubectl delete configmap urls",
+        "ConfigMap not found | Deployment front | ConfigMap urls doesn't exist… | front needs urls",
+    );
+    page.run("kubectl scale deployment front --replicas=2").unwrap();
+    expect(&mut page, "CreateContainerConfigError | Deployment front | …");
+}
+
+#[test]
+fn a_policy_that_denies_a_call() {
+    check_caller(
+        &policy("web", "ingress: [{from: [{podSelector: {matchLabels: {app: admin}}}]}]"),
+        "Calls denied | NetworkPolicy lock | lock allows ingress only from app=admin… | front can't call api",
+    );
+    check_caller(
+        &policy("front", "policyTypes: [Egress], egress: [{ports: [{port: 80}]}]"),
+        "DNS lookups denied | NetworkPolicy lock | … | front can't call api",
+    );
+}
+
+#[test]
+fn a_policy_that_denies_only_a_single_test_request_is_no_problem() {
+    let mut page = with_caller("{nodes: 2, addons: [dns]}");
+    page.run(&policy("web", "ingress: [{from: [{podSelector: {matchLabels: {app: front}}}]}]"))
+        .unwrap();
+    page.run("kubectl run test --image=busybox -- sleep 600").unwrap();
+    page.run("kubectl wait --for=condition=Ready pod/test").unwrap();
+    assert!(page.run("kubectl exec test -- wget -T 2 -O- api").unwrap_err().contains("timed out"));
+    assert!(!page.waits(Duration::secs(30), |page| page.problems.total > 0), "{}", listed(&page));
+}
+
+#[test]
+fn the_policy_matrix_does_not_call_a_lost_connection_allowed() {
+    let node = || "node/node-1".to_owned();
+    for fault in [Fault::NodeOff(node()), Fault::CutLink(node(), "part/kube-apiserver".into())] {
+        let mut page = with_caller("{nodes: 1, addons: [dns]}");
+        page.run(&policy("web", "policyTypes: [Ingress]")).unwrap();
+        page.until(page.at + Duration::secs(2));
+        page.send(Command::Fault(fault));
+        page.view = View::Reach;
+        page.send(Command::Subscribe(vec![protocol::Subscription::new(View::Reach, None)]));
+        page.until(page.at + Duration::secs(60));
+        let cell = page.board.item("way/deployment/default/front>deployment/default/web").unwrap();
+        assert!(!cell.edges[0].live, "{}", cell.state.word);
+        assert!(!page.answer().text.contains("allowed"), "{}", page.answer().text);
+    }
+}
+
+#[test]
+fn an_expired_certificate() {
+    let mut page =
+        Page::open(include_str!("../../../../content/examples/ingress-certificate.yaml"));
+    page.until(Duration::secs(40));
+    expect(&mut page, "Invalid TLS certificate | Ingress shop | …expired 12 days ago. | ");
+}
+
+#[test]
+fn the_service_diagram_marks_a_wrong_target_port() {
+    let mut page = running();
+    page.view = View::Service;
+    let focus = "service/default/web";
+    page.send(Command::Subscribe(vec![protocol::Subscription::new(
+        View::Service,
+        Some(focus.into()),
+    )]));
+    for (port, is_wrong) in [("80", false), ("5005", true), ("\"https\"", true)] {
+        let patch = format!(r#"{{"spec":{{"ports":[{{"port":80,"targetPort":{port}}}]}}}}"#);
+        page.run(&format!("kubectl patch service web -p '{patch}'")).unwrap();
+        page.until(page.at + Duration::secs(3));
+        let scene = diagram::layout(View::Service, &page.board, super::SIZES[0]);
+        let drawn = diagram::svg(&scene, &Default::default(), "");
+        assert_eq!(drawn.contains("ringbad"), is_wrong, "{port}");
+        assert_eq!(drawn.contains("Connection refused"), port == "5005", "{port}");
     }
 }
 

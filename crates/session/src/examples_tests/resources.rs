@@ -79,3 +79,16 @@ fn the_table_is_filtered_follows_changes_and_goes_back_in_time() {
     page.until(Duration::ZERO);
     assert_eq!(page.table.total, 2);
 }
+
+#[test]
+fn a_node_name_does_not_match_the_pods_of_a_longer_one() {
+    let mut page = super::problems::open_on("{nodes: 12}", "");
+    page.run("kubectl scale deployment web --replicas=12").unwrap();
+    page.until(Duration::secs(30));
+    for node in ["node-1", "node-10"] {
+        page.run(&format!("kubectl get pods -o name --field-selector spec.nodeName={node}"))
+            .unwrap();
+        list(&mut page, "Pod", ["default", "", node]);
+        assert_eq!((page.table.total, page.printed.lines().count()), (1, 1), "{node}");
+    }
+}

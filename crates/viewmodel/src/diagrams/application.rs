@@ -6,6 +6,7 @@
 
 mod addresses;
 mod calls;
+pub mod dependencies;
 mod entries;
 mod graph;
 pub mod observed;
@@ -86,10 +87,7 @@ impl Diagram for Application {
         let includes = |namespace: &str| !is_system(namespace) || filter == Some(namespace);
         let workloads = workloads::all(cx.world, &self.pods, &includes);
         let references = self.references.of_all(cx.world, &workloads);
-        let mut graph = Graph::new(cx, &workloads, &includes);
-        graph.add_services();
-        graph.add_entries();
-        graph.add_calls(&references, &mut self.probes);
+        let graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
         let pulses = graph.pulses(self.drawn.replace(cx.now));
         let mut nodes = graph.finish();
         nodes.retain(|node| filter.is_none_or(|chosen| node.item.namespace == chosen));

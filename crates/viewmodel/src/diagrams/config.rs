@@ -474,7 +474,10 @@ fn variables<'a>(
             (_, Some(reference)) if secret => &reference.name,
             _ => return None,
         };
-        let name_of = || format!("{}…", from.prefix);
+        let name_of = || match from.prefix.as_str() {
+            "" => "envFrom".to_owned(),
+            prefix => format!("{prefix}…"),
+        };
         (source_name == name).then(|| Reference {
             source: "env",
             name: name_of(),

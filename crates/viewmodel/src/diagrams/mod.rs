@@ -39,8 +39,13 @@ use crate::pod_lifecycles::PodLifecycles;
 use crate::traffic::Traffic;
 use crate::world::{ChangedObject, World};
 
+pub(crate) use application::dependencies::{
+    Dependencies, DependencyTracker, MissingConfig, ServiceCall,
+};
 pub use application::observed::ObservedCalls;
 pub use config::shown as settings_shown;
+pub(crate) use ingress::invalid_certificate;
+pub(crate) use network_policy::describe_allowed;
 pub use service::{client_key, endpoint_key, service_key};
 
 /// The object that a diagram focuses on. The default value means the whole cluster.
@@ -92,9 +97,11 @@ fn shortened(mut answer: Answer) -> Answer {
         return answer;
     }
     let Some((first, rest)) = answer.text.split_once(": ") else { return answer };
+    // An object's name keeps its spelling.
+    let is_name = rest.split(' ').next().is_some_and(|word| word.contains(['-', '.', '/']));
     let mut letters = rest.chars();
     let capital = letters.next().into_iter().flat_map(char::to_uppercase);
-    let rest: String = capital.chain(letters).collect();
+    let rest: String = if is_name { rest.into() } else { capital.chain(letters).collect() };
     let why = format!("{rest} {}", answer.why).trim_end().to_owned();
     (answer.text, answer.why) = (format!("{first}."), why);
     answer

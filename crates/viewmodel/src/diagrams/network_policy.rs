@@ -13,7 +13,7 @@ use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use base::Str;
 use i18n::t;
-use network::{Payload, Trace, What};
+use network::{Outcome, Payload, Trace, What};
 use protocol::model::network_policy::{Check, Connection, Policy};
 use protocol::{Answer, Edge, Help, Item, Kind, Model, Overflow, StatusIcon};
 
@@ -21,6 +21,7 @@ use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
+pub use describe::describe_allowed;
 use peers::Peer;
 
 /// The maximum number of NetworkPolicies listed.
@@ -34,6 +35,8 @@ struct Pair {
     to: usize,
     /// Each probed port, with the policies that deny it, or `None` if it is allowed.
     ports: Vec<(u16, Option<Str>)>,
+    /// Whether a probe was lost on its way, before any policy applied.
+    is_unreachable: bool,
 }
 
 impl Pair {
@@ -144,12 +147,12 @@ fn pairs(cx: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
             // Without policies, only an external request has a route that needs tracing.
             if !has_policies && !peers[from].is_outside() {
                 let ports = ways.iter().map(|call| (call.port, None)).collect();
-                pairs.push(Pair { from, to, ports });
+                pairs.push(Pair { from, to, ports, is_unreachable: false });
                 continue;
             }
             asked.extend(ways.iter().map(|call| (pairs.len(), call.port)));
             calls.extend(ways);
-            pairs.push(Pair { from, to, ports: Vec::new() });
+            pairs.push(Pair { from, to, ports: Vec::new(), is_unreachable: false });
         }
     }
     let traces = cx.facts.tries(&calls, true);
@@ -161,16 +164,29 @@ fn pairs(cx: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
         let led = pods.iter().any(|(key, _)| {
             met.is_some_and(|(space, name)| (space, name) == (&key.namespace, &key.name))
         });
-        if by.is_some() || led || !matches!(call.payload, Payload::Http(_)) {
+        if by.is_none() && is_lost(trace, &peers[pairs[pair].to]) {
+            pairs[pair].is_unreachable = true;
+        } else if by.is_some() || led || !matches!(call.payload, Payload::Http(_)) {
             pairs[pair].ports.push((port, by));
         }
     }
-    pairs.retain(|pair| !pair.ports.is_empty());
+    pairs.retain(|pair| !pair.ports.is_empty() || pair.is_unreachable);
     pairs
 }
 
+/// Returns whether a probe ended at a node that is down or partitioned, so that it says nothing
+/// about the policies.
+fn is_lost(trace: &Trace, to: &Peer) -> bool {
+    let has_arrived = trace.hops.iter().any(|hop| match &hop.what {
+        What::Admitted { place, .. } | What::Arrive { place, .. } if place.pod.is_some() => true,
+        // No external host answers, so any hop shows that the packet left its Pod.
+        _ => to.is_outside(),
+    });
+    !has_arrived && matches!(trace.outcome, Outcome::ConnectTimeout(_))
+}
+
 /// Returns the policies that denied a traced connection.
-fn denied(trace: &Trace) -> Option<&Str> {
+pub fn denied(trace: &Trace) -> Option<&Str> {
     trace.hops.iter().find_map(|hop| match &hop.what {
         What::Denied { by, .. } => Some(by),
         _ => None,
@@ -187,11 +203,16 @@ fn cell(peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
         .map(|(port, _)| port.to_string())
         .collect();
     let word = match open.len() {
+        _ if pair.ports.is_empty() => t!("network-policy-view-unreachable").to_owned(),
         0 => t!("network-policy-view-denied").to_owned(),
         all if all == pair.ports.len() => t!("network-policy-view-allowed").to_owned(),
         _ => t!("network-policy-view-some-ports", ports = open.join(", ")),
     };
-    let mark = if open.is_empty() { StatusIcon::Off } else { StatusIcon::Ready };
+    let mark = match open.len() {
+        _ if pair.ports.is_empty() => StatusIcon::Unknown,
+        0 => StatusIcon::Off,
+        _ => StatusIcon::Ready,
+    };
     let mut item = Item {
         parent: Some(from.key.clone()),
         state: state(mark, word),
@@ -284,6 +305,7 @@ fn answer(
     let space = &cx.about.key.name;
     let groups = peers.iter().filter(|end| end.item.kind == Kind::Pod).count();
     let mut denials: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
+    let unknown = pairs.iter().filter(|pair| pair.ports.is_empty()).count();
     let only_some_ports = denials.is_empty();
     if only_some_ports {
         denials.extend(pairs.iter().filter_map(Pair::any_denied));
@@ -294,6 +316,7 @@ fn answer(
             let text = t!("network-policy-view-none");
             return (None, Answer { help: vec![deny_all(space)], ..says(text) });
         }
+        (.., 0) if unknown > 0 => t!("network-policy-view-unchecked", count = unknown),
         (.., 0) if !complete => t!("network-policy-view-sample-allowed", groups),
         (_, policies, 0) => {
             t!("network-policy-view-nothing-denied", policies)
@@ -310,7 +333,7 @@ fn answer(
             };
             let (count, total) = (ways, pairs.len());
             match only_some_ports {
-                _ if !complete => t!("network-policy-view-sample-denied", count, by),
+                _ if !complete || unknown > 0 => t!("network-policy-view-sample-denied", count, by),
                 true => t!("network-policy-view-ports-denied", count, total, by),
                 false => t!("network-policy-view-some-denied", count, total, by),
             }

@@ -9,6 +9,7 @@ use protocol::model::service as model;
 use protocol::{Answer, Edge, Fit, Item, Kind, Model, StatusIcon, Tag};
 
 use super::limit::{has_problem, listing, overflow_item, truncate};
+use super::service_health::Problem;
 use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
 use crate::status::pod_state;
@@ -32,7 +33,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let Some(service) = cx.world.get::<Service>(key) else { return DiagramContent::default() };
     let backends = backends(cx.world, key);
     let first = backends.values().find_map(|end| cx.world.get::<Pod>(end.pod.as_ref()?));
-    let mut head = head(service, key, first, &backends);
+    let mut head = head(cx, service, first, &backends);
     let near = near(cx.world, service, key, &backends);
     let waiting = waiting(cx.world, service, key);
     let mut members: Vec<Member<'_>> =
@@ -193,6 +194,8 @@ fn endpoint_items(
         address: end.port.map_or_else(|| ip.to_owned(), |port| format!("{ip}:{port}")),
         node: pod.map(|pod| pod.spec.node_name.to_string()).unwrap_or_default(),
         routed: end.ready,
+        is_closed: end.ready
+            && pod.zip(end.port).is_some_and(|(pod, port)| cx.facts.is_closed(pod, port)),
         mismatch: String::new(),
         requests,
         latest: seen.is_some_and(|(requests, ip)| requests.latest == Some(ip)),
@@ -339,7 +342,10 @@ fn answer(
         return marked(StatusIcon::Plain, text);
     }
     let selector = pairs(service.spec.selector.iter());
-    if let (0, [first, _, ..]) = (ready, near) {
+    // Relabeling a controller's only Pod would orphan it, so the selector is what needs fixing.
+    let is_template_label = |near: &NearMatch<'_>| !near.pod.metadata.owner_references.is_empty();
+    let blames_selector = near.len() > 1 || near.iter().all(is_template_label);
+    if let (0, [first, ..], true) = (ready, near, blames_selector) {
         let (actual, expected) = first.labels();
         let line = format!(
             "kubectl patch service {}{} -p '{{\"spec\":{{\"selector\":{{\"{}\":\"{}\"}}}}}}'",
@@ -382,18 +388,20 @@ pub fn client_key(pod: &Key) -> String {
 }
 
 fn head(
+    cx: &DiagramContext<'_>,
     service: &Service,
-    key: &Key,
     first: Option<&Pod>,
     backends: &BTreeMap<Str, Endpoint>,
 ) -> Item {
-    let spec = &service.spec;
+    let (key, spec) = (&cx.about.key, &service.spec);
+    let problem = Problem::of(cx, key, service);
     let mut facts = vec![fact("type", spec.type_.as_str())];
     if !spec.cluster_ip.is_empty() {
         facts.push(fact("clusterIP", spec.cluster_ip.as_str()));
     }
-    let ports: Vec<model::Port> = spec.ports.iter().map(|port| port_model(port, first)).collect();
-    facts.extend(ports.iter().map(|model::Port { node_port, port, target }| match node_port {
+    let ports: Vec<model::Port> =
+        spec.ports.iter().map(|port| port_model(port, first, problem)).collect();
+    facts.extend(ports.iter().map(|model::Port { node_port, port, target, .. }| match node_port {
         0 => fact("port", format!("{port} → {target}")),
         _ => fact("port", format!("{port} → {target}, nodePort {node_port}")),
     }));
@@ -415,15 +423,21 @@ fn head(
 }
 
 /// Returns a port's model. A named `targetPort` is resolved against the Pod `first`.
-fn port_model(port: &ServicePort, first: Option<&Pod>) -> model::Port {
+fn port_model(port: &ServicePort, first: Option<&Pod>, problem: Option<Problem>) -> model::Port {
     let target = port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
     let mut declared =
         first.into_iter().flat_map(|pod| &pod.spec.containers).flat_map(|c| &c.ports);
-    let target = match declared.find(|declared| declared.name == target.as_str()) {
+    let named = declared.find(|declared| declared.name == target.as_str());
+    let number = named.map(|declared| declared.container_port).or(target.parse().ok());
+    let is_wrong = match (number, problem) {
+        (Some(number), Some(Problem::ClosedPort(closed))) => number == i32::from(closed),
+        (number, problem) => number.is_none() && first.is_some() && problem.is_some(),
+    };
+    let target = match named {
         Some(declared) => format!("{target} ({})", declared.container_port),
         None => target,
     };
-    model::Port { node_port: port.node_port, port: port.port, target }
+    model::Port { node_port: port.node_port, port: port.port, target, is_wrong }
 }
 
 /// Returns the item key of a Service.

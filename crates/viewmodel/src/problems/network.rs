@@ -1,23 +1,20 @@
 //! Finds Services that can't deliver traffic, and Ingresses and routes with missing backends.
 
 use api::apps::v1::Deployment;
-use api::core::v1::{EnvVar, Pod, Service};
+use api::core::v1::{Pod, Service};
 use api::meta::v1::ObjectMeta;
 use api::networking::v1::{Ingress, IngressServiceBackend};
 use api::object::Key;
 use api::{Json, Object};
 use base::{Duration, Str};
 use i18n::t;
-use protocol::{Impact, StatusIcon};
+use protocol::StatusIcon;
 
 use super::scan::{Finding, SETTLES_IN, Scan, Target, instant, name, subject};
 use crate::diagrams::service_health::Problem;
-use crate::item::key_of;
 
 /// How long an Ingress controller may take to start and publish an address.
 const PUBLISHES_IN: Duration = Duration::secs(120);
-/// The maximum number of Services per problem whose callers are looked up.
-const CALLED_MAX: usize = 3;
 
 /// Reports the problems of all Services, Ingresses, Gateways and HTTPRoutes.
 pub fn scan(scan: &mut Scan<'_>) {
@@ -107,33 +104,6 @@ fn closed_port(scan: &Scan<'_>, service: &Key, port: u16) -> String {
         Some(actual) => t!("why-service-wrong-port", port, actual),
         None => t!("problem-port-closed", port),
     }
-}
-
-/// Adds the Deployments whose environment has the address of a Service that the problem takes down.
-pub fn add_callers(scan: &mut Scan<'_>, finding: &mut Finding) {
-    for key in finding.services.iter().take(CALLED_MAX) {
-        let Some(service) = scan.world.get::<Service>(key) else { continue };
-        for (caller, deployment) in scan.world.within::<Deployment>(&key.namespace) {
-            scan.visits += 1;
-            let template = &deployment.spec.template;
-            let mut variables = template.spec.containers.iter().flat_map(|c| &c.env);
-            if !selects(service, &template.metadata) && variables.any(|v| has_host(v, &key.name)) {
-                let text = t!("problem-impact-caller", caller = caller.name, name = key.name);
-                let key = key_of(<Deployment as api::Kind>::INFO, caller);
-                finding.impacts.push(Impact { text, key });
-            }
-        }
-    }
-}
-
-/// Returns whether a variable holds a host, an address or a URL with this Service name.
-fn has_host(variable: &EnvVar, service: &str) -> bool {
-    let value = variable.value.as_str();
-    let authority = value.split_once("//").map_or(value, |(_, rest)| rest);
-    let authority = authority.split('/').next().unwrap_or_default();
-    let host = authority.rsplit('@').next().unwrap_or_default();
-    let is_address = value.contains(':') || variable.name.contains("HOST");
-    is_address && host.split([':', '.']).next() == Some(service)
 }
 
 fn ingress(scan: &mut Scan<'_>, object: &Object) {

@@ -14,6 +14,7 @@ use protocol::{Pulse, StatusIcon, Tone};
 
 use super::addresses::{self, Address, Evidence};
 use super::graph::{Graph, Node};
+use super::observed::Observation;
 use super::policies::{PolicyProbes, Probe};
 use super::references::References;
 use super::services::{Backend, target_port};
@@ -25,15 +26,19 @@ const FAILURE_SHOWN_FOR: Duration = Duration::secs(5);
 
 /// An edge between two nodes.
 pub struct Edge {
-    from: usize,
+    pub from: usize,
     to: usize,
-    status: CallStatus,
+    pub status: CallStatus,
+    /// The Service that is called, if any.
+    pub service: Option<Key>,
     /// The address that the caller uses. Empty for an edge that isn't a call.
-    address: String,
+    pub address: String,
     /// The setting that holds the address.
-    source: Option<Str>,
-    /// The time of the latest request, if one was observed.
-    observed: Option<Instant>,
+    pub source: Option<Str>,
+    /// The requests, if any were observed.
+    pub observed: Option<Observation>,
+    /// The policies that deny the call.
+    pub denied_by: Option<Str>,
     /// The connection to check against NetworkPolicies.
     probe: Option<Probe>,
 }
@@ -42,7 +47,8 @@ impl Edge {
     /// Creates an edge from a Service to a workload that it selects, or from a Gateway to a route.
     pub fn structural(from: usize, to: usize) -> Edge {
         let (status, address) = (CallStatus::Ok, String::new());
-        Edge { from, to, status, address, source: None, observed: None, probe: None }
+        let (service, source, observed, denied_by, probe) = Default::default();
+        Edge { from, to, status, service, address, source, observed, denied_by, probe }
     }
 }
 
@@ -88,7 +94,7 @@ impl Graph<'_> {
         let probed: Vec<&Probe> = self.edges.iter().filter_map(|it| it.probe.as_ref()).collect();
         let verdicts = probes.check(self.cx, &probed);
         for (edge, verdict) in self.edges.iter_mut().filter(|it| it.probe.is_some()).zip(verdicts) {
-            edge.status = edge.status.max(verdict);
+            (edge.status, edge.denied_by) = (edge.status.max(verdict.status), verdict.denied_by);
         }
     }
 
@@ -104,6 +110,7 @@ impl Graph<'_> {
                 backend.service.spec.ports.iter().any(|it| port.matches(it))
             }
             Some(_) => true,
+            None if self.was_deleted(key) => true,
             None if address.evidence == Evidence::Likely => {
                 is_internal && self.has_workload(key) && *key != self.workloads[from].id.key
             }
@@ -112,8 +119,13 @@ impl Graph<'_> {
         let service = keys.into_iter().find(counts)?;
         let is_needed = self.services.contains_key(&service)
             || self.has_workload(&service)
+            || self.was_deleted(&service)
             || self.is_misspelled(&service);
         Some(Request { from, service, port, is_needed, source: Some(address.source.clone()) })
+    }
+
+    fn was_deleted(&self, service: &Key) -> bool {
+        self.cx.world.memory.deleted_at("Service", service).is_some()
     }
 
     /// Returns whether a long-running workload has the name of a Service.
@@ -155,7 +167,7 @@ impl Graph<'_> {
                 self.edges.push(Edge { address, probe, ..Edge::structural(from, to) });
             }
             let Some(edge) = self.edges.get_mut(first) else { continue };
-            edge.observed = Some(seen.last);
+            edge.observed = Some(*seen);
             let has_just_failed = seen.failed && self.cx.now.since(seen.last) < FAILURE_SHOWN_FOR;
             if has_just_failed && edge.status == CallStatus::Ok {
                 edge.status = CallStatus::RequestFailed;
@@ -191,7 +203,15 @@ impl Graph<'_> {
         if status == CallStatus::MissingService {
             self.nodes[to].item.state.mark = StatusIcon::Failed;
         }
-        self.edges.push(Edge { from, to, status, address, source, observed: None, probe });
+        let service = Some(service);
+        self.edges.push(Edge {
+            status,
+            service,
+            address,
+            source,
+            probe,
+            ..Edge::structural(from, to)
+        });
     }
 
     /// Returns the node for a missing Service, which is drawn in its first caller's namespace.
@@ -247,8 +267,9 @@ impl Graph<'_> {
 
     /// Returns one pulse for each call with a request after `since`.
     pub fn pulses(&self, since: Option<Instant>) -> Vec<Pulse> {
-        let is_new =
-            |edge: &&Edge| since.is_some() && edge.observed > since && edge.from != edge.to;
+        let is_new = |edge: &&Edge| {
+            since.is_some() && edge.observed.map(|seen| seen.last) > since && edge.from != edge.to
+        };
         let pulse = |edge: &Edge| Pulse {
             path: [edge.from, edge.to].map(|at| self.nodes[at].item.key.clone()).into(),
             tone: if edge.status.is_failing() { Tone::Failed } else { Tone::Request },

@@ -1,5 +1,7 @@
 //! The call graph under construction, and the conversion of its nodes to cards.
 
+use std::rc::Rc;
+
 use api::apps::v1::StatefulSet;
 use api::core::v1::{PersistentVolumeClaim, Pod};
 use api::object::Key;
@@ -12,6 +14,7 @@ use protocol::{Item, Kind, Model, State, StatusIcon};
 
 use super::calls::Edge;
 use super::pods::{Census, Rank};
+use super::policies::PolicyProbes;
 use super::references::References;
 use super::services::Backend;
 use super::workloads::{self, Workload};
@@ -40,6 +43,8 @@ pub struct Graph<'a> {
 
 /// A card with its item and children.
 pub struct Node {
+    /// The object, which need not exist.
+    pub id: Subject,
     pub item: Item,
     pub card: Card,
     pub children: Vec<Item>,
@@ -50,8 +55,29 @@ pub struct Node {
 }
 
 impl<'a> Graph<'a> {
+    /// Builds the whole graph. `references` has one entry for each workload.
+    pub fn build(
+        cx: &'a DiagramContext<'a>,
+        workloads: &'a [Workload<'a>],
+        includes: &'a dyn Fn(&str) -> bool,
+        references: &[Rc<References>],
+        probes: &mut PolicyProbes,
+    ) -> Graph<'a> {
+        let mut graph = Graph::new(cx, workloads, includes);
+        graph.add_services();
+        graph.add_entries();
+        graph.add_calls(references, probes);
+        for ((node, workload), references) in graph.nodes.iter_mut().zip(workloads).zip(references)
+        {
+            if let Some((kind, _)) = workload.missing_config(cx.world, references).next() {
+                node.report(ProblemSource::Call, t!("map-missing-config", kind));
+            }
+        }
+        graph
+    }
+
     /// Creates a graph with one node for each workload.
-    pub fn new(
+    fn new(
         cx: &'a DiagramContext<'a>,
         workloads: &'a [Workload<'a>],
         includes: &'a dyn Fn(&str) -> bool,
@@ -98,6 +124,7 @@ impl<'a> Graph<'a> {
         let at = self.nodes.len();
         self.index.insert((id.kind, id.key.clone()), at);
         self.nodes.push(Node {
+            id: id.clone(),
             item: Item { state: status, ..item_of(id.kind, &id.key) },
             card: Card { role, kind: id.kind.into(), problem, ..Card::default() },
             children: Vec::new(),

@@ -25,7 +25,8 @@ pub struct ObservedCalls {
 /// The requests from one workload to one target.
 #[derive(Clone, Copy, Debug)]
 pub struct Observation {
-    first: Instant,
+    /// The time of the first request.
+    pub first: Instant,
     /// The time of the latest request.
     pub last: Instant,
     /// The port that the latest request was sent to, if it got that far.

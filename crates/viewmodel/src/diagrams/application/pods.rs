@@ -128,7 +128,9 @@ pub struct PodIndex {
 impl PodIndex {
     /// Notes that a Pod was added, changed or deleted.
     pub fn touch(&mut self, pod: &Key) {
-        self.changed.insert(pod.clone());
+        if self.is_filled {
+            self.changed.insert(pod.clone());
+        }
     }
 
     /// Indexes the Pods that changed since the last call, or all of them on the first call.

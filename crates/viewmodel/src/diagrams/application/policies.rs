@@ -2,10 +2,11 @@
 //! the code that enforces them.
 
 use base::{Duration, HashMap, Instant, Str};
-use network::{Call, IpAddr, Origin, Outcome, Payload, Protocol, To, Trace, What};
+use network::{Call, IpAddr, Origin, Outcome, Payload, Protocol, To};
 use protocol::model::application::CallStatus;
 
 use crate::diagrams::DiagramContext;
+use crate::diagrams::network_policy::denied;
 
 /// How long a verdict is reused.
 const VALID_FOR: Duration = Duration::secs(1);
@@ -21,16 +22,24 @@ pub struct Probe {
     pub name: Option<Str>,
 }
 
+/// What the policies do with a probe.
+#[derive(Clone)]
+pub struct Verdict {
+    /// `Ok`, `Denied` or `DnsDenied`.
+    pub status: CallStatus,
+    pub denied_by: Option<Str>,
+}
+
 /// The latest verdicts.
 #[derive(Default)]
 pub struct PolicyProbes {
-    verdicts: HashMap<Probe, CallStatus>,
+    verdicts: HashMap<Probe, Verdict>,
     since: Option<Instant>,
 }
 
 impl PolicyProbes {
-    /// Returns the verdict for each probe: `Ok`, `Denied` or `DnsDenied`.
-    pub fn check(&mut self, cx: &DiagramContext<'_>, probes: &[&Probe]) -> Vec<CallStatus> {
+    /// Returns the verdict for each probe.
+    pub fn check(&mut self, cx: &DiagramContext<'_>, probes: &[&Probe]) -> Vec<Verdict> {
         if self.since.is_none_or(|since| cx.now < since || cx.now.since(since) >= VALID_FOR) {
             self.verdicts.clear();
             self.since = Some(cx.now);
@@ -52,17 +61,13 @@ impl PolicyProbes {
             let (direct, by_name) =
                 (traces.next(), probe.name.as_ref().and_then(|_| traces.next()));
             let unresolved = by_name.filter(|it| matches!(it.outcome, Outcome::Unresolved { .. }));
-            let verdict = match (direct.is_some_and(is_denied), unresolved.is_some_and(is_denied)) {
-                (true, _) => CallStatus::Denied,
-                (false, true) => CallStatus::DnsDenied,
-                (false, false) => CallStatus::Ok,
+            let (status, by) = match (direct.and_then(denied), unresolved.and_then(denied)) {
+                (by @ Some(_), _) => (CallStatus::Denied, by),
+                (None, by @ Some(_)) => (CallStatus::DnsDenied, by),
+                (None, None) => (CallStatus::Ok, None),
             };
-            self.verdicts.insert(probe.clone(), verdict);
+            self.verdicts.insert(probe.clone(), Verdict { status, denied_by: by.cloned() });
         }
-        probes.iter().map(|probe| self.verdicts[*probe]).collect()
+        probes.iter().map(|probe| self.verdicts[*probe].clone()).collect()
     }
-}
-
-fn is_denied(trace: &Trace) -> bool {
-    trace.hops.iter().any(|hop| matches!(hop.what, What::Denied { .. }))
 }

@@ -12,6 +12,7 @@ use protocol::model::application::PODS_MAX;
 use protocol::{State, StatusIcon};
 
 use super::pods::{Census, Group, PodIndex, Rank};
+use super::references::References;
 use crate::diagrams::Subject;
 use crate::item::state;
 use crate::status::pod_state;
@@ -181,6 +182,22 @@ impl<'a> Workload<'a> {
             }
             _ => state(StatusIcon::Creating, t!("map-starting")),
         }
+    }
+
+    /// Returns the required ConfigMaps and Secrets that don't exist, if no Pod shows that yet: the
+    /// workload has a ready Pod, or is a CronJob.
+    pub fn missing_config<'b>(
+        &'b self,
+        world: &'b World,
+        references: &'b References,
+    ) -> impl Iterator<Item = (&'static str, Key)> + 'b {
+        let is_hidden = self.ready_pod.is_some() || self.id.kind == "CronJob";
+        let required = references.uses.iter().filter(move |used| {
+            is_hidden && !used.is_optional && used.kind != "PersistentVolumeClaim"
+        });
+        required
+            .map(|used| (used.kind, Key::new(self.id.key.namespace.clone(), used.name.clone())))
+            .filter(|(kind, key)| world.object(kind, key).is_none())
     }
 
     /// Returns whether the API server rejects the workload's Pods, as a ResourceQuota does.

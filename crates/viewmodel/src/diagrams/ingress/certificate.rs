@@ -31,13 +31,14 @@ pub fn all(cx: &DiagramContext<'_>, routing: &Routing) -> Vec<CertificateStatus>
     let mut found: Vec<CertificateStatus> = Vec::new();
     for one in &routing.tls_hosts {
         if !found.iter().any(|known| known.host == one.host) {
-            found.push(shown(cx, &routing.namespace, one));
+            found.push(status(cx, &routing.namespace, one));
         }
     }
     found
 }
 
-fn shown(
+/// Returns the status of the certificate for one host.
+pub fn status(
     cx: &DiagramContext<'_>,
     namespace: &Str,
     TlsHost { host, secret, text: named }: &TlsHost,

@@ -44,8 +44,22 @@ pub fn routing(cx: &DiagramContext<'_>, gateway: &Object) -> Routing {
     let mut head = of_object(gateway.resource(), key);
     head.facts.push(fact("class", class.as_str()));
     let entry_point = entry_point_of(gateway);
-    let listeners = list(spec, "listeners").iter().enumerate();
-    let tls_hosts = listeners.filter_map(|(i, listener)| {
+    Routing {
+        unserved_reason: unserved_reason(cx.world, key, &class, status, entry_point.is_some()),
+        head,
+        class,
+        namespace: key.namespace.clone(),
+        entry_point,
+        path_rules: path_rules(cx.world, key),
+        tls_hosts: tls_hosts(key, gateway),
+        default: None,
+    }
+}
+
+/// Returns the hosts of a Gateway's TLS listeners.
+pub fn tls_hosts(key: &Key, gateway: &Object) -> Vec<TlsHost> {
+    let listeners = list(field(gateway, "spec"), "listeners").iter().enumerate();
+    let hosts = listeners.filter_map(|(i, listener)| {
         let secret = listener.at(&["tls", "certificateRefs"])?.items().first()?;
         let at = format!("/spec/listeners/{i}/tls/certificateRefs/0/name");
         Some(TlsHost {
@@ -54,16 +68,7 @@ pub fn routing(cx: &DiagramContext<'_>, gateway: &Object) -> Routing {
             text: FieldPath { kind: "gateway", of: key.clone(), at },
         })
     });
-    Routing {
-        unserved_reason: unserved_reason(cx.world, key, &class, status, entry_point.is_some()),
-        head,
-        class,
-        namespace: key.namespace.clone(),
-        entry_point,
-        path_rules: path_rules(cx.world, key),
-        tls_hosts: tls_hosts.collect(),
-        default: None,
-    }
+    hosts.collect()
 }
 
 /// Returns the first address in a Gateway's status.

@@ -83,7 +83,10 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
         let labels =
             pod.metadata.labels.iter().filter(|(name, _)| !PER_POD_LABELS.contains(&name.as_str()));
         let labels: BTreeMap<Str, Str> = labels.map(|(k, v)| (k.clone(), v.clone())).collect();
-        unhealthy.extend(pod_problem(pod).map(|_| ip));
+        let node = world.infra.machine(&pod.spec.node_name);
+        if pod_problem(pod).is_some() || !node.powered || !node.joined {
+            unhealthy.insert(ip);
+        }
         let workload = workload(world, key);
         let group = peers[fixed..].iter().position(|end| {
             let same = end.namespace == key.namespace && end.labels == labels;
