@@ -115,6 +115,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let high = (scene.h - TOP).max(0.0);
     let overflows = scene.w * zoom > size.w + 1.0 || high * zoom > size.h + 1.0;
     map::use_start(&map, is_map && overflows, zoom);
+    map::use_retry(&map, is_map);
     let fit = {
         let (larger, map, scale) = (larger.clone(), map.clone(), drawn.1);
         let content = Size { w: scene.w * scale, h: high * scale };
@@ -168,7 +169,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     }
                     // Large diagrams skip fade-ins, which would blur together and need a compositor
                     // layer each.
-                    <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("crowd"))}
+                    <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("crowd"),
+                        (is_map && map.slides()).then_some("slides"))}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
                             run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::OpenDiagram))} />

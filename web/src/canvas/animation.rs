@@ -46,6 +46,16 @@ pub fn Animations(props: &AnimationsProps) -> Html {
     let layer = use_node_ref();
     let running = use_mut_ref(Vec::new);
     {
+        // After a resize, the paths of the running animations no longer match the diagram.
+        let layer = layer.clone();
+        use_effect_with(
+            (props.scene.w as u32, props.scene.h as u32, (props.zoom * 100.0) as u32),
+            move |_| {
+                move || layer.cast::<Element>().iter().for_each(|layer| layer.set_inner_html(""))
+            },
+        );
+    }
+    {
         let (layer, props) = (layer.clone(), props.clone());
         use_effect_with(props.beat, move |_| {
             if let Some(layer) = layer.cast::<Element>() {

@@ -6,21 +6,26 @@ use std::rc::Rc;
 use diagram::diagrams::TOP;
 use diagram::diagrams::application::{self, Level, MapMemory, MapOptions};
 use diagram::{Scene, Size};
+use gloo_timers::callback::Interval;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::{CanvasProps, ZOOM_MAX, is_projected};
+use super::{CanvasProps, ZOOM_MAX, found, is_projected};
+use crate::frame_pacing::now_ms;
 
 /// The least space that a map gets when it is enlarged for a projector.
 const PROJECTED_SIZE: Size = Size { w: 920.0, h: 540.0 };
+
+/// The interval at which a postponed layout is tried again.
+const RETRY_MS: u32 = 500;
 
 /// The state of the map.
 #[derive(Clone)]
 pub struct Map {
     /// The level that the user chose, or `None` for the richest that fits.
     pub level: UseStateHandle<Option<Level>>,
-    /// Counts the requests for a full layout.
-    rearranged: UseStateHandle<u32>,
+    /// Changes whenever the map must be drawn again.
+    redraws: UseStateHandle<u32>,
     memory: Rc<RefCell<MapMemory>>,
     frame: NodeRef,
 }
@@ -28,8 +33,8 @@ pub struct Map {
 /// Keeps the state of the map that is drawn in `frame`.
 #[hook]
 pub fn use_map(frame: NodeRef) -> Map {
-    let (level, rearranged) = (use_state(|| None), use_state(|| 0));
-    Map { level, rearranged, memory: use_mut_ref(MapMemory::default), frame }
+    let (level, redraws) = (use_state(|| None), use_state(|| 0));
+    Map { level, redraws, memory: use_mut_ref(MapMemory::default), frame }
 }
 
 /// Scrolls a map that `overflows` the canvas to its worst problem, after each full layout.
@@ -46,6 +51,16 @@ pub fn use_start(map: &Map, overflows: bool, zoom: f64) {
     });
 }
 
+/// Draws the map again at intervals while its layout is postponed.
+#[hook]
+pub fn use_retry(map: &Map, is_shown: bool) {
+    let redraws = map.redraws.setter();
+    use_effect_with(is_shown && map.memory.borrow().is_due, move |is_due| {
+        let timer = is_due.then(|| Interval::new(RETRY_MS, move || redraws.set(now_ms() as u32)));
+        move || drop(timer)
+    });
+}
+
 /// Returns whether a key is that of a namespace's panel, which opens the namespace's own map.
 pub fn is_tray(key: &str) -> bool {
     key.starts_with("namespace/") && !key.contains('#')
@@ -54,13 +69,18 @@ pub fn is_tray(key: &str) -> bool {
 impl Map {
     /// Returns the user's requests. The map must be drawn again when they change.
     pub fn request(&self) -> (Option<Level>, u32) {
-        (*self.level, *self.rearranged)
+        (*self.level, *self.redraws)
+    }
+
+    /// Returns whether cards slide to new positions. After a resize, they jump.
+    pub fn slides(&self) -> bool {
+        self.memory.borrow().is_same_room
     }
 
     /// Requests a full layout, which closes the gaps that deleted cards left.
     pub fn rearrange(&self) {
         self.memory.borrow_mut().clear();
-        self.rearranged.set(*self.rearranged + 1);
+        self.redraws.set(*self.redraws + 1);
     }
 
     /// Lays out the map, and returns the scene and its display scale.
@@ -69,7 +89,12 @@ impl Map {
         let most = if is_projected(props.presenting) { ZOOM_MAX } else { 1.0 };
         let zoom = ((larger * 10.0).floor() / 10.0).clamp(1.0, most);
         let room = Size { w: size.w / zoom, h: size.h / zoom + TOP };
-        let options = MapOptions { level: *self.level, selected: props.selected.as_deref() };
+        let options = MapOptions {
+            level: *self.level,
+            selected: props.selected.as_deref(),
+            now_ms: now_ms(),
+            is_pointed_at: found(".stage .figure:hover").is_some(),
+        };
         let scene = application::map(&props.board, room, options, &mut self.memory.borrow_mut());
         let fits = (size.w / scene.w.max(1.0)).min(size.h / (scene.h - TOP).max(1.0));
         (Rc::new(scene), if props.whole { zoom.min(fits) } else { zoom })

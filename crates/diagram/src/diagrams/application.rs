@@ -59,6 +59,10 @@ pub struct MapOptions<'a> {
     pub level: Option<Level>,
     /// The item whose edges are highlighted.
     pub selected: Option<&'a str>,
+    /// The wall-clock time, by which a deleted card's spot is held.
+    pub now_ms: f64,
+    /// Whether the pointer is on a card, which postpones a full layout.
+    pub is_pointed_at: bool,
 }
 
 /// The positions of the last layout. An empty memory causes a full layout.
@@ -70,6 +74,10 @@ pub struct MapMemory {
     pub layouts: u32,
     /// The point to show first if the map is too large: the worst problem, or else the entry point.
     pub start: (f64, f64),
+    /// Whether a full layout has been postponed. The map must be drawn again soon.
+    pub is_due: bool,
+    /// Whether the last frame had the same size as the one before, so that cards may slide.
+    pub is_same_room: bool,
     room: Option<Size>,
     chosen: Option<Level>,
     plans: BTreeMap<String, Plan>,
@@ -120,8 +128,12 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     let is_applying = 4 * cards.iter().filter(|view| view.card.is_new).count() > workloads;
     let parts = cards.iter().map(CardView::parts).sum();
     let has_changed = std::mem::replace(&mut memory.parts, parts) != parts;
-    let is_steady = is_same_room && memory.chosen == options.level && !(is_applying && has_changed);
-    let kept = is_steady.then(|| update(&cards, room, memory)).flatten();
+    let is_same_view = is_same_room && memory.chosen == options.level;
+    let is_steady = is_same_view && !(is_applying && has_changed);
+    (memory.is_due, memory.is_same_room) = (memory.is_due || !is_steady, is_same_room);
+    let kept = is_same_view.then(|| update(&cards, room, options.now_ms, memory)).flatten();
+    let is_holding = is_steady && memory.plans.values().any(Plan::is_holding);
+    let kept = kept.filter(|_| !memory.is_due || options.is_pointed_at || is_holding);
     let mut graphs = kept.unwrap_or_else(|| {
         memory.chosen = options.level;
         arrange(&cards, room, is_steady.then_some(memory.level), memory)
@@ -146,25 +158,26 @@ fn tray_extra(trays: usize) -> Size {
     }
 }
 
-/// Fits the cards into the remembered layout. Returns `None` if a full layout is due.
+/// Fits the cards into the remembered layout. Returns `None` if the namespaces have changed.
 fn update<'a>(
     cards: &'a [CardView<'a>],
     room: Size,
+    now_ms: f64,
     memory: &mut MapMemory,
 ) -> Option<Vec<Graph<'a>>> {
     let (mut graphs, mut changes, mut has_outgrown) = (Vec::new(), 0, false);
     for group in by_namespace(cards) {
         let plan = memory.plans.get_mut(group[0].item.namespace.as_str())?;
         let mut graph = Graph::new(group, cards, memory.level, room, Some(plan));
-        let changed = plan.update(&mut graph);
+        let changed = plan.update(&mut graph, now_ms);
         let needs = graph.size();
         has_outgrown |= changed > 0 && (needs.h > plan.area.h || plan.right() > plan.area.w + 8.0);
         changes += changed;
         graphs.push(graph);
     }
     memory.changes += changes;
-    let is_stale = memory.changes > (cards.len() / 4).max(1) || has_outgrown && memory.did_fit;
-    (graphs.len() == memory.plans.len() && !is_stale).then_some(graphs)
+    memory.is_due |= memory.changes > (cards.len() / 4).max(1) || has_outgrown && memory.did_fit;
+    (graphs.len() == memory.plans.len()).then_some(graphs)
 }
 
 /// Makes a full layout at the richest level that fits. A level richer than `before` needs space to
@@ -192,7 +205,7 @@ fn arrange<'a>(
             break;
         }
     }
-    (memory.room, memory.changes) = (Some(room), 0);
+    (memory.room, memory.changes, memory.is_due) = (Some(room), 0, false);
     memory.layouts += 1;
     memory.plans.clear();
     let spare_h = ((room.h - stacked_height(&rows)).max(0.0) / rows.len() as f64).floor();

@@ -29,6 +29,8 @@ const PADDING: f64 = 8.0;
 /// The usual and the minimum width of a Pod's column.
 const PITCH: f64 = 156.0;
 const PITCH_MIN: f64 = 96.0;
+/// The width of a Pod's column, apart from the Deployment's name in it.
+const NAME_SUFFIX_W: f64 = 170.0;
 /// The width of a "+N more" button beside a row of Pods.
 const MORE_W: f64 = 96.0;
 const GAP: f64 = 6.0;
@@ -57,7 +59,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let (model, area) = (model!(head, Rollout), Area::of(board, size));
     let inner = area.inset(PADDING);
     let most = f64::from(model.max_pods.max(1));
-    let pitch = (inner.w / (2.0 * most)).clamp(PITCH, 230.0).min(inner.w / most);
+    // Columns widen for the Pods' full names while twice the allowed Pods still fit.
+    let named = width_of(&head.name, "t12 b") + NAME_SUFFIX_W;
+    let pitch = (inner.w / (2.0 * most)).clamp(PITCH, named.max(230.0)).min(inner.w / most);
     let columns = (pitch >= PITCH_MIN && model.max_pods > 0).then_some(pitch);
     let status =
         t!("workload-label-ready", ready = model.old_ready + model.new_ready, all = model.replicas);

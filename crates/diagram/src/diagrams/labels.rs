@@ -41,12 +41,19 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let live = pods.iter().flatten().count();
     let labels = pods.iter().flatten().map(|pod| pod.tags.len()).max().unwrap_or(0);
     let labels = labels.clamp(2, LABELS_MAX);
+    // A card keeps a spare row for a label that is added later, unless that cuts off the others.
+    let tags = pods.iter().flatten().filter(|pod| pod.tags.len() == 1).map(|pod| &pod.tags[0]);
+    let is_long = |tag: &Tag| tag.key.len() + tag.value.len() > 18;
+    let is_single = tags.clone().count() == live && tags.clone().any(is_long);
+    let roomy = CARD_W.iter().take(2).filter(|_| is_single).flat_map(|w| [(2, *w), (1, *w)]);
     let cards = (1..=labels).rev().flat_map(|labels| CARD_W.map(|least| (labels, least)));
+    let cards = roomy.chain(cards);
     let mut cards = cards.map(|(labels, least)| {
         let (cols, card_h) =
             (((w / (least + LANE)) as usize).max(1), BAND + 10.0 + labels as f64 * LABEL);
         // Four rows of the smallest cards may scroll, because only cards show the labels.
-        let rows = (((h + GAP) / (card_h + GAP)) as usize).max(if labels == 1 { 4 } else { 0 });
+        let rows = (((h + GAP) / (card_h + GAP)) as usize)
+            .max(if labels == 1 && (least < CARD_W[1] || !is_single) { 4 } else { 0 });
         (cols, rows, card_h, labels)
     });
     let complete = selection.omitted.iter().all(|omitted| omitted.hidden == 0);

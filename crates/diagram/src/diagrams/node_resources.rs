@@ -47,9 +47,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let top = TOP + 8.0 + if pending.is_some() { PENDING_H + 22.0 } else { 0.0 };
     let (w, pods) = (right - left - overhang, slots(board, Some(&node.key), &[Kind::Pod]));
     let inner = w - 2.0 * PAD;
-    let cols = (((inner + 8.0) / (ENTRY.0 + 8.0)) as usize).max(1);
     let fixed = HEAD + 2.0 * CAPTION + 30.0 + PAD;
     let free = size.h - top - fixed - 10.0 - Scene::footer_h(&board.answer, right - left);
+    // Wider entries have space for long names, if there is height for their extra rows.
+    let [roomy, tight] =
+        [ENTRY.0 + 90.0, ENTRY.0].map(|w| (((inner + 8.0) / (w + 8.0)) as usize).max(1));
+    let has_height = pods.len().div_ceil(roomy) as f64 * ENTRY.1 + 2.0 * BAR_H.1 <= free;
+    let cols = if has_height { roomy } else { tight };
     let wanted = pods.len().div_ceil(cols).max(1);
     let bar_h = ((free - wanted as f64 * ENTRY.1) / 2.0).clamp(BAR_H.0, BAR_H.1).floor();
     let space = free - 2.0 * bar_h;

@@ -7,6 +7,19 @@ use super::graph::{Body, GAP_MIN, Graph};
 use super::order::reduce_crossings;
 use crate::scene::Size;
 
+/// How long a deleted card's spot stays free.
+const HELD_MS: f64 = 5_000.0;
+
+/// The spot of a node.
+#[derive(Clone, Copy)]
+struct Spot {
+    column: usize,
+    y: f64,
+    /// The space that the node takes above and below `y`.
+    extent: (f64, f64),
+    is_card: bool,
+}
+
 /// The positions of one namespace's nodes, relative to its area.
 #[derive(Clone)]
 pub struct Plan {
@@ -14,8 +27,9 @@ pub struct Plan {
     pub row: usize,
     /// The space that the graph was given.
     pub area: Size,
-    /// The column and y coordinate of each node.
-    spots: BTreeMap<String, (usize, f64)>,
+    spots: BTreeMap<String, Spot>,
+    /// The spots of deleted cards, each with the card's ID and the time until which it's held.
+    held: Vec<(String, Spot, f64)>,
     /// The left edge and width of each column.
     columns: Vec<(f64, f64)>,
 }
@@ -35,7 +49,11 @@ impl Plan {
         // Spare width goes to the cards first, so that long statuses fit, and then to the gutters.
         let count = graph.columns.len();
         let mut spare = area.w - graph.size().w;
-        let roomy = if graph.level == Level::Compact { 140.0 } else { 172.0 };
+        let roomy = match graph.level {
+            Level::Detailed => 240.0,
+            Level::Standard => 172.0,
+            _ => 140.0,
+        };
         let lack = |at: usize| (roomy - graph.width(at)).max(0.0);
         let lacking: f64 = (0..count).map(lack).sum();
         let share = (spare / lacking.max(1.0)).clamp(0.0, 1.0);
@@ -47,20 +65,42 @@ impl Plan {
             x += w + graph.gutter(at) + wider;
             (left, w)
         };
-        let mut plan =
-            Plan { row, area, spots: BTreeMap::new(), columns: (0..count).map(column).collect() };
+        let columns = (0..count).map(column).collect();
+        let mut plan = Plan { row, area, spots: BTreeMap::new(), held: Vec::new(), columns };
         plan.remember(graph);
         plan
     }
 
     fn remember(&mut self, graph: &Graph<'_>) {
-        let placed = graph.nodes.iter().filter(|node| !node.is_docked);
-        self.spots = placed.map(|node| (node.id.clone(), (node.column, node.y))).collect();
+        let placed = graph.nodes.iter().enumerate().filter(|(_, node)| !node.is_docked);
+        let spots = placed.map(|(at, node)| {
+            let (extent, is_card) = (graph.extent(at), matches!(node.body, Body::Card(_)));
+            (node.id.clone(), Spot { column: node.column, y: node.y, extent, is_card })
+        });
+        self.spots = spots.collect();
+    }
+
+    /// Returns whether a deleted card's spot is being held.
+    pub fn is_holding(&self) -> bool {
+        !self.held.is_empty()
+    }
+
+    /// Holds the spots of deleted cards, and releases those that have expired or whose card is back.
+    fn hold(&mut self, graph: &Graph<'_>, now_ms: f64) {
+        let exists = |id: &String| graph.nodes.iter().any(|node| node.id == *id);
+        self.held.retain(|(id, spot, until)| {
+            if exists(id) {
+                self.spots.insert(id.clone(), *spot);
+            }
+            now_ms < *until && !exists(id)
+        });
+        let gone = self.spots.iter().filter(|(id, spot)| spot.is_card && !exists(id));
+        self.held.extend(gone.map(|(id, spot)| (id.clone(), *spot, now_ms + HELD_MS)));
     }
 
     /// Returns the column that a node had.
     pub fn column_of(&self, id: &str) -> Option<usize> {
-        self.spots.get(id).map(|(column, _)| *column)
+        self.spots.get(id).map(|spot| spot.column)
     }
 
     /// Returns the number of columns.
@@ -75,15 +115,16 @@ impl Plan {
 
     /// Puts known nodes where they were, and each new one in the free spot nearest to its
     /// neighbors. Returns the number of nodes that were added, removed or moved.
-    pub fn update(&mut self, graph: &mut Graph<'_>) -> usize {
+    pub fn update(&mut self, graph: &mut Graph<'_>, now_ms: f64) -> usize {
+        self.hold(graph, now_ms);
         let mut new = Vec::new();
         let mut is_placed = vec![true; graph.nodes.len()];
         for at in graph.columns.concat() {
             let node = &mut graph.nodes[at];
             match self.spots.get(&node.id) {
-                Some(&(column, y)) if column == node.column => node.y = y,
+                Some(spot) if spot.column == node.column => node.y = spot.y,
                 spot => {
-                    (node.y, is_placed[at]) = (spot.map_or(self.area.h / 2.0, |it| it.1), false);
+                    (node.y, is_placed[at]) = (spot.map_or(self.area.h / 2.0, |it| it.y), false);
                     new.push(at);
                 }
             }
@@ -95,7 +136,7 @@ impl Plan {
             let mut neighbors = graph.neighbors(at, true, true);
             neighbors.retain(|other| is_placed[*other]);
             let wanted = median(graph, &neighbors).unwrap_or(graph.nodes[at].y);
-            graph.nodes[at].y = free_spot(graph, at, wanted, &is_placed, self.area.h);
+            graph.nodes[at].y = free_spot(graph, at, wanted, &is_placed, self);
             is_placed[at] = true;
         }
         for column in &mut graph.columns {
@@ -166,19 +207,19 @@ fn median(graph: &Graph<'_>, nodes: &[usize]) -> Option<f64> {
     Some(((ys.get(ys.len() / 2)? + ys[(ys.len() - 1) / 2]) / 2) as f64)
 }
 
-/// Returns the y coordinate nearest to `wanted` at which a node overlaps no placed one, within
-/// `height` if possible.
-fn free_spot(graph: &Graph<'_>, node: usize, wanted: f64, is_placed: &[bool], height: f64) -> f64 {
+/// Returns the y coordinate nearest to `wanted` at which a node overlaps no placed one and no held
+/// spot, within the plan's area if possible.
+fn free_spot(graph: &Graph<'_>, node: usize, wanted: f64, is_placed: &[bool], plan: &Plan) -> f64 {
     let ((up, down), gap) = (graph.extent(node), graph.level.gap());
     let others = graph.columns[graph.nodes[node].column].iter().filter(|at| is_placed[**at]);
-    let blocked = others.map(|at| {
-        let (y, (above, below)) = (graph.nodes[*at].y, graph.extent(*at));
-        (y - above - gap - down, y + below + gap + up)
-    });
+    let held = plan.held.iter().filter(|(_, spot, _)| spot.column == graph.nodes[node].column);
+    let others = others.map(|at| (graph.nodes[*at].y, graph.extent(*at)));
+    let others = others.chain(held.map(|(_, spot, _)| (spot.y, spot.extent)));
+    let blocked = others.map(|(y, (above, below))| (y - above - gap - down, y + below + gap + up));
     let blocked: Vec<(f64, f64)> = blocked.collect();
     let candidates = blocked.iter().flat_map(|(from, to)| [*from, *to]).chain([wanted.max(up)]);
     let is_free = |y: &f64| *y >= up && blocked.iter().all(|(from, to)| y <= from || y >= to);
-    let cost = |y: &f64| (y + down > height, (y - wanted).abs() as i64);
+    let cost = |y: &f64| (y + down > plan.area.h, (y - wanted).abs() as i64);
     candidates.filter(is_free).min_by_key(cost).unwrap_or(wanted)
 }
 

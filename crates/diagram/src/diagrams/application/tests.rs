@@ -251,6 +251,41 @@ fn adding_or_removing_one_workload_moves_no_other() {
     assert_eq!(places(9), before);
 }
 
+/// Draws the workloads of `tree` with these indexes, and returns the position of the last one.
+fn last_place(shown: &[usize], options: MapOptions<'_>, memory: &mut MapMemory) -> (f64, f64) {
+    let mut all = tree();
+    all[1].calls.clear();
+    all[0].calls = (1..shown.len()).collect();
+    let workloads: Vec<Workload> = shown.iter().map(|at| all[*at].clone()).collect();
+    let scene = map(&board_of(&workloads), SIZES[1], options, memory);
+    let figure = scene.figure(&workloads[shown.len() - 1].key()).unwrap();
+    (figure.x, figure.y)
+}
+
+#[test]
+fn a_deleted_card_holds_its_spot_for_five_seconds() {
+    let at = |now_ms| MapOptions { now_ms, ..MapOptions::default() };
+    let memory = &mut MapMemory::default();
+    let spot = last_place(&[0, 1, 3, 2], at(0.0), memory);
+    last_place(&[0, 1, 3], at(1_000.0), memory);
+    assert!((last_place(&[0, 1, 3, 4], at(2_000.0), memory).1 - spot.1).abs() > 70.0);
+    last_place(&[0, 1, 3], at(2_500.0), memory);
+    assert_eq!(last_place(&[0, 1, 3, 2], at(3_000.0), memory), spot);
+}
+
+#[test]
+fn a_full_layout_waits_for_held_spots_and_for_the_pointer() {
+    let memory = &mut MapMemory::default();
+    let mut layouts = |shown: &[usize], now_ms, is_pointed_at| {
+        last_place(shown, MapOptions { now_ms, is_pointed_at, ..MapOptions::default() }, memory);
+        (memory.layouts, memory.is_due)
+    };
+    assert_eq!(layouts(&[0, 1, 2, 3, 4, 5], 0.0, false), (1, false));
+    assert_eq!(layouts(&[0, 1, 2], 1_000.0, false), (1, true));
+    assert_eq!(layouts(&[0, 1, 2], 7_000.0, true), (1, true));
+    assert_eq!(layouts(&[0, 1, 2], 8_000.0, false), (2, false));
+}
+
 #[test]
 fn selecting_a_card_highlights_its_edges() {
     let board = board_of(&tree());

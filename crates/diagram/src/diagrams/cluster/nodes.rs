@@ -22,6 +22,8 @@ const PART_H: f64 = 24.0;
 const PART_GAP: f64 = 6.0;
 /// A node with more Pods than this gets all the width that it can.
 const BUSY: usize = 10;
+/// The minimum size of a node.
+const SMALLEST: (f64, f64) = (100.0, 54.0);
 /// The minimum size of a node that shows kubelet and kube-proxy.
 const DETAILED: (f64, f64) = (190.0, 128.0);
 
@@ -47,6 +49,11 @@ pub(super) fn nodes(
     };
     let (across, down) = (w - 2.0 * form.margin, bottom - top);
     let mut tiles = spec.fit(count, (across, down));
+    // Smaller nodes, with one row of dots, are better than hidden ones.
+    let spec = TileSpec { least: SMALLEST, gap: 6.0, ..spec };
+    if tiles.positions() < nodes.len() {
+        tiles = spec.fit(count, (across, down));
+    }
     if tiles.positions() < nodes.len() || hidden.iter().any(|one| one.hidden > 0) {
         tiles = spec.fit(count, (across, down - MORE_ROW));
     }
@@ -189,4 +196,24 @@ fn footer(painter: &mut Painter, item: &Item, w: f64, mid: f64) {
         }
     }
     painter.fitted(30.0, mid + 4.5, right - 28.0, &item.label, "t13 b");
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Op, View};
+
+    use super::*;
+    use crate::diagrams::TOP;
+    use crate::sample::{board, item};
+    use crate::scene::Size;
+
+    #[test]
+    fn a_short_canvas_shows_sixteen_nodes() {
+        let nodes = (0..16).map(|i| item(&format!("node-{i}"), Kind::Node, None));
+        let items = nodes.chain([item("api", Kind::ApiServer, None)]);
+        let board = board(items.map(Box::new).map(Op::Upsert).collect());
+        let scene = crate::layout(View::Cluster, &board, Size { w: 918.0, h: 372.0 + TOP });
+        assert_eq!(scene.items().filter(|item| item.kind == Kind::Node).count(), 16);
+        assert!(scene.h <= 372.0 + TOP, "{}", scene.h);
+    }
 }
