@@ -18,6 +18,10 @@ test("a fault is listed with its cause, marked in the sidebar, and gone once it'
   assert.deepEqual(await page.locator(".rail button:has(.symbol)").allTextContents(), ["Deployment"]);
   assert.deepEqual(await violations(page), []);
 
+  // The sidebar opens the diagram on the failing Pod, although it isn't the first one.
+  await press(page, "Pod");
+  await page.locator(".says").getByText(/ngnix:1\.27/).waitFor();
+
   await problem.getByRole("button", { name: "Why?" }).click();
   await page.locator(".inspector .try .run").first().click();
   await press(page, "Problems");
@@ -50,6 +54,17 @@ test("Resources filters, sorts and scrolls by keyboard, and renders only some ro
   await page.getByRole("combobox", { name: "Name, kind, label or status" }).fill("cm odd=1");
   await press(page, "List the ConfigMap matches in Resources");
   await page.getByText("100 objects", { exact: true }).waitFor();
+  assertQuiet(opened);
+});
+
+test('"+N more" opens the table of what the diagram leaves out', async () => {
+  const opened = await play("", { reducedMotion: "reduce" });
+  const { page } = opened;
+  await type(page, "for n in $(seq 12); do kubectl create service externalname s$n --external-name=example.com; done");
+  await page.locator(".terminal pre", { hasText: "service/s12 created" }).waitFor();
+  await press(page, "Pause");
+  await page.locator(".stage .figure", { hasText: /^\+\d+ more$/ }).last().click();
+  await page.getByRole("grid", { name: "Service" }).getByText("s12", { exact: true }).waitFor({ state: "attached" });
   assertQuiet(opened);
 });
 

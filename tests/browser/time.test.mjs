@@ -126,6 +126,10 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     const rows = page.locator(".differs tr");
     await rows.filter({ hasText: "Deployment web spec.replicas" }).filter({ hasText: /1\s*[35]$/ }).waitFor();
     if (width >= 768) await page.locator(".twin .diff-ring.diff-removed").first().waitFor();
+    if (width >= 768) {
+      const [list, row] = [await page.locator(".differs").boundingBox(), await rows.first().boundingBox()];
+      assert.ok(list.height >= 8 * row.height, `${list.height} px for rows of ${row.height} px`);
+    }
     // On a telephone there is room for one stage.
     const names = ["scale deployment web", "Original run"].slice(0, width < 768 ? 0 : 2);
     assert.deepEqual(await page.locator(".half").filter({ visible: true }).allTextContents(), names);

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, diagram, settled } from "./hands.mjs";
-import { assertQuiet, close, play, press, type, violations } from "./harness.mjs";
+import { breakIt, diagram, elapse, settled } from "./hands.mjs";
+import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -58,6 +58,7 @@ test("the workbench has a full terminal, and remembers resized and maximized pan
   const { columns, rows } = await page.evaluate(terminalSize);
   assert.ok(columns >= 80 && rows >= 17, `${columns}x${rows}`);
   for (const pane of [".editor", ".stage"]) assert.ok(await page.locator(pane).isVisible(), pane);
+  assert.ok(await page.locator(".editor").getByRole("button", { name: "Download", exact: true }).isVisible());
   assert.deepEqual([...(await violations(page)), ...(await faults(page))], []);
 
   const usual = await box(page, "#dock-terminal");
@@ -104,6 +105,29 @@ test("new and split terminals take the keyboard, and an incident opens with them
   assertQuiet(opened);
 });
 
+test("a lesson starts with a full Browser pane, which is a tab above the terminal in a narrow window", async () => {
+  const opened = await open("#lesson/service", { reducedMotion: "reduce" });
+  const { page } = opened;
+  await page.locator(".stage .figure").first().waitFor();
+  await page.locator("#dock-browser").waitFor();
+  assert.ok((await box(page, "#dock-browser")).height >= 230);
+
+  await page.setViewportSize({ width: 1024, height: 720 });
+  const panes = { Editor: "#dock-editor", Browser: "#dock-browser", Diagram: ".stage" };
+  await page.locator(panes.Browser).waitFor({ state: "hidden" });
+  for (const [tab, shown] of Object.entries(panes)) {
+    await press(page, tab);
+    for (const pane of Object.values(panes)) await page.locator(pane).waitFor({ state: pane === shown ? "visible" : "hidden" });
+    assert.equal((await box(page, shown)).width, (await box(page, "#dock-terminal")).width, tab);
+  }
+  assert.ok((await page.evaluate(terminalSize)).columns >= 80);
+  await page.getByRole("treeitem", { name: /^pod default\// }).first().dispatchEvent("click");
+  await page.locator(".inspector").getByRole("button", { name: "YAML" }).waitFor();
+  assert.ok(await page.locator(".stage").isVisible());
+  assert.deepEqual(await violations(page), []);
+  assertQuiet(opened);
+});
+
 test("a notice expires, and rewinding removes its Undo button", async () => {
   // Collects the page's long intervals, so that the test can fire them.
   const init = () => {
@@ -123,6 +147,18 @@ test("a notice expires, and rewinding removes its Undo button", async () => {
   await toast.getByRole("button", { name: "Undo" }).waitFor();
   await page.getByRole("slider", { name: "Time" }).press("Home");
   await toast.waitFor({ state: "detached", timeout: 30_000 });
+});
+
+test("the History tab lists the actions, and a time shows the cluster as it was", async () => {
+  const opened = await play("", { reducedMotion: "reduce" });
+  const { page } = opened;
+  await type(page, "kubectl scale deployment web --replicas=4");
+  await page.locator(".terminal pre", { hasText: "scaled" }).waitFor();
+  await elapse(page, 1);
+  await press(page, "History");
+  await page.locator(".history li", { hasText: "scale deployment web" }).getByRole("button").click();
+  await page.locator(".bygone").waitFor();
+  assertQuiet(opened);
 });
 
 test("on a phone, replies wrap and every panel opens below the diagram", async () => {

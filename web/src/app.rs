@@ -17,7 +17,7 @@ use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::notice_action::NoticeAction;
 use crate::page::{
     Action, BottomTab, Bus, Dialog, MobilePanel, Notice, Page, PanelLayout, Phase, Screen,
-    is_window_wide,
+    window_width,
 };
 use crate::panel::announce::Announce;
 use crate::panel::bookmarks;
@@ -32,7 +32,7 @@ use crate::panel::events::Events;
 use crate::panel::faults;
 use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
-use crate::panel::history::HistoryBanner;
+use crate::panel::history::{History, HistoryBanner};
 use crate::panel::inspector::{GuideState, Inspector, Intro};
 use crate::panel::learn::{Learn, exam};
 use crate::panel::object_tree::ObjectTree;
@@ -95,7 +95,7 @@ pub fn App() -> Html {
             }
         })
     };
-    let PanelLayout { bottom_collapsed, inspector_collapsed, maximized, .. } = page.panels;
+    let PanelLayout { bottom_collapsed, inspector_collapsed, .. } = page.panels;
     let is_workbench = page.is_workbench();
     // The layout, for the components that have a workbench control.
     let workbench = is_workbench.then_some(page.panels);
@@ -133,7 +133,8 @@ pub fn App() -> Html {
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
                     <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                 }
-                <main {class} style={page.panels.style()} data-maximized={maximized.filter(|_| is_workbench).map(|pane| pane.name())}>
+                <main {class} style={page.panels.style()} data-maximized={page.maximized().map(|pane| pane.name())}
+                    data-front={page.front_pane().map(|pane| pane.name())}>
                     if presenting {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
@@ -162,10 +163,10 @@ pub fn App() -> Html {
                         inspection={page.inspection.clone()} written={page.written.clone()} panels={page.panels}
                         side={page.shown_side()} diagnosis={page.diagnosis()} now_s={page.at / 1_000_000}
                         closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.resources.is_some())}
-                        intro={Intro::of(&page)} />
+                        intro={Intro::of(&page)} history={History::of(&page)} />
                     <BottomPanel bottom_tab={if is_workbench { page.details_tab } else { page.bottom_tab }} panels={page.panels}
                         screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
-                        is_comparing={page.compared.is_some()}>
+                        is_comparing={page.compared.is_some()} front={page.front_pane()}>
                         <Terminal screen={page.terminal.clone()} {elsewhere} />
                         <Editor draft={page.draft.clone()} applied={page.applied.clone()} change={page.edited} />
                         <Browser state={page.browser.clone()} open={page.shows(BottomTab::Browser)} />
@@ -434,7 +435,7 @@ fn use_global_handlers(bus: &Bus) {
         act.emit(Action::Notify(Notice::bad(t!("web-notice-download-failed"))));
     });
     let act = bus.act.clone();
-    use_window_event("resize", move |_| act.emit(Action::Resized(is_window_wide())));
+    use_window_event("resize", move |_| act.emit(Action::Resized(window_width())));
     import::use_import(bus);
 }
 

@@ -23,7 +23,7 @@ use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
 use crate::track::{Filter, Track};
-pub use layout::{Divider, Pane, PanelLayout, is_window_wide};
+pub use layout::{Divider, Pane, PanelLayout, WindowWidth, window_width};
 pub use side::{Diagnosis, Intent, SideState, SideTab};
 
 /// The state of the simulator worker.
@@ -224,6 +224,8 @@ pub struct Page {
     pub bottom_tab: BottomTab,
     /// The open tab below the workbench's diagram.
     pub details_tab: BottomTab,
+    /// The pane above the terminal, where the workbench shows only one. See [`Page::front_pane`].
+    pub front: Pane,
     /// The current mode.
     pub screen: Screen,
     /// The panel shown below the diagram on a phone.
@@ -330,7 +332,8 @@ impl Default for Page {
             reports: Vec::new(),
             inspection: None,
             bottom_tab: BottomTab::Terminal,
-            details_tab: BottomTab::Inspector,
+            details_tab: BottomTab::Events,
+            front: Pane::Diagram,
             screen: Screen::Play,
             sheet: MobilePanel::Why,
             panels: PanelLayout::default(),
@@ -424,8 +427,10 @@ pub enum Action {
     MobilePanel(MobilePanel),
     /// Collapses, expands or resizes panels.
     SetLayout(PanelLayout),
-    /// The window was resized. Holds whether it has room for the workbench.
-    Resized(bool),
+    /// The window was resized. Holds its new width.
+    Resized(WindowWidth),
+    /// Brings the diagram to the front, where the workbench's panes are tabs.
+    DiagramTab,
     /// Opens or closes the object tree.
     ObjectTree(bool),
     /// Opens or closes a dialog.

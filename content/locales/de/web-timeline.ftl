@@ -28,6 +28,10 @@ web-time-seconds-ago = Vor { $count ->
 }.
 web-time-minutes-ago = Vor { $count } Minuten.
 web-time-hours-ago = Vor { $count } Stunden.
+web-history-tab = Verlauf
+web-history-empty = Hier erscheinen deine Befehle und Störungen.
+web-history-note = Klicke auf eine Zeit, um den Cluster zu diesem Zeitpunkt zu sehen.
+web-history-go = Diesen Zeitpunkt ansehen
 web-history-label = Verlauf
 web-history-seeking = Springe zu { $time }
 web-history-progress = Fortschritt

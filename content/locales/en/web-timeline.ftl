@@ -28,6 +28,10 @@ web-time-seconds-ago = { $count ->
 } ago.
 web-time-minutes-ago = { $count } minutes ago.
 web-time-hours-ago = { $count } hours ago.
+web-history-tab = History
+web-history-empty = Your commands and faults will be listed here.
+web-history-note = Click a time to see the cluster as it was then.
+web-history-go = View this moment
 web-history-label = History
 web-history-seeking = Seeking to { $time }
 web-history-progress = Progress

@@ -173,7 +173,13 @@ impl Page {
                 if lesson.is_some() && self.lesson.is_none() {
                     (self.screen, self.sheet) = (Screen::Learn, MobilePanel::Lessons);
                 }
+                let is_new = lesson.as_ref().map(|it| &it.card.name)
+                    != self.lesson.as_ref().map(|it| &it.card.name);
                 self.lesson = lesson.map(|lesson| Rc::new(*lesson));
+                if is_new {
+                    (self.details_tab, self.front) =
+                        (self.usual_details_tab(), super::Pane::Diagram);
+                }
                 self.aim();
             }
             Message::Course(course) => {
@@ -317,7 +323,12 @@ impl Page {
         }
         (self.selected, self.awaiting_selection) = (key.clone(), false);
         (self.side.tab, self.side.request) = (None, None);
-        let Some(key) = key else { return };
+        let Some(key) = key else {
+            if self.details_tab == BottomTab::Inspector {
+                self.details_tab = self.usual_details_tab();
+            }
+            return;
+        };
         self.sheet = MobilePanel::Why;
         self.details_tab = BottomTab::Inspector;
         let has_cell = matches!(View::fitting(&key), Some(View::Shelf | View::Pod));
@@ -383,7 +394,7 @@ impl Page {
 
     fn show(&mut self, view: View) {
         (self.view, self.awaiting_selection) = (view, false);
-        self.resources = None;
+        (self.resources, self.front) = (None, super::Pane::Diagram);
         // The worker resolves the selection to an object that this diagram can show.
         // The map's focus is its namespace filter, which a selection doesn't change.
         let selected = self.selected.clone().filter(|_| view != View::Application);
@@ -491,7 +502,10 @@ impl Reducible for Page {
             }
             Action::Replaced(left) => page.left = Some(left),
             Action::Guest(name) => page = visit::turn(page, name),
-            Action::Show(view) => page.show(view),
+            Action::Show(view) => {
+                page.show(view);
+                page.focus_on_problem();
+            }
             Action::Focus(view, key) if key.is_empty() => drop(page.focus.remove(&view)),
             Action::Focus(view, key) => {
                 page.focus.insert(view, key);
@@ -508,7 +522,7 @@ impl Reducible for Page {
             Action::SideTab(tab) => page.open_side_tab(tab),
             Action::Resources(listing) => {
                 page.table = listing.as_ref().map_or_else(Rc::default, |_| page.table.clone());
-                page.resources = listing;
+                (page.resources, page.front) = (listing, super::Pane::Diagram);
             }
             Action::FilterResources { selector, filter } => {
                 if let Some(listing) = &mut page.resources {
@@ -526,7 +540,8 @@ impl Reducible for Page {
             }
             Action::MobilePanel(sheet) => page.sheet = sheet,
             Action::SetLayout(panels) => page.panels = panels,
-            Action::Resized(is_wide) => page.panels.is_wide = is_wide,
+            Action::Resized(width) => page.panels.width = width,
+            Action::DiagramTab => page.front = super::Pane::Diagram,
             Action::ObjectTree(open) => page.outline = open,
             Action::Dialog(dialog) => {
                 // Keep the share link when going from the Share dialog to the Teach dialog.

@@ -1,10 +1,26 @@
 //! The arrangement and sizes of the page's panels, which are saved between visits.
 
-use super::{BottomTab, MobilePanel, Page, Screen};
+use protocol::View;
+
+use super::{BottomTab, Diagnosis, MobilePanel, Page, Screen};
 use crate::storage;
 
 /// The narrowest window that has room for the workbench, in pixels.
 const WORKBENCH_WIDTH_MIN: f64 = 960.0;
+
+/// The narrowest window that has room for a lesson, the editor and the diagram side by side.
+const COLUMNS_WIDTH_MIN: f64 = 1_340.0;
+
+/// The layouts that a window has room for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WindowWidth {
+    /// No workbench.
+    Narrow,
+    /// A workbench. Beside a lesson, its panes above the terminal are tabs.
+    Medium,
+    /// A workbench with all panes.
+    Wide,
+}
 
 /// A pane of the workbench.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,8 +75,8 @@ pub struct PanelLayout {
     pub workbench_in_learn: bool,
     /// The pane that fills the workbench.
     pub maximized: Option<Pane>,
-    /// Whether the window has room for the workbench. Not saved.
-    pub is_wide: bool,
+    /// The width of the window. Not saved.
+    pub width: WindowWidth,
 }
 
 impl Default for PanelLayout {
@@ -72,7 +88,7 @@ impl Default for PanelLayout {
 impl PanelLayout {
     /// Loads the layout from local storage.
     pub fn load() -> PanelLayout {
-        PanelLayout { is_wide: is_window_wide(), ..PanelLayout::read(&storage::get) }
+        PanelLayout { width: window_width(), ..PanelLayout::read(&storage::get) }
     }
 
     /// Saves the layout in local storage.
@@ -90,7 +106,7 @@ impl PanelLayout {
             workbench_in_play: !is_folded("workbench-play", true),
             workbench_in_learn: !is_folded("workbench-learn", false),
             maximized: Pane::ALL.into_iter().find(|pane| Some(pane.name()) == maximized.as_deref()),
-            is_wide: true,
+            width: WindowWidth::Wide,
         }
     }
 
@@ -125,10 +141,14 @@ impl PanelLayout {
     }
 }
 
-/// Returns whether the window has room for the workbench.
-pub fn is_window_wide() -> bool {
+/// Classifies the window's width.
+pub fn window_width() -> WindowWidth {
     let width = web_sys::window().and_then(|window| window.inner_width().ok()?.as_f64());
-    width.is_some_and(|width| width >= WORKBENCH_WIDTH_MIN)
+    match width.unwrap_or_default() {
+        ..WORKBENCH_WIDTH_MIN => WindowWidth::Narrow,
+        ..COLUMNS_WIDTH_MIN => WindowWidth::Medium,
+        _ => WindowWidth::Wide,
+    }
 }
 
 impl Page {
@@ -140,7 +160,7 @@ impl Page {
             Screen::Learn => self.lesson.is_some() || self.recording.is_some(),
             Screen::Present => false,
         };
-        has_cluster && self.panels.is_wide && self.compared.is_none()
+        has_cluster && self.panels.width != WindowWidth::Narrow && self.compared.is_none()
     }
 
     /// Returns whether the editor, the terminal and the diagram are shown together.
@@ -150,11 +170,38 @@ impl Page {
             && if self.screen == Screen::Learn { workbench_in_learn } else { workbench_in_play }
     }
 
+    /// Returns the pane above the terminal, if the workbench shows only one of them at a time.
+    pub fn front_pane(&self) -> Option<Pane> {
+        let has_tabs = self.screen == Screen::Learn && self.panels.width == WindowWidth::Medium;
+        (has_tabs && self.is_workbench()).then_some(self.front)
+    }
+
+    /// Returns the pane that fills the workbench. A pane that is a tab can't, except for `vim`.
+    pub fn maximized(&self) -> Option<Pane> {
+        let is_tab =
+            |pane| self.front_pane().is_some() && matches!(pane, Pane::Diagram | Pane::Details);
+        self.panels.maximized.filter(|pane| self.is_workbench() && !is_tab(*pane))
+    }
+
+    /// Returns the tab below the diagram while nothing is selected. Events would give away the
+    /// cause of an incident.
+    pub(super) fn usual_details_tab(&self) -> BottomTab {
+        let serves_pages = matches!(self.view, View::Service | View::Ingress | View::Application);
+        let is_task = self.diagnosis() != Diagnosis::Shown;
+        if serves_pages || is_task { BottomTab::Browser } else { BottomTab::Events }
+    }
+
     /// Returns whether a tab's content is on screen.
     pub fn shows(&self, tab: BottomTab) -> bool {
         if self.is_workbench() {
             let is_open = tab.pane() != Pane::Details || tab == self.details_tab;
-            return is_open && self.panels.maximized.is_none_or(|pane| pane == tab.pane());
+            let is_in_front = self.front_pane().is_none_or(|front| match tab {
+                BottomTab::Terminal => true,
+                // The inspector opens beside the diagram.
+                BottomTab::Inspector if front == Pane::Diagram => true,
+                _ => front == tab.pane(),
+            });
+            return is_open && self.maximized().map_or(is_in_front, |pane| pane == tab.pane());
         }
         tab == if self.panels.bottom_collapsed { BottomTab::Terminal } else { self.bottom_tab }
     }
@@ -169,6 +216,13 @@ impl Page {
         if tab.pane() == Pane::Details {
             self.details_tab = tab;
         }
+        self.front = match tab.pane() {
+            Pane::Terminal if self.front == Pane::Editor && self.draft.program.is_some() => {
+                Pane::Diagram
+            }
+            Pane::Terminal => self.front,
+            pane => pane,
+        };
         self.panels.maximized = match (self.panels.maximized, tab.pane()) {
             // The editor takes the terminal's place for `vim`, and gives it back afterward.
             (Some(Pane::Editor | Pane::Terminal), pane @ (Pane::Editor | Pane::Terminal)) => {
@@ -245,9 +299,26 @@ mod tests {
     }
 
     #[test]
+    fn beside_a_lesson_a_medium_window_shows_one_pane_above_the_terminal() {
+        let mut page = workbench(Some(Pane::Diagram));
+        page.panels.width = WindowWidth::Medium;
+        assert_eq!(page.front_pane(), None, "Play mode has room for two columns");
+        (page.screen, page.recording) =
+            (Screen::Learn, Some(protocol::Recording { step: 1, done: Vec::new() }));
+        assert_eq!((page.front_pane(), page.maximized()), (Some(Pane::Diagram), None));
+        for tab in [BottomTab::Editor, BottomTab::Browser] {
+            assert!(!page.shows(tab));
+            page.open_bottom_tab(tab);
+            page.open_bottom_tab(BottomTab::Terminal);
+            assert!(page.shows(tab) && page.shows(BottomTab::Terminal));
+        }
+        assert!(!page.shows(BottomTab::Editor));
+    }
+
+    #[test]
     fn a_narrow_window_has_no_workbench() {
         let mut page = workbench(None);
-        page.panels.is_wide = false;
+        page.panels.width = WindowWidth::Narrow;
         assert!(!page.is_workbench() && !page.shows(BottomTab::Editor));
     }
 }

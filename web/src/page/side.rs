@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Key, ProblemList};
+use protocol::{Key, ProblemList, View};
 
 use super::{BottomTab, MobilePanel, Page};
 use crate::panel::learn::exam;
@@ -14,6 +14,8 @@ pub enum SideTab {
     Problems,
     /// The selected object, or the introduction.
     Inspector,
+    /// The run's actions and branches.
+    History,
 }
 
 /// What the user wants to do with an object that they open from a list.
@@ -81,6 +83,18 @@ impl Page {
         if is_shown { self.side.problems.clone() } else { Rc::default() }
     }
 
+    /// Points the diagram at the problem behind its badge, unless an object is selected.
+    pub(super) fn focus_on_problem(&mut self) {
+        let (view, list) = (self.view, self.shown_problems());
+        let mut keys = list.problems.iter().filter_map(|problem| match view {
+            View::Pod => problem.evidence.as_ref().filter(|key| key.starts_with("pod/")),
+            _ => (problem.view == view).then_some(&problem.key),
+        });
+        // The map's focus is its namespace filter.
+        let is_free = self.selected.is_none() && view != View::Application;
+        self.focus.extend(keys.next().filter(|_| is_free).map(|key| (view, key.clone())));
+    }
+
     /// Opens a tab of the right panel, and reveals the panel.
     pub(super) fn open_side_tab(&mut self, tab: SideTab) {
         self.side.tab = Some(tab);
@@ -88,7 +102,7 @@ impl Page {
         if self.is_workbench() {
             self.open_bottom_tab(match tab {
                 SideTab::Problems => BottomTab::Problems,
-                SideTab::Inspector => BottomTab::Inspector,
+                SideTab::Inspector | SideTab::History => BottomTab::Inspector,
             });
         }
     }
@@ -111,7 +125,10 @@ impl Page {
                 self.shows(BottomTab::Problems)
                     || (self.shows(BottomTab::Inspector) && self.selected.is_some())
             }
-            false => self.side.tab == Some(SideTab::Problems) || self.selected.is_some(),
+            false => {
+                self.side.tab.is_some_and(|tab| tab != SideTab::Inspector)
+                    || self.selected.is_some()
+            }
         }
     }
 

@@ -25,6 +25,8 @@ pub struct BottomPanelProps {
     pub problems: u32,
     /// Whether two branches are being compared.
     pub is_comparing: bool,
+    /// The pane above the terminal, if the workbench shows only one of them at a time.
+    pub front: Option<Pane>,
     /// The content of each tab, in the order of the tabs.
     pub children: Children,
 }
@@ -43,7 +45,7 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
         (BottomTab::Inspector, "dock-inspector", t!("web-app-tab-inspector")),
         (BottomTab::Differences, "dock-differences", t!("web-differences")),
     ];
-    let BottomPanelProps { panels, is_workbench, .. } = *props;
+    let BottomPanelProps { panels, is_workbench, front, .. } = *props;
     let folded = panels.bottom_collapsed && !is_workbench;
     let shown = if folded { BottomTab::Terminal } else { props.bottom_tab };
     let has_pane = |tab: BottomTab| is_workbench && tab.pane() != Pane::Details;
@@ -57,7 +59,8 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
                 focus(".editor textarea");
             }
         });
-        let open = tab == shown || has_pane(tab);
+        let is_in_front = front.is_none_or(|front| [front, Pane::Terminal].contains(&tab.pane()));
+        let open = (tab == shown || has_pane(tab)) && is_in_front;
         html! {
             <button type="button" class={classes!("tab", open.then_some("open"))} {onclick}
                 aria-pressed={open.to_string()} aria-controls={id}>
@@ -71,6 +74,7 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
     let in_bar = tabs.iter().filter(|(tab, ..)| match tab {
         BottomTab::Differences => props.is_comparing,
         BottomTab::Problems | BottomTab::Inspector => is_workbench,
+        BottomTab::Editor if front.is_some() => true,
         tab => !has_pane(*tab),
     });
     let fold = {
@@ -88,7 +92,13 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
                 { resize_handle(Divider::BottomPanel, panels, &bus) }
             }
             <div class="bar">
-                <div class="tabs" role="group" aria-label={t!("web-panel-tabs")}>{ for in_bar.map(button) }</div>
+                <div class="tabs" role="group" aria-label={t!("web-panel-tabs")}>
+                    if let Some(open) = front.map(|front| front == Pane::Diagram) {
+                        <button type="button" class={classes!("tab", open.then_some("open"))} aria-pressed={open.to_string()}
+                            onclick={bus.act.reform(|_| Action::DiagramTab)}>{ t!("web-diagram") }</button>
+                    }
+                    { for in_bar.map(button) }
+                </div>
                 if is_workbench {
                     { maximize(Pane::Details, panels, &bus) }
                 }

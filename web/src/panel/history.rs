@@ -1,15 +1,16 @@
-//! History controls: the banner shown while viewing the past, undo and redo, and the branch menu.
+//! History controls: the banner shown while viewing the past, undo and redo, the branch menu and the
+//! History tab.
 
 use std::rc::Rc;
 
 use i18n::{Message, msg, t};
-use protocol::{Command, Look, Micros, TimeCommand};
+use protocol::{Command, Look, Micros, Milestone, Sort, TimeCommand};
 use yew::prelude::*;
 
 use crate::app::close_menus;
 use crate::display::{minutes, moment, span};
 use crate::field::Field;
-use crate::page::Bus;
+use crate::page::{Bus, Page, SideTab};
 use crate::track::Track;
 
 /// Properties of [`HistoryBanner`].
@@ -125,10 +126,22 @@ pub struct BranchesProps {
 pub fn Branches(props: &BranchesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let track = &props.track;
-    let shown = props.look.unwrap_or(track.runs);
     if track.branches.len() < 2 {
         return Html::default();
     }
+    html! {
+        <details class="menu branches">
+            <summary class="button" aria-label={t!("web-history-branches", count = track.branches.len())}>
+                <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M1 4h14M4 4l3 8h7" /></svg>
+                { track.branches.len() }
+            </summary>
+            <div class="popup up">{ branch_list(track, props.look.unwrap_or(track.runs), &bus) }</div>
+        </details>
+    }
+}
+
+/// Renders each branch with its buttons. `shown` is the branch being viewed.
+fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
     let row = |branch: &protocol::Branch| {
         let (send, id, end) = (bus.send.clone(), branch.id, branch.end);
         let typed = Callback::from(move |name: String| {
@@ -145,21 +158,68 @@ pub fn Branches(props: &BranchesProps) -> Html {
                     <span class="quiet">{ t!("web-history-branch-current") }</span>
                 } else {
                     if shown != id {
-                        { button(&bus, t!("web-history-compare"), "", TimeCommand::Compare(Some(id))) }
+                        { button(bus, t!("web-history-compare"), "", TimeCommand::Compare(Some(id))) }
                     }
-                    { button(&bus, t!("web-view"), "", TimeCommand::Go { branch: Some(id), at: end }) }
-                    { button(&bus, t!("web-history-switch"), "", TimeCommand::Switch(id)) }
+                    { button(bus, t!("web-view"), "", TimeCommand::Go { branch: Some(id), at: end }) }
+                    { button(bus, t!("web-history-switch"), "", TimeCommand::Switch(id)) }
                 }
             </li>
         }
     };
+    html! { <ul>{ for track.branches.iter().map(row) }</ul> }
+}
+
+/// The maximum number of steps in the History tab.
+const STEPS_MAX: usize = 200;
+
+/// Properties of [`HistoryTab`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct History {
+    track: Rc<Track>,
+    /// The branch being viewed.
+    branch: u32,
+    /// The simulated time being shown, if that is in the past.
+    past: Option<Micros>,
+}
+
+impl History {
+    /// Returns the tab's content if the tab is open.
+    pub fn of(page: &Page) -> Option<History> {
+        (page.side.tab == Some(SideTab::History)).then(|| History {
+            track: page.track.clone(),
+            branch: page.shown().0,
+            past: page.look.as_ref().map(|look| look.at),
+        })
+    }
+}
+
+/// Renders the branch's actions, newest first, and the run's branches. A time seeks to its action.
+#[component]
+pub fn HistoryTab(History { track, branch, past }: &History) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let steps =
+        track.branch(*branch).into_iter().flat_map(|it| &it.milestones).rev().collect::<Vec<_>>();
+    let current = steps.iter().position(|step| past.is_none_or(|past| step.at <= past));
+    let row = |(index, step): (usize, &&Milestone)| {
+        let go = TimeCommand::Go { branch: Some(*branch), at: step.at };
+        html! {
+            <li aria-current={(Some(index) == current).then_some("step")}>
+                <button type="button" class="link when" title={t!("web-history-go")}
+                    onclick={bus.send.reform(move |_| Command::Time(go.clone()))}>{ minutes(step.at) }</button>
+                <span class={classes!((step.sort == Sort::UserAction).then_some("command"))}>{ &step.text }</span>
+            </li>
+        }
+    };
     html! {
-        <details class="menu branches">
-            <summary class="button" aria-label={t!("web-history-branches", count = track.branches.len())}>
-                <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M1 4h14M4 4l3 8h7" /></svg>
-                { track.branches.len() }
-            </summary>
-            <div class="popup up"><ul>{ for track.branches.iter().map(row) }</ul></div>
-        </details>
+        <div class="body link-steps history" tabindex="0" role="region" aria-label={t!("web-history-tab")}>
+            if track.branches.len() > 1 {
+                { branch_list(track, *branch, &bus) }
+            }
+            <p class="quiet">{ if steps.is_empty() { t!("web-history-empty") } else { t!("web-history-note") } }</p>
+            <ol>{ for steps.iter().enumerate().take(STEPS_MAX).map(row) }</ol>
+            if steps.len() > STEPS_MAX {
+                <p class="quiet">{ t!("guide-link-more", count = steps.len() - STEPS_MAX) }</p>
+            }
+        </div>
     }
 }

@@ -1,5 +1,5 @@
-//! The right panel. One tab lists the cluster's problems. The other is the inspector: an explanation
-//! of the selected object's status, and its summary, YAML, events and logs.
+//! The right panel. Its tabs are the cluster's problems, the run's history and the inspector: an
+//! explanation of the selected object's status, and its summary, YAML, events and logs.
 
 mod welcome;
 mod why;
@@ -14,6 +14,7 @@ use crate::about;
 use crate::display::{kind, moment};
 use crate::page::{Action, Bus, Diagnosis, Intent, PanelLayout, SideState, SideTab};
 use crate::panel::faults;
+use crate::panel::history::{History, HistoryTab};
 use crate::panel::problems::{Problems, off_text};
 use crate::roving_tabindex::move_focus;
 use crate::status_icon::Symbol;
@@ -49,6 +50,8 @@ pub struct InspectorProps {
     pub closer: bool,
     /// The state of the welcome panel.
     pub intro: Intro,
+    /// The content of the History tab, while that is open.
+    pub history: Option<History>,
     /// The open tab and the cluster's problems.
     pub side: SideState,
     /// Whether problems and explanations may be shown.
@@ -86,6 +89,9 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         _ if open == SideTab::Problems => {
             html! { <Problems list={side.problems.clone()} {diagnosis} now_s={props.now_s} /> }
         }
+        _ if open == SideTab::History => {
+            html! { if let Some(history) = props.history.clone() { <HistoryTab ..history /> } }
+        }
         (Some(inspection), ..) => {
             html! { <ObjectDetails inspection={inspection.clone()} written={props.written.clone()} closer={props.closer}
             {diagnosis} request={side.request} /> }
@@ -106,6 +112,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             <div class="tabs side-tabs" role="group" aria-label={t!("web-problems-tabs")}>
                 { tab(SideTab::Problems, t!("web-problems"), total) }
                 { tab(SideTab::Inspector, t!("web-inspector-label"), 0) }
+                { tab(SideTab::History, t!("web-history-tab"), 0) }
             </div>
             { body }
         </aside>
