@@ -2,6 +2,7 @@
 # says: Deletion is blocked until the finalizer shop.example/invoice is removed.
 # symptom: pod/web metadata.deletionTimestamp
 # cause: kubectl delete pod web
+# act: pod/default/web metadata.finalizers
 # repair: kubectl patch pod web --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'
 # then: The container is running and ready.
 apiVersion: orrery.dev/v1

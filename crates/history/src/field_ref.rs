@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use api::object::{Key, KindInfo};
+use api::object::{Key, KindInfo, Object};
 use base::Str;
 use cluster::Cluster;
 use i18n::t;
@@ -55,6 +55,26 @@ impl FieldRef {
         let path: Path =
             field.parse().map_err(|why| FieldRefError::Field(field.to_owned(), why))?;
         Ok(FieldRef { kind, key: Key::new(namespace, name), path: condition(path) })
+    }
+
+    /// Refers to a field of `object`. A malformed path refers to the whole object.
+    pub(crate) fn of(object: &Object, path: &str) -> FieldRef {
+        FieldRef::named(object.info(), object.namespace(), object.name(), path)
+    }
+
+    /// Like [`FieldRef::of`], for an object that may not exist.
+    pub(crate) fn named(
+        kind: &'static KindInfo,
+        namespace: &str,
+        name: &str,
+        path: &str,
+    ) -> FieldRef {
+        FieldRef { kind, key: Key::new(namespace, name), path: path.parse().unwrap_or_default() }
+    }
+
+    /// Returns the object's current state.
+    pub(crate) fn get(&self, cluster: &Cluster) -> Option<Object> {
+        cluster.server().get(self.kind, &self.key.namespace, &self.key.name)
     }
 
     /// Formats the object in the form that [`FieldRef::read`] accepts.

@@ -22,7 +22,7 @@ pub use compare::{Comparison, Difference, Truncated, compare};
 pub use field_ref::{FieldRef, FieldRefError};
 pub use path::{Path, PathError, Step};
 pub use seek::{Seek, progress, step};
-pub use why::{CauseKind, Link, RootCause};
+pub use why::{CauseKind, Link, Observation, Replay, RootCause};
 
 use base::{BTreeMap, Instant, Str};
 use cluster::{Cluster, Entry};
@@ -136,8 +136,9 @@ impl RunHistory {
     /// Traces a field's value back to its root cause, in at most five links. `then` is the cluster
     /// at the time in question: the live one, or the result of [`Seek::finish`] for branch `id`.
     ///
-    /// Call it again with a link's field to dig deeper. The result is empty if the object has no
-    /// recorded writes.
+    /// If the cause is a command or a fault, this replays the run without it to confirm that. Call
+    /// it again with a link's field to dig deeper. The result is empty if nothing is recorded about
+    /// the object.
     pub fn why(&self, then: &Cluster, id: BranchId, place: &FieldRef) -> Vec<Link> {
         why::why(&mut records::Records::new(then, self.kept(id)), place)
     }

@@ -47,6 +47,21 @@ impl Path {
         self.0.first().is_some_and(|step| step.name() == "status")
     }
 
+    /// Returns whether this is the path of the whole object.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns whether a segment has this name.
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.0.iter().any(|step| step.name() == name)
+    }
+
+    /// Returns this path followed by `rest`.
+    pub(crate) fn then(&self, rest: &Path) -> Path {
+        Path([&self.0[..], &rest.0[..]].concat())
+    }
+
     /// Returns this path with `step` appended.
     pub fn join(&self, step: Step) -> Path {
         let mut steps = self.0.clone();

@@ -6,7 +6,9 @@ use std::collections::VecDeque;
 use api::Object;
 use api::object::{Key, KindInfo};
 use apiserver::ledger::WriteRecord;
+use base::Instant;
 use cluster::Cluster;
+use cluster::command::TIMELINE;
 
 use crate::field_ref::FieldRef;
 use crate::seek::step;
@@ -34,6 +36,15 @@ impl<'a> Records<'a> {
         self.kept[0]
     }
 
+    /// Returns the latest checkpoint from before command `number`, which ran at `at`.
+    pub fn before_command(&self, number: u32, at: Instant) -> Option<&'a Cluster> {
+        let is_before = |kept: &&Cluster| match number < TIMELINE {
+            true => kept.log().len() < number as usize,
+            false => kept.now() < at,
+        };
+        self.kept.iter().copied().find(is_before)
+    }
+
     /// Returns an object as it was at `revision`.
     pub fn object(&mut self, kind: &'static KindInfo, key: &Key, revision: i64) -> Option<Object> {
         self.ask(revision, |cluster| {
@@ -54,7 +65,7 @@ impl<'a> Records<'a> {
         let is_it = |write: &&WriteRecord| {
             write.revision <= revision && place.is_of(write.kind, &write.key)
         };
-        self.kept.iter().find_map(|cluster| cluster.server().writes().find(is_it)).cloned()
+        self.then().server().writes().find(is_it).cloned()
     }
 
     /// Calls `look` on each cluster that has reached `revision`. If none has the answer, replays to

@@ -1,33 +1,29 @@
-//! Traces a field's value back through the writes that caused it.
+//! Explains a field's value with a chain of causes.
 //!
-//! Each link in the chain is a field and the write that set it. General rules find the next link: a
-//! copied value leads to its source, a status to a Warning event about it, an event to the field
-//! that its message mentions, and anything else to the write that triggered it. See [`heuristics`], and
-//! [`implicit_causes`] for causes that no write records.
+//! [`findings`] follows the evidence that components recorded when they decided, [`sources`] finds the
+//! writes that set the deciding inputs, and [`replay`] confirms a command or fault by running without
+//! it. A value that no evidence explains is traced through the write ledger by [`provenance`].
 
-mod heuristics;
-mod implicit_causes;
-mod message_match;
-mod policy_probe;
+mod findings;
+mod provenance;
+mod replay;
+mod sources;
+mod writes;
 
 use api::Json;
 use api::time::MicroTime;
-use api::wire::Trigger;
-use apiserver::ledger::WriteRecord;
 use base::{Instant, Str};
 use cluster::{Cluster, Command};
 
 use crate::field_ref::FieldRef;
 use crate::records::Records;
+use findings::Finding;
+use replay::Replayer;
 
 /// Maximum number of links returned.
 const LINKS_MAX: usize = 5;
-/// Maximum number of links followed before the chain is shortened.
-const STEPS_MAX: usize = 16;
-/// Maximum number of an object's writes to search for the one that changed a field.
-const WRITES_MAX: usize = 4_096;
 
-/// A link in a causal chain: a field and the write that set it.
+/// A link in a causal chain: a field, and the write or decision behind it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The field.
@@ -42,10 +38,24 @@ pub struct Link {
     pub after: Option<Json>,
     /// The component or client that made the write.
     pub who: Str,
-    /// The kind of write, such as `create`, `update`, `status`, `patch` or `delete`.
+    /// The kind of write, such as `create`, `update`, `status`, `patch` or `delete`. A link that
+    /// stands for a decision alone has `decide`.
     pub verb: &'static str,
+    /// The decision that explains the field.
+    pub evidence: Option<Observation>,
     /// The root cause. Set on the last link of a chain.
     pub end: Option<RootCause>,
+}
+
+/// What a component decided, in its own words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Observation {
+    /// The component.
+    pub by: Str,
+    /// The machine-readable reason, such as `OOMKilled`.
+    pub reason: Str,
+    /// The message.
+    pub message: Str,
 }
 
 /// The root cause of a chain.
@@ -57,6 +67,8 @@ pub struct RootCause {
     pub at: Instant,
     /// A description of the command or fault, in English. Empty for other causes.
     pub said: String,
+    /// The result of replaying the run without the command or fault.
+    pub replay: Replay,
 }
 
 /// The kinds of root cause.
@@ -70,9 +82,50 @@ pub enum CauseKind {
     Timer,
     /// The cluster's initial setup.
     Start,
+    /// The records lead no further.
+    Unknown,
+}
+
+/// The result of a replay without a command or fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Replay {
+    /// The outcome didn't occur.
+    Confirmed,
+    /// The outcome occurred anyway.
+    Refuted,
+    /// There was no replay, because it would prove nothing or take too long.
+    Skipped,
+}
+
+impl RootCause {
+    fn new(act: CauseKind, at: Instant) -> RootCause {
+        RootCause { act, at, said: String::new(), replay: Replay::Skipped }
+    }
+
+    fn of_command(then: &Cluster, number: u32, at: Instant) -> Option<RootCause> {
+        let command = then.command_of(number)?;
+        let act = match command {
+            Command::Fault(_) => CauseKind::Fault(number),
+            _ => CauseKind::Command(number),
+        };
+        Some(RootCause { said: command.words(), ..RootCause::new(act, at) })
+    }
 }
 
 impl Link {
+    /// Returns the number of the command or fault that ends the chain here.
+    pub fn command(&self) -> Option<u32> {
+        match self.end.as_ref()?.act {
+            CauseKind::Command(number) | CauseKind::Fault(number) => Some(number),
+            _ => None,
+        }
+    }
+
+    fn with_replay(mut self, replay: Replay) -> Link {
+        self.end.iter_mut().for_each(|end| end.replay = replay);
+        self
+    }
+
     /// Serializes the link as `GET /orrery/why` returns it. Timestamps are in simulated time.
     pub fn to_json(&self) -> Json {
         let time = |at: Instant| Json::str(MicroTime::from(at).to_string());
@@ -88,122 +141,117 @@ impl Link {
         }
         json.set("who", self.who.clone());
         json.set("verb", self.verb);
+        if let Some(Observation { by, reason, message }) = &self.evidence {
+            let mut evidence = Json::object();
+            for (name, value) in [("by", by), ("reason", reason), ("message", message)] {
+                evidence.set(name, value.clone());
+            }
+            json.set("evidence", evidence);
+        }
         if let Some(end) = &self.end {
             let act = match end.act {
                 CauseKind::Command(_) => "command",
                 CauseKind::Fault(_) => "fault",
                 CauseKind::Timer => "timer",
                 CauseKind::Start => "start",
+                CauseKind::Unknown => "unknown",
             };
-            let end =
-                [("act", act.into()), ("at", time(end.at)), ("said", end.said.as_str().into())];
-            json.set(
-                "end",
-                end.into_iter().map(|(name, value)| (name.into(), value)).collect::<Json>(),
-            );
+            let mut root = Json::object();
+            root.set("act", act);
+            root.set("at", time(end.at));
+            root.set("said", end.said.as_str());
+            if end.replay != Replay::Skipped {
+                root.set("confirmed", end.replay == Replay::Confirmed);
+            }
+            json.set("end", root);
         }
         json
     }
 }
 
-/// Returns the chain from a field to its root cause, in at most five links. Empty if the object has
-/// no recorded writes.
+/// Returns the chain from a field to its root cause, in at most five links. Empty if nothing is
+/// recorded about the object.
 pub(crate) fn why(records: &mut Records<'_>, place: &FieldRef) -> Vec<Link> {
-    let newest = records.then().server().revision();
-    let Some(first) = link(records, place, newest) else { return Vec::new() };
-    let mut links = vec![first];
-    let mut copies = Vec::new();
-    while links.len() < STEPS_MAX {
-        let last = links.last().expect("the list is never empty");
-        let Some(lead) = heuristics::next(records, last) else { break };
-        let next = match lead.to {
-            heuristics::Next::FieldRef(place, until) => link(records, &place, until),
-            heuristics::Next::RootCause(end) => {
-                links.last_mut().expect("the list is never empty").end = Some(end);
-                break;
+    let then = records.then();
+    let first = writes::link(records, place, then.server().revision());
+    let found = findings::of(then, place);
+    let mut replayer = Replayer::new(records, place, &found);
+    let mut links = match first {
+        _ if !found.is_empty() => from_evidence(records, &mut replayer, first, &found),
+        Some(first) => from_ledger(records, &mut replayer, first),
+        None => return Vec::new(),
+    };
+    // Shorten the chain from the middle, dropping decisions before the fields that they read.
+    while links.len() > LINKS_MAX {
+        let decision =
+            links[..links.len() - 1].iter().skip(2).position(|link| link.evidence.is_some());
+        links.remove(decision.map_or(LINKS_MAX / 2, |at| at + 2));
+    }
+    links.iter_mut().rev().skip(1).for_each(|link| link.end = None);
+    links
+}
+
+fn from_ledger(records: &mut Records<'_>, replayer: &mut Replayer, first: Link) -> Vec<Link> {
+    let mut links = provenance::chain(records, first);
+    let last = links.pop().expect("a chain is never empty");
+    // A command that wrote the field itself needs no confirmation.
+    let is_direct = links.is_empty()
+        && last.end.as_ref().is_some_and(|end| !matches!(end.act, CauseKind::Fault(_)));
+    let replay = if is_direct { Replay::Skipped } else { replayer.test(records, &last) };
+    links.push(last.with_replay(replay));
+    links
+}
+
+/// Lists each finding with the writes that set its deciding inputs, and ends with the command or
+/// fault that a replay confirms, if there is one.
+fn from_evidence(
+    records: &mut Records<'_>,
+    replayer: &mut Replayer,
+    first: Option<Link>,
+    found: &[Finding],
+) -> Vec<Link> {
+    let confirmed = sources::confirmed(records, replayer, found);
+    let mut links = Vec::from_iter(first);
+    let mut is_explained = false;
+    for finding in found {
+        match links.as_mut_slice() {
+            [first]
+                if first.evidence.is_none()
+                    && first.place.is_of(finding.place.kind, &finding.place.key) =>
+            {
+                first.evidence = Some(finding.observation.clone());
             }
-        };
-        let known = |next: &Link| {
-            links.iter().any(|link| link.place == next.place && link.revision <= next.revision)
-        };
-        let Some(next) = next.filter(|next| !known(next)) else { break };
-        links.last_mut().expect("the list is never empty").end = None;
-        copies.push(lead.is_copy);
-        links.push(next);
+            _ => links.push(finding.link(records.then())),
+        }
+        let count = links.len();
+        for input in finding.inputs.iter().rev() {
+            let deciding = sources::deciding(records, replayer, finding, input);
+            links
+                .extend(deciding.filter(|link| {
+                    !confirmed.as_ref().is_some_and(|cause| is_within(cause, link))
+                }));
+        }
+        is_explained = links.len() > count;
     }
-    let last = links.last_mut().expect("the list is never empty");
-    last.end.get_or_insert_with(|| timer_cause(last.at));
-    fold(links, &copies)
-}
-
-fn timer_cause(at: Instant) -> RootCause {
-    RootCause { act: CauseKind::Timer, at, said: String::new() }
-}
-
-/// Shortens a chain: drops intermediate copies of a value, then links from the middle until it
-/// fits.
-fn fold(links: Vec<Link>, copies: &[bool]) -> Vec<Link> {
-    let last = links.len() - 1;
-    let is_intermediate_copy = |at: usize| at > 0 && at < last && copies[at] && copies[at - 1];
-    let mut chain: Vec<Link> = links
-        .into_iter()
-        .enumerate()
-        .filter(|(at, _)| !is_intermediate_copy(*at))
-        .map(|(_, l)| l)
-        .collect();
-    while chain.len() > LINKS_MAX {
-        chain.remove(LINKS_MAX / 2);
-    }
-    chain
-}
-
-/// Finds the write that set the value that a field has at `revision`.
-///
-/// For an unset status field, uses the last write to its nearest existing parent.
-fn link(records: &mut Records<'_>, place: &FieldRef, revision: i64) -> Option<Link> {
-    let (kind, key) = (place.kind, &place.key);
-    let mut write = records.last_write(place, revision)?;
-    let document = records.object(kind, key, write.revision).map(|object| object.to_json());
-    let mut path = place.path.clone();
-    while path.is_status() && document.as_ref().is_some_and(|document| path.of(document).is_none())
-    {
-        path = path.parent()?;
-    }
-    let after = document.as_ref().and_then(|document| path.of(document)).cloned();
-    let mut before = None;
-    for _ in 0..WRITES_MAX {
-        let Some(object) = records.object(kind, key, write.revision - 1) else { break };
-        before = path.of(&object.to_json()).cloned();
-        let earlier = object.meta().resource_version.parse().ok();
-        match earlier.filter(|_| before == after).and_then(|earlier| records.write(earlier)) {
-            Some(earlier) => (write, before) = (earlier, None),
-            None => break,
+    let last = links.last_mut().expect("there is a finding");
+    match confirmed.map(|link| link.with_replay(Replay::Confirmed)) {
+        // A fault changes no field, so it ends the chain at the last finding.
+        Some(cause) if cause.verb == "decide" => last.end = cause.end,
+        Some(cause) => links.push(cause),
+        None if is_explained => {}
+        None => {
+            let finding = found.last().expect("there is a finding");
+            let fault = sources::faults(records.then(), finding)
+                .find(|link| replayer.result(link) == Replay::Skipped);
+            last.end =
+                fault.map_or(Some(RootCause::new(CauseKind::Unknown, last.at)), |link| link.end);
         }
     }
-    let is_whole = path == place.path;
-    Some(Link {
-        place: place.clone(),
-        at: write.time,
-        revision: write.revision,
-        before: before.filter(|_| is_whole),
-        after: after.filter(|_| is_whole),
-        end: end_of(records.then(), &write),
-        who: write.cause.actor,
-        verb: write.verb,
-    })
+    links
 }
 
-/// Returns the root cause if a command or the initial setup triggered `write`.
-fn end_of(then: &Cluster, write: &WriteRecord) -> Option<RootCause> {
-    let at = write.time;
-    match write.cause.trigger {
-        Trigger::Command(0) | Trigger::Start => {
-            Some(RootCause { act: CauseKind::Start, at, said: String::new() })
-        }
-        Trigger::Command(number) => {
-            let said = then.command_of(number).map(Command::words).unwrap_or_default();
-            Some(RootCause { act: CauseKind::Command(number), at, said })
-        }
-        Trigger::Revision(_) | Trigger::Timer => None,
-    }
+/// Returns whether `inner` is about the field of `outer`, or a part of it.
+fn is_within(inner: &Link, outer: &Link) -> bool {
+    let FieldRef { kind, key, path } = &outer.place;
+    inner.place.is_of(kind, key) && inner.place.path.steps().starts_with(path.steps())
 }

@@ -7,7 +7,7 @@ use anyhow::{Result, anyhow, ensure};
 use api::Json;
 use base::{Duration, Instant};
 use cluster::Cluster;
-use history::{CauseKind, FieldRef, Link, RunHistory};
+use history::{CauseKind, FieldRef, Link, Replay, RunHistory};
 
 /// Arguments of `orrery why`.
 #[derive(clap::Args)]
@@ -84,10 +84,24 @@ fn line(link: &Link) -> String {
     };
     let end = link.end.as_ref().map_or(String::new(), |end| match end.act {
         CauseKind::Command(_) | CauseKind::Fault(_) => {
-            format!(": {} (at {})", end.said, since(end.at))
+            let replay = match end.replay {
+                Replay::Confirmed => {
+                    "\nConfirmed: in a replay without this step, it doesn't happen."
+                }
+                Replay::Refuted => {
+                    "\nNot confirmed: in a replay without this step, it happens anyway."
+                }
+                Replay::Skipped => "",
+            };
+            let after = if link.evidence.is_some() { "\nAfter" } else { "" };
+            format!("{after}: {} (at {}){replay}", end.said, since(end.at))
         }
         CauseKind::Timer => ", on a timer".to_owned(),
         CauseKind::Start => ", at the start".to_owned(),
+        CauseKind::Unknown => "\nThe cause is unknown: the records lead no further.".to_owned(),
     });
-    format!("{}  {}{values}  by {}{end}", since(link.at), link.place, link.who)
+    let evidence = link.evidence.as_ref().map_or(String::new(), |evidence| {
+        format!("\n     {}: {}", evidence.reason, evidence.message)
+    });
+    format!("{}  {}{values}  by {}{evidence}{end}", since(link.at), link.place, link.who)
 }

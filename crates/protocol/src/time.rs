@@ -143,8 +143,10 @@ pub struct Written {
     pub key: Key,
     /// The field and its value: `readyReplicas is 2`.
     pub value: String,
-    /// The chain of causes, from the value back to its root cause. At most five.
+    /// The chain of causes, from the value back to its root cause.
     pub causes: Vec<Cause>,
+    /// What a replay without the root cause showed. Empty if there was no replay.
+    pub replay: String,
 }
 
 /// Counts of the network requests that Pods sent.

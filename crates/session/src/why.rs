@@ -3,7 +3,7 @@
 
 use api::json::Json;
 use cluster::Cluster;
-use history::{CauseKind, FieldRef, Link, Step};
+use history::{CauseKind, FieldRef, Link, Observation, Replay, Step};
 use i18n::t;
 use protocol::{Cause, Key, Message, TimeMessage, Value, Written};
 use scenario::short;
@@ -16,8 +16,8 @@ use crate::values;
 
 /// Maximum characters of a quoted value.
 const VALUE_MAX: usize = 48;
-/// Maximum characters of a quoted Event message.
-const WARNING_MAX: usize = 160;
+/// Maximum characters of a component's message.
+const MESSAGE_MAX: usize = 320;
 
 impl Host {
     /// Explains which writes led to a value at the displayed time, and sends the result to the
@@ -60,27 +60,49 @@ impl Host {
                 t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))
             }
         };
-        let causes = links.iter().map(|link| line(&run.cluster, link)).collect();
-        let written = Written { key, value, causes };
+        let causes = links.iter().flat_map(|link| lines(&run.cluster, link)).collect();
+        let replay = match links.last().and_then(|link| link.end.as_ref()).map(|end| end.replay) {
+            Some(Replay::Confirmed) => t!("provenance-confirmed"),
+            Some(Replay::Refuted) => t!("provenance-refuted"),
+            _ => "",
+        };
+        let written = Written { key, value, causes, replay: replay.into() };
         self.out.push(Message::Time(TimeMessage::Written(written)));
     }
 }
 
-/// Formats one entry of the causal chain. The last entry also names the root cause.
-fn line(cluster: &Cluster, link: &Link) -> Cause {
-    let change = describe_write(link);
-    let action = |number| cluster.command_of(number).map(describe).unwrap_or_default();
-    let (text, said) = match link.end.as_ref().map(|end| end.act) {
-        None => (change, String::new()),
-        Some(CauseKind::Command(number)) => {
-            (t!("provenance-cause-command", change), action(number))
-        }
-        Some(CauseKind::Fault(number)) => (t!("provenance-cause-fault", change), action(number)),
-        Some(CauseKind::Timer) => (t!("provenance-cause-timer", change), String::new()),
-        Some(CauseKind::Start) => (t!("provenance-cause-start", change), String::new()),
+/// Formats one entry of the causal chain: its write, the decision behind it and, for the last entry,
+/// the root cause and the result of the replay without it.
+fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
+    let mut rows = Vec::new();
+    let mut add = |at, text: String, said: String| {
+        let about = Some(key_of(link.place.kind, &link.place.key));
+        rows.push(Cause { at: micros(at), text, said, about });
     };
-    let at = link.end.as_ref().map_or(link.at, |end| end.at);
-    Cause { at: micros(at), text, said, about: Some(key_of(link.place.kind, &link.place.key)) }
+    let change = describe_write(link);
+    if let Some(Observation { by, reason, message }) = &link.evidence {
+        if link.verb != "decide" {
+            add(link.at, change.clone(), String::new());
+        }
+        let object = format!("{} {}", link.place.kind.kind, link.place.key.name);
+        let message = short(&Json::Str(message.clone()), MESSAGE_MAX);
+        add(link.at, t!("provenance-decided", actor = who(by), reason, object), message);
+    } else if link.end.as_ref().is_none_or(|end| end.act == CauseKind::Unknown) {
+        add(link.at, change.clone(), String::new());
+    }
+    let Some(end) = &link.end else { return rows };
+    let text = match (end.act, link.evidence.is_some()) {
+        (CauseKind::Command(_), false) => t!("provenance-cause-command", change),
+        (CauseKind::Command(_), true) => t!("provenance-then-command").into(),
+        (CauseKind::Fault(_), false) => t!("provenance-cause-fault", change),
+        (CauseKind::Fault(_), true) => t!("provenance-then-fault").into(),
+        (CauseKind::Timer, _) => t!("provenance-cause-timer", change),
+        (CauseKind::Start, _) => t!("provenance-cause-start", change),
+        (CauseKind::Unknown, _) => t!("provenance-cause-unknown").into(),
+    };
+    let command = link.command().and_then(|number| cluster.command_of(number));
+    add(end.at, text, command.map(describe).unwrap_or_default());
+    rows
 }
 
 /// Describes the write behind an entry of the causal chain, as a sentence without the final period.
@@ -94,10 +116,6 @@ fn describe_write(link: &Link) -> String {
     };
     let (field, value) = (field_of(link), shown(link.after.as_ref()));
     match (&link.before, &link.after) {
-        // An Event's name is meaningless to the reader, so quote its message instead.
-        (_, Some(text @ Json::Str(_))) if place.kind.kind == "Event" && field == "message" => {
-            t!("provenance-warned", actor, message = short(text, WARNING_MAX))
-        }
         _ if field.is_empty() => match link.verb {
             "create" => t!("provenance-created", actor, object),
             "delete" => t!("provenance-deleted", actor, object),

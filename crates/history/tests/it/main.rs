@@ -2,3 +2,5 @@
 
 mod forks;
 mod forks_of;
+mod injection;
+mod injection_kinds;

@@ -140,7 +140,7 @@ fn is_cause(head: &Header<'_>, link: &Link) -> bool {
     let Some(end) = &link.end else { return false };
     let last = |text: &str| text.trim_end_matches('.').rsplit(' ').next().map(str::to_owned);
     match (head.0.get("act"), end.act) {
-        (_, CauseKind::Timer) => false,
+        (_, CauseKind::Timer | CauseKind::Unknown) => false,
         (Some(act), _) => fits(&format!("{} {}", link.place, end.said), &format!("…{act}…")),
         (None, CauseKind::Fault(_)) => last(&end.said) == last(head.get("cause")),
         (None, _) => fits(&end.said, &format!("{}…", head.get("cause").replace("POD", "…"))),

@@ -46,6 +46,9 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
         <section class="written" role="status">
             <p class="lead">{ &written.value }</p>
             { chain(&written.causes, t!("web-inspector-written"), bus) }
+            if !written.replay.is_empty() {
+                <p class="because">{ &written.replay }</p>
+            }
         </section>
     }
 }

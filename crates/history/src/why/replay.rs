@@ -1,0 +1,127 @@
+//! Tests whether a command or fault caused an outcome, by replaying the run without it.
+
+use std::collections::VecDeque;
+
+use api::Json;
+use base::{Duration, Str};
+use cluster::Cluster;
+
+use super::findings::{self, Finding, top_controller};
+use super::{Link, Replay, writes};
+use crate::field_ref::FieldRef;
+use crate::path::Path;
+use crate::records::Records;
+use crate::seek::step;
+
+/// Maximum number of replays per query.
+const REPLAYS_MAX: usize = 10;
+/// Maximum number of simulator events in all replays of a query.
+const EVENTS_MAX: u64 = 400_000;
+/// How long a problem must stay away, because a crashing container looks healthy between restarts.
+const SETTLE: Duration = Duration::secs(20);
+
+/// Runs and remembers the replays of one query.
+pub(super) struct Replayer {
+    place: FieldRef,
+    /// The object's top controller, which stands in for it where a replay names things differently.
+    controller: Option<FieldRef>,
+    /// The command that created that controller. Nothing is left to compare without it.
+    creator: Option<u32>,
+    /// The reasons of the findings to explain. If there are none, replays compare the field's value.
+    reasons: Vec<Str>,
+    results: Vec<(u32, Replay)>,
+    events_left: u64,
+}
+
+impl Replayer {
+    pub fn new(records: &mut Records<'_>, place: &FieldRef, found: &[Finding]) -> Replayer {
+        let then = records.then();
+        let controller =
+            place.get(then).map(|object| FieldRef::of(&top_controller(then, object), ""));
+        let created = controller.as_ref().and_then(|top| writes::history(records, top).pop());
+        Replayer {
+            place: place.clone(),
+            controller,
+            creator: created.and_then(|link| link.command()),
+            reasons: found.iter().map(|finding| finding.observation.reason.clone()).collect(),
+            results: Vec::new(),
+            events_left: EVENTS_MAX,
+        }
+    }
+
+    /// Returns the result of the replay without the command behind `link`, if it has been run.
+    pub fn result(&self, link: &Link) -> Replay {
+        let known = self.results.iter().find(|(number, _)| Some(*number) == link.command());
+        known.map_or(Replay::Skipped, |(_, result)| *result)
+    }
+
+    /// Replays the run without the command behind `link`, unless that has been done.
+    pub fn test(&mut self, records: &Records<'_>, link: &Link) -> Replay {
+        let number = link.command().filter(|number| Some(*number) != self.creator);
+        if let Some(number) = number
+            && self.results.iter().all(|(tested, _)| *tested != number)
+            && self.results.len() < REPLAYS_MAX
+            && let Some(mut fork) = self.without(records, number)
+        {
+            // A later command can repeat the change, as applying the same file does.
+            let is_repeated = link.verb != "decide"
+                && !link.place.path.is_empty()
+                && value(&link.place, &fork) == value(&link.place, records.then());
+            let is_gone = match self.reasons.is_empty() {
+                true => value(&self.place, &fork) != value(&self.place, records.then()),
+                false => self.is_solved(&mut fork, link),
+            };
+            self.results.push(match (is_gone, is_repeated) {
+                (true, _) => (number, Replay::Confirmed),
+                (false, true) => (number, Replay::Skipped),
+                (false, false) => (number, Replay::Refuted),
+            });
+        }
+        self.result(link)
+    }
+
+    /// Returns the cluster as it would be without a command, or `None` if that takes too long.
+    fn without(&mut self, records: &Records<'_>, number: u32) -> Option<Cluster> {
+        let then = records.then();
+        let (_, at, _) = then.commands().find(|(other, ..)| *other == number)?;
+        let checkpoint = records.before_command(number, at)?;
+        if then.events_done() - checkpoint.events_done() > self.events_left {
+            return None;
+        }
+        let mut fork = checkpoint.clone();
+        fork.omit_command(number);
+        let mut log: VecDeque<_> = crate::since(&fork, then.log()).iter().cloned().collect();
+        while step(&mut fork, &mut log, then.now()) {
+            self.events_left = self.events_left.checked_sub(1)?;
+        }
+        fork.run_until(then.now());
+        Some(fork)
+    }
+
+    /// Returns whether the problem is absent from the fork. An unrelated problem may remain, unless
+    /// it could come from the lack of an object that the omitted command created.
+    fn is_solved(&self, fork: &mut Cluster, omitted: &Link) -> bool {
+        let is_absent = |fork: &Cluster| {
+            let place = match &self.controller {
+                Some(controller) if self.place.get(fork).is_none() => controller,
+                _ => &self.place,
+            };
+            let found = findings::of(fork, place);
+            let is_same = found.iter().any(|one| self.reasons.contains(&one.observation.reason));
+            let is_lost = self.controller.is_some() && place.get(fork).is_none();
+            let was_deleted = self.reasons.iter().any(|reason| reason == findings::FINALIZERS);
+            (was_deleted || !is_lost) && (found.is_empty() || !is_same && omitted.verb != "create")
+        };
+        is_absent(fork) && {
+            fork.run_for(SETTLE);
+            is_absent(fork)
+        }
+    }
+}
+
+/// Returns a field's value, or `None` if the object doesn't exist. The generation stands for a whole object.
+fn value(place: &FieldRef, cluster: &Cluster) -> Option<Option<Json>> {
+    let generation = Path::default().field("metadata").field("generation");
+    let path = if place.path.is_empty() { &generation } else { &place.path };
+    place.get(cluster).map(|object| path.of(&object.to_json()).cloned())
+}
