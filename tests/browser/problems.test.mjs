@@ -23,6 +23,8 @@ test("a fault is listed with its cause, marked in the sidebar, and gone once it'
   await page.locator(".says").getByText(/ngnix:1\.27/).waitFor();
 
   await problem.getByRole("button", { name: "Why?" }).click();
+  await press(page, "Find root cause");
+  await page.locator(".written").getByText(/^Confirmed: /).waitFor();
   await page.locator(".inspector .try .run").first().click();
   await press(page, "Problems");
   await page.getByRole("heading", { name: "No problems" }).waitFor();

@@ -6,6 +6,7 @@ field-ref-bad-path = ungültiger Feldpfad: Verwende die Form spec.containers[web
 
 ## What Why? finds when a component is stopped or waits, and so records nothing.
 
+finding-autoscaled = Der HorizontalPodAutoscaler hält die Replicas bei seinem { $field }.
 finding-component-stopped = { $name } läuft nicht.
 finding-controller-waits = Der Controller macht wegen { $field } nicht weiter.
 finding-finalizers = { $object } kann erst gelöscht werden, wenn seine Finalizer entfernt sind: { $finalizers }.

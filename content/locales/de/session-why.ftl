@@ -5,6 +5,7 @@ provenance-unknown = Es ist nicht aufgezeichnet, wer diesen Wert gesetzt hat.
 provenance-bad-reference = Dieser Wert lässt sich nicht erklären: { $error }.
 provenance-unset = nicht gesetzt
 provenance-title-deleted = { $name } wurde gelöscht
+provenance-title-object = Was zum Zustand von { $name } geführt hat
 provenance-title-whole = { $field } als Ganzes
 provenance-title-value = { $field } ist { $value }
 provenance-actor-command = Ein Befehl

@@ -6,6 +6,7 @@ field-ref-bad-path = invalid field path: use the form spec.containers[web].image
 
 ## What Why? finds when a component is stopped or waits, and so records nothing.
 
+finding-autoscaled = The HorizontalPodAutoscaler keeps the replicas at its { $field }.
 finding-component-stopped = { $name } isn't running.
 finding-controller-waits = The controller doesn't proceed, because of { $field }.
 finding-finalizers = { $object } can't be deleted until its finalizers are removed: { $finalizers }.

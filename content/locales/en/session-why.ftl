@@ -5,6 +5,7 @@ provenance-unknown = There is no record of what set this value.
 provenance-bad-reference = Can't explain this value: { $error }.
 provenance-unset = unset
 provenance-title-deleted = { $name } was deleted
+provenance-title-object = What led to the state of { $name }
 provenance-title-whole = { $field } as a whole
 provenance-title-value = { $field } is { $value }
 provenance-actor-command = A command

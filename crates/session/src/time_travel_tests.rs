@@ -255,6 +255,18 @@ fn why_explains_the_writes_behind_a_value() {
 }
 
 #[test]
+fn why_shows_the_evidence_and_the_confirmation() {
+    let command = "kubectl set image deployment/web *=ngnix:1.27";
+    let (mut page, _) = done(&[command, "sleep 1", "sleep 1"]);
+    let key = "deployment/default/web".to_owned();
+    page.time(TimeCommand::Who { key, value: Value::Field(String::new()) });
+    let written = page.written.clone().unwrap_or_else(|| panic!("{}", page.notice));
+    assert!(written.causes[0].text.contains("reported ErrImagePull for Pod web-"), "{written:?}");
+    assert_eq!(written.causes.last().unwrap().said, command);
+    assert!(written.replay.starts_with("Confirmed:"), "{written:?}");
+}
+
+#[test]
 fn compared_branches_stay_in_sync_and_list_differences() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     page.go(times[0] - 500_000);

@@ -55,12 +55,23 @@ impl Host {
         };
         let value = match &first.after {
             None if field.is_empty() => t!("provenance-title-deleted", name = first.place.key.name),
+            Some(_) if field.is_empty() => {
+                t!("provenance-title-object", name = first.place.key.name)
+            }
             Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
             after => {
                 t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))
             }
         };
-        let causes = links.iter().flat_map(|link| lines(&run.cluster, link)).collect();
+        // The last write to an object as a whole says nothing about a decision further on.
+        let is_idle = field.is_empty()
+            && first.evidence.is_none()
+            && links.iter().any(|link| link.evidence.is_some());
+        let causes = links
+            .iter()
+            .skip(usize::from(is_idle))
+            .flat_map(|link| lines(&run.cluster, link))
+            .collect();
         let replay = match links.last().and_then(|link| link.end.as_ref()).map(|end| end.replay) {
             Some(Replay::Confirmed) => t!("provenance-confirmed"),
             Some(Replay::Refuted) => t!("provenance-refuted"),
@@ -81,7 +92,7 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
     };
     let change = describe_write(link);
     if let Some(Observation { by, reason, message }) = &link.evidence {
-        if link.verb != "decide" {
+        if link.verb != "decide" && !link.place.path.steps().is_empty() {
             add(link.at, change.clone(), String::new());
         }
         let object = format!("{} {}", link.place.kind.kind, link.place.key.name);

@@ -44,7 +44,8 @@ impl HpaSync<'_> {
         let shrinks = best.as_ref().is_none_or(|(count, _)| *count < target.wanted);
         if let Some(first) = first.filter(|_| shrinks) {
             let evidence = self.decided(first.reason, &first.message);
-            match super::calculator::missing_request(specs, &target.pods) {
+            let request = super::calculator::missing_request(specs, &target.pods);
+            match request.filter(|_| first.message.contains("missing request")) {
                 Some(request) => evidence.input(request),
                 None => evidence
                     .field("spec.metrics")

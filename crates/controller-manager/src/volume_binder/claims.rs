@@ -42,12 +42,13 @@ pub(super) fn sync(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) 
     } else {
         provision(claim, class, plan);
     }
-    record_pending(claim, class, waits, plan);
+    record_pending(cx, claim, class, waits, plan);
     set_phase(claim, "Pending", plan);
 }
 
 /// Records why a PVC that matches no volume stays pending.
 fn record_pending(
+    cx: &Cx<'_>,
     claim: &PersistentVolumeClaim,
     class: Option<&StorageClass>,
     waits: bool,
@@ -55,16 +56,19 @@ fn record_pending(
 ) {
     let name = class_of(claim);
     let own = Input::of(claim, "spec.storageClassName");
-    let (reason, message, input) = match class {
-        None if name.is_empty() => {
+    let is_static = class.is_none_or(|class| class.provisioner == "kubernetes.io/no-provisioner");
+    let nearest = matching::nearest(cx, claim).filter(|_| is_static);
+    let (reason, message, input) = match (nearest, class) {
+        (Some((message, input)), _) => ("FailedBinding", message, input),
+        (_, None) if name.is_empty() => {
             ("FailedBinding", "No volume matches, and no StorageClass is set".into(), own)
         }
-        None => ("ProvisioningFailed", format!("StorageClass {name} doesn't exist"), own),
-        Some(class) if waits && class.provisioner != "kubernetes.io/no-provisioner" => {
+        (_, None) => ("ProvisioningFailed", format!("StorageClass {name} doesn't exist"), own),
+        (_, Some(class)) if waits && !is_static => {
             let message = "No scheduled Pod uses the claim yet".into();
             ("WaitForFirstConsumer", message, Input::of(class, "volumeBindingMode"))
         }
-        Some(class) => {
+        (_, Some(class)) => {
             let message =
                 format!("No volume matches, and {} hasn't created one", class.provisioner);
             ("ExternalProvisioning", message, Input::of(class, "provisioner"))

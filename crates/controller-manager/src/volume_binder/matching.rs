@@ -1,6 +1,7 @@
 //! Finds the smallest PV that satisfies a PVC.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
+use api::evidence::Input;
 use api::quantity::Quantity;
 use api::selector::Selector;
 use client::Cx;
@@ -34,6 +35,32 @@ pub(super) fn find<'a>(
         }
     }
     best
+}
+
+/// Explains why the PV that comes closest doesn't bind to a PVC, with the field that prevents it.
+pub(super) fn nearest(cx: &Cx<'_>, claim: &PersistentVolumeClaim) -> Option<(String, Input)> {
+    let alike =
+        cx.volumes().all().filter(|volume| volume.spec.storage_class_name == class_of(claim));
+    let volume = alike
+        .min_by_key(|volume| (volume.status.phase == "Bound", fits(claim, volume).is_err()))?;
+    let (why, input) = match fits(claim, volume) {
+        _ if volume.spec.claim_ref.is_some() => {
+            ("it belongs to another claim", Input::of(volume, "spec.claimRef"))
+        }
+        Err(why @ "requested PV is too small") => {
+            (why, Input::of(claim, "spec.resources.requests.storage"))
+        }
+        Err(why @ "incompatible accessMode") => (why, Input::of(claim, "spec.accessModes")),
+        Err(why) => (why, Input::of(claim, "spec")),
+        Ok(()) if !is_selected(claim, volume) => {
+            ("its labels don't match", Input::of(claim, "spec.selector"))
+        }
+        Ok(()) => (
+            "no Pod that uses the claim can run on its node",
+            Input::of(volume, "spec.nodeAffinity"),
+        ),
+    };
+    Some((format!("Cannot bind to volume {}: {why}", volume.metadata.name), input))
 }
 
 /// Checks that the PV satisfies the PVC. The error gives the reason.

@@ -6,6 +6,7 @@
 mod network;
 mod objects;
 mod pods;
+mod process;
 mod workloads;
 
 use std::sync::Arc;
@@ -55,7 +56,10 @@ pub(super) struct Finding {
 pub(super) fn of(cluster: &Cluster, place: &FieldRef) -> Vec<Finding> {
     let (mut found, mut seen) = (Vec::<Finding>::new(), vec![place.clone()]);
     while let Some(place) = seen.last().filter(|_| seen.len() <= DEPTH_MAX) {
-        let direct = of_object(cluster, place);
+        let mut direct = of_object(cluster, place);
+        direct.retain(|new| {
+            !found.iter().any(|old| old.place == new.place && old.observation == new.observation)
+        });
         let Some(last) = direct.last() else { break };
         let next = last
             .follows
@@ -99,6 +103,9 @@ fn of_object(cluster: &Cluster, place: &FieldRef) -> Vec<Finding> {
         }
         "Endpoints" | "EndpointSlice" if !place.path.has("metadata") => {
             network::of_endpoints(cluster, &object)
+        }
+        _ if place.path.to_string() == "spec.replicas" => {
+            Vec::from_iter(workloads::autoscaled(cluster, &object))
         }
         _ if !is_observed => Vec::new(),
         "Deployment"

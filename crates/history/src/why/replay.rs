@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use api::Json;
 use base::{Duration, Str};
-use cluster::Cluster;
+use cluster::{Cluster, Command};
 
 use super::findings::{self, Finding, top_controller};
 use super::{Link, Replay, writes};
@@ -19,6 +19,8 @@ const REPLAYS_MAX: usize = 10;
 const EVENTS_MAX: u64 = 400_000;
 /// How long a problem must stay away, because a crashing container looks healthy between restarts.
 const SETTLE: Duration = Duration::secs(20);
+/// How long a rollout gets to finish or to fail.
+const ROLLOUT: Duration = Duration::secs(45);
 
 /// Runs and remembers the replays of one query.
 pub(super) struct Replayer {
@@ -31,6 +33,8 @@ pub(super) struct Replayer {
     reasons: Vec<Str>,
     results: Vec<(u32, Replay)>,
     events_left: u64,
+    /// The result of the last replay.
+    fork: Option<Cluster>,
 }
 
 impl Replayer {
@@ -46,6 +50,7 @@ impl Replayer {
             reasons: found.iter().map(|finding| finding.observation.reason.clone()).collect(),
             results: Vec::new(),
             events_left: EVENTS_MAX,
+            fork: None,
         }
     }
 
@@ -63,21 +68,58 @@ impl Replayer {
             && self.results.len() < REPLAYS_MAX
             && let Some(mut fork) = self.without(records, number)
         {
-            // A later command can repeat the change, as applying the same file does.
+            // A later command can repeat the change, as applying the same file does. And a whole
+            // object has no value to compare.
             let is_repeated = link.verb != "decide"
                 && !link.place.path.is_empty()
                 && value(&link.place, &fork) == value(&link.place, records.then());
+            let proves_nothing =
+                is_repeated || self.reasons.is_empty() && self.place.path.is_empty();
             let is_gone = match self.reasons.is_empty() {
                 true => value(&self.place, &fork) != value(&self.place, records.then()),
                 false => self.is_solved(&mut fork, link),
             };
-            self.results.push(match (is_gone, is_repeated) {
+            self.results.push(match (is_gone, proves_nothing) {
                 (true, _) => (number, Replay::Confirmed),
                 (false, true) => (number, Replay::Skipped),
                 (false, false) => (number, Replay::Refuted),
             });
+            self.fork = Some(fork);
         }
         self.result(link)
+    }
+
+    /// Returns whether the change in `link`, which was just confirmed, only started a rollout that
+    /// exposed another fault. That is so if a plain restart brings the problem back.
+    pub fn is_mere_rollout(&mut self, link: &Link) -> bool {
+        let FieldRef { kind, key, path } = &link.place;
+        let rolls = path.has("template") && link.verb != "create" && kind.group == "apps";
+        let Some(mut fork) = self.fork.take().filter(|_| rolls) else { return false };
+        let restart =
+            format!("kubectl rollout restart {}/{} -n {}", kind.singular, key.name, key.namespace);
+        fork.command(Command::Terminal(restart.into()));
+        let began = fork.now();
+        // Stopping old Pods is a rollout's own doing, and shows at once.
+        let returns = [Duration::secs(2), ROLLOUT].into_iter().any(|wait| {
+            fork.run_until(began + wait);
+            let is_same = |one: &Finding| Some(&one.observation.reason) == self.reasons.last();
+            self.findings(&fork)
+                .iter()
+                .any(|one| is_same(one) && (wait == ROLLOUT || one.place.kind == *kind))
+        });
+        if returns {
+            self.results
+                .iter_mut()
+                .filter(|(number, _)| Some(*number) == link.command())
+                .for_each(|(_, result)| *result = Replay::Skipped);
+        }
+        returns
+    }
+
+    /// Returns the findings in a fork about the object, or about its controller if it has none of that name.
+    fn findings(&self, fork: &Cluster) -> Vec<Finding> {
+        let is_renamed = self.place.get(fork).is_none();
+        findings::of(fork, self.controller.as_ref().filter(|_| is_renamed).unwrap_or(&self.place))
     }
 
     /// Returns the cluster as it would be without a command, or `None` if that takes too long.
@@ -102,13 +144,9 @@ impl Replayer {
     /// it could come from the lack of an object that the omitted command created.
     fn is_solved(&self, fork: &mut Cluster, omitted: &Link) -> bool {
         let is_absent = |fork: &Cluster| {
-            let place = match &self.controller {
-                Some(controller) if self.place.get(fork).is_none() => controller,
-                _ => &self.place,
-            };
-            let found = findings::of(fork, place);
+            let found = self.findings(fork);
             let is_same = found.iter().any(|one| self.reasons.contains(&one.observation.reason));
-            let is_lost = self.controller.is_some() && place.get(fork).is_none();
+            let is_lost = self.controller.as_ref().is_some_and(|top| top.get(fork).is_none());
             let was_deleted = self.reasons.iter().any(|reason| reason == findings::FINALIZERS);
             (was_deleted || !is_lost) && (found.is_empty() || !is_same && omitted.verb != "create")
         };

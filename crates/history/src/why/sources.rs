@@ -55,10 +55,13 @@ pub(super) fn confirmed(
         own.extend(unrelated(records, last));
     }
     base::sort::by_key(&mut others, |link| std::cmp::Reverse(link.at));
+    let direct =
+        deciding.into_iter().find(|link| replayer.test(records, link) == Replay::Confirmed);
     let mut first = |all: Vec<Link>| {
-        all.into_iter().find(|link| replayer.test(records, link) == Replay::Confirmed)
+        all.into_iter().find(|link| {
+            replayer.test(records, link) == Replay::Confirmed && !replayer.is_mere_rollout(link)
+        })
     };
-    let direct = first(deciding);
     others.retain(|other| {
         direct
             .as_ref()
@@ -224,9 +227,9 @@ fn source(records: &mut Records<'_>, finding: &Finding, input: &FieldRef) -> Fie
         _ if input.path.is_empty() && input.kind.kind == "Pod" && has(&replicas) => {
             source.at(replicas)
         }
+        Some(_) if input.path.has("nodeName") && !has(&source.path) => input.clone(),
         Some(pod) if !has(&source.path) || pod.meta().annotations.contains_key(LIMIT_RANGER) => {
-            defaulted(then, &pod, &source, &has)
-                .unwrap_or_else(|| if has(&source.path) { source } else { input.clone() })
+            defaulted(then, &pod, &source, &has).unwrap_or(source)
         }
         _ => source,
     }

@@ -1,7 +1,10 @@
 //! The inspector's "Why?" tab: an explanation of the status, its causes and suggested fixes.
 
 use i18n::t;
-use protocol::{Cause, Command, FollowCommand, Help, Inspection, TimeCommand, Verdict, Written};
+use protocol::{
+    Cause, Command, FollowCommand, Help, Inspection, StatusIcon, TimeCommand, Value, Verdict,
+    Written,
+};
 use yew::prelude::*;
 
 use super::link;
@@ -12,11 +15,18 @@ use crate::panel::follow::Follow;
 /// Renders the "Why?" tab.
 pub fn why(inspection: &Inspection, bus: &Bus) -> Html {
     let answer = &inspection.answer;
+    let find_cause = {
+        let (bus, key) = (bus.clone(), inspection.key.clone());
+        Callback::from(move |_: MouseEvent| bus.who(&key, &Value::Field(String::new())))
+    };
     html! {
         <>
             <p class="lead">{ &answer.text }</p>
             if !answer.why.is_empty() {
                 <p class="because">{ &answer.why }</p>
+            }
+            if !matches!(answer.mark, StatusIcon::Ready | StatusIcon::Succeeded) {
+                <p class="because"><button type="button" class="button" onclick={find_cause}>{ t!("web-inspector-find-cause") }</button></p>
             }
             if !inspection.verdicts.is_empty() {
                 <table class="verdicts">

@@ -226,11 +226,25 @@ pub(super) fn read_trace(
             finding.inputs.extend(client.map(|pod| FieldRef::of(pod, "spec.dnsConfig")))
         }
         (_, Some((service, true))) => finding.follows = Some(FieldRef::of(&service, "")),
-        (_, Some((service, false))) => finding.inputs.push(FieldRef::of(&service, "spec.ports")),
-        (_, None) => {
+        (outcome, service) => {
             let server = trace.place.as_ref().and_then(|place| place.pod.as_ref());
-            finding.follows = server
+            let other =
+                server.filter(|(_, name)| client.is_none_or(|client| client.name() != name));
+            finding.follows = other
                 .map(|(namespace, name)| FieldRef::named(Pod::INFO, namespace, name, "status"));
+            finding.inputs.extend(service.map(|(service, _)| FieldRef::of(&service, "spec.ports")));
+            if let (Outcome::Refused(to) | Outcome::ConnectTimeout(to), Some(client)) =
+                (outcome, client)
+            {
+                let host = if to.ip().is_loopback() {
+                    "localhost".into()
+                } else {
+                    format!(":{}", to.port())
+                };
+                finding.inputs.extend(
+                    mention(client, &to.ip().to_string()).or_else(|| mention(client, &host)),
+                );
+            }
         }
     }
 }

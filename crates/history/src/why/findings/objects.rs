@@ -61,6 +61,13 @@ pub(super) fn refusal(cluster: &Cluster, record: &EvidenceRecord) -> Finding {
                 client.clone(),
             ))
         });
+    // A LimitRange's defaults can make a valid request invalid.
+    if finding.observation.reason == "Invalid"
+        && finding.inputs.iter().any(|input| input.path.has("resources"))
+    {
+        let ranges = list(cluster, api::core::v1::LimitRange::INFO, &finding.place.key.namespace);
+        finding.inputs.extend(ranges.first().map(|range| FieldRef::of(range, "spec.limits")));
+    }
     if let Some((service, client)) = service {
         finding.suspects.extend([
             service.clone(),

@@ -3,16 +3,16 @@
 use api::core::v1::{ContainerStatus, Node, Pod};
 use api::evidence::Topic;
 use api::{Kind as _, Object};
-use base::{Duration, Instant};
-use cluster::{Cluster, ComponentKind, EvidenceRecord, Fault};
+use base::Duration;
+use cluster::{Cluster, ComponentKind, EvidenceRecord};
 use i18n::t;
 
-use super::{Finding, controller, faults, latest, network, objects, stopped, warning};
+use super::{Finding, controller, latest, objects, process, stopped, warning};
 use crate::field_ref::FieldRef;
 use crate::path::Path;
 
 /// How long an exit, a failed request or a refused eviction still counts as current.
-const RECENT: Duration = Duration::secs(150);
+pub(super) const RECENT: Duration = Duration::secs(150);
 /// The longest time between a Pod's removal and the creation of its replacement.
 const REPLACEMENT: Duration = Duration::secs(60);
 /// Maximum number of a workload's Pods that are examined.
@@ -70,7 +70,7 @@ pub(super) fn of(cluster: &Cluster, object: &Object, path: &Path) -> Vec<Finding
 
 /// For a question about a healthy Pod as a whole, returns its recent failed requests.
 fn failed_calls(cluster: &Cluster, object: &Object, path: &Path) -> Vec<Finding> {
-    Vec::from_iter(dependency(cluster, object, cluster.now()).filter(|_| path.is_empty()))
+    Vec::from_iter(process::dependency(cluster, object, cluster.now()).filter(|_| path.is_empty()))
 }
 
 /// Returns the findings about the Pod with the most telling problem.
@@ -205,7 +205,14 @@ fn unscheduled(cluster: &Cluster, object: &Object, pod: &Pod) -> Option<Finding>
         );
     }
     let record = latest(cluster, object, Topic::Scheduling, "");
-    let found = record.map(|record| Finding::recorded(record, &place.path.to_string()));
+    let found =
+        record.map(|record| Finding::recorded(record, &place.path.to_string())).map(|finding| {
+            let is_tainted = finding
+                .inputs
+                .first()
+                .is_some_and(|input| input.path.has("taints") && !super::is_derived(input));
+            if is_tainted { finding.because("spec.tolerations") } else { finding }
+        });
     found.or_else(|| stopped(cluster, place, ComponentKind::Scheduler))
 }
 
@@ -273,58 +280,7 @@ fn of_container(
             )
         }
     };
-    found.map(|finding| of_process(cluster, object, finding)).unwrap_or_default()
-}
-
-/// Extends a finding about a container's process with what happened to that process: a fault that
-/// killed it, or a request of its own that failed.
-pub(super) fn of_process(cluster: &Cluster, pod: &Object, mut finding: Finding) -> Vec<Finding> {
-    let is_crash = |fault: &Fault| matches!(fault, Fault::Crash { namespace, pod: name, .. } if name == pod.name() && namespace == pod.namespace());
-    finding.faults = faults(cluster, &is_crash);
-    finding.faults.retain(|(_, at)| (*at..*at + Duration::secs(2)).contains(&finding.at));
-    if !finding.faults.is_empty() {
-        finding.inputs.clear();
-        return vec![finding];
-    }
-    let (reason, message) = (finding.observation.reason.as_str(), &finding.observation.message);
-    let may_depend =
-        matches!(reason, "Error" | "Completed" | "ContainersNotInitialized" | "Unhealthy")
-            && !message.ends_with(" 404");
-    match dependency(cluster, pod, finding.at).filter(|_| may_depend) {
-        Some(behind) => vec![finding.superseded(), behind],
-        None => vec![finding],
-    }
-}
-
-/// Returns the Pod's last request that was forbidden or failed around the time `at`.
-fn dependency(cluster: &Cluster, object: &Object, at: Instant) -> Option<Finding> {
-    let pod = object.get::<Pod>()?;
-    let is_ours = |record: &&EvidenceRecord| {
-        let subject = &record.evidence.subject;
-        record.at > at - RECENT
-            && match record.evidence.topic {
-                Topic::Request => subject.uid == pod.metadata.uid,
-                Topic::Authorization => {
-                    subject.namespace == pod.metadata.namespace
-                        && subject.name == pod.spec.service_account_name
-                }
-                _ => false,
-            }
-    };
-    let record = cluster.evidence().filter(is_ours).max_by_key(|record| record.at)?;
-    let mut finding = Finding::recorded(record, "");
-    match &record.trace {
-        Some(trace) => network::read_trace(cluster, trace, Some(object), &mut finding),
-        None => {
-            let account = FieldRef::of(object, "spec.serviceAccountName");
-            if finding.inputs.is_empty() {
-                finding.inputs.push(account)
-            } else {
-                finding.suspects.push(account)
-            }
-        }
-    }
-    Some(finding)
+    found.map(|finding| process::explain(cluster, object, finding)).unwrap_or_default()
 }
 
 /// Returns a finding if a running container's readiness probe hasn't run yet.

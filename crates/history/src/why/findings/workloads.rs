@@ -1,6 +1,7 @@
 //! Findings about a workload: its controller's own decisions, refused Pods and failing Pods.
 
 use api::apps::v1::ReplicaSet;
+use api::autoscaling::v2::HorizontalPodAutoscaler;
 use api::batch::v1::Job;
 use api::core::v1::Pod;
 use api::evidence::Topic;
@@ -44,15 +45,47 @@ pub(super) fn of(cluster: &Cluster, object: &Object, path: &Path) -> Vec<Finding
     if found.is_empty() && !path.has("currentNumberScheduled") {
         found = pods::worst(cluster, &pods);
     }
+    // Once it is replaced, a Pod that failed or was removed matters only briefly.
+    let is_complete = workload.get("spec.replicas").is_some() && !workload.is_degraded();
+    if is_complete && found.first().is_some_and(|first| cluster.now() - first.at > pods::RECENT) {
+        found.clear();
+    }
     if found.is_empty() {
         found = workload.of_job(&pods);
     }
-    if let Some(last) = found.last_mut().filter(|last| workload.is_blocked_by_old_pod(last)) {
-        last.inputs.push(FieldRef::of(object, "spec.strategy.type"));
+    match found.last_mut() {
+        Some(last) => last
+            .inputs
+            .extend(workload.blocking_strategy(last, &pods).map(|path| FieldRef::of(object, path))),
+        None => found.extend(workload.not_yet_available()),
     }
     // Nodes that a DaemonSet skips have nothing to do with its failing Pods.
     let own = own.filter(|_| found.is_empty() || object.info().kind != "DaemonSet");
     own.into_iter().chain(found).collect()
+}
+
+/// Returns a finding if an HPA holds a workload at one of its bounds.
+pub(super) fn autoscaled(cluster: &Cluster, object: &Object) -> Option<Finding> {
+    let replicas = object.to_json().at(&["spec", "replicas"])?.as_i64()?;
+    list(cluster, HorizontalPodAutoscaler::INFO, object.namespace()).iter().find_map(|scaler| {
+        let HorizontalPodAutoscaler { spec, status, .. } = scaler.get()?;
+        let target = &spec.scale_target_ref;
+        let is_ours = target.kind == object.info().kind && target.name == *object.name();
+        let bounds = [
+            (spec.min_replicas.unwrap_or(1), "spec.minReplicas"),
+            (spec.max_replicas, "spec.maxReplicas"),
+        ];
+        let (_, field) = bounds.into_iter().find(|(bound, _)| i64::from(*bound) == replicas)?;
+        let place = FieldRef::of(scaler, "status.desiredReplicas");
+        let finding = Finding::observed(
+            cluster,
+            place,
+            "horizontal-pod-autoscaler",
+            "ScalingLimited",
+            &t!("finding-autoscaled", field),
+        );
+        (is_ours && status.last_scale_time.is_some()).then(|| finding.because(field))
+    })
 }
 
 impl<'a> Workload<'a> {
@@ -80,15 +113,7 @@ impl<'a> Workload<'a> {
 
     fn pods(&self) -> Vec<Object> {
         let mut pods = list(self.cluster, Pod::INFO, self.object.namespace());
-        // Once they are replaced, failed Pods matter only to a Job.
-        let is_complete = self.get("spec.replicas").is_some() && !self.is_degraded();
-        pods.retain(|pod| {
-            self.controls(pod.meta())
-                && !(is_complete
-                    && pod.get::<Pod>().is_some_and(|pod| {
-                        pod.status.phase == "Failed" || pod.metadata.deletion_timestamp.is_some()
-                    }))
-        });
+        pods.retain(|pod| self.controls(pod.meta()));
         pods
     }
 
@@ -142,11 +167,7 @@ impl<'a> Workload<'a> {
             }
             () => return stopped(self.cluster, place, ComponentKind::ControllerManager),
         };
-        let message = t!("finding-controller-waits", field);
-        Some(
-            Finding::observed(self.cluster, place, "kube-controller-manager", "Waiting", &message)
-                .because(field),
-        )
+        Some(self.waiting(field))
     }
 
     /// Returns the controller's last decision about the workload, if it still applies.
@@ -234,18 +255,44 @@ impl<'a> Workload<'a> {
         Vec::from_iter(running)
     }
 
-    /// Returns whether a rolling update waits for something that only one Pod can have at a time.
-    fn is_blocked_by_old_pod(&self, finding: &Finding) -> bool {
+    /// Returns the setting that keeps a rollout stuck on the failing Pod: a rolling update that needs
+    /// something that only one Pod can have, or a StatefulSet that waits for an outdated Pod.
+    fn blocking_strategy(&self, finding: &Finding, pods: &[Object]) -> Option<&'static str> {
         let is_exclusive = |input: &FieldRef| {
             ["accessModes", "podAntiAffinity", "ports"].iter().any(|name| input.path.has(name))
         };
-        self.text("spec.strategy.type") == "RollingUpdate"
+        if self.text("spec.strategy.type") == "RollingUpdate"
             && self.number("status.updatedReplicas") < self.number("status.replicas")
             && matches!(
                 finding.observation.reason.as_str(),
                 "FailedScheduling" | "FailedAttachVolume"
             )
             && finding.inputs.first().is_some_and(is_exclusive)
+        {
+            return Some("spec.strategy.type");
+        }
+        let pod = pods.iter().find(|pod| *pod.name() == finding.place.key.name)?;
+        let revision = pod.meta().labels.text("controller-revision-hash")?;
+        let is_outdated = ["status.currentRevision", "status.updateRevision"]
+            .iter()
+            .all(|path| self.text(path) != revision);
+        (is_outdated && self.text("spec.podManagementPolicy") == "OrderedReady")
+            .then_some("spec.podManagementPolicy")
+    }
+
+    /// Returns a finding if Pods are ready, but not yet for long enough.
+    fn not_yet_available(&self) -> Option<Finding> {
+        let field = "spec.minReadySeconds";
+        let waits = self.number(field) > 0
+            && self.number("status.availableReplicas") < self.number("status.readyReplicas");
+        waits.then(|| self.waiting(field))
+    }
+
+    fn waiting(&self, field: &str) -> Finding {
+        let (place, message) =
+            (FieldRef::of(self.object, "status"), t!("finding-controller-waits", field));
+        Finding::observed(self.cluster, place, "kube-controller-manager", "Waiting", &message)
+            .because(field)
     }
 }
 
