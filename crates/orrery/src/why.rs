@@ -78,7 +78,8 @@ fn line(link: &Link) -> String {
     let short = |value: &Json| scenario::short(value, VALUE_MAX);
     let values = match (&link.before, &link.after) {
         _ if link.place.path.steps().is_empty() => String::new(),
-        (None, None) => String::new(),
+        (None, None) if link.verb == "decide" => String::new(),
+        (None, None) => ": unset".to_owned(),
         (None, Some(after)) => format!(": {}", short(after)),
         (Some(before), None) => format!(": {} removed", short(before)),
         (Some(before), Some(after)) => format!(": {} → {}", short(before), short(after)),

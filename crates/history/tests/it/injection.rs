@@ -98,7 +98,8 @@ impl Run {
             ("$PORT", pick(&["80", "8080", "9000"])),
             ("$PERIOD", pick(&["2", "3", "5"])),
         ];
-        let config = Config { seed, nodes: 3, ..Config::default() };
+        let mut config = Config { seed, nodes: 3, ..Config::default() };
+        config.parts.metrics = true;
         let cluster = Cluster::new(config);
         Run { past: RunHistory::new(&cluster, "main"), cluster, rng, names }
     }

@@ -103,7 +103,7 @@ pub const KINDS: &[Kind] = &[
     kind("scheduler-stopped", Injection::Node(|_| Fault::Unplug(ComponentKind::Scheduler, Str::new())), "").on_restart(),
     // Containers
     spec("image-tag", "containers/0/image", r#""nginx:1.82""#, "$KIND/$NS/$APP image"),
-    spec("pull-policy", "containers/0", r#"{"name": "$BOX", "image": "redis:7", "imagePullPolicy": "Never"}"#, "$KIND/$NS/$APP imagePullPolicy"),
+    spec("pull-policy", "containers", r#"[{"name": "$BOX", "image": "redis:7", "imagePullPolicy": "Never"}]"#, "$KIND/$NS/$APP imagePullPolicy"),
     spec("memory-limit", "containers/0/resources/limits/memory", r#""1Mi""#, "$KIND/$NS/$APP limits.memory"),
     spec("failing-command", "containers/0/command", r#"["sh", "-c", "echo no $NEW; exit 3"]"#, "$KIND/$NS/$APP command"),
     spec("missing-program", "containers/0/command", r#"["$NEW"]"#, "$KIND/$NS/$APP command"),

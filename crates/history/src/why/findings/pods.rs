@@ -13,6 +13,8 @@ use crate::path::Path;
 
 /// How long an exit, a failed request or a refused eviction still counts as current.
 pub(super) const RECENT: Duration = Duration::secs(150);
+/// How long after an exit a container that is ready again still counts as restarting.
+const FLAPPING: Duration = Duration::secs(90);
 /// The longest time between a Pod's removal and the creation of its replacement.
 const REPLACEMENT: Duration = Duration::secs(60);
 /// Maximum number of a workload's Pods that are examined.
@@ -262,7 +264,9 @@ fn of_container(
         None if state.terminated.is_some() => exit().filter(|_| !(is_init && status.ready)),
         None => {
             let restarts = status.restart_count > i32::from(status.ready);
-            let recent = exit().filter(|exit| restarts && cluster.now() - exit.at < RECENT);
+            let recent = exit().filter(|exit| {
+                restarts && cluster.now() - exit.at < if status.ready { FLAPPING } else { RECENT }
+            });
             recent.or_else(|| record(Topic::Readiness, "ready").filter(|_| !status.ready)).or_else(
                 || {
                     let place =
