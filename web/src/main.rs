@@ -38,6 +38,7 @@ mod worker_handle;
 
 i18n::catalog!(
     "..",
+    "web-assumptions",
     "web-browser",
     "web-guide",
     "web-page",

@@ -1,6 +1,7 @@
 //! The panels, bars and dialogs around the diagram, one per module.
 
 pub mod announce;
+pub mod assumptions;
 pub mod bookmarks;
 pub mod bottom_panel;
 pub mod browser;

@@ -153,6 +153,10 @@ pub struct Inspection {
     pub causes: Vec<Cause>,
     /// For an unscheduled Pod, the reason that each node was rejected.
     pub verdicts: Vec<Verdict>,
+    /// What the simulator guessed or ignored about the object or its Pods.
+    pub assumptions: Vec<String>,
+    /// The description of its images, if it has one or could use one.
+    pub image_description: Option<crate::ImageDescription>,
     /// The log tail of each container.
     pub logs: Vec<Log>,
     /// The available actions.

@@ -7,6 +7,7 @@
 //! The page contains no Kubernetes logic. The worker formats text, computes statuses, shortens
 //! names and assigns each item its parent.
 
+mod assumptions;
 mod browser;
 mod class;
 mod command;
@@ -28,6 +29,7 @@ mod time;
 mod trace;
 mod view;
 
+pub use assumptions::{AssumptionNote, ImageDescription};
 pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};

@@ -13,6 +13,10 @@ pub struct ProblemList {
     pub by_view: Vec<(View, u32)>,
     /// The most serious problems, worst first.
     pub problems: Vec<ClusterProblem>,
+    /// The first of the simulator's assumptions.
+    pub assumptions: Vec<crate::AssumptionNote>,
+    /// The number of further assumptions.
+    pub more_assumptions: u32,
 }
 
 impl ProblemList {

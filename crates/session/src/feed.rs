@@ -213,6 +213,12 @@ impl Facts for ClusterFacts<'_> {
         Some(viewmodel::explain(&source, &object))
     }
 
+    fn assumptions(&self) -> Vec<viewmodel::Assumption> {
+        let all = self.1.server().assumptions().into_iter().cloned();
+        all.map(|one| viewmodel::Assumption { kind: one.kind, key: one.key, message: one.message })
+            .collect()
+    }
+
     fn tries(&self, calls: &[network::Call], egress: bool) -> Vec<network::Trace> {
         self.1.try_requests(calls, egress)
     }

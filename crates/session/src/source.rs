@@ -108,6 +108,10 @@ impl Source for ClusterSource<'_> {
         refused.take(VERDICTS_MAX).collect()
     }
 
+    fn assumptions(&self, object: &Object) -> Vec<String> {
+        self.0.server().assumptions_of(object).iter().map(|one| one.message.to_string()).collect()
+    }
+
     fn log_tail(&self, pod: &Key, container: &str) -> Option<String> {
         self.0.log_tail(pod, container, LINES_MAX)
     }

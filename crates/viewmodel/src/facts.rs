@@ -19,6 +19,17 @@ pub struct Usage {
     pub memory: u64,
 }
 
+/// Something that the simulator guessed or ignored.
+#[derive(Clone, Debug)]
+pub struct Assumption {
+    /// The kind of the object to edit.
+    pub kind: &'static KindInfo,
+    /// The namespace and name of that object.
+    pub key: Key,
+    /// What was assumed.
+    pub message: base::Str,
+}
+
 /// Read access to the cluster's internal state, implemented by the code that runs the cluster.
 /// Methods must be cheap, because a diagram may call them hundreds of times per frame.
 pub trait Facts {
@@ -72,6 +83,11 @@ pub trait Facts {
     /// Returns the TLS certificate in a Secret.
     fn certificate(&self, _secret: &Key) -> Option<Certificate> {
         None
+    }
+
+    /// Returns the simulator's current assumptions.
+    fn assumptions(&self) -> Vec<Assumption> {
+        Vec::new()
     }
 
     /// Returns the number of bytes stored on a volume, or `None` if unknown.

@@ -2,6 +2,7 @@
 
 mod actions;
 pub(crate) mod causes;
+mod image_description;
 mod related;
 mod sections;
 mod why;
@@ -89,6 +90,11 @@ pub trait Source {
         Vec::new()
     }
 
+    /// Returns what the simulator assumed about an object or its Pods.
+    fn assumptions(&self, _object: &Object) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns the tail of a container's log, from its previous run if it is not running.
     fn log_tail(&self, _pod: &ObjectKey, _container: &str) -> Option<String> {
         None
@@ -120,7 +126,10 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
     let pod = object.get::<Pod>();
     let node = pod.map(|pod| pod.spec.node_name.as_str()).unwrap_or_default();
     let (yaml, managed) = yaml(&object);
+    let assumptions = source.assumptions(&object);
     Some(Inspection {
+        image_description: image_description::of(&object, source, !assumptions.is_empty()),
+        assumptions,
         place: place(info.kind, &object_key.namespace, node),
         answer: why::of(&object, source),
         state: state_of(&object, &source.infra()),
@@ -169,6 +178,8 @@ fn empty(key: &str, kind: Kind, title: String) -> Inspection {
         events: Vec::new(),
         causes: Vec::new(),
         verdicts: Vec::new(),
+        assumptions: Vec::new(),
+        image_description: None,
         logs: Vec::new(),
         actions: Vec::new(),
         change: None,

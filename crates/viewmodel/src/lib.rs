@@ -35,7 +35,7 @@ mod words;
 mod world;
 mod write_markers;
 
-pub use facts::{Facts, NoFacts, Usage};
+pub use facts::{Assumption, Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};
 pub use inspect::{Source, Write, explain, inspect, who};
 pub use item::{
@@ -59,5 +59,6 @@ i18n::catalog!(
     "viewmodel-inspector",
     "viewmodel-why",
     "viewmodel-problems",
+    "viewmodel-assumptions",
     "viewmodel-follow"
 );

@@ -8,6 +8,7 @@
 //! Ready Pods cost nothing, because only the others are tracked. Large scans are spaced out, and
 //! only the listed problems are explained.
 
+mod assumptions;
 mod dependencies;
 mod infrastructure;
 mod network;
@@ -145,7 +146,9 @@ impl Problems {
 
         self.worst = findings.first().map(summary);
         let problems = findings.into_iter().map(|finding| self.describe(finding)).collect();
-        let list = ProblemList { total, by_view: by_view.into_iter().collect(), problems };
+        let (assumptions, more_assumptions) = assumptions::notes(facts);
+        let by_view = by_view.into_iter().collect();
+        let list = ProblemList { total, by_view, problems, assumptions, more_assumptions };
         self.is_unsent |= list != self.list;
         self.list = list;
     }

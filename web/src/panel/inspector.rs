@@ -260,6 +260,9 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
                     <p class="quiet">{ t!("web-inspector-last-known") }</p>
                 }
                 { part }
+                if matches!(open, Tab::Why | Tab::Summary) {
+                    { super::assumptions::details(inspection, &bus) }
+                }
             </div>
             if !inspection.gone {
                 { footer(&inspection.actions, &bus) }

@@ -39,6 +39,9 @@ pub fn Problems(props: &ProblemsProps) -> Html {
                     <p class="quiet">{ t!("web-problems-more", more) }</p>
                 }
             }
+            if !props.diagnosis.is_off() {
+                { super::assumptions::notes(&props.list, &bus) }
+            }
         </div>
     }
 }

@@ -1,0 +1,69 @@
+//! What the simulator guessed or ignored: notes in Problems, and in the inspector with a form that
+//! describes the image.
+
+use i18n::t;
+use protocol::{ImageDescription, Inspection, ProblemList};
+use wasm_bindgen::JsValue;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::page::{Action, Bus, Intent};
+use crate::panel::problems::action_button;
+
+/// Renders the cluster's assumptions, if there are any.
+pub fn notes(list: &ProblemList, bus: &Bus) -> Html {
+    let more = list.more_assumptions;
+    let notes = list.assumptions.iter().map(|note| {
+        let open = Action::Open(note.key.clone(), Intent::Inspect);
+        html! { <p>{ action_button("link", &note.object, open, bus) }{ &note.text }</p> }
+    });
+    section(
+        notes
+            .chain((more > 0).then(|| html! { <p>{ t!("web-assumptions-more", more) }</p> }))
+            .collect(),
+    )
+}
+
+/// Renders an object's assumptions and the description of its images.
+pub fn details(inspection: &Inspection, bus: &Bus) -> Html {
+    html! {
+        <>
+            { section(inspection.assumptions.iter().map(|text| html! { <p>{ text }</p> }).collect()) }
+            { for inspection.image_description.iter().map(|description| form(description, bus)) }
+        </>
+    }
+}
+
+fn section(items: Vec<Html>) -> Html {
+    if items.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <section class="assumptions">
+            <h3>{ t!("web-assumptions") }</h3>
+            <p class="quiet">{ t!("web-assumptions-note") }</p>
+            { for items }
+        </section>
+    }
+}
+
+/// The text area is uncontrolled, so that updates of the cluster don't undo the user's typing.
+fn form(description: &ImageDescription, bus: &Bus) -> Html {
+    let ImageDescription { text, help, command_start, command_end } = description.clone();
+    let (key, field, run) = (format!("{command_start}{text}"), NodeRef::default(), bus.run.clone());
+    let typed = field.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let value =
+            typed.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+        let json =
+            js_sys::JSON::stringify(&JsValue::from(value)).map(String::from).unwrap_or_default();
+        run.emit(format!("{command_start}{}{command_end}", json.replace('\'', "\\u0027")));
+    });
+    html! {
+        <section {key} class="assumptions">
+            <label>{ t!("web-assumptions-description") }<textarea ref={field} rows="6" spellcheck="false" defaultvalue={text} /></label>
+            <p class="quiet">{ help }</p>
+            <button type="button" class="button soft" {onclick}>{ t!("web-assumptions-save") }</button>
+        </section>
+    }
+}
