@@ -7,12 +7,13 @@
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
 /// Files that are loaded lazily, because only commands and the editor read them.
-pub const LATER: [&str; 8] = [
+pub const LATER: [&str; 9] = [
     "component-flags.txt",
     "elsewhere.txt",
     "examples.txt",
     "fields.txt",
     "kubectl-help.txt",
+    "nginx.txt",
     "orbit-cafe.yaml",
     "templates.yaml",
     "values.txt",

@@ -41,6 +41,8 @@ pub(crate) enum Event {
     Restart { pid: Pid, epoch: u32 },
     /// A node runs a tool for one of its containers.
     Tool { pid: Pid, call: Box<runtime::node_tools::ContainerCall> },
+    /// A kubectl command in a container resumes.
+    PodKubectl(Box<crate::node::PodKubectl>),
     /// Terminal sessions resume.
     Session(usize),
     /// metrics-server scrapes all kubelets.
@@ -119,6 +121,7 @@ impl Cluster {
                     self.start(pid);
                 }
             }
+            Event::PodKubectl(command) => self.advance_pod_kubectl(command),
             Event::Tool { pid, call } => self.answer_tool_call(pid, &call),
             Event::Measure => self.measure(),
             Event::Session(number) => self.advance_session(number),

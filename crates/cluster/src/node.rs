@@ -5,6 +5,7 @@ mod etcdctl;
 mod journal;
 mod kubelet_config;
 mod options;
+mod pod_kubectl;
 mod systemd;
 
 use base::{Duration, Str};
@@ -15,6 +16,7 @@ use runtime::node_tools::{ContainerCall, ToolCall, ToolOutput};
 use crate::engine::Event;
 use crate::{Body, Cluster, Pid};
 
+pub(crate) use pod_kubectl::PodKubectl;
 pub(crate) use systemd::Services;
 
 /// How long a tool takes to answer a container.
@@ -79,6 +81,9 @@ impl Cluster {
     pub(crate) fn answer_tool_call(&mut self, pid: Pid, call: &ContainerCall) {
         let (node, now) = (self.processes[pid].node.clone(), self.now);
         self.input(pid, self.processes[pid].epoch, Input::Wake);
+        if call.call.name == runtime::node_tools::KUBECTL {
+            return self.start_pod_kubectl(node, call);
+        }
         let output = self.run_node_tool(Some(&node), &call.call);
         self.change_kubelet(&node, |kubelet| kubelet.answer_tool(call, &output, now));
     }

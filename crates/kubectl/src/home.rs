@@ -35,6 +35,13 @@ const USER: &str = "kubernetes-admin";
 pub(crate) const SERVER: &str = "https://kubernetes.default:6443";
 
 impl Home {
+    /// Returns the configuration inside a Pod, whose namespace is the default.
+    pub fn in_namespace(namespace: &str) -> Home {
+        let mut home = Home::default();
+        put(home.named_mut("contexts", "context", CONTEXT).0, "context.namespace", namespace);
+        home
+    }
+
     /// Returns the `namespace/pod` and port that `kubectl port-forward` connects a local port to.
     pub fn forwarded(&self, local: u16) -> Option<&(String, u16)> {
         self.ports.iter().find(|port| port.number == local)?.to.as_ref()

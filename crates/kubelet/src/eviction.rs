@@ -118,6 +118,24 @@ impl Kubelet {
         }
     }
 
+    /// Records a SystemOOM Event if a container was killed at `at` because the node itself, not
+    /// the container's limit, ran out of memory.
+    pub(crate) fn report_system_oom(&mut self, uid: &Str, at: Instant) {
+        let slots = self.machine.pod(uid).into_iter().flat_map(|pod| &pod.slots);
+        let victim = slots.filter_map(|slot| slot.current.as_deref()).find(|container| {
+            let exit = container.exit.as_ref().filter(|exit| exit.at == at);
+            exit.is_some_and(|exit| exit.reason == "OOMKilled")
+                && container.set.memory >= container.set.node.1
+        });
+        if let Some(victim) = victim {
+            let name =
+                runtime::images::base_name(victim.set.title.split(' ').next().unwrap_or_default());
+            let pid = 2_000 + base::fnv::fnv64a(victim.id.as_bytes()) % 30_000;
+            let text = format!("System OOM encountered, victim process: {name}, pid: {pid}");
+            self.node_event_of("Warning", "SystemOOM", text);
+        }
+    }
+
     fn use_of(&self, uid: &Str, worker: &Worker) -> Option<PodUsage> {
         let sandbox = self.machine.pod(uid).filter(|_| worker.stage == Stage::Syncing)?;
         let running = sandbox.slots.iter().enumerate().filter_map(|(index, slot)| {

@@ -121,13 +121,13 @@ pub(crate) fn missing(first: &str, set: &Settings, files: &Files<'_>) -> Option<
     {
         return (node.is_dir() || !files.user.may(&node, 1)).then_some("permission denied");
     }
-    let image_context = &set.image_context;
+    let (image_context, is_one_word) = (&set.image_context, !first.contains(char::is_whitespace));
     let brought = files.node(&format!("/usr/bin/{name}")).is_some();
     let tool = shell::commands::knows(name) || net::knows(name);
     let there = tool
         && image_context.image.shell
         && !rootfs::at(set.system).lacks(&image_context.name, name);
-    if there || brought || image_context.image.open || image_context.has(name) {
+    if is_one_word && (there || brought || image_context.is_open || image_context.has(name)) {
         return None;
     }
     Some(if first.contains('/') {

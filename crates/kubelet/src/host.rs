@@ -89,6 +89,12 @@ impl Kubelet {
         std::mem::take(&mut self.machine.tool_calls)
     }
 
+    /// Returns whether the process that called a tool still waits for it.
+    pub fn awaits_tool(&self, call: &ContainerCall) -> bool {
+        let (uid, index) = &call.container;
+        self.machine.container(uid, *index).is_some_and(|container| container.awaits_tool(call))
+    }
+
     /// Delivers a tool's output to the container that called it.
     pub fn answer_tool(&mut self, call: &ContainerCall, output: &ToolOutput, now: Instant) {
         let (uid, index) = &call.container;

@@ -514,6 +514,7 @@ impl Kubelet {
         let jitter = Duration::micros(self.rng.between(0, LEASE_EVERY.0 / 25));
         self.later(LEASE_EVERY + jitter, Timer::Lease);
         self.make_csi_node();
+        self.share_cpu();
         self.check_eviction();
         if std::mem::replace(&mut self.agent.node.lease_asked, true) {
             // The last renewal got no response. Stop waiting for it.

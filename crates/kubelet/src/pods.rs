@@ -240,6 +240,7 @@ impl Kubelet {
 
     /// Handles a container exit at time `at`.
     pub(crate) fn container_ended(&mut self, uid: &Str, at: Instant) {
+        self.report_system_oom(uid, at);
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage == Stage::Terminating {
             self.check_stopped(uid);

@@ -19,6 +19,7 @@ use crate::worker::{Stage, container};
 use runtime::LifecycleEvent;
 use runtime::container::Process;
 use runtime::probe::{Kind, Probed};
+use runtime::server::Row;
 
 /// The state of one probe of a container.
 #[derive(Clone, Debug)]
@@ -294,12 +295,16 @@ impl Kubelet {
         let worker = &self.agent.workers[uid];
         let Some(wanted) = probe(worker.spec(index), kind) else { return true };
         let Some(target) = self.machine.container(uid, index) else { return false };
+        if self.probe_call(uid, worker.spec(index), wanted).is_some() {
+            return false;
+        }
         if wanted.exec.is_none() {
             let mounted = !target.set.mounts.is_empty() && !self.is_idle(uid);
             let steady = target.any_server().is_some_and(|server| server.steady());
             return steady && !mounted && !target.is_throttled(self.now);
         }
-        self.is_idle(uid)
+        let relays = target.any_server().is_some_and(|server| server.rows.iter().any(Row::relays));
+        self.is_idle(uid) && !target.calls_others && !relays
     }
 
     /// Returns whether all of the Pod's processes are idle, with nothing scheduled.
@@ -325,7 +330,7 @@ impl Kubelet {
         }
     }
 
-    /// Sends a probe over the network if it sets `host`. Returns whether it did.
+    /// Sends a probe over the network if it depends on another host. Returns whether it did.
     fn remote_probe(
         &mut self,
         uid: &Str,
@@ -334,12 +339,27 @@ impl Kubelet {
         spec: &Container,
         wanted: &Probe,
     ) -> bool {
-        let Some(call) = self.remote_call(spec, wanted) else { return false };
+        let Some(call) = self.probe_call(uid, spec, wanted) else { return false };
         let id = self.machine.call_number();
         let serial = self.agent.workers[uid].units[index].probes[place].serial;
         self.agent.probe_calls.insert(id, (uid.clone(), index, place, serial));
         self.machine.outgoing.push((id, call));
         true
+    }
+
+    /// Builds the network call for a probe that sets `host`, or that the Pod passes on to another server.
+    fn probe_call(&self, uid: &Str, spec: &Container, wanted: &Probe) -> Option<Call> {
+        self.remote_call(spec, wanted).or_else(|| {
+            let (http, pod) = (wanted.http_get.as_deref()?, self.machine.pod(uid)?);
+            let (ip, port) = (pod.ip?, number(&http.port, spec)?);
+            let path = format!("/{}", http.path.split('?').next()?.trim_start_matches('/'));
+            let mut containers = pod.slots.iter().filter_map(|slot| slot.current.as_deref());
+            containers.any(|container| container.relays(port, &path, self.now)).then_some(())?;
+            let payload = Payload::Http(request(http, &authority(ip, port)));
+            let call = Call::new(Origin::Node(self.config.name.clone()), To::Ip(ip), port, payload);
+            let timeout = Duration::secs(i64::from(wanted.timeout_seconds.max(1)));
+            Some(Call { timeout, detail: false, ..call })
+        })
     }
 
     /// Builds the network call for a probe or hook that sets `host`.

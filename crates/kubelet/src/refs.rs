@@ -76,12 +76,12 @@ impl References {
     /// Returns whether the cache entry is fresh for a Pod that started at `since`.
     fn fresh(&self, name: &Name, since: Instant, now: Instant) -> bool {
         self.known.get(name).is_some_and(|(known, at)| {
-            // ConfigMaps and Secrets are fetched again for each new Pod, except for the root CA
-            // that all Pods mount.
+            // An object may have been recreated under the same name, so each new Pod fetches it
+            // again. The exception is the root CA that all Pods mount.
             let is_per_pod = match name {
                 Name::ConfigMap(key) => key.name != "kube-root-ca.crt",
-                Name::Secret(_) => true,
-                _ => false,
+                Name::Secret(_) | Name::Claim(_) | Name::Volume(_) => true,
+                Name::Driver(_) | Name::Services(_) => false,
             };
             if is_per_pod && *at < since {
                 return false;

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use api::Quantity;
 use api::core::v1::{LifecycleHandler, Pod, PodSpec};
 use api::expansion::expand;
 use base::{Duration, Instant, Str};
@@ -116,10 +117,11 @@ impl Kubelet {
         );
         let asked =
             container_context.and_then(|c| c.run_as_user).or(pod.and_then(|c| c.run_as_user));
-        let image = ImageContext::new(&self.machine.image_registry, &worker.pod.spec, index).image;
+        let ImageContext { image, is_open, .. } =
+            ImageContext::new(&self.machine.image_registry, &worker.pod.spec, index);
         match asked {
             Some(0) => Err(format!("container's runAsUser breaks non-root policy {place}")),
-            None if image.user == 0 && !image.open => {
+            None if image.user == 0 && !is_open => {
                 Err(format!("container has runAsNonRoot and image will run as root {place}"))
             }
             _ => Ok(()),
@@ -181,6 +183,12 @@ impl Kubelet {
             tty: spec.tty,
             memory: limit("memory").unwrap_or(&self.config.memory).value(),
             cpu: self.cpu_limit(&pod.spec, spec),
+            cpu_weight: spec
+                .resources
+                .requests
+                .get("cpu")
+                .map_or(0, Quantity::milli_value)
+                .clamp(2, 1 << 18),
             node: (self.config.cpu.milli_value(), self.config.memory.value()),
             near,
             locked: Vec::new(),
@@ -197,13 +205,15 @@ impl Kubelet {
         let mut set = self.settings(uid, index, env);
         let spec = self.agent.workers[uid].spec(index).clone();
         let Ok(reference) = Reference::parse(&spec.image) else { return self.start_next(uid) };
+        self.apply_fs_group(uid);
         self.pin_mounts(uid, &mut set.mounts);
         self.machine.merge_mounts(uid, &mut set.mounts);
+        let cpu_share = self.machine.cpu_share(&set);
         set.locked = self.machine.locked_dirs(uid, &set.mounts);
         let (now, is_static, mut assumed) = (self.now, self.is_static(uid), Vec::new());
         let made = self.machine.with_files(uid, &set, now, |files| {
             let program = resolve(&set, &spec, is_static, &hostname, files, &mut assumed)?;
-            Ok(prepare(program, &set, files))
+            Ok(prepare(program, &set, cpu_share, files))
         });
         let made: Result<Program, String> =
             made.unwrap_or_else(|| Err("the sandbox is gone".into()));
@@ -386,9 +396,6 @@ fn resolve(
     {
         return Err(not_allowed(first));
     }
-    if let Some(program) = rootfs::cannot_write(set, files) {
-        return Ok(program);
-    }
     let tree = FileTree(files);
     let process_env = ProcessEnv::new(&set.env, hostname, &tree);
     let program = set.image_context.program(&command, &args, &process_env);
@@ -397,10 +404,10 @@ fn resolve(
 }
 
 /// Lets a server open its files. Returns the program that fails instead if it can't.
-fn prepare(program: Program, set: &Settings, files: &mut Files<'_>) -> Program {
+fn prepare(program: Program, set: &Settings, cpu_share: i64, files: &mut Files<'_>) -> Program {
     let Program::Server(mut server) = program else { return program };
     let starting = Arc::make_mut(&mut server);
-    starting.throttle_startup(set.cpu);
+    starting.throttle_startup(cpu_share);
     match starting.open_files(files, &set.locked) {
         Ok(()) => Program::Server(server),
         Err(why) => Program::Task {

@@ -47,6 +47,17 @@ impl Kubelet {
         Usage { cpu: SYSTEM + EACH_POD * pods, memory: self.system_memory() }
     }
 
+    /// Shares the CPUs that the system leaves between the containers.
+    pub(crate) fn share_cpu(&mut self) {
+        let capacity = self.config.cpu.milli_value() - self.system_use().cpu / 1_000_000;
+        self.machine.share_cpu(self.now, capacity.max(1));
+    }
+
+    /// Charges CPU time to the Pod with this IP address, for work that a cluster add-on does in its name.
+    pub fn charge_cpu(&mut self, ip: network::IpAddr, cost: Duration) {
+        self.machine.charge_cpu(ip, cost);
+    }
+
     /// Returns the system's memory usage in bytes.
     pub(crate) fn system_memory(&self) -> i64 {
         self.config.memory.value() / SYSTEM_MEMORY
@@ -62,10 +73,11 @@ impl Kubelet {
                     continue;
                 };
                 let spec = worker.spec(index);
-                let load = container.any_server().map_or(0, |server| server.load);
                 let limit = container.set.cpu;
-                let rate = load.saturating_add(IDLE_PER_MILLE).min(limit);
-                let steady = Duration(now.since(container.started).0 * rate / 1_000);
+                let rate = (container.load() + IDLE_PER_MILLE).min(limit);
+                let steady =
+                    Duration(now.since(container.started).0 * rate / 1_000) - container.denied(now);
+                let rate = rate.min(self.machine.cpu_share(&container.set));
                 out.push(ContainerStats {
                     namespace: worker.pod.metadata.namespace.clone(),
                     pod: worker.pod.metadata.name.clone(),

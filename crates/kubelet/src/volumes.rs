@@ -6,6 +6,9 @@
 //! - No NFS server is contacted. Each PersistentVolume, and each inline NFS server and path, is a
 //!   simulated disk.
 
+mod host_path;
+mod ownership;
+
 use std::sync::Arc;
 
 use api::core::v1::{
@@ -14,7 +17,7 @@ use api::core::v1::{
 };
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, List, Str};
-use shell::files::{Kind, Mount, Node, Tree, below};
+use shell::files::{Kind, Mount, Node, Tree};
 
 use crate::env::{Source, field_value, resource_value, text};
 use crate::kubelet::Kubelet;
@@ -99,6 +102,11 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String
             None => Node::new(Kind::Dir, 0o777),
         };
         volume.tree.insert(Str::new(), root);
+        if let Some(disk) =
+            persistent_volume(source.pod, spec, source.refs).and_then(ownership::formatted)
+        {
+            volume.tree = disk;
+        }
         if host_directory(source.pod, spec, source.refs).is_some() {
             volumes.push(host_files(source));
         } else {
@@ -119,12 +127,20 @@ fn host_directory<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Opt
     if let Some(host) = &spec.host_path {
         return Some(&host.path);
     }
-    let key = Key::new(pod.metadata.namespace.clone(), claim(pod, spec)?);
-    let claim = refs.object::<PersistentVolumeClaim>(&Name::Claim(key))?;
-    let name = Name::Volume(claim.spec.volume_name.clone());
-    let volume = refs.object::<PersistentVolume>(&name)?;
+    let volume = persistent_volume(pod, spec, refs)?;
     let by_hand = !volume.metadata.annotations.contains_key("pv.kubernetes.io/provisioned-by");
     volume.spec.host_path.as_ref().filter(|_| by_hand).map(|host| &host.path)
+}
+
+/// Returns the PersistentVolume behind a volume's PVC.
+fn persistent_volume<'a>(
+    pod: &Pod,
+    spec: &Spec,
+    refs: &'a References,
+) -> Option<&'a PersistentVolume> {
+    let key = Key::new(pod.metadata.namespace.clone(), claim(pod, spec)?);
+    let claim = refs.object::<PersistentVolumeClaim>(&Name::Claim(key))?;
+    refs.object(&Name::Volume(claim.spec.volume_name.clone()))
 }
 
 fn disk(source: &Source<'_>, spec: &Spec) -> Str {
@@ -157,7 +173,13 @@ fn fill(source: &Source<'_>, spec: &Spec, out: &mut VolumeBuilder) -> Result<(),
     let volume_mode = volume_mode.or(spec.projected.as_ref().and_then(|v| v.default_mode));
     out.mode = volume_mode.map_or(0o644, |mode| mode as u16);
     if let Some(host) = &spec.host_path {
-        host_path(source, &host.path, host.type_.as_deref().unwrap_or_default())?;
+        host_path::check(&host_files(source), host)?;
+    }
+    if let Some(host) = persistent_volume(source.pod, spec, source.refs)
+        .and_then(|volume| volume.spec.host_path.as_ref())
+        && host_directory(source.pod, spec, source.refs).is_some()
+    {
+        host_path::check(&host_files(source), host)?;
     }
     if let Some(v) = &spec.image {
         image(source, &v.reference, out);
@@ -200,31 +222,6 @@ fn fill(source: &Source<'_>, spec: &Spec, out: &mut VolumeBuilder) -> Result<(),
 
 /// The prefix of errors for PVCs that are missing or unbound.
 pub(crate) const PROCESSING: &str = "error processing PVC";
-
-/// Validates a `hostPath` volume's `type` against the host filesystem.
-fn host_path(source: &Source<'_>, path: &str, type_: &str) -> Result<(), String> {
-    let wanted = match type_ {
-        "Directory" => "directory",
-        "File" => "file",
-        "Socket" => "socket file",
-        "CharDevice" => "character device",
-        "BlockDevice" => "block device",
-        _ => return Ok(()),
-    };
-    let path = path.trim_end_matches('/');
-    let key = path.trim_start_matches('/');
-    let tree = host_files(source);
-    let node = tree.get(key);
-    let inside = format!("{key}/");
-    let implied = below(&tree, &inside).next().is_some();
-    let fits = match type_ {
-        "Directory" => key.is_empty() || implied || node.is_some_and(Node::is_dir),
-        "File" => node.is_some_and(|node| !node.is_dir()),
-        // Sockets and devices are assumed to exist at their conventional paths.
-        _ => path.starts_with("/dev/") || path.ends_with(".sock"),
-    };
-    if fits { Ok(()) } else { Err(format!("hostPath type check failed: {path} is not a {wanted}")) }
-}
 
 fn projected(
     source: &Source<'_>,

@@ -1,7 +1,9 @@
 //! Pod sandboxes, containers and their processes.
 
+mod reload;
 mod requirements;
 mod serve;
+mod usage;
 
 use std::sync::Arc;
 
@@ -121,6 +123,8 @@ pub struct Settings {
     pub memory: i64,
     /// The CPU limit in millicores.
     pub cpu: i64,
+    /// The weight when containers compete for CPU: the CPU request in millicores, or at least 2.
+    pub cpu_weight: i64,
     /// The node's CPU capacity in millicores and memory capacity in bytes.
     pub node: (i64, i64),
     /// The data directories, as this container sees them, that other containers have locked.
@@ -165,6 +169,8 @@ pub struct Container {
     pub memory: i64,
     /// The CPU time spent on requests and scripts, excluding idle usage.
     cpu: Option<Box<CpuAccount>>,
+    /// Whether one of its processes has contacted anything outside the Pod.
+    pub calls_others: bool,
     /// The main process.
     pub process: Process,
     /// The time of the main process's next scheduled action.
@@ -210,10 +216,19 @@ pub struct Host<'a> {
     pub streams: &'a mut Streams,
     /// Free bytes on the node's disk.
     pub free: u64,
+    /// The millicores per unit of weight, while the node's CPUs are contended.
+    pub cpu_level: Option<f64>,
     /// Receives the assumptions that the container's programs make.
     pub assumed: &'a mut Vec<String>,
     /// Ports that other containers in the Pod listen on.
     pub taken: &'a [(u16, Protocol)],
+}
+
+impl Host<'_> {
+    /// Returns the millicores that a container can use at present.
+    fn cpu_share(&self, set: &Settings) -> i64 {
+        super::cpu::share(set, self.cpu_level)
+    }
 }
 
 /// A callback that operates on a container's processes.
@@ -234,6 +249,7 @@ impl Container {
             set: Arc::new(set),
             files: Tree::new(),
             cpu: None,
+            calls_others: false,
             process: Process::Gone,
             due: None,
             process_table: None,
@@ -312,7 +328,7 @@ impl Container {
             return;
         };
         let (set, now) = (self.set.clone(), host.now);
-        let system = at(set.system);
+        let (system, cpu_share) = (at(set.system), host.cpu_share(&set));
         let listening = self.listening(&process_table);
         let server =
             if let Process::Server(server) = &self.process { Some(&**server) } else { None };
@@ -342,6 +358,7 @@ impl Container {
             now,
             image_context: &set.image_context,
             set: &set,
+            cpu_share,
             assumed: host.assumed,
             system,
             hostname: host.hostname,
@@ -368,15 +385,19 @@ impl Container {
         act(processes, &mut world);
         let (idle, before) = (CpuAccount::default(), processes.busy);
         let cpu = self.cpu.as_deref().unwrap_or(&idle);
-        processes.throttled = cpu.computed(now, shell::REST, set.cpu);
+        processes.throttled = cpu.computed(now, shell::REST, cpu_share);
         processes.run(&mut world);
         if processes.busy > before {
-            self.cpu.get_or_insert_default().compute(now, processes.busy - before, set.cpu);
+            self.cpu.get_or_insert_default().compute(now, processes.busy - before, cpu_share);
         }
         servers.retain(|serving| processes.stays(serving.pid));
         let (full, ended) = (processes.full, processes.take_ended());
+        let full = full || process_table.server_memory() > set.memory;
         for (pid, signal) in signals {
-            self.signalled(pid, &signal, &mut process_table, now);
+            match signal.as_str() {
+                "HUP" => self.reload(pid, &mut process_table, host),
+                signal => self.signalled(pid, signal, &mut process_table, now),
+            }
         }
         for end in ended {
             if let Some(at) = process_table.streams.iter().position(|(pid, _)| *pid == end.pid) {
@@ -409,8 +430,14 @@ impl Container {
         let servers = main_server
             .into_iter()
             .chain(process_table.servers.iter().map(|serving| &*serving.server));
-        let ports = servers.flat_map(|server| server.ports.iter());
-        ports.map(|(port, protocol)| format!("{} 0.0.0.0:{port}\n", protocol.lower())).collect()
+        let mut lines = String::new();
+        for server in servers {
+            for (port, protocol) in &server.ports {
+                let address = if server.loopback.contains(port) { "127.0.0.1" } else { "0.0.0.0" };
+                lines += &format!("{} {address}:{port}\n", protocol.lower());
+            }
+        }
+        lines
     }
 
     /// Handles a signal that a process in the container sent to a server.
@@ -473,8 +500,15 @@ impl Container {
             world.files.root.clone_from(&call.root);
             let output = output.clone().written(&call.call.cwd, &mut world.files);
             world.files.root = None;
-            processes.answer(call.ask, &output.out, &output.err, Some(output.status), world);
+            let status = (!output.continues).then_some(output.status);
+            processes.answer(call.ask, &output.out, &output.err, status, world);
         });
+    }
+
+    /// Returns whether a process still waits for the output of its call.
+    pub fn awaits_tool(&self, call: &ContainerCall) -> bool {
+        self.id == call.instance
+            && self.process_table.as_ref().is_some_and(|table| table.processes.waits_for(call.ask))
     }
 
     fn plan(&mut self, next: ScheduledCall) {
@@ -617,23 +651,6 @@ impl Container {
                 self.process_table.as_mut()?.servers.first_mut().map(|serving| &mut *serving.server)
             }
         }
-    }
-
-    /// Returns the CPU time used so far, excluding idle usage.
-    pub fn used(&self, now: Instant) -> Duration {
-        self.cpu.as_ref().map_or(Duration::ZERO, |cpu| cpu.used(now))
-    }
-
-    /// Returns whether requests are delayed by CPU throttling.
-    pub fn is_throttled(&self, now: Instant) -> bool {
-        self.cpu.as_ref().is_some_and(|cpu| cpu.wait(now) > Duration::ZERO)
-    }
-
-    /// Returns the current memory usage in bytes, including script variables and pipes.
-    pub fn memory_used(&self) -> i64 {
-        let held =
-            self.process_table.as_ref().map_or(0, |process_table| process_table.processes.memory());
-        self.memory + held as i64
     }
 }
 

@@ -1,11 +1,13 @@
 //! CPU accounting and throttling for a container. Simulates the Linux CFS bandwidth controller.
 //!
 //! Known deviations:
-//! - Containers don't compete for CPU. One without a limit can use all of the node's CPUs.
-//! - Throttling slows requests and scripts, but not server startup or fixed-duration programs.
+//! - The containers' shares of a contended node are recomputed every ten seconds.
+//! - Throttling slows requests, scripts and server startup, but not fixed-duration programs.
 //! - No request waits longer than [`WAIT_MAX`].
 
 use base::{Duration, Instant};
+
+use crate::container::Settings;
 
 /// The CFS period. One period's quota can be used in a burst.
 const PERIOD: Duration = Duration::millis(100);
@@ -19,6 +21,15 @@ pub struct CpuAccount {
     asked: Duration,
     requests: Backlog,
     scripts: Backlog,
+    /// The time of the last sample, and the CPU time used until then.
+    sampled: (Instant, Duration),
+    /// The part of the constant load that didn't get a CPU: the total up to a time, and the rate since.
+    denied: (Duration, Instant, i64),
+}
+
+/// Returns the millicores that a container can use, given the node's level of contention.
+pub(crate) fn share(set: &Settings, level: Option<f64>) -> i64 {
+    level.map_or(set.cpu, |level| set.cpu.min((level * set.cpu_weight as f64) as i64).max(1))
 }
 
 /// Queued work that is processed at a constant rate.
@@ -64,6 +75,29 @@ impl CpuAccount {
     pub fn compute(&mut self, now: Instant, cost: Duration, limit: i64) {
         self.scripts = self.scripts.with(now, cost, limit, self.requests);
         self.asked = self.asked + cost;
+    }
+
+    /// Charges CPU time without delaying anything.
+    pub fn charge(&mut self, cost: Duration) {
+        self.asked = self.asked + cost;
+    }
+
+    /// Returns the average usage in millicores since the last call, or since `started`.
+    pub fn sample(&mut self, now: Instant, started: Instant) -> i64 {
+        let used = self.used(now);
+        let (since, before) = std::mem::replace(&mut self.sampled, (now, used));
+        (used - before).0.max(0) * 1_000 / now.since(since.max(started)).0.max(PERIOD.0)
+    }
+
+    /// Sets how many millicores of the constant load get no CPU from now on.
+    pub fn deny(&mut self, now: Instant, milli: i64) {
+        self.denied = (self.denied(now), now, milli);
+    }
+
+    /// Returns how much of the constant load got no CPU up to `now`.
+    pub fn denied(&self, now: Instant) -> Duration {
+        let (total, since, milli) = self.denied;
+        if milli == 0 { total } else { total + Duration(now.since(since).0 * milli / 1_000) }
     }
 
     /// Returns the CPU time consumed up to `now`.

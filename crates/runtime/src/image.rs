@@ -52,6 +52,8 @@ pub struct Image {
     pub installs: Vec<(Str, Vec<Str>)>,
     /// Resident memory in bytes while it runs.
     pub memory: i64,
+    /// The CPU time that an unknown program takes to start, such as for a JVM.
+    pub startup_cpu: Duration,
 }
 
 /// Which tags of an image exist.
@@ -89,6 +91,7 @@ impl Image {
             files: Arc::new([]),
             installs: Vec::new(),
             memory: 12 << 20,
+            startup_cpu: Duration::ZERO,
         };
         image.sized(megabytes)
     }

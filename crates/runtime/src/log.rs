@@ -6,8 +6,10 @@ use std::fmt::Write as _;
 use api::time::{Civil, Time};
 use base::{Duration, Instant, Str};
 
-/// The maximum number of lines kept per container.
+/// The maximum number of lines kept of a server's log.
 const LINES_MAX: usize = 2_000;
+/// The maximum number of lines kept of a script's output.
+const PRINTED_LINES_MAX: usize = 10_000;
 /// The maximum length of a line in bytes.
 const LINE_BYTES_MAX: usize = 4_096;
 /// The maximum disk usage of a log: five rotated files of 10 MiB.
@@ -82,10 +84,10 @@ impl Log {
                 (Some(open), _) if open.1.len() < LINE_BYTES_MAX => open.1.push_str(line),
                 (Some(_), _) => {}
                 (None, false) => self.open = Some(Box::new((now, line.to_string()))),
-                (None, true) => self.push(now, line.into()),
+                (None, true) => self.push(now, line.into(), PRINTED_LINES_MAX),
             }
             if ended && let Some(open) = self.open.take() {
-                self.push(open.0, open.1.into());
+                self.push(open.0, open.1.into(), PRINTED_LINES_MAX);
             }
         }
     }
@@ -93,9 +95,9 @@ impl Log {
     /// Appends a complete line.
     pub fn line(&mut self, now: Instant, line: impl Into<Str>) {
         if let Some(open) = self.open.take() {
-            self.push(open.0, open.1.into());
+            self.push(open.0, open.1.into(), LINES_MAX);
         }
-        self.push(now, line.into());
+        self.push(now, line.into(), LINES_MAX);
     }
 
     /// Returns whether the log is empty.
@@ -179,9 +181,9 @@ impl Log {
         self.bytes.min(ON_DISK_MAX)
     }
 
-    fn push(&mut self, at: Instant, line: Str) {
+    fn push(&mut self, at: Instant, line: Str, lines_max: usize) {
         self.bytes += line.len() as u64 + 1;
-        if self.lines.len() >= LINES_MAX {
+        if self.lines.len() >= lines_max {
             self.lines.pop_front();
             self.gone += 1;
         }

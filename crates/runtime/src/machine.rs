@@ -1,5 +1,6 @@
 //! The state of a node that outlives its kubelet process: sandboxes, containers, images and disks.
 
+mod cpu;
 mod disks;
 mod ports;
 mod serve;
@@ -8,7 +9,7 @@ use std::sync::Arc;
 
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str};
-use network::{Call, Cidr, IpAddr, PodPool, Protocol, Trace};
+use network::{Call, Cidr, IpAddr, PodPool, Protocol, To, Trace};
 
 use shell::Env;
 use shell::files::{Files, Tree};
@@ -110,6 +111,8 @@ pub struct Machine {
     changes: Vec<PodIpChange>,
     moments: Vec<PodEvent>,
     rng: Rng,
+    /// The millicores per unit of weight that a container gets while the CPUs are contended.
+    cpu_level: Option<f64>,
     node_ip: IpAddr,
     shared: Shared,
 }
@@ -164,6 +167,7 @@ impl Machine {
             changes: Vec::new(),
             moments: Vec::new(),
             rng,
+            cpu_level: None,
             node_ip,
             shared: Shared::default(),
         }
@@ -311,12 +315,11 @@ impl Machine {
             container.image = name.clone();
             container.image_id = stored.id.clone();
         }
-        let busy = match program {
-            Program::Server(server) => self.taken(uid, index, server),
-            _ => None,
-        };
         let program = match program {
-            Program::Server(_) if busy.is_some() => in_use(&container.set.image_context.name, busy),
+            Program::Server(server) if let Some((port, _)) = self.taken(uid, index, server) => {
+                let prints = server.cannot_bind(port).into();
+                Program::Task { takes: Duration::millis(2_500), prints, code: 1 }
+            }
             Program::Server(server) => {
                 Program::Server(share(&mut self.shared.servers, server.clone()))
             }
@@ -591,6 +594,7 @@ impl Machine {
         let mut assumed = Vec::new();
         let mut host = Host {
             assumed: &mut assumed,
+            cpu_level: self.cpu_level,
             now,
             rng: &mut self.rng,
             volumes: &mut sandbox.volumes,
@@ -612,11 +616,22 @@ impl Machine {
         if let Some(at) = container.wake {
             self.timers.insert((at, uid.clone(), index));
         }
-        for (id, _) in self.outgoing.iter().rev().take_while(|(id, _)| *id >= first_call) {
+        for (id, call) in self.outgoing.iter().rev().take_while(|(id, _)| *id >= first_call) {
+            container.calls_others |= match &call.to {
+                To::Name(name) => name != "localhost",
+                To::Ip(ip) => !ip.is_loopback() && Some(*ip) != sandbox.ip,
+                To::Resolver => true,
+            };
             self.calls.insert(*id, (uid.clone(), index, container.id.clone()));
         }
         for call in container.take_tool_calls() {
-            self.tool_calls.push(ContainerCall { container: (uid.clone(), index), ..call });
+            container.calls_others = true;
+            let instance = container.id.clone();
+            self.tool_calls.push(ContainerCall {
+                container: (uid.clone(), index),
+                instance,
+                ..call
+            });
         }
         let closed = listened && container.any_server().is_none();
         if ran && container.exit.is_some() {
@@ -633,20 +648,6 @@ impl Machine {
     fn hex(&mut self) -> String {
         (0..4).map(|_| format!("{:016x}", self.rng.next_u64())).collect()
     }
-}
-
-/// Returns a program that fails with "address already in use" after a few retries.
-fn in_use(name: &str, port: Option<(u16, Protocol)>) -> Program {
-    let port = port.map_or(0, |(port, _)| port);
-    let prints = if name == "nginx" {
-        let line = format!(
-            "nginx: [emerg] bind() to 0.0.0.0:{port} failed (98: Address already in use)\n"
-        );
-        line.repeat(5) + "nginx: [emerg] still could not bind()\n"
-    } else {
-        format!("listen tcp :{port}: bind: address already in use\n")
-    };
-    Program::Task { takes: Duration::millis(2_500), prints: prints.into(), code: 1 }
 }
 
 /// Returns the ports that the Pod's other containers listen on.

@@ -1,10 +1,19 @@
-//! Calls to the tools that act on a node or on etcd, such as `systemctl` and `etcdctl`.
+//! Calls to the tools that act on a node, on etcd or on the API: `systemctl`, `etcdctl`, kubectl and others.
 //!
 //! They need the whole cluster, so a shell only prepares the call and delivers the output.
 
 use base::{BTreeMap, Duration, Str};
 use shell::files::join;
 use shell::{Ask, Env, Files};
+
+use crate::images::{ImageContext, base_name};
+
+/// The one tool that acts as the Pod, not as its node.
+pub const KUBECTL: &str = "kubectl";
+/// The directory with a Pod's ServiceAccount token and namespace.
+pub const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+/// The maximum number of files that a call takes from directories.
+const FILES_MAX: usize = 200;
 
 /// The tools that a node has.
 pub const NAMES: [&str; 6] = ["systemctl", "service", "journalctl", "crictl", "etcdctl", "etcdutl"];
@@ -21,7 +30,10 @@ pub struct ToolCall {
     /// The working directory.
     pub cwd: Str,
     /// The readable files that the arguments and variables name, by the path as it was given.
+    /// For kubectl, also its credentials and the contents of named directories, by absolute path.
     pub files: BTreeMap<String, Str>,
+    /// The whole of stdin, if it was read.
+    pub stdin: Option<String>,
 }
 
 /// A call from a container, which waits for the output.
@@ -29,6 +41,8 @@ pub struct ToolCall {
 pub struct ContainerCall {
     /// The Pod's UID and the container's index.
     pub container: (Str, usize),
+    /// The container ID.
+    pub instance: Str,
     /// The ID of the waiting shell command.
     pub ask: u64,
     /// The invocation.
@@ -46,6 +60,8 @@ pub struct ToolOutput {
     pub err: String,
     /// The exit status.
     pub status: i32,
+    /// Whether the tool is still running, and more output follows.
+    pub continues: bool,
     /// How long the tool runs.
     pub takes: Duration,
     /// The path and contents of a file that the tool writes.
@@ -60,9 +76,24 @@ impl ToolCall {
         let (args, cwd) = (ask.words[1..].to_vec(), ask.process.cwd.clone());
         let values = args.iter().map(|arg| arg.split_once('=').map_or(&**arg, |(_, value)| value));
         let read = |path: &str| Some((path.to_string(), files.read(&join(&cwd, path))?));
-        let files = values.chain(env.values().map(Str::as_str)).filter_map(read).collect();
-        let name = ask.words[0].rsplit('/').next().unwrap_or_default().into();
-        ToolCall { name, args, env, cwd, files }
+        let name = base_name(&ask.words[0]).to_string();
+        let mut found: BTreeMap<String, Str> = BTreeMap::new();
+        if name == KUBECTL {
+            // An argument such as `--from-file=key=path` ends with the path.
+            let paths =
+                args.iter().filter_map(|arg| arg.rsplit('=').next()).map(|path| join(&cwd, path));
+            let mut pending: Vec<String> =
+                paths.filter(|path| path != "/" && files.node(path).is_some()).collect();
+            pending.push(SERVICE_ACCOUNT.into());
+            for _ in 0..FILES_MAX {
+                let Some(path) = pending.pop() else { break };
+                pending.extend(files.list(&path).iter().map(|name| join(&path, name)));
+                found.extend(files.node(&path).and_then(|_| read(&path)));
+            }
+        } else {
+            found.extend(values.chain(env.values().map(Str::as_str)).filter_map(read));
+        }
+        ToolCall { name, args, env, cwd, files: found, stdin: ask.stdin.map(String::from) }
     }
 }
 
@@ -90,15 +121,39 @@ impl ToolOutput {
     }
 }
 
-/// Returns whether a container's process can reach its node with this tool: as root after `chroot`
-/// into the node's filesystem, or with `etcdctl` next to etcd's certificates.
-pub(crate) fn is_available(name: &str, image: &str, files: &Files<'_>) -> bool {
-    match files.root {
-        Some(_) => NAMES.contains(&name) && files.node(crate::node_files::SOCKET).is_some(),
-        None => {
-            image == "etcd"
-                && matches!(name, "etcdctl" | "etcdutl")
-                && files.node("/etc/kubernetes/pki/etcd/ca.crt").is_some()
+/// Returns whether a container's process can run this command as a tool: as root after `chroot` into
+/// the node's filesystem, `etcdctl` next to etcd's certificates, or kubectl.
+pub(crate) fn is_available(
+    words: &[String],
+    image_context: &ImageContext,
+    cwd: &str,
+    files: &Files<'_>,
+) -> bool {
+    let name = base_name(&words[0]);
+    let is_listed = image_context.image.clients.iter().any(|client| client == name);
+    match name {
+        _ if files.root.is_some() => {
+            NAMES.contains(&name) && files.node(crate::node_files::SOCKET).is_some()
         }
+        "etcdctl" | "etcdutl" => {
+            is_listed && files.node("/etc/kubernetes/pki/etcd/ca.crt").is_some()
+        }
+        KUBECTL if !is_listed => {
+            // Manifests inside an unknown image can't be applied.
+            let is_unknown = |path: &String| {
+                path != "-" && !path.contains("://") && files.node(&join(cwd, path)).is_none()
+            };
+            let names_file = |pair: &[String]| {
+                matches!(&*pair[0], "-f" | "-k" | "--filename") && is_unknown(&pair[1])
+            };
+            image_context.is_open && !words.windows(2).any(names_file)
+        }
+        _ => name == KUBECTL,
     }
+}
+
+/// Returns whether a command takes its input from stdin.
+pub(crate) fn reads_input(words: &[String]) -> bool {
+    let reads = |word: &String| matches!(word.as_str(), "-" | "-f-" | "-i") || word.ends_with("=-");
+    words.iter().take_while(|word| *word != "--").any(reads)
 }

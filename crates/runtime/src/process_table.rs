@@ -71,6 +71,8 @@ pub struct ContainerHost<'a> {
     pub image_context: &'a ImageContext,
     /// The container's configuration.
     pub set: &'a Settings,
+    /// The millicores that the container can use.
+    pub cpu_share: i64,
     /// Receives the assumptions that programs make.
     pub assumed: &'a mut Vec<String>,
     /// The image's base OS.
@@ -115,6 +117,11 @@ impl ProcessTable {
             || self.planned.iter().any(|next| next.ask == NO_COMMAND)
     }
 
+    /// Returns the memory that its servers have allocated, in bytes.
+    pub fn server_memory(&self) -> i64 {
+        self.servers.iter().filter_map(|running| running.server.memory).fold(0, i64::saturating_add)
+    }
+
     /// Returns whether a starting server is waiting for one of its requirements.
     pub fn checks_requirements(&self) -> bool {
         let sent = self.calls.iter().map(|(.., tool)| tool);
@@ -140,6 +147,10 @@ impl images::Tree for FileTree<'_, '_> {
     fn list(&self, folder: &str) -> Vec<String> {
         self.0.list(folder)
     }
+
+    fn is_from_image(&self, path: &str) -> bool {
+        self.0.mounted(path).is_none() && !self.0.own.contains_key(path.trim_start_matches('/'))
+    }
 }
 
 impl ContainerHost<'_> {
@@ -150,13 +161,12 @@ impl ContainerHost<'_> {
             bound_here || self.taken.contains(port)
         };
         if let Some((port, _)) = server.ports.iter().find(used) {
-            let why = format!("listen tcp :{port}: bind: address already in use\n");
-            return Act::Ends(Duration::ZERO, String::new(), why, 1);
+            return Act::Ends(Duration::ZERO, String::new(), server.cannot_bind(*port), 1);
         }
         if let Err(why) = server.open_files(files, &self.set.locked) {
             return Act::Ends(Duration::millis(300), String::new(), why + "\n", 1);
         }
-        server.throttle_startup(self.set.cpu);
+        server.throttle_startup(self.cpu_share);
         if let Some((requirement, ip)) = server.requires.first().zip(self.ip) {
             self.call(NO_COMMAND, requirement.call(ip), Tool::Requires(pid, 0));
         } else {
@@ -166,6 +176,28 @@ impl ContainerHost<'_> {
         let ends = server.ends.map(|(after, code)| (self.now + after, code));
         self.servers.push(RunningServer { pid, since: self.now, server: Box::new(server), ends });
         Act::RunsForever
+    }
+
+    /// Returns whether a stand-in runs for a program whose real process name is unknown.
+    fn runs_unknown_program(&self) -> bool {
+        let main = images::base_name(self.set.title.split(' ').next().unwrap_or_default());
+        self.image_context.is_unknown_program(main)
+            || self.servers.iter().any(|running| running.server.is_stand_in)
+    }
+
+    /// Answers `pgrep` or `pidof` for the name of an unknown program, which is assumed to be right.
+    fn find_unknown_process(&mut self, name: &str, words: &[String]) -> Option<Act> {
+        if !matches!(name, "pgrep" | "pidof") {
+            return None;
+        }
+        let pattern = words[1..].iter().rfind(|word| !word.starts_with('-'))?;
+        let container = &self.image_context.container;
+        self.assumed.push(format!(
+            "The simulator doesn't know the process names in container {container}, and assumes that {name} finds \
+             {pattern}. A probe on a port checks the program more closely."
+        ));
+        let pid = self.servers.first().map_or(1, |running| running.pid);
+        Some(Act::Ends(Duration::ZERO, format!("{pid}\n"), String::new(), 0))
     }
 
     /// Sends the scheduled calls that are due.
@@ -188,7 +220,9 @@ impl ContainerHost<'_> {
 impl shell::Host for ContainerHost<'_> {
     fn knows(&self, name: &str) -> bool {
         net::knows(name)
-            || images::is_httpd(&self.image_context.name, name)
+            || self.image_context.is_open
+                && matches!(name, "pgrep" | "pidof")
+                && self.runs_unknown_program()
             || self
                 .image_context
                 .image
@@ -198,7 +232,7 @@ impl shell::Host for ContainerHost<'_> {
     }
 
     fn lacks(&self, name: &str, files: &Files<'_>) -> bool {
-        if self.image_context.image.open || self.image_context.has(name) {
+        if self.image_context.is_open || self.image_context.has(name) {
             return false;
         }
         let image_file = || files.own.contains_key(format!("usr/bin/{name}").as_str());
@@ -208,19 +242,17 @@ impl shell::Host for ContainerHost<'_> {
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
         let name = ask.words[0].rsplit('/').next().unwrap_or_default();
-        if node_tools::is_available(name, &self.image_context.name, files) {
+        if node_tools::is_available(ask.words, self.image_context, &ask.process.cwd, files) {
+            if ask.stdin.is_none() && ask.piped && node_tools::reads_input(ask.words) {
+                return Some(Act::Reads);
+            }
             let (call, root) = (ToolCall::new(ask, files), files.root.clone());
-            let container = Default::default();
-            self.tool_calls.push(ContainerCall { container, ask: ask.id, call, root });
+            let (container, instance) = Default::default();
+            self.tool_calls.push(ContainerCall { container, instance, ask: ask.id, call, root });
             return Some(Act::Waits);
         }
-        if let ("nginx" | "nginx-debug", Some("-s")) = (name, ask.words.get(1).map(String::as_str))
-        {
-            let signal =
-                if ask.words.get(2).is_some_and(|w| w == "reload") { "HUP" } else { "QUIT" };
-            let server_pid = self.servers.first().map_or(1, |serving| serving.pid);
-            self.signals.push((server_pid, signal.into()));
-            return Some(Act::Ends(Duration::ZERO, String::new(), String::new(), 0));
+        if let Some(act) = self.find_unknown_process(name, ask.words) {
+            return Some(act);
         }
         let first = ask.words.get(1).map(String::as_str);
         if net::knows(name) && !self.image_context.brings(name, first) {
@@ -261,6 +293,13 @@ impl shell::Host for ContainerHost<'_> {
             images::Act::Runs(script, args) => Act::Runs(script, args),
             images::Act::Ends { takes, prints, code } => {
                 Act::Ends(takes, prints.to_string(), String::new(), code)
+            }
+            images::Act::Fails(why) => {
+                Act::Ends(Duration::millis(20), String::new(), why + "\n", 1)
+            }
+            images::Act::Signals(signal) => {
+                self.signals.push((self.servers.first().map_or(1, |serving| serving.pid), signal));
+                Act::Ends(Duration::ZERO, String::new(), String::new(), 0)
             }
             images::Act::Asks(question) => {
                 let ip = self.ip?;

@@ -55,6 +55,7 @@ pub fn program(start: &Start<'_>) -> Result<Program, String> {
         runs_to_completion: false,
         alone: false,
         is_operator_image: false,
+        is_open: start.image.open,
         container: Str::new(),
         declared_ports: start.ports.len(),
         description: None,

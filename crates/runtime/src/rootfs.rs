@@ -13,11 +13,10 @@
 use std::sync::OnceLock;
 
 use base::{Duration, Instant, Str};
-use shell::files::{Below, Files, Kind, Node, Tree, below};
+use shell::files::{Below, Kind, Node, Tree, below};
 
 use super::container::Settings;
 use super::images::ImageContext;
-use super::program::Program;
 use super::server::{DefaultResponse, Server};
 
 /// The base OS of an image.
@@ -118,21 +117,6 @@ pub fn node_files(machine: &str) -> Tree {
         tree.insert(path.into(), Node::new(Kind::Dir, 0o755));
     }
     tree
-}
-
-/// Returns a failing program if nginx cannot create its cache directory, because it runs as a
-/// non-root user or on a read-only filesystem.
-pub fn cannot_write(set: &Settings, files: &Files<'_>) -> Option<Program> {
-    if set.image_context.name != "nginx" || !set.title.starts_with("nginx") {
-        return None;
-    }
-    let place = "/var/cache/nginx/client_temp";
-    let (number, why) = match files.refuses(place)? {
-        why @ "Read-only file system" => (30, why),
-        why => (13, why),
-    };
-    let prints = format!("nginx: [emerg] mkdir() \"{place}\" failed ({number}: {why})\n").into();
-    Some(Program::Task { takes: Duration::millis(60), prints, code: 1 })
 }
 
 impl System {
@@ -348,7 +332,7 @@ impl Below for RootFs<'_> {
     }
 
     fn open(&self) -> bool {
-        self.serves || self.set.image_context.image.open
+        self.serves || self.set.image_context.is_open
     }
 
     fn asked(&self, path: &str) -> Option<Str> {

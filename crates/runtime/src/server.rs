@@ -13,6 +13,9 @@ use super::images::store::{DbProtocol, Store};
 use super::log::Log;
 use super::startup::{DataDir, Requirement};
 
+/// The size in bytes at which an access log file is rotated.
+const LOG_FILE_MAX: u64 = 32 << 10;
+
 /// A program that listens on ports and runs until it is terminated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Server {
@@ -22,6 +25,7 @@ pub struct Server {
     /// unknown.
     pub any_port: bool,
     /// The ports that are bound to the loopback interface, so that only the Pod itself reaches them.
+    /// 0 stands for all ports.
     pub loopback: Vec<u16>,
     /// The HTTP routes. The first match wins.
     pub rows: Arc<[Row]>,
@@ -29,6 +33,16 @@ pub struct Server {
     pub says: DefaultResponse,
     /// The template of the access log line. Empty to disable access logging.
     pub each: Str,
+    /// The log files, access log first. The image links them to stdout, unless a volume hides them.
+    pub logs: Vec<Str>,
+    /// Whether the access log is a real file even without a volume.
+    pub logs_to_file: bool,
+    /// The paths that the server creates at startup, each with the error if it can't.
+    pub writes: Vec<(Str, Str)>,
+    /// The error if a port is in use, with `{{port}}`.
+    pub bind_error: Str,
+    /// The command line, if the server reads its configuration again on SIGHUP.
+    pub reload_command: Vec<String>,
     /// The database, if the server is one.
     pub store: Option<Arc<Store>>,
     /// The delay between starting and listening.
@@ -55,6 +69,8 @@ pub struct Server {
     pub memory: Option<i64>,
     /// The constant CPU load in millicores.
     pub load: i64,
+    /// Whether the server stands in for an unknown program.
+    pub is_stand_in: bool,
     /// An injected fault: the server accepts connections but never responds.
     pub hangs: bool,
 }
@@ -82,12 +98,20 @@ pub struct Row {
     pub answer: Answer,
 }
 
+impl Row {
+    /// Returns whether the response depends on another server.
+    pub fn relays(&self) -> bool {
+        !matches!(self.answer, Answer::Text(..))
+    }
+}
+
 /// The action of an HTTP route.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
     /// Responds with a status code and a body template.
     Text(u16, Str),
-    /// Proxies to a host, port and path. An empty path keeps the request's path.
+    /// Proxies to a host, port and path. An empty path keeps the request's path, and one that ends in
+    /// `*` replaces the prefix that the route matched.
     Pass(Str, u16, Str),
     /// Calls other services, and then responds.
     Calls(Arc<DependentRoute>),
@@ -128,6 +152,11 @@ impl Server {
             rows: Arc::new([]),
             says,
             each: Str::new(),
+            logs: Vec::new(),
+            logs_to_file: false,
+            writes: Vec::new(),
+            bind_error: base::lit!("listen tcp :{{port}}: bind: address already in use"),
+            reload_command: Vec::new(),
             store: None,
             starts_in: Duration::millis(50),
             greeting: Vec::new(),
@@ -138,6 +167,7 @@ impl Server {
             cost: Duration::micros(800),
             memory: None,
             load: 0,
+            is_stand_in: false,
             hangs: false,
         }
     }
@@ -164,6 +194,11 @@ impl Server {
     pub fn throttle_startup(&mut self, limit: i64) {
         let takes = Duration(self.startup_cpu.0.saturating_mul(1_000) / limit.clamp(1, 1_000));
         self.starts_in = self.starts_in.max(takes);
+    }
+
+    /// Returns the error for a port that is in use.
+    pub fn cannot_bind(&self, port: u16) -> String {
+        fill(&self.bind_error, &|_| Known::Value(port.to_string())) + "\n"
     }
 
     /// Returns whether the server listens on a port.
@@ -205,7 +240,9 @@ impl Server {
                     && at.rng.below(1_000) < u64::from(self.errors_per_mille);
                 let response = if failing {
                     HttpResponse::new(500, "Internal Server Error\n")
-                } else if let Some(Answer::Calls(route)) = self.route(request, at) {
+                } else if let Some(Row { answer: Answer::Calls(route), .. }) =
+                    self.route_of(request, at)
+                {
                     let route = route.expanded(&|text| at.fill(text, request, route.response.0));
                     self.print(request, route.response.0, 0, at);
                     let calls = route.calls.iter().filter_map(Dependency::request).collect();
@@ -248,12 +285,14 @@ impl Server {
         Reply::Respond { after, response }
     }
 
-    /// Returns the action of the first route that matches a request.
-    fn route(&self, request: &HttpRequest, at: &RequestContext<'_>) -> Option<&Answer> {
-        let path = request.bare_path();
-        let age = at.now.since(at.started);
+    fn route_of(&self, request: &HttpRequest, at: &RequestContext<'_>) -> Option<&Row> {
+        self.route(request.bare_path(), at.port, at.now.since(at.started))
+    }
+
+    /// Returns the first route that matches a path and port, once the server has run for `age`.
+    pub fn route(&self, path: &str, port: u16, age: Duration) -> Option<&Row> {
         let by_port = self.rows.iter().any(|row| row.path.starts_with(':'));
-        let full = if by_port { format!(":{}{path}", at.port) } else { String::new() };
+        let full = if by_port { format!(":{port}{path}") } else { String::new() };
         let fits = |row: &&Row| {
             let path = if row.path.starts_with(':') { full.as_str() } else { path };
             let hit = match row.path.strip_suffix('*') {
@@ -262,7 +301,7 @@ impl Server {
             };
             hit && (row.after == Duration::ZERO || age > row.after)
         };
-        self.rows.iter().find(fits).map(|row| &row.answer)
+        self.rows.iter().find(fits)
     }
 
     /// Handles an HTTP request. Returns a response, an upstream request to proxy (`Err`), or `None`
@@ -272,7 +311,8 @@ impl Server {
         request: &HttpRequest,
         at: &mut RequestContext<'_>,
     ) -> Option<Result<HttpResponse, Next>> {
-        match self.route(request, at) {
+        let row = self.route_of(request, at);
+        match row.map(|row| &row.answer) {
             Some(Answer::Text(status, text)) if text.contains("{{") => {
                 return Some(Ok(typed(*status, at.fill(text, request, *status))));
             }
@@ -280,7 +320,11 @@ impl Server {
             Some(Answer::Pass(host, port, path)) => {
                 let mut next = request.clone();
                 next.host = host.clone();
-                if !path.is_empty() {
+                if let Some(start) = path.strip_suffix('*') {
+                    let pattern = row.map_or("", |row| row.path.trim_start_matches(|c| c != '/'));
+                    let rest = request.path.strip_prefix(pattern.trim_end_matches('*'));
+                    next.path = format!("{start}{}", rest.unwrap_or_default()).into();
+                } else if !path.is_empty() {
                     next.path = path.clone();
                 }
                 let to = host.parse().map_or_else(|_| To::Name(host.clone()), To::Ip);
@@ -335,10 +379,17 @@ impl Server {
         if self.each.is_empty() {
             return;
         }
+        let know = |name: &str| Known::Value(at.know(name, request, status, bytes));
+        if let Some(path) = self.logs.first().filter(|_| self.logs_to_file) {
+            // A log that can't be written doesn't stop the server.
+            let line = fill(&self.each, &know) + "\n";
+            let is_full = at.files.node(path).is_some_and(|node| node.size() > LOG_FILE_MAX);
+            let _ = at.files.write(path, &line, !is_full);
+            return;
+        }
         if let Some((_, line)) = at.cache.line.as_ref().filter(|(of, _)| *of == (status, bytes)) {
             return at.log.line(at.now, line.clone());
         }
-        let know = |name: &str| Known::Value(at.know(name, request, status, bytes));
         let line = Str::from(fill(&self.each, &know));
         at.cache.line = Some(((status, bytes), line.clone()));
         at.log.line(at.now, line);

@@ -2,6 +2,7 @@
 //!
 //! Known deviations:
 //! - A lock on a data directory excludes only servers on the same node.
+//! - Inside its own Pod, a server that is bound to loopback also answers on the Pod's IP address.
 
 use base::{Duration, Str};
 use network::{Call, IpAddr, Origin, Outcome, Payload, To, Trace};
@@ -10,14 +11,16 @@ use shell::files::{Files, Kind, Why};
 use crate::images::fill::{Known, fill};
 use crate::server::Server;
 
-/// The file that marks a data directory as initialized.
-const MARKER: &str = ".initialized";
+/// The file that marks a data directory as initialized. It holds a database's first credentials.
+pub(crate) const MARKER: &str = ".initialized";
 
 /// A directory that a server keeps its state in. The messages are templates with `{{dir}}`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct DataDir {
     /// The path in the container.
     pub path: Str,
+    /// Whether the image declares it as a `VOLUME`, which is writable even without a mount.
+    pub is_image_volume: bool,
     /// The error if the directory isn't writable, with `{{why}}`.
     pub denied: Str,
     /// The error if another server uses the directory. Empty if the server takes no lock.
@@ -48,6 +51,7 @@ impl DataDir {
     pub fn generic() -> DataDir {
         DataDir {
             path: Str::new(),
+            is_image_volume: false,
             denied: base::lit!("fatal: cannot write to {{dir}}: {{why}}"),
             locked: base::lit!("fatal: cannot lock {{dir}}: another process is using it"),
             unclean: Str::new(),
@@ -60,14 +64,9 @@ impl DataDir {
         fill(template, &|name| Known::Value(if name == "dir" { &self.path } else { why }.into()))
     }
 
-    /// Opens the directory, creating it if necessary. Returns what its first start stored, or
-    /// `None` if this is the first start, which stores `initial`.
-    fn open(
-        &self,
-        files: &mut Files<'_>,
-        locked: &[Str],
-        initial: &str,
-    ) -> Result<Option<Str>, String> {
+    /// Opens the directory, creating it if necessary. Returns whether it was already initialized.
+    /// If not, it stores `initial`.
+    fn open(&self, files: &mut Files<'_>, locked: &[Str], initial: &str) -> Result<bool, String> {
         let (path, marker) = (&self.path, format!("{}/{MARKER}", self.path));
         let denied = |why| self.message(&self.denied, why);
         if !self.locked.is_empty() && locked.contains(path) {
@@ -77,14 +76,14 @@ impl DataDir {
         if let Some(why) = files.refuses(&marker) {
             return Err(denied(why));
         }
-        if let Some(node) = files.node(&marker) {
-            return Ok(node.text().cloned());
+        if files.node(&marker).is_some() {
+            return Ok(true);
         }
         if !self.unclean.is_empty() && files.is_dir(&format!("{path}/lost+found")) {
             return Err(self.message(&self.unclean, ""));
         }
         files.write(&marker, initial, false).map_err(denied)?;
-        Ok(None)
+        Ok(false)
     }
 }
 
@@ -99,17 +98,34 @@ fn make_dirs(files: &mut Files<'_>, path: &str) -> Result<(), Why> {
 }
 
 impl Server {
-    /// Opens the server's data directory. `locked` lists the directories that other servers have
+    /// Creates the server's files and opens its data directory. `locked` lists the directories that other servers have
     /// locked. Returns the error that the server exits with.
     pub fn open_files(&mut self, files: &mut Files<'_>, locked: &[Str]) -> Result<(), String> {
+        for (path, error) in &self.writes {
+            if let Some(why) = files.refuses(path) {
+                let errno = if why.starts_with("Read-only") { "30" } else { "13" };
+                return Err(fill(error, &|name| {
+                    Known::Value(if name == "why" { why } else { errno }.into())
+                }));
+            }
+        }
+        for (at, path) in self.logs.iter().enumerate() {
+            let is_volume = files.mounted(path).is_some();
+            self.logs_to_file |= at == 0 && is_volume;
+            if is_volume || at == 0 && self.logs_to_file {
+                // A log that can't be written doesn't stop the server.
+                let _ = files.write(path, "", true);
+            }
+        }
         let Some(data) = self.data.clone() else { return Ok(()) };
         // An image's own data directory is writable for its user, and lost with the container.
         let is_volume = files.mounted(&data.path).is_some();
-        if !is_volume && files.read_only {
+        if !is_volume && files.read_only && !data.is_image_volume {
             return Err(data.message(&data.denied, "Read-only file system"));
         }
-        let stored = if is_volume { data.open(files, locked, "")? } else { None };
-        let line = if stored.is_some() { &data.reused } else { &data.created };
+        let credentials = self.store.as_ref().map(|store| store.credentials()).unwrap_or_default();
+        let is_reused = is_volume && data.open(files, locked, &credentials)?;
+        let line = if is_reused { &data.reused } else { &data.created };
         if !line.is_empty() {
             self.greeting.insert(0, data.message(line, "").into());
         }

@@ -70,7 +70,7 @@ pub(super) fn run(cluster: &Cluster, node: Option<&Str>, call: &ToolCall) -> Too
         }
     };
     let takes = if members.iter().all(is_reached) { Duration::ZERO } else { TIMEOUT };
-    Ok(ToolOutput { out, status: (!err.is_empty()).into(), err, takes, file: None })
+    Ok(ToolOutput { out, status: (!err.is_empty()).into(), err, takes, ..ToolOutput::default() })
 }
 
 fn timed_out(warning: &str) -> ToolOutput {

@@ -329,7 +329,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
 
 impl Cluster {
     /// Drains an external watch's events as encoded lines.
-    fn take_lines(&mut self, watch: WatchId) -> Vec<Vec<u8>> {
+    pub(crate) fn take_lines(&mut self, watch: WatchId) -> Vec<Vec<u8>> {
         let Some(stream) = self.streams.get(&watch) else { return Vec::new() };
         let events = self.outside.get_mut(&watch).map(std::mem::take).unwrap_or_default();
         events.iter().map(|event| self.server.frame(self.now, stream, event)).collect()

@@ -20,6 +20,11 @@ use network::{
 
 use crate::process::{Body, Pid, Process};
 
+/// The CPU time that CoreDNS spends on a query.
+const DNS_QUERY_COST: Duration = Duration::micros(50);
+/// The CPU time that the ingress controller spends on a request.
+const INGRESS_REQUEST_COST: Duration = Duration::micros(200);
+
 const DNS_PORT: u16 = 53;
 /// The API server's port on the control plane host.
 const API_PORT: u16 = 6443;
@@ -154,7 +159,19 @@ impl Hosts<'_> {
     fn dns_at(&mut self, place: &Place) -> Option<&mut Dns> {
         let serves = self.system_pods.get(&place.at.ip()) == Some(&super::SystemPod::Dns);
         let there = serves && place.at.port() == DNS_PORT && !self.off.contains_key(&place.node);
+        if there {
+            self.charge_cpu(place, DNS_QUERY_COST);
+        }
         self.dns.as_deref_mut().filter(|_| there)
+    }
+
+    /// Charges an add-on's work to its Pod at `place`, except in a dry run.
+    fn charge_cpu(&mut self, place: &Place, cost: Duration) {
+        if let (Kubelets::Real(_), Some(pid)) = (&self.kubelets, self.nodes.get(&place.node))
+            && let Some(kubelet) = self.kubelets.get_mut(pid - self.first)
+        {
+            kubelet.charge_cpu(place.at.ip(), cost);
+        }
     }
 
     fn is_ingress_controller(&self, place: &Place) -> bool {
@@ -263,6 +280,7 @@ impl Environment for Hosts<'_> {
             _ => return ask(self, place, payload),
         };
         // Check that the container is listening, then let the ingress controller respond.
+        self.charge_cpu(place, INGRESS_REQUEST_COST);
         let mut http_port = place.clone();
         http_port.at.set_port(80);
         match (ask(self, &http_port, &Payload::Connect), &mut self.ingress) {

@@ -10,7 +10,7 @@ use api::meta::v1::OwnerReference;
 use api::object::Key;
 use api::wire::Request;
 use base::{List, Str};
-use client::owner::owner_reference;
+use client::owner::controller_reference;
 use client::{EventSpec, Write};
 
 use super::StatefulSetSync;
@@ -84,7 +84,7 @@ pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
             meta.labels.insert(key.clone(), value.clone());
         }
         if deletes(set, |policy| &policy.when_deleted) {
-            meta.owner_references.push(owner_reference(set));
+            meta.owner_references.push(controller_reference(set));
         }
         claim
     };
@@ -146,7 +146,7 @@ impl StatefulSetSync<'_> {
         let Some(ordinal) = ordinal_in(self.set, &pod.metadata.name) else { return };
         for claim in claims(self.set, ordinal) {
             if let Some(known) = self.cx.claims().get(&Key::of(&claim.metadata)) {
-                self.set_claim_owner(known, Some(owner_reference(pod)), &Str::new());
+                self.set_claim_owner(known, Some(controller_reference(pod)), &Str::new());
             }
         }
     }

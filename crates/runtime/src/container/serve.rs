@@ -11,7 +11,7 @@ use crate::images::store::DbProtocol;
 use crate::net::{Tool, received_text};
 use crate::process_table::{NO_COMMAND, ScheduledCall};
 use crate::rootfs::RootFs;
-use crate::server::{BatchCache, DefaultResponse, RequestContext, Server};
+use crate::server::{BatchCache, DefaultResponse, RequestContext, Row, Server};
 
 /// A batch of identical requests that arrive at the same time. Usually there is just one.
 #[derive(Clone, Copy, Debug)]
@@ -39,12 +39,12 @@ impl Container {
     ) -> bool {
         let Some(server) = self.listener(requests, host.now) else { return false };
         let is_local = requests.client.is_loopback() || Some(requests.client) == host.ip;
-        if server.loopback.contains(&requests.at.port()) && !is_local
+        if server.loopback.iter().any(|port| [0, requests.at.port()].contains(port)) && !is_local
             || self.process_table.as_ref().is_some_and(|table| table.checks_requirements())
         {
             return false;
         }
-        let set = &*self.set;
+        let (set, cpu_share) = (&*self.set, host.cpu_share(&self.set));
         let rootfs = RootFs::new(set, host.hostname, host.now, "").for_server();
         let mut cx = RequestContext {
             now: host.now,
@@ -71,7 +71,11 @@ impl Container {
         for _ in 0..requests.count {
             let mut reply = server.answer(requests.payload, &mut cx);
             if matches!(requests.payload, Payload::Http(_)) {
-                let wait = self.cpu.get_or_insert_default().serve(host.now, server.cost, set.cpu);
+                let wait = self.cpu.get_or_insert_default().serve(
+                    host.now,
+                    server.cost,
+                    cpu_share,
+                );
                 if let Reply::Respond { after, .. }
                 | Reply::Forward { after, .. }
                 | Reply::Calls { after, .. } = &mut reply
@@ -119,6 +123,13 @@ impl Container {
             .flat_map(|process_table| &process_table.servers)
             .map(|entry| &*entry.server);
         self.any_server().into_iter().chain(others).any(|entry| entry.listens(port, Protocol::Tcp))
+    }
+
+    /// Returns whether the container answers an HTTP request only after calling another server.
+    pub fn relays(&self, port: u16, path: &str, now: Instant) -> bool {
+        let server = self.server(now).filter(|server| server.listens(port, Protocol::Tcp));
+        let row = server.and_then(|server| server.route(path, port, now.since(self.started)));
+        row.is_some_and(Row::relays)
     }
 
     fn listener(&self, requests: &Requests<'_>, now: Instant) -> Option<Arc<Server>> {

@@ -5,12 +5,13 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::Protocol;
 
-use super::context::{Act, ProcessEnv};
+use super::context::{Act, ProcessEnv, base_name, ends};
 use super::fill::{Known, fill};
-use super::settings;
 use super::store::Store;
+use super::{file_server, settings};
 use crate::server::{Answer, DefaultResponse, Row, Server};
 use crate::shell::compile;
+use crate::startup::{DataDir, is_loopback};
 
 /// The definition of a program in an image.
 #[derive(Clone, Debug, Default)]
@@ -19,6 +20,8 @@ pub struct Behavior {
     pub names: Vec<Str>,
     /// The subcommands (first arguments) that this definition applies to. Empty matches any.
     pub first: Vec<Str>,
+    /// The tags that this definition applies to. Empty matches any.
+    pub tags: Vec<Str>,
     /// The kind of program.
     pub does: ProgramKind,
     /// The listening ports.
@@ -33,6 +36,14 @@ pub struct Behavior {
     pub settings: Str,
     /// The flags that set the program's `memory`, `cpu` or `time` usage.
     pub takes: Vec<(Str, Vec<Str>)>,
+    /// The flags that set the address to listen on.
+    pub binds: Vec<Str>,
+    /// The output of `--version`.
+    pub version: Str,
+    /// Whether the program reads its configuration again on SIGHUP.
+    pub reloads: bool,
+    /// Whether the program's real work is skipped, which is recorded as an assumption.
+    pub is_assumed: bool,
 }
 
 /// The kind of a program.
@@ -45,6 +56,10 @@ pub enum ProgramKind {
     Script(Str),
     /// A task, with its exit code, run time and output.
     Ends(i32, Duration, Str),
+    /// A command that signals the server. Holds pairs of an argument and the signal that it selects.
+    Signals(Vec<Str>),
+    /// BusyBox `httpd`.
+    FileServer,
 }
 
 /// A listening port, and the ways to override its number.
@@ -64,6 +79,8 @@ pub struct Line<'a> {
     pub words: &'a [String],
     /// The image tag.
     pub tag: &'a str,
+    /// The working directory.
+    pub folder: &'a str,
     /// The environment variables, files and hostname.
     pub process_env: &'a ProcessEnv<'a>,
 }
@@ -87,6 +104,15 @@ impl Line<'_> {
         }
     }
 
+    /// Returns the program's output if the command line only asks for its version.
+    pub fn version(&self, template: &str) -> Option<Act> {
+        let [_, flag] = self.words else { return None };
+        let template =
+            if template.is_empty() { "{{name}} {{semver|(unknown version)}}" } else { template };
+        let asks = matches!(flag.as_str(), "--version" | "-version" | "-V" | "-v" | "version");
+        asks.then(|| ends(20, format!("{}\n", self.fill(template, 0)), 0))
+    }
+
     /// Expands the template placeholders that are known at startup.
     pub fn fill(&self, text: &str, port: u16) -> Str {
         self.fill_with(text, port, &[])
@@ -101,10 +127,23 @@ impl Line<'_> {
             Known::Value(match name {
                 "tag" => self.tag.into(),
                 "version" => version(self.tag).into(),
+                "major" => version(self.tag).split('.').next().unwrap_or_default().into(),
+                "semver" => match version(self.tag) {
+                    "" => String::new(),
+                    short => format!(
+                        "{short}{}",
+                        ".0".repeat(2usize.saturating_sub(short.matches('.').count()))
+                    ),
+                },
+                "name" => base_name(&self.words[0]).into(),
                 "words" => self.words.join(" "),
                 "args" => self.words[1..].join(" "),
                 "port" => port.to_string(),
                 _ if name.starts_with(['$', '-']) => self.value(name).unwrap_or_default().into(),
+                _ if name.starts_with('+') => {
+                    if self.words.iter().any(|word| *word == name[1..]) { "true" } else { "" }
+                        .into()
+                }
                 _ if name.starts_with('=') => {
                     let name = self.fill(&name[1..], port);
                     let found = texts.iter().find(|(known, _)| *known == name);
@@ -132,20 +171,50 @@ impl Port {
         let digits = named.and_then(|text| text.rsplit(':').next()?.parse().ok());
         digits.unwrap_or(self.number)
     }
+
+    fn is_loopback(&self, line: &Line<'_>) -> bool {
+        self.from.iter().find_map(|name| line.value(name)).is_some_and(is_loopback)
+    }
 }
 
 impl Behavior {
-    /// Returns whether this definition matches a command name and first argument.
-    pub fn fits(&self, name: &str, first: Option<&String>) -> bool {
+    /// Returns whether this definition matches a command name, first argument and image tag.
+    pub fn fits(&self, name: &str, first: Option<&String>, tag: &str) -> bool {
         self.names.iter().any(|candidate| *candidate == name)
+            && (self.tags.is_empty()
+                || self.tags.iter().any(|start| tag.starts_with(start.as_str())))
             && (self.first.is_empty()
                 || first.is_some_and(|first| self.first.iter().any(|candidate| candidate == first)))
     }
 
     /// Instantiates the program for a command line.
     pub fn act(&self, line: &Line<'_>) -> Act {
+        let is_server = self.does == ProgramKind::Serves;
+        if let Some(act) =
+            line.version(&self.version).filter(|_| is_server && self.first.is_empty())
+        {
+            return act;
+        }
+        // Other programs of a server read its configuration too.
+        if !is_server
+            && !self.settings.is_empty()
+            && let Err(why) = self.server(line)
+        {
+            return Act::Fails(why);
+        }
         match &self.does {
-            ProgramKind::Serves => Act::Serves(Box::new(self.server(line))),
+            ProgramKind::Serves => {
+                self.server(line).map_or_else(Act::Fails, |server| Act::Serves(Box::new(server)))
+            }
+            ProgramKind::FileServer => file_server::httpd(line.words, line.folder),
+            ProgramKind::Signals(pairs) => {
+                let mut pairs = pairs.chunks_exact(2);
+                let pair = pairs.find(|pair| line.words.iter().any(|word| pair[0] == **word));
+                pair.map_or_else(
+                    || Act::Fails(format!("{}: invalid option", line.words[0])),
+                    |pair| Act::Signals(pair[1].clone()),
+                )
+            }
             ProgramKind::Ends(code, takes, prints) => {
                 Act::Ends { takes: *takes, prints: line.fill(prints, 0), code: *code }
             }
@@ -158,13 +227,20 @@ impl Behavior {
         }
     }
 
-    fn server(&self, line: &Line<'_>) -> Server {
+    fn server(&self, line: &Line<'_>) -> Result<Server, String> {
         let mut server = match &self.server {
             Some(server) => (**server).clone(),
             None => Server::new(&[], DefaultResponse::Connects),
         };
         server.ports = self.ports.iter().map(|p| (p.number(line), p.protocol)).collect();
         let port = server.ports.first().map_or(0, |(port, _)| *port);
+        let is_bound = self.binds.iter().find_map(|name| line.value(name));
+        let is_local = is_bound.is_some_and(|addresses| addresses.split(',').all(is_loopback));
+        let local = self.ports.iter().filter(|port| is_local || port.is_loopback(line));
+        server.loopback = local.map(|port| port.number(line)).collect();
+        if self.reloads {
+            server.reload_command = line.words.to_vec();
+        }
         let host = |text: &Str| {
             let text = line.fill(text, port);
             let known = |name: &str| match name {
@@ -186,13 +262,23 @@ impl Behavior {
             let folder = line.fill(&store.folder, port);
             server.store = Some(Arc::new(Store { speaks: store.speaks, folder, set }));
         }
+        if let Some(data) = server.data.take().filter(|data| !data.denied.is_empty()) {
+            let path = shell::files::join(line.folder, &line.fill(&data.path, port)).into();
+            let is_excused = line.words.iter().any(|word| word.contains("lost+found"));
+            let unclean = if is_excused {
+                Str::new()
+            } else {
+                line.fill_with(&data.unclean, port, &self.texts)
+            };
+            server.data = Some(Arc::new(DataDir { path, unclean, ..DataDir::clone(&data) }));
+        }
         for (what, options) in &self.takes {
             if let Some(value) = options.iter().find_map(|name| line.value(name)) {
                 take(&mut server, what, value);
             }
         }
-        settings::read(&mut server, &self.settings, line);
-        server
+        settings::read(&mut server, &self.settings, line)?;
+        Ok(server)
     }
 }
 

@@ -19,10 +19,8 @@ pub struct ImageCatalog {
     images: Vec<Arc<Image>>,
     names: BTreeMap<Str, usize>,
     clients: Vec<Arc<Client>>,
-    /// The names of Docker Official Images.
-    library: BTreeSet<Str>,
-    /// Valid prefixes of non-numeric tags, such as `latest` or `alpine`.
-    tag_words: BTreeSet<Str>,
+    /// The lists of words, by their keyword.
+    lists: BTreeMap<Str, BTreeSet<Str>>,
 }
 
 /// Returns the catalog of well-known images.
@@ -55,12 +53,17 @@ impl ImageCatalog {
 
     /// Returns whether `name` is a Docker Official Image.
     pub fn in_library(&self, name: &str) -> bool {
-        self.library.contains(name)
+        self.has_word("official", name)
     }
 
     /// Returns whether `word` is a valid prefix of a non-numeric tag.
     pub fn is_tag(&self, word: &str) -> bool {
-        self.tag_words.contains(word)
+        self.has_word("tagwords", word)
+    }
+
+    /// Returns whether the list with this keyword has a word.
+    pub fn has_word(&self, list: &str, word: &str) -> bool {
+        self.lists.get(list).is_some_and(|words| words.contains(word))
     }
 
     /// Looks up a client program by name.
@@ -110,8 +113,9 @@ fn read(text: &str) -> Result<ImageCatalog, String> {
         rest = after;
         let words: Vec<Str> = head.text.split_whitespace().map(Str::from).collect();
         match head.word {
-            "official" => catalog.library.extend(words),
-            "tagwords" => catalog.tag_words.extend(words),
+            "official" | "tagwords" | "repackagers" | "bindflags" | "localservers" => {
+                catalog.lists.entry(head.word.into()).or_default().extend(words);
+            }
             "client" => catalog.clients.push(Arc::new(client(words, &entry[1..])?)),
             "image" => {
                 let image = image(&catalog, &words, &entry[1..])?;
@@ -172,9 +176,12 @@ fn image(catalog: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<
             "shell" => image.shell = false,
             "user" => image.user = number()? as u32,
             "language" => image.language = true,
+            "open" => image.open = true,
+            "boot" => image.startup_cpu = Duration::millis(number()?),
             "clients" => image.clients = words(&field.text),
             "env" => {
                 let (name, value) = field.text.split_once('=').ok_or_else(wrong)?;
+                image.env.retain(|(known, _)| known != name);
                 image.env.push((name.into(), value.into()));
             }
             "needs" if field.text.is_empty() => image.needs = None,
@@ -242,7 +249,10 @@ fn line(program: &mut Behavior, field: &Field<'_>) -> Option<()> {
             let from = all[1..].to_vec();
             program.ports.push(Port { number: number.parse().ok()?, protocol, from });
         }
-        "starts" => server.starts_in = millis(0)?,
+        "starts" => {
+            server.starts_in = millis(0)?;
+            server.startup_cpu = millis(1).unwrap_or(Duration(server.starts_in.0 / 2));
+        }
         "ends" if text == "never" => server.term = Term::Ignores,
         "ends" => server.term = Term::Ends(all.first()?.parse().ok()?, millis(1)?),
         "log" => server.greeting.push(text.trim_end_matches('\n').into()),
@@ -275,9 +285,46 @@ fn line(program: &mut Behavior, field: &Field<'_>) -> Option<()> {
             server.store = Some(Arc::new(Store { speaks, folder, set: Vec::new() }));
         }
         "data" => {
-            let store = server.store.as_mut()?;
-            Arc::make_mut(store).folder = text.into();
+            if let Some(store) = &mut server.store {
+                Arc::make_mut(store).folder = text.into();
+            }
+            let data = Arc::make_mut(server.data.get_or_insert_default());
+            (data.path, data.is_image_volume) = (text.into(), true);
         }
+        _ => return startup_line(program, field.word, text),
+    }
+    Some(())
+}
+
+/// Applies a line about a program's kind, configuration or startup.
+fn startup_line(program: &mut Behavior, word: &str, text: &str) -> Option<()> {
+    let (all, server) = (words(text), program.server.as_mut()?);
+    let millis = |at: usize| Some(Duration::millis(all.get(at)?.parse().ok()?));
+    match word {
+        "denied" | "locked" | "unclean" | "reused" | "created" => {
+            let data = Arc::make_mut(server.data.as_mut()?);
+            let message = match word {
+                "denied" => &mut data.denied,
+                "locked" => &mut data.locked,
+                "unclean" => &mut data.unclean,
+                "reused" => &mut data.reused,
+                _ => &mut data.created,
+            };
+            *message = text.trim_end().into();
+        }
+        "writes" if text.is_empty() => server.writes.clear(),
+        "writes" => server
+            .writes
+            .push(text.split_once(' ').map(|(path, error)| (path.into(), error.into()))?),
+        "logs" => server.logs = all,
+        "inuse" => server.bind_error = text.into(),
+        "binds" => program.binds = all,
+        "tags" => program.tags = all,
+        "version" => program.version = text.into(),
+        "reloads" => program.reloads = true,
+        "assumed" => program.is_assumed = true,
+        "signals" => program.does = ProgramKind::Signals(all),
+        "fileserver" => program.does = ProgramKind::FileServer,
         "set" => program.set.push(text.into()),
         "settings" => program.settings = text.into(),
         "cpu" => server.cost = millis(0)?,
@@ -351,6 +398,7 @@ fn client(names: Vec<Str>, fields: &[Field<'_>]) -> Result<Client, String> {
             "up" => client.up = text.into(),
             "down" => client.down = text.into(),
             "open" => client.open = text.into(),
+            "version" => client.version = text.into(),
             "first" => client.first = text.into(),
             "code" => client.code = text.parse().map_err(|_| wrong())?,
             "speaks" => (client.pings, client.reads) = (text == "ping", text == "page"),

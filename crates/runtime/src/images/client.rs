@@ -36,6 +36,8 @@ pub struct Client {
     pub down: Str,
     /// The exit code when the connection fails.
     pub code: i32,
+    /// The output of `--version`.
+    pub version: Str,
     /// The script that implements interactive mode.
     pub open: Str,
 }

@@ -14,8 +14,9 @@ use super::catalog::catalog;
 use super::client::{Ask, Client};
 use super::description::Description;
 use super::fill::{Known, fill};
-use super::{file_server, is_userland, language, unknown};
+use super::{is_userland, language, unknown};
 use crate::image::{Image, ImageRegistry, Reference};
+use crate::node_tools::KUBECTL;
 use crate::program::{Program, quoted};
 use crate::rootfs;
 use crate::server::Server;
@@ -29,6 +30,10 @@ pub trait Tree {
     fn read(&self, path: &str) -> Option<Str>;
     /// Lists the entries of a directory.
     fn list(&self, folder: &str) -> Vec<String>;
+    /// Returns whether a file comes unchanged from the image.
+    fn is_from_image(&self, _path: &str) -> bool {
+        false
+    }
 }
 
 /// The environment that a program starts in.
@@ -77,6 +82,10 @@ pub enum Act {
     },
     /// Sends a request to a server and prints the response.
     Asks(Box<Ask>),
+    /// Prints this error and exits with code 1.
+    Fails(String),
+    /// Sends a signal to the container's server.
+    Signals(Str),
 }
 
 /// A container's image and its role in the Pod. Replicas have equal values.
@@ -99,6 +108,8 @@ pub struct ImageContext {
     /// Whether the container looks like an operator, which would reconcile custom resources on a
     /// real cluster.
     pub is_operator_image: bool,
+    /// Whether the image may have any file or program, beyond those that are known.
+    pub is_open: bool,
     /// The container's name.
     pub container: Str,
     /// How many of `ports` the container declares. The others follow them.
@@ -113,6 +124,7 @@ impl PartialEq for ImageContext {
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
             && (&self.ports, self.runs_to_completion, self.alone)
                 == (&other.ports, other.runs_to_completion, other.alone)
+            && self.is_open == other.is_open
             && (&self.container, &self.description) == (&other.container, &other.description)
     }
 }
@@ -145,7 +157,9 @@ impl ImageContext {
         let ports = ports(spec);
         let watched = spec.readiness_probe.is_some() || spec.liveness_probe.is_some();
         let ends = matches!(pod.restart_policy.as_str(), "Never" | "OnFailure");
+        let is_repackaged = short.split('/').any(|part| catalog().has_word("repackagers", part));
         ImageContext {
+            is_open: image.open || is_repackaged,
             image,
             name: short.rsplit('/').next().unwrap_or_default().into(),
             tag,
@@ -180,6 +194,10 @@ impl ImageContext {
         }
         let words = image.command_line(command, args);
         let name = words.first().map_or("", |word| base_name(word));
+        // No shell splits the command, so the spaces are part of the file name.
+        if let Some(first) = words.first().filter(|first| first.contains(char::is_whitespace)) {
+            return Err(not_found(first));
+        }
         if let Some((names, message)) = &image.needs
             && command.is_empty()
             && name == image.main()
@@ -189,9 +207,9 @@ impl ImageContext {
             return Ok(Program::Task { takes, prints: format!("{message}\n").into(), code: 1 });
         }
         if let Some(program) = script(name, &words) {
-            return Ok(program);
+            return if self.has_shell(name) { Ok(program) } else { Err(not_found(&words[0])) };
         }
-        if self.client(name).is_some() {
+        if self.client(name).is_some() || name == KUBECTL && self.has(name) {
             return Ok(Program::Script(quoted(&words), Vec::new()));
         }
         match self.command(&words, Some(""), true, process_env) {
@@ -203,7 +221,12 @@ impl ImageContext {
             Some(Act::Serves(server)) => Ok(Program::Server(Arc::new(*server))),
             Some(Act::Runs(script, args)) => Ok(Program::Script(script, args)),
             Some(Act::Ends { takes, prints, code }) => Ok(Program::Task { takes, prints, code }),
-            Some(Act::Asks(_)) => Ok(Program::Script(quoted(&words), Vec::new())),
+            Some(Act::Fails(why)) => Ok(Program::Task {
+                takes: Duration::millis(60),
+                prints: (why + "\n").into(),
+                code: 1,
+            }),
+            Some(Act::Asks(_) | Act::Signals(_)) => Ok(Program::Script(quoted(&words), Vec::new())),
             None if image.shell && self.has_tool(name) => {
                 Ok(Program::Script(quoted(&words), Vec::new()))
             }
@@ -227,17 +250,19 @@ impl ImageContext {
         let words = &words[wrappers(words)..];
         let first = words.first()?;
         let name = base_name(first);
+        let line = Line { words, tag: &self.tag, folder: &self.folder, process_env };
         if let Some(client) = self.client(name) {
-            return Some(client.act(words, input, process_env));
+            let version = line.version(&client.version).filter(|_| !client.version.is_empty());
+            return Some(version.unwrap_or_else(|| client.act(words, input, process_env)));
         }
         if name == unknown::SERVER {
             return self.command(&words[1..], input, true, process_env);
         }
-        if file_server::is_httpd(&self.name, name) {
-            return Some(file_server::httpd(words, &self.folder));
-        }
         if let Some(behavior) = self.behavior(name, words.get(1)) {
-            let mut act = behavior.act(&Line { words, tag: &self.tag, process_env });
+            let mut act = behavior.act(&line);
+            if behavior.is_assumed {
+                process_env.assume(unknown::not_run(&self.container, words));
+            }
             if let Act::Serves(server) = &mut act
                 && self.image.open
                 && server.greeting.is_empty()
@@ -254,6 +279,9 @@ impl ImageContext {
         let image_file = if first.contains('/') { process_env.files.read(first) } else { None };
         if let Some(text) = image_file.as_ref().filter(|text| text.starts_with("#!")) {
             let head = text.lines().next().unwrap_or_default();
+            if !head.contains("env ") && head.contains("/bash") && !self.has_shell("bash") {
+                return Some(ends(0, format!("exec {first}: no such file or directory\n"), 255));
+            }
             if head.ends_with("sh") || head.contains("sh ") {
                 let args = words[1..].iter().map(Str::from).collect();
                 return Some(match ::shell::commands::script_file(first, text) {
@@ -262,7 +290,7 @@ impl ImageContext {
                 });
             }
         }
-        if let Some(act) = language::act(self, name, words) {
+        if let Some(act) = language::act(self, name, words, process_env) {
             return Some(act);
         }
         let program = image_file.is_some_and(|text| text.starts_with(BINARY));
@@ -274,7 +302,7 @@ impl ImageContext {
     pub fn has(&self, program: &str) -> bool {
         let name = base_name(program);
         self.is_unknown_program(name)
-            || file_server::is_httpd(&self.name, name)
+            || name == KUBECTL && self.image.clients.iter().any(|client| client == name)
             || self.client(name).is_some()
             || self
                 .image
@@ -286,7 +314,12 @@ impl ImageContext {
     /// Returns whether the image defines a program for this name and first argument.
     pub fn brings(&self, name: &str, first: Option<&str>) -> bool {
         let first = first.map(str::to_string);
-        self.image.programs.iter().any(|candidate| candidate.fits(name, first.as_ref()))
+        self.image.programs.iter().any(|candidate| candidate.fits(name, first.as_ref(), &self.tag))
+    }
+
+    /// Returns whether the image has the named shell.
+    fn has_shell(&self, name: &str) -> bool {
+        self.is_open || self.image.shell && self.has_tool(name)
     }
 
     /// Returns whether the image has the named standard Unix tool.
@@ -300,7 +333,7 @@ impl ImageContext {
         let known = self.files().iter().find(|(assumed, _)| assumed == path);
         let assumed = || {
             let name = base_name(path);
-            let file = self.image.open && !name.is_empty() && !path.starts_with("/dev/");
+            let file = self.is_open && !name.is_empty() && !path.starts_with("/dev/");
             let program = path.contains("/bin/") || !name.contains('.');
             file.then(|| if program { BINARY.into() } else { Str::new() })
         };
@@ -313,22 +346,22 @@ impl ImageContext {
     }
 
     /// Returns whether `name` is treated as an unknown application program.
-    fn is_unknown_program(&self, name: &str) -> bool {
-        (self.image.open || self.image.language) && !is_userland(name)
+    pub(crate) fn is_unknown_program(&self, name: &str) -> bool {
+        (self.is_open || self.image.language) && !is_userland(name)
     }
 
     fn behavior(&self, name: &str, first: Option<&String>) -> Option<&Behavior> {
-        let fits = |behavior: &&Behavior| behavior.fits(name, first);
+        let fits = |behavior: &&Behavior| behavior.fits(name, first, &self.tag);
         let of = |image: &'_ Image| -> Option<usize> {
             // Prefer a definition for this subcommand over a general one.
-            let special =
-                image.programs.iter().position(|b| !b.first.is_empty() && b.fits(name, first));
+            let special = image.programs.iter().position(|b| !b.first.is_empty() && fits(&b));
             special.or_else(|| image.programs.iter().position(|b| fits(&b)))
         };
         match of(&self.image) {
             Some(at) => self.image.programs.get(at),
-            None if self.image.open => {
-                catalog().official().find_map(|image| image.programs.get(of(image)?))
+            None if self.is_open => {
+                let servers = catalog().official().filter(|image| !is_userland(image.main()));
+                { servers }.find_map(|image| image.programs.get(of(image)?))
             }
             None => None,
         }
@@ -338,9 +371,8 @@ impl ImageContext {
         let client = catalog().client(name)?;
         // These helper clients are always available, for the scripts in `images.txt`.
         let plain = matches!(name, "reach" | "fetch" | "keys");
-        let has = plain
-            || self.image.open
-            || self.image.clients.iter().any(|candidate| candidate == name);
+        let has =
+            plain || self.is_open || self.image.clients.iter().any(|candidate| candidate == name);
         has.then_some(client)
     }
 }

@@ -1,7 +1,6 @@
 //! HTTP routes that call other services before they respond: `calls` and `fails` in `images.txt`.
 //!
 //! Known deviations:
-//! - Probes don't reach the dependencies, and see the response as if every call had succeeded.
 //! - The access log is written before the calls, so it can't show their effect on the status.
 
 use api::Json;
@@ -81,8 +80,9 @@ impl Dependency {
                 Payload::Text(question.write().into())
             }
         };
-        let port = port.parse().unwrap_or(if scheme == "https" { 443 } else { 80 });
-        (!host.is_empty()).then(|| Upstream { to: To::Name(host.into()), port, payload })
+        let port = port.parse().ok().or_else(|| super::unknown::default_port(scheme)).unwrap_or(80);
+        let to = host.parse().map_or_else(|_| To::Name(host.into()), To::Ip);
+        (!host.is_empty()).then_some(Upstream { to, port, payload })
     }
 }
 

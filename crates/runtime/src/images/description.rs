@@ -174,7 +174,7 @@ impl Description {
                 (*takes, *code) =
                     (self.runs_for.unwrap_or(*takes), self.exit_code.unwrap_or(*code));
             }
-            Act::Runs(..) | Act::Asks(_) => {}
+            Act::Runs(..) | Act::Asks(_) | Act::Fails(_) | Act::Signals(_) => {}
         }
     }
 

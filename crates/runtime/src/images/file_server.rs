@@ -7,14 +7,10 @@ use crate::program::quote;
 use crate::server::{DefaultResponse, Server, Term};
 use crate::shell::compile;
 
-/// Returns whether a command is BusyBox `httpd`. Alpine ships it in a separate package.
-pub fn is_httpd(image: &str, name: &str) -> bool {
-    name == "httpd" && image.starts_with("busybox")
-}
-
 /// Runs `httpd [-f] [-p [ADDRESS:]PORT] [-h DIR]`. Without `-f`, it runs in the background.
 pub fn httpd(words: &[String], folder: &str) -> Act {
     let (mut port, mut home, mut stays) = (80, folder.to_string(), false);
+    let mut is_local = false;
     let mut rest = words.iter().skip(1);
     while let Some(word) = rest.next() {
         let Some(flags) = word.strip_prefix('-') else { continue };
@@ -26,7 +22,10 @@ pub fn httpd(words: &[String], folder: &str) -> Act {
             let joined = &flags[at + 1..];
             let value = if joined.is_empty() { rest.next().map_or("", |w| w) } else { joined };
             match flag {
-                'p' => port = value.rsplit(':').next().and_then(|p| p.parse().ok()).unwrap_or(80),
+                'p' => {
+                    port = value.rsplit(':').next().and_then(|p| p.parse().ok()).unwrap_or(80);
+                    is_local = crate::startup::is_loopback(value);
+                }
                 'h' => home = shell::files::join(folder, value),
                 _ => {}
             }
@@ -34,7 +33,9 @@ pub fn httpd(words: &[String], folder: &str) -> Act {
         }
     }
     if stays {
-        return Act::Serves(Box::new(server(port, &home, Str::new(), Str::new()).starts(0)));
+        let mut server = server(port, &home, Str::new(), Str::new()).starts(0);
+        server.loopback.extend(is_local.then_some(port));
+        return Act::Serves(Box::new(server));
     }
     let again: Vec<String> = words[1..].iter().map(|word| quote(word)).collect();
     match compile(&format!("httpd -f {} &", again.join(" "))) {
@@ -44,10 +45,13 @@ pub fn httpd(words: &[String], folder: &str) -> Act {
 }
 
 /// Returns the server for `python -m http.server PORT`.
-pub fn python(port: u16, folder: &str) -> Server {
+pub fn python(port: u16, folder: &str, words: &[String]) -> Server {
     let welcome = base::lit!("<title>Directory listing for /</title>\n");
-    let greeting = format!("Serving HTTP on 0.0.0.0 port {port} (http://0.0.0.0:{port}/) ...");
-    server(port, folder, welcome, base::lit!("SimpleHTTP/0.6")).with_startup_log(&[&greeting])
+    let mut server = server(port, folder, welcome, base::lit!("SimpleHTTP/0.6"));
+    super::loopback::apply(&mut server, words, &Default::default(), None);
+    let ip = if server.loopback.is_empty() { "0.0.0.0" } else { "127.0.0.1" };
+    server
+        .with_startup_log(&[&format!("Serving HTTP on {ip} port {port} (http://{ip}:{port}/) ...")])
 }
 
 fn server(port: u16, folder: &str, welcome: Str, name: Str) -> Server {

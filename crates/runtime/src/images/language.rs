@@ -9,11 +9,16 @@ use super::context::{Act, ImageContext, ProcessEnv, base_name, ends};
 use super::file_server;
 
 /// Simulates an interpreter that is started with a one-liner or without a program.
-pub fn act(image_context: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
+pub fn act(
+    image_context: &ImageContext,
+    name: &str,
+    words: &[String],
+    process_env: &ProcessEnv<'_>,
+) -> Option<Act> {
     const NAMES: &[&str] = &[
         "python", "python3", "perl", "node", "ruby", "php", "java", "go", "jshell", "irb", "deno",
     ];
-    if !NAMES.contains(&name) || !(image_context.image.language || image_context.image.open) {
+    if !NAMES.contains(&name) || !(image_context.image.language || image_context.is_open) {
         return None;
     }
     let first = words.get(1).map(String::as_str);
@@ -22,7 +27,11 @@ pub fn act(image_context: &ImageContext, name: &str, words: &[String]) -> Option
         && server == "http.server"
     {
         let port = rest.iter().find_map(|arg| arg.parse().ok()).unwrap_or(8000);
-        return Some(Act::Serves(Box::new(file_server::python(port, &image_context.folder))));
+        return Some(Act::Serves(Box::new(file_server::python(
+            port,
+            &image_context.folder,
+            words,
+        ))));
     }
     let text = words[1..].join(" ");
     if name == "perl" && text.contains("bpi(") {
@@ -32,9 +41,26 @@ pub fn act(image_context: &ImageContext, name: &str, words: &[String]) -> Option
     let short = matches!(
         first,
         None | Some(
-            "-c" | "-e" | "-r" | "-wle" | "-le" | "-E" | "--version" | "-V" | "-v" | "-a" | "-de0"
+            "-c" | "-e"
+                | "-r"
+                | "-wle"
+                | "-le"
+                | "-E"
+                | "--version"
+                | "-version"
+                | "-V"
+                | "-v"
+                | "-a"
+                | "-de0"
         )
     );
+    if short && words.len() > 2 {
+        process_env.assume(format!(
+            "The simulator doesn't run {name} code, and guesses its output and exit code in container {} from \
+             its literals. A shell script does run.",
+            image_context.container
+        ));
+    }
     short.then(|| ends(200, printed(&text), code(&text)))
 }
 

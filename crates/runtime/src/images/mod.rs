@@ -12,20 +12,18 @@ pub mod description;
 mod file_server;
 pub mod fill;
 mod language;
+mod loopback;
+mod nginx;
 mod settings;
 pub mod store;
 #[cfg(test)]
 mod tests;
-mod unknown;
+pub(crate) mod unknown;
 
 pub use client::Ask;
 pub use context::{Act, ImageContext, ProcessEnv, Tree, base_name, wrappers};
-pub use file_server::is_httpd;
 
 use base::Str;
-
-use super::server::Server;
-use super::shell::vm::Env;
 
 /// An empty filesystem.
 pub(super) struct EmptyTree;
@@ -37,18 +35,6 @@ impl Tree for EmptyTree {
 
     fn list(&self, _: &str) -> Vec<String> {
         Vec::new()
-    }
-}
-
-/// Returns the well-known server that a command line starts, if any.
-pub fn server(words: &[String], env: &Env, hostname: &str) -> Option<Server> {
-    let name = words.first()?.rsplit('/').next()?;
-    let process_env = ProcessEnv::new(env, hostname, &EmptyTree);
-    let mut programs = catalog::catalog().official().flat_map(|image| image.programs.iter());
-    let program = programs.find(|program| program.fits(name, words.get(1)))?;
-    match program.act(&behavior::Line { words, tag: "", process_env: &process_env }) {
-        Act::Serves(server) => Some(*server),
-        _ => None,
     }
 }
 

@@ -11,7 +11,7 @@ use network::Protocol;
 
 use super::context::{Act, ImageContext, ProcessEnv, ends};
 use super::description::ANNOTATION;
-use super::language;
+use super::{language, loopback};
 use crate::program::{Program, quote};
 use crate::server::{Answer, DefaultResponse, Row, Server, Term};
 use crate::shell::compile;
@@ -88,6 +88,9 @@ fn assumption(image_context: &ImageContext, act: &Act) -> String {
         ),
         _ => ("exits with code 0 after 1.5s".into(), "runsFor: 30s, exitCode: 1".into()),
     };
+    if matches!(act, Act::Serves(server) if !server.loopback.is_empty()) {
+        behavior += ". Its arguments suggest that it listens on 127.0.0.1, where only the Pod itself reaches it";
+    }
     if image_context.is_operator_image {
         behavior += ". As an operator, it reconciles nothing";
     }
@@ -119,7 +122,10 @@ pub fn server(
         let answer = Answer::Text(200, text.into());
         server.rows = Arc::new([Row { path: base::lit!("*"), after: Duration::ZERO, answer }]);
     }
-    server.starts_in = Duration::millis(200);
+    loopback::apply(&mut server, words, process_env.env, source.as_deref());
+    (server.starts_in, server.startup_cpu) =
+        (Duration::millis(200), image_context.image.startup_cpu);
+    server.is_stand_in = true;
     server.term = Term::Ends(0, Duration::millis(100));
     server
 }

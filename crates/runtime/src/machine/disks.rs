@@ -70,6 +70,9 @@ impl Machine {
                 else {
                     continue;
                 };
+                if data.locked.is_empty() {
+                    continue;
+                }
                 let held = container.set.mounts.iter().filter_map(|mount| {
                     let rest = below(&data.path, &mount.path)?;
                     Some((

@@ -16,8 +16,10 @@ mod tables;
 mod tests;
 
 use base::Str;
+use shell::Files;
 
 use crate::server::RequestContext;
+use crate::startup::MARKER;
 
 /// The configuration of a database server.
 #[derive(Clone, Debug, PartialEq)]
@@ -133,7 +135,7 @@ impl Store {
         match self.speaks {
             DbProtocol::Keys => redis::answer(self, question, text, at),
             DbProtocol::Mysql | DbProtocol::Postgres => Ok(match question {
-                Some(question) => tables::answer(self, &question, at),
+                Some(question) => tables::answer(&self.as_initialized(&at.files), &question, at),
                 None => String::new(),
             }),
             DbProtocol::Guestbook => Ok(String::new()),
@@ -148,8 +150,31 @@ impl Store {
     /// Returns the values of a setting, last one first.
     fn setting<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         let pairs = self.set.iter().rev().filter_map(|line| line.split_once(' '));
-        pairs.filter(move |(setting_name, _)| *setting_name == name).map(|(_, value)| value.trim())
+        // A line break at the end of a password is part of it, except for PostgreSQL's initdb.
+        let is_exact = matches!(name, "password" | "user" | "requirepass")
+            && self.speaks != DbProtocol::Postgres;
+        let values = pairs.filter(move |(setting_name, _)| *setting_name == name);
+        values.map(move |(_, value)| if is_exact { value.trim_matches(' ') } else { value.trim() })
     }
+
+    /// Returns the settings that count only when a data directory is initialized, one per line.
+    pub fn credentials(&self) -> String {
+        self.set.iter().filter(|line| is_credential(line)).map(|line| escape(line) + "\n").collect()
+    }
+
+    /// Returns the store with the credentials of its data directory's first start.
+    fn as_initialized(&self, files: &Files<'_>) -> Store {
+        let mut store = self.clone();
+        if let Some(text) = files.read(&format!("{}/{MARKER}", self.folder)) {
+            store.set.retain(|line| !is_credential(line));
+            store.set.extend(text.lines().map(|line| Str::from(unescape(line))));
+        }
+        store
+    }
+}
+
+fn is_credential(setting: &str) -> bool {
+    ["password ", "user ", "database "].iter().any(|name| setting.starts_with(name))
 }
 
 /// Escapes backslashes, tabs and newlines, so that a value fits in one field of a data file.

@@ -162,6 +162,26 @@ impl Session<'_, '_> {
         (!known).then(|| format!("{failed} FATAL:  database \"{}\" does not exist", self.database))
     }
 
+    /// Runs `ALTER USER NAME … 'PASSWORD'`, which stores the new password in the data directory.
+    fn alter_user(&mut self, r: &mut Reader<'_>) -> Answer {
+        let (
+            Some(Token::Word(name) | Token::Name(name) | Token::Text(name)),
+            Some(Token::Text(password)),
+        ) = (r.tokens.get(r.at), r.tokens.last())
+        else {
+            return Err(near(r.tokens, r.at));
+        };
+        let mut store = self.store.clone();
+        let setting =
+            if self.mysql && name != "root" { format!("user {name}") } else { "password".into() };
+        store.set.retain(|line| !line.starts_with(&format!("{setting} ")));
+        store.set.push(format!("{setting} {password}").into());
+        let path = format!("{}/{}", store.folder, crate::startup::MARKER);
+        let written = self.cx.files.put(&path, shell::files::Node::file(store.credentials()));
+        written.map_err(|why| failure(1396, "HY000", why.into(), why.into()))?;
+        Ok(Outcome::Done("ALTER ROLE", 0))
+    }
+
     /// Parses and evaluates the next expression.
     fn value(&self, r: &mut Reader<'_>, table: Option<(&Table, &[Cell])>) -> Result<Cell, Failure> {
         let seen = Scope { facts: &|name| self.fact(name), table };
@@ -307,6 +327,7 @@ impl Session<'_, '_> {
                 Ok(Outcome::Done("", 0))
             }
             "create" if r.take("database") || r.take("schema") && self.mysql => self.create(&mut r),
+            "alter" if r.take("user") || r.take("role") => self.alter_user(&mut r),
             "create" if r.take("table") => self.create_table(&mut r),
             "drop" if r.take("database") || r.take("schema") && self.mysql => self.drop(&mut r),
             "drop" if r.take("table") => {

@@ -1,0 +1,54 @@
+//! The CPU and memory that a container uses.
+
+use base::{Duration, Instant};
+
+use super::Container;
+use crate::cpu::share;
+
+impl Container {
+    /// Returns the CPU time used so far by requests and scripts.
+    pub fn used(&self, now: Instant) -> Duration {
+        self.cpu.as_ref().map_or(Duration::ZERO, |cpu| cpu.used(now))
+    }
+
+    /// Returns the constant CPU load that the container's server asks for, in millicores.
+    pub fn load(&self) -> i64 {
+        self.any_server().map_or(0, |server| server.load.min(self.set.cpu))
+    }
+
+    /// Returns the CPU time that the constant load has lost to other containers.
+    pub fn denied(&self, now: Instant) -> Duration {
+        self.cpu.as_ref().map_or(Duration::ZERO, |cpu| cpu.denied(now))
+    }
+
+    /// Returns whether requests are delayed by CPU throttling.
+    pub fn is_throttled(&self, now: Instant) -> bool {
+        self.cpu.as_ref().is_some_and(|cpu| cpu.wait(now) > Duration::ZERO)
+    }
+
+    /// Returns how many millicores the container would use, judging by its usage since the last call.
+    pub(crate) fn cpu_demand(&mut self, now: Instant, level: Option<f64>) -> i64 {
+        let measured = self.cpu.as_mut().map_or(0, |cpu| cpu.sample(now, self.started));
+        // A container that used up its share may want more.
+        let is_starved = level.is_some() && measured * 10 >= share(&self.set, level) * 9;
+        (self.load() + if is_starved { measured * 2 } else { measured }).min(self.set.cpu)
+    }
+
+    /// Cuts the constant load to the container's share.
+    pub(crate) fn limit_load(&mut self, now: Instant, level: Option<f64>) {
+        let excess = (self.load() - share(&self.set, level)).max(0);
+        if excess > 0 || self.cpu.is_some() {
+            self.cpu.get_or_insert_default().deny(now, excess);
+        }
+    }
+
+    pub(crate) fn charge_cpu(&mut self, cost: Duration) {
+        self.cpu.get_or_insert_default().charge(cost);
+    }
+
+    /// Returns the current memory usage in bytes, including script variables and pipes.
+    pub fn memory_used(&self) -> i64 {
+        let Some(table) = &self.process_table else { return self.memory };
+        self.memory.max(table.server_memory()) + table.processes.memory() as i64
+    }
+}

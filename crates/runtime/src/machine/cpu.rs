@@ -1,0 +1,73 @@
+//! Shares a node's CPUs between its containers in proportion to their requests, like `cpu.weight`.
+
+use base::{Duration, Instant};
+use network::IpAddr;
+
+use super::Machine;
+use crate::container::{Container, Settings};
+use crate::cpu::share;
+
+impl Machine {
+    /// Measures what the containers demand, and limits each to its share if that exceeds
+    /// `capacity` millicores.
+    pub fn share_cpu(&mut self, now: Instant, capacity: i64) {
+        let level = self.cpu_level;
+        let mut demands: Vec<(i64, i64)> = Vec::new();
+        for container in self.running_containers() {
+            let demand = container.cpu_demand(now, level);
+            demands.extend((demand > 0).then_some((demand, container.set.cpu_weight)));
+        }
+        self.cpu_level = fair_level(&mut demands, capacity);
+        if level.is_some() || self.cpu_level.is_some() {
+            let level = self.cpu_level;
+            self.running_containers().for_each(|container| container.limit_load(now, level));
+        }
+    }
+
+    /// Returns the millicores that a container can use at present.
+    pub fn cpu_share(&self, set: &Settings) -> i64 {
+        share(set, self.cpu_level)
+    }
+
+    /// Charges CPU time to the Pod with this IP address, for work that a cluster add-on does in its name.
+    pub fn charge_cpu(&mut self, ip: IpAddr, cost: Duration) {
+        let pod = self.by_ip.get(&ip).and_then(|uid| self.pods.get_mut(uid));
+        if let Some(container) = pod.and_then(|pod| pod.slots.last_mut()?.current.as_mut()) {
+            container.charge_cpu(cost);
+        }
+    }
+
+    fn running_containers(&mut self) -> impl Iterator<Item = &mut Container> {
+        let slots = self.pods.values_mut().flat_map(|pod| &mut pod.slots);
+        slots.filter_map(|slot| slot.current.as_deref_mut()).filter(|container| container.running())
+    }
+}
+
+/// Returns the millicores per unit of weight at which the demands, each with its weight, use up the
+/// capacity. Returns `None` if all of them fit.
+fn fair_level(demands: &mut [(i64, i64)], mut capacity: i64) -> Option<f64> {
+    if demands.iter().map(|(demand, _)| demand).sum::<i64>() <= capacity {
+        return None;
+    }
+    base::sort::by_key(demands, |(demand, weight)| demand * 1_000 / weight);
+    let mut weights: i64 = demands.iter().map(|(_, weight)| weight).sum();
+    for (demand, weight) in demands.iter() {
+        if demand * weights > capacity * weight {
+            break;
+        }
+        (capacity, weights) = (capacity - demand, weights - weight);
+    }
+    Some(capacity as f64 / weights.max(1) as f64)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_modest_containers_leave_is_split_by_weight() {
+        assert_eq!(fair_level(&mut [(1_000, 2), (3_000, 2)], 4_000), None);
+        assert_eq!(fair_level(&mut [(4_000, 100), (4_000, 300)], 4_000), Some(10.0));
+        assert_eq!(fair_level(&mut [(4_000, 100), (400, 100), (4_000, 200)], 4_000), Some(12.0));
+    }
+}
