@@ -2,19 +2,16 @@
 
 use base::Str;
 
+use crate::arithmetic::{ArithmeticVariables, sum};
+use crate::braces::expand_braces;
 use crate::files::{MISSING, join};
 use crate::parse::{Piece, Var, Word};
 use crate::process::{Process, Value};
-use crate::text::{
-    ArithmeticVariables, EXPANSION_BYTES_MAX, fits, has_wildcard, literal, replace, strip, sum,
-    unquoted, zero_padded,
-};
+use crate::text::{EXPANSION_BYTES_MAX, fits, has_wildcard, literal, replace, strip, unquoted};
 use crate::vm::World;
 
 /// The maximum number of words that a command can expand to.
-const WORDS_MAX: usize = 20_000;
-/// The maximum number of brace groups that are expanded in one word, which bounds the recursion.
-const BRACES_MAX: usize = 200;
+pub(crate) const WORDS_MAX: usize = 20_000;
 
 /// Gives arithmetic expansion access to a process's variables.
 pub(crate) struct ProcessVariables<'a>(pub &'a mut Process);
@@ -29,8 +26,16 @@ impl ArithmeticVariables for ProcessVariables<'_> {
             None => self.0.get(name).unwrap_or_default(),
         };
         let text = text.trim();
-        text.parse()
-            .unwrap_or_else(|_| if text.is_empty() { 0 } else { sum(text, &mut NoVariables) })
+        let is_octal = text.len() > 1 && text.starts_with('0');
+        match text.parse() {
+            Ok(number) if !is_octal => number,
+            // A value can itself be an expression, whose variables must be plain numbers.
+            _ => sum(text, &mut PlainVariables(self.0)),
+        }
+    }
+
+    fn fail(&mut self, text: &str, why: &'static str) {
+        self.0.fatal_error(text.trim(), why);
     }
 
     fn set(&mut self, name: &str, value: i64) {
@@ -50,15 +55,19 @@ impl ProcessVariables<'_> {
     }
 }
 
-/// An arithmetic context without variables.
-struct NoVariables;
+/// An arithmetic context that doesn't evaluate or change its variables.
+struct PlainVariables<'a>(&'a mut Process);
 
-impl ArithmeticVariables for NoVariables {
-    fn get(&mut self, _: &str) -> i64 {
-        0
+impl ArithmeticVariables for PlainVariables<'_> {
+    fn get(&mut self, name: &str) -> i64 {
+        self.0.get(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
     }
 
     fn set(&mut self, _: &str, _: i64) {}
+
+    fn fail(&mut self, text: &str, why: &'static str) {
+        self.0.fatal_error(text.trim(), why);
+    }
 }
 
 impl Process {
@@ -183,7 +192,9 @@ impl Process {
             }
         }
         if joined && var.quoted {
-            return vec![join_all(&values).to_string()];
+            let separator: String =
+                self.get("IFS").map_or(" ".into(), |all| all.chars().take(1).collect());
+            return vec![values.iter().map(Str::as_str).collect::<Vec<_>>().join(&separator)];
         }
         values.into_iter().map(|value| value.to_string()).collect()
     }
@@ -254,7 +265,15 @@ impl Process {
                 let len = len.map(|len| sum(&len, &mut ProcessVariables(self)));
                 part(&value, from, len)
             }
-            _ => value.to_string(),
+            _ => match arg(self, 0).as_str() {
+                "Q" => format!("'{}'", value.replace('\'', "'\\''")),
+                "U" => value.to_uppercase(),
+                "L" => value.to_lowercase(),
+                _ => {
+                    self.fatal_error(&var.name, "bad substitution");
+                    String::new()
+                }
+            },
         }
     }
 
@@ -262,54 +281,15 @@ impl Process {
     pub(crate) fn fields(&mut self, words: &[Word], world: &mut World<'_>) -> Vec<String> {
         let (mut out, mut bytes) = (Vec::new(), 0);
         let separators = self.get("IFS").unwrap_or(base::lit!(" \t\n"));
-        for word in words {
+        let bash = self.flags.bash;
+        for word in words.iter().flat_map(|word| expand_braces(word, bash)) {
             let mut fields = Fields::default();
-            // An empty string next to a quoted "$@" must not create a field.
-            let all =
-                |piece: &Piece| matches!(piece, Piece::Var(var) if var.quoted && var.name == "@");
-            let has_all = word.iter().any(all);
-            for (i, piece) in word.iter().enumerate() {
-                match piece {
-                    Piece::Text(text, quoted) => {
-                        fields.some |= *quoted && !has_all || !text.is_empty();
-                        if *quoted {
-                            fields.open.push_str(&literal(text));
-                        } else if i == 0 && text.starts_with('~') {
-                            fields.open.push_str(&self.home(text));
-                        } else {
-                            fields.open.push_str(text);
-                        }
-                    }
-                    piece if is_quoted(piece) => {
-                        let values = self.values(piece, world);
-                        // "$@" without parameters expands to no fields.
-                        fields.some |= !values.is_empty();
-                        for (n, value) in values.iter().enumerate() {
-                            if n > 0 {
-                                fields.end();
-                                fields.some = true;
-                            }
-                            fields.open.push_str(&literal(value));
-                        }
-                    }
-                    piece => {
-                        for (n, value) in self.values(piece, world).iter().enumerate() {
-                            if n > 0 {
-                                fields.end();
-                            }
-                            fields.split(value, &separators);
-                        }
-                    }
-                }
-                if self.is_too_large(bytes + fields.bytes + fields.open.len()) {
-                    return Vec::new();
-                }
+            self.add_word(&word, false, &separators, &mut fields, world);
+            if self.is_too_large(bytes + fields.bytes + fields.open.len()) {
+                return Vec::new();
             }
             fields.end();
-            let bash = self.flags.bash;
-            for pattern in
-                fields.done.into_iter().flat_map(|p| if bash { braces(&p) } else { vec![p] })
-            {
+            for pattern in fields.done {
                 bytes += pattern.len();
                 if out.len() >= WORDS_MAX || bytes > EXPANSION_BYTES_MAX {
                     self.fatal_error("sh", "Argument list too long");
@@ -328,6 +308,74 @@ impl Process {
         out
     }
 
+    /// Adds a word's pieces to the fields. With `splits_text`, unquoted text is split too, as in `${x:-a b}`.
+    fn add_word(
+        &mut self,
+        word: &Word,
+        splits_text: bool,
+        separators: &str,
+        fields: &mut Fields,
+        world: &mut World<'_>,
+    ) {
+        // An empty string next to a quoted "$@" or "${array[@]}" must not create a field.
+        let is_all = |var: &Var| {
+            var.name == "@"
+                || matches!(var.index.as_deref(), Some([Piece::Text(text, _)]) if text == "@")
+        };
+        let has_all =
+            word.iter().any(|piece| matches!(piece, Piece::Var(var) if var.quoted && is_all(var)));
+        for (i, piece) in word.iter().enumerate() {
+            match piece {
+                Piece::Text(text, true) => {
+                    fields.some |= !has_all || !text.is_empty();
+                    fields.add(&literal(text));
+                }
+                Piece::Text(text, false) if splits_text => fields.split(text, separators),
+                Piece::Text(text, false) if i == 0 && text.starts_with('~') => {
+                    fields.add(&self.home(text))
+                }
+                Piece::Text(text, false) => fields.add(text),
+                Piece::Var(var) if let Some(word) = self.chosen_word(var) => {
+                    self.add_word(word, true, separators, fields, world);
+                }
+                piece => {
+                    for (n, value) in self.values(piece, world).iter().enumerate() {
+                        // Unquoted values are joined by the first separator, and split again.
+                        match separators.get(..1).filter(|_| !is_quoted(piece)) {
+                            _ if n == 0 => {}
+                            Some(first) => fields.split(first, separators),
+                            None => fields.end(),
+                        }
+                        if is_quoted(piece) {
+                            fields.some = true;
+                            fields.add(&literal(value));
+                        } else {
+                            fields.split(value, separators);
+                        }
+                    }
+                }
+            }
+            if fields.bytes + fields.open.len() > EXPANSION_BYTES_MAX {
+                return;
+            }
+        }
+    }
+
+    /// Returns the word that an unquoted `${name:-word}` or `${name:+word}` stands for, which keeps its own quotes.
+    fn chosen_word<'a>(&self, var: &'a Var) -> Option<&'a Word> {
+        let op = var.op.filter(|op| !var.quoted && matches!(op, '-' | '+'))?;
+        let value = match var.index.as_deref() {
+            None if matches!(var.name.as_str(), "@" | "*") => self.args.first().cloned(),
+            None => self.get(&var.name),
+            Some([Piece::Text(text, _)]) if text == "@" => {
+                self.elements(&var.name).pop().map(|(_, value)| value)
+            }
+            Some(_) => return None,
+        };
+        let is_set = value.is_some_and(|value| !var.colon || !value.is_empty());
+        var.args.first().filter(|_| is_set == (op == '+'))
+    }
+
     /// Returns the paths that match a glob pattern, sorted.
     fn glob(&self, pattern: &str, world: &World<'_>) -> Vec<String> {
         let full = pattern.starts_with('/');
@@ -344,15 +392,19 @@ impl Process {
                     continue;
                 }
                 let hidden = part.starts_with('.');
-                for name in world.files.list(&join(&self.cwd, dir)) {
+                for name in world.files.list(&world.files.real_path(&join(&self.cwd, dir))) {
                     if fits(part, &name) && name.starts_with('.') == hidden {
                         next.push(format!("{dir}{glue}{name}"));
                     }
                 }
             }
             found = next;
+            found.truncate(WORDS_MAX);
         }
-        found.truncate(WORDS_MAX);
+        if pattern.ends_with('/') {
+            found.retain(|path| world.files.is_dir(&join(&self.cwd, path)));
+            found.iter_mut().for_each(|path| path.push('/'));
+        }
         found
     }
 
@@ -413,11 +465,18 @@ struct Fields {
     done: Vec<String>,
     open: String,
     some: bool,
+    /// Whether whitespace ended the last field, so that another separator doesn't start an empty one.
+    after_blank: bool,
     /// The total size of `done`.
     bytes: usize,
 }
 
 impl Fields {
+    fn add(&mut self, pattern: &str) {
+        self.some |= !pattern.is_empty();
+        self.open.push_str(pattern);
+    }
+
     fn end(&mut self) {
         if std::mem::take(&mut self.some) {
             self.bytes += self.open.len();
@@ -428,23 +487,21 @@ impl Fields {
     /// Appends text, splitting it at the `IFS` characters. A run of whitespace counts as one
     /// separator.
     fn split(&mut self, text: &str, separators: &str) {
-        let mut after_mark = false;
         for c in text.chars() {
             if self.done.len() > WORDS_MAX {
                 // The caller rejects this many words.
                 return;
             }
             if !separators.contains(c) {
-                // A backslash or brace that comes from a variable is a literal.
-                self.open.extend(matches!(c, '\\' | '{').then_some('\\').into_iter().chain([c]));
+                // A backslash that comes from a variable is a literal.
+                self.open.extend((c == '\\').then_some('\\').into_iter().chain([c]));
                 self.some = true;
-                after_mark = false;
             } else if c.is_whitespace() {
+                self.after_blank |= self.some;
                 self.end();
             } else {
-                self.some |= after_mark || !self.done.is_empty() || !self.open.is_empty();
+                self.some |= !std::mem::take(&mut self.after_blank);
                 self.end();
-                after_mark = true;
             }
         }
     }
@@ -466,7 +523,8 @@ fn join_all(values: &[Str]) -> Str {
 fn part(text: &str, from: i64, len: Option<i64>) -> String {
     let chars: Vec<char> = text.chars().collect();
     let count = chars.len() as i64;
-    let from = if from < 0 { (count + from).max(0) } else { from.min(count) };
+    let from = if from < 0 { count + from } else { from };
+    let from = if (0..count).contains(&from) { from } else { count };
     let end = match len {
         Some(len) if len < 0 => (count + len).max(from),
         Some(len) => from.saturating_add(len).min(count),
@@ -475,87 +533,9 @@ fn part(text: &str, from: i64, len: Option<i64>) -> String {
     chars[from as usize..end as usize].iter().collect()
 }
 
-/// Performs bash's brace expansion: `a{b,c}d` and `{1..5}`.
-fn braces(pattern: &str) -> Vec<String> {
-    let whole = || vec![pattern.to_string()];
-    let Some(open) = pattern.find('{').filter(|at| !pattern[..*at].ends_with(['\\', '$'])) else {
-        return whole();
-    };
-    if pattern.matches('{').count() > BRACES_MAX {
-        return whole();
-    }
-    let (mut depth, mut cuts, mut close) = (0, vec![open], None);
-    for (at, c) in pattern.char_indices().skip_while(|(at, _)| *at < open) {
-        match c {
-            '{' => depth += 1,
-            ',' if depth == 1 => cuts.push(at),
-            '}' if depth == 1 => {
-                close = Some(at);
-                break;
-            }
-            '}' => depth -= 1,
-            _ => {}
-        }
-    }
-    let Some(close) = close else { return whole() };
-    let inner = &pattern[open + 1..close];
-    let parts: Vec<String> = if cuts.len() > 1 {
-        cuts.push(close);
-        cuts.windows(2).map(|cut| pattern[cut[0] + 1..cut[1]].to_string()).collect()
-    } else {
-        match range(inner) {
-            Some(parts) => parts,
-            None => return whole(),
-        }
-    };
-    let (head, tail) = (&pattern[..open], &pattern[close + 1..]);
-    let tails = braces(tail);
-    let each = parts.iter().flat_map(|part| braces(part));
-    let words = each.flat_map(|part| tails.iter().map(move |tail| format!("{head}{part}{tail}")));
-    // Stop just past the limits, so that the caller reports them.
-    let mut bytes = 0;
-    let within = |word: &String| {
-        let before = bytes;
-        bytes += word.len();
-        before <= EXPANSION_BYTES_MAX
-    };
-    words.take(WORDS_MAX + 1).take_while(within).collect()
-}
-
-fn range(text: &str) -> Option<Vec<String>> {
-    let mut ends = text.split("..");
-    let (first, last) = (ends.next()?, ends.next()?);
-    if let (Ok(a), Ok(b)) = (first.parse::<i64>(), last.parse::<i64>()) {
-        let step = ends.next().and_then(|s| s.parse::<i64>().ok()).unwrap_or(1);
-        let (a, b, step) = (i128::from(a), i128::from(b), i128::from(step).abs().max(1));
-        let count = ((b - a).abs() / step).min(WORDS_MAX as i128);
-        let width = if first.starts_with('0') { first.len().min(1_000) } else { 1 };
-        let sign = if b < a { -step } else { step };
-        return Some(
-            (0..=count).map(|i| zero_padded(&(a + i * sign).to_string(), width)).collect(),
-        );
-    }
-    let letter = |text: &str| text.chars().next().filter(|_| text.len() == 1);
-    let (a, b) = (letter(first)?, letter(last)?);
-    Some((a..=b).map(String::from).collect())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn expands_braces() {
-        for (text, want) in [
-            ("a{b,c}d", "abd acd"),
-            ("{1..3}", "1 2 3"),
-            ("x{a,b}{1..2}", "xa1 xa2 xb1 xb2"),
-            ("{alone}", "{alone}"),
-            ("f{,.bak}", "f f.bak"),
-        ] {
-            assert_eq!(braces(text).join(" "), want, "{text}");
-        }
-    }
 
     #[test]
     fn substrings_count_from_either_end() {

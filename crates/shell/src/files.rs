@@ -258,6 +258,11 @@ impl<'a> Files<'a> {
         self.at(&clean(&format!("{dir}/{name}")))
     }
 
+    /// Returns a path with its symlinks resolved, like `realpath`.
+    pub fn real_path(&self, path: &str) -> String {
+        self.place(path).0
+    }
+
     /// Resolves symlinks. Returns the resolved path and its node, if any.
     fn place(&self, path: &str) -> (String, Option<Node>) {
         let mut path = self.through_var_run(clean(path));

@@ -1,5 +1,8 @@
 //! The shell's lexer.
 
+use crate::parse::{NESTING_MAX, TOO_DEEP};
+use crate::tools::{Escapes, expand_escapes};
+
 /// A token of a script.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Token {
@@ -60,13 +63,15 @@ pub(crate) struct Lexer {
     at: usize,
     /// Here-documents whose bodies start on the next line.
     here: Vec<HereDocument>,
+    /// The number of enclosing expansions.
+    depth: usize,
 }
 
 const BREAKS: &str = " \t\r\n;&|()<>";
 
 impl Lexer {
     pub fn new(text: &str) -> Lexer {
-        Lexer { text: text.chars().collect(), at: 0, here: Vec::new() }
+        Lexer { text: text.chars().collect(), at: 0, here: Vec::new(), depth: 0 }
     }
 
     fn peek(&self) -> Option<char> {
@@ -104,10 +109,31 @@ impl Lexer {
 
     /// Tokenizes the whole script.
     pub fn all(mut self) -> Result<Vec<Token>, String> {
+        self.tokens(false)
+    }
+
+    /// Reads the commands of `$( … )`, and returns their text.
+    fn substitution(&mut self) -> Result<String, String> {
+        let (start, outer) = (self.at, std::mem::take(&mut self.here));
+        self.tokens(true)?;
+        self.here = outer;
+        if !self.eat(")") {
+            return Err("sh: syntax error: unexpected end of file (expecting \")\")".into());
+        }
+        Ok(self.text[start..self.at - 1].iter().collect())
+    }
+
+    /// Reads tokens up to the end, or with `is_nested` up to an unmatched closing parenthesis.
+    fn tokens(&mut self, is_nested: bool) -> Result<Vec<Token>, String> {
         let mut out: Vec<Token> = Vec::new();
+        // The open parentheses, and `c` for each open `case`, whose patterns end with a parenthesis.
+        let mut open = Vec::new();
         loop {
             self.space();
-            let Some(c) = self.peek() else { break };
+            let Some(c) = self.peek().filter(|c| !is_nested || *c != ')' || !open.is_empty())
+            else {
+                break;
+            };
             if c == '\n' {
                 self.at += 1;
                 out.push(Token::Op("\n"));
@@ -120,6 +146,11 @@ impl Lexer {
                     self.begin_here(&mut out);
                 }
             } else if let Some(op) = self.op() {
+                match op {
+                    "(" => open.push('('),
+                    ")" => drop(open.pop_if(|last| *last == '(')),
+                    _ => {}
+                }
                 out.push(Token::Op(op));
             } else {
                 let starts = begins(&out);
@@ -127,6 +158,11 @@ impl Lexer {
                 if self.peek() == Some('(') && takes_list(&word) {
                     self.at += 1;
                     word.push(Raw::List(self.list()?));
+                }
+                match word.as_slice() {
+                    [Raw::Text(text, false)] if starts && text == "case" => open.push('c'),
+                    [Raw::Text(text, false)] if starts && text == "esac" => drop(open.pop()),
+                    _ => {}
                 }
                 let tests = starts && word == [Raw::Text("[[".into(), false)];
                 out.push(Token::Word(word));
@@ -178,7 +214,8 @@ impl Lexer {
                 continue;
             }
             let word = self.word(&|c| c.is_whitespace() || c == ')' && !pattern)?;
-            out.push(Token::Word(word));
+            // A line continuation leaves an empty word.
+            out.extend((!word.is_empty()).then_some(Token::Word(word)));
         }
     }
 
@@ -277,7 +314,7 @@ impl Lexer {
             if matches!(c, '<' | '>') && self.text.get(self.at + 1) == Some(&'(') {
                 self.at += 2;
                 flush(&mut out, &mut text, false);
-                out.push(Raw::File(self.balanced()?));
+                out.push(Raw::File(self.nested(Lexer::substitution)?));
                 continue;
             }
             if ends(c) {
@@ -296,8 +333,12 @@ impl Lexer {
                 },
                 '\'' => out.push(Raw::Text(self.until('\'', false)?, true)),
                 '$' if self.eat("'") => {
-                    out.push(Raw::Text(crate::tools::unescape(&self.until('\'', true)?), true));
+                    out.push(Raw::Text(
+                        expand_escapes(&self.until('\'', true)?, Escapes::C).0,
+                        true,
+                    ));
                 }
+                '$' if self.peek() == Some('"') => {}
                 '"' => {
                     out.push(Raw::Text(String::new(), true));
                     self.quoted(&mut out, Some('"'))?;
@@ -337,6 +378,23 @@ impl Lexer {
     }
 
     fn dollar(&mut self, first: char, is_quoted: bool) -> Result<Raw, String> {
+        self.nested(|lexer| lexer.expansion(first, is_quoted))
+    }
+
+    fn nested<T>(
+        &mut self,
+        read: impl FnOnce(&mut Lexer) -> Result<T, String>,
+    ) -> Result<T, String> {
+        if self.depth >= NESTING_MAX {
+            return Err(TOO_DEEP.into());
+        }
+        self.depth += 1;
+        let result = read(self);
+        self.depth -= 1;
+        result
+    }
+
+    fn expansion(&mut self, first: char, is_quoted: bool) -> Result<Raw, String> {
         if first == '`' {
             return Ok(Raw::Command(self.backquoted()?, is_quoted));
         }
@@ -344,12 +402,14 @@ impl Lexer {
         if self.eat("((") {
             let inside = self.balanced()?;
             if self.eat(")") {
-                return Ok(Raw::Sum(quoted(&inside)?));
+                let mut pieces = Vec::new();
+                Lexer { depth: self.depth, ..Lexer::new(&inside) }.quoted(&mut pieces, None)?;
+                return Ok(Raw::Sum(pieces));
             }
             self.at = start;
         }
         if self.eat("(") {
-            let mut text = self.balanced()?;
+            let mut text = self.substitution()?;
             // `$(<file)` expands to the file's contents.
             if text
                 .trim_start()
@@ -446,6 +506,9 @@ impl Lexer {
         if c == '/' {
             var.args.push(self.word(&|c| matches!(c, '/' | '}'))?);
             self.eat("/");
+        }
+        if !"-=+?#%^,/@".contains(c) {
+            return Err("sh: syntax error: bad substitution".into());
         }
         var.args.push(self.word(&|c| c == '}')?);
         Ok(())

@@ -5,13 +5,16 @@
 //! supplies virtual time.
 //!
 //! Known deviations:
-//! - A bracket expression in a glob pattern supports only a single character class.
+//! - A command substitution runs before the rest of its command is expanded, even in a default value that isn't used.
 //! - Job control is limited to `&`, `wait` and `kill`.
 
+mod arithmetic;
+mod braces;
 pub mod bytes;
 pub mod commands;
 mod expand;
 pub mod files;
+mod getopt;
 mod lex;
 pub mod parse;
 pub mod process;

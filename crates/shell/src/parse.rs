@@ -12,6 +12,10 @@ pub use code::{
 };
 pub use socket::CONNECT;
 
+/// The maximum nesting of compound commands, expansions and tests, which are handled recursively.
+pub(crate) const NESTING_MAX: usize = 40;
+pub(crate) const TOO_DEEP: &str = "sh: commands are nested too deeply";
+
 /// Compiles a script. The error is a syntax error as a shell would print it.
 pub fn compile(text: &str) -> Result<Arc<Script>, String> {
     let mut out = Script::default();
@@ -28,7 +32,7 @@ pub fn command<S: AsRef<str>>(words: &[S]) -> Arc<Script> {
 
 fn compile_into(text: &str, out: &mut Script, depth: usize) -> Result<(), String> {
     if depth > 8 {
-        return Err("sh: commands are nested too deeply".into());
+        return Err(TOO_DEEP.into());
     }
     let tokens = Lexer::new(text).all()?;
     let mut parser = Parser::new(tokens, out, depth);
@@ -63,7 +67,9 @@ struct Parser<'a> {
     at: usize,
     out: &'a mut Script,
     loops: Vec<Loop>,
+    /// The number of enclosing command substitutions, and of compound commands within the last.
     depth: usize,
+    nesting: usize,
 }
 
 /// An enclosing loop, for `break` and `continue`.
@@ -80,7 +86,7 @@ const DECLARES: &[&str] = &["export", "local", "readonly", "declare", "typeset"]
 
 impl Parser<'_> {
     fn new(tokens: Vec<Token>, out: &mut Script, depth: usize) -> Parser<'_> {
-        Parser { tokens, at: 0, out, loops: Vec::new(), depth }
+        Parser { tokens, at: 0, out, loops: Vec::new(), depth, nesting: depth * 4 }
     }
 
     fn peek(&self) -> Option<&Token> {
@@ -251,6 +257,16 @@ impl Parser<'_> {
     }
 
     fn command(&mut self) -> Result<(), String> {
+        if self.nesting >= NESTING_MAX {
+            return Err(TOO_DEEP.into());
+        }
+        self.nesting += 1;
+        let result = self.nested_command();
+        self.nesting -= 1;
+        result
+    }
+
+    fn nested_command(&mut self) -> Result<(), String> {
         let word = self.plain().map(str::to_string);
         let place = self.emit(Code::Nop);
         match word.as_deref() {
@@ -363,15 +379,17 @@ impl Parser<'_> {
         self.need(end)?;
         let this = self.loops.pop().expect("the loop was pushed");
         this.continues.into_iter().for_each(|place| self.patch_jump(place));
+        let slot = (!words).then_some(self.out.slots);
+        self.out.slots += usize::from(!words);
+        self.out.code.extend(slot.map(Code::SaveStatus));
         if !step.is_empty() {
             self.sum(step)?;
         }
         self.back(start);
-        leave.into_iter().for_each(|place| self.patch_jump(place));
-        if !words {
-            self.emit(Code::Ok);
-        }
         this.breaks.into_iter().for_each(|place| self.patch_jump(place));
+        self.out.code.extend(slot.map(Code::SaveStatus));
+        leave.into_iter().for_each(|place| self.patch_jump(place));
+        self.out.code.extend(slot.map(Code::TakeStatus));
         Ok(())
     }
 
@@ -450,8 +468,10 @@ impl Parser<'_> {
                 return Err("sh: syntax error: unexpected word (expecting \")\")".into());
             }
             let skip = self.emit(Code::Unless(word.clone(), patterns, 0));
-            self.emit(Code::Ok);
             self.list(&["esac"])?;
+            if self.here() == skip + 1 {
+                self.emit(Code::Ok);
+            }
             ends.push(self.emit(Code::Jump(0)));
             self.patch_jump(skip);
             self.op(";;");
@@ -520,6 +540,7 @@ impl Parser<'_> {
         if words > 0 {
             self.emit(Code::Leave(words));
         }
+        self.emit(Code::Ok);
         let place = self.emit(Code::Jump(0));
         let this = &mut self.loops[target];
         if breaks { this.breaks.push(place) } else { this.continues.push(place) }

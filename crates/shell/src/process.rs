@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use base::{BTreeMap, Instant, Str};
 
+use crate::arithmetic::sum;
+use crate::expand::ProcessVariables;
 use crate::files::Root;
 use crate::parse::Script;
 
@@ -11,13 +13,14 @@ use crate::parse::Script;
 pub type Env = BTreeMap<Str, Str>;
 
 /// The value of a shell variable.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub enum Value {
     /// A string.
     Text(Str),
     /// An array, as keys and values. Without `declare -A`, the keys are ascending numbers.
     List(Vec<(Str, Str)>),
     /// Unset. This also hides an environment variable of the same name.
+    #[default]
     Gone,
 }
 
@@ -33,7 +36,7 @@ impl Value {
 }
 
 /// A shell variable.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Variable {
     /// The current value.
     pub value: Value,
@@ -41,6 +44,10 @@ pub struct Variable {
     pub exported: bool,
     /// Whether the variable is an associative array (`declare -A`).
     pub map: bool,
+    /// Whether assigned values are evaluated as arithmetic (`declare -i`).
+    pub is_integer: bool,
+    /// Whether assignments fail.
+    pub is_read_only: bool,
 }
 
 /// Shell options, most of which `set` controls.
@@ -92,7 +99,8 @@ pub enum Handle {
 pub(crate) struct Frame {
     pub script: Arc<Script>,
     pub pc: usize,
-    pub args: Vec<Str>,
+    /// The caller's positional parameters, unless it shares them, as with `eval`.
+    pub args: Option<Vec<Str>>,
     pub slots: Vec<Str>,
     /// The previous values of local variables, restored on return.
     pub locals: Vec<(Str, Option<Variable>)>,
@@ -112,6 +120,8 @@ pub(crate) enum Wait {
     Until(Instant),
     /// Waiting for input on a file descriptor.
     Input(u8),
+    /// Waiting for input beyond these bytes, which hold no complete record.
+    Record(u8, usize),
     /// Waiting for space in a pipe.
     Room(u32),
     /// Waiting for a command that the host runs.
@@ -119,12 +129,31 @@ pub(crate) enum Wait {
     /// Waiting for a child to exit. For a command substitution, also holds the pipe and the slot
     /// for the output.
     Child(u32, Option<(u32, usize)>),
-    /// Waiting for one background job, or for all of them.
-    Jobs(Option<u32>),
+    /// Waiting for these background jobs, or for all if there are none. With `any`, only for the first to end.
+    Jobs { pids: Vec<u32>, any: bool },
     /// Waiting for a signal.
     Signal,
     /// Exited with this status.
     Ended(i32),
+}
+
+/// Where a read ends: after a delimiter, or after a number of characters.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Until {
+    pub delimiter: char,
+    pub length: usize,
+}
+
+impl Until {
+    pub const LINE: Until = Until { delimiter: '\n', length: usize::MAX };
+
+    /// Returns the length of the first record of `text` in bytes, if it is complete.
+    pub fn end_in(self, text: &str) -> Option<usize> {
+        let mut chars = text.char_indices().zip(1..);
+        let ((at, last), _) =
+            chars.find(|((_, c), count)| *c == self.delimiter || *count >= self.length)?;
+        Some(at + last.len_utf8())
+    }
 }
 
 /// The state of a command that takes more than one step.
@@ -137,6 +166,10 @@ pub(crate) struct Running {
     pub state: i64,
     /// Variables set only for this command.
     pub vars: Vec<(Str, Str)>,
+    /// Variables removed only for this command, by `env`.
+    pub unset: Vec<Str>,
+    /// The number of commands that have handed over to another, up to this one.
+    pub replaced: u8,
     /// The stdout, stderr and exit status to deliver when the wait ends.
     pub later: Option<(String, String, i32)>,
     /// Whether the input has reached EOF.
@@ -210,6 +243,17 @@ pub struct Process {
     pub(crate) script_name: Option<Str>,
     /// Whether the current command couldn't write its output.
     pub(crate) write_failed: bool,
+    /// The exit status of the current command's last substitution.
+    pub(crate) substituted: Option<i32>,
+    /// The exit statuses of the last pipeline's commands, if it had several (`PIPESTATUS`).
+    pub(crate) statuses: Vec<i32>,
+    /// The directories of `pushd`.
+    pub(crate) directories: Vec<Str>,
+    /// The current time and user, for `SECONDS` and `UID`.
+    pub(crate) now: Instant,
+    pub(crate) uid: u32,
+    /// The time at which `SECONDS` was 0.
+    pub(crate) seconds_from: Instant,
     /// Whether [`VARIABLE_BYTES_MAX`] applies.
     pub(crate) limits_variables: bool,
 }
@@ -263,12 +307,24 @@ impl Process {
             random: pid.wrapping_mul(7_919),
             script_name: None,
             write_failed: false,
+            substituted: None,
+            statuses: Vec::new(),
+            directories: Vec::new(),
+            now: Instant::START,
+            uid: 0,
+            seconds_from: Instant::START,
             limits_variables: false,
         }
     }
 
     /// Pushes a call frame and continues in `script` at `pc`.
-    pub(crate) fn enter(&mut self, script: Arc<Script>, pc: usize, args: Vec<Str>, function: bool) {
+    pub(crate) fn enter(
+        &mut self,
+        script: Arc<Script>,
+        pc: usize,
+        args: Option<Vec<Str>>,
+        function: bool,
+    ) {
         if self.frames.len() >= FRAMES_MAX {
             return self.fatal_error("sh", "maximum nesting level exceeded");
         }
@@ -276,7 +332,7 @@ impl Process {
         self.frames.push(Frame {
             script: std::mem::replace(&mut self.script, script),
             pc: std::mem::replace(&mut self.pc, pc),
-            args: std::mem::replace(&mut self.args, args),
+            args: args.map(|args| std::mem::replace(&mut self.args, args)),
             slots: std::mem::replace(&mut self.slots, slots),
             locals: Vec::new(),
             opens: self.opens.len(),
@@ -291,7 +347,9 @@ impl Process {
         let Some(frame) = self.frames.pop() else { return false };
         self.script = frame.script;
         self.pc = frame.pc;
-        self.args = frame.args;
+        if let Some(args) = frame.args {
+            self.args = args;
+        }
         self.slots = frame.slots;
         self.quiet = frame.quiet;
         self.loops.truncate(frame.loops);
@@ -352,6 +410,20 @@ impl Process {
                 None => self.name.split(' ').next().unwrap_or("sh").into(),
             },
             "RANDOM" => (self.random >> 8 & 0x7fff).to_string().into(),
+            "SECONDS" if self.flags.bash => {
+                self.now.since(self.seconds_from).as_secs().to_string().into()
+            }
+            "UID" | "EUID"
+                if self.flags.bash
+                    && !self.env.contains_key(name)
+                    && !self.vars.contains_key(name) =>
+            {
+                self.uid.to_string().into()
+            }
+            "BASH_SOURCE" if self.flags.bash => self.script_name.clone()?,
+            "PIPESTATUS" => self.statuses.first().unwrap_or(&self.status).to_string().into(),
+            "PWD" => self.cwd.clone(),
+            "IFS" if !self.vars.contains_key(name) => base::lit!(" \t\n"),
             "PPID" => self.parent.to_string().into(),
             _ => match name.parse::<usize>() {
                 Ok(n) => self.args.get(n.checked_sub(1)?)?.clone(),
@@ -370,7 +442,20 @@ impl Process {
         self.put(name, Value::Text(value.into()));
     }
 
-    pub(crate) fn put(&mut self, name: &str, value: Value) {
+    pub(crate) fn put(&mut self, name: &str, mut value: Value) {
+        match (self.vars.get(name), &value) {
+            (Some(Variable { is_read_only: true, .. }), _) => {
+                return self.fatal_error(name, "readonly variable");
+            }
+            (Some(Variable { is_integer: true, .. }), Value::Text(text)) => {
+                value = Value::Text(sum(text, &mut ProcessVariables(self)).to_string().into());
+            }
+            (_, Value::Text(text)) if name == "SECONDS" => {
+                self.seconds_from =
+                    self.now - base::Duration::secs(text.parse::<i32>().unwrap_or(0).into());
+            }
+            _ => {}
+        }
         if self.limits_variables && value.memory() > VARIABLE_BYTES_MAX {
             return self.fatal_error(name, "value too large (the limit is 1 MiB)");
         }
@@ -382,7 +467,9 @@ impl Process {
                 (Value::List(list), Value::Text(text)) if !list.is_empty() => list[0].1 = text,
                 (old, value) => *old = value,
             },
-            None => drop(vars.insert(name.into(), Variable { value, exported, map: false })),
+            None => {
+                drop(vars.insert(name.into(), Variable { value, exported, ..Variable::default() }))
+            }
         }
         if let Some(var) = vars.get_mut(name).filter(|_| self.flags.export_all) {
             var.exported = true;
@@ -399,6 +486,44 @@ impl Process {
         }
     }
 
+    /// Declares a variable with a builtin such as `local` and its option letters. `assign` gives it its value.
+    pub(crate) fn declare(
+        &mut self,
+        builtin: &str,
+        letters: &str,
+        name: &str,
+        assign: impl FnOnce(&mut Process),
+    ) {
+        let has = |letter| letters.contains(letter);
+        let in_function = self.frames.iter().any(|frame| frame.function);
+        if in_function
+            && !matches!(builtin, "export" | "readonly")
+            && !has('g')
+            && self.localize(name)
+        {
+            let exported =
+                self.vars.get(name).map_or(self.env.contains_key(name), |var| var.exported);
+            Arc::make_mut(&mut self.vars)
+                .insert(name.into(), Variable { exported, ..Variable::default() });
+        } else if !self.vars.contains_key(name) {
+            self.put(name, self.env.get(name).cloned().map_or(Value::Gone, Value::Text));
+        }
+        let change = |process: &mut Process, change: &dyn Fn(&mut Variable)| {
+            Arc::make_mut(&mut process.vars).get_mut(name).map(change)
+        };
+        change(self, &|var| {
+            (var.map, var.is_integer) = (var.map || has('A'), var.is_integer || has('i'));
+            if (has('a') || has('A')) && var.value == Value::Gone {
+                var.value = Value::List(Vec::new());
+            }
+        });
+        assign(self);
+        change(self, &|var| {
+            var.exported = !has('n') && (var.exported || has('x') || builtin == "export");
+            var.is_read_only |= has('r') || builtin == "readonly";
+        });
+    }
+
     pub(crate) fn is_map(&self, name: &str) -> bool {
         self.vars.get(name).is_some_and(|var| var.map)
     }
@@ -407,6 +532,10 @@ impl Process {
     pub(crate) fn elements(&self, name: &str) -> Vec<(Str, Str)> {
         match self.vars.get(name).map(|var| &var.value) {
             Some(Value::List(list)) => list.clone(),
+            _ if name == "PIPESTATUS" && !self.statuses.is_empty() => {
+                let text = |number: i32| Str::from(number.to_string());
+                (0..).zip(&self.statuses).map(|(i, status)| (text(i), text(*status))).collect()
+            }
             _ => self.get(name).map(|text| (base::lit!("0"), text)).into_iter().collect(),
         }
     }
@@ -453,7 +582,7 @@ impl Process {
 
     /// Returns the bytes used by variables, large arguments and buffered input.
     pub(crate) fn memory(&self) -> usize {
-        let args = self.frames.iter().map(|frame| &frame.args).chain([&self.args]);
+        let args = self.frames.iter().filter_map(|frame| frame.args.as_ref()).chain([&self.args]);
         let args = args.map(|args| args.iter().map(|arg| arg.len()).sum::<usize>());
         self.vars.values().map(|var| var.value.memory()).sum::<usize>()
             + args.filter(|bytes| *bytes >= crate::vm::LARGE).sum::<usize>()

@@ -33,7 +33,17 @@ impl Regex {
         Regex::build(&translate(pattern, true, ignore_case)?, ignore_case)
     }
 
-    fn build(pattern: &str, ignore_case: bool) -> Result<Regex, String> {
+    /// Translates a BRE or ERE to the syntax of [`Regex::build`].
+    pub(crate) fn translate(
+        pattern: &str,
+        basic: bool,
+        ignore_case: bool,
+    ) -> Result<String, String> {
+        translate(pattern, basic, ignore_case)
+    }
+
+    /// Compiles a pattern in the syntax of `regex-lite`.
+    pub(crate) fn build(pattern: &str, ignore_case: bool) -> Result<Regex, String> {
         let mut builder = RegexBuilder::new(pattern);
         builder
             .case_insensitive(ignore_case)
@@ -157,6 +167,13 @@ fn translate(pattern: &str, basic: bool, ignore_case: bool) -> Result<String, St
             'K' | 'p' | 'P' if escaped => {
                 return Err(format!("\\{c} is not supported in the simulator"));
             }
+            'x' if escaped
+                && rest
+                    .get(..2)
+                    .is_some_and(|code| code.bytes().all(|c| c.is_ascii_hexdigit())) =>
+            {
+                out.extend(['\\', c].into_iter().chain(chars.by_ref().take(2)));
+            }
             c if escaped && "bB<>dDsSwWnrt".contains(c) => out.extend(['\\', c]),
             c if ignore_case && !c.is_ascii() => out += &format!("[{}]", both_cases(c)),
             c => literal(c, &mut out),
@@ -193,12 +210,15 @@ fn bracket(chars: &mut Chars<'_>, ignore_case: bool, out: &mut String) -> Result
                 *chars = after.chars();
             }
             '-' if after_character && !rest.starts_with(']') => out.push('-'),
-            '\\' if rest.starts_with(['d', 's', 'w', 'n', 't']) => {
+            '\\' if rest.starts_with(['d', 's', 'w', 'n', 't', 'r']) => {
                 out.push('\\');
                 out.extend(chars.next());
             }
             c => {
-                let escapes = c == '\\' && rest.starts_with(['\\', ']', '-', '[', '^', '.']);
+                // In POSIX, `[\]` is complete, so `\]` is an escape only if another `]` closes the expression.
+                let closes = rest.strip_prefix(']').is_some_and(|rest| !rest.contains(']'));
+                let escapes =
+                    c == '\\' && !closes && rest.starts_with(['\\', ']', '-', '[', '^', '.']);
                 let c = if escapes { chars.next().unwrap_or(c) } else { c };
                 can_start_range = !out.ends_with('-') || out.ends_with("\\-");
                 literal(c, out);

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use base::Str;
 
+use crate::arithmetic::sum;
 use crate::commands::{condition, load};
 use crate::expand::ProcessVariables;
 use crate::files::join;
 use crate::parse::{Code, Fork, Part, Redirect, Simple, Target, Var, Word, compile};
-use crate::process::{Handle, Process, Running, Value, Variable, Wait};
-use crate::text::{fits, sum};
+use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
+use crate::text::fits;
 use crate::vm::{Processes, ReadResult, World};
 
 impl Processes {
@@ -18,14 +19,15 @@ impl Processes {
         let process = &mut self.list[at];
         process.random = process.random.wrapping_mul(1_103_515_245).wrapping_add(12_345);
         if let Some(fault) = process.fault.take() {
+            let status = if process.flags.bash { 1 } else { 2 };
             self.print(at, 2, &fault, world);
-            return self.exit(at, 2, world);
+            return self.exit(at, status, world);
         }
         if let Some(signal) = process.signal.take()
             && let Some(command) = process.traps.get(&signal).cloned()
             && let Ok(script) = compile(&command)
         {
-            process.enter(script, 0, process.args.clone(), false);
+            process.enter(script, 0, None, false);
             return;
         }
         let script = process.script.clone();
@@ -62,13 +64,19 @@ impl Processes {
             Code::IfFail(_) | Code::IfOk(_) => {}
             Code::Not => process.status = i32::from(process.status == 0),
             Code::Ok => process.status = 0,
+            Code::SaveStatus(slot) => process.slots[*slot] = process.status.to_string().into(),
+            Code::TakeStatus(slot) => {
+                process.status = std::mem::take(&mut process.slots[*slot]).parse().unwrap_or(0)
+            }
             Code::Check => self.check(at, world),
             Code::For(name, words) => {
                 let values = match words {
                     Some(words) => process.fields(words, world),
                     None => process.args.iter().map(Str::to_string).collect(),
                 };
-                process.status = 0;
+                if values.is_empty() {
+                    process.status = 0;
+                }
                 process.loops.push((name.as_str().into(), values.into_iter()));
             }
             Code::Next(way) => {
@@ -88,10 +96,22 @@ impl Processes {
             }
             Code::Sum(word) => {
                 let text = process.text(word, world);
-                process.status = i32::from(sum(&text, &mut ProcessVariables(process)) == 0);
+                let is_zero = sum(&text, &mut ProcessVariables(process)) == 0;
+                // An invalid expression only fails the command.
+                let fault = process.fault.take();
+                process.status = i32::from(is_zero || fault.is_some());
+                self.print(at, 2, &fault.unwrap_or_default(), world);
             }
             Code::Test(parts) => {
-                let mut test = Test { process, world, parts, at: 0, regex_error: None };
+                let mut test = Test {
+                    process,
+                    world,
+                    parts,
+                    at: 0,
+                    depth: 0,
+                    is_decided: false,
+                    regex_error: None,
+                };
                 let holds = test.any();
                 let error = test.regex_error;
                 process.status = if error.is_some() { 2 } else { i32::from(!holds) };
@@ -134,11 +154,20 @@ impl Processes {
         if process.status == 0 || process.quiet {
             return;
         }
-        if process.traps.contains_key("ERR") {
-            process.signal = Some(base::lit!("ERR"));
+        let status = process.status;
+        if let Some(trap) = process.traps.get("ERR").filter(|_| process.frames.is_empty()) {
+            let then = if process.flags.exit {
+                format!("exit {status}")
+            } else {
+                format!("(exit {status})")
+            };
+            if let Ok(script) = compile(&format!("{trap}\n{then}")) {
+                process.enter(script, 0, None, false);
+                process.quiet = true;
+                return;
+            }
         }
         if process.flags.exit {
-            let status = process.status;
             self.exit(at, status, world);
         }
     }
@@ -163,7 +192,7 @@ impl Processes {
         if !self.list[at].prompted {
             self.prompt(at, world);
         }
-        let line = match self.take(at, 0, true).0 {
+        let line = match self.take(at, 0, Some(Until::LINE)).0 {
             ReadResult::Text(line) => line,
             ReadResult::Later => {
                 self.list[at].wait = Wait::Input(0);
@@ -301,7 +330,9 @@ impl Processes {
         let declares = words.first().filter(|word| {
             matches!(word.as_str(), "export" | "local" | "readonly" | "declare" | "typeset")
         });
-        let declares = declares.is_some();
+        let (declares, substituted) = (declares.is_some(), process.substituted.take());
+        let letters: String =
+            words.iter().filter_map(|word| word.strip_prefix('-')).filter(|_| declares).collect();
         let (mut vars, mut added) = (Vec::<(Str, Str)>::new(), words.iter().map(String::len).sum());
         for assign in &simple.assign {
             let value = process.value(assign, world);
@@ -309,12 +340,12 @@ impl Processes {
                 return;
             }
             added += value.memory();
-            if words.is_empty() || declares {
-                let word = words.first().map(String::as_str);
-                if matches!(word, Some("local" | "declare" | "typeset")) {
-                    process.localize(&assign.name);
-                }
-                process.assign(assign, value, &words, world);
+            if declares {
+                process.declare(&words[0], &letters, &assign.name, |process| {
+                    process.assign(assign, value, world)
+                });
+            } else if words.is_empty() {
+                process.assign(assign, value, world);
             } else if let Value::Text(text) = value {
                 vars.push((assign.name.as_str().into(), text));
             }
@@ -332,13 +363,7 @@ impl Processes {
         }
         let process = &mut self.list[at];
         let Some(name) = words.first().cloned() else {
-            let substitutes = simple.assign.iter().any(|assign| {
-                let slot = |piece: &_| matches!(piece, crate::parse::Piece::Slot(..));
-                assign.value.as_ref().is_ok_and(|word| word.iter().any(slot))
-            });
-            if !substitutes {
-                process.status = 0;
-            }
+            process.status = substituted.unwrap_or(0);
             return process.shut();
         };
         if declares && !simple.assign.is_empty() && words.len() == 1 {
@@ -346,18 +371,17 @@ impl Processes {
             return process.shut();
         }
         if let Some(text) = process.aliases.get(name.as_str()).cloned() {
-            // An alias isn't expanded recursively.
-            let mut expanded: Vec<String> = text.split_whitespace().map(str::to_string).collect();
-            expanded.extend(words.drain(1..));
-            words = expanded;
+            words = expand_alias(&text, words);
         }
-        if let Some((script, pc)) = process.functions.get(words[0].as_str()).cloned() {
+        if let Some((script, pc)) =
+            words.first().and_then(|name| process.functions.get(name.as_str())).cloned()
+        {
             let tested = matches!(process.script.code.get(process.pc), Some(Code::Nop | Code::Not));
             let args = words.drain(1..).map(Str::from).collect();
-            process.enter(script, pc, args, true);
+            process.enter(script, pc, Some(args), true);
             process.quiet |= tested;
             if let Some(frame) = process.frames.last_mut() {
-                frame.opens -= 1;
+                frame.opens = frame.opens.saturating_sub(1);
             }
             for (name, value) in vars {
                 process.localize(&name);
@@ -368,6 +392,21 @@ impl Processes {
         let running = Running { words, vars, ..Running::default() };
         self.tool(at, Box::new(running), world);
     }
+}
+
+/// Replaces a command's first word with the text of its alias.
+fn expand_alias(text: &str, words: Vec<String>) -> Vec<String> {
+    if !text.contains(|c| "|&;<>()$`\\\"'*~".contains(c)) {
+        return text
+            .split_whitespace()
+            .map(String::from)
+            .chain(words.into_iter().skip(1))
+            .collect();
+    }
+    // An alias isn't expanded recursively.
+    let bypass = if text.split_whitespace().next() == Some(&words[0]) { "command" } else { "" };
+    let args = words[1..].iter().map(|word| crate::tools::shell_quoted(word));
+    ["eval", bypass, text].into_iter().map(String::from).chain(args).collect()
 }
 
 impl Process {
@@ -418,28 +457,17 @@ impl Process {
         })
     }
 
-    /// Makes a variable local, so that its old value is restored when the function returns.
-    pub(crate) fn localize(&mut self, name: &str) {
+    /// Makes a variable local, so that its old value is restored when the function returns. Returns
+    /// whether it wasn't local before.
+    pub(crate) fn localize(&mut self, name: &str) -> bool {
         let old: Option<Variable> = self.vars.get(name).cloned();
-        if let Some(frame) = self.frames.iter_mut().rev().find(|frame| frame.function) {
-            frame.locals.push((name.into(), old));
-        }
+        let frame = self.frames.iter_mut().rev().find(|frame| frame.function);
+        let frame = frame.filter(|frame| frame.locals.iter().all(|(known, _)| known != name));
+        frame.map(|frame| frame.locals.push((name.into(), old))).is_some()
     }
 
-    fn assign(
-        &mut self,
-        assign: &crate::parse::Assign,
-        value: Value,
-        words: &[String],
-        world: &mut World<'_>,
-    ) {
+    fn assign(&mut self, assign: &crate::parse::Assign, value: Value, world: &mut World<'_>) {
         let name = assign.name.as_str();
-        if words.iter().any(|word| word == "-A") {
-            self.put(name, Value::List(Vec::new()));
-            if let Some(var) = Arc::make_mut(&mut self.vars).get_mut(name) {
-                var.map = true;
-            }
-        }
         match (&assign.index, value) {
             (Some(index), Value::Text(mut text)) => {
                 let index = self.text(index, world);
@@ -456,22 +484,24 @@ impl Process {
             }
             (_, Value::Text(text)) if assign.add => {
                 let old = self.get(name).unwrap_or_default();
-                self.set(name, format!("{old}{text}"));
+                let is_integer = self.vars.get(name).is_some_and(|var| var.is_integer);
+                self.set(
+                    name,
+                    if is_integer { format!("{old}+({text})") } else { format!("{old}{text}") },
+                );
             }
             (_, Value::List(new)) if assign.add => {
                 let mut list = self.elements(name);
-                let count = list.len();
+                let last = list.last().and_then(|(key, _)| key.parse::<usize>().ok());
+                let count = last.map_or(0, |last| last.saturating_add(1));
                 let renamed = new.into_iter().enumerate().map(|(i, (key, value))| {
-                    let next = (count + i).to_string().into();
+                    let next = count.saturating_add(i).to_string().into();
                     (if self.is_map(name) { key } else { next }, value)
                 });
                 list.extend(renamed.collect::<Vec<_>>());
                 self.put(name, Value::List(list));
             }
             (_, value) => self.put(name, value),
-        }
-        if words.first().is_some_and(|word| word == "export") {
-            self.export(name);
         }
     }
 }
@@ -487,6 +517,9 @@ struct Test<'a, 'w> {
     world: &'a mut World<'w>,
     parts: &'a [Part],
     at: usize,
+    depth: usize,
+    /// Whether the result is known already, so that the current test is only skipped.
+    is_decided: bool,
     regex_error: Option<String>,
 }
 
@@ -500,7 +533,7 @@ impl Test<'_, '_> {
     fn any(&mut self) -> bool {
         let mut holds = self.all();
         while self.op("||") {
-            holds |= self.all();
+            holds |= self.unless(holds, Self::all);
         }
         holds
     }
@@ -508,9 +541,26 @@ impl Test<'_, '_> {
     fn all(&mut self) -> bool {
         let mut holds = self.one();
         while self.op("&&") {
-            holds &= self.one();
+            holds &= self.unless(!holds, Self::one);
         }
         holds
+    }
+
+    /// Evaluates a nested test, without side effects if `is_decided`.
+    fn unless(&mut self, is_decided: bool, test: fn(&mut Self) -> bool) -> bool {
+        let (before, depth) = (self.is_decided, self.depth);
+        (self.is_decided, self.depth) = (before || is_decided, depth + 1);
+        let holds = depth < crate::parse::NESTING_MAX && test(self);
+        (self.is_decided, self.depth) = (before, depth);
+        holds
+    }
+
+    fn text(&mut self, word: &Word) -> String {
+        match word.as_slice() {
+            [crate::parse::Piece::Text(..)] => self.process.text(word, self.world),
+            _ if self.is_decided => String::new(),
+            _ => self.process.text(word, self.world),
+        }
     }
 
     fn word(&mut self) -> Option<&Word> {
@@ -525,17 +575,17 @@ impl Test<'_, '_> {
 
     fn one(&mut self) -> bool {
         if self.op("(") {
-            let holds = self.any();
+            let holds = self.unless(false, Self::any);
             self.op(")");
             return holds;
         }
         let Some(first) = self.word().cloned() else { return false };
-        let first = self.process.text(&first, self.world);
+        let first = self.text(&first);
         if first == "!" {
-            return !self.one();
+            return !self.unless(false, Self::one);
         }
         let Some(second) = self.word().cloned() else { return !first.is_empty() };
-        let op = self.process.text(&second, self.world);
+        let op = self.text(&second);
         if first.starts_with('-')
             && first.len() == 2
             && !matches!(self.parts.get(self.at), Some(Part::Word(_)))
@@ -544,6 +594,14 @@ impl Test<'_, '_> {
         }
         let Some(third) = self.word().cloned() else { return false };
         match op.as_str() {
+            _ if self.is_decided => false,
+            "-eq" | "-ne" | "-lt" | "-le" | "-gt" | "-ge" => {
+                let [a, b] = [first, self.text(&third)]
+                    .map(|text| sum(&text, &mut ProcessVariables(self.process)).to_string());
+                // An operand that isn't a number only fails the test.
+                self.process.fault.take().is_none()
+                    && condition::binary(&a, &op, &b, self.process, self.world)
+            }
             "=" | "==" | "!=" => {
                 let pattern = self.process.pattern(&third, self.world);
                 fits(&pattern, &first) == (op != "!=")

@@ -2,6 +2,7 @@
 
 mod limits;
 mod options;
+mod recorded;
 
 use std::sync::Arc;
 

@@ -16,7 +16,7 @@ use base::{BTreeMap, Duration, Instant, Str};
 
 use crate::files::{FILE_BYTES_MAX, Files, Root};
 use crate::parse::Script;
-use crate::process::{Env, Flags, Handle, Process, Variable, Wait};
+use crate::process::{Env, Flags, Handle, Process, Until, Variable, Wait};
 use crate::terminal::{Key, Terminal};
 
 pub(crate) use memory::LARGE;
@@ -118,7 +118,7 @@ impl Processes {
         let reads = start.script.is_none();
         let (script, args) = start.script.unwrap_or_default();
         let mut process = Process::new(self.last, script, args, start.env);
-        process.started = now;
+        (process.started, process.seconds_from) = (now, now);
         process.flags = process.script.startup.flags;
         process.script_name = process.script.startup.name.clone();
         process.flags.bash = start.name.split(' ').next().is_some_and(|sh| sh.ends_with("bash"));
@@ -228,7 +228,9 @@ impl Processes {
         if !self.wakes(at, world) {
             return false;
         }
-        self.list[at].limits_variables = !world.host.ends_when_full();
+        let process = &mut self.list[at];
+        process.limits_variables = !world.host.ends_when_full();
+        (process.now, process.uid) = (world.now, world.files.user.uid);
         world.files.root.clone_from(&self.list[at].root);
         for _ in 0..SLICE {
             if self.list[at].wait != Wait::Ready || *budget == 0 || self.full {
@@ -258,18 +260,25 @@ impl Processes {
             Wait::Ready => true,
             Wait::Until(until) => until <= world.now,
             Wait::Input(number) => self.readable(at, number),
+            Wait::Record(number, seen) => self.buffered(at, number) != (seen, false),
             Wait::Room(pipe) => !self.crowded(pipe),
             Wait::Child(_, slot) => return self.children_ended(at, slot),
-            Wait::Jobs(which) => {
-                let pid = process.pid;
-                let runs = |other: &Process| {
-                    other.parent == pid && other.lives() && which.is_none_or(|one| one == other.pid)
+            Wait::Jobs { ref pids, any } => {
+                let is_meant = |job: &&Process| {
+                    job.parent == process.pid && (pids.is_empty() || pids.contains(&job.pid))
                 };
-                if self.list.iter().any(runs) {
+                let jobs = || self.list.iter().filter(is_meant);
+                let ended =
+                    jobs().find(|job| !job.lives() && (any || pids.last() == Some(&job.pid)));
+                if jobs().any(Process::lives) && !(any && ended.is_some()) {
                     return false;
                 }
-                let ended = self.list.iter().find(|other| Some(other.pid) == which);
-                let status = ended.map_or(0, |other| other.ended_with());
+                let (pid, status) = ended.map_or((0, 0), |job| (job.pid, job.ended_with()));
+                // `wait -n` reports each job once.
+                self.list
+                    .iter_mut()
+                    .filter(|job| any && job.pid == pid)
+                    .for_each(|job| job.parent = 0);
                 self.finish(at, status);
                 true
             }
@@ -294,10 +303,14 @@ impl Processes {
         let process = &mut self.list[at];
         let last = statuses.last().copied().unwrap_or(0);
         let failed = statuses.iter().rev().find(|status| **status != 0);
-        process.status = match failed {
-            Some(status) if process.flags.pipefail => *status,
-            _ => last,
-        };
+        match failed {
+            _ if slot.is_some() => process.substituted = Some(last),
+            Some(status) if process.flags.pipefail => process.status = *status,
+            _ => process.status = last,
+        }
+        if slot.is_none() {
+            process.statuses = statuses;
+        }
         process.parts.clear();
         process.wait = Wait::Ready;
         if let Some((pipe, slot)) = slot {
@@ -490,6 +503,7 @@ impl Processes {
         if process.running.take().is_some() {
             process.shut();
         }
+        process.statuses.clear();
         let write_failed = std::mem::take(&mut process.write_failed);
         process.status = if write_failed && status == 0 { 1 } else { status };
         process.wait = Wait::Ready;

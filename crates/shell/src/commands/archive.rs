@@ -35,35 +35,37 @@ fn end(out: &mut Vec<u8>) {
     out.resize(out.len().div_ceil(20 * BLOCK) * 20 * BLOCK, 0);
 }
 
+/// The options of `tar`. Owners and permissions are always preserved as far as the user is allowed to.
+const OPTIONS: &str = "c=create x=extract t=list v=verbose z=gzip j=bzip2 J=xz f:=file C:=directory m=touch \
+    p=preserve-permissions o=no-same-owner --same-owner --no-same-permissions --numeric-owner --overwrite \
+    --no-overwrite-dir --strip-components: --exclude: --warning:";
+
 pub(super) fn tar(cx: &mut Cx<'_, '_>) -> Step {
-    let (mut file, mut dir, mut mode, mut names, mut loud) = (None, None, ' ', Vec::new(), false);
-    let (mut strip, mut packs) = (0, false);
-    let mut skips = Vec::new();
-    let mut args = cx.args.iter().copied().enumerate();
-    while let Some((i, arg)) = args.next() {
-        if let Some(count) = arg.strip_prefix("--strip-components=") {
-            strip = count.parse().unwrap_or(0);
-        } else if let Some(pattern) = arg.strip_prefix("--exclude=") {
-            skips.push(pattern.to_string());
-        } else if arg.starts_with("--") {
-            // Owners and permissions are preserved as far as the user is allowed to.
-        } else if let Some(flags) =
-            arg.strip_prefix('-').or((i == 0).then_some(arg)).filter(|f| !f.is_empty())
-        {
-            for flag in flags.chars() {
-                match flag {
-                    'c' | 'x' | 't' => mode = flag,
-                    'v' => loud = true,
-                    'z' => packs = true,
-                    'f' => file = args.next().map(|(_, name)| name.to_string()),
-                    'C' => dir = args.next().map(|(_, name)| name.to_string()),
-                    _ => {}
-                }
-            }
-        } else {
-            names.push(arg.to_string());
+    // In the old style, the first argument holds the letters and their values follow in order.
+    if let Some((letters, rest)) =
+        cx.args.split_first().filter(|(first, _)| !first.starts_with('-'))
+    {
+        let (mut words, mut rest) =
+            (vec!["tar".to_string()], rest.iter().map(|word| word.to_string()));
+        for letter in letters.chars() {
+            words.push(format!("-{letter}"));
+            words.extend("fC".contains(letter).then(|| rest.next()).flatten());
         }
+        return Step::Becomes(words.into_iter().chain(rest).collect());
     }
+    cx.with_options(OPTIONS, run)
+}
+
+fn run(cx: &mut Cx<'_, '_>) -> Step {
+    let Some(mode) = ['c', 'x', 't'].into_iter().find(|letter| cx.has(*letter)) else {
+        cx.err = "tar: You must specify one of the '-c', '-x' or '-t' options\n".into();
+        return Step::Done(2);
+    };
+    let (file, dir, names) = (cx.value('f'), cx.value('C'), cx.plain());
+    let (loud, packs) = (cx.has('v'), cx.has('z'));
+    let strip =
+        cx.options.long("strip-components").last().and_then(crate::text::count).unwrap_or(0);
+    let skips: Vec<String> = cx.options.long("exclude").map(String::from).collect();
     let base = dir.map_or(cx.process.cwd.to_string(), |dir| cx.path(&dir));
     if !cx.world.files.is_dir(&base) {
         cx.err = format!("tar: can't change directory to '{base}': {MISSING}\n");
@@ -71,7 +73,10 @@ pub(super) fn tar(cx: &mut Cx<'_, '_>) -> Step {
     }
     let file = file.filter(|name| name != "-");
     if mode == 'c' {
-        let (archive, failed) = write(cx, &base, &names, &skips, loud);
+        let (archive, failed) = write(cx, &base, &names, &skips, loud && file.is_none());
+        if loud && file.is_some() {
+            read(cx, &archive, &base, true, false, 0);
+        }
         let archive = bytes::text(&if packs { gzip::pack(&archive) } else { archive });
         let Some(name) = file else {
             cx.out = archive;

@@ -2,17 +2,41 @@
 
 use std::sync::Arc;
 
-use base::{Duration, Str};
+use base::Str;
 
 use super::{Cx, Step, condition};
+use crate::arithmetic::sum;
 use crate::expand::ProcessVariables;
 use crate::parse::{CONNECT, command, compile};
 use crate::process::{Value, Variable, Wait};
-use crate::text::sum;
 use crate::vm::signal_name;
 
 /// Runs a builtin. Returns `None` for any other command.
 pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
+    let (spec, builtin): (_, fn(&mut Cx<'_, '_>) -> Step) = match cx.name {
+        "cd" => ("+ L P", cd),
+        "pushd" | "popd" => ("+", directory_stack),
+        "export" => ("+ n p f", declare),
+        "readonly" => ("+ a A p", declare),
+        "declare" | "typeset" | "local" => ("+ a A i r x g p", declare),
+        "unset" => ("+ v f", unset),
+        "read" => ("+ r s e a: p: t: u: d: n: N:", super::read::read),
+        "mapfile" | "readarray" => ("+ t d:", super::read::mapfile),
+        "wait" => ("+ n", wait),
+        "trap" => ("+ p", trap),
+        "type" => ("+ t p P a", kinds),
+        "command" | "builtin" => ("+ v V p", |cx| match cx.has('v') || cx.has('V') {
+            true => kinds(cx),
+            false => Step::Becomes(cx.plain()),
+        }),
+        "alias" | "unalias" => ("+ a p", alias),
+        "shopt" => ("+ s u q o", super::options::shopt),
+        _ => return run_without_options(cx),
+    };
+    Some(cx.with_options(spec, builtin))
+}
+
+fn run_without_options(cx: &mut Cx<'_, '_>) -> Option<Step> {
     let first = cx.args.first().copied();
     let status = first.and_then(|text| text.parse().ok()).unwrap_or(cx.process.status);
     Some(match cx.name {
@@ -20,8 +44,9 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             cx.out = "0022\n".into();
             Step::Done(0)
         }
-        "ulimit" if cx.plain().is_empty() => {
-            cx.out = if cx.has('n') { "1048576\n" } else { "unlimited\n" }.into();
+        "ulimit" if cx.args.iter().all(|arg| arg.starts_with('-')) => {
+            cx.out =
+                if cx.args.concat().contains('n') { "1048576\n" } else { "unlimited\n" }.into();
             Step::Done(0)
         }
         ":" | "ulimit" | "umask" | "hash" | "times" | "disown" | "bg" | "enable" | "complete" => {
@@ -39,7 +64,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             if !cx.process.leave() {
                 return Some(Step::Exit(status));
             }
-            cx.process.status = status;
+            cx.process.status = status & 255;
             Step::Left
         }
         // Outside a loop, these do nothing.
@@ -62,95 +87,108 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             }
         },
         "eval" | "." | "source" => included(cx),
-        "cd" => {
-            let to = match first {
-                None | Some("--") => cx.process.get("HOME").unwrap_or_default(),
-                Some("-") => cx.process.get("OLDPWD").unwrap_or_default(),
-                Some(to) => to.into(),
-            };
-            match cx.process.change_dir(&to, cx.world) {
-                Ok(()) => Step::Done(0),
-                Err(why) => {
-                    cx.err = why;
-                    Step::Done(1)
-                }
-            }
-        }
-        "export" | "readonly" | "declare" | "typeset" | "local" => declare(cx),
-        "unset" => {
-            for name in cx.plain() {
-                let functions = Arc::make_mut(&mut cx.process.functions);
-                if functions.remove(name.as_str()).is_none() {
-                    let (name, key) = name.split_once('[').unwrap_or((&name, ""));
-                    let mut list = cx.process.elements(name);
-                    list.retain(|(index, _)| *index != key.trim_end_matches(']'));
-                    let gone = if key.is_empty() { Value::Gone } else { Value::List(list) };
-                    let var = Variable { value: gone, exported: false, map: false };
-                    Arc::make_mut(&mut cx.process.vars).insert(name.into(), var);
-                }
-            }
-            Step::Done(0)
-        }
         "shift" => {
             let count = first.and_then(|n| n.parse().ok()).unwrap_or(1usize);
             let args = &mut cx.process.args;
             let enough = count <= args.len();
-            args.drain(..count.min(args.len()));
+            args.drain(..if enough { count } else { 0 });
             Step::Done(i32::from(!enough))
         }
         "set" => set(cx),
-        "shopt" => super::options::shopt(cx),
         "let" => {
             let values = cx.args.iter().map(|text| sum(text, &mut ProcessVariables(cx.process)));
-            Step::Done(i32::from(values.last().unwrap_or(0) == 0))
-        }
-        "trap" => trap(cx),
-        "wait" => {
-            let pid = first.and_then(|pid| pid.trim_start_matches('%').parse().ok());
-            let job = cx.process.job;
-            cx.process.wait =
-                Wait::Jobs(pid.map(|pid| if pid < 64 && job > pid { job } else { pid }));
-            Step::RunsForever
-        }
-        "read" => read(cx),
-        "mapfile" | "readarray" => {
-            if !cx.running.ended {
-                return Some(Step::More);
-            }
-            let lines = cx.running.input.lines().enumerate();
-            let list = lines.map(|(i, line)| (i.to_string().into(), line.into())).collect();
-            let name = cx.plain().pop().unwrap_or("MAPFILE".into());
-            cx.process.put(&name, Value::List(list));
-            Step::Done(0)
+            let value = values.last().unwrap_or(0);
+            // An invalid expression only fails the command.
+            cx.err = cx.process.fault.take().unwrap_or_default();
+            Step::Done(i32::from(value == 0 || !cx.err.is_empty()))
         }
         "getopts" => options(cx),
-        "alias" => {
-            for word in cx.args.clone() {
-                if let Some((name, text)) = word.split_once('=') {
-                    Arc::make_mut(&mut cx.process.aliases).insert(name.into(), text.into());
-                }
-            }
-            if cx.args.is_empty() {
-                for (name, text) in cx.process.aliases.iter() {
-                    cx.out += &format!("{name}='{text}'\n");
-                }
-            }
-            Step::Done(0)
-        }
-        "unalias" => {
-            for name in &cx.args {
-                Arc::make_mut(&mut cx.process.aliases).remove(*name);
-            }
-            Step::Done(0)
-        }
-        "type" => kinds(cx),
-        "command" | "builtin" => match first {
-            Some("-v" | "-V") => kinds(cx),
-            Some(_) => Step::Becomes(cx.args.iter().map(|arg| arg.to_string()).collect()),
-            None => Step::Done(0),
-        },
         _ => return None,
     })
+}
+
+fn cd(cx: &mut Cx<'_, '_>) -> Step {
+    let to = match cx.options.words.first().copied() {
+        None => cx.process.get("HOME").unwrap_or_default(),
+        Some("-") => cx.process.get("OLDPWD").unwrap_or_default(),
+        Some(to) if cx.has('P') => cx.world.files.real_path(&cx.path(to)).into(),
+        Some(to) => to.into(),
+    };
+    match cx.process.change_dir(&to, cx.world) {
+        Ok(()) if cx.options.words == ["-"] => cx.out = format!("{}\n", cx.process.cwd),
+        Ok(()) => {}
+        Err(why) => cx.err = why,
+    }
+    cx.ended()
+}
+
+/// Implements `pushd DIRECTORY` and `popd`.
+fn directory_stack(cx: &mut Cx<'_, '_>) -> Step {
+    let mut stack = cx.process.directories.clone();
+    let to = match cx.options.words.first() {
+        Some(to) if cx.name == "pushd" => {
+            stack.push(cx.process.cwd.clone());
+            Some(Str::from(*to))
+        }
+        _ => stack.pop().filter(|_| cx.name == "popd"),
+    };
+    let empty = || format!("bash: {}: directory stack empty\n", cx.name);
+    match to.ok_or_else(empty).and_then(|to| cx.process.change_dir(&to, cx.world)) {
+        Ok(()) => {
+            let all: Vec<&str> =
+                stack.iter().chain([&cx.process.cwd]).rev().map(Str::as_str).collect();
+            cx.out = all.join(" ") + "\n";
+            stack.drain(..stack.len().saturating_sub(crate::process::FRAMES_MAX));
+            cx.process.directories = stack;
+        }
+        Err(why) => cx.err = why,
+    }
+    cx.ended()
+}
+
+fn unset(cx: &mut Cx<'_, '_>) -> Step {
+    for name in cx.plain() {
+        if !cx.has('v') && (cx.has('f') || cx.process.get(&name).is_none()) {
+            Arc::make_mut(&mut cx.process.functions).remove(name.as_str());
+        }
+        let (name, key) = name.split_once('[').unwrap_or((&name, ""));
+        if cx.has('f') {
+        } else if cx.process.vars.get(name).is_some_and(|var| var.is_read_only) {
+            cx.fail(name, "cannot unset: readonly variable");
+        } else if key.is_empty() {
+            Arc::make_mut(&mut cx.process.vars).insert(name.into(), Variable::default());
+        } else {
+            let mut list = cx.process.elements(name);
+            list.retain(|(index, _)| *index != key.trim_end_matches(']'));
+            cx.process.put(name, Value::List(list));
+        }
+    }
+    cx.ended()
+}
+
+fn wait(cx: &mut Cx<'_, '_>) -> Step {
+    let pids = cx.options.words.iter().map(|word| match word.strip_prefix('%') {
+        Some(_) => cx.process.job,
+        None => word.parse().unwrap_or(0),
+    });
+    cx.process.wait = Wait::Jobs { pids: pids.collect(), any: cx.has('n') };
+    Step::RunsForever
+}
+
+/// Implements `alias` and `unalias`.
+fn alias(cx: &mut Cx<'_, '_>) -> Step {
+    let (words, all) = (cx.plain(), cx.has('a'));
+    let aliases = Arc::make_mut(&mut cx.process.aliases);
+    if cx.name == "unalias" {
+        aliases.retain(|name, _| !all && !words.iter().any(|word| name == word.as_str()));
+        return Step::Done(0);
+    }
+    let is_shown = |name: &Str| words.is_empty() || words.iter().any(|word| name == word.as_str());
+    let shown = aliases.iter().filter(|(name, _)| is_shown(name));
+    cx.out = shown.map(|(name, text)| format!("{name}='{text}'\n")).collect();
+    let defined = words.iter().filter_map(|word| word.split_once('='));
+    aliases.extend(defined.map(|(name, text)| (Str::from(name), Str::from(text))));
+    Step::Done(0)
 }
 
 /// Implements `eval` and `source`, which run code in the current shell.
@@ -169,11 +207,15 @@ fn included(cx: &mut Cx<'_, '_>) -> Step {
     };
     match compile(&text) {
         Ok(script) => {
-            let mut args = cx.process.args.clone();
-            if cx.name != "eval" && cx.args.len() > 1 {
-                args = cx.args[1..].iter().map(|arg| Str::from(*arg)).collect();
-            }
-            cx.process.enter(script, 0, args, false);
+            let is_file = cx.name != "eval";
+            let args = cx.args.iter().skip(1).map(|arg| Str::from(*arg));
+            // `return` leaves a file as it does a function.
+            cx.process.enter(
+                script,
+                0,
+                (is_file && args.len() > 0).then(|| args.collect()),
+                is_file,
+            );
             if let Some(frame) = cx.process.frames.last_mut() {
                 // This command's redirections end when the included code does.
                 frame.opens = frame.opens.saturating_sub(1);
@@ -187,25 +229,37 @@ fn included(cx: &mut Cx<'_, '_>) -> Step {
     }
 }
 
+/// Implements `declare` and its relatives for the operands that the parser didn't see as assignments.
 fn declare(cx: &mut Cx<'_, '_>) -> Step {
-    let names = cx.plain();
-    let map = cx.has('A');
-    for name in &names {
-        if cx.name == "export" {
-            cx.process.export(name);
-        } else if cx.name != "readonly" {
-            cx.process.localize(name);
-            let value = if map || cx.has('a') { Value::List(Vec::new()) } else { Value::Gone };
-            let var = Variable { value, exported: cx.has('x'), map };
-            Arc::make_mut(&mut cx.process.vars).insert(name.as_str().into(), var);
+    if cx.has('f') {
+        let why = "functions can't be exported in the simulator";
+        cx.fail("-f", why);
+        return Step::Done(1);
+    }
+    let letters: String = cx.options.flags.iter().map(|(letter, _)| letter).collect();
+    for word in cx.plain() {
+        let (name, value) =
+            word.split_once('=').map_or((word.as_str(), None), |(name, value)| (name, Some(value)));
+        if !crate::lex::is_name(name) {
+            cx.fail(&word, "not a valid identifier");
+        } else if cx.has('p') {
+            match cx.process.get(name) {
+                Some(value) => cx.out += &format!("declare -- {name}=\"{value}\"\n"),
+                None => cx.fail(name, "not found"),
+            }
+        } else {
+            let value = value.map(|value| Value::Text(value.into()));
+            cx.process.declare(cx.name, &letters, name, |process| {
+                value.into_iter().for_each(|value| process.put(name, value))
+            });
         }
     }
-    if cx.args.is_empty() || cx.args == ["-p"] {
+    if cx.options.words.is_empty() && (cx.args.is_empty() || cx.has('p')) {
         let all = cx.process.environment();
         cx.out =
             all.iter().map(|(name, value)| format!("{} {name}='{value}'\n", cx.name)).collect();
     }
-    Step::Done(0)
+    cx.ended()
 }
 
 fn set(cx: &mut Cx<'_, '_>) -> Step {
@@ -223,14 +277,14 @@ fn set(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 fn trap(cx: &mut Cx<'_, '_>) -> Step {
-    let Some((command, signals)) = cx.args.split_first() else {
+    let Some((command, signals)) = cx.options.words.split_first().filter(|_| !cx.has('p')) else {
         let traps = cx.process.traps.iter();
         cx.out = traps.map(|(name, command)| format!("trap -- '{command}' {name}\n")).collect();
         return Step::Done(0);
     };
     // A signal without a command resets the trap to the default action.
     let (command, signals) = match signals {
-        [] => ("-", &cx.args[..]),
+        [] => ("-", &cx.options.words[..]),
         signals => (*command, signals),
     };
     for signal in signals {
@@ -248,76 +302,6 @@ fn trap(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-fn read(cx: &mut Cx<'_, '_>) -> Step {
-    let (mut names, mut stream, mut list, mut raw, mut wait) = (Vec::new(), 0, false, false, None);
-    let mut prompt = "";
-    let mut args = cx.args.iter().copied();
-    while let Some(arg) = args.next() {
-        let Some(flags) = arg.strip_prefix('-') else {
-            names.push(arg.to_string());
-            continue;
-        };
-        raw |= flags.contains('r');
-        list |= flags.contains('a');
-        match flags.chars().last() {
-            Some('p') => prompt = args.next().unwrap_or_default(),
-            Some('t') => wait = args.next().and_then(|text| text.parse::<f64>().ok()),
-            Some('u') => stream = args.next().and_then(|text| text.parse().ok()).unwrap_or(0),
-            Some('n' | 'd' | 'N') => drop(args.next()),
-            _ => {}
-        }
-    }
-    if !cx.running.ended {
-        if cx.running.state == 0 {
-            cx.running.state = 1;
-            if cx.process.flags.tty {
-                cx.err = prompt.to_string();
-            }
-        } else if let Some(seconds) = wait {
-            return Step::Later(Duration::micros((seconds.clamp(0.0, 1e10) * 1e6) as i64), 142);
-        }
-        return Step::Line(stream);
-    }
-    let text = std::mem::take(&mut cx.running.input);
-    let status = i32::from(!text.ends_with('\n'));
-    let mut line = text.trim_end_matches('\n').to_string();
-    if !raw {
-        line = line.replace('\\', "");
-    }
-    let separators = cx.process.get("IFS").unwrap_or(base::lit!(" \t\n"));
-    let blank = |c: char| separators.contains(c) && c.is_whitespace();
-    let mut rest = line.trim_matches(blank);
-    let mut cut = || {
-        let end = rest.find(|c| separators.contains(c)).unwrap_or(rest.len());
-        let field = &rest[..end];
-        let mut after = rest[end..].trim_start_matches(blank);
-        if let Some(c) = after.chars().next().filter(|c| separators.contains(*c)) {
-            after = after[c.len_utf8()..].trim_start_matches(blank);
-        }
-        let before = std::mem::replace(&mut rest, after);
-        (field, before)
-    };
-    if list {
-        let mut values = Vec::new();
-        while let (field, before) = cut()
-            && !before.is_empty()
-        {
-            values.push((values.len().to_string().into(), field.into()));
-        }
-        cx.process.put(names.first().map_or("REPLY", String::as_str), Value::List(values));
-        return Step::Done(status);
-    }
-    if names.is_empty() {
-        cx.process.set("REPLY", line);
-        return Step::Done(status);
-    }
-    for (i, name) in names.iter().enumerate() {
-        let (field, before) = cut();
-        cx.process.set(name, if i + 1 == names.len() { before } else { field });
-    }
-    Step::Done(status)
-}
-
 fn options(cx: &mut Cx<'_, '_>) -> Step {
     let [form, name, given @ ..] = cx.args.as_slice() else { return Step::Done(2) };
     let given: Vec<Str> = match given {
@@ -330,14 +314,17 @@ fn options(cx: &mut Cx<'_, '_>) -> Step {
     let word = given.get(at - 1).filter(|word| word.starts_with('-') && word.len() > 1);
     let Some(letter) = word.filter(|w| *w != "--").and_then(|word| word.chars().nth(inner)) else {
         cx.process.set(name, "?");
+        cx.process.set("OPTIND", (at + usize::from(word.is_some())).to_string());
         return Step::Done(1);
     };
     let word = word.cloned().unwrap_or_default();
     let rest: String = word.chars().skip(inner + 1).collect();
-    let known = form.trim_start_matches(':').find(letter);
+    let known = form.find(letter).filter(|_| letter != ':');
     let takes = known.is_some_and(|_| form.contains(&format!("{letter}:")));
     let (mut next, mut position) = if rest.is_empty() { (at + 1, 1) } else { (at, inner + 1) };
-    if takes {
+    let (is_silent, lacks_value) =
+        (form.starts_with(':'), takes && rest.is_empty() && given.get(at).is_none());
+    if takes && !lacks_value {
         let value = if rest.is_empty() {
             next += 1;
             given.get(at).cloned().unwrap_or_default()
@@ -348,10 +335,18 @@ fn options(cx: &mut Cx<'_, '_>) -> Step {
         position = 1;
         cx.process.set("OPTARG", value);
     }
-    if known.is_none() && !form.starts_with(':') {
-        cx.err = format!("sh: illegal option -{letter}\n");
+    let result = match (known, lacks_value) {
+        (Some(_), false) => letter,
+        (_, true) if is_silent => ':',
+        _ => '?',
+    };
+    if result != letter && is_silent {
+        cx.process.set("OPTARG", letter.to_string());
+    } else if result != letter {
+        let why = if lacks_value { "option requires an argument" } else { "illegal option" };
+        cx.err = format!("sh: {why} -{letter}\n");
     }
-    cx.process.set(name, if known.is_some() { letter.to_string() } else { "?".into() });
+    cx.process.set(name, result.to_string());
     cx.process.set("OPTIND", next.to_string());
     cx.process.set("OPTPOS", position.to_string());
     Step::Done(0)
@@ -359,23 +354,29 @@ fn options(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Implements `type` and `command -v`.
 fn kinds(cx: &mut Cx<'_, '_>) -> Step {
-    let short = cx.name == "command";
+    let is_short = cx.has('v') || cx.has('p') || cx.has('P');
     let mut status = 0;
     for name in cx.plain() {
-        let word = if cx.process.functions.contains_key(name.as_str()) {
-            if short { name.clone() } else { format!("{name} is a function") }
+        let (kind, short, long) = if let Some(text) = cx.process.aliases.get(name.as_str()) {
+            ("alias", format!("alias {name}='{text}'"), format!("an alias for {text}"))
+        } else if cx.process.functions.contains_key(name.as_str()) {
+            ("function", name.clone(), "a function".into())
         } else if condition::is_part(&name) {
-            if short { name.clone() } else { format!("{name} is a shell builtin") }
+            ("builtin", name.clone(), "a shell builtin".into())
         } else if let Some(path) = super::system::place(&name, cx) {
-            if short { path } else { format!("{name} is {path}") }
+            ("file", path.clone(), path)
         } else {
-            status = if short { 127 } else { 1 };
-            if !short {
+            status = if cx.has('v') && !cx.process.flags.bash { 127 } else { 1 };
+            if !is_short && !cx.has('t') {
                 cx.err += &format!("{name}: not found\n");
             }
             continue;
         };
-        cx.out += &format!("{word}\n");
+        cx.out += &match () {
+            () if cx.has('t') => format!("{kind}\n"),
+            () if is_short => format!("{short}\n"),
+            () => format!("{name} is {long}\n"),
+        };
     }
     Step::Done(status)
 }

@@ -5,6 +5,9 @@ use crate::files::{Kind, join};
 use crate::process::{Handle, Process};
 use crate::vm::World;
 
+/// The maximum length of an expression, which is evaluated recursively.
+const ARGUMENTS_MAX: usize = 500;
+
 /// The builtins that every shell has.
 const BUILTINS: &[&str] = &[
     "cd", "echo", "eval", "exec", "exit", "export", "printf", "pwd", "read", "set", "shift",
@@ -20,6 +23,10 @@ pub(super) fn test(cx: &mut Cx<'_, '_>) -> Step {
     let mut args = std::mem::take(&mut cx.args);
     if cx.name == "[" && args.pop() != Some("]") {
         cx.err = "sh: [: missing ]\n".into();
+        return Step::Done(2);
+    }
+    if args.len() > ARGUMENTS_MAX {
+        cx.err = "sh: test: too many arguments\n".into();
         return Step::Done(2);
     }
     match holds(&args, cx.process, cx.world) {

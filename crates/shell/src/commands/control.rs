@@ -4,6 +4,7 @@ use base::{Duration, Str};
 
 use super::{Cx, Step};
 use crate::process::Wait;
+use crate::regex::Regex;
 use crate::vm::{Processes, World, signal_name};
 
 pub(super) const NAMES: &[&str] =
@@ -61,6 +62,21 @@ impl Processes {
 }
 
 pub(super) fn run(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
+    let spec = match cx.name {
+        // Every process is always listed, in BusyBox's format.
+        "ps" => "e A a x u f l w o:=format p:=pid --no-headers",
+        "top" => "b n: d: c",
+        "jobs" => "p l r",
+        "kill" => return kill(rows, cx),
+        "pgrep" => "f=full l=list-name a=list-full x=exact c=count n=newest o=oldest P:=parent",
+        "pkill" => "! f=full x=exact n=newest o=oldest P:=parent --signal:",
+        "killall" => "! q=quiet s:=signal",
+        _ => "s",
+    };
+    cx.with_options(spec, |cx| run_parsed(rows, cx))
+}
+
+fn run_parsed(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
     match cx.name {
         "ps" => list(rows, cx),
         "top" => {
@@ -75,31 +91,78 @@ pub(super) fn run(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
                 of("MemTotal:")
             );
             list(rows, cx);
-            let once = cx.has('b') && cx.value("-n").is_some_and(|count| count == "1");
+            let once = cx.has('b') && cx.value('n').is_some_and(|count| count == "1");
             if once { Step::Done(0) } else { Step::Again(Duration::secs(5)) }
         }
         "jobs" => {
             let children =
                 rows.iter().filter(|row| row.parent == cx.process.pid && row.pid != cx.process.pid);
             for (i, row) in children.filter(|row| !row.name.starts_with("jobs")).enumerate() {
-                cx.out += &format!("[{}]+  Running                    {}\n", i + 1, row.name);
+                cx.out += &match cx.has('p') {
+                    true => format!("{}\n", row.pid),
+                    false => format!("[{}]+  Running                    {}\n", i + 1, row.name),
+                };
             }
             Step::Done(0)
         }
-        "kill" => kill(rows, cx),
         _ => by_name(rows, cx),
+    }
+}
+
+impl Row {
+    /// Returns the name of the executable.
+    fn program(&self) -> &str {
+        let program = self.name.split([' ', ':']).next().unwrap_or_default();
+        program.rsplit('/').next().unwrap_or_default()
     }
 }
 
 fn list(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
     let user = cx.name_of("/etc/passwd", cx.world.files.user.uid);
-    cx.out += "PID   USER     TIME  COMMAND\n";
-    for row in rows {
-        let seconds = row.time.as_secs();
-        let time = format!("{}:{:02}", seconds / 60, seconds % 60);
-        cx.out += &format!("{:>5} {user:<8} {time:>5} {}\n", row.pid, row.name);
+    let time = |row: &Row| format!("{}:{:02}", row.time.as_secs() / 60, row.time.as_secs() % 60);
+    let is_chosen = |row: &&Row| {
+        cx.options
+            .value('p')
+            .is_none_or(|pids| pids.split(',').any(|pid| pid == row.pid.to_string()))
+    };
+    let rows: Vec<&Row> = rows.iter().filter(is_chosen).collect();
+    let names: Vec<&str> = cx.options.values('o').flat_map(|list| list.split([',', ' '])).collect();
+    let (mut header, mut lines) = (String::new(), vec![String::new(); rows.len()]);
+    if names.is_empty() {
+        header += "PID   USER     TIME  COMMAND";
+        lines = rows
+            .iter()
+            .map(|row| format!("{:>5} {user:<8} {:>5} {}", row.pid, time(row), row.name))
+            .collect();
     }
-    Step::Done(0)
+    for column in names {
+        let (name, title) =
+            column.split_once('=').map_or((column, None), |(name, title)| (name, Some(title)));
+        let (default, width, cell): (_, _, &dyn Fn(&Row) -> String) = match name {
+            "pid" => ("PID", 5, &|row| format!("{:>5}", row.pid)),
+            "ppid" => ("PPID", 5, &|row| format!("{:>5}", row.parent)),
+            "user" => ("USER", 8, &|_| user.clone()),
+            "time" => ("TIME", 5, &time),
+            "comm" => ("COMMAND", 16, &|row| row.program().into()),
+            "args" | "cmd" | "command" => ("COMMAND", 0, &|row| row.name.to_string()),
+            _ => {
+                cx.err = format!(
+                    "ps: bad -o argument '{name}', supported arguments: user,pid,ppid,time,comm,args\n"
+                );
+                return Step::Done(1);
+            }
+        };
+        header += &format!("{:width$} ", title.unwrap_or(default));
+        lines
+            .iter_mut()
+            .zip(&rows)
+            .for_each(|(line, row)| *line += &format!("{:width$} ", cell(row)));
+    }
+    let has_header = !header.trim().is_empty() && cx.options.long("no-headers").next().is_none();
+    for line in has_header.then_some(header).into_iter().chain(lines) {
+        cx.out.extend([line.trim_end(), "\n"]);
+    }
+    Step::Done(i32::from(rows.is_empty()))
 }
 
 fn kill(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
@@ -134,35 +197,56 @@ fn kill(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
 
 /// Implements `killall`, `pkill`, `pgrep` and `pidof`.
 fn by_name(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
-    let signal = cx.args.iter().find_map(|arg| signal_name(arg.strip_prefix('-')?));
-    let (looks, whole) = (matches!(cx.name, "pgrep" | "pidof"), cx.has('f'));
-    let names = cx.plain();
-    let mut found = false;
-    for row in rows.iter().filter(|row| row.pid != cx.process.pid) {
-        let program = row.name.split([' ', ':']).next().unwrap_or_default();
-        let program = program.rsplit('/').next().unwrap_or_default();
-        let hit = |name: &String| match cx.name {
-            "killall" | "pidof" => program == name,
-            _ if whole => row.name.contains(name.as_str()),
-            _ => program.contains(name.as_str()),
+    let (flags, names): (Vec<String>, Vec<String>) =
+        cx.plain().into_iter().partition(|word| word.starts_with('-'));
+    let named = flags.first().map(|flag| &flag[1..]).or(cx.options.long("signal").last());
+    let named = named.or(cx.options.value('s').filter(|_| cx.name == "killall")).unwrap_or("TERM");
+    let Some(signal) = signal_name(named) else {
+        cx.err = format!("{}: unrecognized option or signal: {named}\n", cx.name);
+        return Step::Done(2);
+    };
+    let looks = matches!(cx.name, "pgrep" | "pidof");
+    let patterns = names.iter().map(|name| {
+        Regex::new(&if cx.has('x') { format!("^({name})$") } else { name.clone() }, false)
+    });
+    let patterns: Vec<Regex> = patterns.flatten().collect();
+    let is_hit = |row: &&Row| {
+        let text = if cx.has('f') { &row.name } else { row.program() };
+        let is_named = match cx.name {
+            "killall" | "pidof" => names.iter().any(|name| name == text),
+            _ => {
+                names.is_empty() && cx.has('P')
+                    || patterns.iter().any(|pattern| pattern.is_match(text))
+            }
         };
-        if !names.iter().any(hit) {
-            continue;
-        }
-        found = true;
+        is_named
+            && row.pid != cx.process.pid
+            && cx.value('P').is_none_or(|parent| parent == row.parent.to_string())
+    };
+    let mut hits: Vec<&Row> = rows.iter().filter(is_hit).collect();
+    if cx.has('n') {
+        hits.drain(..hits.len().saturating_sub(1));
+    } else if cx.has('o') || cx.name == "pidof" && cx.has('s') {
+        hits.truncate(1);
+    }
+    let found = !hits.is_empty();
+    if cx.has('c') {
+        cx.out = format!("{}\n", std::mem::take(&mut hits).len());
+    }
+    for row in hits {
         if looks {
             let more =
                 if cx.has('l') || cx.has('a') { format!(" {}", row.name) } else { String::new() };
             let glue = if cx.name == "pidof" { ' ' } else { '\n' };
             cx.out += &format!("{}{more}{glue}", row.pid);
         } else {
-            cx.process.sends.push((row.pid, signal.clone().unwrap_or(base::lit!("TERM"))));
+            cx.process.sends.push((row.pid, signal.clone()));
         }
     }
     if cx.name == "pidof" && found {
         cx.out = format!("{}\n", cx.out.trim_end());
     }
-    if !found && cx.name == "killall" {
+    if !found && cx.name == "killall" && !cx.has('q') {
         let name = names.first().cloned().unwrap_or_default();
         cx.err = format!("killall: {name}: no process killed\n");
     }

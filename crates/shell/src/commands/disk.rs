@@ -8,35 +8,6 @@ use crate::files::{Kind, MISSING, Node};
 
 type Did = Result<(), &'static str>;
 
-pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
-    let mut paths = cx.plain();
-    if paths.is_empty() {
-        paths.push("-".into());
-    }
-    for path in &paths {
-        if path == "-" {
-            cx.out.push_str(&std::mem::take(&mut cx.running.input));
-            if !cx.running.ended {
-                return Step::More;
-            }
-            continue;
-        }
-        match cx.load(path) {
-            Ok(text) => cx.out.push_str(&text),
-            Err("Is a directory") => cx.err += "cat: read error: Is a directory\n",
-            Err(why) => cx.err += &format!("cat: can't open '{path}': {why}\n"),
-        }
-        if matches!(path.as_str(), "/dev/zero" | "/dev/urandom") {
-            return Step::Again(Duration::ZERO);
-        }
-    }
-    if cx.has('n') {
-        let lines = cx.out.lines().enumerate();
-        cx.out = lines.map(|(i, line)| format!("{:>6}\t{line}\n", i + 1)).collect();
-    }
-    cx.ended()
-}
-
 /// Runs an operation on each path and reports the failures.
 fn each(
     cx: &mut Cx<'_, '_>,
@@ -56,23 +27,42 @@ fn each(
                 name => format!("{name}: {path}: {why}\n"),
             };
             cx.err += &text;
+        } else {
+            match cx.name {
+                "mkdir" => cx.verbose(format_args!("mkdir: created directory '{path}'")),
+                "rm" => cx.verbose(format_args!("removed '{path}'")),
+                "chmod" => cx.verbose(format_args!("mode of '{path}' changed")),
+                _ => cx.verbose(format_args!("changed ownership of '{path}'")),
+            }
         }
     }
     cx.ended()
 }
 
 pub(super) fn touch(cx: &mut Cx<'_, '_>) -> Step {
+    let Some(time) = super::output::chosen_time(cx) else { return Step::Done(1) };
     let paths = cx.plain();
     each(cx, &paths, |cx, path| {
-        if cx.world.files.is_dir(path) { Ok(()) } else { cx.world.files.write(path, "", true) }
+        match cx.world.files.node(path) {
+            None if cx.has('c') => return Ok(()),
+            Some(node) if node.is_dir() => {}
+            _ => cx.world.files.write(path, "", true)?,
+        }
+        if time == cx.world.now {
+            Ok(())
+        } else {
+            cx.world.files.change(path, |node| node.time = time)
+        }
     })
 }
 
 pub(super) fn mkdir(cx: &mut Cx<'_, '_>) -> Step {
-    let (parents, mode) = (cx.has('p'), cx.value("-m"));
-    let mut paths = cx.plain();
-    paths.retain(|path| Some(path) != mode.as_ref());
-    let mode = mode.and_then(|mode| u16::from_str_radix(&mode, 8).ok()).unwrap_or(0o755);
+    let (parents, paths) = (cx.has('p'), cx.plain());
+    let Some(mode) = cx.value('m').map_or(Some(0o755), |mode| changed_mode(&mode, 0o777, true))
+    else {
+        cx.err = "mkdir: invalid mode\n".into();
+        return Step::Done(1);
+    };
     each(cx, &paths, |cx, path| {
         if !parents {
             return cx.world.files.make(path, Kind::Dir, mode);
@@ -81,7 +71,11 @@ pub(super) fn mkdir(cx: &mut Cx<'_, '_>) -> Step {
             match cx.world.files.node(&path[..end]) {
                 Some(node) if node.is_dir() => {}
                 Some(_) => return Err("File exists"),
-                None => cx.world.files.make(&path[..end], Kind::Dir, mode)?,
+                None => cx.world.files.make(
+                    &path[..end],
+                    Kind::Dir,
+                    if end == path.len() { mode } else { 0o755 },
+                )?,
             }
         }
         Ok(())
@@ -101,6 +95,7 @@ pub(super) fn rm(cx: &mut Cx<'_, '_>) -> Step {
         if dirs && !node.is_dir() {
             return Err("Not a directory");
         }
+        let dirs = dirs || cx.has('d') && !deep;
         if dirs && !cx.world.files.list(path).is_empty() {
             return Err("Directory not empty");
         }
@@ -113,15 +108,27 @@ pub(super) fn rm(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Returns a path and all its descendants, the path itself first.
 pub(super) fn below(cx: &Cx<'_, '_>, path: &str) -> Vec<(String, Node)> {
-    let mut found = Vec::new();
+    walk(cx, path, false, false)
+}
+
+/// Like [`below`], but follows a symlink at the path itself or at every level.
+pub(super) fn walk(
+    cx: &Cx<'_, '_>,
+    path: &str,
+    follows_first: bool,
+    follows_all: bool,
+) -> Vec<(String, Node)> {
+    let (files, mut found) = (&cx.world.files, Vec::new());
     let mut work = vec![path.to_string()];
     while let Some(path) = work.pop() {
-        let Some(node) = cx.world.files.link(&path).or(cx.world.files.node(&path)) else {
+        let follows = follows_all || follows_first && found.is_empty();
+        let target = follows.then(|| files.node(&path)).flatten();
+        let Some(node) = target.or_else(|| files.link(&path)).or_else(|| files.node(&path)) else {
             continue;
         };
         if node.is_dir() && found.len() < 20_000 {
             let glue = if path.ends_with('/') { "" } else { "/" };
-            let names = cx.world.files.list(&path);
+            let names = files.list(&files.real_path(&path));
             work.extend(names.iter().rev().map(|name| format!("{path}{glue}{name}")));
         }
         found.push((path, node));
@@ -129,100 +136,20 @@ pub(super) fn below(cx: &Cx<'_, '_>, path: &str) -> Vec<(String, Node)> {
     found
 }
 
-/// Implements `cp` and `mv`.
-pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
-    let (moves, keeps) = (cx.name == "mv", cx.name == "mv" || cx.has('a') || cx.has('p'));
-    let deep = moves || cx.has('a') || cx.has('r') || cx.has('R');
-    let mut paths = cx.plain();
-    let Some(to) = paths.pop().filter(|_| !paths.is_empty()) else {
-        cx.err = format!("{}: missing operand\n", cx.name);
-        return Step::Done(1);
-    };
-    for from in paths {
-        let source = cx.path(&from);
-        let mut target = cx.path(&to);
-        if cx.world.files.is_dir(&target) && !cx.has('T') {
-            target = format!("{target}/{}", source.rsplit('/').next().unwrap_or_default());
-        }
-        let Some(node) = cx.world.files.node(&source) else {
-            // An image with unknown contents generates files on demand.
-            if let Ok(text) = cx.world.files.load(&source)
-                && cx.world.files.write(&target, &text, false).is_ok()
-            {
-                // The user just created the file, so this can't fail.
-                let _ = cx.world.files.change(&target, |node| node.mode = 0o755);
-                continue;
-            }
-            cx.err += &format!("{}: can't stat '{from}': {MISSING}\n", cx.name);
-            continue;
-        };
-        if node.is_dir() && !deep {
-            cx.err += &format!("cp: omitting directory '{from}'\n");
-            continue;
-        }
-        if !node.is_dir()
-            && matches!(node.text(), Some(text) if text.is_empty())
-            && source.starts_with("/dev/")
-        {
-            continue;
-        }
-        if target == source {
-            cx.err += &format!("{}: '{from}' and '{to}' are the same file\n", cx.name);
-            continue;
-        }
-        let nodes = below(cx, &source);
-        // A move needs no space, although it copies first.
-        let files = nodes.iter().filter(|(_, node)| moves && !node.is_dir());
-        let lent: u64 = files.map(|(_, node)| node.size()).sum();
-        cx.world.files.free += lent;
-        let errors = cx.err.len();
-        for (path, node) in nodes {
-            let place = format!("{target}{}", &path[source.len()..]);
-            let done = match &node.kind {
-                Kind::Dir if cx.world.files.is_dir(&place) => Ok(()),
-                Kind::File(text, more) => {
-                    if cx.world.files.user.may(&node, 4) {
-                        cx.world.files.write_more(&place, text, *more, false)
-                    } else {
-                        Err("Permission denied")
-                    }
-                }
-                kind => cx.world.files.make(&place, kind.clone(), node.mode),
-            };
-            if let Err(why) = done {
-                cx.err += &format!("{}: can't create '{place}': {why}\n", cx.name);
-                break;
-            }
-            let (mode, uid, gid, root) =
-                (node.mode, node.uid, node.gid, cx.world.files.user.uid == 0);
-            // Without permission to chown, the copy stays owned by the user.
-            let _ = cx.world.files.change(&place, |new| {
-                new.mode = mode;
-                if keeps && root {
-                    (new.uid, new.gid) = (uid, gid);
-                }
-            });
-        }
-        if moves
-            && cx.err.len() == errors
-            && let Err(why) = cx.world.files.remove(&source)
-        {
-            cx.err += &format!("mv: can't rename '{from}': {why}\n");
-        }
-        cx.world.files.free = cx.world.files.free.saturating_sub(lent);
-    }
-    cx.ended()
-}
-
 pub(super) fn link(cx: &mut Cx<'_, '_>) -> Step {
     let (symbolic, force) = (cx.has('s'), cx.has('f'));
     let [from, to] = match cx.plain().as_slice() {
         [from] => [from.clone(), from.rsplit('/').next().unwrap_or_default().to_string()],
         [from, to] => [from.clone(), to.clone()],
-        _ => return Step::Done(1),
+        _ => {
+            cx.err = "Usage: ln [OPTIONS] TARGET [LINK]\n".into();
+            return Step::Done(1);
+        }
     };
     let mut place = cx.path(&to);
-    if cx.world.files.is_dir(&place) && !cx.has('n') {
+    let existing =
+        if cx.has('n') { cx.world.files.link(&place) } else { cx.world.files.node(&place) };
+    if existing.is_some_and(|node| node.is_dir()) && !cx.has('T') {
         place = format!("{place}/{}", from.rsplit('/').next().unwrap_or_default());
     }
     if force && cx.world.files.link(&place).is_some() {
@@ -237,25 +164,30 @@ pub(super) fn link(cx: &mut Cx<'_, '_>) -> Step {
             Err(why) => Err(why),
         }
     };
-    if let Err(why) = done {
-        cx.fail(&to, why);
+    match done {
+        Ok(()) => cx.verbose(format_args!("'{to}' -> '{from}'")),
+        Err(why) => cx.fail(&to, why),
     }
     cx.ended()
 }
 
 /// Parses the arguments of `chmod` and `chown` into the mode or owner, and the paths.
 fn changes(cx: &mut Cx<'_, '_>) -> Option<(String, Vec<String>)> {
-    // `-x` is a mode, but `-R` is a flag.
-    let flag = |arg: &&str| matches!(*arg, "-R" | "-f" | "-v" | "-h" | "--recursive");
-    let deep = cx.args.iter().any(|arg| matches!(*arg, "-R" | "--recursive"));
-    let mut words = cx.args.iter().filter(|arg| !flag(arg)).map(|arg| arg.to_string());
-    let what = words.next()?;
+    let (deep, mut words) = (cx.has('R'), cx.plain().into_iter());
+    let Some(what) = words.next() else {
+        cx.err = format!("{}: missing operand\n", cx.name);
+        return None;
+    };
     let paths: Vec<String> = words.collect();
     if !deep {
         return Some((what, paths));
     }
-    let all = paths.iter().flat_map(|path| below(cx, &cx.path(path)));
-    Some((what, all.map(|(path, _)| path).collect()))
+    // A path that doesn't exist stays in the list, so that it is reported.
+    let all = |path: &String| {
+        let inner = below(cx, &cx.path(path)).into_iter().skip(1);
+        std::iter::once(path.clone()).chain(inner.map(|(path, _)| path))
+    };
+    Some((what, paths.iter().flat_map(all).collect()))
 }
 
 pub(super) fn chmod(cx: &mut Cx<'_, '_>) -> Step {
@@ -272,7 +204,7 @@ pub(super) fn chmod(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 /// Applies a `chmod` mode such as `755`, `u+x,g-w`, `+x` or `a=rX`.
-fn changed_mode(text: &str, old: u16, dir: bool) -> Option<u16> {
+pub(super) fn changed_mode(text: &str, old: u16, dir: bool) -> Option<u16> {
     if let Ok(mode) = u16::from_str_radix(text, 8) {
         return Some(mode & 0o7777);
     }
@@ -350,16 +282,14 @@ pub(super) fn chown(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn readlink(cx: &mut Cx<'_, '_>) -> Step {
-    let follows = cx.name == "realpath" || cx.has('f') || cx.has('e');
+    let follows = cx.name == "realpath" || cx.has('f') || cx.has('e') || cx.has('m');
+    let end = if cx.has('n') { "" } else { "\n" };
     for path in cx.plain() {
-        let full = cx.path(&path);
-        match cx.world.files.link(&full).map(|node| node.kind) {
-            Some(Kind::Link(to)) if follows => {
-                let dir = full.rsplit_once('/').map_or("/", |(dir, _)| dir);
-                cx.out += &format!("{}\n", crate::files::join(dir, &to));
-            }
-            Some(Kind::Link(to)) => cx.out += &format!("{to}\n"),
-            _ if follows => cx.out += &format!("{full}\n"),
+        let (files, full) = (&cx.world.files, cx.path(&path));
+        match files.link(&full).map(|node| node.kind) {
+            _ if cx.has('e') && files.node(&full).is_none() => return Step::Done(1),
+            _ if follows => cx.out += &format!("{}{end}", files.real_path(&full)),
+            Some(Kind::Link(to)) => cx.out += &format!("{to}{end}"),
             _ => return Step::Done(1),
         }
     }
@@ -374,6 +304,10 @@ pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
     for path in cx.plain() {
         let full = cx.path(&path);
         let done = match full.as_str() {
+            "/dev/stdout" | "/dev/tty" => {
+                cx.out += &text;
+                continue;
+            }
             "/dev/stderr" => {
                 cx.err += &text;
                 continue;
@@ -385,7 +319,7 @@ pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
             cx.running.state = FAILED;
         }
     }
-    cx.out = text;
+    cx.out += &text;
     if cx.running.ended { Step::Done(i32::from(cx.running.state == FAILED)) } else { Step::More }
 }
 
@@ -405,6 +339,19 @@ pub(super) fn bytes(text: &str) -> Option<u64> {
 
 pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
     let args = cx.args.clone();
+    // The flags of `conv`, `iflag` and `oflag` that are accepted only affect caching.
+    let is_known = |arg: &str| match arg.split_once('=') {
+        Some(("conv" | "iflag" | "oflag", flags)) => flags.split(',').all(|flag| {
+            ["fsync", "fdatasync", "direct", "dsync", "sync", "fullblock"].contains(&flag)
+        }),
+        other => {
+            other.is_some_and(|(name, _)| ["if", "of", "bs", "count", "status"].contains(&name))
+        }
+    };
+    if let Some(arg) = args.iter().find(|arg| !is_known(arg)) {
+        cx.fail(arg, "invalid operand, or not supported in the simulator");
+        return Step::Done(1);
+    }
     let value = |name: &str| args.iter().find_map(|arg| arg.strip_prefix(name));
     let block = value("bs=").and_then(bytes).unwrap_or(512).max(1);
     let count = value("count=").and_then(|text| text.parse::<u64>().ok());
@@ -449,24 +396,26 @@ pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
     }
     let (whole, rest) = (total / block, u64::from(total % block > 0));
     let seconds = total as f64 / 1.2e9;
-    cx.err += &format!(
+    let report = format!(
         "{whole}+{rest} records in\n{whole}+{rest} records out\n{total} bytes ({}) copied, {seconds:.6} seconds, \
          {}/s\n",
         human(total, true) + "B",
         human((total as f64 / seconds.max(1e-6)) as u64, true) + "B"
     );
+    if value("status=") != Some("none") {
+        cx.err += &report;
+    }
     Step::Later(Duration::micros((seconds * 1e6) as i64), status)
 }
 
 /// Implements `truncate -s SIZE` and `fallocate -l SIZE`.
 pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
-    let text = cx.value("-s").or(cx.value("-l")).unwrap_or_default();
+    let text = cx.value('s').or(cx.value('l')).unwrap_or_default();
     let Some(wanted) = bytes(&text) else {
         cx.err = format!("{}: invalid number '{text}'\n", cx.name);
         return Step::Done(1);
     };
-    let mut paths = cx.plain();
-    paths.retain(|path| *path != text);
+    let paths = cx.plain();
     each(cx, &paths, |cx, path| {
         let old = cx.world.files.read(path).unwrap_or_default();
         let kept = old.get(..wanted.min(old.len() as u64) as usize).unwrap_or_default();
@@ -475,12 +424,23 @@ pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn mktemp(cx: &mut Cx<'_, '_>) -> Step {
-    let form = cx.plain().pop().unwrap_or("/tmp/tmp.XXXXXX".into());
+    let template = cx.plain().pop();
+    let named = cx.value('p').or(cx.options.long("tmpdir").last().map(String::from));
+    let has_directory = template.is_none() || cx.has('t') || named.is_some();
+    let directory = named
+        .filter(|name| !name.is_empty())
+        .or(cx.process.get("TMPDIR").map(|name| name.to_string()));
+    let directory = format!("{}/", directory.as_deref().unwrap_or("/tmp").trim_end_matches('/'));
+    let form = template.unwrap_or("tmp.XXXXXX".into());
     let mut rng = base::Rng::stream(cx.world.now.0 as u64, &cx.process.random.to_string());
     let letter = |c: char| if c == 'X' { char::from(b'a' + rng.below(26) as u8) } else { c };
-    let path: String = form.chars().map(letter).collect();
+    let name: String = form.chars().map(letter).collect();
+    let suffix = cx.options.long("suffix").last().unwrap_or_default();
+    let path = format!("{}{name}{suffix}", if has_directory { directory.as_str() } else { "" });
     let full = cx.path(&path);
-    let done = if cx.has('d') {
+    let done = if cx.has('u') {
+        Ok(())
+    } else if cx.has('d') {
         cx.world.files.make(&full, Kind::Dir, 0o700)
     } else {
         cx.world.files.write(&full, "", false)

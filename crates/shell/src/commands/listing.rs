@@ -4,10 +4,11 @@ use std::fmt::Write as _;
 
 use base::Duration;
 
-use super::disk::below;
+use super::disk::{below, walk};
 use super::output::formatted;
 use super::{Cx, Step, shown};
 use crate::files::{Kind, MISSING, Node, size};
+use crate::process::Handle;
 
 /// Formats a node's type and mode, as in `drwxr-xr-x`.
 pub(super) fn format_mode(node: &Node) -> String {
@@ -69,7 +70,8 @@ pub(super) fn ls(cx: &mut Cx<'_, '_>) -> Step {
             None => cx.err += &format!("ls: {path}: {MISSING}\n"),
             Some(node) if node.is_dir() && !cx.has('d') => {
                 if cx.has('R') {
-                    let inside = below(cx, &full).into_iter().filter(|(_, node)| node.is_dir());
+                    let inside =
+                        walk(cx, &full, true, false).into_iter().filter(|(_, node)| node.is_dir());
                     let shown = |(inner, _): (String, Node)| {
                         (format!("{path}{}", &inner[full.len()..]), inner)
                     };
@@ -78,6 +80,7 @@ pub(super) fn ls(cx: &mut Cx<'_, '_>) -> Step {
                     dirs.push((path, full));
                 }
             }
+            Some(node) if cx.has('L') => files.push((path, node)),
             Some(node) => files.push((path, cx.world.files.link(&full).unwrap_or(node))),
         }
     }
@@ -91,12 +94,18 @@ pub(super) fn ls(cx: &mut Cx<'_, '_>) -> Step {
             cx.out += &format!("{gap}{path}:\n");
         }
         let all = cx.has('a');
-        let mut names = cx.world.files.list(&full);
+        let mut names = cx.world.files.list(&cx.world.files.real_path(&full));
         names.retain(|name| all || cx.has('A') || !name.starts_with('.'));
         if all {
             names.splice(0..0, [".".to_string(), "..".to_string()]);
         }
-        let node = |name: &String| cx.world.files.link(&cx.path(&format!("{full}/{name}")));
+        let node = |name: &String| {
+            let path = cx.path(&format!("{full}/{name}"));
+            cx.has('L')
+                .then(|| cx.world.files.node(&path))
+                .flatten()
+                .or_else(|| cx.world.files.link(&path))
+        };
         let found: Vec<(String, Node)> = names
             .iter()
             .map(|name| (name.clone(), node(name).unwrap_or(Node::new(Kind::Dir, 0o755))))
@@ -121,6 +130,8 @@ fn entries(cx: &mut Cx<'_, '_>, mut found: Vec<(String, Node)>) {
     }
     let mark = |node: &Node| match node.kind {
         Kind::Dir if cx.has('F') || cx.has('p') => "/",
+        Kind::Link(_) if cx.has('F') => "@",
+        Kind::File(..) if cx.has('F') && node.mode & 0o111 != 0 => "*",
         _ => "",
     };
     let mut out = String::new();
@@ -151,7 +162,8 @@ fn entries(cx: &mut Cx<'_, '_>, mut found: Vec<(String, Node)>) {
         let names: Vec<String> =
             found.iter().map(|(name, node)| format!("{name}{}", mark(node))).collect();
         let width = names.iter().map(|name| name.chars().count()).max().unwrap_or(0) + 2;
-        let columns = if cx.process.flags.tty && !cx.has('1') { (80 / width).max(1) } else { 1 };
+        let to_tty = cx.process.flags.tty && matches!(cx.process.stream(1), Handle::Terminal(..));
+        let columns = if (to_tty || cx.has('C')) && !cx.has('1') { (80 / width).max(1) } else { 1 };
         let rows = names.len().div_ceil(columns);
         for row in 0..rows {
             let line: String =
@@ -164,12 +176,10 @@ fn entries(cx: &mut Cx<'_, '_>, mut found: Vec<(String, Node)>) {
 }
 
 pub(super) fn stat(cx: &mut Cx<'_, '_>) -> Step {
-    let format = cx.value("-c").or(cx.value("--format"));
-    let mut paths = cx.plain();
-    paths.retain(|path| Some(path) != format.as_ref());
-    for path in paths {
-        let full = cx.path(&path);
-        let Some(node) = cx.world.files.link(&full) else {
+    let format = cx.value('c');
+    for path in cx.plain() {
+        let (files, full) = (&cx.world.files, cx.path(&path));
+        let Some(node) = (if cx.has('L') { files.node(&full) } else { files.link(&full) }) else {
             cx.err += &format!("stat: can't stat '{path}': {MISSING}\n");
             continue;
         };
@@ -208,7 +218,9 @@ pub(super) fn du(cx: &mut Cx<'_, '_>) -> Step {
     if paths.is_empty() {
         paths.push(".".into());
     }
-    let (sums, all, readable) = (cx.has('s'), cx.has('a'), cx.has('h'));
+    let (all, readable, exact) = (cx.has('a'), cx.has('h'), cx.has('b'));
+    let depth = cx.options.value('d').and_then(crate::text::count);
+    let depth_max = if cx.has('s') { 0 } else { depth.unwrap_or(usize::MAX) };
     let unit = if cx.has('b') {
         1
     } else if cx.has('m') {
@@ -216,22 +228,33 @@ pub(super) fn du(cx: &mut Cx<'_, '_>) -> Step {
     } else {
         1_024
     };
+    let shown =
+        |bytes: u64| if readable { human(bytes, true) } else { bytes.div_ceil(unit).to_string() };
+    let used = |(_, node): &(String, Node)| {
+        if exact { node.size() } else { node.size().div_ceil(4_096) * 4_096 }
+    };
+    let mut total = 0;
     for path in paths {
         let full = cx.path(&path);
         let found = below(cx, &full);
+        total += found.iter().map(used).sum::<u64>();
         if found.is_empty() {
             cx.fail(&path, MISSING);
         }
-        for (place, node) in found.iter().rev() {
-            if sums && *place != full || !node.is_dir() && !all && *place != full {
+        for (at, (place, node)) in found.iter().enumerate().rev() {
+            let inner = if at == 0 { "" } else { &place[full.trim_end_matches('/').len()..] };
+            if inner.matches('/').count() > depth_max || !node.is_dir() && !all && at > 0 {
                 continue;
             }
             let start = format!("{}/", place.trim_end_matches('/'));
-            let inside = found.iter().filter(|(p, _)| p == place || p.starts_with(&start));
-            let bytes: u64 = inside.map(|(_, node)| node.size().div_ceil(4_096) * 4_096).sum();
-            let size = if readable { human(bytes, true) } else { bytes.div_ceil(unit).to_string() };
-            cx.out += &format!("{size}\t{path}{}\n", &place[full.len().min(place.len())..]);
+            let inside = found[at + 1..].iter().take_while(|(path, _)| path.starts_with(&start));
+            let bytes = used(&found[at]) + inside.map(used).sum::<u64>();
+            let path = if at == 0 { &path } else { path.trim_end_matches('/') };
+            cx.out += &format!("{}\t{path}{inner}\n", shown(bytes));
         }
+    }
+    if cx.has('c') {
+        cx.out += &format!("{}\ttotal\n", shown(total));
     }
     cx.ended()
 }
@@ -255,14 +278,15 @@ pub(super) fn df(cx: &mut Cx<'_, '_>) -> Step {
             files.mounted(&full).map_or("/".to_string(), |(mount, _)| mount.path.to_string());
         rows.retain(|row| row.3 == place);
     }
-    let unit = if readable { "Size" } else { "1K-blocks" };
+    let (unit, shift) = if cx.has('m') { ("1M-blocks", 20) } else { ("1K-blocks", 10) };
+    let unit = if readable { "Size" } else { unit };
     cx.out = format!(
         "{:<20} {unit:>9} {:>9} {:>9} Use% Mounted on\n",
         "Filesystem", "Used", "Available"
     );
     for (name, used, free, place) in rows {
         let cell =
-            |bytes: u64| if readable { human(bytes, true) } else { (bytes / 1_024).to_string() };
+            |bytes: u64| if readable { human(bytes, true) } else { (bytes >> shift).to_string() };
         let percent = used * 100 / (used + free).max(1);
         cx.out += &format!(
             "{name:<20} {:>9} {:>9} {:>9} {percent:>3}% {place}\n",

@@ -2,34 +2,47 @@
 
 pub mod archive;
 mod builtins;
+mod cat;
 pub(crate) mod condition;
 mod control;
+mod copy;
 mod disk;
 mod find;
 mod gzip;
 mod listing;
 mod options;
 mod output;
+mod read;
 mod system;
+mod table;
+mod text_tools;
+mod xargs;
 
 pub use options::{Launch, inline_script, script_file};
 pub use output::formatted as date;
 
-use std::cell::Cell;
 use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
 
 use crate::files::{Kind, Root, join};
+use crate::getopt::{Options, supported};
 use crate::parse::{Script, command, compile};
-use crate::process::{Handle, Process, Running, Wait};
+use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
 use crate::tools;
 use crate::vm::{Act, Ask, Processes, ReadResult, World};
+use table::TOOLS;
+use text_tools::text_tool;
+
+/// The number of times that a command can hand over to another one, as `env` and `#!` do.
+const REPLACEMENTS_MAX: u8 = 40;
 
 /// The context of a running command.
 pub(crate) struct Cx<'a, 'w> {
     pub name: &'a str,
     pub args: Vec<&'a str>,
+    /// The parsed arguments, once [`Cx::with_options`] has run.
+    pub options: Options<'a>,
     /// The command's buffered input and saved state.
     pub running: &'a mut Running,
     pub out: String,
@@ -57,8 +70,8 @@ pub(crate) enum Step {
     Child(Arc<Script>, Vec<Str>, Option<(Duration, i32)>),
     /// Start a child shell that reads commands from stdin. The script is empty and only carries the options.
     Reads(Launch),
-    /// Read one line from this file descriptor, leaving the rest unread.
-    Line(u8),
+    /// Read one line or record from this file descriptor, leaving the rest unread.
+    Line(u8, Until),
     /// Exit the process with this status.
     Exit(i32),
     /// The command has transferred control, for example to a function.
@@ -67,74 +80,9 @@ pub(crate) enum Step {
     Full,
 }
 
-type Tool = fn(&mut Cx<'_, '_>) -> Step;
-
-/// The tools in every image that has a userland.
-const TOOLS: &[(&str, Tool)] = &[
-    ("[", condition::test),
-    ("cat", disk::cat),
-    ("chgrp", disk::chown),
-    ("chmod", disk::chmod),
-    ("chown", disk::chown),
-    ("chroot", system::chroot),
-    ("cp", disk::copy),
-    ("date", output::date),
-    ("dd", disk::dd),
-    ("df", listing::df),
-    ("du", listing::du),
-    ("echo", output::echo),
-    ("env", system::env),
-    ("envsubst", system::envsubst),
-    ("expr", output::expr),
-    ("fallocate", disk::truncate),
-    ("false", |_| Step::Done(1)),
-    ("find", find::find),
-    ("groups", system::id),
-    ("gunzip", gzip::gzip),
-    ("gzip", gzip::gzip),
-    ("head", output::head),
-    ("hostname", system::hostname),
-    ("id", system::id),
-    ("ln", disk::link),
-    ("ls", listing::ls),
-    ("mkdir", disk::mkdir),
-    ("mktemp", disk::mktemp),
-    ("mount", listing::mount),
-    ("mv", disk::copy),
-    ("nohup", system::instead),
-    ("nice", system::instead),
-    ("printenv", system::env),
-    ("printf", output::printf),
-    ("pwd", system::pwd),
-    ("readlink", disk::readlink),
-    ("realpath", disk::readlink),
-    ("rm", disk::rm),
-    ("rmdir", disk::rm),
-    ("setsid", system::instead),
-    ("sleep", system::sleep),
-    ("stat", listing::stat),
-    ("stdbuf", system::instead),
-    ("sudo", system::instead),
-    ("sync", |_| Step::Done(0)),
-    ("tail", output::tail),
-    ("tar", archive::tar),
-    ("tee", disk::tee),
-    ("test", condition::test),
-    ("timeout", system::timeout),
-    ("touch", disk::touch),
-    ("true", |_| Step::Done(0)),
-    ("truncate", disk::truncate),
-    ("uname", system::uname),
-    ("which", system::which),
-    ("whoami", system::id),
-    ("xargs", system::xargs),
-    ("yes", output::yes),
-    ("zcat", gzip::gzip),
-];
-
 /// Returns whether the userland has a tool of this name.
 pub fn knows(name: &str) -> bool {
-    TOOLS.iter().any(|(known, _)| *known == name)
+    TOOLS.iter().any(|(known, ..)| *known == name)
         || control::NAMES.contains(&name)
         || is_shell(name)
         || tools::knows(name)
@@ -161,24 +109,48 @@ impl Cx<'_, '_> {
         join(&self.process.cwd, path)
     }
 
-    /// Returns the arguments that aren't flags.
+    /// Parses the arguments by a [`crate::getopt`] specification, and runs the command if they are valid.
+    pub fn with_options(
+        &mut self,
+        spec: &'static str,
+        run: impl FnOnce(&mut Self) -> Step,
+    ) -> Step {
+        if self.args == ["--help"] {
+            self.out = supported(self.name, spec);
+            return Step::Done(0);
+        }
+        match Options::parse(self.name, spec, &self.args) {
+            Ok(options) => {
+                self.options = options;
+                run(self)
+            }
+            Err(why) => {
+                self.err = why;
+                Step::Done(2)
+            }
+        }
+    }
+
+    /// Returns the operands.
     pub fn plain(&self) -> Vec<String> {
-        let flag = |arg: &&&str| arg.starts_with('-') && arg.len() > 1;
-        self.args.iter().filter(|arg| !flag(arg)).map(|arg| arg.to_string()).collect()
+        self.options.words.iter().map(|word| word.to_string()).collect()
     }
 
-    /// Returns whether a single-letter flag is set.
-    pub fn has(&self, flag: char) -> bool {
-        let short = |arg: &&str| arg.starts_with('-') && !arg.starts_with("--");
-        self.args.iter().any(|arg| short(arg) && arg.contains(flag))
+    /// Returns whether an option is present.
+    pub fn has(&self, letter: char) -> bool {
+        self.options.has(letter)
     }
 
-    /// Returns the value of a flag.
-    pub fn value(&self, flag: &str) -> Option<String> {
-        let at = self.args.iter().position(|arg| arg.starts_with(flag))?;
-        let joined = self.args[at][flag.len()..].trim_start_matches('=');
-        let value = if joined.is_empty() { *self.args.get(at + 1)? } else { joined };
-        Some(value.to_string())
+    /// Returns the value of an option.
+    pub fn value(&self, letter: char) -> Option<String> {
+        self.options.value(letter).map(String::from)
+    }
+
+    /// Prints a line about what the command did, if `-v` is given.
+    pub fn verbose(&mut self, line: std::fmt::Arguments<'_>) {
+        if self.has('v') {
+            self.out += &format!("{line}\n");
+        }
     }
 
     /// Prints an error as `name: what: why`.
@@ -234,6 +206,13 @@ impl Processes {
             }
             let words = std::mem::take(&mut running.words);
             let mut kept = Vec::new();
+            for name in &running.unset {
+                let gone = Variable::default();
+                kept.push((
+                    name.clone(),
+                    Arc::make_mut(&mut self.list[at].vars).insert(name.clone(), gone),
+                ));
+            }
             for (name, value) in &running.vars {
                 kept.push((name.clone(), self.list[at].vars.get(name).cloned()));
                 self.list[at].set(name, value.clone());
@@ -265,7 +244,7 @@ impl Processes {
                 return self.done(at, running, ("", ""), 1, world);
             }
             let wait = match step {
-                Step::More => match self.take(at, 0, false) {
+                Step::More => match self.take(at, 0, None) {
                     (ReadResult::Text(text), ends) => {
                         running.input.push_str(&text);
                         running.ended = ends;
@@ -281,7 +260,7 @@ impl Processes {
                     }
                     (ReadResult::Later, _) => Wait::Input(0),
                 },
-                Step::Line(stream) => match self.take(at, stream, true).0 {
+                Step::Line(stream, until) => match self.take(at, stream, Some(until)).0 {
                     ReadResult::Text(text) => {
                         (running.input, running.ended) = (text, true);
                         continue;
@@ -290,9 +269,15 @@ impl Processes {
                         running.ended = true;
                         continue;
                     }
-                    ReadResult::Later => Wait::Input(stream),
+                    ReadResult::Later => Wait::Record(stream, self.buffered(at, stream).0),
                 },
                 Step::Becomes(words) => {
+                    // A script whose `#!` line names itself would never get to run.
+                    running.replaced += 1;
+                    if running.replaced > REPLACEMENTS_MAX {
+                        let why = "sh: Too many levels of symbolic links\n";
+                        return self.done(at, running, ("", why), 126, world);
+                    }
                     running.words = words;
                     continue;
                 }
@@ -357,17 +342,26 @@ impl Processes {
         let words = self.list[at].running.as_ref().map(|r| r.words.clone()).unwrap_or_default();
         let vars = self.list[at].running.as_ref().map(|r| r.vars.clone()).unwrap_or_default();
         let root = self.list[at].running.as_ref().and_then(|running| running.root.clone());
+        let unset = self.list[at].running.as_ref().map(|r| r.unset.clone()).unwrap_or_default();
         let tty = self.is_tty(place);
         let child = &mut self.list[place];
         if let Some(root) = root {
             child.enter_root(root);
         }
+        for name in unset {
+            child.put(&name, Value::Gone);
+        }
         for (name, value) in vars {
             child.set(&name, value);
             child.export(&name);
         }
-        let kept = child.vars.iter().filter(|(name, var)| var.exported || *name == "PS1");
-        child.vars = Arc::new(kept.map(|(name, var)| (name.clone(), var.clone())).collect());
+        let kept = child
+            .vars
+            .iter()
+            .filter(|(name, var)| var.exported || var.value == Value::Gone || *name == "PS1");
+        let plain =
+            |var: &Variable| Variable { is_integer: false, is_read_only: false, ..var.clone() };
+        child.vars = Arc::new(kept.map(|(name, var)| (name.clone(), plain(var))).collect());
         (child.functions, child.aliases) = Default::default();
         child.flags = script.startup.flags;
         child.script_name = script.startup.name.clone();
@@ -376,7 +370,7 @@ impl Processes {
         child.name = words.join(" ").into();
         child.loops.clear();
         child.deadline = limit.map(|(time, status)| (world.now + time, status));
-        child.pc = 0;
+        (child.pc, child.seconds_from) = (0, world.now);
         child.slots = vec![Str::new(); script.slots];
         (child.script, child.args) = (script, args);
         (child.reads, child.flags.prompts) = (reads, reads && tty);
@@ -410,7 +404,8 @@ impl Processes {
         let rows = if control::NAMES.contains(&name) { self.rows() } else { Vec::new() };
         let process = &mut self.list[at];
         let (out, err) = (String::new(), String::new());
-        let mut cx = Cx { name, args, running, out, err, process, world };
+        let mut cx =
+            Cx { name, args, options: Options::default(), running, out, err, process, world };
         let step = if let Some(step) = builtins::run(&mut cx) {
             step
         } else if let Some(step) = program(full, words, &mut cx) {
@@ -421,8 +416,11 @@ impl Processes {
             host(words, &mut self.asked, open, &mut cx).unwrap_or_else(|| missing(full, &mut cx))
         } else if control::NAMES.contains(&name) {
             control::run(&rows, &mut cx)
-        } else if let Some((_, tool)) = TOOLS.iter().find(|(known, _)| *known == name) {
-            tool(&mut cx)
+        } else if let Some((_, spec, tool)) = TOOLS.iter().find(|(known, ..)| *known == name) {
+            match spec {
+                Some(spec) => cx.with_options(spec, tool),
+                None => tool(&mut cx),
+            }
         } else if is_shell(name) {
             options::shell(&mut cx)
         } else if tools::knows(name) {
@@ -543,69 +541,6 @@ fn in_path(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
     let path = cx.process.get("PATH")?;
     let mut places = path.split(':').map(|dir| format!("{dir}/{name}"));
     places.find(|place| cx.world.files.read(place).is_some_and(|text| !text.is_empty()))
-}
-
-/// Runs one of the text tools in [`crate::tools`].
-fn text_tool(cx: &mut Cx<'_, '_>) -> Step {
-    let args = cx.args.clone();
-    read_text(cx, &args)
-}
-
-/// Runs a text tool as soon as enough of its input has arrived.
-fn read_text(cx: &mut Cx<'_, '_>, args: &[&str]) -> Step {
-    let (needs, endless) = (Cell::new(false), Cell::new(false));
-    let run = |input: &str| {
-        let read = |path: &str| {
-            if path == "-" {
-                needs.set(true);
-                return Some(input.to_string());
-            }
-            endless.set(endless.get() || path == "/dev/zero" && cx.name != "head");
-            cx.load(path).ok().map(|text| text.to_string())
-        };
-        tools::run(cx.name, args, &read).unwrap_or_default()
-    };
-    let open = !cx.running.ended;
-    let whole = cx.running.input.rfind('\n').map_or(0, |end| end + 1);
-    let mut done = run(if open { &cx.running.input[..whole] } else { &cx.running.input });
-    if endless.get() {
-        return Step::Full;
-    }
-    if needs.get() && open {
-        let flags = |letters: &str| {
-            let mut flags = args.iter().filter(|arg| arg.starts_with('-'));
-            flags.any(|arg| arg.contains(|c| letters.contains(c)))
-        };
-        let stops = cx.name == "head" || cx.name == "grep" && flags("qm");
-        let more = format!("{}\u{1}\n", &cx.running.input[..whole]);
-        if !stops || whole == 0 || done.status != 0 || run(&more) != done {
-            let streams = match cx.name {
-                "grep" | "egrep" | "fgrep" => !flags("cmnqlLABC"),
-                "cut" | "tr" | "rev" => true,
-                "awk" => !args.iter().any(|arg| arg.contains(['=', 'E', 'N', 'B'])),
-                "sed" => !args.iter().any(|arg| arg.starts_with(|c: char| c.is_ascii_digit())),
-                _ => false,
-            };
-            if streams && whole > 0 {
-                cx.running.input.drain(..whole);
-                cx.running.state |= i64::from(done.status == 0);
-                cx.out = done.out;
-            }
-            return Step::More;
-        }
-    }
-    for (path, text) in std::mem::take(&mut done.files) {
-        let path = cx.path(&path);
-        if let Err(why) = cx.world.files.write(&path, &text, false) {
-            cx.fail(&path, why);
-            done.status = 1;
-        }
-    }
-    cx.out = done.out;
-    cx.err += &done.err;
-    // A match in input that was already consumed also counts for grep's exit status.
-    let found = cx.name.ends_with("grep") && done.status == 1 && cx.running.state == 1;
-    Step::Done(if found { 0 } else { done.status })
 }
 
 impl Process {

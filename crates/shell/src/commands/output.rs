@@ -4,128 +4,104 @@
 use api::time::Civil;
 use base::{Duration, Instant};
 
-use super::{Cx, Step, read_text, text_tool};
+use super::{Cx, Step, text_tool};
+use crate::arithmetic::{ArithmeticVariables, sum};
 use crate::process::Handle;
-use crate::text::{ArithmeticVariables, count, sum, zero_padded};
-use crate::tools::unescape;
+use crate::tools::{Conversion, Escapes, expand_escapes};
 
 pub(super) fn echo(cx: &mut Cx<'_, '_>) -> Step {
-    let (mut newline, mut escapes, mut at) = (true, false, 0);
     let is_flag = |arg: &&&str| {
         arg.len() > 1 && arg.starts_with('-') && arg[1..].chars().all(|c| "neE".contains(c))
     };
-    while let Some(flag) = cx.args.get(at).filter(is_flag) {
-        newline &= !flag.contains('n');
-        escapes |= flag.contains('e');
-        at += 1;
-    }
-    let text = cx.args[at..].join(" ");
-    cx.out = if escapes { unescape(&text) } else { text };
-    if newline {
-        cx.out.push('\n');
-    }
+    let (flags, words) = cx.args.split_at(cx.args.iter().take_while(is_flag).count());
+    let (flags, text) = (flags.concat(), words.join(" "));
+    let expands = flags.rfind('e') > flags.rfind('E');
+    let (text, is_cut) = if expands { expand_escapes(&text, Escapes::Echo) } else { (text, false) };
+    cx.out = text + if is_cut || flags.contains('n') { "" } else { "\n" };
     Step::Done(0)
 }
 
-/// The maximum number of decimal places.
-const PLACES_MAX: usize = 4_096;
 /// The maximum output of `printf`.
 const OUTPUT_BYTES_MAX: usize = 1 << 20;
 
 pub(super) fn printf(cx: &mut Cx<'_, '_>) -> Step {
-    let mut args = cx.args.clone();
-    let variable = (args.first() == Some(&"-v")).then(|| {
-        let name = args.get(1).copied().unwrap_or_default();
-        args.drain(..2.min(args.len()));
-        name
-    });
-    if args.first() == Some(&"--") {
-        args.remove(0);
-    }
-    let Some((format, mut rest)) = args.split_first() else {
+    let all = std::mem::take(&mut cx.args);
+    let (variable, args) = match all.as_slice() {
+        ["-v", name, args @ ..] => (Some(*name), args),
+        args => (None, args),
+    };
+    let Some((format, mut args)) = args.strip_prefix(&["--"]).unwrap_or(args).split_first() else {
         cx.err = "printf: usage: printf FORMAT [ARG]...\n".into();
         return Step::Done(2);
     };
-    let format = unescape(&format.replace("%%", "%\u{1}"));
-    let mut out = String::new();
+    // The format is repeated until the arguments are used up.
     loop {
-        let before = rest.len();
-        let mut parts = format.split('%');
-        out.push_str(parts.next().unwrap_or_default());
-        for part in parts {
-            if let Some(text) = part.strip_prefix('\u{1}') {
-                out.push('%');
-                out.push_str(text);
-                continue;
-            }
-            let end = part.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(part.len());
-            let mut take = || match rest.split_first() {
-                Some((first, others)) => {
-                    rest = others;
-                    *first
-                }
-                None => "",
-            };
-            let form = if part[..end].contains('*') {
-                part[..end].replacen('*', take(), 1)
-            } else {
-                part[..end].to_string()
-            };
-            let kind = part[end..].chars().next().unwrap_or('s');
-            out.push_str(&padded(&form, kind, take()));
-            out.push_str(part.get(end + 1..).unwrap_or_default());
-            if out.len() > OUTPUT_BYTES_MAX {
-                cx.err = "printf: output too large (the limit is 1 MiB)\n".into();
-                return Step::Done(1);
-            }
+        let before = args.len();
+        if let Err(why) = print_format(cx, format, &mut args) {
+            cx.err += &format!("printf: {why}\n");
+            return Step::Done(1);
         }
-        if rest.is_empty() || rest.len() == before {
+        if args.is_empty() || args.len() == before {
             break;
         }
     }
-    match variable {
-        Some(name) => cx.process.set(name, out),
-        None => cx.out = out,
+    if let Some(name) = variable {
+        cx.process.set(name, std::mem::take(&mut cx.out));
     }
-    Step::Done(0)
+    cx.ended()
 }
 
-/// Formats a `printf` value with flags, width and precision such as `-10`, `05` or `.2`.
-fn padded(form: &str, kind: char, value: &str) -> String {
-    let left = form.starts_with('-');
-    let form = form.trim_start_matches(['-', '+', ' ', '#']);
-    let zeros = form.starts_with('0');
-    let (width, precision) = form.split_once('.').unwrap_or((form, ""));
-    let width = count(width).unwrap_or(0).min(OUTPUT_BYTES_MAX + 1);
-    let precise = count(precision);
-    let number = || match value.strip_prefix(['\'', '"']) {
-        Some(rest) => rest.chars().next().map_or(0, |c| i64::from(u32::from(c))),
-        None => sum(value, &mut ExprVariables),
-    };
-    let text = match kind {
-        'd' | 'i' | 'u' => number().to_string(),
-        'x' => format!("{:x}", number()),
-        'X' => format!("{:X}", number()),
-        'o' => format!("{:o}", number()),
-        'f' | 'g' | 'e' => {
-            let value = value.trim().parse::<f64>().unwrap_or(0.0);
-            format!("{value:.*}", precise.unwrap_or(6).min(PLACES_MAX))
+/// Prints a format once, taking the arguments that it needs.
+fn print_format(cx: &mut Cx<'_, '_>, mut format: &str, args: &mut &[&str]) -> Result<(), String> {
+    let mut next = || args.split_off_first().map(|arg| arg.to_string());
+    while let Some((text, rest)) = format.split_once('%') {
+        cx.out += &expand_escapes(text, Escapes::C).0;
+        format = rest;
+        let conversion = Conversion::parse(&mut format, &mut next);
+        if cx.out.len().saturating_add(conversion.width) > OUTPUT_BYTES_MAX {
+            cx.out.clear();
+            return Err("output too large (the limit is 1 MiB)".into());
         }
-        'c' => value.chars().take(1).collect(),
-        'b' => unescape(value),
-        'q' => value.replace(' ', "\\ "),
-        _ => value.chars().take(precise.unwrap_or(usize::MAX)).collect(),
-    };
-    let missing = width.saturating_sub(text.chars().count());
-    match (left, zeros && kind != 's') {
-        (true, _) => text + &" ".repeat(missing),
-        (_, true) => zero_padded(&text, width),
-        _ => " ".repeat(missing) + &text,
+        match conversion.kind.ok_or("`%': missing format character")? {
+            '%' => cx.out.push('%'),
+            kind if "diuxXo".contains(kind) => {
+                let text = next().unwrap_or_default();
+                let (number, is_valid) = integer(&text);
+                if !is_valid {
+                    cx.fail(&text, "invalid number");
+                }
+                cx.out += &conversion.format(&text, number);
+            }
+            kind if "fFeEgGcsbq".contains(kind) => {
+                cx.out += &conversion.format(&next().unwrap_or_default(), 0)
+            }
+            kind => return Err(format!("`{kind}': invalid format character")),
+        }
     }
+    cx.out += &expand_escapes(format, Escapes::C).0;
+    Ok(())
 }
 
-/// An arithmetic context for `expr`, which has no variables.
-struct ExprVariables;
+/// Reads the integer or quoted character at the start of an argument, and whether nothing else follows.
+fn integer(text: &str) -> (i64, bool) {
+    if let Some(rest) = text.strip_prefix(['\'', '"']) {
+        return (rest.chars().next().map_or(0, |c| i64::from(u32::from(c))), true);
+    }
+    let text = text.trim_start();
+    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
+    let (radix, digits) = match unsigned.strip_prefix("0x").or(unsigned.strip_prefix("0X")) {
+        Some(digits) => (16, digits),
+        None => (if unsigned.starts_with('0') { 8 } else { 10 }, unsigned),
+    };
+    let (digits, rest) =
+        digits.split_at(digits.find(|c: char| !c.is_digit(radix)).unwrap_or(digits.len()));
+    let number =
+        if digits.is_empty() { 0 } else { i64::from_str_radix(digits, radix).unwrap_or(i64::MAX) };
+    (if text.starts_with('-') { -number } else { number }, rest.is_empty())
+}
+
+/// An arithmetic context for `expr`, which has no variables. Holds the first error.
+struct ExprVariables(Option<&'static str>);
 
 impl ArithmeticVariables for ExprVariables {
     fn get(&mut self, _: &str) -> i64 {
@@ -133,6 +109,10 @@ impl ArithmeticVariables for ExprVariables {
     }
 
     fn set(&mut self, _: &str, _: i64) {}
+
+    fn fail(&mut self, _: &str, why: &'static str) {
+        self.0.get_or_insert(why);
+    }
 }
 
 const DAYS: [&str; 7] =
@@ -155,8 +135,8 @@ const MONTHS: [&str; 12] = [
 pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
     /// `CAP_SYS_TIME`, the capability needed to set the clock.
     const SYS_TIME: u64 = 1 << 25;
-    let mut at = cx.world.now;
-    if let Some(text) = cx.value("-s").or_else(|| cx.value("--set")) {
+    let Some(mut at) = chosen_time(cx) else { return Step::Done(1) };
+    if let Some(text) = cx.value('s') {
         let status = cx.load("/proc/self/status").unwrap_or_default();
         let format_mode = status.lines().find_map(|line| line.strip_prefix("CapEff:\t"));
         let format_mode = format_mode.and_then(|digits| u64::from_str_radix(digits, 16).ok());
@@ -166,26 +146,40 @@ pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
         // The clock belongs to the whole simulation, so it isn't changed.
         at = parse_date(&text, at).unwrap_or(at);
     }
-    if let Some(text) = cx.value("-d").or_else(|| cx.value("--date")) {
-        match parse_date(&text, at) {
-            Some(other) => at = other,
-            None => {
-                cx.err = format!("date: invalid date '{text}'\n");
-                return Step::Done(1);
-            }
-        }
-    }
-    let iso = cx.args.iter().find(|arg| arg.starts_with("-I") || arg.starts_with("--iso"));
-    let format = cx.args.iter().find_map(|arg| arg.strip_prefix('+'));
-    let format = match (format, iso) {
+    let iso = cx.options.value('I');
+    let format = cx.options.words.iter().find_map(|arg| arg.strip_prefix('+'));
+    let rfc_3339 = cx.options.long("rfc-3339").last().map(|unit| match unit {
+        "date" => "%F",
+        "ns" => "%F %T.%N+00:00",
+        _ => "%F %T+00:00",
+    });
+    let format = match (format.or(rfc_3339), iso) {
         (Some(format), _) => format,
-        (None, Some(iso)) if iso.ends_with('s') => "%Y-%m-%dT%H:%M:%S+00:00",
-        (None, Some(_)) => "%Y-%m-%d",
+        (None, Some("" | "date")) => "%F",
+        (None, Some("ns")) => "%FT%T,%N+00:00",
+        (None, Some(unit)) if unit.starts_with('m') => "%FT%R+00:00",
+        (None, Some(_)) => "%FT%T+00:00",
         (None, None) if cx.has('R') => "%a, %d %b %Y %H:%M:%S +0000",
         (None, None) => "%a %b %e %H:%M:%S UTC %Y",
     };
     cx.out = format!("{}\n", formatted(at, format));
     cx.ended()
+}
+
+/// Returns the time that `-d` or `-r` names, or the current time. Prints an error if there is none.
+pub(super) fn chosen_time(cx: &mut Cx<'_, '_>) -> Option<Instant> {
+    let (time, why) = match (cx.value('d'), cx.value('r')) {
+        (Some(text), _) => (parse_date(&text, cx.world.now), format!("invalid date '{text}'")),
+        (_, Some(path)) => {
+            let node = cx.world.files.node(&cx.path(&path));
+            (node.map(|node| super::shown(node.time)), format!("can't stat '{path}'"))
+        }
+        _ => return Some(cx.world.now),
+    };
+    if time.is_none() {
+        cx.err = format!("{}: {why}\n", cx.name);
+    }
+    time
 }
 
 /// Parses a date such as `@1700000000`, `2026-01-02 03:04:05`, `19 Apr 2012 11:14:00`, `5 minutes
@@ -313,7 +307,29 @@ pub(super) fn expr(cx: &mut Cx<'_, '_>) -> Step {
         ["length", text] => text.chars().count().to_string(),
         [text] => text.to_string(),
         [a, op @ ("=" | "!="), b] => i64::from((a == b) == (*op == "=")).to_string(),
-        args => sum(&args.join(" "), &mut ExprVariables).to_string(),
+        ["substr", text, from, length] => {
+            let number = |text: &str| crate::text::count(text).unwrap_or(0);
+            text.chars().skip(number(from).wrapping_sub(1)).take(number(length)).collect()
+        }
+        args => {
+            let is_operator =
+                |word: &str| word.len() <= 2 && word.chars().all(|c| "+-*/%()<>=!&|".contains(c));
+            // Numbers are decimal even with leading zeros.
+            let word = |word: &&str| match word.parse::<i64>() {
+                Ok(number) => Some(format!("({number})")),
+                Err(_) => {
+                    is_operator(word).then(|| if *word == "=" { "==" } else { word }.to_string())
+                }
+            };
+            let mut variables = ExprVariables(None);
+            let words: Option<Vec<String>> = args.iter().map(word).collect();
+            let value = words.map(|words| sum(&words.join(" "), &mut variables));
+            let Some(value) = value.filter(|_| variables.0.is_none()) else {
+                cx.err = format!("expr: {}\n", variables.0.unwrap_or("non-integer argument"));
+                return Step::Done(2);
+            };
+            value.to_string()
+        }
     };
     cx.out = format!("{value}\n");
     Step::Done(i32::from(matches!(value.as_str(), "" | "0")))
@@ -329,17 +345,12 @@ pub(super) fn yes(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Implements `tail`. With `-f` or `-F`, it follows the file until it is killed.
 pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
-    let follows = |arg: &&str| {
-        arg.starts_with("--follow") || arg.starts_with('-') && arg.contains(['f', 'F'])
-    };
-    let Some(flag) = cx.args.iter().copied().find(follows) else { return text_tool(cx) };
-    let Some(path) = cx.plain().pop().filter(|path| path.parse::<i64>().is_err()) else {
-        return text_tool(cx);
-    };
+    let follows = cx.has('f') || cx.has('F') || cx.options.long("follow").next().is_some();
+    let Some(path) = cx.plain().pop().filter(|_| follows) else { return text_tool(cx) };
     if path == "/dev/null" {
         return Step::RunsForever;
     }
-    let retries = flag.contains('F') || cx.args.contains(&"--retry");
+    let retries = cx.has('F') || cx.options.long("retry").next().is_some();
     let text = match cx.load(&path) {
         Ok(text) => text,
         Err(_) if retries => return Step::Again(Duration::secs(1)),
@@ -350,12 +361,7 @@ pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
     };
     let seen = cx.running.state as usize;
     if seen == 0 {
-        // `-fn3` also means `-n3`.
-        let more = flag.trim_start_matches(['-', 'f', 'F']);
-        let more = (!more.is_empty() && !flag.starts_with("--")).then(|| format!("-{more}"));
-        let kept = cx.args.iter().copied().filter(|arg| !follows(arg));
-        let args: Vec<&str> = more.as_deref().into_iter().chain(kept).collect();
-        read_text(cx, &args);
+        text_tool(cx);
     }
     if let Some(new) = text.get(seen.saturating_sub(1)..).filter(|_| seen > 0) {
         cx.out = new.to_string();
@@ -367,7 +373,7 @@ pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
 /// Implements `head`. Bytes copied from an endless device into a file only count toward its size.
 pub(super) fn head(cx: &mut Cx<'_, '_>) -> Step {
     let device = cx.args.iter().any(|arg| matches!(*arg, "/dev/zero" | "/dev/urandom"));
-    let count = cx.value("-c").and_then(|text| super::disk::bytes(&text)).filter(|_| device);
+    let count = cx.value('c').and_then(|text| super::disk::bytes(&text)).filter(|_| device);
     let Some(count) = count.filter(|count| *count > 4_096) else { return text_tool(cx) };
     zeros(cx, count)
 }

@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use base::{Duration, Str};
 
-use super::{Cx, Step, commands, is_shell, knows, script};
+use super::{Cx, Step, is_shell, knows, script};
 use crate::files::{MISSING, Mount, Root};
 use crate::parse::command;
+use crate::vm::{number, signal_name};
 
 /// About 300 years.
 const SLEEP_MICROS_MAX: i64 = 10_000_000_000_000_000;
@@ -46,9 +47,23 @@ fn parse_duration(text: &str) -> Option<Duration> {
 
 pub(super) fn id(cx: &mut Cx<'_, '_>) -> Step {
     let user = cx.world.files.user;
-    let (uid, gid) = (user.uid, user.gid);
+    let (mut uid, mut gid, mut others) = (user.uid, user.gid, user.groups.as_slice());
+    if let Some(name) = cx.plain().pop() {
+        let text = cx.world.files.read("/etc/passwd").unwrap_or_default();
+        let ids = text.lines().find_map(|line| match line.split(':').collect::<Vec<_>>()[..] {
+            [known, _, uid, gid, ..] if name == known || name == uid => {
+                uid.parse().ok().zip(gid.parse().ok())
+            }
+            _ => None,
+        });
+        let Some(ids) = ids else {
+            cx.err = format!("{}: unknown user {name}\n", cx.name);
+            return Step::Done(1);
+        };
+        ((uid, gid), others) = (ids, &[]);
+    }
     let mut groups = vec![gid];
-    groups.extend(user.groups.iter().copied().filter(|group| *group != gid));
+    groups.extend(others.iter().copied().filter(|group| *group != gid));
     let name = |cx: &Cx<'_, '_>, file: &str, id: u32| {
         let name = cx.name_of(file, id);
         (name != id.to_string()).then_some(name)
@@ -81,8 +96,13 @@ pub(super) fn id(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
-    cx.out = match cx.args.first() {
-        Some(&"-i" | &"-I") => {
+    if !cx.options.words.is_empty() {
+        cx.err = "hostname: sethostname: Operation not permitted\n".into();
+        return Step::Done(1);
+    }
+    cx.out = match cx.options.flags.last().map(|(letter, _)| letter) {
+        Some('s') => format!("{}\n", cx.world.hostname().split('.').next().unwrap_or_default()),
+        Some('i' | 'I') => {
             let hosts = cx.world.files.read("/etc/hosts").unwrap_or_default();
             let has_hostname =
                 |line: &&str| line.split_whitespace().skip(1).any(|n| n == cx.world.hostname());
@@ -90,12 +110,13 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
             format!("{}\n", line.split_whitespace().next().unwrap_or_default())
         }
         // The FQDN is the first name on the hostname's line in `/etc/hosts`.
-        Some(&"-f" | &"--fqdn") => {
+        Some('f' | 'd') => {
             let hosts = cx.world.files.read("/etc/hosts").unwrap_or_default();
             let mut lines = hosts.lines().map(|line| line.split_whitespace().skip(1));
             let line = lines.find(|names| names.clone().any(|name| name == cx.world.hostname()));
-            let name = line.and_then(|mut names| names.next());
-            format!("{}\n", name.unwrap_or(cx.world.hostname()))
+            let name = line.and_then(|mut names| names.next()).unwrap_or(cx.world.hostname());
+            let domain = name.split_once('.').map_or("", |(_, domain)| domain);
+            format!("{}\n", if cx.has('d') { domain } else { name })
         }
         _ => format!("{}\n", cx.world.hostname()),
     };
@@ -110,47 +131,52 @@ pub(super) fn uname(cx: &mut Cx<'_, '_>) -> Step {
         ('r', kernel),
         ('v', "#1 SMP PREEMPT_DYNAMIC"),
         ('m', "x86_64"),
+        ('p', "unknown"),
+        ('i', "unknown"),
         ('o', "GNU/Linux"),
     ];
     let all = cx.has('a');
-    let wanted =
-        |(flag, _): &&(char, &str)| all || cx.has(*flag) || cx.args.is_empty() && *flag == 's';
+    let wanted = |(flag, word): &&(char, &str)| {
+        all && *word != "unknown" || cx.has(*flag) || cx.args.is_empty() && *flag == 's'
+    };
     let words: Vec<&str> = parts.iter().filter(wanted).map(|(_, word)| *word).collect();
     cx.out = format!("{}\n", words.join(" "));
     Step::Done(0)
 }
 
 pub(super) fn pwd(cx: &mut Cx<'_, '_>) -> Step {
-    cx.out = format!("{}\n", cx.process.cwd);
+    let path = if cx.has('P') {
+        cx.world.files.real_path(&cx.process.cwd)
+    } else {
+        cx.process.cwd.to_string()
+    };
+    cx.out = format!("{path}\n");
     Step::Done(0)
 }
 
 /// Implements `env` and `printenv`. Given a command, `env` runs it in the modified environment.
 pub(super) fn env(cx: &mut Cx<'_, '_>) -> Step {
-    let all = cx.process.environment();
-    if cx.name == "printenv" && !cx.args.is_empty() {
-        for name in &cx.args {
-            match all.get(*name) {
-                Some(value) => cx.out += &format!("{value}\n"),
-                None => cx.running.state = 1,
-            }
-        }
-        return Step::Done(cx.running.state as i32);
+    let (mut all, end) = (cx.process.environment(), if cx.has('0') { '\0' } else { '\n' });
+    let mut words = cx.plain().into_iter().peekable();
+    if cx.name == "printenv" && words.peek().is_some() {
+        let values: Vec<Option<&Str>> = words.map(|name| all.get(name.as_str())).collect();
+        cx.out = values.iter().flatten().map(|value| format!("{value}{end}")).collect();
+        return Step::Done(i32::from(values.contains(&None)));
     }
-    let mut args = cx.args.iter().copied().peekable();
-    while let Some(arg) = args.next_if(|arg| arg.starts_with('-') || arg.contains('=')) {
-        match arg.split_once('=') {
-            Some((name, value)) => cx.running.vars.push((name.into(), value.into())),
-            None if arg == "-u" => drop(args.next()),
-            None => {}
-        }
+    let is_unset = |name: &&Str| cx.has('i') || cx.options.values('u').any(|unset| **name == unset);
+    let unset: Vec<Str> = all.keys().filter(is_unset).cloned().collect();
+    cx.running.vars.retain(|(name, _)| !unset.contains(name));
+    all.retain(|name, _| !unset.contains(name));
+    cx.running.unset.extend(unset);
+    while let Some((name, value)) = words.peek().and_then(|word| word.split_once('=')) {
+        cx.running.vars.push((name.into(), value.into()));
+        words.next();
     }
-    if args.peek().is_some() {
-        return Step::Becomes(args.map(str::to_string).collect());
+    if words.peek().is_some() {
+        return Step::Becomes(words.collect());
     }
-    let mut all = all;
     all.extend(cx.running.vars.iter().cloned());
-    cx.out = all.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
+    cx.out = all.iter().map(|(name, value)| format!("{name}={value}{end}")).collect();
     Step::Done(0)
 }
 
@@ -188,18 +214,14 @@ fn variable(text: &str) -> Option<(&str, &str)> {
 
 /// Implements wrappers such as `nohup` and `sudo`, which just run their arguments.
 pub(super) fn instead(cx: &mut Cx<'_, '_>) -> Step {
-    let takes = |flag: &str| matches!(flag, "-n" | "-u" | "-g");
     let mut at = 0;
-    while cx.args.get(at).is_some_and(|arg| arg.starts_with('-')) {
-        at += 1 + usize::from(takes(cx.args[at]));
-    }
     while cx.name == "sudo"
-        && let Some((name, value)) = cx.args.get(at).and_then(|arg| arg.split_once('='))
+        && let Some((name, value)) = cx.options.words.get(at).and_then(|arg| arg.split_once('='))
     {
         cx.running.vars.push((name.into(), value.into()));
         at += 1;
     }
-    match cx.args.get(at..) {
+    match cx.options.words.get(at..) {
         Some(rest) if !rest.is_empty() => {
             Step::Becomes(rest.iter().map(|arg| arg.to_string()).collect())
         }
@@ -244,17 +266,17 @@ pub(super) fn chroot(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn timeout(cx: &mut Cx<'_, '_>) -> Step {
-    let mut args = cx.args.iter().copied().peekable();
-    while let Some(flag) = args.next_if(|arg| arg.starts_with('-')) {
-        if matches!(flag, "-s" | "-k" | "--signal" | "--kill-after") {
-            args.next();
-        }
-    }
+    let mut args = cx.options.words.iter().copied();
     let time = args.next().and_then(parse_duration);
     let words: Vec<&str> = args.collect();
     match time {
         Some(time) if !words.is_empty() => {
-            let status = if cx.world.host.lacks("busybox", &cx.world.files) { 124 } else { 143 };
+            let signal =
+                cx.options.value('s').and_then(signal_name).map_or(15, |name| number(&name));
+            let is_gnu =
+                cx.world.host.lacks("busybox", &cx.world.files) || !cx.world.host.ends_when_full();
+            let reports_signal = signal == 9 || cx.options.long("preserve-status").next().is_some();
+            let status = if is_gnu && !reports_signal { 124 } else { 128 + signal };
             Step::Child(command(&words), Vec::new(), Some((time, status)))
         }
         _ => {
@@ -290,72 +312,4 @@ pub(super) fn which(cx: &mut Cx<'_, '_>) -> Step {
         }
     }
     Step::Done(status)
-}
-
-pub(super) fn xargs(cx: &mut Cx<'_, '_>) -> Step {
-    if !cx.running.ended {
-        return Step::More;
-    }
-    let (mut count, mut mark, mut cut) = (usize::MAX, None, None);
-    let mut quiet = false;
-    let mut args = cx.args.iter().copied().peekable();
-    while let Some(flag) = args.next_if(|arg| arg.starts_with('-')) {
-        let mut value = |at: usize| match flag.get(at..) {
-            Some(rest) if !rest.is_empty() => rest.to_string(),
-            _ => args.next().unwrap_or_default().to_string(),
-        };
-        match flag.get(..2) {
-            Some("-n" | "-L") => count = value(2).parse().unwrap_or(1).max(1),
-            Some("-I") => mark = Some(value(2)),
-            Some("-d") => cut = crate::tools::unescape(&value(2)).chars().next(),
-            Some("-P" | "-s") => drop(value(2)),
-            Some("-0") => cut = Some('\0'),
-            Some("-r") => quiet = true,
-            _ => {}
-        }
-    }
-    let mut line: Vec<String> = args.map(str::to_string).collect();
-    if line.is_empty() {
-        line.push("echo".into());
-    }
-    let text = std::mem::take(&mut cx.running.input);
-    let items: Vec<String> = match (cut, &mark) {
-        (Some(c), _) => text.trim_end_matches([c, '\n']).split(c).map(str::to_string).collect(),
-        (None, Some(_)) => text.lines().map(|line| line.trim().to_string()).collect(),
-        (None, None) => words(&text),
-    };
-    let items: Vec<String> = items.into_iter().filter(|item| !item.is_empty()).collect();
-    let lists: Vec<Vec<String>> = match mark {
-        Some(mark) => items
-            .iter()
-            .map(|item| line.iter().map(|word| word.replace(&mark, item)).collect())
-            .collect(),
-        None if items.is_empty() && !quiet => vec![line],
-        None => {
-            let groups = items.chunks(count.min(items.len().max(1)));
-            groups.map(|group| line.iter().chain(group).cloned().collect()).collect()
-        }
-    };
-    if lists.is_empty() {
-        return Step::Done(0);
-    }
-    Step::Child(commands(&lists), Vec::<Str>::new(), None)
-}
-
-/// Splits text into words and removes their quotes.
-fn words(text: &str) -> Vec<String> {
-    let (mut out, mut open, mut quote) = (Vec::new(), None::<String>, None);
-    for c in text.chars() {
-        match quote {
-            Some(q) if q == c => quote = None,
-            None if matches!(c, '\'' | '"') => {
-                quote = Some(c);
-                open.get_or_insert_default();
-            }
-            None if c.is_whitespace() => out.extend(open.take()),
-            _ => open.get_or_insert_default().push(c),
-        }
-    }
-    out.extend(open);
-    out
 }

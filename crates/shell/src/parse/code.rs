@@ -43,6 +43,10 @@ pub enum Code {
     Not,
     /// Sets the exit status to 0.
     Ok,
+    /// Stores the exit status of a loop's body in a slot, while its condition runs.
+    SaveStatus(usize),
+    /// Sets the exit status from a slot, or to 0 if the body never ran, and empties the slot.
+    TakeStatus(usize),
     /// Exits if the last command failed and `set -e` is on.
     Check,
     /// Starts a `for` loop over words, or over the positional parameters.

@@ -77,8 +77,8 @@ fn the_terminal_survives_growing_values() {
     let too_large = "sh: x: value too large (the limit is 1 MiB)\nafter\n";
     check_terminal("(x=a; while true; do x=$x$x; done); echo after", too_large);
     check_terminal("(x=(aaaaaaaa); while true; do x[0]+=${x[0]}; done); echo after", too_large);
-    let killed = "sh: out of memory (the limit is 32 MiB)\n137\n";
-    check_terminal("tail /dev/zero; echo $?", "sh: out of memory (the limit is 32 MiB)\n");
+    let killed = "sh: out of memory (the limit is 24 MiB)\n137\n";
+    check_terminal("tail /dev/zero; echo $?", "sh: out of memory (the limit is 24 MiB)\n");
     check_terminal("(tail /dev/zero); echo $?", killed);
     check_terminal("(f() { f \"$1$1\"; }; f a); echo $?", killed);
 }

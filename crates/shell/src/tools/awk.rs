@@ -46,6 +46,8 @@ struct Awk {
     regex_error: Option<String>,
 }
 
+pub(super) const OPTIONS: &str = "F:=field-separator v:=assign";
+
 pub(super) fn awk(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let Some(program) = given.words.first() else {
         return Err(Done::fail("Usage: awk [OPTIONS] [AWK_PROGRAM] [FILE]...\n", 1));
@@ -66,7 +68,7 @@ pub(super) fn awk(given: &mut Invocation<'_>) -> Result<Done, Done> {
     if let Some(separator) = given.value('F') {
         awk.vars.insert("FS".into(), Value::Text(unescape(separator)));
     }
-    for (_, text) in given.flags.iter().filter(|(flag, _)| *flag == 'v') {
+    for text in given.values('v') {
         if let Some((name, value)) = text.split_once('=') {
             awk.vars.insert(name.into(), Value::Input(unescape(value)));
         }
@@ -84,6 +86,10 @@ pub(super) fn awk(given: &mut Invocation<'_>) -> Result<Done, Done> {
         status: awk.status.max(i32::from(!missing.is_empty())),
         err: missing,
         files: Vec::new(),
+        // Assignments, `BEGIN`, `END`, `NR`, ranges and `exit` carry state from one line to the next.
+        is_per_line: !["=", "++", "--", "BEGIN", "END", "NR", "/,", "exit"]
+            .iter()
+            .any(|word| program.replace("==", "").replace("!=", "").contains(word)),
     })
 }
 

@@ -1,99 +1,175 @@
-//! `printf` formatting.
+//! `printf` formatting, for the shell and for awk.
 
-/// Widths and precisions are clamped to this value.
+use super::{Escapes, expand_escapes};
+
+/// The maximum number of decimal places.
+const PLACES_MAX: usize = 4_096;
+/// The maximum width in [`printf`], which has no limit on its output.
 const WIDTH_MAX: usize = 1_000;
+
+/// One conversion of a format, such as `%-10s` or `%05.2f`.
+pub(crate) struct Conversion {
+    flags: String,
+    pub width: usize,
+    precision: Option<usize>,
+    /// The conversion's letter, or `None` at the end of the format.
+    pub kind: Option<char>,
+}
+
+impl Conversion {
+    /// Parses the conversion after a `%`, and removes it from `format`. `next` yields the arguments for `*`.
+    pub fn parse(format: &mut &str, next: &mut dyn FnMut() -> Option<String>) -> Conversion {
+        let mut flags = take_while(format, |c| "-+ 0#'".contains(c)).to_string();
+        let mut number = |format: &mut &str| match format.strip_prefix('*') {
+            Some(rest) => {
+                *format = rest;
+                next().unwrap_or_default()
+            }
+            None => take_while(format, |c| c.is_ascii_digit()).to_string(),
+        };
+        let width = number(format);
+        flags.extend(width.starts_with('-').then_some('-'));
+        let count = |text: &str| crate::text::count(text.trim_start_matches('-')).unwrap_or(0);
+        let precision = format.strip_prefix('.').map(|rest| {
+            *format = rest;
+            count(&number(format))
+        });
+        take_while(format, |c| "lh".contains(c));
+        let mut chars = format.chars();
+        let kind = chars.next();
+        *format = chars.as_str();
+        Conversion { flags, width: count(&width), precision, kind }
+    }
+
+    /// Formats an argument. `integer` is its value for the integer conversions.
+    pub fn format(&self, text: &str, integer: i64) -> String {
+        let float = || text.trim().parse::<f64>().unwrap_or(0.0);
+        let places = self.precision.map(|places| places.min(PLACES_MAX));
+        let digits = |prefix: &str, digits: String| {
+            let digits = crate::text::zero_padded(
+                &digits,
+                places.unwrap_or(0) + usize::from(digits.starts_with('-')),
+            );
+            if self.flags.contains('#') && integer != 0 {
+                format!("{prefix}{digits}")
+            } else {
+                digits
+            }
+        };
+        let cut = |text: &str| text.chars().take(self.precision.unwrap_or(usize::MAX)).collect();
+        let kind = self.kind.unwrap_or('s');
+        let mut text: String = match kind {
+            'd' | 'i' => digits("", integer.to_string()),
+            'u' => digits("", (integer as u64).to_string()),
+            'x' => digits("0x", format!("{integer:x}")),
+            'X' => digits("0X", format!("{integer:X}")),
+            'o' => digits("0", format!("{integer:o}")),
+            'f' | 'F' => format!("{:.*}", places.unwrap_or(6), float()),
+            'e' | 'E' => scientific(float(), places.unwrap_or(6)),
+            'g' | 'G' => general(float(), places.unwrap_or(6)),
+            'c' => text.chars().take(1).collect(),
+            'b' => cut(&expand_escapes(text, Escapes::Any).0),
+            'q' => shell_quoted(text),
+            _ => cut(text),
+        };
+        if matches!(kind, 'E' | 'G') {
+            text.make_ascii_uppercase();
+        }
+        if let Some(sign) = ['+', ' '].into_iter().find(|sign| self.flags.contains(*sign))
+            && "dieEfFgG".contains(kind)
+            && !text.starts_with('-')
+        {
+            text.insert(0, sign);
+        }
+        let missing = self.width.saturating_sub(text.chars().count());
+        let has_digits = "diuxXo".contains(kind) && places.is_some();
+        if self.flags.contains('-') {
+            text + &" ".repeat(missing)
+        } else if self.flags.contains('0') && !"scbq".contains(kind) && !has_digits {
+            let (sign, digits) = text.split_at(usize::from(text.starts_with(['-', '+', ' '])));
+            [sign, &"0".repeat(missing), digits].concat()
+        } else {
+            " ".repeat(missing) + &text
+        }
+    }
+}
+
+fn take_while<'a>(text: &mut &'a str, wanted: fn(char) -> bool) -> &'a str {
+    let taken;
+    (taken, *text) = text.split_at(text.find(|c| !wanted(c)).unwrap_or(text.len()));
+    taken
+}
 
 /// Expands a `printf` format.
 ///
 /// `next` yields the arguments in order. A conversion without an argument prints an empty string or
 /// zero.
-pub fn printf(format: &str, mut next: impl FnMut() -> Option<String>) -> String {
+pub fn printf(mut format: &str, mut next: impl FnMut() -> Option<String>) -> String {
     let mut out = String::new();
-    let mut chars = format.chars().peekable();
-    while let Some(c) = chars.next() {
-        if c != '%' {
-            out.push(c);
-            continue;
-        }
-        let mut flags = String::new();
-        while let Some(flag) = chars.next_if(|c| "-+ 0#".contains(*c)) {
-            flags.push(flag);
-        }
-        let mut number = |next: &mut dyn FnMut() -> Option<String>| {
-            if chars.next_if_eq(&'*').is_some() {
-                return next().and_then(|text| text.parse().ok());
-            }
-            let mut digits = String::new();
-            while let Some(digit) = chars.next_if(char::is_ascii_digit) {
-                digits.push(digit);
-            }
-            digits.parse::<usize>().ok()
-        };
-        let width = number(&mut next).unwrap_or(0).min(WIDTH_MAX);
-        let dot = chars.next_if_eq(&'.').is_some();
-        let places = if dot {
-            let mut digits = String::new();
-            while let Some(digit) = chars.next_if(char::is_ascii_digit) {
-                digits.push(digit);
-            }
-            Some(digits.parse().unwrap_or(0).min(WIDTH_MAX))
-        } else {
-            None
-        };
-        let Some(kind) = chars.next() else {
-            out.push('%');
-            break;
-        };
-        if kind == '%' {
+    while let Some((text, rest)) = format.split_once('%') {
+        out += text;
+        format = rest;
+        let mut conversion = Conversion::parse(&mut format, &mut next);
+        conversion.width = conversion.width.min(WIDTH_MAX);
+        if matches!(conversion.kind, None | Some('%')) {
             out.push('%');
             continue;
         }
-        let text = one(kind, places, &next().unwrap_or_default());
-        let text = if flags.contains('+') && !text.starts_with('-') && "dif".contains(kind) {
-            format!("+{text}")
-        } else {
-            text
-        };
-        let missing = width.saturating_sub(text.chars().count());
-        if flags.contains('-') {
-            out += &text;
-            out.extend(std::iter::repeat_n(' ', missing));
-        } else if flags.contains('0') && kind != 's' {
-            let (sign, digits) = text.split_at(usize::from(text.starts_with(['-', '+'])));
-            out += sign;
-            out.extend(std::iter::repeat_n('0', missing));
-            out += digits;
-        } else {
-            out.extend(std::iter::repeat_n(' ', missing));
-            out += &text;
+        let text = next().unwrap_or_default();
+        out += &conversion.format(&text, text.trim().parse::<f64>().unwrap_or(0.0) as i64);
+    }
+    out + format
+}
+
+/// Quotes a word with backslashes, as `printf %q` does.
+pub(crate) fn shell_quoted(word: &str) -> String {
+    if word.is_empty() {
+        return "''".into();
+    }
+    if word.contains(['\n', '\t']) {
+        let escaped = word.replace('\\', "\\\\").replace('\'', "\\'");
+        return format!("$'{}'", escaped.replace('\n', "\\n").replace('\t', "\\t"));
+    }
+    let is_special =
+        |at: usize, c: char| " !\"$&'()*,;<>?[\\]^`{|}".contains(c) || at == 0 && "#~".contains(c);
+    word.char_indices()
+        .flat_map(|(at, c)| is_special(at, c).then_some('\\').into_iter().chain([c]))
+        .collect()
+}
+
+/// Formats a number as `%e` does.
+fn scientific(number: f64, places: usize) -> String {
+    let text = format!("{number:.places$e}");
+    match text
+        .split_once('e')
+        .and_then(|(digits, power)| Some((digits, power.parse::<i32>().ok()?)))
+    {
+        Some((digits, power)) => format!("{digits}e{power:+03}"),
+        None => text,
+    }
+}
+
+/// Formats a number as `%g` does.
+fn general(number: f64, digits: usize) -> String {
+    let digits = digits.max(1);
+    let text = scientific(number, digits - 1);
+    let Some((mantissa, power)) = text.split_once('e') else { return text };
+    let trim = |text: &str| match text.contains('.') {
+        true => text.trim_end_matches('0').trim_end_matches('.').to_string(),
+        false => text.into(),
+    };
+    match power.parse::<i32>().unwrap_or(0) {
+        power if (-4..digits as i32).contains(&power) => {
+            trim(&format!("{number:.*}", (digits as i32 - 1 - power) as usize))
         }
-    }
-    out
-}
-
-fn one(kind: char, places: Option<usize>, text: &str) -> String {
-    let number = || text.trim().parse::<f64>().unwrap_or(0.0);
-    match kind {
-        'd' | 'i' | 'u' => format!("{}", number().trunc() as i64),
-        'f' | 'F' => format!("{:.*}", places.unwrap_or(6), number()),
-        'e' | 'g' | 'G' => short(number(), places.unwrap_or(6)),
-        'x' => format!("{:x}", number() as i64),
-        'X' => format!("{:X}", number() as i64),
-        'o' => format!("{:o}", number() as i64),
-        'c' => text.chars().take(1).collect(),
-        'b' => super::unescape(text),
-        'q' => format!("'{}'", text.replace('\'', "'\\''")),
-        _ => text.chars().take(places.unwrap_or(usize::MAX)).collect(),
+        _ => format!("{}e{power}", trim(mantissa)),
     }
 }
 
-/// Formats a number with `digits` significant digits, like `%g` without an exponent.
+/// Formats a number as awk does: an integer in full, and any other with `digits` significant digits.
 pub(super) fn short(number: f64, digits: usize) -> String {
     if number == number.trunc() && number.abs() < 1e16 {
         return format!("{}", number as i64);
     }
-    let before = number.abs().log10().floor() as i32 + 1;
-    let places = (digits as i32 - before).clamp(0, 17) as usize;
-    let text = format!("{number:.places$}");
-    if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').into() } else { text }
+    general(number, digits)
 }

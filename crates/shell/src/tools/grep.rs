@@ -1,151 +1,260 @@
 //! `grep`, `egrep` and `fgrep`.
+//!
+//! Known deviations:
+//! - With `-P`, a lookbehind must start the pattern and a lookahead must end it, and neither can be negative.
 
 use super::{Done, Invocation};
 use crate::regex::Regex;
+use crate::text::fits;
 
-pub(super) const FLAGS: &str = "i=ignore-case y v=invert-match c=count n=line-number q=quiet o=only-matching \
-    E=extended-regexp P=perl-regexp F=fixed-strings G=basic-regexp w=word-regexp x=line-regexp l=files-with-matches \
-    L=files-without-match h=no-filename H=with-filename s=no-messages m:=max-count A:=after-context \
-    B:=before-context C:=context e:=regexp a=text";
+pub(super) const OPTIONS: &str = "i=ignore-case y v=invert-match c=count n=line-number q=quiet q=silent \
+    o=only-matching E=extended-regexp P=perl-regexp F=fixed-strings G=basic-regexp w=word-regexp x=line-regexp \
+    l=files-with-matches L=files-without-match h=no-filename H=with-filename s=no-messages m:=max-count \
+    A:=after-context B:=before-context C:=context e:=regexp f:=file r=recursive R a=text I #C \
+    --include: --exclude: --exclude-dir: --no-group-separator --color? --colour? --line-buffered";
 
-/// The name of the empty group that stands for `\K`, where the reported match starts.
-const KEEP: &str = "_keep";
+/// The names of the empty groups that mark where the reported match starts and ends.
+const START: &str = "_start";
+const END: &str = "_end";
+
+/// A search and its output so far.
+struct Search<'a> {
+    given: &'a Invocation<'a>,
+    patterns: Vec<Regex>,
+    most: usize,
+    before: usize,
+    after: usize,
+    /// Whether each line starts with its file's name.
+    is_titled: bool,
+    /// Whether a group of lines has been printed.
+    has_group: bool,
+    out: String,
+}
 
 pub(super) fn grep(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    let named: Vec<String> = given
-        .flags
-        .iter()
-        .filter(|(flag, _)| *flag == 'e')
-        .map(|(_, value)| value.clone())
-        .collect();
-    let from = usize::from(named.is_empty());
-    let patterns = match (from, given.words.first()) {
-        (0, _) => named,
-        (_, Some(pattern)) => vec![pattern.to_string()],
-        _ => return Err(Done::fail("Usage: grep [OPTION]... PATTERNS [FILE]...\n", 2)),
-    };
-    let wanted: Vec<Regex> = patterns
-        .iter()
-        .flat_map(|pattern| pattern.split('\n'))
-        .map(|pattern| compile(given, pattern))
-        .collect::<Result<_, _>>()?;
-    let (texts, missing) = given.texts(from);
-    let titled = given.has('H') || (texts.len() > 1 && !given.has('h'));
-    let most = given.number('m')?.unwrap_or(usize::MAX);
+    let (patterns, from) = patterns(given)?;
+    let patterns =
+        patterns.iter().map(|pattern| compile(given, pattern)).collect::<Result<_, _>>()?;
+    let (files, has_directory) = files(given, &given.words[from..]);
     let around = given.number('C')?.unwrap_or(0);
-    let (after, before) =
-        (given.number('A')?.unwrap_or(around), given.number('B')?.unwrap_or(around));
-    let (mut out, mut any) = (String::new(), false);
-    for (name, text) in &texts {
-        let name = if *name == "-" { "(standard input)" } else { name };
-        let lines: Vec<&str> = text.lines().collect();
-        let is_hit = |line: &str| wanted.iter().any(|regex| regex.is_match(line)) != given.has('v');
-        let hits: Vec<usize> = (0..lines.len()).filter(|i| is_hit(lines[*i])).take(most).collect();
-        any |= !hits.is_empty();
-        let title = |mark: char| if titled { format!("{name}{mark}") } else { String::new() };
-        if given.has('q') {
-            continue;
-        }
-        if given.has('l') || given.has('L') {
-            if hits.is_empty() == given.has('L') {
-                out += &format!("{name}\n");
+    let chosen = given.flags.iter().rfind(|(letter, _)| matches!(letter, 'h' | 'H'));
+    let mut search = Search {
+        given,
+        patterns,
+        most: given.number('m')?.unwrap_or(usize::MAX),
+        before: given.number('B')?.unwrap_or(around),
+        after: given.number('A')?.unwrap_or(around),
+        is_titled: chosen
+            .map_or(has_directory || given.words.len() - from > 1, |(letter, _)| *letter == 'H'),
+        has_group: false,
+        out: String::new(),
+    };
+    let (mut any, mut errors) = (false, String::new());
+    for name in &files {
+        match (given.read)(name) {
+            Some(text) => {
+                any |= search.file(if name == "-" { "(standard input)" } else { name }, &text)
             }
-            continue;
+            None => errors += &given.unreadable(name),
         }
-        if given.has('c') {
-            out += &format!("{}{}\n", title(':'), hits.len());
+    }
+    let found = any && (errors.is_empty() || given.has('q'));
+    Ok(Done {
+        out: search.out,
+        status: if found { 0 } else { 1 + i32::from(!errors.is_empty()) },
+        err: if given.has('s') { String::new() } else { errors },
+        files: Vec::new(),
+        is_per_line: files.len() == 1 && !"cmnqlLABC".chars().any(|letter| given.has(letter)),
+    })
+}
+
+/// Returns the patterns, and the index of the first operand that is a file.
+fn patterns(given: &Invocation<'_>) -> Result<(Vec<String>, usize), Done> {
+    let mut texts: Vec<&str> = given.values('e').collect();
+    let from = usize::from(texts.is_empty() && !given.has('f'));
+    if from == 1 {
+        let usage = || Done::fail("Usage: grep [OPTION]... PATTERNS [FILE]...\n", 2);
+        texts.push(given.words.first().ok_or_else(usage)?);
+    }
+    let mut patterns: Vec<String> =
+        texts.iter().flat_map(|text| text.split('\n')).map(String::from).collect();
+    for file in given.values('f') {
+        patterns.extend(given.load(file)?.split_terminator('\n').map(String::from));
+    }
+    Ok((patterns, from))
+}
+
+/// Returns the files to search, and whether any of them was found in a directory.
+fn files(given: &Invocation<'_>, operands: &[&str]) -> (Vec<String>, bool) {
+    let is_recursive = given.has('r') || given.has('R');
+    let (mut files, mut has_directory) = (Vec::new(), false);
+    let default = [if is_recursive { "" } else { "-" }];
+    for operand in if operands.is_empty() { &default } else { operands } {
+        let Some(found) = is_recursive.then(|| given.directories.walk(operand)).flatten() else {
+            files.push(operand.to_string());
             continue;
+        };
+        has_directory = true;
+        let is_excluded = |path: &str| {
+            let mut directories = path[operand.len()..].rsplit('/').skip(1);
+            directories.any(|name| given.long("exclude-dir").any(|glob| fits(glob, name)))
+        };
+        files.extend(found.into_iter().filter(|path| !is_excluded(path)));
+    }
+    files.retain(|path| {
+        let matches = |option| {
+            given.long(option).any(|glob| fits(glob, path.rsplit('/').next().unwrap_or(path)))
+        };
+        path == "-"
+            || !matches("exclude") && (given.long("include").next().is_none() || matches("include"))
+    });
+    (files, has_directory)
+}
+
+impl Search<'_> {
+    /// Searches one file, and returns whether it has a selected line.
+    fn file(&mut self, name: &str, text: &str) -> bool {
+        let given = self.given;
+        let lines: Vec<&str> = text.split_terminator('\n').collect();
+        let (inverts, by_word) = (given.has('v'), given.has('w') && !given.has('x'));
+        let matches = |line: &str| match by_word {
+            true => self.find(line, 0).is_some(),
+            false => self.patterns.iter().any(|regex| regex.is_match(line)),
+        };
+        let hits: Vec<usize> =
+            (0..lines.len()).filter(|i| matches(lines[*i]) != inverts).take(self.most).collect();
+        let title = if self.is_titled { name } else { "" };
+        if given.has('l') || given.has('L') {
+            if hits.is_empty() == given.has('L') && !given.has('q') {
+                self.out += &format!("{name}\n");
+            }
+        } else if given.has('c') && !given.has('q') {
+            self.out +=
+                &format!("{title}{}{}\n", if self.is_titled { ":" } else { "" }, hits.len());
+        } else if !given.has('q') {
+            self.print(title, &lines, &hits);
         }
+        !hits.is_empty()
+    }
+
+    /// Prints the selected lines and their context.
+    fn print(&mut self, title: &str, lines: &[&str], hits: &[usize]) {
+        let given = self.given;
+        let separates = "ABC".chars().any(|letter| given.has(letter))
+            && given.long("no-group-separator").next().is_none();
         let mut shown = 0;
         for (i, hit) in hits.iter().enumerate() {
-            let start = hit.saturating_sub(before).max(shown);
-            if after.max(before) > 0 && shown > 0 && start > shown {
-                out += "--\n";
+            let start = hit.saturating_sub(self.before).max(shown);
+            if std::mem::replace(&mut self.has_group, true)
+                && separates
+                && (i == 0 || start > shown)
+            {
+                self.out += "--\n";
             }
             let next = hits.get(i + 1).copied().unwrap_or(lines.len());
-            let end = (hit + 1).saturating_add(after).min(next).min(lines.len());
-            for (at, line) in lines.iter().enumerate().take(end).skip(start) {
+            shown = (hit + 1).saturating_add(self.after).min(next);
+            for (at, line) in (start..).zip(&lines[start..shown]) {
                 let mark = if at == *hit { ':' } else { '-' };
-                let number =
-                    if given.has('n') { format!("{}{mark}", at + 1) } else { String::new() };
-                if given.has('o') {
-                    for part in parts(&wanted, line) {
-                        out += &format!("{}{number}{part}\n", title(mark));
-                    }
-                } else {
-                    out += &format!("{}{number}{}\n", title(mark), line);
+                let mut prefix =
+                    if title.is_empty() { String::new() } else { format!("{title}{mark}") };
+                if given.has('n') {
+                    prefix += &format!("{}{mark}", at + 1);
                 }
+                let parts = match given.has('o') {
+                    true if (at == *hit) == given.has('v') => Vec::new(),
+                    true => self.parts(line),
+                    false => vec![*line],
+                };
+                parts.iter().for_each(|part| self.out.extend([&prefix, *part, "\n"]));
             }
-            shown = end;
         }
     }
-    let found = any && (missing.is_empty() || given.has('q'));
-    let status = if found { 0 } else { 1 + i32::from(!missing.is_empty()) };
-    let err = if given.has('s') { String::new() } else { missing };
-    Ok(Done { out, err, status, files: Vec::new() })
+
+    /// Returns the leftmost match from byte `from` on, and the longest one on a tie.
+    fn find(&self, line: &str, from: usize) -> Option<(usize, usize)> {
+        let is_word = |c: char| c.is_alphanumeric() || c == '_';
+        let found = self.patterns.iter().filter_map(|regex| {
+            let mut from = from;
+            loop {
+                let groups = regex.find_from(line, from)?;
+                let mark =
+                    |name| groups[regex.group_names().position(|known| known == Some(name))?];
+                let (start, end) = groups[0]?;
+                if !self.given.has('w') || !line[..start].ends_with(is_word) {
+                    return Some((
+                        mark(START).map_or(start, |at| at.0),
+                        mark(END).map_or(end, |at| at.0),
+                    ));
+                }
+                from = start + line[start..].chars().next()?.len_utf8();
+            }
+        });
+        found.min_by_key(|(start, end)| (*start, usize::MAX - end))
+    }
+
+    /// Returns the matching parts of a line, for `-o`.
+    fn parts<'a>(&self, line: &'a str) -> Vec<&'a str> {
+        let (mut parts, mut at) = (Vec::new(), 0);
+        while let Some((start, end)) = self.find(line, at) {
+            at = end;
+            if end > start {
+                parts.push(&line[start..end]);
+            } else if let Some(next) = line[end..].chars().next() {
+                at += next.len_utf8();
+            } else {
+                break;
+            }
+        }
+        parts
+    }
 }
 
+/// Compiles a pattern, anchored to a whole line for `-x` or to the end of a word for `-w`.
 fn compile(given: &Invocation<'_>, pattern: &str) -> Result<Regex, Done> {
-    let fold = given.has('i') || given.has('y');
-    if given.has('F') || given.name == "fgrep" {
-        let quote = |c: char| if "\\.[]{}()*+?^$|".contains(c) { vec!['\\', c] } else { vec![c] };
-        let quoted: String = pattern.chars().flat_map(quote).collect();
-        return around(given, &quoted, true, fold);
-    }
-    if given.has('P') {
-        // Splitting at `\\` keeps an escaped backslash from being read as the start of `\K`.
-        let parts = pattern.split("\\\\").map(|part| part.replace("\\K", &format!("(?<{KEEP}>)")));
-        return around(given, &parts.collect::<Vec<_>>().join("\\\\"), true, fold);
-    }
     let extended = given.has('E') || given.name == "egrep";
-    around(given, pattern, extended, fold)
-}
-
-/// Compiles a pattern, anchored to a whole word for `-w` or a whole line for `-x`.
-fn around(
-    given: &Invocation<'_>,
-    pattern: &str,
-    extended: bool,
-    fold: bool,
-) -> Result<Regex, Done> {
-    let edge = match (given.has('x'), given.has('w')) {
-        (true, _) => ["^", "$"],
-        (_, true) => ["\\b", "\\b"],
-        _ => ["", ""],
+    let source = if given.has('F') || given.name == "fgrep" {
+        Ok(regex_lite::escape(pattern))
+    } else {
+        let pattern = if given.has('P') { with_marks(pattern) } else { pattern.into() };
+        Regex::translate(&pattern, !extended && !given.has('P'), given.has('i') || given.has('y'))
     };
-    let [open, close] = if extended { ["(", ")"] } else { ["\\(", "\\)"] };
-    let whole = match edge[0] {
-        "" => pattern.to_string(),
-        _ => format!("{}{open}{pattern}{close}{}", edge[0], edge[1]),
-    };
-    let regex = if extended { Regex::new(&whole, fold) } else { Regex::basic(&whole, fold) };
+    let source = source.map(|source| match (given.has('x'), given.has('w')) {
+        (true, _) => format!("^(?:{source})$"),
+        (_, true) if !source.contains(END) => format!("(?:{source})(?<{END}>)(?:\\W|$)"),
+        _ => source,
+    });
+    let regex = source.and_then(|source| Regex::build(&source, given.has('i') || given.has('y')));
     regex.map_err(|why| Done::fail(format!("grep: {why}\n"), 2))
 }
 
-/// Returns the matching parts of a line, for `-o`.
-fn parts<'a>(wanted: &[Regex], line: &'a str) -> Vec<&'a str> {
-    let (mut parts, mut at) = (Vec::new(), 0);
+/// Replaces Perl's `\K`, a leading lookbehind and a trailing lookahead with marks.
+fn with_marks(pattern: &str) -> String {
+    let mut pattern = pattern.to_string();
+    if let Some(end) = pattern.starts_with("(?<=").then(|| group_end(&pattern)).flatten() {
+        pattern = format!("(?:{}\\K{}", &pattern[4..end], &pattern[end..]);
+    }
+    if let Some(at) =
+        pattern.rfind("(?=").filter(|at| group_end(&pattern[*at..]) == Some(pattern.len() - at))
+    {
+        pattern = format!("{}(?<{END}>)(?:{}", &pattern[..at], &pattern[at + 3..]);
+    }
+    // Splitting at `\\` keeps an escaped backslash from being read as the start of `\K`.
+    let parts = pattern.split("\\\\").map(|part| part.replace("\\K", &format!("(?<{START}>)")));
+    parts.collect::<Vec<_>>().join("\\\\")
+}
+
+/// Returns the length of the group at the start of a pattern.
+fn group_end(pattern: &str) -> Option<usize> {
+    let (mut depth, mut in_bracket, mut chars) = (0, false, pattern.char_indices());
     loop {
-        let found = wanted.iter().filter_map(|regex| {
-            let groups = regex.find_from(line, at)?;
-            let keep = regex.group_names().position(|name| name == Some(KEEP));
-            let (start, end) = groups[0]?;
-            Some((keep.and_then(|group| groups[group]).map_or(start, |(kept, _)| kept), end))
-        });
-        // Take the leftmost match, and the longest one on a tie.
-        let Some((start, end)) = found.min_by_key(|(start, end)| (*start, usize::MAX - end)) else {
-            return parts;
-        };
-        if end > start {
-            parts.push(&line[start..end]);
-        }
-        at = if end > start {
-            end
-        } else {
-            end + line[end..].chars().next().map_or(1, char::len_utf8)
-        };
-        if at > line.len() {
-            return parts;
+        match chars.next()? {
+            (_, '\\') => drop(chars.next()),
+            (_, c @ ('[' | ']')) => in_bracket = c == '[',
+            _ if in_bracket => {}
+            (_, '(') => depth += 1,
+            (at, ')') if depth == 1 => return Some(at + 1),
+            (_, ')') => depth -= 1,
+            _ => {}
         }
     }
 }

@@ -97,14 +97,15 @@ pub(super) fn jq(given: &mut Invocation<'_>) -> Result<Done, Done> {
 
 /// Returns the variables of `--arg` and `--argjson`, each name with its `$`.
 fn variables(given: &Invocation<'_>) -> Result<Vec<(String, Json)>, Done> {
-    let variable = |(flag, text): &(char, String)| {
+    let variable = |(is_json, text): (bool, &str)| {
         let (name, value) = text.split_once('=').unwrap_or((text, ""));
-        let value = if *flag == '$' { Ok(value.into()) } else { Json::parse(value.as_bytes()) };
+        let value = if is_json { Json::parse(value.as_bytes()) } else { Ok(value.into()) };
         let value =
             value.map_err(|_| Done::fail("jq: Invalid JSON text passed to --argjson\n", 2))?;
         Ok((format!("${name}"), value))
     };
-    given.flags.iter().filter(|(flag, _)| "$%".contains(*flag)).map(variable).collect()
+    let texts = given.long("arg").map(|text| (false, text));
+    texts.chain(given.long("argjson").map(|text| (true, text))).map(variable).collect()
 }
 
 fn parse_inputs(given: &Invocation<'_>, text: &str) -> Result<Vec<Json>, Done> {

@@ -1,6 +1,6 @@
 //! Line-oriented tools: `head`, `tail`, `wc`, `nl`, `rev`, `tac`, `fold` and `shuf`.
 
-use super::{Done, Invocation, ended};
+use super::{Done, Invocation, ended, per_line};
 use crate::bytes;
 
 /// The maximum number of values that `shuf -i` chooses from.
@@ -84,18 +84,18 @@ pub(super) fn wc(given: &mut Invocation<'_>) -> Result<Done, Done> {
 pub(super) fn nl(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let width = given.number('w')?.unwrap_or(6).min(100);
     let all = given.value('b') == Some("a");
-    let mut number = 0;
+    let (mut number, separator) = (0, given.value('s').unwrap_or("\t"));
     Ok(given.lines(|line| {
         if line.is_empty() && !all {
-            return Some(" ".repeat(width + 1));
+            return Some(" ".repeat(width + separator.len()));
         }
         number += 1;
-        Some(format!("{number:width$}\t{line}"))
+        Some(format!("{number:width$}{separator}{line}"))
     }))
 }
 
 pub(super) fn rev(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    Ok(given.lines(|line| Some(line.chars().rev().collect())))
+    Ok(per_line(given.lines(|line| Some(line.chars().rev().collect()))))
 }
 
 pub(super) fn tac(given: &mut Invocation<'_>) -> Result<Done, Done> {

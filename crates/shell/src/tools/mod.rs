@@ -9,6 +9,7 @@
 mod awk;
 mod compare;
 mod dump;
+mod escape;
 mod format;
 mod grep;
 mod jq;
@@ -18,9 +19,15 @@ mod sort;
 mod text;
 
 pub use compare::unified;
+pub use escape::unescape;
+pub(crate) use escape::{Escapes, expand_escapes};
 pub use format::printf;
+pub(crate) use format::{Conversion, shell_quoted};
 pub use jq::documents;
 pub use sort::natural;
+
+use crate::files::{MISSING, Why};
+use crate::getopt::{Options, supported};
 
 /// The result of running a tool.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,6 +40,8 @@ pub struct Done {
     pub status: i32,
     /// Files to overwrite and their new contents, for `sed -i` and `sort -o`.
     pub files: Vec<(String, String)>,
+    /// Whether each input line was processed on its own, so that the tool can run on parts of a stream.
+    pub is_per_line: bool,
 }
 
 impl Done {
@@ -50,66 +59,83 @@ impl Done {
 /// A callback that reads a file. The name `-` is stdin.
 pub type Read<'a> = &'a dyn Fn(&str) -> Option<String>;
 
+/// What a tool can ask a file system, beyond the contents of files.
+pub(crate) trait Directories {
+    /// Returns the files below a directory, or `None` if the path isn't one.
+    fn walk(&self, _path: &str) -> Option<Vec<String>> {
+        None
+    }
+    /// Returns why a file can't be read.
+    fn error(&self, _path: &str) -> Why {
+        MISSING
+    }
+}
+
+impl Directories for () {}
+
 /// The maximum output of the tools that can print more than they read.
 const OUTPUT_BYTES_MAX: usize = 8 << 20;
 const TOO_LARGE: &str = "output too large (the limit is 8 MiB)";
 
 type Tool = fn(&mut Invocation<'_>) -> Result<Done, Done>;
 
-/// Each tool's name, flags and function. A flag with `:` takes a value, and its long name may
-/// follow `=`.
+/// Each tool's name, its options as a [`crate::getopt`] specification, and its function.
 const TOOLS: &[(&str, &str, Tool)] = &[
-    ("awk", "F:=field-separator v:=assign", awk::awk),
+    ("awk", awk::OPTIONS, awk::awk),
     ("base64", "d=decode D w:=wrap i=ignore-garbage", text::base64),
-    ("basename", "a s:", text::basename),
-    ("cmp", "s=silent", compare::cmp),
+    ("basename", "a=multiple s:=suffix", text::basename),
+    ("cmp", "s=silent s=quiet", compare::cmp),
     ("column", "t=table s:=separator", text::column),
     ("comm", "1 2 3", compare::comm),
     (
         "cut",
-        "d:=delimiter f:=fields c:=characters b:=bytes s=only-delimited \
-             O:=output-delimiter",
+        "d:=delimiter f:=fields c:=characters b:=bytes s=only-delimited --output-delimiter: --complement",
         text::cut,
     ),
-    ("diff", "u q=brief s=report-identical-files N a", compare::diff),
+    ("diff", "u=unified q=brief s=report-identical-files N a=text --color?", compare::diff),
     ("dirname", "", text::dirname),
-    ("egrep", grep::FLAGS, grep::grep),
-    ("fgrep", grep::FLAGS, grep::grep),
+    ("egrep", grep::OPTIONS, grep::grep),
+    ("fgrep", grep::OPTIONS, grep::grep),
     ("fold", "w:=width", lines::fold),
-    ("gawk", "F:=field-separator v:=assign", awk::awk),
-    ("grep", grep::FLAGS, grep::grep),
-    ("head", "n:=lines c:=bytes q=quiet v=verbose", lines::head),
+    ("gawk", awk::OPTIONS, awk::awk),
+    ("grep", grep::OPTIONS, grep::grep),
+    ("head", HEAD_OPTIONS, lines::head),
     ("hexdump", "C v n:", dump::hexdump),
     (
         "jq",
         "r=raw-output c=compact-output e=exit-status n=null-input s=slurp j=join-output S=sort-keys \
-            C=color-output M=monochrome-output R=raw-input",
+            C=color-output M=monochrome-output R=raw-input --arg:: --argjson:: --unbuffered",
         jq::jq,
     ),
     ("md5sum", "c=check", dump::sum),
-    ("nl", "b:=body-numbering w:=number-width", lines::nl),
+    ("nl", "b:=body-numbering w:=number-width s:=number-separator", lines::nl),
     ("od", "c b v A: t: N:", dump::od),
     ("paste", "d:=delimiters s=serial", text::paste),
     ("rev", "", lines::rev),
-    ("sed", "n=quiet e:=expression E=regexp-extended r i=in-place s=separate", sed::sed),
-    ("seq", "s:=separator w=equal-width", text::seq),
+    ("sed", sed::OPTIONS, sed::sed),
+    ("seq", "! s:=separator w=equal-width f:=format", text::seq),
     ("sha1sum", "c=check", dump::sum),
     ("sha256sum", "c=check", dump::sum),
     ("shuf", "e=echo i:=input-range n:=head-count", lines::shuf),
     (
         "sort",
-        "n=numeric-sort r=reverse u=unique k:=key t:=field-separator h=human-numeric-sort \
+        "n=numeric-sort g=general-numeric-sort r=reverse u=unique k:=key t:=field-separator h=human-numeric-sort \
               V=version-sort f=ignore-case b=ignore-leading-blanks s=stable o:=output c=check",
         sort::sort,
     ),
-    ("strings", "n: a", dump::strings),
+    ("strings", "n: a #n", dump::strings),
     ("tac", "", lines::tac),
-    ("tail", "n:=lines c:=bytes q=quiet v=verbose", lines::tail),
-    ("tr", "d=delete s=squeeze-repeats c=complement C", text::tr),
+    ("tail", TAIL_OPTIONS, lines::tail),
+    ("tr", "+ d=delete s=squeeze-repeats c=complement C", text::tr),
     ("uniq", "c=count d=repeated u=unique i=ignore-case f:=skip-fields w:=check-chars", sort::uniq),
     ("wc", "l=lines w=words c=bytes m=chars L=max-line-length", lines::wc),
     ("xxd", "p r l:", dump::xxd),
 ];
+
+pub(crate) const HEAD_OPTIONS: &str = "n:=lines c:=bytes q=quiet q=silent v=verbose #n";
+/// The `tail` command handles the options for following a file, and this crate's tool the others.
+pub(crate) const TAIL_OPTIONS: &str =
+    "n:=lines c:=bytes q=quiet q=silent v=verbose f F --follow? --retry s:=sleep-interval #n";
 
 /// Returns whether a tool of this name exists.
 pub fn knows(name: &str) -> bool {
@@ -118,113 +144,43 @@ pub fn knows(name: &str) -> bool {
 
 /// Runs a tool, or returns `None` if it doesn't exist. The tool reads stdin only if it needs to.
 pub fn run(name: &str, args: &[&str], read: Read<'_>) -> Option<Done> {
-    let (name, flags, tool) = TOOLS.iter().find(|(known, ..)| *known == name)?;
-    let given = Invocation::parse(name, flags, args, read);
-    Some(given.and_then(|mut given| tool(&mut given)).unwrap_or_else(|failure| failure))
+    run_in(name, args, read, &())
+}
+
+/// Like [`run`], with access to directories.
+pub(crate) fn run_in(
+    name: &str,
+    args: &[&str],
+    read: Read<'_>,
+    directories: &dyn Directories,
+) -> Option<Done> {
+    let (name, spec, tool) = TOOLS.iter().find(|(known, ..)| *known == name)?;
+    if args == ["--help"] {
+        return Some(Done::ok(supported(name, spec)));
+    }
+    let options = Options::parse(name, spec, args).map_err(|why| Done::fail(why, 2));
+    let done =
+        options.and_then(|options| tool(&mut Invocation { name, options, read, directories }));
+    Some(done.unwrap_or_else(|failure| failure))
 }
 
 /// A tool's parsed command line and its access to files.
 struct Invocation<'a> {
     name: &'static str,
-    flags: Vec<(char, String)>,
-    words: Vec<&'a str>,
+    options: Options<'a>,
     read: Read<'a>,
+    directories: &'a dyn Directories,
+}
+
+impl<'a> std::ops::Deref for Invocation<'a> {
+    type Target = Options<'a>;
+
+    fn deref(&self) -> &Options<'a> {
+        &self.options
+    }
 }
 
 impl<'a> Invocation<'a> {
-    fn parse(
-        name: &'static str,
-        known: &str,
-        args: &[&'a str],
-        read: Read<'a>,
-    ) -> Result<Invocation<'a>, Done> {
-        let mut given = Invocation { name, flags: Vec::new(), words: Vec::new(), read };
-        // Matches one flag specification, giving its letter and whether it takes a value.
-        let flag = |word: &str, letter: char, long: &str| {
-            let (short, name) = word.split_once('=').unwrap_or((word, ""));
-            let fits = if long.is_empty() { short.starts_with(letter) } else { name == long };
-            fits.then(|| (short.chars().next().unwrap_or(letter), short.ends_with(':')))
-        };
-        let find =
-            |letter, long: &str| known.split_whitespace().find_map(|w| flag(w, letter, long));
-        let unknown =
-            |option: String| Err(Done::fail(format!("{name}: unrecognized option: {option}\n"), 2));
-        let needs = |option: String| {
-            Done::fail(format!("{name}: option requires an argument: {option}\n"), 2)
-        };
-        let mut args = args.iter().copied();
-        while let Some(arg) = args.next() {
-            if arg == "--" {
-                given.words.extend(args);
-                break;
-            }
-            if let Some(long) = arg.strip_prefix("--") {
-                // jq's `--arg` and `--argjson` are the only flags that take two values.
-                if let ("jq", "arg" | "argjson") = (name, long) {
-                    let (variable, value) =
-                        (args.next(), args.next().ok_or_else(|| needs(long.into()))?);
-                    let letter = if long == "arg" { '$' } else { '%' };
-                    given.flags.push((letter, format!("{}={value}", variable.unwrap_or(""))));
-                    continue;
-                }
-                let (long, value) =
-                    long.split_once('=').map_or((long, None), |(l, v)| (l, Some(v)));
-                match find(' ', long) {
-                    Some((letter, true)) => {
-                        let value =
-                            value.or_else(|| args.next()).ok_or_else(|| needs(long.into()))?;
-                        given.flags.push((letter, value.into()));
-                    }
-                    Some((letter, false)) => given.flags.push((letter, value.unwrap_or("").into())),
-                    None if matches!(long, "color" | "colour" | "line-buffered") => {}
-                    None => return unknown(long.into()),
-                }
-                continue;
-            }
-            let Some(letters) = arg.strip_prefix('-').filter(|letters| !letters.is_empty()) else {
-                given.words.push(arg);
-                continue;
-            };
-            // A bare number, as in `head -3` or `grep -2`.
-            if letters.starts_with(|c: char| c.is_ascii_digit() && find(c, "").is_none()) {
-                match find('n', "").or(find('C', "")) {
-                    Some((letter, true)) => given.flags.push((letter, letters.into())),
-                    _ if name == "seq" => given.words.push(arg),
-                    _ => return unknown(letters.into()),
-                }
-                continue;
-            }
-            for (at, letter) in letters.char_indices() {
-                let rest = &letters[at + letter.len_utf8()..];
-                match find(letter, "") {
-                    // The suffix of `sed -i.bak` is never a separate argument.
-                    Some((letter, false)) if (name, letter) == ("sed", 'i') => {
-                        given.flags.push((letter, rest.into()));
-                        break;
-                    }
-                    Some((letter, false)) => given.flags.push((letter, String::new())),
-                    Some((letter, true)) => {
-                        let value = Some(rest).filter(|rest| !rest.is_empty());
-                        let value =
-                            value.or_else(|| args.next()).ok_or_else(|| needs(letter.into()))?;
-                        given.flags.push((letter, value.into()));
-                        break;
-                    }
-                    None => return unknown(letter.into()),
-                }
-            }
-        }
-        Ok(given)
-    }
-
-    fn has(&self, letter: char) -> bool {
-        self.flags.iter().any(|(known, _)| *known == letter)
-    }
-
-    fn value(&self, letter: char) -> Option<&str> {
-        self.flags.iter().rev().find(|(known, _)| *known == letter).map(|(_, value)| value.as_str())
-    }
-
     fn number(&self, letter: char) -> Result<Option<usize>, Done> {
         let Some(text) = self.value(letter) else { return Ok(None) };
         let number = crate::text::count(text.trim_start_matches(['+', '-']));
@@ -243,10 +199,20 @@ impl<'a> Invocation<'a> {
         for file in if files.is_empty() { &["-"] } else { files } {
             match (self.read)(file) {
                 Some(text) => texts.push((*file, text)),
-                None => missing += &format!("{}: {file}: No such file or directory\n", self.name),
+                None => missing += &self.unreadable(file),
             }
         }
         (texts, missing)
+    }
+
+    /// Returns the message for a file that can't be read.
+    fn unreadable(&self, file: &str) -> String {
+        format!("{}: {file}: {}\n", self.name, self.directories.error(file))
+    }
+
+    /// Reads a file that an option names, such as a script.
+    fn load(&self, file: &str) -> Result<String, Done> {
+        (self.read)(file).ok_or_else(|| Done::fail(self.unreadable(file), 2))
     }
 
     /// Like [`Self::texts`], but concatenates the contents.
@@ -259,7 +225,7 @@ impl<'a> Invocation<'a> {
     fn lines(&self, mut each: impl FnMut(&str) -> Option<String>) -> Done {
         let (text, missing) = self.text(0);
         let mut out = String::new();
-        for line in text.lines().filter_map(&mut each) {
+        for line in text.split_terminator('\n').filter_map(&mut each) {
             out.push_str(&line);
             out.push('\n');
         }
@@ -267,52 +233,14 @@ impl<'a> Invocation<'a> {
     }
 }
 
-/// Returns a result that fails if `missing` has errors for unreadable files.
-fn ended(out: String, missing: String) -> Done {
-    Done { out, status: i32::from(!missing.is_empty()), err: missing, files: Vec::new() }
+/// Marks the result of a tool that treats each line on its own.
+fn per_line(done: Done) -> Done {
+    Done { is_per_line: true, ..done }
 }
 
-/// Expands backslash escapes such as `\n`, `\x41`, `\101` and `\0101`.
-pub fn unescape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(at) = rest.find('\\') {
-        out.push_str(&rest[..at]);
-        rest = &rest[at + 1..];
-        let Some(c) = rest.chars().next() else {
-            out.push('\\');
-            break;
-        };
-        // For a numeric escape: the prefix length, the maximum number of digits and the radix.
-        let (skip, most, base) = match c {
-            'x' => (1, 2, 16),
-            '0' => (1, 3, 8),
-            _ => (0, 3, 8),
-        };
-        let digits = rest[skip.min(rest.len())..]
-            .chars()
-            .take(most)
-            .take_while(|c| c.is_digit(base))
-            .count();
-        let code = u32::from_str_radix(&rest[skip.min(rest.len())..][..digits], base).ok();
-        if let Some(code) = code.or((c == '0').then_some(0)) {
-            out.extend(char::from_u32(code & 255));
-            rest = &rest[skip + digits..];
-            continue;
-        }
-        rest = &rest[c.len_utf8()..];
-        match c {
-            'n' => out.push('\n'),
-            't' => out.push('\t'),
-            'r' => out.push('\r'),
-            'a' => out.push('\u{7}'),
-            'b' => out.push('\u{8}'),
-            'e' => out.push('\u{1b}'),
-            '\\' | '"' | '/' => out.push(c),
-            c => out.extend(['\\', c]),
-        }
-    }
-    out + rest
+/// Returns a result that fails if `missing` has errors for unreadable files.
+fn ended(out: String, missing: String) -> Done {
+    Done { out, status: i32::from(!missing.is_empty()), err: missing, ..Done::default() }
 }
 
 #[cfg(test)]

@@ -1,424 +1,431 @@
-//! The `sed` stream editor.
+//! The `sed` stream editor, after GNU sed.
 //!
 //! Known deviations:
-//! - No hold space, labels or branches. `N` joins two lines.
+//! - The commands `e`, `R` and `W` are errors, and `l` doesn't wrap lines.
+
+mod parse;
 
 use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE};
 use crate::regex::Regex;
+use parse::{Action, Address, Command, Substitution};
 
-struct Command {
-    from: Option<Address>,
-    to: Option<Address>,
-    not: bool,
-    act: Action,
-}
+pub(super) const OPTIONS: &str = "n=quiet n=silent e:=expression f:=file E=regexp-extended r i?=in-place \
+    s=separate z=null-data u=unbuffered --follow-symlinks";
 
-enum Address {
-    Line(usize),
-    Last,
-    /// `first~step`: every `step`th line from `first` on.
-    Every(usize, usize),
-    /// `+count`: the end of a range, this many lines after its start.
-    After(usize),
-    Pattern(Regex),
-}
-
-enum Action {
-    Delete,
-    Print,
-    Quit,
-    Number,
-    Join,
-    /// `i`, `a` or `c`: inserts, appends or replaces text.
-    Text(char, String),
-    /// `y`: transliterates characters.
-    Map(Vec<char>, Vec<char>),
-    Replace {
-        what: Regex,
-        with: Vec<char>,
-        first: usize,
-        all: bool,
-        print: bool,
-    },
-    /// `{`: a block of this many following commands.
-    Block(usize),
-}
+/// The work that a script's loops may do. A command costs one unit, and one more per 16 bytes of its line.
+const LOOP_COST_MAX: usize = 2_000_000;
 
 pub(super) fn sed(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    let named: Vec<&str> = given
-        .flags
-        .iter()
-        .filter(|(flag, _)| *flag == 'e')
-        .map(|(_, value)| value.as_str())
-        .collect();
-    let (script, from) = match (named.is_empty(), given.words.first()) {
-        (false, _) => (named.join("\n"), 0),
-        (true, Some(script)) => (script.to_string(), 1),
-        _ => return Err(Done::fail("Usage: sed [OPTION]... {script} [input-file]...\n", 1)),
-    };
-    let extended = given.has('E') || given.has('r');
-    let mut parser = Parser { text: script.chars().collect(), at: 0, extended };
-    let mut commands = Vec::new();
-    parser
-        .block(&mut commands, 0)
-        .map_err(|why| given.fail(format!("-e expression #1, char {}: {why}", parser.at)))?;
-    let quiet = given.has('n');
-    let (texts, missing) = given.texts(from);
-    let mut done = super::ended(String::new(), missing);
-    let edited = |text: &str| edit(&commands, text, quiet).ok_or_else(|| given.fail(TOO_LARGE));
-    if let Some(suffix) = given.value('i') {
-        for (name, text) in texts {
-            let new = edited(&text)?;
-            if !suffix.is_empty() {
-                done.files.push((format!("{name}{suffix}"), text));
-            }
-            done.files.push((name.to_string(), new));
-        }
-    } else if given.has('s') {
-        done.out = texts.iter().map(|(_, text)| edited(text)).collect::<Result<_, _>>()?;
-    } else {
-        done.out = edited(&texts.into_iter().map(|(_, text)| text).collect::<String>())?;
+    let mut scripts = Vec::new();
+    for (letter, value) in given.flags.iter().filter(|(letter, _)| "ef".contains(*letter)) {
+        scripts.push(if *letter == 'f' { given.load(value)? } else { value.clone() });
     }
-    Ok(done)
-}
-
-/// Runs the commands on a text. Returns `None` if the output is too large.
-fn edit(commands: &[Command], text: &str, quiet: bool) -> Option<String> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut out: Vec<String> = Vec::new();
-    // The line at which each command's address range started, while it is active.
-    let from_zero = |command: &Command| matches!(command.from, Some(Address::Line(0))).then_some(0);
-    let mut within: Vec<Option<usize>> = commands.iter().map(from_zero).collect();
-    let (mut at, mut bytes) = (0, 0);
-    while at < lines.len() {
-        let printed = out.len();
-        let mut line = lines[at].to_string();
-        let (mut behind, mut deleted, mut quit) = (Vec::new(), false, false);
-        let mut pc = 0;
-        while let Some(command) = commands.get(pc) {
-            pc += 1;
-            if line.len() > OUTPUT_BYTES_MAX {
-                return None;
+    let from = usize::from(scripts.is_empty());
+    if from == 1 {
+        let usage = || Done::fail("Usage: sed [OPTION]... {script} [input-file]...\n", 1);
+        scripts.push(given.words.first().ok_or_else(usage)?.to_string());
+    }
+    let commands = parse::script(&scripts.join("\n"), given.has('E') || given.has('r'));
+    let commands = commands.map_err(|why| given.fail(why))?;
+    if given.has('i') && given.words.len() == from {
+        return Err(given.fail("no input files"));
+    }
+    let (texts, missing) = given.texts(from);
+    let status = if missing.is_empty() { 0 } else { 2 };
+    let is_per_line = texts.len() == 1 && commands.iter().all(Command::is_per_line);
+    let mut editor =
+        Editor::new(&commands, given, Done { status, is_per_line, ..Done::fail(missing, 0) });
+    let is_separate = given.has('i') || given.has('s');
+    for files in texts.chunks(if is_separate { 1 } else { texts.len().max(1) }) {
+        editor.run(files).map_err(|why| given.fail(why))?;
+        if let (Some(suffix), [(name, text)]) = (given.value('i'), files) {
+            if !suffix.is_empty() {
+                editor.done.files.push((format!("{name}{suffix}"), text.clone()));
             }
-            let hits = applies(command, &mut within[pc - 1], at + 1, lines.len(), &line);
-            match &command.act {
-                Action::Block(long) if !hits => pc += long,
-                _ if !hits => {}
-                Action::Block(_) => {}
-                Action::Delete => {
-                    deleted = true;
-                    break;
-                }
-                Action::Print => out.push(line.clone()),
-                Action::Number => out.push((at + 1).to_string()),
-                Action::Quit => {
-                    quit = true;
-                    break;
-                }
-                Action::Join => {
-                    if let Some(next) = lines.get(at + 1) {
-                        line = format!("{line}\n{next}");
-                        at += 1;
-                    }
-                }
-                Action::Text('a', text) => behind.push(text.clone()),
-                Action::Text('i', text) => out.push(text.clone()),
-                Action::Text(_, text) => {
-                    // A range is replaced once, at its end.
-                    if within[pc - 1].is_none() {
-                        out.push(text.clone());
-                    }
-                    deleted = true;
-                    break;
-                }
-                Action::Map(from, to) => {
-                    let map = |c| {
-                        from.iter()
-                            .position(|known| *known == c)
-                            .and_then(|at| to.get(at).copied())
-                            .unwrap_or(c)
-                    };
-                    line = line.chars().map(map).collect();
-                }
-                Action::Replace { what, with, first, all, print } => {
-                    let old = line.clone();
-                    let new = what.replace(&old, *first, *all, |found| {
-                        filled(with, |group| {
-                            found
-                                .get(group)
-                                .copied()
-                                .flatten()
-                                .map_or("", |(from, to)| &old[from..to])
-                        })
-                    });
-                    if let Some(new) = new {
-                        line = new;
-                        if *print {
-                            out.push(line.clone());
-                        }
-                    }
-                }
-            }
+            editor.done.files.push((name.to_string(), std::mem::take(&mut editor.done.out)));
+            editor.lacks_newline = false;
         }
-        if !deleted && !quiet {
-            out.push(line);
-        }
-        out.append(&mut behind);
-        bytes += out[printed..].iter().map(|line| line.len() + 1).sum::<usize>();
-        if bytes > OUTPUT_BYTES_MAX {
-            return None;
-        }
-        if quit {
+        if editor.has_quit {
             break;
         }
-        at += 1;
     }
-    let end =
-        if out.is_empty() || (!text.ends_with('\n') && at >= lines.len()) { "" } else { "\n" };
-    Some(out.join("\n") + end)
+    Ok(editor.done)
 }
 
-fn applies(
-    command: &Command,
-    within: &mut Option<usize>,
+/// The state of a running script.
+struct Editor<'a> {
+    commands: &'a [Command],
+    given: &'a Invocation<'a>,
+    newline: char,
+    /// The input lines, each with its line ending if it has one.
+    lines: Vec<&'a str>,
+    /// The number of lines read, which is the current line's number.
     number: usize,
-    last: usize,
-    line: &str,
-) -> bool {
-    let fits = |address: &Address| match address {
-        Address::Line(wanted) => *wanted == number,
-        Address::Last => number == last,
-        Address::Every(first, step) => number >= *first && (number - first).is_multiple_of(*step),
-        Address::After(_) => false,
-        Address::Pattern(regex) => regex.is_match(line),
-    };
-    let is_reached = |to: &Address, start: usize| match to {
-        Address::Line(end) => *end <= number,
-        Address::After(count) => number - start >= *count,
-        _ => false,
-    };
-    let hits = match (&command.from, &command.to) {
-        (None, _) => true,
-        (Some(from), None) => fits(from),
-        (Some(_), Some(to)) if within.is_some() => {
-            *within = within.filter(|start| !fits(to) && !is_reached(to, *start));
-            true
-        }
-        (Some(from), Some(to)) => {
-            let begins = fits(from);
-            *within = (begins && !is_reached(to, number)).then_some(number);
-            begins
-        }
-    };
-    hits != command.not
+    pattern: String,
+    hold: String,
+    /// Whether the pattern space and the hold space come from a line without a line ending.
+    is_unterminated: [bool; 2],
+    /// The state of each command's address range.
+    ranges: Vec<Range>,
+    /// The last regular expression used, which an empty one stands for.
+    last_regex: Option<&'a Regex>,
+    /// Whether `s` has replaced something since the last line was read or `t` ran.
+    has_replaced: bool,
+    /// The text of `a` and `r`, which is printed when the cycle ends.
+    appended: String,
+    /// Whether the last output lacks its line ending, as its input did.
+    lacks_newline: bool,
+    has_quit: bool,
+    loop_cost: usize,
+    done: Done,
 }
 
-/// Expands `&` and `\1` in the replacement of an `s` command.
-fn filled<'a>(with: &[char], group: impl Fn(usize) -> &'a str) -> String {
-    let mut out = String::new();
-    let mut chars = with.iter();
-    while let Some(c) = chars.next() {
-        match c {
-            '&' => out += group(0),
-            '\\' => match chars.next() {
-                Some(digit) if digit.is_ascii_digit() => {
-                    out += group(*digit as usize - '0' as usize)
+#[derive(Clone, Copy, PartialEq)]
+enum Range {
+    Unused,
+    /// Active since this line.
+    Open(usize),
+    Closed,
+}
+
+/// How a command continues the script.
+enum Flow {
+    Next,
+    Jump(usize),
+    /// Ends the cycle, and prints the pattern space unless `-n` is given.
+    Print,
+    /// Ends the cycle without printing.
+    Delete,
+}
+
+impl<'a> Editor<'a> {
+    fn new(commands: &'a [Command], given: &'a Invocation<'a>, mut done: Done) -> Editor<'a> {
+        let files = commands.iter().filter_map(Command::output_file);
+        done.files.extend(
+            files
+                .filter(|name| !name.starts_with("/dev/"))
+                .map(|name| (name.into(), String::new())),
+        );
+        Editor {
+            commands,
+            given,
+            newline: if given.has('z') { '\0' } else { '\n' },
+            lines: Vec::new(),
+            number: 0,
+            pattern: String::new(),
+            hold: String::new(),
+            is_unterminated: [false; 2],
+            ranges: Vec::new(),
+            last_regex: None,
+            has_replaced: false,
+            appended: String::new(),
+            lacks_newline: false,
+            has_quit: false,
+            loop_cost: 0,
+            done,
+        }
+    }
+
+    /// Runs the script on files that count as one input.
+    fn run(&mut self, files: &'a [(&'a str, String)]) -> Result<(), &'static str> {
+        let newline = self.newline;
+        self.lines = files.iter().flat_map(|(_, text)| text.split_inclusive(newline)).collect();
+        (self.number, self.hold, self.is_unterminated) = Default::default();
+        let initial = |command: &Command| match command.from {
+            Some(Address::Line(0)) => Range::Open(0),
+            _ => Range::Unused,
+        };
+        self.ranges = self.commands.iter().map(initial).collect();
+        while !self.has_quit
+            && let Some(line) = self.read()
+        {
+            (self.pattern, self.has_replaced) = (line.into(), false);
+            if self.cycle()? && !self.given.has('n') {
+                self.print_pattern();
+            }
+            self.flush();
+        }
+        Ok(())
+    }
+
+    /// Runs the commands on the pattern space, and returns whether to print it.
+    fn cycle(&mut self) -> Result<bool, &'static str> {
+        let (mut at, mut looped_at) = (0, None);
+        while let Some(command) = self.commands.get(at) {
+            let written: usize = self.done.files.iter().take(8).map(|(_, text)| text.len()).sum();
+            let sizes = [
+                self.pattern.len(),
+                self.hold.len(),
+                self.appended.len(),
+                self.done.out.len(),
+                written / 4,
+            ];
+            if sizes.iter().any(|size| *size > OUTPUT_BYTES_MAX) {
+                return Err(TOO_LARGE);
+            }
+            // A loop that reads no input may never end.
+            if looped_at == Some(self.number) {
+                self.loop_cost += 1 + self.pattern.len() / 16;
+                if self.loop_cost > LOOP_COST_MAX {
+                    return Err("the script exceeded the simulator's limit on steps");
                 }
-                Some('n') => out.push('\n'),
-                Some('t') => out.push('\t'),
-                Some(c) => out.push(*c),
-                None => {}
-            },
-            c => out.push(*c),
+            }
+            let flow = match &command.action {
+                _ if self.applies(at)? != command.is_negated => self.execute(at)?,
+                Action::Block(end) => Flow::Jump(*end),
+                _ => Flow::Next,
+            };
+            match flow {
+                Flow::Next => at += 1,
+                Flow::Jump(to) if to > at => at = to,
+                Flow::Jump(to) => (at, looped_at) = (to, Some(self.number)),
+                Flow::Print => break,
+                Flow::Delete => return Ok(false),
+            }
+        }
+        Ok(true)
+    }
+
+    fn execute(&mut self, at: usize) -> Result<Flow, &'static str> {
+        let command = &self.commands[at];
+        match &command.action {
+            Action::Block(_) | Action::Label(_) => {}
+            Action::Simple(name) => return Ok(self.simple(*name)),
+            Action::Quit(name, status) => {
+                self.has_quit = true;
+                self.is_unterminated[0] = false;
+                self.done.status = self.done.status.max(*status);
+                return Ok(if *name == 'q' { Flow::Print } else { Flow::Delete });
+            }
+            Action::Branch(name, _, to) => {
+                if *name == 'b' || std::mem::take(&mut self.has_replaced) == (*name == 't') {
+                    return Ok(Flow::Jump(*to));
+                }
+            }
+            Action::Text('a', text) => self.appended.extend([text, "\n"]),
+            Action::Text('i', text) => self.print(text),
+            Action::Text('r', file) => {
+                self.appended += &(self.given.read)(if file == "/dev/stdin" { "-" } else { file })
+                    .unwrap_or_default();
+            }
+            Action::Text('w', file) => self.write(file),
+            Action::Text(_, text) => {
+                // A range is replaced once, at its end.
+                if !matches!(self.ranges[at], Range::Open(_)) || command.is_negated {
+                    self.print(text);
+                }
+                return Ok(Flow::Delete);
+            }
+            Action::Transliterate(from, to) => {
+                let map = |c| from.iter().position(|known| *known == c).map_or(c, |at| to[at]);
+                self.pattern = self.pattern.chars().map(map).collect();
+            }
+            Action::Substitute(substitution) => self.substitute(substitution)?,
+        }
+        Ok(Flow::Next)
+    }
+
+    /// Runs a command that has no argument.
+    fn simple(&mut self, name: char) -> Flow {
+        let first_line = self.pattern.find(self.newline);
+        match name {
+            'g' | 'G' => self.is_unterminated[0] = self.is_unterminated[1],
+            'h' | 'H' => self.is_unterminated[1] = self.is_unterminated[0],
+            'x' => self.is_unterminated.reverse(),
+            _ => {}
+        }
+        match name {
+            'd' => return Flow::Delete,
+            'D' => {
+                let Some(end) = first_line else { return Flow::Delete };
+                self.pattern.drain(..=end);
+                self.flush();
+                return Flow::Jump(0);
+            }
+            'n' | 'N' if self.number == self.lines.len() => return Flow::Print,
+            'n' | 'N' => {
+                if name == 'N' {
+                    self.pattern.push(self.newline);
+                } else {
+                    if !self.given.has('n') {
+                        self.print_pattern();
+                    }
+                    self.pattern.clear();
+                }
+                self.flush();
+                let line = self.read().unwrap_or_default();
+                self.pattern += line;
+            }
+            'P' if let Some(end) = first_line => self.print(&String::from(&self.pattern[..end])),
+            'p' | 'P' => self.print_pattern(),
+            '=' => self.print(&self.number.to_string()),
+            'l' => self.print(&unambiguous(&self.pattern)),
+            'g' => self.pattern.clone_from(&self.hold),
+            'G' => self.pattern += &format!("{}{}", self.newline, self.hold),
+            'h' => self.hold.clone_from(&self.pattern),
+            'H' => self.hold += &format!("{}{}", self.newline, self.pattern),
+            'x' => std::mem::swap(&mut self.pattern, &mut self.hold),
+            _ => self.pattern.clear(),
+        }
+        Flow::Next
+    }
+
+    fn substitute(&mut self, substitution: &'a Substitution) -> Result<(), &'static str> {
+        let Substitution { regex, replacement, first, all, prints, file } = substitution;
+        let (regex, old, mut bytes) = (self.regex(regex)?, &self.pattern, 0);
+        let new = regex.replace(old, *first, *all, |found| {
+            let group = |group: usize| {
+                found.get(group).copied().flatten().map_or("", |(from, to)| &old[from..to])
+            };
+            let text =
+                if bytes > OUTPUT_BYTES_MAX { String::new() } else { filled(replacement, group) };
+            bytes += text.len();
+            text
+        });
+        if let Some(new) = new {
+            (self.pattern, self.has_replaced) = (new, true);
+            if *prints {
+                self.print_pattern();
+            }
+            file.iter().for_each(|file| self.write(file));
+        }
+        if bytes > OUTPUT_BYTES_MAX { Err(TOO_LARGE) } else { Ok(()) }
+    }
+
+    /// Returns whether a command's addresses select the current line, and updates its range.
+    fn applies(&mut self, at: usize) -> Result<bool, &'static str> {
+        let (command, number) = (&self.commands[at], self.number);
+        let (Some(from), to) = (&command.from, &command.to) else { return Ok(true) };
+        let Some(to) = to else { return self.selects(from) };
+        // The last line of a range that started at `start`, if it is known.
+        let end = |start: usize| match to {
+            Address::Line(end) => Some(*end),
+            Address::After(count) => Some(start.saturating_add(*count)),
+            Address::Multiple(step) => Some(start.checked_next_multiple_of(*step).unwrap_or(start)),
+            _ => None,
+        };
+        let is_past_end = matches!(to, Address::Line(end) if number > *end);
+        if let Range::Open(start) = self.ranges[at] {
+            if end(start).map_or_else(|| self.selects(to), |end| Ok(number >= end))? {
+                self.ranges[at] = Range::Closed;
+            }
+            return Ok(!is_past_end);
+        }
+        let starts = match from {
+            // The first line may have been skipped, such as by `d` or `N`.
+            Address::Line(first) => {
+                self.ranges[at] == Range::Unused
+                    && (number == *first || number > *first && !is_past_end)
+            }
+            _ => self.selects(from)?,
+        };
+        let is_over = end(number).is_some_and(|end| end <= number)
+            || matches!(to, Address::Last) && number == self.lines.len();
+        if starts {
+            self.ranges[at] = if is_over { Range::Closed } else { Range::Open(number) };
+        }
+        Ok(starts)
+    }
+
+    fn selects(&mut self, address: &'a Address) -> Result<bool, &'static str> {
+        let number = self.number;
+        Ok(match address {
+            Address::Line(wanted) => *wanted == number,
+            Address::Last => number == self.lines.len(),
+            Address::Every(first, step) => {
+                number >= *first && (number - first).is_multiple_of(*step)
+            }
+            Address::Pattern(regex) => self.regex(regex)?.is_match(&self.pattern),
+            Address::After(_) | Address::Multiple(_) => false,
+        })
+    }
+
+    fn regex(&mut self, regex: &'a Option<Regex>) -> Result<&'a Regex, &'static str> {
+        self.last_regex = regex.as_ref().or(self.last_regex);
+        self.last_regex.ok_or("no previous regular expression")
+    }
+
+    fn read(&mut self) -> Option<&'a str> {
+        let line = self.lines.get(self.number)?;
+        self.number += 1;
+        self.is_unterminated[0] = !line.ends_with(self.newline);
+        Some(line.strip_suffix(self.newline).unwrap_or(line))
+    }
+
+    fn print(&mut self, text: &str) {
+        self.done.out.extend(std::mem::take(&mut self.lacks_newline).then_some(self.newline));
+        self.done.out += text;
+        self.done.out.push(self.newline);
+    }
+
+    fn print_pattern(&mut self) {
+        let pattern = std::mem::take(&mut self.pattern);
+        self.print(&pattern);
+        self.pattern = pattern;
+        self.lacks_newline = self.is_unterminated[0];
+        if self.lacks_newline {
+            self.done.out.pop();
+        }
+    }
+
+    /// Prints the text of `a` and `r`.
+    fn flush(&mut self) {
+        if !self.appended.is_empty() {
+            self.done.out.extend(std::mem::take(&mut self.lacks_newline).then_some(self.newline));
+            self.done.out += &std::mem::take(&mut self.appended);
+        }
+    }
+
+    /// Writes the pattern space to a file, for `w`.
+    fn write(&mut self, file: &str) {
+        let target = match self.done.files.iter_mut().find(|(name, _)| name == file) {
+            Some((_, text)) => text,
+            None if file == "/dev/stdout" => return self.print_pattern(),
+            None if file == "/dev/stderr" => &mut self.done.err,
+            None => return,
+        };
+        target.extend([&self.pattern, "\n"]);
+    }
+}
+
+/// Expands `&`, `\1` and the case conversions in the replacement of an `s` command.
+fn filled<'a>(replacement: &str, group: impl Fn(usize) -> &'a str) -> String {
+    let (mut out, mut chars) = (String::new(), replacement.chars());
+    // The conversion of all following text, and of the next character.
+    let (mut case, mut next_case) = ('E', None);
+    while let Some(c) = chars.next().filter(|_| out.len() <= OUTPUT_BYTES_MAX) {
+        let mut buffer = [0; 4];
+        let text = match (c, (c == '\\').then(|| chars.next()).flatten()) {
+            ('&', _) => group(0),
+            (_, Some(digit @ '0'..='9')) => group(digit as usize - '0' as usize),
+            (_, Some(letter @ ('U' | 'L' | 'E'))) => {
+                case = letter;
+                continue;
+            }
+            (_, Some(letter @ ('u' | 'l'))) => {
+                next_case = Some(letter.to_ascii_uppercase());
+                continue;
+            }
+            (c, escaped) => escaped.unwrap_or(c).encode_utf8(&mut buffer),
+        };
+        for c in text.chars() {
+            match next_case.take().unwrap_or(case) {
+                'U' => out.extend(c.to_uppercase()),
+                'L' => out.extend(c.to_lowercase()),
+                _ => out.push(c),
+            }
         }
     }
     out
 }
 
-struct Parser {
-    text: Vec<char>,
-    at: usize,
-    extended: bool,
-}
-
-impl Parser {
-    fn next(&mut self) -> Option<char> {
-        let c = self.text.get(self.at).copied();
-        self.at += usize::from(c.is_some());
-        c
-    }
-
-    fn skip(&mut self, what: &str) {
-        while self.text.get(self.at).is_some_and(|c| what.contains(*c)) {
-            self.at += 1;
-        }
-    }
-
-    fn block(&mut self, out: &mut Vec<Command>, depth: usize) -> Result<(), String> {
-        loop {
-            self.skip(" \t\n;");
-            match self.text.get(self.at) {
-                None if depth == 0 => return Ok(()),
-                None => return Err("unmatched `{'".into()),
-                Some('}') if depth > 0 => {
-                    self.at += 1;
-                    return Ok(());
-                }
-                Some('#') => {
-                    while self.next().is_some_and(|c| c != '\n') {}
-                    continue;
-                }
-                Some(_) => {}
-            }
-            let from = self.address()?;
-            let comma = self.text.get(self.at) == Some(&',') && from.is_some();
-            self.at += usize::from(comma);
-            let to = if comma { Some(self.range_end()?) } else { None };
-            self.skip(" ");
-            let not = self.text.get(self.at) == Some(&'!');
-            self.at += usize::from(not);
-            self.skip(" ");
-            let Some(name) = self.next() else { return Err("missing command".into()) };
-            if name == '{' {
-                if depth > 8 {
-                    return Err("too many `{'s".into());
-                }
-                let at = out.len();
-                out.push(Command { from, to, not, act: Action::Block(0) });
-                self.block(out, depth + 1)?;
-                out[at].act = Action::Block(out.len() - at - 1);
-                continue;
-            }
-            let act = self.act(name)?;
-            out.push(Command { from, to, not, act });
-        }
-    }
-
-    fn act(&mut self, name: char) -> Result<Action, String> {
-        Ok(match name {
-            'd' => Action::Delete,
-            'p' => Action::Print,
-            'q' => Action::Quit,
-            '=' => Action::Number,
-            'N' => Action::Join,
-            'a' | 'i' | 'c' => Action::Text(name, self.text_argument()),
-            's' | 'y' => {
-                let Some(mark) = self.next() else { return Err("unterminated `s' command".into()) };
-                let (what, with) = (self.until(mark)?, self.until(mark)?);
-                if name == 'y' {
-                    return Ok(Action::Map(what, with));
-                }
-                let (mut first, mut all, mut print, mut fold) = (0_usize, false, false, false);
-                while let Some(flag) = self.text.get(self.at).filter(|c| !" ;\n}".contains(**c)) {
-                    match flag {
-                        'g' => all = true,
-                        'p' => print = true,
-                        'i' | 'I' => fold = true,
-                        digit if digit.is_ascii_digit() => {
-                            first = first
-                                .saturating_mul(10)
-                                .saturating_add(*digit as usize - '0' as usize)
-                        }
-                        _ => return Err("unknown option to `s'".into()),
-                    }
-                    self.at += 1;
-                }
-                let what = self.regex(&what, fold)?;
-                Action::Replace { what, with, first, all, print }
-            }
-            other => return Err(format!("unknown command: `{other}'")),
-        })
-    }
-
-    /// Reads the text of `a`, `i` or `c`. As in GNU sed, blanks after a backslash are kept.
-    fn text_argument(&mut self) -> String {
-        self.skip(" \t");
-        if self.text.get(self.at) == Some(&'\\') {
-            self.at += 1;
-            self.at += usize::from(self.text.get(self.at) == Some(&'\n'));
-        }
-        let mut text = String::new();
-        while let Some(c) = self.next().filter(|c| *c != '\n') {
-            text.extend(match c {
-                '\\' => self.next().map(|c| match c {
-                    'n' => '\n',
-                    't' => '\t',
-                    c => c,
-                }),
-                c => Some(c),
-            });
-        }
-        text
-    }
-
-    fn regex(&self, pattern: &[char], fold: bool) -> Result<Regex, String> {
-        let pattern: String = pattern.iter().collect();
-        if self.extended { Regex::new(&pattern, fold) } else { Regex::basic(&pattern, fold) }
-    }
-
-    fn address(&mut self) -> Result<Option<Address>, String> {
-        self.skip(" ");
-        Ok(match self.text.get(self.at) {
-            Some('$') => {
-                self.at += 1;
-                Some(Address::Last)
-            }
-            Some('/') => {
-                self.at += 1;
-                let pattern = self.until('/')?;
-                let fold = self.take('I');
-                Some(Address::Pattern(self.regex(&pattern, fold)?))
-            }
-            Some(c) if c.is_ascii_digit() => {
-                let first = self.number()?;
-                Some(match self.take('~') {
-                    true => Address::Every(first, self.number()?),
-                    false => Address::Line(first),
-                })
-            }
-            _ => None,
-        })
-    }
-
-    fn range_end(&mut self) -> Result<Address, String> {
-        self.skip(" ");
-        if self.take('+') {
-            return Ok(Address::After(self.number()?));
-        }
-        self.address()?.ok_or_else(|| "unexpected `,'".into())
-    }
-
-    fn number(&mut self) -> Result<usize, String> {
-        let digits: String =
-            self.text[self.at..].iter().take_while(|c| c.is_ascii_digit()).collect();
-        self.at += digits.len();
-        if digits.is_empty() {
-            return Err("expected number".into());
-        }
-        Ok(digits.parse().unwrap_or(usize::MAX))
-    }
-
-    /// Skips the next character if it is `wanted`, and returns whether it is.
-    fn take(&mut self, wanted: char) -> bool {
-        let is_next = self.text.get(self.at) == Some(&wanted);
-        self.at += usize::from(is_next);
-        is_next
-    }
-
-    /// Reads up to the next unescaped `mark`.
-    fn until(&mut self, mark: char) -> Result<Vec<char>, String> {
-        let mut out = Vec::new();
-        loop {
-            match self.next() {
-                None => return Err("unterminated `s' command".into()),
-                Some(c) if c == mark => return Ok(out),
-                Some('\\') => match self.next() {
-                    Some(c) if c == mark && mark != '&' => out.push(c),
-                    Some(c) => out.extend(['\\', c]),
-                    None => return Err("unterminated `s' command".into()),
-                },
-                Some(c) => out.push(c),
-            }
-        }
-    }
+/// Formats a line as the `l` command does.
+fn unambiguous(line: &str) -> String {
+    let escaped = |byte: u8| match byte {
+        b'\\' => "\\\\".into(),
+        7..=13 => format!("\\{}", char::from(b"abtnvfr"[usize::from(byte - 7)])),
+        b' '..=b'~' => char::from(byte).to_string(),
+        _ => format!("\\{byte:03o}"),
+    };
+    crate::bytes::bytes(line).into_iter().map(escaped).collect::<String>() + "$"
 }

@@ -9,6 +9,9 @@ use super::{Done, Invocation, ended};
 struct Key {
     /// The first and last field, counted from 1. A last field of 0 means the end of the line.
     fields: (usize, usize),
+    /// The first and last character of those fields, counted from 1. 0 means the whole field.
+    characters: (usize, usize),
+    skips_blanks: bool,
     numbers: bool,
     sizes: bool,
     versions: bool,
@@ -17,7 +20,7 @@ struct Key {
 }
 
 pub(super) fn sort(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    let (text, missing) = given.text(0);
+    let (texts, missing) = given.texts(0);
     let defaults =
         Key::default().with(&given.flags.iter().map(|(flag, _)| *flag).collect::<String>());
     let mut keys = Vec::new();
@@ -33,10 +36,11 @@ pub(super) fn sort(given: &mut Invocation<'_>) -> Result<Done, Done> {
         keys.push(defaults.clone());
     }
     let separator = given.value('t').and_then(|text| text.chars().next());
-    let mut lines: Vec<&str> = text.lines().collect();
+    let mut lines: Vec<&str> =
+        texts.iter().flat_map(|(_, text)| text.split_terminator('\n')).collect();
     let parts: Vec<Vec<&str>> = lines
         .iter()
-        .map(|line| keys.iter().map(|key| part(line, key.fields, separator)).collect())
+        .map(|line| keys.iter().map(|key| key.part(line, separator)).collect())
         .collect();
     let by_keys = |a: usize, b: usize| {
         let orders = keys.iter().enumerate().map(|(i, key)| key.compare(parts[a][i], parts[b][i]));
@@ -77,7 +81,8 @@ fn key(spec: &str, defaults: &Key) -> Option<Key> {
     let letters: String = spec.chars().filter(char::is_ascii_alphabetic).collect();
     let base = if letters.is_empty() { defaults.clone() } else { Key::default().with(&letters) };
     let fields = (field(from).filter(|n| *n > 0)?, if to.is_empty() { 0 } else { field(to)? });
-    Some(Key { fields, ..base })
+    let character = |text: &str| text.split_once('.').map_or(Some(0), |(_, rest)| field(rest));
+    Some(Key { fields, characters: (character(from)?, character(to)?), ..base })
 }
 
 /// Returns the part of a line that a key's fields cover.
@@ -103,8 +108,7 @@ fn part(line: &str, (from, to): (usize, usize), separator: Option<char>) -> &str
     let skip = separator.map_or(0, char::len_utf8);
     let start = if from == 1 { 0 } else { ends.get(from - 2).map_or(line.len(), |at| at + skip) };
     let end = if to == 0 { line.len() } else { ends.get(to - 1).copied().unwrap_or(line.len()) };
-    let part = line.get(start.min(line.len())..end.max(start).min(line.len())).unwrap_or("");
-    if separator.is_none() { part.trim_start() } else { part }
+    line.get(start.min(line.len())..end.max(start).min(line.len())).unwrap_or("")
 }
 
 impl Key {
@@ -112,8 +116,22 @@ impl Key {
         let has = |letter| letters.contains(letter);
         self.numbers = has('n') || has('g');
         (self.sizes, self.versions, self.fold) = (has('h'), has('V'), has('f'));
-        self.reverse = has('r');
+        (self.reverse, self.skips_blanks) = (has('r'), has('b'));
         self
+    }
+
+    /// Returns the part of a line that the key covers.
+    fn part<'a>(&self, line: &'a str, separator: Option<char>) -> &'a str {
+        let trim = |text: &'a str| if self.skips_blanks { text.trim_start() } else { text };
+        let offset =
+            |text: &str, count| text.char_indices().nth(count).map_or(text.len(), |(at, _)| at);
+        let mut text = trim(part(line, self.fields, separator));
+        if self.characters.1 > 0 {
+            let last = trim(part(line, (self.fields.1, self.fields.1), separator));
+            let dropped = last.len() - offset(last, self.characters.1);
+            text = text.get(..text.len().saturating_sub(dropped)).unwrap_or_default();
+        }
+        &text[offset(text, self.characters.0.saturating_sub(1))..]
     }
 
     fn compare(&self, a: &str, b: &str) -> Ordering {

@@ -198,7 +198,11 @@ fn small_tools_match_coreutils() {
     check("paste -sd,", "a\nb\n", "a,b\n");
     check("tac", "a\nb\n", "b\na\n");
     check("nl", "a\n", "     1\ta\n");
-    check("wc --nope", "", "wc: unrecognized option: nope\n(2)");
+    check(
+        "wc --nope",
+        "",
+        "wc: unrecognized option: nope\nIn the simulator, wc supports -l -w -c -m -L\n(2)",
+    );
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! `cut`, `tr`, `column`, `paste`, `base64`, `seq`, `basename` and `dirname`.
 
-use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE, ended, unescape};
+use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE, ended, per_line, unescape};
 use crate::regex::CLASSES;
 use crate::text::{count, zero_padded};
 
@@ -16,11 +16,17 @@ pub(super) fn cut(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let Some(ranges) = ranges else {
         return Err(given.fail(format!("invalid field value '{list}'")));
     };
-    let takes = |at: usize| ranges.iter().any(|(from, to)| (*from..=*to).contains(&(at + 1)));
+    let complement = given.long("complement").next().is_some();
+    let takes =
+        |at: usize| ranges.iter().any(|(from, to)| (*from..=*to).contains(&(at + 1))) != complement;
     let delimiter = given.value('d').unwrap_or("\t").to_string();
-    let joined = given.value('O').unwrap_or(&delimiter).to_string();
+    if delimiter.chars().count() > 1 {
+        return Err(given.fail("the delimiter must be a single character"));
+    }
+    let delimiter = if delimiter.is_empty() { "\0".into() } else { delimiter };
+    let joined = given.long("output-delimiter").last().unwrap_or(&delimiter).to_string();
     let (by_character, only) = (characters.is_some(), given.has('s'));
-    Ok(given.lines(|line| {
+    Ok(per_line(given.lines(|line| {
         if by_character {
             return Some(
                 line.chars().enumerate().filter(|(i, _)| takes(*i)).map(|(_, c)| c).collect(),
@@ -31,7 +37,7 @@ pub(super) fn cut(given: &mut Invocation<'_>) -> Result<Done, Done> {
         }
         let fields = line.split(delimiter.as_str()).enumerate().filter(|(i, _)| takes(*i));
         Some(fields.map(|(_, field)| field).collect::<Vec<_>>().join(&joined))
-    }))
+    })))
 }
 
 /// Parses a `cut` range such as `3`, `2-4`, `-4` or `2-`.
@@ -49,10 +55,13 @@ pub(super) fn tr(given: &mut Invocation<'_>) -> Result<Done, Done> {
         return Err(given.fail("missing operand"));
     };
     let to = given.words.get(1).map(|text| set(text));
+    if to.is_none() && !delete && !squeeze {
+        return Err(given.fail(format!("missing operand after '{}'", given.words[0])));
+    }
     let text = (given.read)("-").unwrap_or_default();
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
-        let at = match (from.iter().position(|known| *known == c), complement) {
+        let at = match (from.iter().rposition(|known| *known == c), complement) {
             (Some(_), true) => None,
             (None, true) => Some(usize::MAX),
             (at, false) => at,
@@ -63,12 +72,12 @@ pub(super) fn tr(given: &mut Invocation<'_>) -> Result<Done, Done> {
             (Some(at), Some(to)) => to.get(at).or(to.last()).copied().unwrap_or(c),
             (Some(_), None) => c,
         };
-        let squeezed = squeeze && (at.is_some() || to.as_ref().is_some_and(|to| to.contains(&c)));
+        let squeezed = squeeze && to.as_ref().map_or(at.is_some(), |to| to.contains(&new));
         if !(squeezed && out.ends_with(new)) {
             out.push(new);
         }
     }
-    Ok(Done::ok(out))
+    Ok(per_line(Done::ok(out)))
 }
 
 /// Expands the ranges, classes and escapes of a `tr` set.
@@ -138,10 +147,22 @@ pub(super) fn paste(given: &mut Invocation<'_>) -> Result<Done, Done> {
     if given.has('s') {
         return Ok(ended(columns.iter().map(|column| join(column)).collect(), missing));
     }
+    // Several `-` operands take turns to read stdin.
+    let readers = texts.iter().filter(|(name, _)| *name == "-").count();
+    let mut turns = 0..;
+    let share = |(column, (name, _)): (Vec<&'_ str>, &(&str, String))| -> Vec<String> {
+        let (first, step) =
+            if *name == "-" { (turns.next().unwrap_or(0), readers) } else { (0, 1) };
+        column.into_iter().skip(first).step_by(step).map(String::from).collect()
+    };
+    let columns: Vec<Vec<String>> = columns.into_iter().zip(&texts).map(share).collect();
     let rows = columns.iter().map(Vec::len).max().unwrap_or(0);
     let row = |at: usize| {
         join(
-            &columns.iter().map(|column| column.get(at).copied().unwrap_or("")).collect::<Vec<_>>(),
+            &columns
+                .iter()
+                .map(|column| column.get(at).map_or("", String::as_str))
+                .collect::<Vec<_>>(),
         )
     };
     Ok(ended((0..rows).map(row).collect(), missing))
@@ -155,6 +176,9 @@ pub(super) fn base64(given: &mut Invocation<'_>) -> Result<Done, Done> {
         let (mut bits, mut count, mut bytes) = (0_u32, 0, Vec::new());
         for byte in text.bytes().filter(|byte| !byte.is_ascii_whitespace() && *byte != b'=') {
             let Some(value) = ALPHABET.iter().position(|known| *known == byte) else {
+                if given.has('i') {
+                    continue;
+                }
                 let out = crate::bytes::text(&bytes);
                 return Ok(Done { out, ..Done::fail("base64: invalid input\n", 1) });
             };
@@ -177,7 +201,7 @@ pub(super) fn base64(given: &mut Invocation<'_>) -> Result<Done, Done> {
         out.extend((0..4).map(digit));
     }
     let width = given.number('w')?.unwrap_or(76);
-    if width == 0 {
+    if width == 0 || out.is_empty() {
         return Ok(ended(out, missing));
     }
     let mut wrapped = String::new();
@@ -211,11 +235,15 @@ pub(super) fn seq(given: &mut Invocation<'_>) -> Result<Done, Done> {
         text
     };
     let width = if given.has('w') { text(first).len().max(text(last).len()) } else { 0 };
-    let separator = unescape(given.value('s').unwrap_or("\n"));
+    let separator = given.value('s').unwrap_or("\n");
     let mut out = String::new();
     for i in 0..length {
-        out += &zero_padded(&text(first + i * step), width);
-        out += if i + 1 < length { &separator } else { "\n" };
+        let number = zero_padded(&text(first + i * step), width);
+        out += &match given.value('f') {
+            Some(format) => super::printf(format, || Some(number.clone())),
+            None => number,
+        };
+        out += if i + 1 < length { separator } else { "\n" };
         if out.len() > OUTPUT_BYTES_MAX || length > OUTPUT_BYTES_MAX as i128 / 2 {
             return Err(given.fail(TOO_LARGE));
         }
@@ -235,19 +263,34 @@ fn scaled(word: &str, places: usize) -> Option<i128> {
 }
 
 pub(super) fn basename(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    let Some(path) = given.words.first() else { return Err(given.fail("missing operand")) };
-    let name = path.trim_end_matches('/').rsplit('/').next().unwrap_or("");
-    let suffix = given.value('s').or(given.words.get(1).copied()).unwrap_or("");
-    let bare = name.strip_suffix(suffix).filter(|bare| !bare.is_empty()).unwrap_or(name);
-    Ok(Done::ok(format!("{}\n", if name.is_empty() { "/" } else { bare })))
+    let (paths, suffix) = match (given.words.as_slice(), given.value('s')) {
+        ([], _) => return Err(given.fail("missing operand")),
+        (paths, suffix) if suffix.is_some() || given.has('a') => (paths, suffix),
+        ([_, _, extra, ..], _) => return Err(given.fail(format!("extra operand '{extra}'"))),
+        (words, _) => (&words[..1], words.get(1).copied()),
+    };
+    let line = |path: &&str| {
+        let name = path.trim_end_matches('/').rsplit('/').next().unwrap_or("");
+        let bare = name.strip_suffix(suffix.unwrap_or("")).filter(|bare| !bare.is_empty());
+        format!(
+            "{}\n",
+            if name.is_empty() && !path.is_empty() { "/" } else { bare.unwrap_or(name) }
+        )
+    };
+    Ok(Done::ok(paths.iter().map(line).collect::<String>()))
 }
 
 pub(super) fn dirname(given: &mut Invocation<'_>) -> Result<Done, Done> {
-    let Some(path) = given.words.first() else { return Err(given.fail("missing operand")) };
-    let folder = match path.trim_end_matches('/').rsplit_once('/') {
-        Some(("", _)) => "/",
-        Some((folder, _)) => folder,
-        None => ".",
+    if given.words.is_empty() {
+        return Err(given.fail("missing operand"));
+    }
+    let line = |path: &&str| {
+        let parent = path.trim_end_matches('/').rsplit_once('/');
+        match parent.map(|(parent, _)| parent.trim_end_matches('/')) {
+            None if !path.starts_with('/') => ".\n".into(),
+            None | Some("") => "/\n".into(),
+            Some(parent) => format!("{parent}\n"),
+        }
     };
-    Ok(Done::ok(format!("{folder}\n")))
+    Ok(Done::ok(given.words.iter().map(line).collect::<String>()))
 }

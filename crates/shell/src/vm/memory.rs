@@ -3,7 +3,7 @@
 use super::*;
 
 /// The cap on the real memory that one process table may use, in bytes.
-const MEMORY_MAX: u64 = 32 << 20;
+const MEMORY_MAX: u64 = 24 << 20;
 /// Allocations below this size don't trigger a check.
 pub(crate) const LARGE: usize = 16 * 1024;
 

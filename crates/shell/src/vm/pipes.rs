@@ -37,33 +37,48 @@ impl Processes {
         }
     }
 
-    /// Reads one line, or everything available. Also returns whether EOF was reached.
-    pub(crate) fn take(&mut self, at: usize, stream: u8, line: bool) -> (ReadResult, bool) {
-        let cut = |text: &mut String| -> String {
-            match text.find('\n').filter(|_| line) {
-                Some(end) => text.drain(..=end).collect(),
-                None => std::mem::take(text),
+    /// Returns the number of unread bytes of a file descriptor, and whether no more can follow.
+    pub(crate) fn buffered(&self, at: usize, stream: u8) -> (usize, bool) {
+        match self.list[at].stream(stream) {
+            Handle::From(pipe) => {
+                (self.pipes.get(&pipe).map_or(0, String::len), !self.has_writer(pipe))
             }
+            Handle::Terminal(id, _) if let Some(terminal) = self.terminals.get(&id) => {
+                (terminal.ready.len(), terminal.ended || !terminal.open)
+            }
+            _ => (0, true),
+        }
+    }
+
+    /// Reads one record, or everything available. Also returns whether EOF was reached.
+    pub(crate) fn take(
+        &mut self,
+        at: usize,
+        stream: u8,
+        until: Option<Until>,
+    ) -> (ReadResult, bool) {
+        let end_in = |text: &str| until.map_or(Some(text.len()), |until| until.end_in(text));
+        // An incomplete record is only taken at the end of the input.
+        let cut = |text: &mut String, ends: bool| -> String {
+            let end = end_in(text).unwrap_or(if ends { text.len() } else { 0 });
+            text.drain(..end).collect()
         };
         let (text, ends) = match self.list[at].stream(stream) {
             Handle::Text(text, from) => {
                 let rest = &text[from..];
-                let end = rest.find('\n').filter(|_| line).map_or(rest.len(), |end| end + 1);
+                let end = end_in(rest).unwrap_or(rest.len());
                 let taken = rest[..end].to_string();
                 self.list[at].redirect(stream, Handle::Text(text.clone(), from + end));
                 (taken, true)
             }
             Handle::From(pipe) => {
                 let ends = !self.has_writer(pipe);
-                let text = self.pipes.entry(pipe).or_default();
-                let ready = ends || !line || text.contains('\n');
-                (if ready { cut(text) } else { String::new() }, ends)
+                (cut(self.pipes.entry(pipe).or_default(), ends), ends)
             }
             Handle::Terminal(id, _) => match self.terminals.get_mut(&id) {
                 Some(terminal) => {
                     let ends = terminal.ended || !terminal.open;
-                    let ready = ends || !line || terminal.ready.contains('\n');
-                    let text = if ready { cut(&mut terminal.ready) } else { String::new() };
+                    let text = cut(&mut terminal.ready, ends);
                     terminal.ended &= !text.is_empty();
                     (text, ends)
                 }

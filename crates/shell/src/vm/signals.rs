@@ -13,7 +13,7 @@ impl Processes {
         if let Some(command) = process.traps.get(signal).filter(|_| signal != "KILL") {
             if !command.is_empty() {
                 process.signal = Some(signal.into());
-                if matches!(process.wait, Wait::Jobs(_)) {
+                if matches!(process.wait, Wait::Jobs { .. }) {
                     self.finish(at, 128 + number(signal));
                 }
             }
