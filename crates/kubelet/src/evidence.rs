@@ -4,6 +4,7 @@ use api::core::v1::{ConfigMap, Container, PersistentVolumeClaim, Secret};
 use api::evidence::{Evidence, Input, Topic};
 use api::object::Key;
 use base::{Instant, Str, lit};
+use runtime::images::description::Description;
 
 use crate::kubelet::Kubelet;
 use crate::refs::{Known, Name};
@@ -48,6 +49,10 @@ impl Kubelet {
             return;
         };
         let pod = worker.pod.clone();
+        if Description::of(&pod, worker.spec(index)).is_err_and(|why| why == message) {
+            self.decided(uid, None, Topic::Start, (reason, message), "metadata.annotations");
+            return;
+        }
         let key = |name: &Str| Key::new(pod.metadata.namespace.clone(), name.clone());
         let secrets = pod.spec.image_pull_secrets.iter().map(|one| Name::Secret(key(&one.name)));
         let mut read: Vec<Name> = secrets.collect();

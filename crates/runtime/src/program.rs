@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 
 use super::image::Image;
-use super::images::{EmptyTree, ImageContext, ProcessEnv};
+use super::images::{ImageContext, ProcessEnv, Tree};
 use super::server::Server;
 use super::shell::vm::Env;
 use super::shell::{Script, compile};
@@ -60,8 +60,21 @@ pub fn program(start: &Start<'_>) -> Result<Program, String> {
         declared_ports: start.ports.len(),
         description: None,
     };
-    let process_env = ProcessEnv::new(start.env, start.hostname, &EmptyTree);
+    let process_env = ProcessEnv::new(start.env, start.hostname, start.image);
     image_context.program(start.command, start.args, &process_env)
+}
+
+/// An image's own files, without any mounts.
+impl Tree for Image {
+    fn read(&self, path: &str) -> Option<Str> {
+        self.files.iter().find(|(known, _)| known == path).map(|(_, text)| text.clone())
+    }
+
+    fn list(&self, folder: &str) -> Vec<String> {
+        let inside =
+            |(path, _): &(Str, Str)| Some(path.strip_prefix(folder)?.strip_prefix('/')?.into());
+        self.files.iter().filter_map(inside).collect()
+    }
 }
 
 /// Quotes a word for the shell.

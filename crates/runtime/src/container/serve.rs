@@ -71,11 +71,7 @@ impl Container {
         for _ in 0..requests.count {
             let mut reply = server.answer(requests.payload, &mut cx);
             if matches!(requests.payload, Payload::Http(_)) {
-                let wait = self.cpu.get_or_insert_default().serve(
-                    host.now,
-                    server.cost,
-                    cpu_share,
-                );
+                let wait = self.cpu.get_or_insert_default().serve(host.now, server.cost, cpu_share);
                 if let Reply::Respond { after, .. }
                 | Reply::Forward { after, .. }
                 | Reply::Calls { after, .. } = &mut reply

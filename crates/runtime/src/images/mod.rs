@@ -23,11 +23,14 @@ pub(crate) mod unknown;
 pub use client::Ask;
 pub use context::{Act, ImageContext, ProcessEnv, Tree, base_name, wrappers};
 
+#[cfg(test)]
 use base::Str;
 
 /// An empty filesystem.
-pub(super) struct EmptyTree;
+#[cfg(test)]
+struct EmptyTree;
 
+#[cfg(test)]
 impl Tree for EmptyTree {
     fn read(&self, _: &str) -> Option<Str> {
         None

@@ -264,7 +264,7 @@ fn interpreted_programs_are_inferred_from_source() {
     else {
         panic!("no task")
     };
-    assert_eq!(prints, "worked\n");
+    assert_eq!(prints, "orrery: the program of python isn't run.\nworked\n");
 }
 
 #[test]
