@@ -188,6 +188,25 @@ steps:
     - Sobald immutable true ist, lässt sich auch dieses Feld nicht mehr ändern.
     - Der neue Name ändert das Pod-Template, du bekommst also einen normalen Rollout, den du zurücknehmen kannst.
     - Der API-Server lehnt die Änderung ab, ein Neustart würde also denselben Wert laden.
+- name: cafe
+  text: |
+    # Du bist dran: Ändere eine laufende Website
+
+    Orbit Café ist eine kleine Website, die ihre Überschrift und ein Banner aus einer ConfigMap bezieht. Installiere sie:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Öffne den Tab **Browser**, rufe `http://cafe` auf und schalte **Auto-Reload** ein. Setze in der ConfigMap `cafe` den Wert von
+    `notice` auf `Free refills` und den von `greeting` auf `Good evening`. Beobachte die Seite dann eine Minute lang.
+
+    Nur eine der beiden Änderungen erscheint von selbst. Bring auch die andere auf die Seite.
+  checks:
+  - {text: Im Banner steht Free refills, why: Die Seite zeigt dieses Banner noch nicht.}
+  - {text: Die Überschrift lautet Good evening, why: Die Seite zeigt diese Überschrift noch nicht.}
+  hints:
+  - Das Banner stammt aus einer eingebundenen Datei, die Überschrift aber aus einer Umgebungsvariable. Wann liest ein Container diese?
+  - "Ändere beide Werte mit `kubectl edit configmap cafe`{run}"
+  - Ersetze die Pods mit `kubectl rollout restart`, wie in Schritt 2.
 next: |
   # Zusammenfassung
 

@@ -3,7 +3,7 @@ kind: Lesson
 metadata:
   name: configmap
   title: "ConfigMaps: configuration outside the image"
-  minutes: 18
+  minutes: 20
   concepts: [ConfigMap, Volume, Environment variable]
 cluster: {nodes: 2, provider: none, addons: [dns]}
 seed: 19
@@ -110,6 +110,53 @@ files:
           - name: worker
             image: busybox:1.36
             command: [sh, -c, 'echo "queue=$QUEUE level=$LOG_LEVEL"; exec sleep 100000']
+  cafe.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: cafe
+    data:
+      greeting: Good morning
+      notice: ""
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cafe
+    spec:
+      replicas: 3
+      selector:
+        matchLabels: {app: cafe}
+      template:
+        metadata:
+          labels: {app: cafe}
+        spec:
+          containers:
+          - name: web
+            image: orbit-cafe/web:1.0
+            ports:
+            - containerPort: 8080
+            readinessProbe:
+              httpGet: {path: /healthz, port: 8080}
+              periodSeconds: 2
+            env:
+            - name: GREETING
+              valueFrom:
+                configMapKeyRef: {name: cafe, key: greeting}
+            volumeMounts:
+            - {name: config, mountPath: /etc/cafe}
+          volumes:
+          - name: config
+            configMap: {name: cafe}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: cafe
+    spec:
+      selector: {app: cafe}
+      ports:
+      - {port: 80, targetPort: 8080}
 glossary:
   ConfigMap: An object that stores non-confidential configuration as key-value pairs.
   volume: A directory that a Pod provides and its containers can mount.
@@ -434,6 +481,48 @@ steps:
     - Once it's true, the immutable field can't be changed either.
     - The new name changes the Pod template, so you get a normal rollout that you can roll back.
     - The API server rejects the edit, so a restart would load the same value.
+- name: cafe
+  text: |
+    # Your turn: update a live website
+
+    Orbit Café is a small website that takes its headline and a banner from a ConfigMap. Deploy it:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Open the **Browser** tab, go to `http://cafe`, and turn on **Auto-reload**. In the ConfigMap `cafe`, set `notice` to
+    `Free refills` and `greeting` to `Good evening`. Then watch the page for a minute.
+
+    Only one of the two changes appears by itself. Get the other one onto the page too.
+  checks:
+  - script: "curl -s http://cafe/ | grep -qi 'Free refills'"
+    text: The banner says Free refills
+    why: The page doesn't show that banner yet.
+  - script: "curl -s http://cafe/ | grep -qi 'Good evening'"
+    text: The headline says Good evening
+    why: The page doesn't show that headline yet.
+  hints:
+  - when: {script: "curl -s http://cafe/ | grep -i -A3 'Free refills' | grep -q 'Good morning'"}
+    text: The banner comes from a mounted file, but the headline comes from an environment variable. When does a container read that?
+  - {after: 90s, text: "Change both values with `kubectl edit configmap cafe`{run}"}
+  - {after: 240s, text: "Replace the Pods with `kubectl rollout restart`, as in step 2."}
+  solution:
+  - kubectl apply -f cafe.yaml
+  - apply: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: cafe
+      data:
+        greeting: Good evening
+        notice: Free refills
+  - kubectl rollout restart deployment cafe
+  alternatives:
+  - ["sed 's/Good morning/Good evening/; s/notice: .*/notice: Free refills/' cafe.yaml | kubectl apply -f -"]
+  wrong:
+  - run: >-
+      kubectl apply -f cafe.yaml && kubectl rollout status deployment cafe &&
+      kubectl patch configmap cafe -p '{"data":{"greeting":"Good evening","notice":"Free refills"}}'
+    hint: The banner comes from
 next: |
   # Recap
 

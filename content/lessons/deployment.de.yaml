@@ -178,6 +178,23 @@ steps:
   - Mit deiner Strategie darf eine der drei Replicas fehlen, dann bleiben nur zwei.
   - Was kannst du aus dem Manifest in Schritt 1 übernehmen? Das Label steht sowohl im Selector als auch im Pod-Template.
   - Beide Grenzen stehen unter `spec.strategy.rollingUpdate`. `maxUnavailable` wird von `replicas` abgezogen, `maxSurge` kommt hinzu.
+- name: cafe
+  text: |
+    # Ein Rollout aus der Sicht eines Besuchers
+
+    Orbit Café ist eine kleine Website, deren Version 2.0 ein dunkles Design hat. Installiere Version 1.0:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Öffne den Tab **Browser**, rufe `http://cafe` auf und schalte **Auto-Reload** ein. Aktualisiere dann das Deployment auf
+    `orbit-cafe/web:2.0` und wechsle zurück zum Tab **Browser**.
+
+    Bis zum Ende des Rollouts wechselt die Seite zwischen beiden Designs, weil alte und neue Pods gleichzeitig Anfragen beantworten.
+  checks:
+  - {text: Alle drei cafe-Pods laufen mit Version 2.0, why: "Aktuell sind {updatedReplicas} von 3."}
+  hints:
+  - Den Tag `2` gibt es nicht, Besucher sehen also weiter Version 1.0. Der Tag lautet `2.0`.
+  - Nimm `kubectl set image` wie in Schritt 1, oder bearbeite `cafe.yaml`. Der Container heißt `web`.
 next: |
   # Zusammenfassung
 

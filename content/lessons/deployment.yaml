@@ -3,7 +3,7 @@ kind: Lesson
 metadata:
   name: deployment
   title: "Deployments: rollouts and rollbacks"
-  minutes: 18
+  minutes: 20
   concepts: [Deployment, ReplicaSet, Rollout]
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 13
@@ -67,6 +67,37 @@ files:
               httpGet: {path: /, port: 8080}
               initialDelaySeconds: 3
               periodSeconds: 2
+  cafe.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cafe
+    spec:
+      replicas: 3
+      minReadySeconds: 5
+      selector:
+        matchLabels: {app: cafe}
+      template:
+        metadata:
+          labels: {app: cafe}
+        spec:
+          containers:
+          - name: web
+            image: orbit-cafe/web:1.0
+            ports:
+            - containerPort: 8080
+            readinessProbe:
+              httpGet: {path: /healthz, port: 8080}
+              periodSeconds: 2
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: cafe
+    spec:
+      selector: {app: cafe}
+      ports:
+      - {port: 80, targetPort: 8080}
 glossary:
   rolling update: Replacing a Deployment's Pods a few at a time, so that the application stays available.
   Pod template: The part of a workload's spec from which its Pods are created.
@@ -383,6 +414,39 @@ steps:
   - ["sed 's/web/checkout/; s/replicas: 4/replicas: 3/; s/maxUnavailable: 1/maxUnavailable: 0/; s/nginx:1.28/httpd:2.4/; s/httpGet:.*/tcpSocket: {port: 80}/' release.yaml | kubectl apply -f -"]
   wrong:
   - {run: "sed 's/web/checkout/; s/replicas: 4/replicas: 3/; s/nginx:1.28/httpd:2.4/; s/8080/80/' release.yaml | kubectl apply -f -", hint: Your strategy lets}
+- name: cafe
+  text: |
+    # Watch a rollout as a visitor
+
+    Orbit Café is a small website, and its version 2.0 has a dark design. Deploy version 1.0:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Open the **Browser** tab, go to `http://cafe`, and turn on **Auto-reload**. Then update the Deployment to
+    `orbit-cafe/web:2.0`, and switch back to the **Browser** tab.
+
+    The page alternates between the two designs until the rollout ends, because old and new Pods serve requests side by side.
+  checks:
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      spec: {template: {spec: {containers: [{image: "orbit-cafe/web:2.0"}]}}}
+      status: {updatedReplicas: 3, availableReplicas: 3, replicas: 3}
+    hold: 2s
+    text: All three cafe Pods run version 2.0
+    why: "{updatedReplicas} of 3 are up to date."
+  hints:
+  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, spec: {template: {spec: {containers: [{image: "orbit-cafe/web:2"}]}}}}}
+    text: The tag `2` doesn't exist, so visitors still get version 1.0. The tag is `2.0`.
+  - {after: 90s, text: "Use `kubectl set image` as in step 1, or edit `cafe.yaml`. The container is named `web`."}
+  solution:
+  - kubectl apply -f cafe.yaml
+  - kubectl set image deployment/cafe web=orbit-cafe/web:2.0
+  alternatives:
+  - [kubectl apply -f cafe.yaml, "sed 's/web:1.0/web:2.0/' cafe.yaml | kubectl apply -f -"]
+  wrong:
+  - {run: "kubectl apply -f cafe.yaml && kubectl set image deployment/cafe web=orbit-cafe/web:2", hint: The tag `2`}
 next: |
   # Recap
 

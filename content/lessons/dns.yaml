@@ -388,7 +388,7 @@ steps:
     # Break DNS for everyone
 
     CoreDNS is an ordinary Deployment. Its configuration, the Corefile, is in a ConfigMap. The `kubernetes` plugin answers
-    for `cluster.local`, and `forward` handles all other names. (The simulator ignores changes to this file.)
+    for `cluster.local`, and `forward` handles all other names. With `reload`, CoreDNS picks up a change within about two minutes.
 
     - `kubectl describe configmap coredns -n kube-system`{run}
 

@@ -161,6 +161,36 @@ files:
             pathType: Prefix
             backend:
               service: {name: blog, port: {number: 80}}
+  cafe.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cafe
+    spec:
+      replicas: 3
+      selector:
+        matchLabels: {app: cafe}
+      template:
+        metadata:
+          labels: {app: cafe}
+        spec:
+          containers:
+          - name: web
+            image: orbit-cafe/web:1.0
+            ports:
+            - containerPort: 8080
+            readinessProbe:
+              httpGet: {path: /healthz, port: 8080}
+              periodSeconds: 2
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: cafe
+    spec:
+      selector: {app: cafe}
+      ports:
+      - {port: 80, targetPort: 8080}
 glossary:
   Ingress: An object with rules that route external HTTP and HTTPS requests to Services by hostname and path.
   Ingress controller: A reverse proxy that watches Ingress objects and routes requests according to their rules.
@@ -440,6 +470,51 @@ steps:
   - [kubectl apply -f blog-app.yaml, kubectl apply -n blog -f blog-ingress.yaml]
   wrong:
   - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; kubectl apply -n blog -f blog-ingress.yaml", hint: Two Ingresses}
+- name: cafe
+  text: |
+    # Your turn: publish a website
+
+    Orbit Café is a small website. `cafe.yaml` has its Deployment and a Service named `cafe`:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Publish it at `cafe.example` with a new Ingress. Then open the **Browser** tab and go to `http://cafe.example`. In this
+    cluster, the browser resolves every Ingress host to the controller. On a real one, you'd add a DNS record.
+
+    Click **Locations** on the page, to check that paths below `/` work too.
+  checks:
+  - script: "curl -s -H 'Host: cafe.example' http://172.18.0.11/ | grep -q 'Order now'"
+    text: cafe.example serves the menu
+    why: The request doesn't reach a cafe Pod.
+  - script: "curl -s -H 'Host: cafe.example' http://172.18.0.11/locations | grep -q 'Find us'"
+    text: cafe.example/locations serves its page
+    why: The request doesn't reach a cafe Pod.
+  hints:
+  - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{host: cafe.example, http: {paths: [{path: /, pathType: Exact}]}}]}}}
+    text: "Only `/` itself matches, so the style sheet and the other pages get a 404. Which `pathType` covers them?"
+  - {after: 90s, text: "Which Ingress manifest can you copy? Start a new file with `nano cafe-ingress.yaml`{run}"}
+  - {after: 180s, text: "Start from `blog-ingress.yaml`, without a namespace. Change the name, the `host` and the backend Service."}
+  solution:
+  - kubectl apply -f cafe.yaml
+  - apply: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: cafe
+      spec:
+        ingressClassName: nginx
+        rules:
+        - host: cafe.example
+          http:
+            paths:
+            - path: /
+              pathType: Prefix
+              backend:
+                service: {name: cafe, port: {number: 80}}
+  alternatives:
+  - [kubectl apply -f cafe.yaml, "kubectl create ingress cafe --class=nginx --rule='cafe.example/*=cafe:80'"]
+  wrong:
+  - {run: "kubectl apply -f cafe.yaml && kubectl create ingress cafe --class=nginx --rule='cafe.example/=cafe:80'", hint: Only `/` itself}
 next: |
   # Recap
 

@@ -278,6 +278,8 @@ steps:
     - `kubectl apply -f web.yaml`{run}
     - `kubectl exec deploy/client -- sh -c 'for i in $(seq 25); do wget -qO- web | grep Version; sleep 1; done'`{run}
     - `kubectl rollout status deployment web`{run}
+
+    To see this and later releases as a user would, open the **Browser** tab, go to `http://web`, and turn on **Auto-reload**.
   predict: {ask: "Which component decides when the next old Pod is removed?", pick: part, answer: kube-controller-manager}
   checks:
   - expect:

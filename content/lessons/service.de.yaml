@@ -221,6 +221,26 @@ steps:
     - Der Node-Port 30080 ist auf den Nodes geöffnet, nicht auf dem Load Balancer.
     - Der Load Balancer lauscht auf port und leitet an nodePort weiter, der Node dann an targetPort.
     - Clients verbinden sich mit dem port des Service, 8000, und nginx lauscht auf dem targetPort, 80.
+- name: cafe
+  text: |
+    # Aus der Sicht eines Besuchers
+
+    Orbit Café ist eine kleine Website. `cafe.yaml` enthält ihr Deployment, aber keinen Service:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Gib ihr einen Service namens `cafe`, der Verbindungen auf Port 80 annimmt. Öffne dann den Tab **Browser**, rufe `http://cafe`
+    auf und schalte **Auto-Reload** ein. Die Statuszeile nennt bei jeder Anfrage den Pod, der geantwortet hat.
+
+    Sieh weiter zu, während du alle Pods ersetzt. Die Namen ändern sich, die Adresse nicht:
+
+    - `kubectl rollout restart deployment cafe`{run}
+  checks:
+  - {text: "Drei cafe-Pods antworten unter http://cafe", why: "{good} von {times} Anfragen waren erfolgreich."}
+  hints:
+  - Dein Service leitet an Port 80 der Pods weiter. Auf welchem Port lauscht der Container?
+  - "Label und Port der Pods stehen im Manifest: `cat cafe.yaml`{run}"
+  - "Schreibe einen Service wie `storefront`, mit dem Selector `app: cafe`, `port: 80` und `targetPort: 8080`."
 next: |
   # Zusammenfassung
 

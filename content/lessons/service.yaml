@@ -89,6 +89,28 @@ manifests: |
           readinessProbe:
             exec: {command: [cat, /tmp/found]}
             periodSeconds: 2
+files:
+  cafe.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cafe
+    spec:
+      replicas: 3
+      selector:
+        matchLabels: {app: cafe}
+      template:
+        metadata:
+          labels: {app: cafe}
+        spec:
+          containers:
+          - name: web
+            image: orbit-cafe/web:1.0
+            ports:
+            - containerPort: 8080
+            readinessProbe:
+              httpGet: {path: /healthz, port: 8080}
+              periodSeconds: 2
 glossary:
   Service: An object that gives the Pods matching its selector one stable DNS name and IP address.
   cluster IP: A Service's virtual IP address, reachable only inside the cluster.
@@ -436,6 +458,36 @@ steps:
     - The node port, 30080, is opened on the nodes, not on the load balancer.
     - The load balancer listens on port and forwards to nodePort, and the node forwards to targetPort.
     - Clients connect to the Service's port, 8000, and nginx listens on the targetPort, 80.
+- name: cafe
+  text: |
+    # See it as a visitor
+
+    Orbit Café is a small website. `cafe.yaml` has its Deployment, but no Service:
+
+    - `kubectl apply -f cafe.yaml`{run}
+
+    Give it a Service named `cafe` that accepts connections on port 80. Then open the **Browser** tab, go to `http://cafe`,
+    and turn on **Auto-reload**. The status line names the Pod that answered each request.
+
+    Keep watching while you replace every Pod. The names change, but the address doesn't:
+
+    - `kubectl rollout restart deployment cafe`{run}
+  checks:
+  - request: {get: "http://cafe/", times: 24, distinctPods: 3}
+    text: Three cafe Pods respond at http://cafe
+    why: "{good} of {times} requests succeeded."
+  hints:
+  - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: cafe}, spec: {ports: [{targetPort: 80}]}}}
+    text: Your Service forwards to port 80 on the Pods. Which port does the container listen on?
+  - {after: 90s, text: "The Pods' label and port are in the manifest: `cat cafe.yaml`{run}"}
+  - {after: 180s, text: "Write a Service like `storefront`, with the selector `app: cafe`, `port: 80` and `targetPort: 8080`."}
+  solution:
+  - kubectl apply -f cafe.yaml
+  - kubectl expose deployment cafe --port=80 --target-port=8080
+  alternatives:
+  - [kubectl apply -f cafe.yaml, "kubectl create service clusterip cafe --tcp=80:8080"]
+  wrong:
+  - {run: "kubectl apply -f cafe.yaml && kubectl expose deployment cafe --port=80", hint: Your Service forwards}
 next: |
   # Recap
 

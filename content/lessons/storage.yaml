@@ -454,6 +454,34 @@ steps:
     - kubectl scale deployment orders --replicas=1
   wrong:
   - {run: "kubectl apply -f orders-pvc.yaml; kubectl scale deployment orders --replicas=1", hint: Your PVC got}
+- name: cafe
+  text: |
+    # See it as a customer
+
+    Orbit Café is a small website whose PostgreSQL database keeps its orders on a PVC. Deploy it:
+
+    - `kubectl apply -f https://orrery.example/orbit-cafe.yaml`{run}
+
+    Open the **Browser** tab, go to `http://cafe`, and turn on **Auto-reload**. When the menu appears, click **Order now** a
+    few times. Then delete the database's Pod, and switch back to the **Browser** tab:
+
+    - `kubectl delete pod cafe-db-0`{run}
+
+    The site fails while the database is down, and comes back with the same number of orders.
+  checks:
+  - history: {event: Deleted, kind: Pod, name: cafe-db-0}
+    text: The database Pod was deleted
+    why: No cafe-db-0 Pod has been deleted yet.
+  - script: "curl -s http://cafe-api/orders | jq -e '.orders > 0'"
+    text: The café has at least one order
+    why: The database is down or has no orders.
+  hints:
+  - {after: 90s, text: "The site needs all its Pods. Are they ready? `kubectl get pods,pvc`{run}"}
+  - {after: 180s, text: "You can also order from the terminal: `curl http://cafe/order`{run}"}
+  solution:
+  - kubectl apply -f https://orrery.example/orbit-cafe.yaml
+  - until curl -sf http://cafe/order > /dev/null; do sleep 2; done
+  - kubectl delete pod cafe-db-0
 next: |
   # Recap
 
