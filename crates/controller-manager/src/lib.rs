@@ -34,6 +34,7 @@ pub mod pods;
 pub mod provisioning;
 pub mod replica_set;
 pub mod replication_controller;
+pub mod resource_claim;
 pub mod resource_quota;
 pub mod revisions;
 pub mod root_ca;
@@ -144,6 +145,8 @@ pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
         Box::new(custom_objects::CustomObjects::new(options.root_ca.clone())),
         Box::new(api_service::ApiServices),
         Box::new(nfs_provisioner::NfsProvisioner::default()),
+        Box::new(resource_claim::PodClaims),
+        Box::new(resource_claim::ClaimRelease),
     ]
 }
 

@@ -124,6 +124,8 @@ pub struct Cache {
     pub nominees: BTreeMap<NodeId, Vec<Nominee>>,
     /// PVCs, PVs and related storage objects.
     pub volumes: Volumes,
+    /// Devices and the claims for them.
+    pub devices: crate::devices::Devices,
     /// The number of scheduled Pods that use each PVC.
     pub claim_users: HashMap<Key, u32>,
     /// The number of scheduled Pods at each priority.

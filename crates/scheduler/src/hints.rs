@@ -38,6 +38,8 @@ pub enum Change<'a> {
     Claim(&'a Key),
     /// Another storage object changed, which these volume plugins read.
     Volumes(&'static [&'static str]),
+    /// A DeviceClass, ResourceSlice or ResourceClaim changed.
+    Devices,
     /// A namespace was added, deleted or relabeled.
     Namespaces,
 }
@@ -109,6 +111,7 @@ impl Change<'_> {
             ]),
             Change::Claim(_) => set_of(&VOLUME_PLUGINS),
             Change::Volumes(plugins) => set_of(plugins),
+            Change::Devices => set_of(&["DynamicResources"]),
             Change::Namespaces => set_of(&["InterPodAffinity"]),
         }
     }
@@ -137,7 +140,7 @@ impl Change<'_> {
                 let pod_key = Key::of(&waiting.pod.metadata);
                 volumes::claims_of(&pod_key, &needs.spec).any(|key| key == **claim)
             }
-            Change::NodeGone | Change::Volumes(_) | Change::Namespaces => true,
+            Change::NodeGone | Change::Volumes(_) | Change::Devices | Change::Namespaces => true,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! kube-scheduler: the queue, the scheduling cycle, the plugins and preemption.
 //!
 //! Known deviations:
-//! - DynamicResources, gang scheduling and extenders aren't simulated.
+//! - Gang scheduling and extenders aren't simulated.
 //! - A cycle takes a fixed time, and up to 64 Pods are scheduled at the same instant.
 //! - A Pod that is resized in place counts with its new requests immediately.
 
@@ -14,6 +14,7 @@ mod component_tests;
 pub mod cycle;
 pub mod decision;
 mod evidence;
+pub mod devices;
 #[cfg(test)]
 mod golden_tests;
 pub mod hints;

@@ -19,11 +19,11 @@ use crate::plugins::resources_fit::{NodeResourcesFit, Strategy};
 use crate::plugins::topology_spread::{DefaultConstraint, PodTopologySpread};
 use crate::plugins::{Plugin, Scope};
 use crate::plugins::{
-    image_locality::ImageLocality, node_affinity::NodeAffinity, node_name::NodeName,
-    node_ports::NodePorts, node_unschedulable::NodeUnschedulable,
-    node_volume_limits::NodeVolumeLimits, taint_toleration::TaintToleration,
-    volume_binding::VolumeBinding, volume_restrictions::VolumeRestrictions,
-    volume_zone::VolumeZone,
+    dynamic_resources::DynamicResources, image_locality::ImageLocality,
+    node_affinity::NodeAffinity, node_name::NodeName, node_ports::NodePorts,
+    node_unschedulable::NodeUnschedulable, node_volume_limits::NodeVolumeLimits,
+    taint_toleration::TaintToleration, volume_binding::VolumeBinding,
+    volume_restrictions::VolumeRestrictions, volume_zone::VolumeZone,
 };
 
 /// A plugin in a profile.
@@ -137,6 +137,7 @@ fn standard() -> Vec<Choice> {
         (Arc::new(VolumeZone), 0, true),
         (Arc::new(PodTopologySpread::default()), 2, true),
         (Arc::new(InterPodAffinity::default()), 2, true),
+        (Arc::new(DynamicResources), 0, true),
         (Arc::new(BalancedAllocation::default()), 1, false),
         (Arc::new(ImageLocality), 1, false),
     ]

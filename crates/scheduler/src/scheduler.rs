@@ -10,6 +10,7 @@ use api::core::v1::{
 use api::meta::v1::OwnerReference;
 use api::object::{Key, Kind, Object};
 use api::policy::v1::PodDisruptionBudget;
+use api::resource::v1::{DeviceClass, ResourceClaim, ResourceSlice};
 use api::selector::Selector;
 use api::storage::v1::{CSIDriver, CSINode, CSIStorageCapacity, StorageClass};
 use api::wire::{Cause, Request, Trigger, WatchEvent, WatchSpec};
@@ -60,7 +61,7 @@ pub struct Scheduler {
     decided: VecDeque<Key>,
 }
 
-const KINDS: usize = 14;
+const KINDS: usize = 17;
 
 fn kinds() -> [&'static api::KindInfo; KINDS] {
     [
@@ -78,6 +79,9 @@ fn kinds() -> [&'static api::KindInfo; KINDS] {
         PersistentVolume::INFO,
         PersistentVolumeClaim::INFO,
         Pod::INFO,
+        DeviceClass::INFO,
+        ResourceSlice::INFO,
+        ResourceClaim::INFO,
     ]
 }
 
@@ -182,7 +186,10 @@ impl Scheduler {
             if changed {
                 self.queue.changed(now, &Change::Namespaces);
             }
-        } else if !delta.is::<PodDisruptionBudget>() && !self.volume_changed(now, delta) {
+        } else if !delta.is::<PodDisruptionBudget>()
+            && !self.volume_changed(now, delta)
+            && !self.device_changed(now, delta)
+        {
             self.owner_changed(delta);
         }
     }
@@ -254,6 +261,26 @@ impl Scheduler {
         true
     }
 
+    /// Handles a change to a DeviceClass, ResourceSlice or ResourceClaim. Returns `false` for any
+    /// other kind.
+    fn device_changed(&mut self, now: Instant, delta: &Delta) -> bool {
+        let (key, new, devices) = (delta.key(), delta.new.as_ref(), &mut self.cache.devices);
+        if delta.is::<DeviceClass>() {
+            devices.classes.remove(&key.name);
+            devices.classes.extend(new.and_then(Object::arc).map(|it| (key.name, it)));
+        } else if delta.is::<ResourceSlice>() {
+            devices.slices.remove(&key.name);
+            devices.slices.extend(new.and_then(Object::arc).map(|it| (key.name, it)));
+        } else if delta.is::<ResourceClaim>() {
+            devices.claims.remove(&key);
+            devices.claims.extend(new.and_then(Object::arc).map(|it| (key, it)));
+        } else {
+            return false;
+        }
+        self.queue.changed(now, &Change::Devices);
+        true
+    }
+
     /// Tracks Services and controllers, which determine the default topology spread selector.
     fn owner_changed(&mut self, delta: &Delta) {
         let same = match (&delta.old, &delta.new) {
@@ -293,7 +320,8 @@ impl Scheduler {
             if !mine || pod.metadata.deletion_timestamp.is_some() {
                 return self.pod_gone(now, &key, Some(&pod));
             }
-            if self.cache.node_of_pod(&key).is_none() {
+            let has_claims = crate::devices::claim_names(&pod).all(|name| name.is_some());
+            if has_claims && self.cache.node_of_pod(&key).is_none() {
                 self.cache.nominate(&pod, &pod.status.nominated_node_name);
                 self.queue.add(now, pod, Trigger::Revision(delta.revision));
             }

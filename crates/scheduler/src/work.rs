@@ -15,7 +15,7 @@ use crate::cycle::{self, Cycle, Outcome, REPORT_NODES_MAX};
 use crate::decision::Decision;
 use crate::evidence;
 use crate::memo::{Failure, Memo};
-use crate::plugins::Incoming;
+use crate::plugins::{Incoming, dynamic_resources};
 use crate::preemption;
 use crate::queue::Waiting;
 use crate::report;
@@ -99,6 +99,10 @@ impl Scheduler {
                     true => crate::plugins::volume_binding::steps(&incoming, &mut self.cache, node),
                     false => Vec::new(),
                 };
+                for request in dynamic_resources::reserve(&waiting.pod, &mut self.cache, node) {
+                    let request = self.signed(request, &waiting.pod, waiting.trigger);
+                    self.send(out, InFlight::Other, request);
+                }
                 self.cache.withdraw(key);
                 self.cache.place(&waiting.pod, &name);
                 let message = format!("Successfully assigned {key} to {name}").into();
@@ -138,6 +142,7 @@ impl Scheduler {
             )
             && incoming.pod.status.nominated_node_name.is_empty()
             && !incoming.needs.has_volumes
+            && incoming.pod.spec.resource_claims.is_empty()
             && self.cache.nominees.is_empty()
     }
 

@@ -4,6 +4,7 @@
 //! in [`crate::profile::Profile::standard`].
 
 pub mod balanced_allocation;
+pub mod dynamic_resources;
 pub mod image_locality;
 pub mod inter_pod_affinity;
 pub mod node_affinity;
@@ -119,6 +120,8 @@ pub struct State {
     pub images: image_locality::ImageState,
     /// The state of [`volume_binding`], valid for one cycle only.
     pub binding: Option<volume_binding::BindingState>,
+    /// The state of [`dynamic_resources`], valid for one cycle only.
+    pub devices: Option<Arc<crate::devices::Demand>>,
 }
 
 impl State {
@@ -205,7 +208,7 @@ pub const SCORE_MAX: i64 = 100;
 /// A set of plugins, one bit each.
 pub type Plugins = u32;
 
-const NAMES: [&str; 14] = [
+const NAMES: [&str; 15] = [
     "NodeUnschedulable",
     "NodeName",
     "TaintToleration",
@@ -220,6 +223,7 @@ const NAMES: [&str; 14] = [
     "InterPodAffinity",
     "NodeResourcesBalancedAllocation",
     "ImageLocality",
+    "DynamicResources",
 ];
 
 /// The set of plugins with these names.
