@@ -14,7 +14,7 @@ pub fn pod(template: &PodTemplateSpec, owner: &dyn Resource) -> Pod {
     let meta = owner.meta();
     Pod {
         metadata: Arc::new(ObjectMeta {
-            generate_name: format!("{}-", meta.name).into(),
+            generate_name: name_prefix(&meta.name),
             namespace: meta.namespace.clone(),
             labels: template.metadata.labels.clone(),
             annotations: template.metadata.annotations.clone(),
@@ -25,4 +25,10 @@ pub fn pod(template: &PodTemplateSpec, owner: &dyn Resource) -> Pod {
         spec: PlacedSpec::new(Arc::new(template.spec.clone())),
         ..Pod::default()
     }
+}
+
+/// Returns the `generateName` of an owner's Pods, without the dash if that would make it too long.
+fn name_prefix(owner: &base::Str) -> base::Str {
+    const NAME_MAX: usize = 253;
+    if owner.len() < NAME_MAX { format!("{owner}-").into() } else { owner.clone() }
 }

@@ -141,6 +141,13 @@ impl Rollout<'_> {
     }
 }
 
+/// Joins a Deployment's name and a template hash, truncating the name to keep the result valid.
+fn replica_set_name(deployment: &str, hash: &str) -> Str {
+    const NAME_MAX: usize = 253;
+    let prefix = deployment.get(..NAME_MAX - 1 - hash.len()).unwrap_or(deployment);
+    format!("{prefix}-{hash}").into()
+}
+
 /// Builds the ReplicaSet for the current template, without a replica count.
 fn fresh(deployment: &Deployment) -> ReplicaSet {
     let (meta, spec) = (&deployment.metadata, &deployment.spec);
@@ -152,7 +159,7 @@ fn fresh(deployment: &Deployment) -> ReplicaSet {
     selector.match_labels.insert(HASH_LABEL, hash.clone());
     ReplicaSet {
         metadata: Arc::new(ObjectMeta {
-            name: format!("{}-{hash}", meta.name).into(),
+            name: replica_set_name(&meta.name, &hash),
             namespace: meta.namespace.clone(),
             labels: template.metadata.labels.clone(),
             owner_references: list![controller_reference(deployment)],
