@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - Every key looks like a 2048-bit RSA key and has no passphrase.
-//! - There are no prompts. The subject comes from `-subj` or a configuration file.
+//! - `req` doesn't print its prompts, and reads the answers only from piped input.
 //! - Only the subject, alternative names and `CA:TRUE` are read from a configuration file, in any
 //!   section.
 //! - `-text` omits key and signature values, and unsupported extensions.

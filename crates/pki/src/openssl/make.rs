@@ -30,11 +30,10 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
         Some(text) => Name::parse(text.strip_prefix('/').ok_or(SUBJECT)?.split('/')),
         None => Name::parse(config.lines()),
     };
-    if subject.0.is_empty() {
-        return Err(
-            "req: interactive prompts are not supported; set the subject with -subj \"/CN=example.com\"\n".into()
-        );
-    }
+    let subject = match subject.0.is_empty() && !call.has("subj") {
+        true => prompted(call)?,
+        false => subject,
+    };
     let names = names(&config)?;
     let key = match call.has("key") {
         true => call.load("key", "private key", Key::of_pem)?,
@@ -48,6 +47,37 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
     call.put("out", to_pem(&request.write(), REQUEST))
 }
 
+/// Builds the subject from the answers to `req`'s prompts. An empty line takes the default of
+/// OpenSSL's standard configuration, and a dot omits the field.
+fn prompted(call: &Call<'_>) -> Result<Name, String> {
+    const PROMPTS: [(&str, &str); 7] = [
+        ("C", "AU"),
+        ("ST", "Some-State"),
+        ("L", ""),
+        ("O", "Internet Widgits Pty Ltd"),
+        ("OU", ""),
+        ("CN", ""),
+        ("emailAddress", ""),
+    ];
+    let input = if call.has("batch") { "\n".repeat(PROMPTS.len()) } else { call.read("-")? };
+    let mut answers = input.lines();
+    let mut subject = Name::default();
+    for (field, default) in PROMPTS {
+        let answer = answers.next().ok_or(NO_ANSWERS)?;
+        let value = if answer.is_empty() { default } else { answer };
+        if !matches!(value, "" | ".") {
+            subject.0.push((field, value.to_owned()));
+        }
+    }
+    if subject.0.is_empty() {
+        Err("Error: No objects specified in config file\n".into())
+    } else {
+        Ok(subject)
+    }
+}
+
+const NO_ANSWERS: &str = "req: the simulator can't prompt for the subject; set it with \
+    -subj \"/CN=example.com\", or pipe in one answer per line\n";
 const SUBJECT: &str = "req: subject name is expected to be in the format \
     /type0=value0/type1=value1/type2=... where characters may be escaped by \\.\n";
 
