@@ -136,6 +136,11 @@ impl Session {
         self.steps[self.at].has_failed()
     }
 
+    /// Returns whether any check of the current step that earns credit is done.
+    pub fn has_progress(&self) -> bool {
+        self.steps[self.at].has_progress(&self.scenario.steps[self.at])
+    }
+
     /// Returns whether the outcome of the current step's prediction is known.
     pub fn has_outcome(&self) -> bool {
         self.steps[self.at].has_outcome()

@@ -218,7 +218,13 @@ impl World for Looking<'_> {
     }
 
     fn objects(&self, query: &Query) -> Vec<Json> {
-        let Some(info) = kind_of(query) else { return Vec::new() };
+        let custom = || {
+            let has_version = |it: &KindInfo| *it.api_version() == *query.api_version;
+            let kinds = self.cluster.server().custom_kinds().into_iter();
+            let mut kinds = kinds.filter(|it| query.kind == it.kind);
+            kinds.find(|it| query.api_version.is_empty() || has_version(it))
+        };
+        let Some(info) = kind_of(query).or_else(custom) else { return Vec::new() };
         let namespace = if info.namespaced { query.namespace.clone() } else { Str::new() };
         if !query.name.is_empty() {
             let found = self.cluster.server().get(info, &namespace, &query.name);

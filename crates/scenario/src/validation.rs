@@ -157,12 +157,13 @@ fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
             }];
         }
     };
+    let is_exam_task = crate::catalog::task_names().any(|name| lesson.name == name);
     for step in &lesson.steps {
         let mut note = |what: String| findings.push(Finding { step: step.name.clone(), what });
         let mut seen = BTreeSet::new();
         if thorough && !step.unchecked {
             check_initial_state(&learner, step).into_iter().for_each(&mut note);
-            wait(&learner, step, &mut seen).into_iter().for_each(&mut note);
+            wait(&learner, step, is_exam_task, &mut seen).into_iter().for_each(&mut note);
             check_wrong_solutions(&learner, step, &mut seen).into_iter().for_each(&mut note);
             check_alternatives(&learner, step).into_iter().for_each(&mut note);
         }
@@ -209,15 +210,26 @@ fn check_initial_state(learner: &Learner, step: &Step) -> Vec<String> {
     told.collect()
 }
 
-/// Reports a step that passes or fails when the learner only answers the quiz and waits.
-fn wait(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<String> {
+/// Reports a step that passes or fails when the learner only answers the quiz and waits. An exam
+/// task has partial credit, so none of its checks may pass, even for a moment.
+fn wait(
+    learner: &Learner,
+    step: &Step,
+    is_exam_task: bool,
+    seen: &mut BTreeSet<usize>,
+) -> Vec<String> {
     let mut learner = learner.clone();
     learner.answer(step);
     let longest = step.hints.iter().map(|hint| hint.after).max().unwrap_or_default();
     let most = WAIT.max(longest.min(HINT_MAX) + Duration::secs(1));
-    let solved = learner.until(most, |session| session.is_step_done() || session.has_failed());
+    let earns = |session: &Session| is_exam_task && session.has_progress();
+    let solved = learner.until(most, |it| it.is_step_done() || it.has_failed() || earns(it));
     seen.extend(&learner.seen);
-    let how = if learner.session.has_failed() { "fails" } else { "passes" };
+    let how = match (learner.session.has_failed(), learner.session.is_step_done()) {
+        (true, _) => "fails",
+        (false, true) => "passes",
+        (false, false) => "earns partial credit",
+    };
     solved
         .map(|after| format!("the step {how} without any action after {}", format_span(after)))
         .into_iter()

@@ -55,6 +55,11 @@ impl OpenStep {
         self.at
     }
 
+    /// Returns whether any check without `keep` is done.
+    pub fn has_progress(&self, step: &Step) -> bool {
+        self.progress.iter().zip(&step.checks).any(|(progress, check)| progress.done && !check.keep)
+    }
+
     pub fn has_failed(&self) -> bool {
         self.failed
     }

@@ -137,3 +137,26 @@ fn finds_variants_without_the_symptom() {
         &["in variant 1, the symptom is missing when the lesson opens: Deployment web"],
     );
 }
+
+#[test]
+fn expect_matches_custom_resources() {
+    let lesson = "apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: x}\n\
+        cluster: {nodes: 1, addons: [gateway]}\nsteps:\n- name: label\n  text: Label it.\n  checks:\n  \
+        - expect: {kind: GatewayClass, metadata: {labels: {a: b}}}\n  \
+        - expect: {apiVersion: gateway.networking.k8s.io/v1beta1, kind: GatewayClass, metadata: {name: nginx, labels: {a: b}}}\n  \
+        solution: [kubectl label gatewayclass nginx a=b]\n";
+    assert_eq!(validate(lesson).map(|validation| validation.findings).ok(), Some(Vec::new()));
+}
+
+#[test]
+fn an_exam_task_must_not_earn_credit_by_waiting() {
+    let late = "timeline: [{at: 60s, run: kubectl create configmap late}]";
+    let step = format!(
+        "  checks: [{{{THREE}}}, {{expect: {{kind: ConfigMap, metadata: {{name: late}}}}}}]\n  \
+         solution: [{UP}]\n{late}\n"
+    );
+    check(&step, &[]);
+    let task = format!("{HEAD}{step}").replace("{name: x}", "{name: exam-pod}");
+    let findings = validate(&task).unwrap_or_else(|error| panic!("{error}")).findings;
+    assert!(findings[0].what.starts_with("the step earns partial credit"), "{findings:?}");
+}
