@@ -217,3 +217,43 @@ metadata: {name: ingress-nginx-gateway}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ingress-nginx-gateway}
 subjects:
 - {kind: ServiceAccount, name: ingress-nginx, namespace: ingress-nginx}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: referencegrants.gateway.networking.k8s.io
+  annotations:
+    api-approved.kubernetes.io: https://github.com/kubernetes-sigs/gateway-api/pull/2997
+    gateway.networking.k8s.io/bundle-version: v1.4.0
+    gateway.networking.k8s.io/channel: standard
+spec:
+  group: gateway.networking.k8s.io
+  scope: Namespaced
+  names: {kind: ReferenceGrant, listKind: ReferenceGrantList, plural: referencegrants, singular: referencegrant, shortNames: [refgrant], categories: [gateway-api]}
+  versions:
+  - name: v1beta1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            type: object
+            required: [from, to]
+            properties:
+              from:
+                type: array
+                minItems: 1
+                maxItems: 16
+                description: The kinds and namespaces that may refer to objects in this namespace.
+                items: {type: object, required: [group, kind, namespace], properties: {group: {type: string}, kind: {type: string}, namespace: {type: string}}}
+              to:
+                type: array
+                minItems: 1
+                maxItems: 16
+                description: The objects that they may refer to.
+                items: {type: object, required: [group, kind], properties: {group: {type: string}, kind: {type: string}, name: {type: string}}}

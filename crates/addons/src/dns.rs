@@ -1,26 +1,31 @@
-//! Cluster DNS: CoreDNS with the kubernetes, forward, cache and loadbalance plugins, as kubeadm
-//! configures it.
+//! Cluster DNS: CoreDNS, configured by the Corefile in the ConfigMap `kube-system/coredns`.
 //!
 //! Known deviations:
 //! - Answers aren't cached, so a change is visible as soon as its watch event arrives.
-//! - `pods verified`, `endpoint_pod_names`, zone transfers and multi-cluster Services aren't
-//!   supported.
+//! - `pods verified` acts like `pods insecure`. `endpoint_pod_names`, zone transfers and
+//!   multi-cluster Services aren't supported.
+//! - Without that ConfigMap, the Pods answer as kubeadm configures them, whatever file they mount.
 //! - A reverse lookup of an endpoint's address scans all EndpointSlices.
 
 pub mod name;
+mod plugins;
+mod replicas;
 pub mod zone;
 
 use std::sync::Arc;
 
-use api::core::v1::{Namespace, Service};
+use api::core::v1::{ConfigMap, Namespace, Service};
 use api::discovery::v1::EndpointSlice;
 use api::wire::{Change, WatchEvent, WatchSpec};
 use api::{Key, Kind, Object};
-use base::Instant;
+use base::{Instant, lit};
 use client::{Component, Input, Outbox};
-use network::dns::{Answer, Code, Question, Record, Type};
+use network::corefile::Corefile;
+use network::dns::{Answer, Code, Record, Type};
 use network::{DnsReply, IpAddr, Outside, Shards};
 
+use plugins::Chain;
+use replicas::Replicas;
 pub use zone::Zone;
 
 /// The label of an EndpointSlice that names its Service.
@@ -33,6 +38,9 @@ pub struct Dns {
     pub zone: Zone,
     /// The upstream resolver for all other names.
     pub outside: Outside,
+    /// The configuration without a Corefile.
+    fallback: Arc<Corefile>,
+    replicas: Replicas,
     listed: [bool; 3],
     turn: usize,
 }
@@ -46,7 +54,17 @@ impl Default for Dns {
 impl Dns {
     /// Creates a server that hasn't synced yet.
     pub fn new(zone: Zone) -> Dns {
-        Dns { zone, outside: Outside::default(), listed: [false; 3], turn: 0 }
+        let exposed = zone.exposed.iter().flat_map(|names| names.iter());
+        let exposed: String = exposed.map(|name| format!(" {name}")).collect();
+        let exposed = if exposed.is_empty() { exposed } else { format!("namespaces{exposed}") };
+        let text = format!(
+            ". {{\n kubernetes {} in-addr.arpa ip6.arpa {{\n pods insecure\n ttl {}\n {exposed}\n \
+             fallthrough in-addr.arpa ip6.arpa\n }}\n forward . /etc/resolv.conf\n }}",
+            zone.domain, zone.ttl
+        );
+        let fallback = Arc::new(Corefile::parse("", &text).unwrap_or_default());
+        let (outside, replicas) = Default::default();
+        Dns { zone, outside, fallback, replicas, listed: [false; 3], turn: 0 }
     }
 
     /// Whether the initial sync is done. Until then, the server can't resolve cluster names.
@@ -54,29 +72,31 @@ impl Dns {
         self.listed == [true; 3]
     }
 
-    /// Answers a query. `name` must be fully qualified.
-    pub fn query(&self, name: &str, kind: Type) -> Answer {
-        let name = name::normal(name);
-        let ours = self.zone.serves(&name);
-        if ours && !self.is_ready() {
-            return Answer::of(Code::ServerFailure);
-        }
-        let found = self.zone.query(&name, kind, &|name, kind| self.forward(name, kind));
-        match found {
-            Some(answer) => answer,
-            None => self.forward(&name, kind),
-        }
+    /// Registers a CoreDNS Pod, which loads the current Corefile.
+    pub fn pod_added(&mut self, pod: IpAddr) {
+        self.replicas.pod_added(pod);
+    }
+
+    /// Unregisters a CoreDNS Pod.
+    pub fn pod_removed(&mut self, pod: IpAddr) {
+        self.replicas.pod_removed(pod);
+    }
+
+    /// Answers a query to the CoreDNS Pod at `pod`. `name` must be fully qualified.
+    pub fn query(&self, pod: IpAddr, name: &str, kind: Type) -> Answer {
+        let corefile = self.replicas.corefile(pod).unwrap_or(&self.fallback);
+        Chain { dns: self, corefile, depth: 0 }.query(&name::normal(name), kind)
     }
 
     /// Resolves a name to all its addresses, rotating their order on each call.
-    pub fn addresses(&mut self, name: &str) -> DnsReply {
+    pub fn addresses(&mut self, pod: IpAddr, name: &str) -> DnsReply {
         let mut found = Vec::new();
         for kind in [Type::A, Type::Aaaa] {
-            let answer = self.query(name, kind);
+            let answer = self.query(pod, name, kind);
             match answer.code {
                 Code::Success => {}
                 Code::NameError => return DnsReply::NoSuchName,
-                Code::ServerFailure => return DnsReply::ServerFailure,
+                Code::ServerFailure | Code::Refused => return DnsReply::ServerFailure,
             }
             let mut ips: Vec<IpAddr> = answer.answers.iter().filter_map(Record::ip).collect();
             if !ips.is_empty() {
@@ -89,19 +109,19 @@ impl Dns {
         DnsReply::Addresses(found)
     }
 
-    /// Forwards a query to the upstream resolver.
-    fn forward(&self, name: &str, kind: Type) -> Answer {
-        let question = Question { name: name.into(), kind };
-        self.outside.answer(&question, self.zone.ttl)
-    }
-
     fn apply(&mut self, now: Instant, watch: usize, event: WatchEvent) {
         let WatchEvent { change, object, .. } = event;
         if change == Change::Bookmark {
             return;
         }
-        self.zone.serial = now.unix_seconds();
         let gone = change == Change::Deleted;
+        if watch == CONFIG_MAPS {
+            if let Some(map) = object.get::<ConfigMap>().filter(|_| !gone) {
+                self.configure(now, map);
+            }
+            return;
+        }
+        self.zone.serial = now.unix_seconds();
         match watch {
             SERVICES => match object.arc::<Service>() {
                 Some(service) if gone => self.zone.remove_service(&Key::of(&service.metadata)),
@@ -117,21 +137,32 @@ impl Dns {
         }
     }
 
+    fn configure(&mut self, now: Instant, map: &ConfigMap) {
+        if map.metadata.name == "coredns" {
+            let corefile = map.data.get("Corefile").and_then(|text| Corefile::parse("", text).ok());
+            self.replicas.changed(now, corefile.filter(|it| it.forwarding_loop().is_none()));
+        }
+    }
+
     fn replace(&mut self, now: Instant, watch: usize, objects: Vec<Object>) {
         match watch {
             SERVICES => self.zone.services = Shards::default(),
             SLICES => self.zone.slices = Shards::default(),
+            CONFIG_MAPS => {}
             _ => self.zone.namespaces = Arc::default(),
         }
         for object in objects {
             self.apply(now, watch, WatchEvent { change: Change::Added, object, revision: 0 });
         }
-        self.listed[watch.min(2)] = true;
+        if let Some(listed) = self.listed.get_mut(watch) {
+            *listed = true;
+        }
     }
 }
 
 const SERVICES: usize = 0;
 const SLICES: usize = 1;
+const CONFIG_MAPS: usize = 3;
 
 impl Component for Dns {
     fn name(&self) -> &str {
@@ -139,7 +170,9 @@ impl Component for Dns {
     }
 
     fn interests(&self) -> Vec<WatchSpec> {
-        [Service::INFO, EndpointSlice::INFO, Namespace::INFO].map(WatchSpec::all).to_vec()
+        let zone = [Service::INFO, EndpointSlice::INFO, Namespace::INFO].map(WatchSpec::all);
+        let maps = WatchSpec { namespace: lit!("kube-system"), ..WatchSpec::all(ConfigMap::INFO) };
+        zone.into_iter().chain([maps]).collect()
     }
 
     fn handle(&mut self, now: Instant, input: Input, _: &mut Outbox) {
@@ -153,10 +186,11 @@ impl Component for Dns {
             }
             Input::Wake | Input::Reply(..) | Input::Called(..) | Input::Cloud(..) => {}
         }
+        self.replicas.advance(now);
     }
 
     fn next_wake(&self) -> Option<Instant> {
-        None
+        self.replicas.reload_at
     }
 }
 

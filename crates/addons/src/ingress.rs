@@ -1,30 +1,33 @@
 //! The ingress controller, modeled on ingress-nginx: routes external HTTP requests to Services.
 //!
 //! Known deviations:
-//! - Only the annotations listed in [`routes`] are supported.
+//! - Only the annotations listed in [`annotations`] are supported, and the controller's ConfigMap
+//!   isn't read.
 //! - External clients don't trust certificates from Secrets, whoever signed them, unless given
 //!   `curl --cacert`.
 //! - All replicas share one round-robin counter.
 
+pub mod annotations;
+pub mod auth;
+pub mod canary;
 pub mod certificate;
 pub mod config;
 pub mod gateway;
 pub mod page;
 pub mod rewrite;
 pub mod routes;
+mod upstreams;
 
 use std::sync::Arc;
 
-use api::core::v1::{ObjectReference, Secret, Service};
+use api::core::v1::{Namespace, ObjectReference, Secret, Service};
 use api::discovery::v1::EndpointSlice;
 use api::networking::v1::{Ingress, IngressClass, IngressLoadBalancerIngress};
 use api::wire::{Cause, Change, Request, Trigger, WatchEvent, WatchSpec};
 use api::{Key, Kind, KindInfo, Object};
 use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
 use client::{Component, EventSpec, Input, Outbox, Recorder};
-use network::{
-    Certificate, HttpRequest, HttpResponse, IpAddr, Payload, Reply, Response, Shards, To,
-};
+use network::{Certificate, HttpRequest, HttpResponse, IpAddr, Payload, Reply, Response, Shards};
 
 pub use config::{Config, Publish};
 use gateway::Gateways;
@@ -49,6 +52,10 @@ pub struct IngressController {
     ingresses: BTreeMap<Key, Arc<Ingress>>,
     services: Shards<Key, Arc<Service>>,
     slices: Shards<Key, Arc<BTreeMap<Str, Arc<EndpointSlice>>>>,
+    /// The changed EndpointSlices that nginx doesn't know yet, and whether each was deleted.
+    unsynced: BTreeMap<Key, (Arc<EndpointSlice>, bool)>,
+    sync_at: Option<Instant>,
+    secrets: Shards<Key, Arc<Secret>>,
     /// The certificates from TLS Secrets.
     certificates: Shards<Key, Arc<Certificate>>,
     /// The self-signed fallback certificate.
@@ -56,6 +63,8 @@ pub struct IngressController {
     routes: Arc<Routes>,
     stale: bool,
     turns: HashMap<Backend, usize>,
+    /// The number of requests that each canary was considered for.
+    canary_turns: HashMap<Backend, usize>,
     /// Added to every round-robin counter.
     skipped_turns: usize,
     gateways: Gateways,
@@ -76,11 +85,15 @@ impl IngressController {
             ingresses: BTreeMap::new(),
             services: Shards::default(),
             slices: Shards::default(),
+            unsynced: BTreeMap::new(),
+            sync_at: None,
+            secrets: Shards::default(),
             certificates: Shards::default(),
             fake: Arc::new(certificate::fake(Instant::START)),
             routes: Arc::default(),
             stale: false,
             turns: HashMap::default(),
+            canary_turns: HashMap::default(),
             skipped_turns: 0,
             gateways: Gateways::default(),
             recorder: Recorder::new("nginx-ingress-controller", "", "nginx-ingress-controller"),
@@ -142,6 +155,9 @@ impl IngressController {
                 None => respond(page::error(404)),
             };
         };
+        if shell::bytes::len(&request.body) > route.body_bytes_max {
+            return respond(page::error(413));
+        }
         if self.redirects(request, &route) {
             let to = format!("https://{host}{}", request.path);
             return redirect(308, to);
@@ -158,9 +174,16 @@ impl IngressController {
             let scheme = if request.tls { "https" } else { "http" };
             return redirect(302, format!("{scheme}://{}{root}", request.host));
         }
+        if let Some(auth) = &route.auth {
+            let secret = auth.secret.as_ref().and_then(|key| self.secrets.get(key));
+            if let Some(rejection) = auth.reject(secret.map(|secret| &**secret), request) {
+                return respond(rejection);
+            }
+        }
+        let backend = self.backend_for(&route, request);
         let mut next = request.clone();
         next.path = rewrite::apply(&route, &request.path);
-        self.proxy_request(&next, client, &route.backend, route.https)
+        self.proxy_request(&next, client, backend, route.https)
     }
 
     /// Proxies a request to one of a backend's Pods.
@@ -191,46 +214,6 @@ impl IngressController {
         let secured = self.routes.secret(request.hostname()).is_some();
         let wanted = route.ssl_redirect.unwrap_or(self.config.ssl_redirect);
         !request.tls && (wanted && secured || route.force_ssl_redirect)
-    }
-
-    /// Picks a backend's next endpoint, round-robin.
-    fn pick(&mut self, backend: &Backend) -> Option<(To, u16)> {
-        let service = self.services.get(&backend.service)?;
-        let port = service.spec.ports.iter().find(|port| match &backend.port {
-            PortRef::Number(number) => port.port == i32::from(*number),
-            PortRef::Name(name) => port.name == *name,
-            PortRef::First => true,
-        });
-        if service.spec.type_ == "ExternalName" {
-            let number = match (&backend.port, port) {
-                (PortRef::Number(number), _) => *number,
-                (_, Some(port)) => u16::try_from(port.port).ok()?,
-                _ => return None,
-            };
-            return Some((To::Name(service.spec.external_name.clone()), number));
-        }
-        let endpoints = self.endpoints(&backend.service, &port?.name);
-        let turn = self.turns.entry(backend.clone()).or_default();
-        let (ip, port) =
-            *endpoints.get(turn.wrapping_add(self.skipped_turns) % endpoints.len().max(1))?;
-        *turn = turn.wrapping_add(1);
-        Some((To::Ip(ip), port))
-    }
-
-    /// Ready endpoints of a Service's port, in order.
-    fn endpoints(&self, service: &Key, port: &str) -> Vec<(IpAddr, u16)> {
-        let mut found = Vec::new();
-        for slice in self.slices.get(service).iter().flat_map(|slices| slices.values()) {
-            let named = slice.ports.iter().find(|p| p.name.as_deref().unwrap_or("") == port);
-            let number = named.and_then(|p| u16::try_from(p.port?).ok());
-            let Some(number) = number else { continue };
-            let ready = slice.endpoints.iter().filter(|e| e.conditions.ready.unwrap_or(true));
-            let ips = ready.filter_map(|e| e.addresses.first()?.parse().ok());
-            found.extend(ips.map(|ip: IpAddr| (ip, number)));
-        }
-        base::sort::naturally(&mut found);
-        found.dedup();
-        found
     }
 
     /// Whether an Ingress is of a class that this controller serves.
@@ -269,19 +252,17 @@ impl IngressController {
                 if let Some(service) = object.arc::<Service>().filter(|_| !gone) {
                     self.services.insert(key, service);
                 }
-                self.gateways.services_changed(trigger);
+                self.gateways.references_changed(trigger);
             }
             SLICES => {
                 if let Some(slice) = object.arc::<EndpointSlice>() {
-                    self.apply_slice(slice, gone);
+                    self.slice_changed(now, slice, gone);
                 }
             }
-            SECRETS => {
-                self.certificates.remove(&key);
-                let secret = object.get::<Secret>().filter(|_| !gone);
-                if let Some(certificate) = secret.and_then(certificate::of_secret) {
-                    self.certificates.insert(key, Arc::new(certificate));
-                }
+            SECRETS => self.apply_secret(key, object.arc().filter(|_| !gone)),
+            NAMESPACES => {
+                let labels = (!gone).then(|| object.meta().labels.clone());
+                self.gateways.namespace_changed(key.name, labels, trigger);
             }
             _ => self
                 .gateways
@@ -315,19 +296,14 @@ impl IngressController {
         self.ingresses.insert(key, ingress);
     }
 
-    fn apply_slice(&mut self, slice: Arc<EndpointSlice>, gone: bool) {
-        let Some(service) = slice.metadata.labels.get(SERVICE_NAME_LABEL) else { return };
-        let key = Key::new(slice.metadata.namespace.clone(), service.clone());
-        let mut slices = self.slices.remove(&key).unwrap_or_default();
-        let by_name = Arc::make_mut(&mut slices);
-        if gone {
-            by_name.remove(&slice.metadata.name);
-        } else {
-            by_name.insert(slice.metadata.name.clone(), slice);
+    fn apply_secret(&mut self, key: Key, secret: Option<Arc<Secret>>) {
+        self.secrets.remove(&key);
+        self.certificates.remove(&key);
+        let Some(secret) = secret else { return };
+        if let Some(certificate) = certificate::of_secret(&secret) {
+            self.certificates.insert(key.clone(), Arc::new(certificate));
         }
-        if !slices.is_empty() {
-            self.slices.insert(key, slices);
-        }
+        self.secrets.insert(key, secret);
     }
 
     fn all_unsure(&mut self, trigger: Trigger) {
@@ -341,13 +317,17 @@ impl IngressController {
             CLASSES => self.classes.clear(),
             INGRESSES => self.ingresses.clear(),
             SERVICES => self.services = Shards::default(),
-            SLICES => self.slices = Shards::default(),
-            SECRETS => self.certificates = Shards::default(),
+            SLICES => (self.slices, self.unsynced) = Default::default(),
+            SECRETS => (self.secrets, self.certificates) = Default::default(),
+            NAMESPACES => self.gateways.namespaces.clear(),
             _ => self.gateways.clear(watch - BUILTIN_WATCHES),
         }
         self.stale = true;
         for object in objects {
             self.apply(now, watch, WatchEvent { change: Change::Added, object, revision });
+        }
+        if watch == SLICES {
+            self.sync_endpoints();
         }
     }
 
@@ -461,8 +441,9 @@ const INGRESSES: usize = 1;
 const SERVICES: usize = 2;
 const SLICES: usize = 3;
 const SECRETS: usize = 4;
+const NAMESPACES: usize = 5;
 /// The number of initial watches. Gateway API watches follow once those kinds are served.
-const BUILTIN_WATCHES: usize = 5;
+const BUILTIN_WATCHES: usize = 6;
 
 impl Component for IngressController {
     fn name(&self) -> &str {
@@ -470,8 +451,14 @@ impl Component for IngressController {
     }
 
     fn interests(&self) -> Vec<WatchSpec> {
-        let kinds =
-            [IngressClass::INFO, Ingress::INFO, Service::INFO, EndpointSlice::INFO, Secret::INFO];
+        let kinds = [
+            IngressClass::INFO,
+            Ingress::INFO,
+            Service::INFO,
+            EndpointSlice::INFO,
+            Secret::INFO,
+            Namespace::INFO,
+        ];
         kinds.map(WatchSpec::all).to_vec()
     }
 
@@ -494,6 +481,9 @@ impl Component for IngressController {
             Input::Wake => self.retry_at = self.retry_at.filter(|at| *at > now),
             Input::Called(..) | Input::Cloud(..) => {}
         }
+        if self.sync_at.is_some_and(|at| at <= now) {
+            self.sync_endpoints();
+        }
         self.refresh();
         self.refresh_gateways();
         self.write_status(out);
@@ -504,7 +494,7 @@ impl Component for IngressController {
     }
 
     fn next_wake(&self) -> Option<Instant> {
-        self.retry_at
+        self.retry_at.into_iter().chain(self.sync_at).min()
     }
 }
 

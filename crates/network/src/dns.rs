@@ -159,6 +159,8 @@ pub enum Code {
     NameError,
     /// SERVFAIL: the server could not resolve the name.
     ServerFailure,
+    /// REFUSED: the server isn't configured for the name's zone.
+    Refused,
 }
 
 /// A DNS response.
@@ -217,6 +219,7 @@ impl Code {
             Code::Success => "NOERROR",
             Code::NameError => "NXDOMAIN",
             Code::ServerFailure => "SERVFAIL",
+            Code::Refused => "REFUSED",
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::connection::Connection;
 use crate::dns::QUERY_TIMEOUT;
 use crate::evaluate::{Entry, Verdict, evaluate};
 use crate::packet::{HttpRequest, HttpResponse, Packet, Payload, Protocol};
-use crate::request::{Call, Origin, Reply, To, Trust, World};
+use crate::request::{Call, Origin, Reply, Retry, To, Trust, World};
 use crate::resolver::{DnsReply, ResolvConf};
 use crate::trace::{Hop, NoAddress, Outcome, Place, Response, Trace, What};
 use crate::upstream::{self, Upstream};
@@ -24,6 +24,8 @@ const FORWARDS_MAX: usize = 8;
 const DNS_WORK: Duration = Duration::micros(150);
 /// The initial retransmission timeout, which doubles on each retry.
 const RESEND_AFTER: Duration = Duration::secs(1);
+/// The time after which Linux gives up connecting, with the default `tcp_syn_retries` of 6.
+const CONNECT_TIMEOUT: Duration = Duration::secs(127);
 /// A proxy's upstream connect timeout.
 const PROXY_CONNECT_TIMEOUT: Duration = Duration::secs(5);
 /// A proxy's upstream read timeout.
@@ -50,6 +52,19 @@ pub struct Journey {
     reused: bool,
     /// The number of servers that wait for this request as a call to a dependency.
     depth: u8,
+    /// The HTTP proxy that made the current call.
+    proxy: Option<Box<Proxy>>,
+}
+
+/// What an HTTP proxy needs to try another upstream server.
+#[derive(Clone, Debug)]
+struct Proxy {
+    place: Place,
+    /// The request as the proxy received it.
+    request: HttpRequest,
+    /// The number of hops up to the proxy.
+    hops: usize,
+    attempts: usize,
 }
 
 /// The next step of a request.
@@ -99,6 +114,7 @@ impl Journey {
             behind_http_proxy: false,
             reused: false,
             depth: 0,
+            proxy: None,
         }
     }
 
@@ -125,7 +141,7 @@ impl Journey {
                     self.arrival = Some(arrival);
                     Step::Arrives(self.began + self.spent)
                 }
-                Err(outcome) => self.end(outcome),
+                Err(outcome) => self.retry_or_end(world, outcome),
             },
         }
     }
@@ -181,7 +197,7 @@ impl Journey {
             Ok(arrival) => Ok(arrival),
             Err(Failure::Refused) => Err(Outcome::Refused(to)),
             Err(Failure::Lost) => {
-                self.wait_for_timeout(PROXY_CONNECT_TIMEOUT);
+                self.wait_for_connect_timeout();
                 Err(Outcome::ConnectTimeout(to))
             }
         }
@@ -216,6 +232,16 @@ impl Journey {
         self.spent = if self.proxies > 0 { self.spent + proxy } else { client_timeout };
     }
 
+    /// Advances time until the current call's connection attempt fails, at the latest when the
+    /// kernel gives up.
+    fn wait_for_connect_timeout(&mut self) {
+        let gives_up = self.spent + CONNECT_TIMEOUT;
+        self.wait_for_timeout(PROXY_CONNECT_TIMEOUT);
+        if self.call.protocol == Protocol::Tcp {
+            self.spent = self.spent.min(gives_up);
+        }
+    }
+
     /// Delivers the request to the process at the destination.
     fn arrive(&mut self, world: &mut World<'_>, mut arrival: Arrival) -> Step {
         let (to, round_trip) = (arrival.to, arrival.delay * 2);
@@ -247,8 +273,8 @@ impl Journey {
         let Arrival { place, client, .. } = arrival;
         if matches!(reply, Reply::Lost) {
             self.hop(Duration::ZERO, What::Nowhere { to: place.at });
-            self.wait_for_timeout(PROXY_CONNECT_TIMEOUT);
-            return self.end(Outcome::ConnectTimeout(to));
+            self.wait_for_connect_timeout();
+            return self.retry_or_end(world, Outcome::ConnectTimeout(to));
         }
         let listening = !matches!(reply, Reply::NotListening);
         self.hop(round_trip, What::Arrive { place: place.clone(), client, listening });
@@ -273,7 +299,7 @@ impl Journey {
             }
             Reply::Forward { after, to: next, port, payload } => {
                 self.spent = self.spent + after + round_trip;
-                return self.forward(place.origin(), next, port, payload);
+                return self.forward(place, next, port, payload);
             }
             Reply::Calls { .. } if self.depth >= upstream::DEPTH_MAX => gateway(508),
             Reply::Calls { after, calls, responder } => {
@@ -283,6 +309,26 @@ impl Journey {
                 Outcome::Answered(Response::Http(responder.respond(&outcomes)))
             }
         };
+        self.retry_or_end(world, outcome)
+    }
+
+    /// Ends the request, unless a proxy failed to connect and has another server to try. The trace
+    /// keeps only the last attempt.
+    fn retry_or_end(&mut self, world: &World<'_>, outcome: Outcome) -> Step {
+        if let (Outcome::Refused(failed) | Outcome::ConnectTimeout(failed), Some(proxy)) =
+            (&outcome, &mut self.proxy)
+            && self.spent < self.call.timeout
+        {
+            proxy.attempts += 1;
+            let timed_out = matches!(outcome, Outcome::ConnectTimeout(_));
+            let retry = Retry { failed: *failed, timed_out, attempts: proxy.attempts };
+            if let Some(next) = world.site.next_upstream(&proxy.place, &proxy.request, &retry) {
+                self.hops.truncate(proxy.hops);
+                self.place = Some(proxy.place.clone());
+                (self.call.to, self.call.port) = (To::Ip(next.ip()), next.port());
+                return Step::Arrives(self.began + self.spent);
+            }
+        }
         self.end(outcome)
     }
 
@@ -341,7 +387,7 @@ impl Journey {
     }
 
     /// Starts a proxy's upstream request.
-    fn forward(&mut self, from: Origin, to: To, port: u16, payload: Payload) -> Step {
+    fn forward(&mut self, place: Place, to: To, port: u16, payload: Payload) -> Step {
         self.behind_http_proxy |= matches!(self.call.payload, Payload::Http(_));
         self.proxies += 1;
         if self.proxies > FORWARDS_MAX {
@@ -350,9 +396,14 @@ impl Journey {
         let call = Call {
             timeout: self.call.timeout,
             detail: self.call.detail,
-            ..Call::new(from, to, port, payload)
+            ..Call::new(place.origin(), to, port, payload)
         };
-        self.call = call;
+        self.proxy = match std::mem::replace(&mut self.call, call).payload {
+            Payload::Http(request) => {
+                Some(Box::new(Proxy { place, request, hops: self.hops.len(), attempts: 0 }))
+            }
+            _ => None,
+        };
         Step::Arrives(self.began + self.spent)
     }
 

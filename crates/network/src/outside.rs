@@ -92,6 +92,12 @@ impl Outside {
         at.port() == 53 && (known || at.ip() == GATEWAY)
     }
 
+    /// Returns whether CoreDNS can forward queries to an address: a resolver, or a host that the
+    /// scenario defines.
+    pub fn resolves(&self, ip: IpAddr) -> bool {
+        self.is_resolver(SocketAddr::new(ip, 53)) || self.hosts.iter().any(|host| host.ip() == ip)
+    }
+
     /// Returns public DNS's response to a question.
     pub fn answer(&self, question: &Question, ttl: u32) -> Answer {
         let Some(ip) = self.resolve(&question.name) else { return Answer::of(Code::NameError) };

@@ -1,6 +1,6 @@
 //! Requests over the cluster network, as used by probes, clients and traces.
 
-use core::net::IpAddr;
+use core::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use base::{Duration, Instant, Rng, Str};
@@ -11,7 +11,7 @@ use crate::conntrack::NodeState;
 use crate::dns::{self, Question};
 use crate::fabric::Fabric;
 use crate::journey::Journey;
-use crate::packet::{Payload, Protocol};
+use crate::packet::{HttpRequest, Payload, Protocol};
 use crate::resolver::{DnsReply, ResolvConf};
 use crate::tables::Tables;
 use crate::trace::{Place, Response, Trace};
@@ -145,6 +145,28 @@ pub trait Environment {
         let _ = (place, server_name);
         None
     }
+
+    /// Returns the address that the proxy at `place` tries next for a client's request, if any.
+    fn next_upstream(
+        &self,
+        place: &Place,
+        request: &HttpRequest,
+        retry: &Retry,
+    ) -> Option<SocketAddr> {
+        let _ = (place, request, retry);
+        None
+    }
+}
+
+/// A proxy's failed attempt to connect to an upstream server.
+#[derive(Clone, Copy, Debug)]
+pub struct Retry {
+    /// The server's address.
+    pub failed: SocketAddr,
+    /// Whether the attempt timed out, instead of being refused.
+    pub timed_out: bool,
+    /// The number of attempts so far.
+    pub attempts: usize,
 }
 
 /// A process's reaction to a request.

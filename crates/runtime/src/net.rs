@@ -308,7 +308,7 @@ fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> ToolStart
                 "+noall" => Form::Answer,
                 _ => form,
             };
-        } else if name == "dig" && !plain.is_empty() && Type::parse(arg).is_some() {
+        } else if name == "dig" && Type::parse(arg).is_some() {
             kind = Type::parse(arg);
         } else {
             plain.push(arg);

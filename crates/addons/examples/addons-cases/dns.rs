@@ -31,11 +31,12 @@ pub fn run(document: &Json, report: &mut Report<'_>) {
 
 fn check(dns: &Dns, case: &Json, name: &str, kind: &str) -> Result<(), String> {
     let kind = Type::parse(kind).ok_or("unknown type")?;
-    let Answer { code, answers, authority, extra } = dns.query(name, kind);
+    let Answer { code, answers, authority, extra } = dns.query([10, 244, 0, 2].into(), name, kind);
     let code = match code {
         Code::Success => "Success",
         Code::NameError => "NameError",
         Code::ServerFailure => "ServerFailure",
+        Code::Refused => "Refused",
     };
     same("code", &[code.to_string()], &[text(case, "rcode").to_string()])?;
     for (section, records) in [("answer", answers), ("ns", authority), ("extra", extra)] {

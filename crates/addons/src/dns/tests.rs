@@ -8,6 +8,8 @@ use api::discovery::v1::{Endpoint, EndpointConditions, EndpointPort};
 use api::meta::v1::ObjectMeta;
 use base::Str;
 
+const POD: IpAddr = IpAddr::V4(network::Ipv4Addr::new(10, 244, 0, 2));
+
 fn meta(namespace: &str, name: &str) -> Arc<ObjectMeta> {
     let (namespace, name) = (namespace.into(), name.into());
     Arc::new(ObjectMeta { namespace, name, ..ObjectMeta::default() })
@@ -70,7 +72,7 @@ fn server() -> Dns {
 
 /// Checks the code and the data of all answers.
 fn check(name: &str, kind: &str, want: &str) {
-    let answer = server().query(name, Type::parse(kind).unwrap());
+    let answer = server().query(POD, name, Type::parse(kind).unwrap());
     let data = |r: &Record| r.to_string().split(' ').skip(4).collect::<Vec<_>>().join(" ");
     let data: Vec<String> = answer.answers.iter().map(data).collect();
     let got = format!("{} {}", answer.code.name(), data.join(", "));
@@ -130,14 +132,14 @@ fn forwards_external_names() {
 fn only_cluster_names_fail_before_sync() {
     let mut dns = server();
     dns.handle(Instant::START, Input::Start, &mut Outbox::default());
-    assert_eq!(dns.addresses("web.default.svc.cluster.local."), DnsReply::ServerFailure);
-    assert_ne!(dns.addresses("example.com."), DnsReply::ServerFailure);
+    assert_eq!(dns.addresses(POD, "web.default.svc.cluster.local."), DnsReply::ServerFailure);
+    assert_ne!(dns.addresses(POD, "example.com."), DnsReply::ServerFailure);
 }
 
 #[test]
 fn answers_rotate_round_robin() {
     let mut dns = server();
-    let mut first = || match dns.addresses("db.default.svc.cluster.local.") {
+    let mut first = || match dns.addresses(POD, "db.default.svc.cluster.local.") {
         DnsReply::Addresses(ips) => ips[0],
         other => panic!("{other:?}"),
     };
@@ -150,6 +152,6 @@ fn a_deleted_service_is_gone() {
     let object = service("web", "10.96.0.1");
     let events = vec![WatchEvent { change: Change::Deleted, object, revision: 2 }];
     dns.handle(Instant::START, Input::Watch { watch: 0, events }, &mut Outbox::default());
-    let reply = dns.addresses("web.default.svc.cluster.local.");
+    let reply = dns.addresses(POD, "web.default.svc.cluster.local.");
     assert_eq!(reply, DnsReply::NoSuchName);
 }

@@ -31,6 +31,8 @@ pub struct Zone {
     pub ttl: u32,
     /// The only namespaces served; all if `None`.
     pub exposed: Option<Arc<BTreeSet<Str>>>,
+    /// Whether names below `pod` resolve.
+    pub pod_records: bool,
     /// When the zone last changed, in seconds.
     pub serial: i64,
     pub(super) services: Shards<Key, Arc<Service>>,
@@ -44,6 +46,7 @@ impl Default for Zone {
             domain: lit!("cluster.local."),
             ttl: 30,
             exposed: None,
+            pod_records: true,
             serial: 0,
             services: Shards::default(),
             slices: Shards::default(),
@@ -113,11 +116,6 @@ impl Zone {
         }
     }
 
-    /// Whether a name is in the zone.
-    pub fn serves(&self, name: &str) -> bool {
-        self.before_domain(name).is_some()
-    }
-
     /// Answers a query. Returns `None` if it must be forwarded upstream.
     pub fn query(&self, name: &str, kind: Type, outside: Outside<'_>) -> Option<Answer> {
         let Some(rest) = self.before_domain(name) else {
@@ -173,7 +171,7 @@ impl Zone {
         match parse(rest) {
             Name::Apex | Name::Branch => nothing_there,
             Name::Namespace(namespace) if self.is_exposed(namespace) => nothing_there,
-            Name::Pod { address, namespace } if self.is_exposed(namespace) => {
+            Name::Pod { address, namespace } if self.pod_records && self.is_exposed(namespace) => {
                 let ip = undashed(address);
                 ip.map_or(Lookup::Nothing, |ip| {
                     let name = format!("{rest}.{}", self.domain);

@@ -3,11 +3,10 @@
 //! Known deviations:
 //! - Gateways share the ingress controller's Pods and address, so they listen only on ports 80 and
 //!   443.
-//! - ReferenceGrant isn't supported, so cross-namespace backends and certificates are rejected.
 //! - Filters other than RequestHeaderModifier, RequestRedirect and URLRewrite are ignored.
-//! - Namespaces can be selected only by their name label.
 
 pub mod filter;
+pub mod references;
 pub mod status;
 pub mod table;
 
@@ -15,12 +14,13 @@ use std::sync::Arc;
 
 use api::json::Json;
 use api::wire::{Cause, Change, Request, Trigger, WatchEvent, WatchSpec};
-use api::{Decode, Key, KindInfo, Object};
+use api::{Decode, Key, KindInfo, Map, Object};
 use base::{BTreeMap, Instant, Str, lit};
 use client::Outbox;
 use network::{HttpRequest, IpAddr, Reply};
 
-use super::{IngressController, RETRY_AFTER, page, redirect, respond};
+use super::{Backend, IngressController, RETRY_AFTER, page, redirect, respond};
+use references::References;
 use status::Addresses;
 use table::{ObjectView, Rule, Table};
 
@@ -34,12 +34,15 @@ pub(super) const BIT: u64 = 1 << 62;
 const CLASS: &str = "GatewayClass";
 const GATEWAY: &str = "Gateway";
 const ROUTE: &str = "HTTPRoute";
+const GRANT: &str = "ReferenceGrant";
 
 /// The cached Gateway API objects and their routing table.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Gateways {
     /// The kinds in the order in which they are watched, with their objects.
     watched: Vec<(&'static KindInfo, BTreeMap<Key, Object>)>,
+    /// The labels of each namespace.
+    pub(super) namespaces: BTreeMap<Str, Map<Str>>,
     table: Arc<Table>,
     /// Set when the routing table must be rebuilt.
     stale: Option<Trigger>,
@@ -53,7 +56,7 @@ pub(super) struct Gateways {
 impl Gateways {
     /// Registers and returns a watch if the custom kind is one of the Gateway API kinds in use.
     pub(super) fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
-        let ours = kind.group == GROUP && [CLASS, GATEWAY, ROUTE].contains(&kind.kind);
+        let ours = kind.group == GROUP && [CLASS, GATEWAY, ROUTE, GRANT].contains(&kind.kind);
         // Other API versions serve the same objects.
         if !ours || self.watched.iter().any(|(known, _)| known.kind == kind.kind) {
             return None;
@@ -85,8 +88,28 @@ impl Gateways {
         self.stale = Some(Trigger::Revision(event.revision));
     }
 
-    /// Handles a Service change, which may resolve or break backend references.
-    pub(super) fn services_changed(&mut self, trigger: Trigger) {
+    /// Handles new labels of a namespace, or its deletion.
+    pub(super) fn namespace_changed(
+        &mut self,
+        name: Str,
+        labels: Option<Map<Str>>,
+        trigger: Trigger,
+    ) {
+        match labels {
+            Some(labels) => self.namespaces.insert(name, labels),
+            None => self.namespaces.remove(&name),
+        };
+        self.references_changed(trigger);
+    }
+
+    /// Returns the backends of the rule that matches a request.
+    pub(super) fn backends(&self, request: &HttpRequest) -> Option<Vec<Backend>> {
+        let (rule, _) = self.table.find(request)?;
+        Some(rule.targets.iter().filter_map(|target| target.backend.clone()).collect())
+    }
+
+    /// Handles a change of a Service or namespace, which may resolve or break references.
+    pub(super) fn references_changed(&mut self, trigger: Trigger) {
         if self.all(GATEWAY).next().is_some() {
             self.stale = Some(trigger);
         }
@@ -138,7 +161,10 @@ impl IngressController {
             let service = self.services.get(key);
             service.is_some_and(|s| s.spec.ports.iter().any(|p| p.port == i32::from(port)))
         };
-        let table = Table::new(&gateways, &routes, &has_port);
+        let grants: Vec<ObjectView<'_>> = known.all(GRANT).map(|(_, one)| given(one)).collect();
+        let references =
+            References { has_port: &has_port, namespaces: &known.namespaces, grants: &grants };
+        let table = Table::new(&gateways, &routes, references);
         let left = |rule: &Rule| (rule.route.clone(), rule.number);
         let left: Vec<(Key, usize)> = table.rules().map(left).collect();
         self.gateways.turns.retain(|key, _| left.contains(key));

@@ -6,6 +6,7 @@ use network::HttpResponse;
 /// The page for a status code.
 pub fn error(status: u16) -> HttpResponse {
     let words = match status {
+        401 => "Authorization Required",
         503 => "Service Temporarily Unavailable",
         _ => HttpResponse::new(status, "").reason(),
     };

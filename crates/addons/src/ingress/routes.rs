@@ -1,14 +1,15 @@
 //! The Ingress routing table: maps a host and path to a backend.
-//!
-//! The supported annotations are `rewrite-target`, `use-regex`, `ssl-redirect`,
-//! `force-ssl-redirect`, `permanent-redirect` and its code, `temporal-redirect`, `app-root`,
-//! `whitelist-source-range` and `backend-protocol`.
 
 use api::Key;
+use api::core::v1::{ServicePort, ServiceSpec};
 use api::networking::v1::{HTTPIngressPath, Ingress, IngressBackend};
 use base::{BTreeMap, Str};
 use network::Cidr;
 use shell::regex::Regex;
+
+use super::annotations::{Annotations, NextUpstream};
+use super::auth::BasicAuth;
+use super::canary::Canary;
 
 /// All routes of a controller.
 #[derive(Clone, Debug, Default)]
@@ -59,6 +60,14 @@ pub struct Route {
     pub app_root: Option<Str>,
     /// The allowed source CIDRs. Empty allows all.
     pub source_ranges: Vec<Cidr>,
+    /// The authentication that requests need.
+    pub auth: Option<BasicAuth>,
+    /// The size limit of a request body.
+    pub body_bytes_max: usize,
+    /// The retry policy.
+    pub next_upstream: NextUpstream,
+    /// The canary Ingress for the same host and path.
+    pub canary: Option<Box<Canary>>,
 }
 
 /// How a path is compared.
@@ -92,6 +101,17 @@ pub enum PortRef {
     First,
 }
 
+impl PortRef {
+    /// Finds the port in a Service.
+    pub fn find<'a>(&self, service: &'a ServiceSpec) -> Option<&'a ServicePort> {
+        service.ports.iter().find(|port| match self {
+            PortRef::Number(number) => port.port == i32::from(*number),
+            PortRef::Name(name) => port.name == *name,
+            PortRef::First => true,
+        })
+    }
+}
+
 impl Backend {
     /// The first port of a Service.
     pub fn first_port(service: Key) -> Backend {
@@ -106,9 +126,10 @@ impl Routes {
         let mut all: Vec<&Ingress> = ingresses.collect();
         base::sort::by_key(&mut all, |i| (i.metadata.creation_timestamp, Key::of(&i.metadata)));
         let mut routes = Routes::default();
-        for ingress in all {
-            routes.add(ingress);
-        }
+        let is_canary = |it: &&Ingress| Annotations(&it.metadata).flag("canary") == Some(true);
+        let (canaries, primaries): (Vec<_>, Vec<_>) = all.into_iter().partition(is_canary);
+        primaries.into_iter().for_each(|ingress| routes.add(ingress));
+        canaries.into_iter().for_each(|ingress| routes.add_canary(ingress));
         for host in routes.hosts.values_mut() {
             base::sort::by_key(&mut host.paths, |r| (std::cmp::Reverse(r.path.len()), r.kind));
             if host.paths.iter().any(|route| route.regular) {
@@ -149,6 +170,27 @@ impl Routes {
                 self.certificates.entry(host).or_insert_with(|| secret.clone());
             }
         }
+    }
+
+    /// Attaches a canary to the routes with its hosts and paths. On its own, it serves nothing.
+    fn add_canary(&mut self, ingress: &Ingress) {
+        let attach = |primary: Option<&mut Route>, own: Option<Route>| {
+            if let Some((primary, own)) = primary.zip(own) {
+                let canary = Canary::new(Annotations(&ingress.metadata), own.backend);
+                primary.canary.get_or_insert_with(|| Box::new(canary));
+            }
+        };
+        for rule in &ingress.spec.rules {
+            let Some(host) = self.hosts.get_mut(&*rule.host.to_ascii_lowercase()) else { continue };
+            for path in rule.http.iter().flat_map(|http| &http.paths) {
+                let Some(own) = route(ingress, &rule.host, path) else { continue };
+                let primary =
+                    host.paths.iter_mut().find(|r| r.path == own.path && r.kind == own.kind);
+                attach(primary, Some(own));
+            }
+        }
+        let default = ingress.spec.default_backend.as_ref();
+        attach(self.fallback.as_mut(), default.and_then(|it| default_route(ingress, it)));
     }
 
     /// The route of a request: the host's own rules, a wildcard's, those for all hosts, then default backends.
@@ -228,9 +270,9 @@ fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
         _ => PortRef::Name(service.port.name.clone()),
     };
     let meta = &ingress.metadata;
-    let note =
-        |name: &str| meta.annotations.get(&format!("nginx.ingress.kubernetes.io/{name}")).cloned();
-    let flag = |name: &str| note(name).map(|value| value == "true");
+    let annotations = Annotations(meta);
+    let note = |name: &str| annotations.text(name);
+    let flag = |name: &str| annotations.flag(name);
     let rewrite = note("rewrite-target");
     let code = || note("permanent-redirect-code").and_then(|code| code.parse().ok()).unwrap_or(301);
     let moved = note("permanent-redirect").map(|to| (code(), to));
@@ -242,6 +284,10 @@ fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
         redirect: moved.or(note("temporal-redirect").map(|to| (302, to))),
         app_root: note("app-root"),
         source_ranges: ranges.collect(),
+        auth: BasicAuth::new(annotations),
+        body_bytes_max: annotations.body_bytes_max(),
+        next_upstream: annotations.next_upstream(),
+        canary: None,
         ingress: Key::of(meta),
         host: Str::new(),
         path: Str::new(),

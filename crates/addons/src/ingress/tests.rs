@@ -10,6 +10,7 @@ use api::networking::v1::{
 };
 use api::wire::Verb;
 use api::{Bytes, Json};
+use network::To;
 
 fn meta(namespace: &str, name: &str) -> ObjectMeta {
     ObjectMeta { namespace: namespace.into(), name: name.into(), ..ObjectMeta::default() }

@@ -217,7 +217,7 @@ impl Environment for Hosts<'_> {
             return Some(found.map_or(DnsReply::NoSuchName, DnsReply::Addresses));
         }
         let dns = self.dns_at(place)?;
-        Some(published.map_or_else(|| dns.addresses(name), DnsReply::Addresses))
+        Some(published.map_or_else(|| dns.addresses(place.at.ip(), name), DnsReply::Addresses))
     }
 
     fn look_up(&mut self, place: &Place, question: &Question) -> Option<dns::Answer> {
@@ -226,7 +226,7 @@ impl Environment for Hosts<'_> {
             true => {
                 self.outside.is_resolver(place.at).then(|| self.outside.answer(question, 300))?
             }
-            false => self.dns_at(place)?.query(&question.name, question.kind),
+            false => self.dns_at(place)?.query(place.at.ip(), &question.name, question.kind),
         };
         let Some(ips) = published else { return Some(answer) };
         let mut answer = dns::Answer::of(dns::Code::Success);
@@ -289,6 +289,16 @@ impl Environment for Hosts<'_> {
             }
             (other, _) => other,
         }
+    }
+
+    fn next_upstream(
+        &self,
+        place: &Place,
+        request: &network::HttpRequest,
+        retry: &network::Retry,
+    ) -> Option<network::SocketAddr> {
+        let controller = self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))?;
+        controller.next_upstream(request, retry)
     }
 
     fn is_api_server(&self, place: &Place) -> bool {

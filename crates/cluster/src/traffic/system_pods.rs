@@ -61,6 +61,7 @@ impl Cluster {
         let controller = running(INGRESS_IMAGE);
         if pod.metadata.labels.text(DNS_LABEL) == Some("kube-dns") {
             self.system_pods.insert(ip, SystemPod::Dns);
+            self.with_dns(|dns| dns.pod_added(ip));
         } else if let Some(container) = controller {
             self.system_pods.insert(ip, SystemPod::Ingress);
             self.start_ingress(pod, container, node);
@@ -74,9 +75,19 @@ impl Cluster {
     pub(super) fn pod_removed(&mut self, ip: IpAddr) {
         self.fabric.remove_pod(ip);
         let was = self.system_pods.remove(&ip);
+        if was == Some(SystemPod::Dns) {
+            self.with_dns(|dns| dns.pod_removed(ip));
+        }
         let left = self.system_pods.values().any(|system_pod| *system_pod == SystemPod::Ingress);
         if was == Some(SystemPod::Ingress) && !left {
             self.pids_of(ComponentKind::Ingress, "").into_iter().for_each(|pid| self.stop(pid));
+        }
+    }
+
+    fn with_dns(&mut self, change: impl FnOnce(&mut addons::Dns)) {
+        let pid = self.pids_of(ComponentKind::Dns, "").first().copied();
+        if let Some(Body::Dns(dns)) = pid.map(|pid| &mut self.processes[pid].body) {
+            change(dns);
         }
     }
 

@@ -7,6 +7,7 @@ pub mod behavior;
 pub mod catalog;
 pub mod client;
 mod context;
+mod coredns;
 pub mod dependencies;
 pub mod description;
 mod file_server;

@@ -17,6 +17,7 @@ pub fn read(server: &mut Server, format: &str, line: &Line<'_>) -> Result<(), St
         "nginx" => return super::nginx::configure(server, line),
         "redis" => redis(server, line),
         "mysql" => mysql(server, line),
+        "coredns" => super::coredns::configure(server, line),
         "porter" => porter(server, line),
         _ => {}
     }

@@ -143,7 +143,7 @@ pub fn external_requests(
     services: &[&Service],
 ) -> Vec<(String, Call)> {
     let is_meant = |path_rule: &PathRule| {
-        path_rule.text.of.namespace == namespace
+        path_rule.namespace == namespace
             && services.iter().any(|one| Some(&one.metadata.name) == path_rule.service.as_ref())
     };
     let ask = |name: String,
@@ -262,7 +262,7 @@ fn row(
     let Some(service) = &path_rule.service else {
         return vec![Item { model: Model::Route(Box::new(model)), ..rule }];
     };
-    let at = Key::new(path_rule.text.of.namespace.clone(), service.clone());
+    let at = Key::new(path_rule.namespace.clone(), service.clone());
     let backend_key = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
     rule.edges.push(Edge {
         to: backend_key.clone(),

@@ -12,14 +12,13 @@ use network::HttpRequest;
 use shell::regex::Regex;
 
 use super::filter::Filter;
-use super::{GATEWAY, GROUP, text};
+use super::references::{References, target};
+use super::{GATEWAY, GROUP, ROUTE, text};
 use crate::ingress::routes::{Backend, PortRef, is_below};
 
-/// The label that every namespace has, with its own name.
-const NAME_LABEL: &str = "kubernetes.io/metadata.name";
 /// A prime stride through the total weight. It interleaves the backends while keeping their shares
 /// exact over a full cycle.
-const STRIDE: usize = 7_919;
+pub(crate) const STRIDE: usize = 7_919;
 
 /// An object of the Gateway API as the table reads it.
 #[derive(Clone, Copy, Debug)]
@@ -182,22 +181,22 @@ pub struct Table {
 }
 
 impl Table {
-    /// Builds the table for these Gateways. `has_port` checks whether a Service has a port.
+    /// Builds the table for these Gateways.
     pub fn new(
         gateways: &[ObjectView<'_>],
         routes: &[ObjectView<'_>],
-        has_port: &dyn Fn(&Key, u16) -> bool,
+        references: References<'_>,
     ) -> Table {
         let mut table = Table::default();
         for gateway in gateways {
             let listeners = gateway.spec.get("listeners").into_iter().flat_map(Json::items);
-            let listeners = listeners.map(|one| listener(gateway.meta, one)).collect();
+            let listeners = listeners.map(|one| listener(gateway.meta, one, references)).collect();
             table.listeners.insert(Key::of(gateway.meta), listeners);
         }
         let mut routes = routes.to_vec();
         base::sort::by_key(&mut routes, |r| (r.meta.creation_timestamp, Key::of(r.meta)));
         for route in routes {
-            table.add(route, has_port);
+            table.add(route, references);
         }
         // The most specific match comes first. On a tie, the older route wins.
         base::sort::by_key(&mut table.entries, |entry| {
@@ -209,9 +208,9 @@ impl Table {
         table
     }
 
-    fn add(&mut self, route: ObjectView<'_>, has_port: &dyn Fn(&Key, u16) -> bool) {
+    fn add(&mut self, route: ObjectView<'_>, references: References<'_>) {
         let key = Key::of(route.meta);
-        let (rules, unresolved) = rules(&key, route.spec, has_port);
+        let (rules, unresolved) = rules(&key, route.spec, references);
         let hosts = route.spec.get("hostnames").into_iter().flat_map(Json::items);
         let mut hosts: Vec<Str> =
             hosts.filter_map(Json::as_str).map(|host| host.to_ascii_lowercase().into()).collect();
@@ -220,7 +219,7 @@ impl Table {
         }
         for parent in route.spec.get("parentRefs").into_iter().flat_map(Json::items) {
             let Some(listeners) = self.parent(parent, &key) else { continue };
-            let found = attach(listeners, parent, &key, &hosts);
+            let found = attach(listeners, parent, &key, &hosts, references);
             let (refused, ways) = match found {
                 Ok(ways) => (None, ways),
                 Err(problem) => (Some(problem), Vec::new()),
@@ -243,9 +242,7 @@ impl Table {
         if !is("group", GROUP) || !is("kind", GATEWAY) {
             return None;
         }
-        let namespace = parent.get("namespace").and_then(Json::as_str);
-        let namespace = namespace.map_or(route.namespace.clone(), Str::from);
-        self.listeners.get_mut(&Key::new(namespace, text(parent, "name")))
+        self.listeners.get_mut(&target(parent, &route.namespace))
     }
 
     /// Returns the rule that matches a request, and the matched path prefix.
@@ -279,7 +276,7 @@ impl Table {
     }
 }
 
-fn listener(gateway: &ObjectMeta, given: &Json) -> Listener {
+fn listener(gateway: &ObjectMeta, given: &Json, references: References<'_>) -> Listener {
     let protocol = text(given, "protocol");
     let port = given.get("port").and_then(Json::as_i64).unwrap_or_default();
     let tls = protocol == "HTTPS";
@@ -291,9 +288,13 @@ fn listener(gateway: &ObjectMeta, given: &Json) -> Listener {
         _ => Some(("UnsupportedProtocol", format!("Protocol {protocol} is not supported"))),
     };
     let certificate = given.at(&["tls", "certificateRefs"]).and_then(|all| all.items().first());
-    let namespace = certificate.map(|one| text(one, "namespace")).unwrap_or_default();
-    if !namespace.is_empty() && namespace != gateway.namespace {
-        problem = Some(("RefNotPermitted", "No grant lets the Gateway read that Secret".into()));
+    let secret = certificate.map(|one| target(one, &gateway.namespace));
+    if let Some(secret) = &secret
+        && !references.permits(GATEWAY, &gateway.namespace, "Secret", secret)
+    {
+        let message =
+            format!("Certificate ref to secret {secret} not permitted by any ReferenceGrant");
+        problem = Some(("RefNotPermitted", message));
     }
     let allowed = given.at(&["allowedRoutes", "namespaces"]);
     let from = match allowed.map(|allowed| text(allowed, "from")).as_deref() {
@@ -309,7 +310,7 @@ fn listener(gateway: &ObjectMeta, given: &Json) -> Listener {
         port,
         tls,
         host: text(given, "hostname").to_ascii_lowercase().into(),
-        secret: certificate.map(|one| Key::new(gateway.namespace.clone(), text(one, "name"))),
+        secret,
         problem,
         routes: 0,
         from,
@@ -343,6 +344,7 @@ fn attach(
     parent: &Json,
     route: &Key,
     hosts: &[Str],
+    references: References<'_>,
 ) -> Result<Vec<(bool, Str)>, Problem> {
     let section = parent.get("sectionName").and_then(Json::as_str);
     let port = parent.get("port").and_then(Json::as_i64);
@@ -351,10 +353,8 @@ fn attach(
     };
     let lets_in = |l: &Listener| match &l.from {
         Namespaces::All => true,
-        Namespaces::Same => is_same_namespace(parent, &route.namespace),
-        Namespaces::Selected(selector) => {
-            selector.matches(|label| (label == NAME_LABEL).then_some(&*route.namespace))
-        }
+        Namespaces::Same => target(parent, &route.namespace).namespace == route.namespace,
+        Namespaces::Selected(selector) => references.selects(selector, &route.namespace),
     };
     if !listeners.iter().any(&meant) {
         return Err(("NoMatchingParent", "The Gateway has no such listener".into()));
@@ -382,12 +382,6 @@ fn attach(
     Ok(ways)
 }
 
-/// Whether a reference stays in the namespace of the route: it names none, or that one.
-fn is_same_namespace(reference: &Json, route_namespace: &Str) -> bool {
-    let named = text(reference, "namespace");
-    named.is_empty() || named == *route_namespace
-}
-
 /// Intersects two hostnames, returning the more specific one.
 fn common(a: &Str, b: &Str) -> Option<Str> {
     match () {
@@ -405,15 +399,11 @@ fn covers(wildcard: &str, name: &str) -> bool {
 type Rules = Vec<(Arc<Rule>, Vec<Json>)>;
 
 /// Parses a route's rules and matches, and reports the first unresolved reference.
-fn rules(
-    route: &Key,
-    spec: &Json,
-    has_port: &dyn Fn(&Key, u16) -> bool,
-) -> (Rules, Option<Problem>) {
+fn rules(route: &Key, spec: &Json, references: References<'_>) -> (Rules, Option<Problem>) {
     let mut problem = None;
-    let mut target = |given: &Json| {
+    let mut weighted = |given: &Json| {
         let weight = given.get("weight").and_then(Json::as_i64).unwrap_or(1);
-        let found = backend(route, given, has_port);
+        let found = backend(route, given, references);
         let backend = found.map_err(|found| problem.get_or_insert(found).clone()).ok();
         Target { backend, weight: usize::try_from(weight).unwrap_or(0) }
     };
@@ -423,7 +413,7 @@ fn rules(
         let rule = Rule {
             route: route.clone(),
             number,
-            targets: list("backendRefs").map(&mut target).collect(),
+            targets: list("backendRefs").map(&mut weighted).collect(),
             filters: list("filters").filter_map(Filter::new).collect(),
         };
         let mut matches: Vec<Json> = list("matches").cloned().collect();
@@ -436,21 +426,19 @@ fn rules(
     (rules, problem)
 }
 
-fn backend(
-    route: &Key,
-    given: &Json,
-    has_port: &dyn Fn(&Key, u16) -> bool,
-) -> Result<Backend, Problem> {
+fn backend(route: &Key, given: &Json, references: References<'_>) -> Result<Backend, Problem> {
     let (name, kind) = (text(given, "name"), text(given, "kind"));
     if !kind.is_empty() && kind != "Service" {
         return Err(("InvalidKind", format!("A {kind} is no backend")));
     }
-    if !is_same_namespace(given, &route.namespace) {
-        return Err(("RefNotPermitted", format!("No grant lets the route use {name}")));
+    let service = target(given, &route.namespace);
+    if !references.permits(ROUTE, &route.namespace, "Service", &service) {
+        let message =
+            format!("Backend ref to Service {service} not permitted by any ReferenceGrant");
+        return Err(("RefNotPermitted", message));
     }
     let port = given.get("port").and_then(Json::as_i64).and_then(|port| u16::try_from(port).ok());
-    let service = Key::new(route.namespace.clone(), name.clone());
-    match port.filter(|port| has_port(&service, *port)) {
+    match port.filter(|port| (references.has_port)(&service, *port)) {
         Some(port) => Ok(Backend { service, port: PortRef::Number(port) }),
         None => Err(("BackendNotFound", format!("There is no Service {name} with that port"))),
     }

@@ -34,7 +34,11 @@ fn table(routes: &[&str]) -> Table {
     let routes: Vec<ObjectView<'_>> =
         routes.iter().map(|(meta, spec)| ObjectView { meta, spec }).collect();
     let has_port = |key: &Key, port: u16| key.name != "none" && port == 80;
-    Table::new(&[ObjectView { meta: &fixture, spec: &spec }], &routes, &has_port)
+    Table::new(
+        &[ObjectView { meta: &fixture, spec: &spec }],
+        &routes,
+        References { has_port: &has_port, namespaces: &BTreeMap::new(), grants: &[] },
+    )
 }
 
 fn backend(name: &str, weight: usize) -> String {

@@ -132,6 +132,7 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
                 kind: or(text(path, "type"), "PathPrefix"),
                 headers: list(given, "headers").iter().map(header).collect(),
                 service: Some(text(backend, "name")).filter(|name| !name.is_empty()),
+                namespace: or(text(backend, "namespace"), &route.namespace),
                 port: Port::Number(backend.get("port").and_then(Json::as_i64).unwrap_or(0) as i32),
                 split: split(list(rule, "backendRefs")),
                 text: FieldPath {

@@ -114,7 +114,7 @@ fn by_controller(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<
     let Some(name) = &path_rule.service else {
         return (t!("ingress-view-not-a-service").into(), Vec::new());
     };
-    let key = Key::new(path_rule.text.of.namespace.clone(), name.clone());
+    let key = Key::new(path_rule.namespace.clone(), name.clone());
     let Some(service) = cx.world.get::<Service>(&key) else {
         let near = similar_service(cx.world, &key);
         let name_it = |near| {
@@ -179,7 +179,7 @@ fn suggested_fixes(cx: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
 fn refused(cx: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> (String, Vec<Help>) {
     let port = last(trace).map_or(0, |(place, _)| place.at.port());
     let name = path_rule.service.clone().unwrap_or_default();
-    let key = Key::new(path_rule.text.of.namespace.clone(), name.clone());
+    let key = Key::new(path_rule.namespace.clone(), name.clone());
     (t!("ingress-view-refused", name, port), suggested_fixes(cx, &key))
 }
 

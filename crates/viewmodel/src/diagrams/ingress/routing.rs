@@ -46,6 +46,8 @@ pub struct PathRule {
     pub headers: Vec<(Str, Str)>,
     /// The backend Service, or `None` if the rule has none, as with a redirect.
     pub service: Option<Str>,
+    /// The backend Service's namespace.
+    pub namespace: Str,
     /// The backend Service's port.
     pub port: Port,
     /// The backends and their shares of the traffic, if the rule has several.
@@ -181,6 +183,7 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             kind: kind.into(),
             headers: Vec::new(),
             service: backend.service.as_ref().map(|service| service.name.clone()),
+            namespace: key.namespace.clone(),
             port: Port::of(backend),
             split: String::new(),
             text: FieldPath { kind: "ingress", of: key.clone(), at },

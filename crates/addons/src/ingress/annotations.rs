@@ -1,0 +1,84 @@
+//! Reads the ingress-nginx annotations of an Ingress.
+
+use api::meta::v1::ObjectMeta;
+use base::Str;
+
+const PREFIX: &str = "nginx.ingress.kubernetes.io/";
+/// The annotations that have an effect, without their prefix.
+const SUPPORTED: &str = "allowlist-source-range app-root auth-realm auth-secret auth-secret-type \
+    auth-type backend-protocol canary canary-by-cookie canary-by-header canary-by-header-pattern \
+    canary-by-header-value canary-weight canary-weight-total force-ssl-redirect permanent-redirect \
+    permanent-redirect-code proxy-body-size proxy-next-upstream proxy-next-upstream-tries \
+    rewrite-target ssl-redirect temporal-redirect use-regex whitelist-source-range";
+/// The default of `proxy-body-size`, in bytes.
+const BODY_BYTES_MAX: usize = 1 << 20;
+
+/// The annotations of one Ingress, by their names without the prefix.
+#[derive(Clone, Copy, Debug)]
+pub struct Annotations<'a>(pub &'a ObjectMeta);
+
+/// When a request goes to another endpoint after a failed connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NextUpstream {
+    /// After a refused connection.
+    pub on_error: bool,
+    /// After a connect timeout.
+    pub on_timeout: bool,
+    /// The maximum number of attempts, including the first.
+    pub tries: usize,
+}
+
+impl NextUpstream {
+    /// ingress-nginx's default.
+    pub const DEFAULT: NextUpstream = NextUpstream { on_error: true, on_timeout: true, tries: 3 };
+}
+
+impl Annotations<'_> {
+    /// Returns the value of an annotation.
+    pub fn text(self, name: &str) -> Option<Str> {
+        self.0.annotations.get(&format!("{PREFIX}{name}")).cloned()
+    }
+
+    /// Returns the value of a boolean annotation.
+    pub fn flag(self, name: &str) -> Option<bool> {
+        self.text(name).map(|value| value == "true")
+    }
+
+    /// Returns the value of a numeric annotation.
+    pub fn number(self, name: &str) -> Option<usize> {
+        self.text(name)?.parse::<u32>().ok().map(|number| number as usize)
+    }
+
+    /// Returns the size limit of a request body. An invalid value leaves the default.
+    pub fn body_bytes_max(self) -> usize {
+        let size = self.text("proxy-body-size").and_then(|size| {
+            let size = size.to_ascii_lowercase();
+            let mut units = [('k', 10), ('m', 20), ('g', 30)].into_iter();
+            let scaled = units.find_map(|(unit, shift)| Some((size.strip_suffix(unit)?, shift)));
+            let (digits, shift) = scaled.unwrap_or((&size, 0));
+            Some(digits.parse::<usize>().ok()?.saturating_mul(1 << shift))
+        });
+        match size {
+            Some(0) => usize::MAX,
+            size => size.unwrap_or(BODY_BYTES_MAX),
+        }
+    }
+
+    /// Returns the retry policy.
+    pub fn next_upstream(self) -> NextUpstream {
+        let cases = self.text("proxy-next-upstream");
+        let on = |case| cases.as_ref().is_none_or(|all| all.split(' ').any(|it| it == case));
+        let tries = match self.number("proxy-next-upstream-tries") {
+            Some(0) => usize::MAX,
+            tries => tries.unwrap_or(NextUpstream::DEFAULT.tries),
+        };
+        NextUpstream { on_error: on("error"), on_timeout: on("timeout"), tries }
+    }
+
+    /// Returns the full names of the ingress-nginx annotations that have no effect in the simulator.
+    pub fn ignored(self) -> Vec<Str> {
+        let is_ignored = |name: &str| !SUPPORTED.split(' ').any(|known| known == name);
+        let names = self.0.annotations.iter().map(|(name, _)| name);
+        names.filter(|name| name.strip_prefix(PREFIX).is_some_and(is_ignored)).cloned().collect()
+    }
+}
