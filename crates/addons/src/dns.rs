@@ -16,10 +16,10 @@ use std::sync::Arc;
 
 use api::core::v1::{ConfigMap, Namespace, Service};
 use api::discovery::v1::EndpointSlice;
-use api::wire::{Change, WatchEvent, WatchSpec};
+use api::wire::{Change, Trigger, WatchEvent, WatchSpec};
 use api::{Key, Kind, Object};
 use base::{Instant, lit};
-use client::{Component, Input, Outbox};
+use client::{Component, EventSpec, Input, Outbox, Recorder};
 use network::corefile::Corefile;
 use network::dns::{Answer, Code, Record, Type};
 use network::{DnsReply, IpAddr, Outside, Shards};
@@ -41,6 +41,7 @@ pub struct Dns {
     /// The configuration without a Corefile.
     fallback: Arc<Corefile>,
     replicas: Replicas,
+    recorder: Recorder,
     listed: [bool; 3],
     turn: usize,
 }
@@ -64,7 +65,8 @@ impl Dns {
         );
         let fallback = Arc::new(Corefile::parse("", &text).unwrap_or_default());
         let (outside, replicas) = Default::default();
-        Dns { zone, outside, fallback, replicas, listed: [false; 3], turn: 0 }
+        let recorder = Recorder::new("coredns", "", "coredns");
+        Dns { zone, outside, fallback, replicas, recorder, listed: [false; 3], turn: 0 }
     }
 
     /// Whether the initial sync is done. Until then, the server can't resolve cluster names.
@@ -110,14 +112,14 @@ impl Dns {
     }
 
     fn apply(&mut self, now: Instant, watch: usize, event: WatchEvent) {
-        let WatchEvent { change, object, .. } = event;
+        let WatchEvent { change, object, revision } = event;
         if change == Change::Bookmark {
             return;
         }
         let gone = change == Change::Deleted;
         if watch == CONFIG_MAPS {
             if let Some(map) = object.get::<ConfigMap>().filter(|_| !gone) {
-                self.configure(now, map);
+                self.configure(now, map, Trigger::Revision(revision));
             }
             return;
         }
@@ -137,14 +139,22 @@ impl Dns {
         }
     }
 
-    fn configure(&mut self, now: Instant, map: &ConfigMap) {
-        if map.metadata.name == "coredns" {
-            let corefile = map.data.get("Corefile").and_then(|text| Corefile::parse("", text).ok());
-            self.replicas.changed(now, corefile.filter(|it| it.forwarding_loop().is_none()));
+    fn configure(&mut self, now: Instant, map: &ConfigMap, trigger: Trigger) {
+        if map.metadata.name != "coredns" {
+            return;
         }
+        let corefile = map.data.get("Corefile").and_then(|text| Corefile::parse("", text).ok());
+        for name in corefile.iter().flat_map(Corefile::ignored_plugins) {
+            let message = format!(
+                "The Corefile's {name} directive has no effect in the simulator. To change answers, \
+                 use hosts, rewrite, kubernetes or forward."
+            );
+            self.recorder.record(now, &EventSpec::assumption(map, message), trigger);
+        }
+        self.replicas.changed(now, corefile.filter(|it| it.forwarding_loop().is_none()));
     }
 
-    fn replace(&mut self, now: Instant, watch: usize, objects: Vec<Object>) {
+    fn replace(&mut self, now: Instant, watch: usize, objects: Vec<Object>, revision: i64) {
         match watch {
             SERVICES => self.zone.services = Shards::default(),
             SLICES => self.zone.slices = Shards::default(),
@@ -152,7 +162,7 @@ impl Dns {
             _ => self.zone.namespaces = Arc::default(),
         }
         for object in objects {
-            self.apply(now, watch, WatchEvent { change: Change::Added, object, revision: 0 });
+            self.apply(now, watch, WatchEvent { change: Change::Added, object, revision });
         }
         if let Some(listed) = self.listed.get_mut(watch) {
             *listed = true;
@@ -175,18 +185,24 @@ impl Component for Dns {
         zone.into_iter().chain([maps]).collect()
     }
 
-    fn handle(&mut self, now: Instant, input: Input, _: &mut Outbox) {
+    fn handle(&mut self, now: Instant, input: Input, out: &mut Outbox) {
         match input {
             Input::Start => self.listed = [false; 3],
-            Input::Listed { watch, objects, .. } => self.replace(now, watch, objects),
+            Input::Listed { watch, objects, revision } => {
+                self.replace(now, watch, objects, revision)
+            }
             Input::Watch { watch, events } => {
                 for event in events {
                     self.apply(now, watch, event);
                 }
             }
-            Input::Wake | Input::Reply(..) | Input::Called(..) | Input::Cloud(..) => {}
+            Input::Reply(token, reply) => self.recorder.answered(token, &reply),
+            Input::Wake | Input::Called(..) | Input::Cloud(..) => {}
         }
         self.replicas.advance(now);
+        for (token, request) in self.recorder.drain() {
+            out.send(token, request);
+        }
     }
 
     fn next_wake(&self) -> Option<Instant> {

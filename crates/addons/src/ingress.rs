@@ -29,6 +29,8 @@ use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
 use client::{Component, EventSpec, Input, Outbox, Recorder};
 use network::{Certificate, HttpRequest, HttpResponse, IpAddr, Payload, Reply, Response, Shards};
 
+use annotations::Annotations;
+use auth::BasicAuth;
 pub use config::{Config, Publish};
 use gateway::Gateways;
 pub use routes::{Backend, PortRef, Route, Routes};
@@ -155,7 +157,10 @@ impl IngressController {
                 None => respond(page::error(404)),
             };
         };
-        if shell::bytes::len(&request.body) > route.body_bytes_max {
+        let declared = request.header("Content-Length").and_then(|size| size.parse().ok());
+        if declared.unwrap_or_else(|| shell::bytes::len(&request.body) as u64)
+            > route.body_bytes_max
+        {
             return respond(page::error(413));
         }
         if self.redirects(request, &route) {
@@ -259,7 +264,7 @@ impl IngressController {
                     self.slice_changed(now, slice, gone);
                 }
             }
-            SECRETS => self.apply_secret(key, object.arc().filter(|_| !gone)),
+            SECRETS => self.apply_secret(now, key, object.arc().filter(|_| !gone), trigger),
             NAMESPACES => {
                 let labels = (!gone).then(|| object.meta().labels.clone());
                 self.gateways.namespace_changed(key.name, labels, trigger);
@@ -292,18 +297,53 @@ impl IngressController {
             };
             self.recorder.record(now, &note, trigger);
         }
+        self.report_assumptions(now, &ingress, trigger);
         self.status_dirty.insert(key.clone(), trigger);
         self.ingresses.insert(key, ingress);
     }
 
-    fn apply_secret(&mut self, key: Key, secret: Option<Arc<Secret>>) {
+    fn apply_secret(
+        &mut self,
+        now: Instant,
+        key: Key,
+        secret: Option<Arc<Secret>>,
+        trigger: Trigger,
+    ) {
         self.secrets.remove(&key);
         self.certificates.remove(&key);
         let Some(secret) = secret else { return };
         if let Some(certificate) = certificate::of_secret(&secret) {
             self.certificates.insert(key.clone(), Arc::new(certificate));
         }
-        self.secrets.insert(key, secret);
+        self.secrets.insert(key.clone(), secret);
+        let uses_it = |ingress: &&Arc<Ingress>| {
+            ingress.metadata.namespace == key.namespace
+                && BasicAuth::new(Annotations(&ingress.metadata))
+                    .is_some_and(|auth| auth.secret.as_ref() == Some(&key))
+        };
+        for ingress in self.ingresses.values().filter(uses_it).cloned().collect::<Vec<_>>() {
+            self.report_assumptions(now, &ingress, trigger);
+        }
+    }
+
+    /// Reports the settings of an Ingress that a real controller would act on, unlike this one.
+    fn report_assumptions(&mut self, now: Instant, ingress: &Ingress, trigger: Trigger) {
+        if !self.is_ours(ingress) {
+            return;
+        }
+        let annotations = Annotations(&ingress.metadata);
+        let ignored = annotations.ignored().into_iter().map(|name| {
+            format!(
+                "The annotation {name} has no effect in the simulator. Requests are routed as if it \
+                 weren't set, so test it on a real cluster."
+            )
+        });
+        let auth = BasicAuth::new(annotations).and_then(|auth| {
+            auth.assumption(self.secrets.get(auth.secret.as_ref()?)?).map(str::to_owned)
+        });
+        for message in ignored.chain(auth) {
+            self.recorder.record(now, &EventSpec::assumption(ingress, message), trigger);
+        }
     }
 
     fn all_unsure(&mut self, trigger: Trigger) {

@@ -13,8 +13,8 @@ mod candidate;
 mod component_tests;
 pub mod cycle;
 pub mod decision;
-mod evidence;
 pub mod devices;
+mod evidence;
 #[cfg(test)]
 mod golden_tests;
 pub mod hints;

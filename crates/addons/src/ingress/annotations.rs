@@ -11,7 +11,9 @@ const SUPPORTED: &str = "allowlist-source-range app-root auth-realm auth-secret 
     permanent-redirect-code proxy-body-size proxy-next-upstream proxy-next-upstream-tries \
     rewrite-target ssl-redirect temporal-redirect use-regex whitelist-source-range";
 /// The default of `proxy-body-size`, in bytes.
-const BODY_BYTES_MAX: usize = 1 << 20;
+const BODY_BYTES_MAX: u64 = 1 << 20;
+/// The most attempts per request, also where the annotation sets no limit.
+const TRIES_MAX: usize = 32;
 
 /// The annotations of one Ingress, by their names without the prefix.
 #[derive(Clone, Copy, Debug)]
@@ -50,16 +52,16 @@ impl Annotations<'_> {
     }
 
     /// Returns the size limit of a request body. An invalid value leaves the default.
-    pub fn body_bytes_max(self) -> usize {
+    pub fn body_bytes_max(self) -> u64 {
         let size = self.text("proxy-body-size").and_then(|size| {
             let size = size.to_ascii_lowercase();
             let mut units = [('k', 10), ('m', 20), ('g', 30)].into_iter();
             let scaled = units.find_map(|(unit, shift)| Some((size.strip_suffix(unit)?, shift)));
             let (digits, shift) = scaled.unwrap_or((&size, 0));
-            Some(digits.parse::<usize>().ok()?.saturating_mul(1 << shift))
+            Some(digits.parse::<u64>().ok()?.saturating_mul(1 << shift))
         });
         match size {
-            Some(0) => usize::MAX,
+            Some(0) => u64::MAX,
             size => size.unwrap_or(BODY_BYTES_MAX),
         }
     }
@@ -69,8 +71,8 @@ impl Annotations<'_> {
         let cases = self.text("proxy-next-upstream");
         let on = |case| cases.as_ref().is_none_or(|all| all.split(' ').any(|it| it == case));
         let tries = match self.number("proxy-next-upstream-tries") {
-            Some(0) => usize::MAX,
-            tries => tries.unwrap_or(NextUpstream::DEFAULT.tries),
+            Some(0) => TRIES_MAX,
+            tries => tries.unwrap_or(NextUpstream::DEFAULT.tries).min(TRIES_MAX),
         };
         NextUpstream { on_error: on("error"), on_timeout: on("timeout"), tries }
     }

@@ -66,6 +66,15 @@ impl BasicAuth {
         Some(response)
     }
 
+    /// Explains why valid credentials are rejected, if the simulator can't check some of them.
+    pub fn assumption(&self, secret: &Secret) -> Option<&'static str> {
+        let is_unsupported = |(_, hash): &(String, String)| verify(hash, "").is_none();
+        (self.is_digest || self.users(secret)?.iter().any(is_unsupported)).then_some(
+            "The simulator can't check some passwords in the auth-secret, and rejects those users. \
+             Use auth-type basic, with hashes from htpasswd -m or in the form USER:{PLAIN}PASSWORD.",
+        )
+    }
+
     /// Returns each user's name and password hash.
     fn users(&self, secret: &Secret) -> Option<Vec<(String, String)>> {
         let text = |bytes: &api::Bytes| String::from_utf8_lossy(&bytes.0).trim().to_owned();

@@ -63,7 +63,7 @@ pub struct Route {
     /// The authentication that requests need.
     pub auth: Option<BasicAuth>,
     /// The size limit of a request body.
-    pub body_bytes_max: usize,
+    pub body_bytes_max: u64,
     /// The retry policy.
     pub next_upstream: NextUpstream,
     /// The canary Ingress for the same host and path.

@@ -25,12 +25,12 @@ impl IngressController {
             }
         };
         let is_allowed = if retry.timed_out { policy.on_timeout } else { policy.on_error };
-        backends.iter().find_map(|backend| {
-            let endpoints = self.endpoints(backend);
-            let failed = endpoints.iter().position(|at| *at == retry.failed)?;
-            let has_more = is_allowed && retry.attempts < policy.tries.min(endpoints.len());
-            has_more.then(|| endpoints[(failed + 1) % endpoints.len()])
-        })
+        let lists: Vec<_> = backends.iter().map(|backend| self.endpoints(backend)).collect();
+        // The failed endpoint may have been removed since it was picked.
+        let endpoints = lists.iter().find(|all| all.contains(&retry.failed)).or(lists.first())?;
+        let later = endpoints.iter().find(|at| **at > retry.failed);
+        let next = later.or(endpoints.first()).filter(|at| **at != retry.failed)?;
+        (is_allowed && retry.attempts < policy.tries).then_some(*next)
     }
 
     /// Chooses between a route's backend and its canary. A canary without endpoints gets nothing.

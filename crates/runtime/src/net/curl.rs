@@ -73,6 +73,9 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>)
                     Ok(text) => text,
                     Err(instead) => return instead,
                 };
+                if let Some(size) = sparse_size(&name, value, ask, files) {
+                    curl.headers.push((base::lit!("Content-Length"), size.to_string().into()));
+                }
                 if name == "json" {
                     kind = "application/json";
                 }
@@ -119,6 +122,22 @@ fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, ToolSta
             Err(_) => Err(fails("curl: option -d: error encountered when reading a file\n", 26)),
         },
         None => Ok(value.to_string()),
+    }
+}
+
+/// Returns the size of the file that an option uploads, if its contents aren't stored, as with a
+/// file that `dd` filled from `/dev/zero`.
+fn sparse_size(option: &str, value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Option<u64> {
+    let path = match option {
+        "T" => value,
+        "F" => value.split_once("=@")?.1.split(';').next()?,
+        _ => value.strip_prefix('@')?,
+    };
+    match files.node(&join(&ask.process.cwd, path))?.kind {
+        shell::files::Kind::File(ref text, unstored @ 1..) => {
+            Some(unstored.saturating_add(shell::bytes::len(text) as u64))
+        }
+        _ => None,
     }
 }
 
