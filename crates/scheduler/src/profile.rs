@@ -433,7 +433,7 @@ mod tests {
 
     #[test]
     fn uses_default_profile_if_none_is_set() {
-        check("{}", &format!("default-scheduler: 12 filters, {USUAL}"));
+        check("{}", &format!("default-scheduler: 13 filters, {USUAL}"));
     }
 
     #[test]
@@ -442,7 +442,7 @@ mod tests {
             r#"{"profiles":[{"schedulerName":"packer","plugins":{
                 "multiPoint":{"disabled":[{"name":"PodTopologySpread"}]},
                 "score":{"disabled":[{"name":"*"}],"enabled":[{"name":"NodeResourcesFit","weight":5}]}}}]}"#,
-            "packer: 11 filters, NodeResourcesFit=5",
+            "packer: 12 filters, NodeResourcesFit=5",
         );
     }
 
