@@ -218,21 +218,22 @@ impl World for Looking<'_> {
     }
 
     fn objects(&self, query: &Query) -> Vec<Json> {
-        let custom = || {
-            let has_version = |it: &KindInfo| *it.api_version() == *query.api_version;
-            let kinds = self.cluster.server().custom_kinds().into_iter();
-            let mut kinds = kinds.filter(|it| query.kind == it.kind);
-            kinds.find(|it| query.api_version.is_empty() || has_version(it))
-        };
-        let Some(info) = kind_of(query).or_else(custom) else { return Vec::new() };
-        let namespace = if info.namespaced { query.namespace.clone() } else { Str::new() };
-        if !query.name.is_empty() {
-            let found = self.cluster.server().get(info, &namespace, &query.name);
-            return found.iter().map(|object| object.to_json()).collect();
+        let server = self.cluster.server();
+        if let Some(info) = kind_of(query) {
+            return stored(server, info, query);
         }
-        let interest = WatchSpec { namespace, ..WatchSpec::all(info) };
-        let list = self.cluster.server().list(&interest).map(|list| list.items).unwrap_or_default();
-        list.iter().map(|object| object.to_json()).collect()
+        // A custom resource is stored in one version, and has the same fields in all.
+        let group = query.api_version.split_once('/').map(|(group, _)| group);
+        let is_meant = |it: &&KindInfo| {
+            query.kind == it.kind && (query.api_version.is_empty() || group == Some(it.group))
+        };
+        let versions = server.custom_kinds().into_iter().filter(is_meant);
+        let mut found = versions.map(|info| stored(server, info, query));
+        let mut found = found.find(|objects| !objects.is_empty()).unwrap_or_default();
+        for object in found.iter_mut().filter(|_| group.is_some()) {
+            object.set("apiVersion", Json::Str(query.api_version.clone()));
+        }
+        found
     }
 
     fn history(&self, kind: &str, after: Instant) -> Vec<Change> {
@@ -326,17 +327,29 @@ fn request_with_host(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Resul
     Ok(cluster.request(&Call::new(from, To::Name(to.into()), 80, get)))
 }
 
+/// Returns the objects of a kind that have the query's namespace and name.
+fn stored(server: &apiserver::ApiServer, info: &'static KindInfo, query: &Query) -> Vec<Json> {
+    let namespace = if info.namespaced { query.namespace.clone() } else { Str::new() };
+    if !query.name.is_empty() {
+        let found = server.get(info, &namespace, &query.name);
+        return found.iter().map(|object| object.to_json()).collect();
+    }
+    let interest = WatchSpec { namespace, ..WatchSpec::all(info) };
+    let list = server.list(&interest).map(|list| list.items).unwrap_or_default();
+    list.iter().map(|object| object.to_json()).collect()
+}
+
 fn kind_of(query: &Query) -> Option<&'static KindInfo> {
     if !query.api_version.is_empty() {
         return KindInfo::find(&query.api_version, &query.kind);
     }
     let named = |info: &&&'static KindInfo| info.kind == query.kind;
-    let stored = |info: &&&'static KindInfo| {
+    let is_stored = |info: &&&'static KindInfo| {
         apiserver::registry::of(info).is_some_and(|row| row.stored.is_none())
     };
     let all = || api::KINDS.iter().filter(named);
     // If the query has no `apiVersion`, prefer the kind's storage version.
-    all().find(stored).or_else(|| all().next()).copied()
+    all().find(is_stored).or_else(|| all().next()).copied()
 }
 
 /// Finds a running Pod in the default namespace that matches `labels`, to use as a client.
