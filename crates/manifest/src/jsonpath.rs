@@ -5,6 +5,7 @@
 //!
 //! Known deviations:
 //! - Unions of filters aren't supported. As upstream, neither are regular expressions.
+//! - `.*` and `..` visit the fields of an object in sorted order. Upstream's order is random.
 
 mod evaluate;
 mod parse;
@@ -32,16 +33,18 @@ enum Node {
 #[derive(Clone, Debug)]
 enum Step {
     Field(String),
-    /// `.*` and `[*]`
+    /// `.*`
     All,
     /// `..`
     Recurse,
+    /// `[from:to:by]`, and `[*]`.
     Slice {
         from: Option<i64>,
         to: Option<i64>,
         by: i64,
     },
     Index(i64),
+    /// `[a,b]`. Also `['a.b']`, which is the path `.a.b`.
     Union(Vec<Vec<Step>>),
     /// `[?(left op right)]`. Without a comparison, tests whether `left` exists.
     Filter(Operand, Option<(Comparison, Operand)>),

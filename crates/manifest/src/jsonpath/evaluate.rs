@@ -8,8 +8,7 @@ use super::{Comparison, Node, Operand, Step};
 
 /// The maximum number of results for one path.
 const VALUES_MAX: usize = 1_000_000;
-/// Printing stops once the output is longer than this.
-const OUTPUT_BYTES_MAX: usize = 1 << 20;
+const OUTPUT_BYTES_MAX: usize = 8 << 20;
 
 pub(super) fn nodes(
     nodes: &[Node],
@@ -32,101 +31,118 @@ pub(super) fn nodes(
             }
         }
         if out.len() > OUTPUT_BYTES_MAX {
-            break;
+            return Err("the output is too large (the limit is 8 MiB)".into());
         }
     }
     Ok(())
 }
 
-/// Formats a result: strings without quotes, null as nothing, and everything else as JSON.
+/// Formats a result: strings without quotes, and everything else as JSON.
 pub(super) fn text_of(value: &Json) -> String {
     match value {
         Json::Str(text) => text.to_string(),
-        Json::Null => String::new(),
         other => other.clone().sorted().to_string(),
     }
 }
 
 pub(super) fn path(steps: &[Step], at: &Json, allow_missing: bool) -> Result<Vec<Json>, String> {
-    let mut values = vec![at];
-    let mut literals: Vec<Json> = Vec::new();
-    for step in steps {
-        if let Step::Literal(value) = step {
-            literals.push(value.clone());
-            continue;
-        }
-        let mut next = Vec::new();
-        let had_input = !values.is_empty();
-        for value in values {
-            walk(step, value, &mut next)?;
-            if next.len() > VALUES_MAX {
-                return Err("the path matches too many values".into());
-            }
-        }
-        if let Step::Field(name) = step
-            && next.is_empty()
-            && had_input
-            && !allow_missing
-        {
-            return Err(format!("{name} is not found"));
-        }
-        values = next;
-    }
-    if steps.iter().all(|step| matches!(step, Step::Literal(_))) && !steps.is_empty() {
-        return Ok(literals);
-    }
-    Ok(values.into_iter().cloned().collect())
+    Ok(select(steps, vec![at], allow_missing)?.into_iter().cloned().collect())
 }
 
-fn walk<'a>(step: &Step, value: &'a Json, out: &mut Vec<&'a Json>) -> Result<(), String> {
-    match step {
-        Step::Field(name) => out.extend(value.get(name)),
-        Step::All => match value {
-            Json::Array(items) => out.extend(items),
-            Json::Object(_) => out.extend(sorted(value)),
-            _ => {}
-        },
-        Step::Recurse => recurse(value, 0, out),
-        Step::Index(index) => {
-            let items = value.items();
-            let at = if *index < 0 { *index + items.len() as i64 } else { *index };
-            match usize::try_from(at).ok().and_then(|at| items.get(at)) {
-                Some(found) => out.push(found),
-                None if value.as_array().is_none() => {}
-                None => {
-                    return Err(format!(
-                        "array index out of bounds: index {index}, length {}",
-                        items.len()
-                    ));
-                }
-            }
-        }
-        Step::Slice { from, to, by } => {
-            let items = value.items();
-            let len = items.len() as i64;
-            let clamp = |n: i64| (if n < 0 { n + len } else { n }).clamp(0, len) as usize;
-            let (from, to) = (clamp(from.unwrap_or(0)), clamp(to.unwrap_or(len)));
-            if from < to {
-                out.extend(items[from..to].iter().step_by((*by).max(1) as usize));
-            }
-        }
-        Step::Union(paths) => {
+/// Applies each step to all results of the one before.
+fn select<'a>(
+    steps: &'a [Step],
+    mut values: Vec<&'a Json>,
+    allow_missing: bool,
+) -> Result<Vec<&'a Json>, String> {
+    for step in steps {
+        let mut next = Vec::new();
+        if let Step::Union(paths) = step {
             for steps in paths {
-                for step in steps {
-                    walk(step, value, out)?;
+                next.extend(select(steps, values.clone(), allow_missing)?);
+                check_count(&next)?;
+            }
+        } else {
+            for value in &values {
+                if !walk(step, value, &mut next)? {
+                    break;
                 }
+                check_count(&next)?;
             }
         }
-        Step::Filter(left, test) => {
-            for item in value.items() {
-                if passes(item, left, test.as_ref()) {
-                    out.push(item);
-                }
+        match step {
+            Step::Field(name) if next.is_empty() && !values.is_empty() && !allow_missing => {
+                return Err(format!("{name} is not found"));
             }
+            _ => values = next,
         }
-        Step::Literal(_) => {}
     }
-    Ok(())
+    Ok(values)
+}
+
+fn check_count(values: &[&Json]) -> Result<(), String> {
+    if values.len() > VALUES_MAX { Err("the path matches too many values".into()) } else { Ok(()) }
+}
+
+/// Applies a step to one value. Returns whether to go on with the next.
+fn walk<'a>(step: &'a Step, value: &'a Json, out: &mut Vec<&'a Json>) -> Result<bool, String> {
+    match (step, value) {
+        (Step::Literal(literal), _) => out.push(literal),
+        (Step::Field(name), _) => out.extend(value.get(name)),
+        (Step::All, Json::Array(items)) => out.extend(items),
+        (Step::All, _) => out.extend(sorted(value)),
+        (Step::Recurse, _) => recurse(value, 0, out),
+        (Step::Union(_), _) | (_, Json::Null) => {}
+        (Step::Index(index), Json::Array(items)) => {
+            let to = index.checked_add(1).filter(|to| *to != 0);
+            out.extend(slice(items, Some(*index), to)?);
+        }
+        (Step::Slice { from, to, by }, Json::Array(items)) => {
+            let items = slice(items, *from, *to)?;
+            out.extend(items.iter().step_by(usize::try_from(*by).unwrap_or(usize::MAX)));
+            // As upstream, an empty slice also skips the remaining arrays.
+            return Ok(!items.is_empty());
+        }
+        (Step::Filter(left, test), Json::Array(items)) => {
+            for item in items {
+                out.extend(passes(item, left, test.as_ref())?.then_some(item));
+            }
+        }
+        (Step::Filter(..), _) => {
+            return Err(format!(
+                "{} is not array or slice and cannot be filtered",
+                api::patch::go_value(value)
+            ));
+        }
+        _ => return Err(format!("{} is not array or slice", go_type(value))),
+    }
+    Ok(true)
+}
+
+/// Returns a range of an array. A negative index counts from the end.
+fn slice(items: &[Json], from: Option<i64>, to: Option<i64>) -> Result<&[Json], String> {
+    let length = items.len() as i64;
+    let absolute = |index: i64| if index < 0 { index + length } else { index };
+    let (from, to) = (absolute(from.unwrap_or(0)), absolute(to.unwrap_or(length)));
+    let out_of_bounds =
+        |index| Err(format!("array index out of bounds: index {index}, length {length}"));
+    match () {
+        () if from == to => Ok(&[]),
+        () if !(0..length).contains(&from) => out_of_bounds(from),
+        () if !(0..=length).contains(&to) => out_of_bounds(to.saturating_sub(1)),
+        () if from > to => Err(format!("starting index {from} is greater than ending index {to}")),
+        () => Ok(&items[from as usize..to as usize]),
+    }
+}
+
+fn go_type(value: &Json) -> &'static str {
+    match value {
+        Json::Str(_) => "string",
+        Json::Bool(_) => "bool",
+        Json::Int(_) => "int64",
+        Json::Float(_) => "float64",
+        _ => "map[string]interface {}",
+    }
 }
 
 fn sorted(value: &Json) -> Vec<&Json> {
@@ -150,34 +166,41 @@ fn recurse<'a>(value: &'a Json, depth: usize, out: &mut Vec<&'a Json>) {
     }
 }
 
-fn passes(item: &Json, left: &Operand, test: Option<&(Comparison, Operand)>) -> bool {
+fn passes(
+    item: &Json,
+    left: &Operand,
+    test: Option<&(Comparison, Operand)>,
+) -> Result<bool, String> {
     let values = |operand: &Operand| match operand {
-        Operand::Literal(value) => Some(value.clone()),
-        Operand::Path(steps) => {
-            path(steps, item, true).ok().and_then(|found| found.into_iter().next())
-        }
+        Operand::Literal(value) => Ok(vec![value.clone()]),
+        Operand::Path(steps) => path(steps, item, true),
     };
-    let left = values(left);
-    let Some((operator, right)) = test else { return left.is_some() };
-    let (Some(left), Some(right)) = (left, values(right)) else { return false };
-    let order = compare(&left, &right);
-    match operator {
-        Comparison::Eq => order == Some(Ordering::Equal),
-        Comparison::Ne => order != Some(Ordering::Equal),
-        Comparison::Lt => order == Some(Ordering::Less),
-        Comparison::Le => matches!(order, Some(Ordering::Less | Ordering::Equal)),
-        Comparison::Gt => order == Some(Ordering::Greater),
-        Comparison::Ge => matches!(order, Some(Ordering::Greater | Ordering::Equal)),
-    }
+    let Some((operator, right)) = test else {
+        return Ok(values(left).is_ok_and(|found| !found.is_empty()));
+    };
+    let order = match (values(left)?.as_slice(), values(right)?.as_slice()) {
+        ([], _) | ([_], []) => return Ok(false),
+        ([left], [right]) => compare(left, right)?,
+        _ => return Err("can only compare one element at a time".into()),
+    };
+    Ok(match operator {
+        Comparison::Eq => order.is_eq(),
+        Comparison::Ne => order.is_ne(),
+        Comparison::Lt => order.is_lt(),
+        Comparison::Le => order.is_le(),
+        Comparison::Gt => order.is_gt(),
+        Comparison::Ge => order.is_ge(),
+    })
 }
 
-fn compare(left: &Json, right: &Json) -> Option<Ordering> {
+fn compare(left: &Json, right: &Json) -> Result<Ordering, &'static str> {
+    let is_basic = |value: &Json| !matches!(value, Json::Null | Json::Array(_) | Json::Object(_));
     match (left, right) {
-        (Json::Str(a), Json::Str(b)) => Some(a.cmp(b)),
-        (Json::Bool(a), Json::Bool(b)) => Some(a.cmp(b)),
-        (Json::Bool(a), Json::Str(b)) | (Json::Str(b), Json::Bool(a)) => {
-            (b.as_str() == a.to_string()).then_some(Ordering::Equal)
-        }
-        _ => left.as_f64()?.partial_cmp(&right.as_f64()?),
+        (Json::Str(a), Json::Str(b)) => Ok(a.cmp(b)),
+        (Json::Bool(a), Json::Bool(b)) => Ok(a.cmp(b)),
+        (Json::Int(a), Json::Int(b)) => Ok(a.cmp(b)),
+        (Json::Float(a), Json::Float(b)) => Ok(a.total_cmp(b)),
+        _ if is_basic(left) && is_basic(right) => Err("incompatible types for comparison"),
+        _ => Err("invalid type for comparison"),
     }
 }

@@ -97,6 +97,11 @@ fn steps(text: &str, depth: usize) -> Parsed<Vec<Step>> {
                 push_field(&mut steps, name);
                 rest = after;
             }
+            // As upstream, a dot before a bracket names a field with an empty name.
+            '.' if rest.starts_with(".[") => {
+                steps.push(Step::Field(String::new()));
+                rest = &rest[1..];
+            }
             '.' => {
                 let (name, after) = field(&rest[1..]);
                 push_field(&mut steps, name);
@@ -104,7 +109,7 @@ fn steps(text: &str, depth: usize) -> Parsed<Vec<Step>> {
             }
             '[' => {
                 let end = bracket_end(rest)?;
-                steps.push(bracket(rest[1..end].trim(), depth)?);
+                steps.push(bracket(&rest[1..end], depth)?);
                 rest = &rest[end + 1..];
             }
             c if c.is_ascii_digit() || c == '-' => {
@@ -143,7 +148,7 @@ fn field(text: &str) -> (String, &str) {
         match c {
             '\\' => name.extend(chars.next().map(|(_, c)| c)),
             '.' | '[' | ']' | ' ' | '\t' | '\n' | '$' | '@' | ')' | '{' | '}' | '=' | '!' | '<'
-            | '>' => {
+            | '>' | ',' => {
                 return (name, &text[at..]);
             }
             c => name.push(c),
@@ -153,6 +158,7 @@ fn field(text: &str) -> (String, &str) {
 }
 
 fn quoted(text: &str) -> Parsed<(String, &str)> {
+    const INVALID: &str = "unquote string error invalid syntax";
     let mut chars = text.char_indices();
     let quote = chars.next().map_or('"', |(_, c)| c);
     let mut value = String::new();
@@ -162,7 +168,18 @@ fn quoted(text: &str) -> Parsed<(String, &str)> {
                 Some((_, 'n')) => value.push('\n'),
                 Some((_, 't')) => value.push('\t'),
                 Some((_, 'r')) => value.push('\r'),
-                Some((_, c)) => value.push(c),
+                Some((_, c @ ('x' | 'u'))) => {
+                    let digits: String =
+                        chars.by_ref().take(if c == 'x' { 2 } else { 4 }).map(|(_, c)| c).collect();
+                    value.push(
+                        u32::from_str_radix(&digits, 16)
+                            .ok()
+                            .and_then(char::from_u32)
+                            .ok_or(INVALID)?,
+                    );
+                }
+                Some((_, c)) if c == quote || c == '\\' => value.push(c),
+                Some(_) => return Err(INVALID.into()),
                 None => break,
             },
             c if c == quote => return Ok((value, &text[at + c.len_utf8()..])),
@@ -205,8 +222,10 @@ fn bracket(inner: &str, depth: usize) -> Parsed<Step> {
     }
     match inner {
         "" => Ok(Step::Index(0)),
-        "*" => Ok(Step::All),
-        _ if inner.starts_with(['"', '\'']) => Ok(Step::Field(quoted(inner)?.0)),
+        "*" => Ok(Step::Slice { from: None, to: None, by: 1 }),
+        _ if let Some(key) = inner.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')) => {
+            Ok(Step::Union(vec![steps(&format!(".{key}"), depth + 1)?]))
+        }
         _ if inner.contains(':') => slice(inner),
         _ => match inner.parse() {
             Ok(index) => Ok(Step::Index(index)),
@@ -223,7 +242,7 @@ fn slice(inner: &str) -> Parsed<Step> {
     let mut bound = || bounds.next().unwrap_or(Ok(None));
     let (from, to, by) = (bound()?, bound()?, bound()?.unwrap_or(1));
     if by < 1 {
-        return Err("step must be >= 1".into());
+        return Err("step must be > 0".into());
     }
     Ok(Step::Slice { from, to, by })
 }
@@ -267,6 +286,9 @@ fn filter(text: &str, depth: usize) -> Parsed<Step> {
                     found = Some((at, sign.len(), *operator));
                     break;
                 }
+                if c == '=' {
+                    return Err("unrecognized filter operator =".into());
+                }
             }
         }
     }
@@ -282,7 +304,12 @@ fn operand(text: &str, depth: usize) -> Parsed<Operand> {
     match text {
         "true" | "false" => return Ok(Operand::Literal(Json::Bool(text == "true"))),
         _ if text.starts_with(['"', '\'']) => {
-            return Ok(Operand::Literal(Json::from(quoted(text)?.0)));
+            return match quoted(text)? {
+                (value, "") => Ok(Operand::Literal(Json::from(value))),
+                (_, rest) => {
+                    steps(rest, depth + 1).and(Err("can only compare one element at a time".into()))
+                }
+            };
         }
         _ if text.starts_with(|c: char| c.is_ascii_digit() || c == '-') => {
             return Ok(Operand::Literal(number(text)?));

@@ -60,3 +60,21 @@ fn what_is_missing_or_malformed_is_said() {
     check("{.items[9]}", "!array index out of bounds: index 9, length 2");
     check("{end}", "!not in range, nothing to end");
 }
+
+/// Each case is a template, and then `= ` with what kubectl v1.36 printed for it, or `= error`.
+#[test]
+fn results_match_kubectl() {
+    let document = Json::parse(include_bytes!("../../tests/jsonpath.json")).expect("JSON");
+    let lines: Vec<&str> = include_str!("../../tests/jsonpath.txt").lines().collect();
+    let mut wrong = Vec::new();
+    for case in lines.chunks(2) {
+        let template =
+            Template::parse(case[0]).map(|template| Template { allow_missing: true, ..template });
+        let printed = template.and_then(|template| template.print(&document));
+        let got = printed.map_or("= error".into(), |text| format!("= {text:?}"));
+        if got != case[1] {
+            wrong.push(format!("{}\n  real {}\n  ours {got}", case[0], case[1]));
+        }
+    }
+    assert!(lines.len() > 400 && wrong.is_empty(), "{}", wrong.join("\n"));
+}
