@@ -136,6 +136,9 @@ impl Cluster {
         };
         let all = &mut self.terminals;
         let stream = number as u32;
+        // The input buffers of sessions that have ended are no longer needed.
+        let in_use: Vec<u32> = all.processes.all().filter_map(|process| process.terminal).collect();
+        all.processes.terminals.retain(|id, _| in_use.contains(id));
         all.processes.terminals.insert(stream, Terminal::new(true, true));
         let env = [
             ("HOME", HOME),
@@ -346,7 +349,7 @@ impl Cluster {
                     parent.session.child_exited(ended.status);
                     (parent.child, parent.next) = (None, now);
                 }
-                let Some(line) = all.lines.iter().position(|line| line.pid == Some(ended.pid))
+                let Some(line) = all.lines.iter().rposition(|line| line.pid == Some(ended.pid))
                 else {
                     continue;
                 };
