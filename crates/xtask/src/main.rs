@@ -5,6 +5,7 @@ mod build;
 mod cases;
 mod charts;
 mod codegen;
+mod fuzz;
 mod golden;
 mod lint;
 mod package;
@@ -81,6 +82,12 @@ const COMMANDS: &[Command] = &[
         options: "[--browser] [--nodes N] [--pods M] [--json]",
         about: "benchmark starting M Pods on N nodes, natively or in Chromium",
         run: bench::run,
+    },
+    Command {
+        name: "fuzz",
+        options: "[TARGET…] [--seconds N] [--count N] [--seed N]",
+        about: "fuzz the parsers, or run the cluster checks `commands` and `memory`",
+        run: fuzz::run,
     },
     Command {
         name: "screens",

@@ -53,6 +53,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("orrery", 7),
     ("web", 7),
     ("xtask", 7),
+    ("fuzz", 7),
 ];
 
 /// The crates that `web` may depend on. None contains Kubernetes logic.
