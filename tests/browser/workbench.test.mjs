@@ -120,6 +120,8 @@ test("a lesson starts with a full Browser pane, which is a tab above the termina
     for (const pane of Object.values(panes)) await page.locator(pane).waitFor({ state: pane === shown ? "visible" : "hidden" });
     assert.equal((await box(page, shown)).width, (await box(page, "#dock-terminal")).width, tab);
   }
+  await type(page, "echo ready");
+  await page.locator(".terminal pre", { hasText: "ready" }).waitFor();
   assert.ok((await page.evaluate(terminalSize)).columns >= 80);
   await page.getByRole("treeitem", { name: /^pod default\// }).first().dispatchEvent("click");
   await page.locator(".inspector").getByRole("button", { name: "YAML" }).waitFor();
