@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ClusterProblem, Key, ProblemList, StatusIcon};
+use protocol::{ClusterProblem, Key, ProblemList, StatusIcon, View};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, Diagnosis, Intent};
@@ -70,7 +70,10 @@ fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
         html! { <button type="button" {class} aria-label={name} onclick={bus.act.reform(move |_| action.clone())}>{ label }</button> }
     };
     let why = Action::Open(evidence.as_ref().unwrap_or(key).clone(), Intent::Why);
-    let mut actions = vec![next("soft", t!("web-inspector-why"), why)];
+    // A broken dependency doesn't show in the object's status, so the inspector can't explain it.
+    let is_dependency = matches!(view, View::Application | View::Reach);
+    let mut actions =
+        Vec::from_iter((!is_dependency).then(|| next("soft", t!("web-inspector-why"), why)));
     if let Some(evidence) = evidence {
         actions.push(next("", t!("web-problems-edit"), Action::Open(key.clone(), Intent::Edit)));
         actions.push(next("", "Events", Action::Open(evidence.clone(), Intent::Events)));

@@ -40,21 +40,20 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let mut pods = slots(board, None, &[Kind::Pod]);
     let live = pods.iter().flatten().count();
     let labels = pods.iter().flatten().map(|pod| pod.tags.len()).max().unwrap_or(0);
-    let labels = labels.clamp(2, LABELS_MAX);
-    // A card keeps a spare row for a label that is added later, unless that cuts off the others.
-    let tags = pods.iter().flatten().filter(|pod| pod.tags.len() == 1).map(|pod| &pod.tags[0]);
-    let is_long = |tag: &Tag| tag.key.len() + tag.value.len() > 18;
-    let is_single = tags.clone().count() == live && tags.clone().any(is_long);
-    let roomy = CARD_W.iter().take(2).filter(|_| is_single).flat_map(|w| [(2, *w), (1, *w)]);
-    let cards = (1..=labels).rev().flat_map(|labels| CARD_W.map(|least| (labels, least)));
-    let cards = roomy.chain(cards);
-    let mut cards = cards.map(|(labels, least)| {
+    // With long labels, wide cards matter more than a third row of labels, or a spare second one.
+    let mut tags = pods.iter().flatten().flat_map(|pod| pod.tags.first());
+    let wide = if tags.any(|tag| tag.key.len() + tag.value.len() > 16) { 2 } else { 0 };
+    let (fewest, labels) = (labels.clamp(1, 2), labels.clamp(2, LABELS_MAX));
+    let roomy =
+        (fewest..=labels).rev().flat_map(|rows| CARD_W[..wide].iter().map(move |w| (rows, *w, 0)));
+    // Four rows of the smallest cards may scroll, because only cards show the labels.
+    let cards = (1..=labels)
+        .rev()
+        .flat_map(|rows| CARD_W.map(|w| (rows, w, if rows == 1 { 4 } else { 0 })));
+    let mut cards = roomy.chain(cards).map(|(labels, least, rows_min)| {
         let (cols, card_h) =
             (((w / (least + LANE)) as usize).max(1), BAND + 10.0 + labels as f64 * LABEL);
-        // Four rows of the smallest cards may scroll, because only cards show the labels.
-        let rows = (((h + GAP) / (card_h + GAP)) as usize)
-            .max(if labels == 1 && (least < CARD_W[1] || !is_single) { 4 } else { 0 });
-        (cols, rows, card_h, labels)
+        (cols, (((h + GAP) / (card_h + GAP)) as usize).max(rows_min), card_h, labels)
     });
     let complete = selection.omitted.iter().all(|omitted| omitted.hidden == 0);
     let wanted = pods.len().min(live + 4);

@@ -159,7 +159,8 @@ pub(super) fn short_cores(milli: u64) -> String {
 
 fn cores_of(milli: u64) -> String {
     match milli {
-        1_000 => "1 CPU".into(),
+        // Two decimals would round these to 0.
+        1..10 => format!("{milli}m CPU"),
         _ => format!("{} CPU", short_cores(milli)),
     }
 }
