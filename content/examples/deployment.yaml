@@ -10,7 +10,7 @@ metadata:
   name: deployment
   title: Does a bad rollout take the app down?
 cluster: {nodes: 3, provider: none, addons: [dns]}
-seed: 2
+seed: 15
 view: {diagram: deployment, focus: deployment/web}
 timeline:
 - {at: 15s, run: kubectl set image deployment/web nginx=nginx:1.27}

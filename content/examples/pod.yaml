@@ -1,4 +1,4 @@
-# after: 71s
+# after: 85s
 # says: api crashed … times. Next restart in …
 # symptom: pod/web Ready
 # cause: the Pod needs the Service db, which doesn't exist

@@ -1,4 +1,4 @@
-# after: 60s
+# after: 80s
 # says: client crashed … times. Next restart in …
 # symptom: pod/client status.containerStatuses[client].restartCount
 # cause: a NetworkPolicy allows egress from client to web, but not to DNS

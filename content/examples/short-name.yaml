@@ -1,4 +1,4 @@
-# after: 70s
+# after: 135s
 # says: client crashed … times. Next restart in …
 # symptom: pod/shop/client status.containerStatuses[client].restartCount
 # cause: the Service web is in another namespace
