@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { autosaved, more, storedRun, storedRuns } from "./hands.mjs";
-import { alive, assertQuiet, baseUrl, close, launch, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
+import { alive, assertQuiet, baseUrl, close, launch, LIVE_MS_MAX, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
@@ -121,13 +121,15 @@ test("a run that outgrows a link says so at once, in Share and after a reload", 
   await page.locator("[name=nodes]").fill("0");
   for (const box of await page.getByRole("dialog").getByRole("checkbox").all()) await box.uncheck();
   await press(page, "Start empty");
+  await storedRun(page);
   await mark(page, "long");
+  await autosaved(page, "mark-long");
   await page.getByLabel("Speed").selectOption("max");
   await page.getByRole("alert").getByText("too long for a link").waitFor();
+  await storedRun(page, ({ unsavedUntil }) => unsavedUntil);
   await press(page, "Pause");
   await press(page, "Share");
   await page.getByRole("dialog").getByText("too long for a link").waitFor();
-  await storedRun(page, ({ unsavedUntil }) => unsavedUntil);
   await page.reload();
   await page.getByText(/^Restored at .* with all your commands.* too long to replay/).waitFor();
   assert.deepEqual(await marks(page), ["long"]);
@@ -151,6 +153,7 @@ test("runs and settings that earlier releases stored are imported once", async (
   await more(page, "My clusters");
   await press(page.locator(".saved-runs li").last(), "Delete");
   await press(page, "Delete permanently");
+  assert.deepEqual(await keys(), ["#lesson/self-heal", "main"]);
   await page.reload();
   await more(page, "My clusters");
   assert.deepEqual(await keys(), ["#lesson/self-heal", "main"]);
@@ -158,6 +161,7 @@ test("runs and settings that earlier releases stored are imported once", async (
 
 test("a lesson that can't be downloaded is reported, and opens on the next click", async () => {
   const context = await (await launch()).newContext({ serviceWorkers: "block" });
+  context.setDefaultTimeout(LIVE_MS_MAX);
   const page = await newTab(context);
   await mark(page, "own");
   await context.route(/late-/, (route) => route.abort());
@@ -182,6 +186,19 @@ test("a lesson that can't be downloaded is reported, and opens on the next click
   assert.deepEqual(await marks(page), ["own"]);
 });
 
+test("a command for a figure waits until its lesson has opened", async () => {
+  const page = await (await (await launch()).newContext()).newPage();
+  const url = `${await baseUrl()}article.html`;
+  const body = '<script type="module" src="embed/orrery.js"></script><orrery-cluster src="#lesson/self-heal"></orrery-cluster>';
+  await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(url);
+  const { text } = await page.evaluate(async () => {
+    await customElements.whenDefined("orrery-cluster");
+    return document.querySelector("orrery-cluster").run("kubectl get deployment web");
+  });
+  assert.match(text, /web +3\/3/);
+});
+
 /** How much of the latest work a killed tab may lose. */
 const LOSS_MS_MAX = 2_000;
 const KILLS = Number(process.env.ORRERY_KILLS ?? 3);
@@ -190,7 +207,7 @@ test(`killing the tab at ${KILLS} random moments loses at most two seconds of wo
   let seed = Number(process.env.ORRERY_SEED ?? 1);
   const random = () => (seed = (seed * 48_271) % 0x7fff_ffff) / 0x7fff_ffff;
   const context = await (await launch()).newContext({ serviceWorkers: "block" });
-  context.setDefaultTimeout(60_000);
+  context.setDefaultTimeout(LIVE_MS_MAX);
   /** The marks that must have survived. */
   const due = [];
   let [count, worstMs] = [0, 0];

@@ -92,9 +92,11 @@ async function request(url, controller) {
   document.addEventListener("securitypolicyviolation", blocked);
   try {
     const response = await fetch(url, { credentials: "omit", referrerPolicy: "no-referrer", cache: "no-cache", signal: controller.signal });
-    if (!response.ok) return { state: "status", status: response.status };
-    const text = await readText(response);
-    if (text === undefined) return { state: "large" };
+    const text = response.ok ? await readText(response) : undefined;
+    if (text === undefined) {
+      controller.abort();
+      return response.ok ? { state: "large" } : { state: "status", status: response.status };
+    }
     return /^\s*<(!doctype|html)/i.test(text) ? { state: "html" } : { state: "done", url: response.url || url.href, text };
   } catch {
     if (controller.signal.aborted) return { state: "slow" };
@@ -104,7 +106,7 @@ async function request(url, controller) {
   } finally {
     clearTimeout(timer);
     document.removeEventListener("securitypolicyviolation", blocked);
-    controller.abort();
+    if (pending === controller) pending = undefined;
   }
 }
 
@@ -139,6 +141,7 @@ export async function course() {
   const opened = session("course");
   if (opened) return JSON.parse(opened);
   if (location.protocol === "file:" || "orreryInside" in globalThis) return undefined;
-  const result = await request(new URL("course.yaml", location.href), new AbortController());
-  return COURSE.test(result.text ?? "") ? result : undefined;
+  const response = await fetch("course.yaml", { cache: "no-cache" });
+  const text = await response.text();
+  return COURSE.test(text) ? { state: "done", url: response.url, text } : undefined;
 }

@@ -122,8 +122,13 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     count +=
         schema.get("items").map_or(0, |items| compare(root, items, &template.replace('*', "[*]")));
     let Some(properties) = schema.get("properties") else { return count };
-    // The parser reads `atLeast` and `atMost` only next to `expect`.
-    let context = properties.get("expect").map_or("", |_| "expect: {kind: Pod}, ");
+    // The parser reads these fields only if they're set, and `atLeast` only next to `expect`.
+    let set = [
+        ("expect", "expect: {kind: Pod}, "),
+        ("addons", "addons: [], "),
+        ("listens", "listens: [], "),
+    ];
+    let context = set.iter().find(|(key, _)| properties.get(key).is_some()).map_or("", |set| set.1);
     let template = template.replace('*', &format!("{{{context}*}}"));
     let known =
         complaint(&template, &format!("{PROBE}: 1"), &["; expected one of ", "valid fields are "]);
