@@ -44,17 +44,28 @@ impl Duration {
 
     /// Creates a duration from milliseconds.
     pub const fn millis(n: i64) -> Duration {
-        Duration(n * 1_000)
+        Duration::of_units(n, 1_000)
     }
 
     /// Creates a duration from seconds.
     pub const fn secs(n: i64) -> Duration {
-        Duration(n * 1_000_000)
+        Duration::of_units(n, 1_000_000)
     }
 
     /// Creates a duration from minutes.
     pub const fn mins(n: i64) -> Duration {
-        Duration::secs(n * 60)
+        Duration::of_units(n, 60_000_000)
+    }
+
+    /// Multiplies a count, which may come from a manifest, by its unit. The result is at most about 10,000 years
+    /// either way, so that it can be added to other durations and instants.
+    const fn of_units(count: i64, unit_micros: i64) -> Duration {
+        const MICROS_MAX: i64 = 10_000 * 366 * 86_400 * 1_000_000;
+        match count.saturating_mul(unit_micros) {
+            micros if micros > MICROS_MAX => Duration(MICROS_MAX),
+            micros if micros < -MICROS_MAX => Duration(-MICROS_MAX),
+            micros => Duration(micros),
+        }
     }
 
     /// Formats the duration as Go does, with millisecond precision: `200ms`, `2m40s`.
@@ -157,6 +168,14 @@ impl fmt::Debug for Duration {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn extreme_counts_do_not_overflow() {
+        let longest = Duration::secs(i64::MAX);
+        assert_eq!(longest, Duration::mins(i64::MAX));
+        assert!(Instant::START + longest > Instant::START + Duration::mins(1_000 * 366 * 24 * 60));
+        assert_eq!((longest - Duration::millis(i64::MIN)).0, 2 * longest.0);
+    }
 
     #[test]
     fn durations_read_as_in_go() {
