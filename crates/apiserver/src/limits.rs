@@ -140,7 +140,7 @@ mod tests {
 
     fn config_map(bytes: usize) -> Object {
         let mut map = ConfigMap::default();
-        map.data.insert("key".into(), "x".repeat(bytes).into());
+        map.data.insert(base::Str::from("key"), base::Str::from("x".repeat(bytes)));
         Object::new(map)
     }
 

@@ -32,7 +32,8 @@ pub(super) fn sed(given: &mut Invocation<'_>) -> Result<Done, Done> {
     }
     let (texts, missing) = given.texts(from);
     let status = if missing.is_empty() { 0 } else { 2 };
-    let is_per_line = texts.len() == 1 && commands.iter().all(Command::is_per_line);
+    let is_per_line =
+        texts.len() == 1 && !given.has('z') && commands.iter().all(Command::is_per_line);
     let mut editor =
         Editor::new(&commands, given, Done { status, is_per_line, ..Done::fail(missing, 0) });
     let is_separate = given.has('i') || given.has('s');
