@@ -38,6 +38,7 @@ tracks:
     storage: 20
     secret: 19
     kustomize: 32
+    helm: 41
     custom-resources: 33
     crd-validation: 39
 - track: security

@@ -15,6 +15,8 @@ tasks:
 - {name: exam-paused, domain: deployment, weight: 3, review: deployment}
 - {name: exam-recreate, domain: deployment, weight: 3, review: rollout-strategies}
 - {name: exam-overlay, domain: deployment, weight: 7, review: kustomize}
+- {name: exam-helm-install, domain: deployment, weight: 5, review: helm}
+- {name: exam-helm-rollback, domain: deployment, weight: 5, review: helm}
 - {name: exam-previous-logs, domain: observability, weight: 3, review: pods}
 - {name: exam-probes, domain: observability, weight: 5, review: probes}
 - {name: exam-removed-apis, domain: observability, weight: 5, review: first-manifest}
@@ -72,5 +74,6 @@ tasks:
 - {name: exam-crd, domain: architecture, weight: 7, review: custom-resources}
 - {name: exam-custom-resource-access, domain: architecture, weight: 5, review: custom-resources}
 - {name: exam-generator, domain: architecture, weight: 6, review: kustomize}
+- {name: exam-helm-upgrade, domain: architecture, weight: 5, review: helm}
 - {name: exam-etcd-snapshot, domain: architecture, weight: 6, review: etcd}
 - {name: exam-static-pod, domain: architecture, weight: 5, review: kubelet}

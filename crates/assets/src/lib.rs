@@ -7,7 +7,8 @@
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
 /// Files that are loaded lazily, because only commands and the editor read them.
-pub const LATER: [&str; 9] = [
+pub const LATER: [&str; 10] = [
+    "charts.txt",
     "component-flags.txt",
     "elsewhere.txt",
     "examples.txt",

@@ -11,7 +11,7 @@ use crate::{Error, Files, Ignore, Values, items, text};
 const DEPTH_MAX: usize = 16;
 
 /// A chart with its subcharts.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Chart {
     /// The contents of `Chart.yaml`.
     pub metadata: Json,
@@ -54,16 +54,20 @@ impl Chart {
         names.filter(|name| !self.subcharts.iter().any(|chart| chart.name() == *name)).collect()
     }
 
+    /// Fails if a dependency isn't in `charts/`.
+    pub fn check_dependencies(&self) -> Result<(), String> {
+        match self.missing_dependencies().join(", ") {
+            missing if missing.is_empty() => Ok(()),
+            missing => Err(format!(
+                "found in Chart.yaml, but missing in charts/ directory: {missing}. Orrery doesn't \
+                 download charts from the internet, so run `helm dependency build` first"
+            )),
+        }
+    }
+
     /// `room` is the number of bytes that nested archives may still expand to.
     fn load_nested(all: &Files, depth: usize, room: &mut usize) -> Result<Chart, Error> {
-        let mut chart = Chart {
-            metadata: metadata(all)?,
-            values: Values::default(),
-            schema: None,
-            templates: Files::new(),
-            files: Files::new(),
-            subcharts: Vec::new(),
-        };
+        let mut chart = Chart { metadata: metadata(all)?, ..Chart::default() };
         let mut previous = "";
         for (path, content) in all.iter() {
             let content = content.strip_prefix('\u{feff}').map_or(content.clone(), Str::from);

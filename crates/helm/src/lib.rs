@@ -25,7 +25,9 @@ mod functions;
 mod ignore;
 mod manifests;
 mod pattern;
+pub mod release;
 mod render;
+pub mod repository;
 mod schema;
 pub mod semver;
 #[cfg(test)]
@@ -40,11 +42,12 @@ pub use capabilities::{Capabilities, HELM_VERSION};
 pub use chart::Chart;
 pub use ignore::Ignore;
 pub use manifests::{Manifest, split};
-pub use render::{Lookup, Options, Rendered, check_release_name, computed_values, render};
+pub use render::{Lookup, Options, Rendered, check_release_name, computed_values, crds, render};
+pub use shell::bytes;
 pub use values::{SetKind, Values};
 
 /// File contents by relative path, such as `templates/service.yaml`. Binary contents are encoded
-/// with [`shell::bytes::text`].
+/// with [`bytes::text`].
 pub type Files = BTreeMap<Str, Str>;
 
 /// Why a chart can't be loaded or rendered.

@@ -121,6 +121,19 @@ pub fn computed_values(chart: &Chart, values: &Values) -> Result<Json, String> {
     Value::Map(coalesce::resolve(chart, values)?.1).to_json()
 }
 
+/// Returns the path and text of each file in the `crds/` folders of a chart and its enabled subcharts.
+pub fn crds(chart: &Chart, values: &Values) -> Result<Vec<(Str, Str)>, String> {
+    Ok(crd_files(&coalesce::resolve(chart, values)?.0, chart.name()))
+}
+
+fn crd_files(chart: &Chart, chart_path: &str) -> Vec<(Str, Str)> {
+    let is_manifest = |path: &str| [".yaml", ".yml", ".json"].iter().any(|end| path.ends_with(end));
+    let own = chart.files.iter().filter(|(path, _)| path.starts_with("crds/") && is_manifest(path));
+    let own = own.map(|(path, text)| (format!("{chart_path}/{path}").into(), text.clone()));
+    let nested = |sub: &Chart| crd_files(sub, &format!("{chart_path}/charts/{}", sub.name()));
+    own.chain(chart.subcharts.iter().flat_map(nested)).collect()
+}
+
 /// Renders a chart with the user's values.
 pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<Rendered, Error> {
     check_installable(chart, options)?;
@@ -138,9 +151,9 @@ pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<R
     ]);
     let functions = Functions::new(options);
     let shared = [("Release", release), ("Capabilities", functions.capabilities())];
-    let mut sources = Sources { shared, templates: Vec::new(), crds: Vec::new() };
+    let mut sources = Sources { shared, templates: Vec::new() };
     sources.add(&chart, chart.name(), values);
-    let mut rendered = Rendered { crds: sources.crds, ..Rendered::default() };
+    let mut rendered = Rendered { crds: crd_files(&chart, chart.name()), ..Rendered::default() };
     let notes = format!("{}/templates/NOTES.txt", chart.name());
     for (path, output) in execute(sources.templates, &functions).map_err(template_error)? {
         if path == notes {
@@ -158,14 +171,9 @@ fn check_installable(chart: &Chart, options: &Options<'_>) -> Result<(), String>
     check_release_name(options.name)?;
     let (range, version) = (chart.field("kubeVersion"), &options.capabilities.kube_version);
     let release = Version { prerelease: String::new(), ..Version::parse(version)? };
-    let missing = chart.missing_dependencies();
+    chart.check_dependencies()?;
     if chart.field("type") == "library" {
         Err("library charts are not installable".into())
-    } else if !missing.is_empty() {
-        Err(format!(
-            "found in Chart.yaml, but missing in charts/ directory: {}. Orrery doesn't download charts, so run `helm dependency build` with the real Helm first",
-            missing.join(", ")
-        ))
     } else if !range.is_empty() && release.satisfies(range) != Ok(true) {
         Err(format!(
             "chart requires kubeVersion: {range} which is incompatible with Kubernetes {version}"
@@ -187,7 +195,6 @@ struct Source {
 struct Sources {
     shared: [(&'static str, Value); 2],
     templates: Vec<Source>,
-    crds: Vec<(Str, Str)>,
 }
 
 impl Sources {
@@ -201,11 +208,6 @@ impl Sources {
         scope.set("Values", values.clone());
         scope.set("Subcharts", subcharts.clone());
         let full = |path: &str| Str::from(format!("{chart_path}/{path}"));
-        for (path, text) in chart.files.iter().filter(|(path, _)| path.starts_with("crds/")) {
-            if [".yaml", ".yml", ".json"].iter().any(|extension| path.ends_with(extension)) {
-                self.crds.push((full(path), text.clone()));
-            }
-        }
         for sub in &chart.subcharts {
             let Some(Value::Map(values)) = values.get(sub.name()) else { continue };
             subcharts

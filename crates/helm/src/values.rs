@@ -57,6 +57,12 @@ impl Values {
         merge(&mut self.0, object);
     }
 
+    /// Adds the values of `older` that these don't override.
+    pub fn fall_back_to(&mut self, older: Values) {
+        let newer = std::mem::replace(self, older);
+        merge(&mut self.0, newer.0);
+    }
+
     /// Applies assignments such as `image.tag=v2,ports[0]=80,hosts={a,b}`.
     pub fn set(&mut self, kind: SetKind, text: &str) -> Result<(), Error> {
         let flag = ["-json", "", "-string", "-literal"][kind as usize];

@@ -127,8 +127,11 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
     let commands =
         || COMMANDS.iter().map(|command| (command.name.to_string(), command.brief.to_string()));
     let Some((program, mut words)) = before.split_first() else {
-        return (0, plain("kubectl curl cat grep ls watch help clear jq"));
+        return (0, plain("kubectl helm curl cat grep ls watch help clear jq"));
     };
+    if *program == "helm" && words.is_empty() {
+        return (0, commands::helm::subcommands());
+    }
     if !matches!(*program, "kubectl" | "k") {
         if !matches!(*program, "watch" | "xargs" | "sudo" | "time") {
             return (0, files(cx));

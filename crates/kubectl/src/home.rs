@@ -14,6 +14,8 @@ pub struct Home {
     pub(crate) config: Json,
     /// The local ports that `port-forward` and `proxy` listen on.
     pub(crate) ports: Vec<Port>,
+    /// The names under which `helm repo add` has added the built-in chart repository.
+    pub(crate) repositories: Vec<String>,
 }
 
 /// A local port that is forwarded into the cluster.
@@ -63,7 +65,7 @@ impl Default for Home {
             ("preferences", Json::object()),
             ("users", named(USER, "user", Json::object())),
         ]);
-        Home { config, ports: Vec::new() }
+        Home { config, ports: Vec::new(), repositories: Vec::new() }
     }
 }
 

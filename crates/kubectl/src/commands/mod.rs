@@ -20,6 +20,7 @@ mod explain;
 mod expose;
 mod forward;
 mod get;
+pub(crate) mod helm;
 mod help;
 mod kustomize;
 mod label;
@@ -160,6 +161,7 @@ pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
         "kubectl" | "k" => kubectl(cx, words, call),
         "curl" | "wget" => network::curl(cx, first, words, call.stdin.as_deref()),
         "yq" => yq::run(cx, words, call.stdin.as_deref()),
+        "helm" => helm::run(cx, words, call),
         "clear" | "cls" => {
             cx.out.reset();
             Ok(Outcome::Done)
@@ -173,11 +175,11 @@ pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
 
 /// Returns whether this crate implements a program, overriding any shell tool of that name.
 pub fn knows(name: &str) -> bool {
-    matches!(name, "kubectl" | "k" | "curl" | "wget" | "yq" | "clear" | "cls" | "help")
+    matches!(name, "kubectl" | "k" | "curl" | "wget" | "yq" | "helm" | "clear" | "cls" | "help")
 }
 
 /// Returns whether this crate handles a command that the shell doesn't know. This includes a bare
-/// `get`, and unavailable tools such as `helm`.
+/// `get`, and unavailable tools such as `docker`.
 pub fn answers(name: &str) -> bool {
     knows(name) || find(name).is_some() || other::knows(name)
 }

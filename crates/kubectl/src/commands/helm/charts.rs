@@ -1,0 +1,234 @@
+//! Finds charts, and runs the subcommands that work on them without a cluster.
+
+use api::Json;
+use helm::{Chart, Files, Ignore, Options, archive, repository};
+use shell::bytes;
+
+use super::{Outcome, plain, prepare, print, print_table, repositories, unknown_choice, word};
+use crate::cx::Cx;
+use crate::failure::{Result, fail};
+use crate::flags::Args;
+use crate::json_ext::JsonExt;
+
+/// The most files and folders that are read for one chart, which also ends loops of symlinks.
+const ENTRIES_MAX: usize = 20_000;
+
+/// Returns the files of a chart, given as a folder, an archive or `REPOSITORY/NAME`.
+fn locate(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Files> {
+    if !args.has("repo") {
+        if !cx.server.folder(reference).is_empty() {
+            return read_folder(cx, reference);
+        }
+        if let Some(packed) = cx.server.file(reference) {
+            return archive::unpack(&bytes::bytes(&packed)).map_err(plain);
+        }
+    }
+    let name = match (args.text("repo"), reference.split_once('/')) {
+        (Some(url), _) => repositories::check_url(url).map(|()| reference)?,
+        _ if reference.contains("://") => repositories::check_url(reference).map(|()| "")?,
+        (_, Some((repo, name))) if cx.home.repositories.iter().any(|known| known == repo) => name,
+        (_, Some((repo, _))) if !matches!(repo, "" | "." | "..") => {
+            return fail(format!("repo {repo} not found"));
+        }
+        _ => return fail(format!("path {reference:?} not found")),
+    };
+    repositories::find(name, args.text("version"))
+}
+
+/// Loads a chart, given as a folder, an archive or `REPOSITORY/NAME`.
+pub fn load(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Chart> {
+    Chart::load(&locate(cx, args, reference)?).map_err(plain)
+}
+
+fn read_folder(cx: &mut Cx<'_>, root: &str) -> Result<Files> {
+    if cx.server.file(&format!("{root}/Chart.yaml")).is_none() {
+        return fail("Chart.yaml file is missing");
+    }
+    let (mut files, mut pending) = (Files::new(), cx.server.folder(root));
+    for _ in 0..ENTRIES_MAX {
+        let Some(name) = pending.pop() else { return Ok(Ignore::apply(&files)) };
+        let path = format!("{root}/{name}");
+        let children = cx.server.folder(&path);
+        if let Some(text) = children.is_empty().then(|| cx.server.file(&path)).flatten() {
+            files.insert(name.as_str().into(), text.into());
+        }
+        pending.extend(children.iter().map(|child| format!("{name}/{child}")));
+    }
+    fail(format!("the chart has more than {ENTRIES_MAX} files"))
+}
+
+fn write(cx: &mut Cx<'_>, path: &str, text: &str) -> Result<()> {
+    cx.server.make_folder(path.rsplit_once('/').map_or(".", |(folder, _)| folder));
+    cx.server.write(path, text).map_err(|why| plain(format!("writing {path}: {why}")))
+}
+
+fn write_folder(cx: &mut Cx<'_>, folder: &str, files: &Files) -> Result<()> {
+    files.iter().try_for_each(|(path, text)| write(cx, &format!("{folder}/{path}"), text))
+}
+
+/// Writes `NAME-VERSION.tgz` to a folder, and returns its path.
+fn write_archive(cx: &mut Cx<'_>, folder: &str, files: &Files) -> Result<String> {
+    let chart = Chart::load(files).map_err(plain)?;
+    let path = format!("{folder}/{}-{}.tgz", chart.name(), chart.field("version"));
+    write(cx, &path, &bytes::text(&archive::pack(chart.name(), files))).map(|()| path)
+}
+
+pub fn create(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let folder = word(args, 0).trim_end_matches('/');
+    let name = folder.rsplit('/').next().unwrap_or_default();
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
+    if name.is_empty() || name.starts_with('.') || !name.chars().all(is_allowed) {
+        return fail("chart name must match the regular expression \"^[a-zA-Z0-9._-]+$\"");
+    }
+    write_folder(cx, folder, &repository::starter(name))?;
+    cx.server.make_folder(&format!("{folder}/charts"));
+    print(cx, &format!("Creating {folder}\n"))
+}
+
+pub fn package(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let mut files = read_folder(cx, word(args, 0))?;
+    let mut chart = Chart::load(&files).map_err(plain)?;
+    chart.check_dependencies().map_err(plain)?;
+    for (flag, field) in [("version", "version"), ("app-version", "appVersion")] {
+        args.text(flag).into_iter().for_each(|value| chart.metadata.set(field, value));
+    }
+    files.insert("Chart.yaml".into(), manifest::to_yaml(&chart.metadata).into());
+    let path = write_archive(cx, args.text("destination").unwrap_or("."), &files)?;
+    print(cx, &format!("Successfully packaged chart and saved it to: {path}\n"))
+}
+
+pub fn pull(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let (files, folder) =
+        (locate(cx, args, word(args, 0))?, args.text("destination").unwrap_or("."));
+    let target = format!("{folder}/{}", Chart::load(&files).map_err(plain)?.name());
+    if !args.is("untar") {
+        write_archive(cx, folder, &files)?;
+    } else if cx.server.folder(&target).is_empty() {
+        write_folder(cx, &target, &files)?;
+    } else {
+        return fail(format!(
+            "failed to untar: a file or directory with the name {target} already exists"
+        ));
+    }
+    Ok(Outcome::Done)
+}
+
+pub fn show(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let files = locate(cx, args, word(args, 1))?;
+    let matching = |is_wanted: fn(&str) -> bool| {
+        let found = files.iter().filter(|(path, _)| is_wanted(&path.to_lowercase()));
+        found.map(|(_, text)| text.as_str()).collect::<Vec<_>>().join("---\n")
+    };
+    let parts = [
+        ("chart", manifest::to_yaml(&Chart::load(&files).map_err(plain)?.metadata)),
+        ("values", matching(|path| path == "values.yaml")),
+        ("readme", matching(|path| matches!(path, "readme.md" | "readme.txt" | "readme"))),
+        ("crds", matching(|path| path.starts_with("crds/"))),
+    ];
+    let chosen = parts.iter().filter(|(name, _)| [*name, "all"].contains(&word(args, 0)));
+    let mut texts: Vec<String> = chosen.map(|(_, text)| format!("{text}\n")).collect();
+    if texts.is_empty() {
+        return unknown_choice(args);
+    }
+    texts.retain(|text| text.len() > 1);
+    print(cx, &texts.join("---\n"))
+}
+
+pub fn dependency(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let folder = args.words.get(1).map_or(".", String::as_str);
+    let chart = load(cx, args, folder)?;
+    match word(args, 0) {
+        "list" | "ls" => {
+            let row = |dependency: &Json| {
+                let is_missing = chart.missing_dependencies().contains(&dependency.text("name"));
+                let cells = ["name", "version", "repository"].map(|key| dependency.text(key));
+                cells
+                    .into_iter()
+                    .chain([if is_missing { "missing" } else { "ok" }])
+                    .map(Json::from)
+                    .collect()
+            };
+            let rows: Vec<_> = chart.dependencies().iter().map(row).collect();
+            print_table(cx, args, &["NAME", "VERSION", "REPOSITORY", "STATUS"], &rows)
+        }
+        "build" | "update" | "up" => {
+            for dependency in
+                chart.dependencies().iter().filter(|one| !one.text("repository").is_empty())
+            {
+                let (name, url) = (dependency.text("name"), dependency.text("repository"));
+                let files = match url.strip_prefix("file://") {
+                    Some(path) => read_folder(cx, &format!("{folder}/{path}"))?,
+                    None => repositories::check_url(url)
+                        .and_then(|()| repositories::find(name, Some(dependency.text("version"))))
+                        .map_err(|failure| {
+                            failure.with_prefix(&format!("could not download {name}"))
+                        })?,
+                };
+                let path = write_archive(cx, &format!("{folder}/charts"), &files)?;
+                cx.print(&format!("Saving {path}\n"));
+            }
+            Ok(Outcome::Done)
+        }
+        _ => unknown_choice(args),
+    }
+}
+
+pub fn lint(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let paths = if args.words.is_empty() { vec![".".into()] } else { args.words.clone() };
+    let mut failed = 0;
+    for path in &paths {
+        let mut notes = lint_notes(cx, args, path)?;
+        let is_fatal = |note: &String| {
+            note.starts_with("[ERROR]") || args.is("strict") && note.starts_with("[WARNING]")
+        };
+        failed += usize::from(notes.iter().any(is_fatal));
+        notes.retain(|note| !args.is("quiet") || !note.starts_with("[INFO]"));
+        if !args.is("quiet") || !notes.is_empty() {
+            let lines: String = notes.iter().map(|note| format!("{}\n", note.trim_end())).collect();
+            cx.print(&format!("==> Linting {path}\n{lines}\n"));
+        }
+    }
+    let summary = format!("{} chart(s) linted, {failed} chart(s) failed\n", paths.len());
+    if failed > 0 { fail(summary) } else { print(cx, if args.is("quiet") { "" } else { &summary }) }
+}
+
+fn lint_notes(cx: &mut Cx<'_>, args: &Args, path: &str) -> Result<Vec<String>> {
+    let error = |error: helm::Error| format!("[ERROR] {}: {error}", error.file);
+    let mut chart = match Chart::load(&locate(cx, args, path)?) {
+        Ok(chart) => chart,
+        Err(why) => return Ok(vec![error(why)]),
+    };
+    let mut notes = Vec::new();
+    if chart.field("icon").is_empty() {
+        notes.push("[INFO] Chart.yaml: icon is recommended".into());
+    }
+    let missing = chart.missing_dependencies().join(",");
+    if !missing.is_empty() {
+        notes.push(format!(
+            "[WARNING] {path}: chart directory is missing these dependencies: {missing}"
+        ));
+        chart.metadata.remove("dependencies");
+    }
+    if chart.field("type") == "library" {
+        return Ok(notes);
+    }
+    let namespace = cx.place.namespace.clone();
+    let options =
+        Options { is_lint: true, ..prepare::options(cx, args, "test-release", &namespace)? };
+    match helm::render(&chart, &prepare::values(cx, args)?, &options) {
+        Err(why) => notes.push(error(why)),
+        Ok(rendered) => {
+            for manifest in rendered.manifests.iter().chain(&rendered.hooks) {
+                let name = manifest.object.text("metadata.name");
+                let is_allowed = |c: char| matches!(c, 'a'..='z' | '0'..='9' | '-' | '.' | ':');
+                if manifest.object.has("metadata")
+                    && (name.is_empty() || !name.chars().all(is_allowed))
+                {
+                    let file = manifest.source.split_once('/').unwrap_or_default().1;
+                    notes.push(format!("[WARNING] {file}: object name does not conform to Kubernetes naming requirements: {name:?}"));
+                }
+            }
+        }
+    }
+    Ok(notes)
+}
