@@ -14,7 +14,8 @@ const bygone = (page) => page.getByRole("group", { name: "History" });
 const earlier = (page, second) =>
   page.waitForFunction((second) => {
     const [minutes, seconds] = document.querySelector("output.time").textContent.split(":").map(Number);
-    return minutes * 60 + seconds < second;
+    // While it seeks, the clock shows times that it only passes.
+    return minutes * 60 + seconds < second && !document.querySelector(".bygone progress");
   }, second);
 /** So many pods of web are there. */
 const pods = (page, count) => waitForOutline(page, `${count} pods of web`, (items) => web(items).length === count);
