@@ -9,11 +9,15 @@ import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/sea
 import { EditorState } from "@codemirror/state";
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { Files } from "./files.js";
+import { Folder } from "./folder.js";
+import { readFolder } from "./folder-files.js";
+import { ordinaryKeys } from "./keys.js";
 import { colours, look } from "./look.js";
 import { asking, checking, comparing, completing, explaining } from "./model.js";
 import { Programs } from "./programs.js";
 import { releaseTab } from "./tab-focus.js";
 import style from "./editor.css";
+import folderStyle from "./folder.css";
 
 export { page } from "./pager.js";
 
@@ -27,6 +31,18 @@ function messagesOf(field) {
   return Object.fromEntries(lines.map((line) => line.split(/=(.*)/)));
 }
 
+/** For each dressed field, the function that opens a folder in it. */
+const folders = new WeakMap();
+
+/** Shows the editor with dropped files and folders in it. */
+export async function openFolder(sources, worker) {
+  const field = document.querySelector(".editor textarea");
+  if (!field) return;
+  document.querySelector('[aria-controls="dock-editor"][aria-pressed="false"]')?.click();
+  dress(field, field.value, worker);
+  await folders.get(field)(await readFolder(sources));
+}
+
 /** Puts the editor over a text field. `before` is what stood in it when somebody came, `worker` gives the worker that runs. */
 export function dress(field, before, worker) {
   if (field.dataset.dressed) return;
@@ -36,7 +52,7 @@ export function dress(field, before, worker) {
   host.className = "rich";
   const root = host.attachShadow({ mode: "open" });
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(style);
+  sheet.replaceSync(style + folderStyle);
   root.adoptedStyleSheets = [sheet];
 
   // What the page knows is the text of its field.
@@ -49,7 +65,7 @@ export function dress(field, before, worker) {
   };
   const press = (key) => field.dispatchEvent(new KeyboardEvent("keydown", { key, ctrlKey: true, bubbles: true }));
 
-  const extensions = [
+  const basics = [
     lineNumbers(),
     lintGutter(),
     foldGutter(),
@@ -65,6 +81,17 @@ export function dress(field, before, worker) {
     colours,
     look,
     EditorState.tabSize.of(2),
+  ];
+  const keys = keymap.of([
+    { key: "Mod-Enter", run: () => (press("Enter"), true) },
+    ...lintKeymap,
+    ...searchKeymap,
+    ...foldKeymap,
+    ...historyKeymap,
+    ...defaultKeymap,
+  ]);
+  const extensions = [
+    basics,
     EditorView.contentAttributes.of(() => ({
       "aria-label": "YAML",
       "aria-description": messagesOf(field)["web-editor-keys"],
@@ -76,14 +103,7 @@ export function dress(field, before, worker) {
     explaining(ask),
     checking(ask),
     comparing(ask),
-    keymap.of([
-      { key: "Mod-Enter", run: () => (press("Enter"), true) },
-      ...lintKeymap,
-      ...searchKeymap,
-      ...foldKeymap,
-      ...historyKeymap,
-      ...defaultKeymap,
-    ]),
+    keys,
     EditorView.updateListener.of((update) => {
       if (update.docChanged || update.selectionSet) programs.notify(update.docChanged ? "" : programs.notice);
       if (!update.docChanged) return;
@@ -109,6 +129,19 @@ export function dress(field, before, worker) {
   openDraft(field.value, field.value !== before || Number(field.dataset.draft) > 0);
   releaseTab(view);
   root.append(files.bar, view.dom, programs.line);
+  // The folder view is created on first use.
+  let folder;
+  const showFolder = async (dropped) => {
+    if (!folder) {
+      const apply = (yaml) => worker().postMessage({ Apply: { yaml } });
+      folder = new Folder(root, { field, host, extensions: [basics, ordinaryKeys(programs, false), keys], ask, apply, message: (id) => files.messages[id] });
+      files.tabs.before(folder.buttons.show);
+      root.append(folder.dom);
+    }
+    await folder.open(dropped);
+  };
+  folders.set(field, showFolder);
+  files.openFolder = (sources) => openFolder(sources, worker);
   field.after(host);
   field.parentElement.classList.add("dressed");
   field.removeAttribute("aria-label");
@@ -141,10 +174,11 @@ export function dress(field, before, worker) {
       view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: field.value } });
     }
   });
-  new MutationObserver(() => openDraft(field.value, true)).observe(field, { attributeFilter: ["data-draft"] });
+  new MutationObserver(() => (folder?.show(false), openDraft(field.value, true))).observe(field, { attributeFilter: ["data-draft"] });
   new MutationObserver(() => (files.translate(messagesOf(field)), programs.draw())).observe(field, { attributeFilter: ["data-messages"] });
   field.addEventListener("focus", () =>
     queueMicrotask(() => {
+      if (folder?.isShown) return folder.source.focus();
       const at = Math.min(field.selectionStart, view.state.doc.length);
       view.dispatch({ selection: { anchor: at }, scrollIntoView: true });
       view.focus();

@@ -7,6 +7,7 @@ const KEPT_AS = "orrery-files";
 const NAMES_AS = "orrery-file-names";
 /** A file that is too large to be a manifest is not opened; the API server takes 3 MiB. */
 const FILE_BYTES_MAX = 3 * 1024 * 1024;
+const ARCHIVE = /\.(tgz|gz|tar|zip)$/;
 
 const make = (tag, properties, ...children) => {
   const element = Object.assign(document.createElement(tag), properties);
@@ -32,14 +33,20 @@ export class Files {
       this.open(this.templates[Number(this.kinds.value)].text, true);
       this.kinds.value = "";
     });
-    const input = make("input", { type: "file", multiple: true, accept: ".yaml,.yml,.json,.txt", hidden: true });
+    const input = make("input", { type: "file", multiple: true, accept: ".yaml,.yml,.json,.txt,.tgz,.gz,.tar,.zip", hidden: true });
     const opens = (this.opens = make("button", { type: "button" }));
     opens.addEventListener("click", () => input.click());
     input.addEventListener("change", async () => {
-      await this.read([...input.files]);
+      await (ARCHIVE.test(input.files[0]?.name) ? this.openFolder([input.files[0]]) : this.read([...input.files]));
       input.value = "";
     });
-    this.bar = make("div", { className: "files" }, this.tabs, this.kinds, opens, input);
+    const folderInput = make("input", { type: "file", webkitdirectory: true });
+    this.opensFolder = make("button", { type: "button", className: "opens-folder", onclick: () => folderInput.click() });
+    folderInput.addEventListener("change", async () => {
+      await this.openFolder([...folderInput.files]);
+      folderInput.value = "";
+    });
+    this.bar = make("div", { className: "files" }, this.tabs, this.kinds, opens, this.opensFolder, input);
     this.translate(messages);
     ask("Templates").then(({ Templates }) => {
       this.templates = Templates;
@@ -58,6 +65,7 @@ export class Files {
     this.kinds.ariaLabel = messages["web-editor-new-file"];
     this.kinds.options[0].textContent = messages["web-editor-new"];
     this.opens.textContent = messages["web-editor-open"];
+    this.opensFolder.textContent = messages["editor-open-folder"];
     if (this.front >= 0) this.draw();
   }
 

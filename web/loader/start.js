@@ -173,6 +173,16 @@ document.addEventListener("focusin", ({ target }) => {
     .finally(() => (target.readOnly = false));
 });
 
+// A dropped folder or archive opens in the editor, unless a dialog is open. Its entries can be taken only during the event.
+addEventListener("drop", (event) => {
+  const sources = [...(event.dataTransfer?.items ?? [])].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()).filter(Boolean);
+  const isFolder = ({ isDirectory, name }) => isDirectory || /\.(tgz|gz|tar|zip)$/.test(name) || (sources.length > 1 && /^(Chart|kustomization)\.ya?ml$/.test(name));
+  if (!sources.some(isFolder) || document.querySelector("dialog[open]")) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  script(FILES.editor).then(({ openFolder }) => openFolder(sources, () => running), () => {});
+}, { capture: true });
+
 /** Shows HTML in the Browser tab's frame. The code for that is loaded on first use. */
 globalThis.orreryRenderPage = (...args) => void script(FILES.sandbox).then(({ render }) => render(...args), () => {});
 

@@ -12,3 +12,13 @@ live-diff-more-items =
         [one] 1 weiterer Eintrag im Cluster
        *[other] { $count } weitere Einträge im Cluster
     }
+
+## A folder that was dropped on the page
+
+folder-unreadable = { $name } lässt sich nicht öffnen: { $reason }.
+folder-empty = Es gibt keine Dateien zum Öffnen.
+folder-rendered =
+    { $count ->
+        [one] 1 Objekt. Im Terminal: { $command }
+       *[other] { $count } Objekte. Im Terminal: { $command }
+    }

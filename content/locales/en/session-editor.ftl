@@ -12,3 +12,13 @@ live-diff-more-items =
         [one] 1 more item in the cluster
        *[other] { $count } more items in the cluster
     }
+
+## A folder that was dropped on the page
+
+folder-unreadable = Can't open { $name }: { $reason }.
+folder-empty = There are no files to open.
+folder-rendered =
+    { $count ->
+        [one] 1 object. In the terminal: { $command }
+       *[other] { $count } objects. In the terminal: { $command }
+    }

@@ -9,6 +9,7 @@
 mod change;
 mod generate;
 mod names;
+pub(crate) mod standalone;
 
 use api::Json;
 use shell::files::clean;

@@ -30,6 +30,7 @@ mod text;
 pub use commands::{answers, knows, reads_input};
 pub use complete::{Completion, complete};
 pub use home::Home;
+pub use kustomize::standalone::kustomize;
 pub use load::example;
 pub use paste::script;
 pub use resource::kind_named;

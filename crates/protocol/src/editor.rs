@@ -45,6 +45,25 @@ pub enum Ask {
     /// Sets the editor's files as `(name, contents)` pairs, so that terminal commands can read
     /// them.
     Files(Vec<(String, String)>),
+    /// Prepares dropped files for editing, and unpacks them if they are an archive.
+    OpenFolder(FolderFiles),
+    /// Renders the chart or kustomization that a file belongs to. Terminal commands can read the
+    /// folder from then on.
+    RenderFolder {
+        /// The folder, which has no files once it is closed.
+        folder: FolderFiles,
+        /// The file that is being edited.
+        path: String,
+    },
+}
+
+/// The contents of a folder.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FolderFiles {
+    /// The folder's name.
+    pub name: String,
+    /// Relative paths with their contents. A byte that isn't UTF-8 is U+10FF00 plus its value.
+    pub files: Vec<(String, String)>,
 }
 
 /// A response to an [`EditorCommand`].
@@ -74,6 +93,24 @@ pub enum EditorReply {
     Text(String),
     /// The starter manifests.
     Templates(Vec<Template>),
+    /// The folder that was opened.
+    Folder {
+        /// The folder.
+        folder: FolderFiles,
+        /// The file to show first.
+        first: String,
+    },
+    /// The result of rendering a folder, or of failing to open one.
+    Rendered {
+        /// The manifests, unless there was an error.
+        yaml: Option<String>,
+        /// A summary, or the error.
+        status: String,
+        /// The file with the error. Empty if unknown.
+        file: String,
+        /// The 1-based line of the error, or 0.
+        line: u32,
+    },
 }
 
 /// A completion in the editor.

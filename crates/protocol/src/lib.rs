@@ -34,7 +34,7 @@ pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
 pub use course::{Course, FROM, RemoteFile};
-pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
+pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, FolderFiles, Hint, Template};
 pub use exam::{EXAM_DOMAINS, Exam, ExamSection, ExamTask, exam_domain_title};
 pub use follow::{FollowCommand, FollowState, Stop};
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};

@@ -10,6 +10,7 @@ mod compare;
 mod completion;
 mod drafts;
 mod fields;
+mod folder;
 mod structure;
 
 use protocol::{Ask, EditorCommand, EditorReply, Message, Problem, Template};
@@ -41,6 +42,11 @@ impl Host {
             Ask::Files(files) => {
                 self.drafts.set(files);
                 EditorReply::Remarks(Vec::new())
+            }
+            Ask::OpenFolder(dropped) => folder::open(dropped),
+            Ask::RenderFolder { folder, path } => {
+                self.drafts.folder = folder.into();
+                self.drafts.folder.render(&path)
             }
             Ask::Templates => EditorReply::Templates(templates()),
         };

@@ -91,10 +91,12 @@ pub fn Editor(props: &EditorProps) -> Html {
     let apply = {
         let (send, text, area) = (bus.send.clone(), text.clone(), area.clone());
         Callback::from(move |()| {
-            // While `kubectl edit` waits for the text, the editor script hands it over instead.
+            // While `kubectl edit` waits for the text or a folder is open, the editor script hands it over.
             let area = area.cast::<web_sys::Element>();
             match area
-                .filter(|area| area.has_attribute("data-finishes"))
+                .filter(|area| {
+                    area.has_attribute("data-finishes") || area.has_attribute("data-folder")
+                })
                 .zip(Event::new("finish").ok())
             {
                 Some((area, finish)) => drop(area.dispatch_event(&finish)),
@@ -175,6 +177,12 @@ fn script_messages() -> String {
         ("web-editor-new", t!("web-editor-new")),
         ("web-editor-open", t!("web-editor-open")),
         ("web-editor-close", &t!("web-editor-close", name = "{name}")),
+        ("editor-open-folder", t!("editor-open-folder")),
+        ("editor-other-files", t!("editor-other-files")),
+        ("editor-rendered", t!("editor-rendered")),
+        ("editor-binary-file", t!("editor-binary-file")),
+        ("editor-folder-too-large", t!("editor-folder-too-large")),
+        ("web-editor-download", t!("web-editor-download")),
         ("editor-vim-on", t!("editor-vim-on")),
         ("editor-vim-off", t!("editor-vim-off")),
         ("editor-vim-normal", t!("editor-vim-normal")),

@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 
 use cluster::{Cluster, Command as Input};
 
+use super::folder::Folder;
+
 /// Files with more bytes than this stay in the editor, because they wouldn't fit in a share link.
 const TEXT_MAX: usize = 256 * 1024;
 
@@ -17,6 +19,8 @@ pub(crate) struct Drafts {
     /// Files opened from the terminal, such as with `vi`: their text and the log length at that
     /// time.
     opened: BTreeMap<String, (String, usize)>,
+    /// The folder that was dropped on the page.
+    pub(super) folder: Folder,
 }
 
 impl Drafts {
@@ -60,6 +64,11 @@ impl Drafts {
         };
         let file =
             |(name, text): (&String, &String)| Input::File { name: name.into(), text: text.into() };
-        self.texts.iter().filter(is_due).map(file).collect()
+        self.texts
+            .iter()
+            .filter(is_due)
+            .map(file)
+            .chain(self.folder.before(line, cluster))
+            .collect()
     }
 }

@@ -1,0 +1,274 @@
+//! A folder that was dropped on the page: a Helm chart, a kustomization or plain manifests.
+//!
+//! The entry points aren't inlined, so that the worker loads Helm only on first use.
+
+use cluster::{Cluster, Command as Input};
+use helm::{Chart, Files, Options, Values, archive};
+use i18n::t;
+use protocol::{EditorReply, FolderFiles};
+
+const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+
+/// The folder that is open in the editor.
+#[derive(Default)]
+pub(crate) struct Folder {
+    name: String,
+    files: Files,
+}
+
+impl From<FolderFiles> for Folder {
+    fn from(FolderFiles { name, files }: FolderFiles) -> Folder {
+        let files = files.into_iter().map(|(path, text)| (path.into(), text.into()));
+        Folder { name, files: files.collect() }
+    }
+}
+
+/// Unpacks what was dropped if it is one archive, and chooses the file to show first.
+#[inline(never)]
+pub(super) fn open(dropped: FolderFiles) -> EditorReply {
+    let mut folder = Folder::from(dropped);
+    let archive = folder.files.first_key_value().filter(|(path, _)| {
+        folder.files.len() == 1
+            && [".tgz", ".gz", ".tar", ".zip"].iter().any(|end| path.ends_with(end))
+    });
+    if let Some((path, packed)) = archive {
+        match archive::unpack(&helm::bytes::bytes(packed)) {
+            Ok(files) => {
+                let stem = path.split('.').next().unwrap_or_default().into();
+                folder.name = Chart::load(&files).map_or(stem, |chart| chart.name().into());
+                folder.files = files;
+            }
+            Err(reason) => return failure(t!("folder-unreadable", name = path.as_str(), reason)),
+        }
+    }
+    // The name is also the release's, and the folder's in the terminal.
+    let name = folder.name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+    let name = name[..name.len().min(40)].trim_matches('-');
+    let rank = |path: &&base::Str| {
+        let known = ["values.yaml", "Chart.yaml"].iter().chain(&KUSTOMIZATIONS);
+        let rank = known.into_iter().position(|known| split(path).1 == *known);
+        (rank.is_none(), !is_yaml(path), path.matches('/').count(), rank)
+    };
+    let Some(first) = folder.files.keys().min_by_key(rank).map(ToString::to_string) else {
+        return failure(t!("folder-empty").into());
+    };
+    let files =
+        folder.files.iter().map(|(path, text)| (path.to_string(), text.to_string())).collect();
+    let name = if name.is_empty() { "app" } else { name }.into();
+    EditorReply::Folder { folder: FolderFiles { name, files }, first }
+}
+
+fn failure(status: String) -> EditorReply {
+    EditorReply::Rendered { yaml: None, status, file: String::new(), line: 0 }
+}
+
+/// Splits a path into its folder, with the trailing slash, and its file name.
+fn split(path: &str) -> (&str, &str) {
+    path.split_at(path.rfind('/').map_or(0, |at| at + 1))
+}
+
+fn is_yaml(path: &str) -> bool {
+    path.ends_with(".yaml") || path.ends_with(".yml")
+}
+
+impl Folder {
+    /// Renders the chart or kustomization that a file belongs to, or else the plain manifests.
+    #[inline(never)]
+    pub(super) fn render(&self, path: &str) -> EditorReply {
+        let rendered = match (self.chart_of(path), self.kustomization_of(path)) {
+            (Some(root), _) => {
+                self.render_chart(root, &path[root.len()..]).map_err(|error| helm::Error {
+                    file: if error.file.is_empty() {
+                        error.file
+                    } else {
+                        format!("{root}{}", error.file).into()
+                    },
+                    ..error
+                })
+            }
+            (_, Some(root)) => kubectl::kustomize(&self.files, &format!("./{root}"))
+                .map(|yaml| (yaml, format!("kubectl apply -k {}", self.in_terminal(root))))
+                .map_err(helm::Error::from),
+            _ => self.join_manifests(split(path).0),
+        };
+        match rendered {
+            Ok((yaml, command)) => {
+                let count = yaml.lines().filter(|line| line.starts_with("kind:")).count();
+                let status = t!("folder-rendered", count, command);
+                EditorReply::Rendered { yaml: Some(yaml), status, file: String::new(), line: 0 }
+            }
+            Err(helm::Error { message, file, line }) => {
+                EditorReply::Rendered { yaml: None, status: message, file: file.to_string(), line }
+            }
+        }
+    }
+
+    fn in_terminal(&self, root: &str) -> String {
+        format!("./{}/{root}", self.name).trim_end_matches('/').into()
+    }
+
+    /// Returns the folders around a file that contain one of these files, outermost first.
+    fn marked<'a>(&self, path: &'a str, markers: &[&str]) -> Vec<&'a str> {
+        let folders = [""].into_iter().chain(path.match_indices('/').map(|(at, _)| &path[..=at]));
+        let has =
+            |folder: &str, marker| self.files.contains_key(format!("{folder}{marker}").as_str());
+        folders.filter(|folder| markers.iter().any(|marker| has(folder, marker))).collect()
+    }
+
+    fn chart_of<'a>(&self, path: &'a str) -> Option<&'a str> {
+        self.marked(path, &["Chart.yaml"]).first().copied()
+    }
+
+    fn kustomization_of<'a>(&self, path: &'a str) -> Option<&'a str> {
+        self.marked(path, &KUSTOMIZATIONS).pop()
+    }
+
+    /// Returns the manifests and the command that installs them. If the open file is another values
+    /// file, such as `values-prod.yaml` or one in `ci/`, it overrides the defaults.
+    fn render_chart(&self, root: &str, open: &str) -> Result<(String, String), helm::Error> {
+        let (files, mut values) = (archive::below(&self.files, root), Values::default());
+        let chart = Chart::load(&files)?;
+        let (name, folder) = (&self.name, self.in_terminal(root));
+        let mut command = format!("helm upgrade --install {name} {folder}");
+        let is_values =
+            split(open).0 == "ci/" || open.contains("values") && !open.starts_with("charts/");
+        if is_values && is_yaml(open) && open != "values.yaml" && !open.starts_with("templates/") {
+            values.merge_file(open, files.get(open).map_or("", |text| text))?;
+            command += &format!(" -f {folder}/{open}");
+        }
+        let mut rendered = helm::render(&chart, &values, &Options::new(name))?;
+        // Applying a test, or a hook for deletion, would run it at the wrong time.
+        rendered.hooks.retain(|hook| hook.runs_at("pre-install") || hook.runs_at("post-install"));
+        Ok((rendered.template_output(true), command))
+    }
+
+    fn join_manifests(&self, root: &str) -> Result<(String, String), helm::Error> {
+        let mut yaml = String::new();
+        for (path, text) in self.files.iter() {
+            if split(path).0 == root && is_yaml(path) && text.contains("apiVersion") {
+                manifest::parse(text).map_err(|error| helm::Error {
+                    message: error.in_file(path),
+                    file: path.clone(),
+                    line: error.position().map_or(0, |at| at.line as u32),
+                })?;
+                yaml += &format!(
+                    "---\n# Source: {path}\n{}\n",
+                    text.trim_end().trim_start_matches("---\n")
+                );
+            }
+        }
+        Ok((yaml, format!("kubectl apply -f {}", self.in_terminal(root))))
+    }
+
+    /// Returns the files to write to the terminal before `line` runs: all of them when a command
+    /// first names the folder, and from then on those that were edited.
+    pub(super) fn before(&self, line: &str, cluster: &Cluster) -> Vec<Input> {
+        if self.files.is_empty() {
+            return Vec::new();
+        }
+        let (prefix, mut written) = (format!("{}/", self.name), Files::new());
+        for entry in cluster.log().iter() {
+            if let Input::File { name, text } = &entry.command
+                && let Some(path) = name.strip_prefix(&prefix)
+            {
+                written.insert(path.into(), text.clone());
+            }
+        }
+        let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '-');
+        let is_used = !written.is_empty() || words.any(|word| word == self.name);
+        let changed =
+            self.files.iter().filter(|(path, text)| is_used && written.get(*path) != Some(text));
+        changed
+            .map(|(path, text)| Input::File {
+                name: format!("{prefix}{path}").into(),
+                text: text.clone(),
+            })
+            .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CHART: (&str, &str) = ("Chart.yaml", "name: shop\nversion: 1.0.0");
+    const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
+
+    fn dropped(files: &[(&str, &str)]) -> FolderFiles {
+        let files = files.iter().map(|(path, text)| (path.to_string(), text.to_string()));
+        FolderFiles { name: "shop".into(), files: files.collect() }
+    }
+
+    #[track_caller]
+    fn check(files: &[(&str, &str)], open: &str, expected: &str) {
+        let EditorReply::Rendered { yaml, status, file, line } =
+            Folder::from(dropped(files)).render(open)
+        else {
+            panic!("not rendered")
+        };
+        let shown = yaml.unwrap_or(format!("{file}:{line} {status}"));
+        assert!(shown.contains(expected), "{shown}");
+    }
+
+    #[test]
+    fn a_chart_is_rendered_with_the_values_file_that_is_open() {
+        let template = ("templates/a.yaml", "size: {{ .Values.size }}");
+        let files = [CHART, template, ("values.yaml", "size: 1"), ("values-prod.yaml", "size: 9")];
+        check(&files, "values.yaml", "size: 1");
+        check(&files, "values-prod.yaml", "size: 9");
+    }
+
+    #[test]
+    fn errors_name_their_file_and_missing_dependencies() {
+        check(
+            &[("x/Chart.yaml", CHART.1), ("x/templates/a.yaml", "\n{{ end }}")],
+            "x/Chart.yaml",
+            "x/templates/a.yaml:2",
+        );
+        let chart = format!("{}\ndependencies: [{{name: redis}}]", CHART.1);
+        check(&[("Chart.yaml", &chart)], "Chart.yaml", "missing in charts/ directory: redis");
+    }
+
+    #[test]
+    fn the_nearest_kustomization_or_the_plain_manifests_are_rendered() {
+        let files = [
+            ("base/a.yaml", CONFIG_MAP),
+            ("base/kustomization.yaml", "resources: [a.yaml]"),
+            ("prod/kustomization.yaml", "resources: [../base]\nnamePrefix: prod-"),
+            ("plain.yaml", CONFIG_MAP),
+        ];
+        check(&files, "prod/kustomization.yaml", "name: prod-a");
+        check(&files, "base/a.yaml", "name: a");
+        check(&files, "plain.yaml", "# Source: plain.yaml");
+    }
+
+    #[test]
+    fn an_archive_opens_at_its_values() {
+        let files = Folder::from(dropped(&[CHART, ("values.yaml", "")])).files;
+        let packed = helm::bytes::text(&archive::pack("x", &files));
+        let EditorReply::Folder { folder, first } = open(dropped(&[("x-1.0.0.tgz", &packed)]))
+        else {
+            panic!("not opened")
+        };
+        assert_eq!(
+            (folder.name.as_str(), folder.files.len(), first.as_str()),
+            ("shop", 2, "values.yaml")
+        );
+    }
+
+    #[test]
+    fn the_terminal_gets_the_files_once_a_command_names_the_folder() {
+        let folder = Folder::from(dropped(&[CHART, ("templates/a.yaml", CONFIG_MAP)]));
+        let mut cluster = Cluster::new(cluster::Config::default());
+        assert!(folder.before("kubectl get pods", &cluster).is_empty());
+        for file in folder.before("helm install a ./shop", &cluster) {
+            cluster.command(file);
+        }
+        cluster.command(Input::Terminal("helm install a ./shop".into()));
+        cluster.run_for(base::Duration::secs(2));
+        assert!(
+            cluster.take_printed().iter().any(|output| output.text.contains("STATUS: deployed"))
+        );
+        assert!(folder.before("helm lint shop", &cluster).is_empty());
+    }
+}

@@ -1,0 +1,43 @@
+// A chart that is dropped on the page opens in the editor, renders while it is edited, and can be installed.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { assertQuiet, close, play, press, type, violations } from "./harness.mjs";
+
+after(close);
+
+const CHART = {
+  "Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0\n",
+  "values.yaml": "color: red",
+};
+
+/** Drops files on the page. A script can't drop a directory, so a template's path is its file name. */
+const drop = (page, files) =>
+  page.evaluate((files) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, files);
+
+test("a dropped chart renders as its values change, and installs from the terminal", async () => {
+  const opened = await play();
+  const { page } = opened;
+  const template = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: paint}\ndata:\n  shade: {{ required \"set a color\" .Values.color | upper }}\n";
+  await drop(page, { ...CHART, "templates/paint.yaml": template });
+  const output = page.getByRole("textbox", { name: "Rendered manifests" });
+  await output.getByText("RED").waitFor();
+
+  const values = page.getByRole("textbox", { name: "values.yaml" });
+  await values.fill("color:");
+  await page.getByRole("button", { name: "templates/paint.yaml:5" }).waitFor();
+  await values.fill("color: blue");
+  await output.getByText("BLUE").waitFor();
+  assert.deepEqual(await violations(page), []);
+
+  await press(page, "Apply");
+  await page.getByText("configmap/paint created").waitFor();
+  await press(page, "Terminal");
+  await type(page, "kubectl delete configmap paint && helm install app ./app && helm get manifest app");
+  await page.locator(".terminal").getByText("shade: BLUE").waitFor();
+  assertQuiet(opened);
+});

@@ -1,0 +1,69 @@
+// @ts-check
+// Reads dropped or chosen folders into the form in which the worker takes them.
+
+const FILES_MAX = 5000;
+const BYTES_MAX = 32 * 1024 * 1024;
+/** Folders that are large and never part of an application's manifests. */
+const SKIPPED = /(^|\/)(\.git|node_modules)\//;
+/** The code point that stands for byte 0 in a file that isn't UTF-8. */
+const FIRST_BYTE = 0x10ff00;
+
+/**
+ * @typedef {{name: string, files: [path: string, text: string][]}} FolderFiles
+ * @typedef {[path: string, file: File]} Found
+ */
+
+/** @param {string} text */
+export const isBinary = (text) => /[\u{10ff00}-\u{10ffff}]/u.test(text);
+
+/** @param {ArrayBuffer} buffer */
+function decode(buffer) {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(buffer);
+  } catch {
+    const characters = Array.from({ length: 256 }, (_, byte) => String.fromCodePoint(byte < 0x80 ? byte : FIRST_BYTE + byte));
+    return Array.from(new Uint8Array(buffer), (byte) => characters[byte]).join("");
+  }
+}
+
+/**
+ * Adds the files at or below an entry, and stops soon after there are too many.
+ * @param {FileSystemEntry} entry
+ * @param {Found[]} found
+ */
+async function walk(entry, found) {
+  if (found.length > FILES_MAX || SKIPPED.test(`${entry.name}/`)) return;
+  if (entry.isFile) {
+    const file = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
+    found.push([entry.fullPath.replace(/^\//, ""), file]);
+    return;
+  }
+  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+  // A reader returns a directory in batches, and then an empty one.
+  for (let batch; (batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject))).length > 0; ) {
+    for (const child of batch) await walk(child, found);
+  }
+}
+
+/**
+ * Reads files and folders. If everything is in one folder, paths are relative to it.
+ * @param {(File | FileSystemEntry)[]} sources
+ * @returns {Promise<FolderFiles | undefined>} `undefined` if they exceed the limits.
+ */
+export async function readFolder(sources) {
+  /** @type {Found[]} */
+  const all = [];
+  for (const source of sources) {
+    if (source instanceof File) all.push([source.webkitRelativePath || source.name, source]);
+    // A file that can't be read, such as a broken symlink, ends its folder's listing.
+    else await walk(source, all).catch(() => {});
+  }
+  const found = all.filter(([path]) => !SKIPPED.test(path));
+  if (found.length > FILES_MAX || found.reduce((sum, [, file]) => sum + file.size, 0) > BYTES_MAX) return undefined;
+  const top = found[0]?.[0].split("/")[0];
+  const name = found.every(([path]) => path.startsWith(`${top}/`)) ? (top ?? "") : "";
+  /** @type {FolderFiles["files"]} */
+  const files = [];
+  for (const [path, file] of found) files.push([name ? path.slice(name.length + 1) : path, decode(await file.arrayBuffer())]);
+  return { name, files };
+}
