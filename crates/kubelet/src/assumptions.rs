@@ -11,7 +11,7 @@ const PER_POD_MAX: usize = 16;
 
 /// Prefixes of annotations that ask an add-on to change the Pod, and the add-on's name.
 const INJECTORS: [(&str, &str); 6] = [
-    ("sidecar.istio.io/", "Istio"),
+    ("sidecar.istio.io/inject", "Istio"),
     ("linkerd.io/inject", "Linkerd"),
     ("vault.hashicorp.com/agent-inject", "the Vault Agent Injector"),
     ("consul.hashicorp.com/connect-inject", "Consul"),

@@ -206,6 +206,7 @@ impl Kubelet {
         let spec = self.agent.workers[uid].spec(index).clone();
         let Ok(reference) = Reference::parse(&spec.image) else { return self.start_next(uid) };
         self.apply_fs_group(uid);
+        self.assume_ownership(uid, index, &set);
         self.pin_mounts(uid, &mut set.mounts);
         self.machine.merge_mounts(uid, &mut set.mounts);
         let cpu_share = self.machine.cpu_share(&set);

@@ -10,6 +10,9 @@ use super::images::{base_name, is_command, wrappers};
 use super::program::Program;
 use super::server::Server;
 
+/// The user ID that an unknown image is assumed to run as.
+pub const ASSUMED_USER: u32 = 65_532;
+
 /// The metadata and simulated behavior of an image.
 #[derive(Clone, Debug)]
 pub struct Image {
@@ -106,7 +109,7 @@ impl Image {
     /// Marks the image's contents as unknown. It then runs as non-root, as most application images
     /// do and many manifests require.
     pub fn opened(self) -> Image {
-        let user = if self.user == 0 { 65_532 } else { self.user };
+        let user = if self.user == 0 { ASSUMED_USER } else { self.user };
         Image { open: true, user, entrypoint: vec![base::lit!("/app")], ..self }
     }
 

@@ -336,7 +336,8 @@ impl Below for RootFs<'_> {
     }
 
     fn asked(&self, path: &str) -> Option<Str> {
-        self.set.image_context.file(path)
+        // A server looks for files that needn't exist, such as the one that a URL names.
+        self.set.image_context.file(path).filter(|_| !self.serves)
     }
 }
 

@@ -4,10 +4,13 @@ use std::sync::Arc;
 
 use api::core::v1::PersistentVolume;
 use base::Str;
+use runtime::container::Settings;
+use runtime::image::ASSUMED_USER;
 use shell::files::{Kind, Node, Tree};
 
 use super::persistent_volume;
 use crate::kubelet::Kubelet;
+use crate::worker::container;
 
 /// Parts of the names of CSI drivers that serve directories, not block devices.
 const FILE_DRIVERS: [&str; 6] = ["nfs", "efs", "file", "smb", "hostpath", "cephfs"];
@@ -51,6 +54,38 @@ impl Kubelet {
                 node.gid = group as u32;
                 node.mode |= if node.is_dir() { 0o2770 } else { 0o660 };
             }
+        }
+    }
+
+    /// Lets a container whose user is only a guess write to its block devices, and records that.
+    pub(crate) fn assume_ownership(&mut self, uid: &Str, index: usize, set: &Settings) {
+        let Some(pod) = self.agent.workers.get(uid).map(|worker| worker.pod.clone()) else {
+            return;
+        };
+        let container = container(&pod, index);
+        let is_stated =
+            container.security_context.as_ref().is_some_and(|own| own.run_as_user.is_some())
+                || pod.spec.security_context.as_ref().is_some_and(|all| all.run_as_user.is_some());
+        if is_stated || set.user.uid != ASSUMED_USER {
+            return;
+        }
+        for mount in set.mounts.iter().filter(|mount| !mount.read_only) {
+            let Some(spec) = pod.spec.volumes.get(mount.volume) else { continue };
+            let is_block =
+                persistent_volume(&pod, spec, &self.agent.refs).and_then(formatted).is_some();
+            let Some(tree) = self.machine.volume(uid, mount.volume).filter(|_| is_block) else {
+                continue;
+            };
+            let Some(root) = tree.get("").filter(|root| !set.user.may(root, 2)).cloned() else {
+                continue;
+            };
+            Arc::make_mut(tree).insert(Str::new(), Node { uid: ASSUMED_USER, ..root });
+            let message = format!(
+                "The simulator doesn't know the user of container {}, and assumes that it can write to volume {}, \
+                 which belongs to root. To state the user, set securityContext.runAsUser.",
+                container.name, spec.name
+            );
+            self.assume(uid, message);
         }
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use base::Instant;
 use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
-use shell::files::Files;
+use shell::files::{Files, User};
 
 use super::{Container, Host, Process};
 use crate::images::store::DbProtocol;
@@ -46,6 +46,10 @@ impl Container {
         }
         let (set, cpu_share) = (&*self.set, host.cpu_share(&self.set));
         let rootfs = RootFs::new(set, host.hostname, host.now, "").for_server();
+        // The image's own data directory is writable for whichever user runs the database.
+        let is_mounted =
+            |folder: &str| set.mounts.iter().any(|mount| folder.starts_with(mount.path.as_str()));
+        let owns_files = server.store.as_ref().is_some_and(|store| !is_mounted(&store.folder));
         let mut cx = RequestContext {
             now: host.now,
             started: self.started,
@@ -57,7 +61,7 @@ impl Container {
                 mounts: &set.mounts,
                 volumes: host.volumes,
                 below: &rootfs,
-                user: &set.user,
+                user: if owns_files { User::ROOT } else { &set.user },
                 read_only: set.read_only,
                 now: host.now,
                 free: host.free,

@@ -260,6 +260,12 @@ impl ImageContext {
         }
         if let Some(behavior) = self.behavior(name, words.get(1)) {
             let mut act = behavior.act(&line);
+            // The owners of an unknown image's directories aren't known either.
+            if let Act::Serves(server) = &mut act
+                && self.is_open
+            {
+                server.writes.clear();
+            }
             if behavior.is_assumed {
                 process_env.assume(unknown::not_run(&self.container, words));
             }

@@ -11,6 +11,8 @@ const FILES_MAX: usize = 200;
 /// Files that the image has but whose contents change nothing.
 const STOCK_INCLUDES: [&str; 5] =
     ["mime.types", "fastcgi_params", "fastcgi.conf", "uwsgi_params", "scgi_params"];
+/// The main file of an unknown image.
+const ASSUMED_CONFIG: &str = "events {} http { include conf.d/*.conf; }";
 const CONF_D: &str = "/etc/nginx/conf.d";
 const TEMPLATES: &str = "/etc/nginx/templates";
 
@@ -65,7 +67,8 @@ impl Reader<'_> {
     /// Returns a file in `conf.d` that the entrypoint generates from a template.
     fn generated(&self, path: &str) -> Option<Str> {
         let name = path.strip_prefix(CONF_D)?;
-        let template = self.process_env.files.read(&format!("{TEMPLATES}{name}.template"))?;
+        let template = self.process_env.files.read(&format!("{TEMPLATES}{name}.template"));
+        let template = template.filter(|text| !text.is_empty())?;
         let mut text = template.to_string();
         for (name, value) in self.process_env.env.iter().rev() {
             text = text.replace(&format!("${{{name}}}"), value).replace(&format!("${name}"), value);
@@ -77,7 +80,10 @@ impl Reader<'_> {
     fn file(&mut self, path: &str, depth: usize) -> Option<Result<Vec<Directive>, String>> {
         let (files, generated) = (self.process_env.files, self.generated(path));
         let is_stock = generated.is_none() && files.is_from_image(path);
-        let text = generated.or_else(|| files.read(path))?;
+        let mut text = generated.or_else(|| files.read(path))?;
+        if is_stock && depth == 0 && text.is_empty() {
+            text = ASSUMED_CONFIG.into();
+        }
         self.files_read += 1;
         let place = Directive {
             file: path.into(),
