@@ -43,8 +43,12 @@ impl Replayer {
         let controller =
             place.get(then).map(|object| FieldRef::of(&top_controller(then, object), ""));
         let created = controller.as_ref().and_then(|top| writes::history(records, top).pop());
+        // A Pod's past can hold unrelated restarts, so compare its present problem if it has one.
+        let status = place.at(Path::default().field("status"));
+        let is_failing = place.path.has("restartCount") || place.path.has("lastState");
+        let is_failing = is_failing && !found.is_empty() && !findings::of(then, &status).is_empty();
         Replayer {
-            place: place.clone(),
+            place: if is_failing { status } else { place.clone() },
             controller,
             creator: created.and_then(|link| link.command()),
             reasons: found.iter().map(|finding| finding.observation.reason.clone()).collect(),

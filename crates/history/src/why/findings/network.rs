@@ -271,12 +271,12 @@ fn denying_field(cluster: &Cluster, policy: &str, by: &str) -> Option<FieldRef> 
     ))
 }
 
-/// Returns the environment variable, argument or command of a Pod that names a host.
+/// Returns the environment variable, argument, command or image description of a Pod that names a host.
 fn mention(object: &Object, host: &str) -> Option<FieldRef> {
     let spec = &object.get::<Pod>()?.spec;
     let inits = spec.init_containers.iter().map(|one| ("initContainers", one));
     let mut all = inits.chain(spec.containers.iter().map(|one| ("containers", one)));
-    all.find_map(|(list, container)| {
+    let found = all.find_map(|(list, container)| {
         let names = |words: &[base::Str]| words.iter().any(|word| word.contains(host));
         let field = match container.env.iter().find(|var| var.value.contains(host)) {
             Some(var) => format!("env[{}].value", var.name),
@@ -285,5 +285,12 @@ fn mention(object: &Object, host: &str) -> Option<FieldRef> {
             None => return None,
         };
         Some(FieldRef::of(object, &format!("spec.{list}[{}].{field}", container.name)))
-    })
+    });
+    let described = FieldRef::of(object, super::process::IMAGES);
+    let is_described = described
+        .path
+        .of(&object.to_json())
+        .and_then(Json::as_str)
+        .is_some_and(|text| text.contains(host));
+    found.or(is_described.then_some(described))
 }

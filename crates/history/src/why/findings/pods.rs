@@ -184,7 +184,17 @@ fn problem(cluster: &Cluster, object: &Object) -> Vec<Finding> {
     };
     let sandbox =
         || warning(cluster, object).filter(|one| one.observation.reason != "FailedScheduling");
-    let found = if has_started { None } else { mount().or_else(sandbox) };
+    let mut found = if has_started { None } else { mount().or_else(sandbox) };
+    // A lost node keeps its volumes attached.
+    if let Some(finding) =
+        found.as_mut().filter(|one| one.observation.reason == "FailedAttachVolume")
+    {
+        let is_lost = |node: &str| {
+            cluster.server().get(Node::INFO, "", node).is_some() && objects::is_down(cluster, node)
+        };
+        finding.faults =
+            super::faults(cluster, &|fault| super::fault_target(fault).is_some_and(is_lost));
+    }
     Vec::from_iter(found.or_else(|| predecessor().filter(|_| !is_ready(pod))))
 }
 

@@ -11,12 +11,15 @@ use super::pods::RECENT;
 use super::{Finding, faults, network};
 use crate::field_ref::FieldRef;
 
+/// The path of the annotation that describes how a Pod's images behave.
+pub(super) const IMAGES: &str = "metadata.annotations[orrery.dev/images]";
 /// Maximum number of a container's last log lines that are read.
 const LINES_MAX: usize = 12;
 
 /// Extends a finding about a container's process with what happened to that process: a fault that
 /// killed it, or a request of its own that failed.
 pub(super) fn explain(cluster: &Cluster, pod: &Object, mut finding: Finding) -> Vec<Finding> {
+    finding.suspects.push(FieldRef::of(pod, IMAGES));
     let is_crash = |fault: &Fault| matches!(fault, Fault::Crash { namespace, pod: name, .. } if name == pod.name() && namespace == pod.namespace());
     finding.faults = faults(cluster, &is_crash);
     finding.faults.retain(|(_, at)| (*at..*at + Duration::secs(2)).contains(&finding.at));
