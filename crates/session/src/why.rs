@@ -17,7 +17,7 @@ use crate::values;
 /// Maximum characters of a quoted value.
 const VALUE_MAX: usize = 48;
 /// Maximum characters of a component's message.
-const MESSAGE_MAX: usize = 320;
+const MESSAGE_MAX: usize = 200;
 
 impl Host {
     /// Explains which writes led to a value at the displayed time, and sends the result to the
