@@ -11,7 +11,7 @@ use super::{Finding, controller, latest, objects, process, stopped, warning};
 use crate::field_ref::FieldRef;
 use crate::path::Path;
 
-/// How long an exit, a failed request or a refused eviction still counts as current.
+/// How long an exit or a refused eviction still counts as current.
 pub(super) const RECENT: Duration = Duration::secs(150);
 /// How long after an exit a container that is ready again still counts as restarting.
 const FLAPPING: Duration = Duration::secs(90);

@@ -7,12 +7,13 @@ use api::{Kind as _, Object};
 use base::{Duration, Instant};
 use cluster::{Cluster, EvidenceRecord, Fault};
 
-use super::pods::RECENT;
 use super::{Finding, faults, network};
 use crate::field_ref::FieldRef;
 
 /// The path of the annotation that describes how a Pod's images behave.
 pub(super) const IMAGES: &str = "metadata.annotations[orrery.dev/images]";
+/// How long after a request has failed a process may still be reacting to it.
+const REACTION: Duration = Duration::secs(15);
 /// Maximum number of a container's last log lines that are read.
 const LINES_MAX: usize = 12;
 
@@ -114,7 +115,8 @@ pub(super) fn dependency(cluster: &Cluster, object: &Object, at: Instant) -> Opt
     let pod = object.get::<Pod>()?;
     let is_ours = |record: &&EvidenceRecord| {
         let subject = &record.evidence.subject;
-        record.at > at - RECENT
+        let took = record.trace.as_ref().map_or(Duration::ZERO, |trace| trace.latency);
+        record.at + took + REACTION > at
             && match record.evidence.topic {
                 Topic::Request => subject.uid == pod.metadata.uid,
                 Topic::Authorization => {
