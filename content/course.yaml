@@ -52,6 +52,7 @@ tracks:
     affinity: 36
     kubelet: 7
     node-maintenance: 37
+    resilience: 42
 - track: architecture
   lessons:
     cluster: 1

@@ -7,6 +7,7 @@ mod bench;
 mod bench_api;
 mod bench_scheduler;
 mod chart;
+mod drill;
 mod export;
 mod files;
 mod lesson;
@@ -42,6 +43,8 @@ enum Command {
         /// Scenario or lesson file.
         file: PathBuf,
     },
+    /// Test manifests against rollouts, drains and node failures, and suggest fixes.
+    Drill(Box<drill::Args>),
     /// Validate, grade, import and package lessons.
     Lesson(lesson::Args),
     /// Export a scenario or lesson for a real cluster, with its checks as a shell script.
@@ -61,6 +64,7 @@ fn main() -> ExitCode {
         Command::Serve(args) => serve::main(*args),
         Command::Run(args) => run::main(args),
         Command::Link { file } => link(&file),
+        Command::Drill(args) => drill::main(&args),
         Command::Lesson(args) => lesson::main(args),
         Command::Export(args) => export::main(&args),
         Command::Trace(args) => trace::main(&args),

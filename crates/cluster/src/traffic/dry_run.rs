@@ -25,17 +25,24 @@ impl Cluster {
     /// If `egress` is `false`, egress NetworkPolicies are ignored, so that the result shows only
     /// the destination's behavior.
     pub fn try_requests(&self, calls: &[Call], egress: bool) -> Vec<Trace> {
-        self.dry_run(calls, egress, 0)
+        self.dry_run(calls, Some(egress), 0)
+    }
+
+    /// Like [`Cluster::try_requests`], but ignores all NetworkPolicies. Each `attempt` makes its
+    /// own load balancing choices.
+    pub fn sample_requests(&self, calls: &[Call], attempt: u32) -> Vec<Trace> {
+        self.dry_run(calls, None, attempt)
     }
 
     /// Returns the trace that [`Cluster::curl`] could have now, or `None` if the sender or URL is
     /// invalid. Each `attempt` makes its own load balancing choices, as successive requests would.
     pub fn preview(&self, from: &str, url: &str, attempt: u32) -> Option<Trace> {
         let call = Call { from: self.origin(from)?, ..super::call_of(url)? };
-        self.dry_run(&[call], true, attempt).pop()
+        self.dry_run(&[call], Some(true), attempt).pop()
     }
 
-    fn dry_run(&self, calls: &[Call], egress: bool, attempt: u32) -> Vec<Trace> {
+    /// With `egress` set to `None`, no NetworkPolicy applies.
+    fn dry_run(&self, calls: &[Call], egress: Option<bool>, attempt: u32) -> Vec<Trace> {
         let (control, kubelets) = self.processes.split_at(first_kubelet(&self.processes));
         let (mut proxy, mut dns, mut policies, mut ingress) = (None, None, None, None);
         for process in control {
@@ -44,7 +51,7 @@ impl Cluster {
                 Body::Proxy(part) => proxy = Some(&**part),
                 Body::Dns(part) if runs => dns = Some(part.clone()),
                 Body::Addon(part) => match &**part {
-                    Addon::Policies(part) => policies = Some(part.for_dry_run(egress)),
+                    Addon::Policies(part) => policies = egress.map(|on| part.for_dry_run(on)),
                     Addon::Ingress(part) if runs => ingress = Some(part.clone()),
                     Addon::Ingress(_) => {}
                 },

@@ -1,6 +1,7 @@
 //! Integration tests of `orrery`, in one binary so that they link once.
 
 mod cli;
+mod drill;
 mod kube_client;
 mod real_kubectl;
 mod replay;

@@ -7,7 +7,7 @@ use super::Problem;
 use crate::process;
 
 /// Crates in this layer and above may use the operating system or the browser.
-pub const LAYER_OF_HOSTS: u8 = 7;
+pub const LAYER_OF_HOSTS: u8 = 8;
 
 /// The layer of the Kubernetes components, which communicate only through API objects.
 const LAYER_OF_PARTS: u8 = 4;
@@ -46,14 +46,15 @@ const LAYERS: &[(&str, u8)] = &[
     ("history", 6),
     ("scenario", 6),
     ("viewmodel", 6),
-    ("wasm-split", 7),
-    ("session", 7),
-    ("worker", 8),
-    ("headless", 8),
-    ("orrery", 7),
-    ("web", 7),
-    ("xtask", 7),
-    ("fuzz", 7),
+    ("drill", 7),
+    ("wasm-split", 8),
+    ("session", 8),
+    ("worker", 9),
+    ("headless", 9),
+    ("orrery", 8),
+    ("web", 8),
+    ("xtask", 8),
+    ("fuzz", 8),
 ];
 
 /// The crates that `web` may depend on. None contains Kubernetes logic.

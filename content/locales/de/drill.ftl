@@ -1,0 +1,207 @@
+# Der Resilienztest.
+
+## Input errors and notes
+
+drill-error-syntax = { $file }:{ $line }: ungültiges YAML: { $error }
+drill-error-cluster = Die Cluster-Datei ist ungültig: { $error }
+drill-error-cluster-shape = erwartet wird eine Szenariodatei oder ihr Abschnitt „cluster“
+drill-error-no-workloads = Es gibt nichts zu testen: Die Eingabe enthält kein gültiges Deployment, StatefulSet, DaemonSet, ReplicaSet und keinen Pod.
+drill-error-too-many = Die Eingabe hat mehr als { $max } Objekte. Teste jede Anwendung einzeln.
+drill-error-replicas = Der Test startet höchstens { $max } Replicas pro Workload. Verringere die Anzahl für den Test.
+drill-error-apply = Der API-Server hat einen Workload abgelehnt, nachdem die anderen Objekte angelegt waren. Prüfe die Admission-Policies, Webhooks und Quotas der Eingabe.
+drill-error-rejected = { $file }:{ $line }: { $object } wurde nicht getestet. { $error }
+drill-note-no-crd = { $object } wurde übersprungen, weil die Eingabe keine CustomResourceDefinition für { $kind } enthält.
+drill-note-pull-secret = Das Image-Pull-Secret { $name } fehlt in der Eingabe. Der Test nimmt an, dass es existiert.
+drill-note-not-ready = { $object } wurde nicht getestet, weil seine Pods nicht bereit werden oder bleiben.
+drill-note-no-pods = { $object } wurde nicht getestet, weil es in diesem Cluster keine laufenden Pods hat.
+drill-note-unreachable = { $object } wurde ohne Traffic getestet, weil es über den Service { $service } keine Verbindungen annimmt. Prüfe targetPort.
+
+## Drills
+
+drill-column-steady = Normalbetrieb
+drill-column-rollout = Rolling Update
+drill-column-delete = Pod löschen
+drill-column-drain = Drain { $node }
+drill-column-node-loss = Node-Ausfall
+drill-column-reapply = Erneutes Apply
+drill-column-config = Konfig. ändern
+drill-column-dependency = Abhängigkeit fehlt
+drill-column-load = Last
+
+## What was measured
+
+drill-summary = { $seeds ->
+        [one] { $measured }
+       *[other] { $measured }, bei { $count } von { $seeds } Seeds
+    }
+drill-found-never-ready = { $ready } von { $desired } Pods waren nach { $seconds } s bereit
+drill-found-restarting = { $count ->
+        [one] Ein Container wurde ohne Störung neu gestartet
+       *[other] Container wurden ohne Störung { $count }-mal neu gestartet
+    }
+drill-found-stuck = Der Rollout blieb bei { $updated } von { $desired } neuen Pods stehen und kam { $seconds } s lang nicht voran
+drill-found-downtime = { $seconds } s lang war kein Pod bereit, und { $failed } von { $total } Anfragen schlugen fehl
+drill-found-dropped = { $failed } von { $total } Anfragen schlugen fehl
+drill-found-skew = Nach Rollout { $count } waren die Pods ungleich verteilt ({ $counts }), obwohl maxSkew { $allowed } ist
+drill-found-drain-outage = Der Drain von { $node } legte den Service { $seconds } s lang lahm
+drill-found-drain-blocked = Der Drain von { $node } konnte { $pod } auch nach { $seconds } s nicht räumen
+drill-found-node-loss = { $scope ->
+        [zone] Der Ausfall der Zone { $name } legte den Service { $seconds } s lang lahm
+       *[node] Der Ausfall von { $name } legte den Service { $seconds } s lang lahm
+    }
+drill-found-node-loss-lasting = { $scope ->
+        [zone] Der Service war { $seconds } s nach dem Ausfall der Zone { $name } noch immer nicht erreichbar
+       *[node] Der Service war { $seconds } s nach dem Ausfall von { $name } noch immer nicht erreichbar
+    }
+drill-found-replicas-reset = Ein erneutes Apply senkte die Replicas von { $before } auf { $after }
+drill-found-stale = { $count } von { $total } Pods nutzten { $seconds } s nach der Änderung der ConfigMap { $name } noch die alten Werte
+drill-found-data-loss = Die Daten in { $directory } waren weg, nachdem { $pod } ersetzt wurde
+drill-found-cascade-dependency = { $count ->
+        [one] Eine Liveness-Probe startete einen Container neu, während { $name } fehlte
+       *[other] Liveness-Probes starteten Container { $count }-mal neu, während { $name } fehlte
+    }
+drill-found-cascade-load = { $count ->
+        [one] Eine Liveness-Probe startete unter Last einen Container neu
+       *[other] Liveness-Probes starteten Container unter Last { $count }-mal neu
+    }
+
+## Causes
+
+drill-cause-not-created = Der Controller kann die Pods nicht erstellen. { $detail }
+drill-cause-unschedulable = Der Scheduler findet für einen Pod keinen Node. { $detail }
+drill-cause-not-running = Ein Container startet nicht oder läuft nicht weiter. { $detail }
+drill-cause-probe = Eine Probe schlägt dauerhaft fehl. { $detail }
+drill-cause-no-pre-stop = Ohne preStop-Hook endet der Prozess bei SIGTERM, während kube-proxy noch neue Verbindungen zum Pod leitet.
+drill-cause-short-pre-stop = Der preStop-Hook oder die Grace Period endet, während kube-proxy noch neue Verbindungen zum Pod leitet.
+drill-cause-ready-too-early = Neue Pods gelten als bereit, bevor sie Verbindungen annehmen, weil keine Readiness-Probe den Port des Service prüft.
+drill-cause-no-pre-stop-or-probe = { drill-cause-no-pre-stop } { drill-cause-ready-too-early }
+drill-cause-recreate = Die Strategie Recreate beendet alle alten Pods, bevor sie neue startet.
+drill-cause-max-unavailable = Die Update-Strategie lässt alle alten Pods enden, bevor ein neuer bereit ist.
+drill-cause-single-replica = Nur ein Pod bedient den Service. Bis ein Ersatz bereit ist, hat er deshalb keine Endpoints.
+drill-cause-single-stateful = Nur ein Pod bedient den Service, und er speichert Daten. Mehr Replicas helfen nur, wenn die Anwendung diese Daten repliziert. Eine Standardlösung gibt es daher nicht.
+drill-cause-same-node = Alle Replicas liefen auf demselben Node oder in derselben Zone, weil nichts ihre Verteilung vorschreibt.
+drill-cause-pinned = Dieses Feld bindet alle Replicas an denselben Node oder dieselbe Zone.
+drill-cause-no-surge-room = Für den neuen Pod ist kein Platz, und die Strategie behält alle alten Pods, bis ein neuer bereit ist. { $detail }
+drill-cause-shared-volume = Der neue Pod braucht das Volume des alten, und der alte bleibt, bis der neue bereit ist. { $detail }
+drill-cause-spread-old-pods = Der Constraint zählt auch die Pods der vorigen Revision, die nach dem Rollout weg sind.
+drill-cause-spread-optional = Mit ScheduleAnyway bevorzugt der Scheduler eine gleichmäßige Verteilung nur.
+drill-cause-spread-selector = Der Selector des Constraints passt nicht zu den eigenen Pods des Workloads.
+drill-cause-budget = Das PodDisruptionBudget { $detail } erlaubt die Eviction nie.
+drill-cause-replicas-field = Das Manifest setzt spec.replicas. Jedes Apply überschreibt deshalb den HorizontalPodAutoscaler.
+drill-cause-ephemeral-data = Das Datenverzeichnis liegt nicht auf einem PersistentVolume. Ein Ersatz-Pod startet deshalb ohne die Daten.
+drill-cause-liveness-dependency = Die Liveness-Probe schlägt fehl, wenn { $detail } fehlt, obwohl ein Neustart daran nichts ändert.
+drill-cause-liveness-load = Das CPU-Limit drosselt den Container unter Last, sodass die Liveness-Probe in ein Timeout läuft.
+drill-cause-config-environment = Umgebungsvariablen werden beim Start des Containers gesetzt, und eine Änderung der ConfigMap startet nichts neu.
+drill-cause-config-sub-path = Das Kubelet aktualisiert eine mit subPath eingebundene Datei nie, und eine Änderung der ConfigMap startet nichts neu.
+drill-cause-config-read-once = Das Kubelet aktualisiert die Datei, aber der Server liest sie nur beim Start, und eine Änderung der ConfigMap startet nichts neu.
+
+## Fixes
+
+drill-fix-probe-port = Richte die Probe auf den Port, an dem der Container lauscht.
+drill-fix-pre-stop = Lass den Container mit einem preStop-Sleep noch einige Sekunden weiterlaufen.
+drill-fix-pre-stop-and-readiness = Ergänze eine Readiness-Probe für den Port des Service und, falls er fehlt, einen preStop-Sleep.
+drill-fix-surge = Starte einen neuen Pod, bevor ein alter endet.
+drill-fix-no-surge = Beende zuerst einen alten Pod, um Platz für einen neuen zu schaffen.
+drill-fix-recreate = Nutze die Strategie Recreate, damit der alte Pod das Volume zuerst freigibt. Das kostet einen kurzen Ausfall.
+drill-fix-replicas = Betreibe mindestens zwei Replicas, verteile sie und schütze sie mit einem PodDisruptionBudget.
+drill-fix-unpin = Entferne die Einschränkung und verteile mindestens zwei Replicas.
+drill-fix-spread-revision = Zähle mit matchLabelKeys nur die eigenen Pods derselben Revision.
+drill-fix-spread-required = Erzwinge die Verteilung mit DoNotSchedule und zähle nur Pods derselben Revision.
+drill-fix-second-replica = Betreibe eine zweite Replica, damit das Budget eine Eviction erlaubt.
+drill-fix-budget = Erlaube im Budget einen nicht verfügbaren Pod.
+drill-fix-remove-replicas = Entferne spec.replicas. Damit das erste Apply nicht auf 1 skaliert, entferne es auch mit kubectl apply edit-last-applied.
+drill-fix-claim = Lege die Daten auf einen PersistentVolumeClaim, den immer nur ein Pod nutzt. Passe seine Größe an deine Daten an.
+drill-fix-liveness = Lass die Liveness-Probe nur prüfen, ob der Prozess Verbindungen annimmt.
+drill-fix-immutable = Mache die ConfigMap immutable und nimm eine Version in ihren Namen auf. Jede Änderung braucht dann einen neuen Namen, der einen Rollout auslöst.
+drill-fix-rendered = { $text } Der Patch bezieht sich auf die gerenderten Manifeste. Nimm die Änderung im Chart oder in der Kustomization vor.
+
+## Assumptions
+
+drill-assume-cluster = Der Cluster hat { $nodes } Nodes mit je { $cpus } CPUs und { $memory } GiB.
+drill-assume-traffic = Clients senden { $rate } Anfragen pro Sekunde, jede über eine neue Verbindung, und wiederholen keine.
+drill-assume-proxy-delay = kube-proxy braucht bis zu { $delay } s, um eine Endpoint-Änderung anzuwenden.
+drill-assume-sigterm = Der Prozess zögert sein Ende nach SIGTERM nicht selbst hinaus.
+drill-assume-local-volume = Die StorageClass liefert Node-lokale Volumes, daher wartet der Pod auf seinen Node. Mit Netzwerkspeicher ist der Ausfall kürzer.
+drill-assume-node-stays-off = Der Node bleibt aus und wird nicht gelöscht.
+drill-assume-apply = Du deployst mit kubectl apply oder einem anderen Werkzeug, das jedes Feld des Manifests setzt.
+drill-assume-no-restart = Nichts anderes startet die Pods nach einer Konfigurationsänderung neu oder lädt sie neu.
+drill-assume-data-matters = Die Daten müssen den Pod überdauern. Ist es nur ein Cache, ignoriere diesen Befund.
+drill-assume-cost = Eine Anfrage kostet { $ms } ms CPU-Zeit.
+drill-assume-load = { $clients } Clients senden je eine Anfrage, warten auf die Antwort und pausieren eine Sekunde.
+
+## The report
+
+drill-title-done = { $count ->
+        [0] Resilienztest: keine Befunde
+        [one] Resilienztest: 1 Befund
+       *[other] Resilienztest: { $count } Befunde
+    }
+drill-scope = { $workloads ->
+        [one] 1 Workload
+       *[other] { $workloads } Workloads
+    } · { $nodes ->
+        [one] 1 Node
+       *[other] { $nodes } Nodes
+    } · { $seeds ->
+        [one] 1 Seed
+       *[other] bis zu { $seeds } Seeds (zufällige Abläufe) pro Übung
+    }
+drill-disclaimer = Orrery simuliert Kubernetes, nicht deinen Code. Prüfe die Annahmen jedes Befunds.
+drill-label-cause = Ursache
+drill-label-fix = Lösungsvorschlag
+drill-label-verified = Durch erneuten Lauf bestätigt
+drill-label-assumptions = Annahmen
+drill-label-replay = Abspielen
+drill-label-note = Hinweis
+
+## The classes of finding
+
+drill-class-never-ready = Pods werden oder bleiben nicht bereit
+drill-class-data-loss = Daten gehen verloren, wenn ein Pod ersetzt wird
+drill-class-rollout-deadlock = Ein Rollout endet nie
+drill-class-volume-blocks-rollout = Ein Volume blockiert den Rollout
+drill-class-restart-cascade = Liveness-Probes starten gesunde Container neu
+drill-class-rollout-downtime = Ein Rollout legt den Service lahm
+drill-class-node-loss-outage = Ein Node-Ausfall legt den Service lahm
+drill-class-drain-outage = Ein Drain legt den Service lahm
+drill-class-drain-blocked = Ein PodDisruptionBudget blockiert Drains
+drill-class-replicas-reset = spec.replicas überschreibt den Autoscaler
+drill-class-rollout-drops-requests = Anfragen schlagen während eines Rollouts fehl
+drill-class-stale-config = Pods behalten die alte Konfiguration
+drill-class-uneven-spread = Replicas sind am Ende ungleich verteilt
+
+## The HTML report
+
+drill-language = de
+drill-files = { $count } Dateien
+drill-table = Ergebnisse nach Workload und Übung
+drill-workload = Workload
+drill-workloads = { $count } Workloads
+drill-findings = Befunde
+drill-notes = Hinweise
+drill-legend = ✓ Bestanden · ▲ 23 Fehlgeschlagene Anfragen im schlechtesten Seed · ▲ 360 s Ausfall · 50 s Rechtzeitig erholt · – Trifft nicht zu
+drill-severe = Schwerwiegend
+drill-warning = Warnung
+drill-cell-absent = Nicht getestet
+drill-cell-passed = Bestanden
+drill-cell-failed = Fehler
+drill-cell-blocked = Blockiert
+drill-cell-recovered = Nach { $seconds } s erholt
+drill-cell-dropped = { $count ->
+        [one] 1 Anfrage schlug fehl
+       *[other] { $count } Anfragen schlugen fehl
+    }
+drill-cell-down = { $seconds } s ausgefallen
+drill-cell-reset = Replicas von { $before } auf { $after } gesenkt
+drill-position = Befund { $number } von { $count }
+drill-place = { $file }, Zeile { $line }
+drill-seeds = { $count } Seeds
+drill-seed = Seed { $seed }
+drill-others = { $count ->
+        [one] 1 weiterer Workload hat dasselbe Problem
+       *[other] { $count } weitere Workloads haben dasselbe Problem
+    }
+drill-confirming = Noch ist keine Lösung bestätigt.
+drill-requests = Anfragen
+drill-chart = Pods und fehlgeschlagene Anfragen über { $seconds } s
+drill-link-fragment = Link zum Abspielen (an die Adresse einer Orrery-Seite anhängen)

@@ -1,0 +1,207 @@
+# The resilience test.
+
+## Input errors and notes
+
+drill-error-syntax = { $file }:{ $line }: invalid YAML: { $error }
+drill-error-cluster = The cluster file is invalid: { $error }
+drill-error-cluster-shape = expected a scenario file or its “cluster” section
+drill-error-no-workloads = Nothing to test: the input has no valid Deployment, StatefulSet, DaemonSet, ReplicaSet or Pod.
+drill-error-too-many = The input has more than { $max } objects. Test one application at a time.
+drill-error-replicas = The test runs at most { $max } replicas of a workload. Lower the number for the test.
+drill-error-apply = The API server rejected a workload once the other objects were in place. Check the input's admission policies, webhooks and quotas.
+drill-error-rejected = { $file }:{ $line }: { $object } wasn't tested. { $error }
+drill-note-no-crd = { $object } was skipped, because the input has no CustomResourceDefinition for { $kind }.
+drill-note-pull-secret = The image pull Secret { $name } isn't in the input. The test assumes that it exists.
+drill-note-not-ready = { $object } wasn't tested, because its Pods don't become or stay ready.
+drill-note-no-pods = { $object } wasn't tested, because it has no running Pods in this cluster.
+drill-note-unreachable = { $object } was tested without traffic, because it accepts no connections through the Service { $service }. Check targetPort.
+
+## Drills
+
+drill-column-steady = Steady state
+drill-column-rollout = Rolling update
+drill-column-delete = Delete a Pod
+drill-column-drain = Drain { $node }
+drill-column-node-loss = Node failure
+drill-column-reapply = Re-apply YAML
+drill-column-config = Change config
+drill-column-dependency = Dependency down
+drill-column-load = Load
+
+## What was measured
+
+drill-summary = { $seeds ->
+        [one] { $measured }
+       *[other] { $measured }, in { $count } of { $seeds } seeds
+    }
+drill-found-never-ready = { $ready } of { $desired } Pods were ready after { $seconds } s
+drill-found-restarting = { $count ->
+        [one] A container restarted without any fault
+       *[other] Containers restarted { $count } times without any fault
+    }
+drill-found-stuck = The rollout stopped at { $updated } of { $desired } new Pods, with no progress for { $seconds } s
+drill-found-downtime = No Pod was ready for { $seconds } s, and { $failed } of { $total } requests failed
+drill-found-dropped = { $failed } of { $total } requests failed
+drill-found-skew = Rollout { $count } left the Pods unevenly spread ({ $counts }), although maxSkew is { $allowed }
+drill-found-drain-outage = Draining { $node } took the Service down for { $seconds } s
+drill-found-drain-blocked = The drain of { $node } still couldn't evict { $pod } after { $seconds } s
+drill-found-node-loss = { $scope ->
+        [zone] Losing zone { $name } took the Service down for { $seconds } s
+       *[node] Losing { $name } took the Service down for { $seconds } s
+    }
+drill-found-node-loss-lasting = { $scope ->
+        [zone] The Service was still down { $seconds } s after zone { $name } was lost
+       *[node] The Service was still down { $seconds } s after { $name } was lost
+    }
+drill-found-replicas-reset = Applying the manifest again cut the replicas from { $before } to { $after }
+drill-found-stale = { $count } of { $total } Pods still used the old values { $seconds } s after the ConfigMap { $name } changed
+drill-found-data-loss = The data in { $directory } was gone after { $pod } was replaced
+drill-found-cascade-dependency = { $count ->
+        [one] A liveness probe restarted a container while { $name } was down
+       *[other] Liveness probes restarted containers { $count } times while { $name } was down
+    }
+drill-found-cascade-load = { $count ->
+        [one] A liveness probe restarted a container under load
+       *[other] Liveness probes restarted containers { $count } times under load
+    }
+
+## Causes
+
+drill-cause-not-created = The controller can't create the Pods. { $detail }
+drill-cause-unschedulable = The scheduler finds no node for a Pod. { $detail }
+drill-cause-not-running = A container doesn't start or keep running. { $detail }
+drill-cause-probe = A probe keeps failing. { $detail }
+drill-cause-no-pre-stop = Without a preStop hook, the process exits on SIGTERM while kube-proxy still routes new connections to the Pod.
+drill-cause-short-pre-stop = The preStop hook or the grace period ends while kube-proxy still routes new connections to the Pod.
+drill-cause-ready-too-early = New Pods become ready before they listen, because no readiness probe checks the port of the Service.
+drill-cause-no-pre-stop-or-probe = { drill-cause-no-pre-stop } { drill-cause-ready-too-early }
+drill-cause-recreate = The Recreate strategy stops all old Pods before it starts new ones.
+drill-cause-max-unavailable = The update strategy lets all old Pods stop before a new one is ready.
+drill-cause-single-replica = Only one Pod serves the Service, so it has no endpoints until a replacement is ready.
+drill-cause-single-stateful = Only one Pod serves the Service, and it stores data. More replicas help only if the application replicates that data, so there is no standard fix.
+drill-cause-same-node = All replicas ran on the same node or in the same zone, because nothing requires them to be spread.
+drill-cause-pinned = This field ties all replicas to the same node or zone.
+drill-cause-no-surge-room = The new Pod has no room, and the strategy keeps every old Pod until a new one is ready. { $detail }
+drill-cause-shared-volume = The new Pod needs the volume that the old Pod holds, and the old Pod stays until the new one is ready. { $detail }
+drill-cause-spread-old-pods = The constraint also counts the Pods of the previous revision, which are gone after the rollout.
+drill-cause-spread-optional = With ScheduleAnyway, the scheduler only prefers an even spread.
+drill-cause-spread-selector = The constraint's selector doesn't match the workload's own Pods.
+drill-cause-budget = The eviction is never allowed by the PodDisruptionBudget { $detail }.
+drill-cause-replicas-field = The manifest sets spec.replicas, so every apply overrides the HorizontalPodAutoscaler.
+drill-cause-ephemeral-data = The data directory isn't on a PersistentVolume, so a replacement Pod starts without the data.
+drill-cause-liveness-dependency = The liveness probe fails when { $detail } is down, although a restart can't fix that.
+drill-cause-liveness-load = The CPU limit throttles the container under load, so the liveness probe times out.
+drill-cause-config-environment = Environment variables are set when a container starts, and changing the ConfigMap restarts nothing.
+drill-cause-config-sub-path = The kubelet never updates a file that is mounted with subPath, and changing the ConfigMap restarts nothing.
+drill-cause-config-read-once = The kubelet updates the file, but the server reads it only at startup, and changing the ConfigMap restarts nothing.
+
+## Fixes
+
+drill-fix-probe-port = Probe the port on which the container listens.
+drill-fix-pre-stop = Keep serving for a few seconds after termination begins, with a preStop sleep.
+drill-fix-pre-stop-and-readiness = Add a readiness probe for the Service's port, and a preStop sleep if there is none.
+drill-fix-surge = Start a new Pod before stopping an old one.
+drill-fix-no-surge = Stop one old Pod first, to make room for a new one.
+drill-fix-recreate = Use the Recreate strategy, so that the old Pod releases the volume first. This costs a short outage.
+drill-fix-replicas = Run at least two replicas, spread them, and protect them with a PodDisruptionBudget.
+drill-fix-unpin = Remove the restriction, and spread at least two replicas.
+drill-fix-spread-revision = Count only the workload's Pods of the same revision, with matchLabelKeys.
+drill-fix-spread-required = Require the spread with DoNotSchedule, and count only Pods of the same revision.
+drill-fix-second-replica = Run a second replica, so that the budget allows one eviction.
+drill-fix-budget = Let the budget allow one unavailable Pod.
+drill-fix-remove-replicas = Remove spec.replicas. To keep the first apply from scaling to 1, run kubectl apply edit-last-applied and remove it there too.
+drill-fix-claim = Keep the data on a PersistentVolumeClaim that only one Pod uses at a time. Adjust its size to your data.
+drill-fix-liveness = Make the liveness probe check only that the process accepts connections.
+drill-fix-immutable = Make the ConfigMap immutable and put a version in its name. Each change then needs a new name, which rolls the Pods.
+drill-fix-rendered = { $text } The patch is against the rendered manifests, so make the change in the chart or kustomization.
+
+## Assumptions
+
+drill-assume-cluster = The cluster has { $nodes } nodes, each with { $cpus } CPUs and { $memory } GiB.
+drill-assume-traffic = Clients send { $rate } requests per second, each on a new connection, and don't retry.
+drill-assume-proxy-delay = kube-proxy takes up to { $delay } s to apply an endpoint change.
+drill-assume-sigterm = The process doesn't delay its own shutdown after SIGTERM.
+drill-assume-local-volume = The StorageClass provides node-local volumes, so the Pod waits for its node. With network storage, the outage is shorter.
+drill-assume-node-stays-off = The node stays off, and nobody deletes it.
+drill-assume-apply = You deploy with kubectl apply, or another tool that sets every field of the manifest.
+drill-assume-no-restart = Nothing else restarts or reloads the Pods after a configuration change.
+drill-assume-data-matters = The data has to outlive the Pod. If it's only a cache, ignore this finding.
+drill-assume-cost = A request takes { $ms } ms of CPU time.
+drill-assume-load = { $clients } clients each send a request, wait for the response, and pause for a second.
+
+## The report
+
+drill-title-done = { $count ->
+        [0] Resilience test: no findings
+        [one] Resilience test: 1 finding
+       *[other] Resilience test: { $count } findings
+    }
+drill-scope = { $workloads ->
+        [one] 1 workload
+       *[other] { $workloads } workloads
+    } · { $nodes ->
+        [one] 1 node
+       *[other] { $nodes } nodes
+    } · { $seeds ->
+        [one] 1 seed
+       *[other] up to { $seeds } seeds (random timings) per drill
+    }
+drill-disclaimer = Orrery simulates Kubernetes, not your code. Check each finding's assumptions.
+drill-label-cause = Cause
+drill-label-fix = Suggested fix
+drill-label-verified = Verified by re-running
+drill-label-assumptions = Assumptions
+drill-label-replay = Replay
+drill-label-note = Note
+
+## The classes of finding
+
+drill-class-never-ready = Pods don't become or stay ready
+drill-class-data-loss = Data is lost when a Pod is replaced
+drill-class-rollout-deadlock = A rollout never finishes
+drill-class-volume-blocks-rollout = A volume blocks the rollout
+drill-class-restart-cascade = Liveness probes restart healthy containers
+drill-class-rollout-downtime = A rollout takes the Service down
+drill-class-node-loss-outage = A node failure takes the Service down
+drill-class-drain-outage = A drain takes the Service down
+drill-class-drain-blocked = A PodDisruptionBudget blocks drains
+drill-class-replicas-reset = spec.replicas overrides the autoscaler
+drill-class-rollout-drops-requests = Requests fail during a rollout
+drill-class-stale-config = Pods keep the old configuration
+drill-class-uneven-spread = Replicas end up unevenly spread
+
+## The HTML report
+
+drill-language = en
+drill-files = { $count } files
+drill-table = Results by workload and drill
+drill-workload = Workload
+drill-workloads = { $count } workloads
+drill-findings = Findings
+drill-notes = Notes
+drill-legend = ✓ Passed · ▲ 23 Failed requests in the worst seed · ▲ 360 s Outage · 50 s Recovered in time · – Doesn't apply
+drill-severe = Severe
+drill-warning = Warning
+drill-cell-absent = Not tested
+drill-cell-passed = Passed
+drill-cell-failed = Failed
+drill-cell-blocked = Blocked
+drill-cell-recovered = Recovered after { $seconds } s
+drill-cell-dropped = { $count ->
+        [one] 1 request failed
+       *[other] { $count } requests failed
+    }
+drill-cell-down = Down for { $seconds } s
+drill-cell-reset = Replicas cut from { $before } to { $after }
+drill-position = Finding { $number } of { $count }
+drill-place = { $file }, line { $line }
+drill-seeds = { $count } seeds
+drill-seed = Seed { $seed }
+drill-others = { $count ->
+        [one] 1 more workload has the same problem
+       *[other] { $count } more workloads have the same problem
+    }
+drill-confirming = No fix has been verified yet.
+drill-requests = Requests
+drill-chart = Pods and failed requests over { $seconds } s
+drill-link-fragment = Replay link (add it to the address of an Orrery page)

@@ -1,0 +1,283 @@
+//! The application under test: the user's objects, with their places in the source files.
+
+use api::Json;
+use api::core::v1::Pod;
+use base::Str;
+use i18n::t;
+use manifest::Document;
+use runtime::images::description::ANNOTATION;
+
+use crate::ImageSetting;
+use crate::patch::lookup;
+use crate::report::Location;
+
+/// The maximum number of objects in an application.
+const OBJECTS_MAX: usize = 2_000;
+/// The kinds whose Pods the drills test.
+const WORKLOADS: [&str; 6] =
+    ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod"];
+
+/// A file of manifests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Source {
+    /// The name to show in reports.
+    pub name: String,
+    /// The YAML or JSON text.
+    pub text: String,
+    /// Whether the text is the output of Helm or Kustomize, rather than a file that the user edits.
+    pub rendered: bool,
+}
+
+/// One object of the application.
+#[derive(Clone, Debug)]
+pub(crate) struct Manifest {
+    /// The index of its [`Source`], and of the document in it.
+    pub source: usize,
+    pub document: usize,
+    /// The path of the object in its document: empty, or `items[2].` in a `List`.
+    pub prefix: String,
+    pub kind: Str,
+    pub namespace: Str,
+    pub name: Str,
+    /// The object, with secret values redacted.
+    pub json: Json,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Application {
+    pub sources: Vec<Source>,
+    documents: Vec<Vec<Document>>,
+    pub objects: Vec<Manifest>,
+    /// The values that were redacted wherever they occur.
+    pub secrets: Vec<String>,
+}
+
+/// Returns the string at a field path, or an empty one.
+pub(crate) fn text_at<'a>(json: &'a Json, path: &str) -> &'a str {
+    lookup(json, path).and_then(Json::as_str).unwrap_or_default()
+}
+
+/// Returns the list at a field path, or an empty one.
+pub(crate) fn list_at<'a>(json: &'a Json, path: &str) -> &'a [Json] {
+    lookup(json, path).map(Json::items).unwrap_or_default()
+}
+
+/// Returns the integer at a field path.
+pub(crate) fn number_at(json: &Json, path: &str) -> Option<i64> {
+    lookup(json, path)?.as_i64()
+}
+
+impl Application {
+    /// Parses and redacts the sources. If an object occurs twice, the later one wins.
+    pub fn parse(sources: Vec<Source>, images: &[ImageSetting]) -> Result<Application, String> {
+        let (mut documents, mut objects) = (Vec::new(), Vec::<Manifest>::new());
+        for (source, Source { name, text, .. }) in sources.iter().enumerate() {
+            let parsed = manifest::parse(text).map_err(|error| {
+                let line = error.position().map_or(1, |at| at.line);
+                t!("drill-error-syntax", file = name, line, error = error.reason())
+            })?;
+            for (document, Document { value, .. }) in parsed.iter().enumerate() {
+                let items = list_at(value, "items").iter().enumerate();
+                let found = match text_at(value, "kind").ends_with("List") && items.len() > 0 {
+                    true => items.map(|(at, item)| (format!("items[{at}]."), item)).collect(),
+                    false => vec![(String::new(), value)],
+                };
+                for (prefix, json) in found {
+                    let Some(new) = Manifest::new(source, document, prefix, json) else { continue };
+                    objects.retain(|old| old.id() != new.id() || old.name.is_empty());
+                    objects.push(new);
+                    if objects.len() > OBJECTS_MAX {
+                        return Err(t!("drill-error-too-many", max = OBJECTS_MAX));
+                    }
+                }
+            }
+            documents.push(parsed);
+        }
+        let secrets = crate::redact::redact(&mut objects);
+        for setting in images {
+            let workloads = objects.iter_mut().filter(|object| object.path() == setting.workload);
+            workloads.for_each(|workload| workload.describe(setting));
+        }
+        Ok(Application { sources, documents, objects, secrets })
+    }
+
+    /// Returns the workloads, with their indexes in `objects`.
+    pub fn workloads(&self) -> impl Iterator<Item = (usize, &Manifest)> {
+        self.objects.iter().enumerate().filter(|(_, object)| object.is_workload())
+    }
+
+    /// Returns the objects of a kind in the namespace of the object `near`, with their indexes.
+    pub fn siblings<'a>(
+        &'a self,
+        near: usize,
+        kind: &'a str,
+    ) -> impl Iterator<Item = (usize, &'a Manifest)> {
+        let namespace = &self.objects[near].namespace;
+        let all = self.objects.iter().enumerate();
+        all.filter(move |(_, object)| object.kind == kind && object.namespace == *namespace)
+    }
+
+    /// Returns the HorizontalPodAutoscaler that scales a workload.
+    pub fn autoscaler(&self, workload: usize) -> Option<(usize, &Manifest)> {
+        let target = &self.objects[workload];
+        self.siblings(workload, "HorizontalPodAutoscaler").find(|(_, hpa)| {
+            text_at(&hpa.json, "spec.scaleTargetRef.kind") == target.kind
+                && text_at(&hpa.json, "spec.scaleTargetRef.name") == target.name
+        })
+    }
+
+    /// Returns the indexes of the PodDisruptionBudgets that select a workload's Pods.
+    pub fn budgets(&self, workload: usize) -> Vec<usize> {
+        let selects = |budget: &Manifest| {
+            let selector = lookup(&budget.json, "spec.selector");
+            selector.is_some_and(|selector| self.objects[workload].is_selected_by(selector))
+        };
+        let budgets = self.siblings(workload, "PodDisruptionBudget");
+        budgets.filter(|(_, budget)| selects(budget)).map(|(index, _)| index).collect()
+    }
+
+    /// Returns the file and line of a field, or of its nearest ancestor if it isn't set.
+    pub fn locate(&self, object: usize, field: &str) -> Location {
+        let object = &self.objects[object];
+        let document = &self.documents[object.source][object.document];
+        let found = document.locate(&format!("{}{field}", object.prefix));
+        Location {
+            field: field.into(),
+            file: self.sources[object.source].name.clone(),
+            line: found.map_or_else(|| document.line(), |found| found.mark().line),
+        }
+    }
+}
+
+impl Manifest {
+    /// Returns `None` for what isn't a Kubernetes object, and for Helm hooks that don't run on
+    /// installation.
+    fn new(source: usize, document: usize, prefix: String, json: &Json) -> Option<Manifest> {
+        let kind = Str::from(json.get("kind")?.as_str()?);
+        let hook = text_at(json, "metadata.annotations[helm.sh/hook]");
+        if !hook.is_empty() && !hook.contains("install") {
+            return None;
+        }
+        let namespace = match text_at(json, "metadata.namespace") {
+            "" => "default".into(),
+            given => given.into(),
+        };
+        let (name, mut json) = (text_at(json, "metadata.name").into(), json.clone());
+        // Objects that were exported from a cluster can't be created with these fields.
+        for field in ["resourceVersion", "uid", "managedFields"] {
+            json.get_mut("metadata").map(|metadata| metadata.remove(field));
+        }
+        Some(Manifest { source, document, prefix, kind, namespace, name, json })
+    }
+
+    pub fn id(&self) -> (&Str, &Str, &Str) {
+        (&self.kind, &self.namespace, &self.name)
+    }
+
+    /// Returns the kind and name, such as `Deployment/web`.
+    pub fn title(&self) -> String {
+        format!("{}/{}", self.kind, self.name)
+    }
+
+    /// Returns the kind, namespace and name, such as `Deployment/default/web`.
+    pub fn path(&self) -> String {
+        format!("{}/{}/{}", self.kind, self.namespace, self.name)
+    }
+
+    /// Adds a field to the annotation that describes the workload's images.
+    fn describe(&mut self, setting: &ImageSetting) {
+        let pod = if self.kind == "Pod" {
+            &mut self.json
+        } else {
+            self.json.entry("spec").entry("template")
+        };
+        let annotation = pod.entry("metadata").entry("annotations").entry(ANNOTATION);
+        let parsed = manifest::parse(annotation.as_str().unwrap_or_default()).unwrap_or_default();
+        let mut all = parsed.into_iter().next().map(|document| document.value).unwrap_or_default();
+        all.entry(&setting.container).set(setting.field.as_str(), setting.value.as_str());
+        *annotation = manifest::to_yaml(&all).into();
+    }
+
+    /// Returns the kubectl arguments that name the object.
+    pub fn argument(&self) -> String {
+        format!("{}/{} -n {}", self.kind.to_lowercase(), self.name, self.namespace)
+    }
+
+    pub fn is_workload(&self) -> bool {
+        WORKLOADS.contains(&&*self.kind) && ["apps/v1", "v1"].contains(&self.text("apiVersion"))
+    }
+
+    pub fn text(&self, path: &str) -> &str {
+        text_at(&self.json, path)
+    }
+
+    /// Converts a field path of a Pod to the path in this workload.
+    pub fn pod_path(&self, path: &str) -> String {
+        match &*self.kind {
+            "Pod" => path.into(),
+            "CronJob" => format!("spec.jobTemplate.spec.template.{path}"),
+            _ => format!("spec.template.{path}"),
+        }
+    }
+
+    /// Returns the workload's Pod template.
+    pub fn pod(&self) -> &Json {
+        let template = |path| lookup(&self.json, path);
+        template("spec.template")
+            .or(template("spec.jobTemplate.spec.template"))
+            .unwrap_or(&self.json)
+    }
+
+    pub fn containers(&self) -> &[Json] {
+        list_at(self.pod(), "spec.containers")
+    }
+
+    /// Returns the path of a field in one of the workload's containers.
+    pub fn container_path(&self, container: usize, field: &str) -> String {
+        self.pod_path(&format!("spec.containers[{container}].{field}"))
+    }
+
+    /// Returns whether the workload's Pods have all of these labels.
+    pub fn has_labels(&self, labels: &Json) -> bool {
+        let label = |key: &str| self.pod().at(&["metadata", "labels", key]);
+        labels.fields().iter().all(|(key, value)| label(key) == Some(value))
+    }
+
+    /// Returns whether a label selector matches the workload's Pods.
+    pub fn is_selected_by(&self, selector: &Json) -> bool {
+        let holds = |rule: &Json| {
+            let value = self.pod().at(&["metadata", "labels", text_at(rule, "key")]);
+            let listed = value.is_some_and(|value| list_at(rule, "values").contains(value));
+            match text_at(rule, "operator") {
+                "In" => listed,
+                "NotIn" => !listed,
+                operator => value.is_some() == (operator == "Exists"),
+            }
+        };
+        selector.get("matchLabels").is_none_or(|labels| self.has_labels(labels))
+            && list_at(selector, "matchExpressions").iter().all(holds)
+    }
+
+    /// Returns whether the Pod belongs to this workload.
+    pub fn owns(&self, pod: &Pod) -> bool {
+        let meta = &pod.metadata;
+        if meta.namespace != self.namespace {
+            return false;
+        }
+        let owner = meta.owner_references.first();
+        match &*self.kind {
+            "Pod" => meta.name == self.name,
+            "Deployment" => owner.is_some_and(|owner| {
+                let name = owner.name.rsplit_once('-').map(|(name, _)| name);
+                owner.kind == "ReplicaSet" && name == Some(&self.name)
+            }),
+            kind => owner.is_some_and(|owner| owner.kind == kind && owner.name == self.name),
+        }
+    }
+
+    /// Returns the index of the first volume that is a PersistentVolumeClaim.
+    pub fn claim(&self) -> Option<usize> {
+        let volumes = list_at(self.pod(), "spec.volumes");
+        volumes.iter().position(|volume| volume.get("persistentVolumeClaim").is_some())
+    }
+}

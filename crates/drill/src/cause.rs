@@ -1,0 +1,97 @@
+//! Why a drill failed: the field to blame, and the explanation.
+
+use i18n::t;
+
+/// The reason for a finding.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Cause {
+    pub kind: CauseKind,
+    /// The object that has the field, by its index in the application.
+    pub object: usize,
+    pub field: String,
+    /// What the cluster said, or the name or path that the explanation refers to.
+    pub detail: String,
+    /// The index of the container or constraint that the cause is about.
+    pub index: usize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CauseKind {
+    NotCreated,
+    Unschedulable,
+    NotRunning,
+    /// A probe fails. Holds a port on which the container does listen.
+    Probe(Option<u16>),
+    NoPreStop,
+    ShortPreStop,
+    ReadyTooEarly,
+    /// Both `NoPreStop` and `ReadyTooEarly`.
+    NoPreStopOrProbe,
+    Recreate,
+    MaxUnavailable,
+    SingleReplica,
+    /// A single replica that stores data, so that adding one isn't enough.
+    SingleStateful,
+    SameNode,
+    Pinned,
+    NoSurgeRoom,
+    SharedVolume,
+    SpreadCountsOldPods,
+    SpreadIsOptional,
+    SpreadSelector,
+    Budget,
+    ReplicasField,
+    EphemeralData,
+    LivenessNeedsDependency,
+    LivenessUnderLoad,
+    ConfigInEnvironment,
+    ConfigInSubPath,
+    ConfigReadOnce,
+}
+
+impl Cause {
+    pub fn new(kind: CauseKind, object: usize, field: impl Into<String>) -> Cause {
+        Cause { kind, object, field: field.into(), detail: String::new(), index: 0 }
+    }
+
+    pub fn with(self, detail: impl Into<String>) -> Cause {
+        Cause { detail: detail.into(), ..self }
+    }
+
+    pub fn at(self, index: usize) -> Cause {
+        Cause { index, ..self }
+    }
+
+    pub fn text(&self) -> String {
+        let detail = self.detail.trim();
+        match self.kind {
+            CauseKind::NotCreated => t!("drill-cause-not-created", detail),
+            CauseKind::Unschedulable => t!("drill-cause-unschedulable", detail),
+            CauseKind::NotRunning => t!("drill-cause-not-running", detail),
+            CauseKind::Probe(_) => t!("drill-cause-probe", detail),
+            CauseKind::NoPreStop => t!("drill-cause-no-pre-stop").into(),
+            CauseKind::ShortPreStop => t!("drill-cause-short-pre-stop").into(),
+            CauseKind::ReadyTooEarly => t!("drill-cause-ready-too-early").into(),
+            CauseKind::NoPreStopOrProbe => t!("drill-cause-no-pre-stop-or-probe").into(),
+            CauseKind::Recreate => t!("drill-cause-recreate").into(),
+            CauseKind::MaxUnavailable => t!("drill-cause-max-unavailable").into(),
+            CauseKind::SingleReplica => t!("drill-cause-single-replica").into(),
+            CauseKind::SingleStateful => t!("drill-cause-single-stateful").into(),
+            CauseKind::SameNode => t!("drill-cause-same-node").into(),
+            CauseKind::Pinned => t!("drill-cause-pinned").into(),
+            CauseKind::NoSurgeRoom => t!("drill-cause-no-surge-room", detail),
+            CauseKind::SharedVolume => t!("drill-cause-shared-volume", detail),
+            CauseKind::SpreadCountsOldPods => t!("drill-cause-spread-old-pods").into(),
+            CauseKind::SpreadIsOptional => t!("drill-cause-spread-optional").into(),
+            CauseKind::SpreadSelector => t!("drill-cause-spread-selector").into(),
+            CauseKind::Budget => t!("drill-cause-budget", detail),
+            CauseKind::ReplicasField => t!("drill-cause-replicas-field").into(),
+            CauseKind::EphemeralData => t!("drill-cause-ephemeral-data").into(),
+            CauseKind::LivenessNeedsDependency => t!("drill-cause-liveness-dependency", detail),
+            CauseKind::LivenessUnderLoad => t!("drill-cause-liveness-load").into(),
+            CauseKind::ConfigInEnvironment => t!("drill-cause-config-environment").into(),
+            CauseKind::ConfigInSubPath => t!("drill-cause-config-sub-path").into(),
+            CauseKind::ConfigReadOnce => t!("drill-cause-config-read-once").into(),
+        }
+    }
+}

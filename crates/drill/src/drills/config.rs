@@ -1,0 +1,162 @@
+//! The configuration drill: changes a ConfigMap, and checks what the running containers see.
+
+use api::Json;
+use base::Duration;
+
+use i18n::t;
+use runtime::{Container, Sandbox};
+
+use super::{Column, Observation, Outcome};
+use crate::application::{Manifest, list_at, text_at};
+use crate::cause::{Cause, CauseKind};
+use crate::fork::Fork;
+use crate::patch::lookup;
+use crate::{CellState, Class};
+
+/// Appended to every value. It's a comment in most file formats.
+const MARK: &str = "\n# changed by the resilience test\n";
+/// Longer than the kubelet takes to update a ConfigMap volume.
+const SYNC: Duration = Duration::secs(100);
+/// Programs that read the files in these directories only when they start.
+const READ_ONCE: [&str; 5] = [
+    "/etc/nginx",
+    "/etc/mysql",
+    "/etc/postgresql",
+    "/usr/local/etc/haproxy",
+    "/usr/local/apache2/conf",
+];
+
+/// Returns the paths of all fields in which a workload names a ConfigMap.
+pub(crate) fn references(workload: &Manifest, name: &str) -> Vec<String> {
+    let each = |list: String| {
+        (0..list_at(workload.pod(), &list).len()).map(move |at| format!("{list}[{at}]"))
+    };
+    let mut paths = Vec::new();
+    for container in each("spec.containers".into()).chain(each("spec.initContainers".into())) {
+        paths.extend(each(format!("{container}.envFrom")).map(|item| item + ".configMapRef.name"));
+        paths.extend(
+            each(format!("{container}.env")).map(|item| item + ".valueFrom.configMapKeyRef.name"),
+        );
+    }
+    for volume in each("spec.volumes".into()) {
+        paths.push(format!("{volume}.configMap.name"));
+        paths.extend(
+            each(format!("{volume}.projected.sources")).map(|item| item + ".configMap.name"),
+        );
+    }
+    paths.retain(|path| text_at(workload.pod(), path) == name);
+    paths.iter().map(|path| workload.pod_path(path)).collect()
+}
+
+fn users(fork: &Fork, object: usize) -> Vec<usize> {
+    let config_map = fork.manifest(object);
+    let uses = |workload: &usize| {
+        let workload = fork.manifest(*workload);
+        workload.namespace == config_map.namespace
+            && !references(workload, &config_map.name).is_empty()
+    };
+    fork.healthy.iter().copied().filter(uses).collect()
+}
+
+pub(super) fn applies(fork: &Fork, object: usize) -> bool {
+    fork.manifest(object).kind == "ConfigMap" && !users(fork, object).is_empty()
+}
+
+/// Returns whether the tools that deploy the workload restart it when the ConfigMap changes: through
+/// a checksum annotation, a name that Kustomize generates, or Reloader.
+fn is_restarted_by_tools(workload: &Manifest, config_map: &Manifest) -> bool {
+    let has = |object: &Json, words: &[&str]| {
+        let annotations =
+            lookup(object, "metadata.annotations").map(Json::fields).unwrap_or_default();
+        annotations
+            .iter()
+            .any(|(key, _)| words.iter().any(|word| key.to_lowercase().contains(word)))
+    };
+    let suffix = config_map.name.rsplit_once('-').map_or("", |(_, suffix)| suffix);
+    let is_generated = suffix.len() == 10 && suffix.chars().all(|c| "2456789bcdfghkmt".contains(c));
+    is_generated
+        || has(workload.pod(), &["checksum", "hash", "sha256"])
+        || has(&workload.json, &["reloader"])
+}
+
+pub(super) async fn run(fork: &mut Fork, object: usize) -> Outcome {
+    let mut changed = fork.manifest(object).json.clone();
+    for (_, value) in changed.entry("data").fields_mut() {
+        *value = format!("{}{MARK}", value.as_str().unwrap_or_default()).into();
+    }
+    let users = users(fork, object);
+    // An immutable ConfigMap rejects the change, so it has to be replaced under a new name.
+    let is_changed = fork.apply(manifest::to_yaml(&changed)).await;
+    if is_changed {
+        fork.sleep(SYNC).await;
+    }
+    let mut outcome = Outcome::new(Column::Config, fork);
+    for workload in users {
+        let config_map = fork.manifest(object);
+        let is_at_risk = is_changed && !is_restarted_by_tools(fork.manifest(workload), config_map);
+        let stale: Vec<Cause> = fork
+            .pods_of(workload)
+            .filter(|_| is_at_risk)
+            .filter_map(|pod| {
+                let containers = 0..fork.manifest(workload).containers().len();
+                containers.into_iter().find_map(|index| {
+                    stale(fork, workload, index, config_map, fork.container(pod, index)?)
+                })
+            })
+            .collect();
+        let found = stale.first().map(|cause| {
+            let (count, total, name) =
+                (stale.len(), fork.pods_of(workload).count(), &config_map.name);
+            let summary = t!("drill-found-stale", count, total, name, seconds = SYNC.as_secs());
+            let mut found =
+                Observation::new(fork, Class::StaleConfig, workload, cause.clone(), summary);
+            found.assumptions.push(t!("drill-assume-no-restart").into());
+            Observation { harm: count as i64, replay: fork.replay(object), ..found }
+        });
+        outcome.check(workload, CellState::Failed, found);
+    }
+    outcome
+}
+
+/// Returns how a running container still uses the old values, if it does.
+fn stale(
+    fork: &Fork,
+    workload: usize,
+    index: usize,
+    config_map: &Manifest,
+    (sandbox, container): (&Sandbox, &Container),
+) -> Option<Cause> {
+    let manifest = fork.manifest(workload);
+    let references = references(manifest, &config_map.name);
+    let cause = |kind, field: String| Some(Cause::new(kind, workload, field).at(index));
+    let variable =
+        references.iter().find(|path| path.starts_with(&manifest.container_path(index, "env")));
+    if let Some(path) =
+        variable.filter(|_| !container.set.env.values().any(|value| value.contains(MARK)))
+    {
+        return cause(CauseKind::ConfigInEnvironment, path.trim_end_matches(".name").into());
+    }
+    let volumes = list_at(manifest.pod(), "spec.volumes");
+    for (at, mount) in list_at(&manifest.containers()[index], "volumeMounts").iter().enumerate() {
+        let volume = volumes.iter().position(|volume| volume.get("name") == mount.get("name"))?;
+        let prefix = manifest.pod_path(&format!("spec.volumes[{volume}]"));
+        let path = text_at(mount, "mountPath").trim_end_matches('/');
+        let mounted = container.set.mounts.iter().find(|mounted| mounted.path == path);
+        let Some(mounted) = mounted.filter(|_| references.iter().any(|r| r.starts_with(&prefix)))
+        else {
+            continue;
+        };
+        let mut files =
+            sandbox.volumes.get(mounted.volume)?.values().filter_map(|file| file.text());
+        let field = manifest.container_path(index, &format!("volumeMounts[{at}]"));
+        if !files.any(|text| text.contains(MARK)) && !mounted.sub_path.is_empty() {
+            return cause(CauseKind::ConfigInSubPath, field + ".subPath");
+        }
+        // A second container may be there to reload the first.
+        let has_kept_running = container.started <= fork.began && manifest.containers().len() == 1;
+        if has_kept_running && READ_ONCE.iter().any(|directory| path.starts_with(directory)) {
+            return cause(CauseKind::ConfigReadOnce, field);
+        }
+    }
+    None
+}

@@ -1,0 +1,147 @@
+//! The drills that provoke liveness probes: a dependency goes down, or the load rises.
+
+use base::Duration;
+use i18n::t;
+
+use super::{Column, Observation, Outcome};
+use crate::cause::{Cause, CauseKind};
+use crate::fork::{Fork, TrackedPod};
+use crate::patch::lookup;
+use crate::warm_up::{patience, probe_times, probes};
+use crate::{CellState, Class, Options};
+
+/// Covers the default grace period, after which a container that failed its probe has restarted.
+const RESTART: i64 = 32;
+/// The longest wait for a liveness probe to fail, in seconds.
+const WINDOW_MAX: i64 = 600;
+
+/// Returns the other workloads whose liveness probes run the application's own code.
+fn dependents(fork: &Fork, workload: usize) -> Vec<usize> {
+    let asks = |other: &usize| {
+        probes(fork.manifest(*other), "livenessProbe")
+            .any(|(_, probe)| probe.get("tcpSocket").is_none())
+    };
+    fork.healthy.iter().copied().filter(|other| *other != workload).filter(asks).collect()
+}
+
+pub(super) fn can_be_needed(fork: &Fork, workload: usize) -> bool {
+    fork.targets.iter().any(|target| target.workload == workload)
+        && !dependents(fork, workload).is_empty()
+}
+
+/// Returns whether requests can slow down a liveness probe. That takes a CPU limit.
+pub(super) fn can_be_overloaded(fork: &Fork, workload: usize) -> bool {
+    let is_limited = |index: usize| {
+        fork.pods_of(workload)
+            .any(|pod| fork.container(pod, index).is_some_and(|(_, c)| c.set.cpu < c.set.node.0))
+    };
+    let manifest = fork.manifest(workload);
+    let is_slowed = |(index, probe): (usize, &api::Json)| {
+        lookup(probe, "httpGet").or(lookup(probe, "exec")).is_some() && is_limited(index)
+    };
+    fork.targets.iter().any(|target| target.workload == workload && target.address.is_some())
+        && probes(manifest, "livenessProbe").any(is_slowed)
+}
+
+fn restarts(fork: &Fork, workload: usize) -> i64 {
+    fork.pods_of(workload).map(TrackedPod::restarts).sum()
+}
+
+/// Waits until liveness probes have had time to fail. Returns the workloads that they restarted,
+/// each with the container and the number of restarts.
+async fn watch(fork: &mut Fork, workloads: &[usize], before: &[i64]) -> Vec<(usize, usize, i64)> {
+    let window = workloads
+        .iter()
+        .flat_map(|workload| probes(fork.manifest(*workload), "livenessProbe"))
+        .map(|(_, probe)| probe_times(probe).1)
+        .max()
+        .unwrap_or(0);
+    fork.sleep(Duration::secs(window.min(WINDOW_MAX) + RESTART)).await;
+    let restarted = |(&workload, before): (&usize, &i64)| {
+        let count = Some(restarts(fork, workload) - before).filter(|count| *count > 0)?;
+        let has_failed = |pod: &&TrackedPod| {
+            fork.warnings(workload, pod.name()).iter().any(|(_, text)| text.starts_with("Liveness"))
+        };
+        let pod = fork.pods_of(workload).filter(|pod| pod.restarts() > 0).find(has_failed)?;
+        let has_restarted = |index: &usize| {
+            let name = &pod.pod.spec.containers[*index].name;
+            pod.pod
+                .status
+                .container_statuses
+                .iter()
+                .any(|status| status.name == *name && status.restart_count > 0)
+        };
+        let index = probes(fork.manifest(workload), "livenessProbe")
+            .map(|(index, _)| index)
+            .find(has_restarted)?;
+        Some((workload, index, count))
+    };
+    workloads.iter().zip(before).filter_map(restarted).collect()
+}
+
+fn cause(fork: &Fork, kind: CauseKind, workload: usize, index: usize) -> Cause {
+    Cause::new(kind, workload, fork.manifest(workload).container_path(index, "livenessProbe"))
+        .at(index)
+}
+
+pub(super) async fn stop_dependency(fork: &mut Fork, dependency: usize) -> Outcome {
+    let workloads = dependents(fork, dependency);
+    let before: Vec<i64> = workloads.iter().map(|workload| restarts(fork, *workload)).collect();
+    let manifest = fork.manifest(dependency);
+    let (name, patience) = (manifest.title(), patience(manifest));
+    let line = match &*manifest.kind {
+        "DaemonSet" | "Pod" => format!("kubectl delete {} --wait=false", manifest.argument()),
+        _ => format!("kubectl scale {} --replicas=0", manifest.argument()),
+    };
+    fork.run(line).await;
+    fork.wait(patience, &|fork| fork.pods_of(dependency).next().is_none()).await;
+    let restarted = watch(fork, &workloads, &before).await;
+    let mut outcome = Outcome::new(Column::Dependency, fork);
+    for workload in workloads {
+        let found =
+            restarted.iter().find(|(other, ..)| *other == workload).map(|&(_, index, count)| {
+                let cause =
+                    cause(fork, CauseKind::LivenessNeedsDependency, workload, index).with(&name);
+                let summary = t!("drill-found-cascade-dependency", count, name);
+                Observation {
+                    harm: count,
+                    ..Observation::new(fork, Class::RestartCascade, workload, cause, summary)
+                }
+            });
+        outcome.check(workload, CellState::Failed, found);
+    }
+    outcome
+}
+
+pub(super) async fn load(fork: &mut Fork, workload: usize, options: &Options) -> Outcome {
+    let mut outcome = Outcome::new(Column::Load, fork);
+    let target = fork.targets.iter().find(|target| target.workload == workload);
+    let Some(address) = target.and_then(|target| target.address) else { return outcome };
+    let (before, clients) =
+        (restarts(fork, workload), options.clients * fork.ready(workload).min(4) as u32);
+    let client =
+        format!("while true; do wget -q -T 10 -O /dev/null http://{address}/; sleep 1; done");
+    let script = format!("for i in $(seq {clients}); do {client} & done; wait");
+    fork.run(format!("kubectl run resilience-load --image=busybox -- sh -c '{script}'")).await;
+    fork.sleep(Duration::secs(5)).await;
+    let found = watch(fork, &[workload], &[before]).await.pop().map(|(_, index, count)| {
+        let cause = cause(fork, CauseKind::LivenessUnderLoad, workload, index);
+        let mut found = Observation::new(
+            fork,
+            Class::RestartCascade,
+            workload,
+            cause,
+            t!("drill-found-cascade-load", count),
+        );
+        found.assumptions.push(t!("drill-assume-load", clients));
+        let cost = fork
+            .pods_of(workload)
+            .find_map(|pod| Some(fork.container(pod, index)?.1.any_server()?.cost));
+        found
+            .assumptions
+            .extend(cost.map(|cost| t!("drill-assume-cost", ms = cost.as_micros() as f64 / 1e3)));
+        Observation { harm: count, ..found }
+    });
+    outcome.check(workload, CellState::Failed, found);
+    outcome
+}

@@ -1,0 +1,196 @@
+//! The steady-state drill: starts the application, and checks that it becomes and stays ready.
+
+use api::{Json, Object};
+use base::Duration;
+use i18n::t;
+
+use super::{Column, Observation, Outcome};
+use crate::application::{list_at, text_at};
+use crate::cause::{Cause, CauseKind};
+use crate::fork::{Fork, TrackedPod};
+use crate::job::{Setup, pause};
+use crate::warm_up::{boot, patience, probe_times, probes};
+use crate::{CellState, Class};
+
+/// The least time that the application runs before the drills. Autoscalers act within it.
+const RUN_MIN: Duration = Duration::secs(20);
+/// The longest wait for liveness probes to begin and fail.
+const LIVENESS_MAX: i64 = 600;
+
+/// Returns the cluster that the other drills fork, and the result of this drill.
+pub(crate) async fn start(setup: &Setup, seed: u32) -> Result<(Fork, Outcome), String> {
+    let app = &setup.app;
+    let mut fork = boot(app.clone(), setup.environment.clone(), seed).await?;
+    pause().await;
+    let workloads: Vec<usize> = app.workloads().map(|(index, _)| index).collect();
+    let all_settled = |fork: &Fork| workloads.iter().all(|workload| fork.is_settled(*workload));
+    let patience =
+        app.workloads().map(|(_, workload)| patience(workload)).max().unwrap_or_default();
+    for _ in 0..RUN_MIN.as_secs() {
+        fork.step().await;
+        fork.note_ports();
+    }
+    fork.settle(patience, &all_settled).await;
+    fork.note_ports();
+
+    // Containers may restart while their dependencies start, so only later restarts count.
+    let restarts =
+        |fork: &Fork, workload| fork.pods_of(workload).map(TrackedPod::restarts).sum::<i64>();
+    let before: Vec<i64> = workloads.iter().map(|workload| restarts(&fork, *workload)).collect();
+    let liveness = app.workloads().flat_map(|(_, workload)| probes(workload, "livenessProbe"));
+    let window =
+        liveness.map(|(_, probe)| probe_times(probe)).map(|(first, rest)| first + rest).max();
+    if let Some(window) = window {
+        fork.sleep(Duration::secs(window.min(LIVENESS_MAX) + 30)).await;
+    }
+    if fork.now() - fork.progressed < patience {
+        fork.settle(patience, &all_settled).await;
+    }
+
+    let mut outcome = Outcome::new(Column::Steady, &fork);
+    for (&workload, before) in workloads.iter().zip(before) {
+        let (ready, desired) = (fork.ready(workload), fork.desired(workload));
+        let count = restarts(&fork, workload) - before;
+        let summary = if ready < desired {
+            Some(t!(
+                "drill-found-never-ready",
+                ready,
+                desired,
+                seconds = fork.cluster.since_start().as_secs()
+            ))
+        } else {
+            (count > 0 && desired > 0).then(|| t!("drill-found-restarting", count))
+        };
+        let found = summary.map(|summary| {
+            Observation::new(&fork, Class::NeverReady, workload, diagnose(&fork, workload), summary)
+        });
+        if desired > 0 && found.is_none() {
+            fork.healthy.push(workload);
+        } else if desired == 0 {
+            outcome.notes.push(t!("drill-note-no-pods", object = fork.manifest(workload).title()));
+            continue;
+        }
+        outcome.check(workload, CellState::Failed, found);
+    }
+    for workload in fork.healthy.clone() {
+        match fork.find_target(workload) {
+            Ok(target) => fork.targets.extend(target),
+            Err(service) => outcome.notes.push(t!(
+                "drill-note-unreachable",
+                service = fork.manifest(service).name,
+                object = fork.manifest(workload).title(),
+            )),
+        }
+    }
+    Ok((fork, outcome))
+}
+
+/// Returns why the controller can't create a workload's Pods, if it has said so.
+pub(super) fn creation_error(fork: &Fork, workload: usize) -> Option<String> {
+    let warnings = fork.warnings(workload, &fork.manifest(workload).name);
+    warnings.into_iter().rfind(|(reason, _)| reason == "FailedCreate").map(|(_, message)| message)
+}
+
+/// Explains why a workload isn't ready, from the status and events of its worst Pod.
+pub(super) fn diagnose(fork: &Fork, workload: usize) -> Cause {
+    let manifest = fork.manifest(workload);
+    let pods = || fork.pods_of(workload);
+    let worst =
+        pods().find(|pod| !pod.is_ready()).or_else(|| pods().find(|pod| pod.restarts() > 0));
+    let Some(pod) = worst else {
+        let error = creation_error(fork, workload).unwrap_or_default();
+        return Cause::new(CauseKind::NotCreated, workload, manifest.pod_path("spec")).with(error);
+    };
+    if let Some(message) = pod.unschedulable() {
+        let field = scheduling_field(fork, workload, message);
+        return Cause::new(CauseKind::Unschedulable, workload, field).with(&**message);
+    }
+    let json = Object::from_arc(pod.pod.clone()).to_json();
+    let failing = |(list, statuses): (&'static str, &str)| {
+        let is_failing = |status: &&Json| status.get("ready") != Some(&Json::Bool(true));
+        let all = || list_at(&json, statuses).iter();
+        let restarted = || all().find(|status| status.at(&["lastState", "terminated"]).is_some());
+        let status =
+            all().find(is_failing).or_else(|| restarted().filter(|_| list == "containers"))?;
+        let containers = list_at(manifest.pod(), &format!("spec.{list}"));
+        let index = containers.iter().position(|c| c.get("name") == status.get("name"))?;
+        Some((manifest.pod_path(&format!("spec.{list}[{index}]")), index, status))
+    };
+    let lists = [
+        ("initContainers", "status.initContainerStatuses"),
+        ("containers", "status.containerStatuses"),
+    ];
+    let unknown = (manifest.pod_path("spec"), 0, &Json::Null);
+    let (container, index, status) = lists.into_iter().find_map(failing).unwrap_or(unknown);
+    let warnings = fork.warnings(workload, pod.name());
+    let warning =
+        |start: &str| warnings.iter().map(|(_, text)| text).rfind(|text| text.starts_with(start));
+    let (waiting, ended) =
+        (text_at(status, "state.waiting.reason"), text_at(status, "lastState.terminated.reason"));
+    let said = format!("{waiting}: {}", text_at(status, "state.waiting.message"));
+    let not_running = |field: String, detail: &str| {
+        Cause::new(CauseKind::NotRunning, workload, field).with(detail)
+    };
+    if waiting.contains("Image") {
+        return not_running(format!("{container}.image"), &said);
+    } else if waiting == "CreateContainerConfigError" {
+        let is_env =
+            crate::patch::lookup(&manifest.json, &format!("{container}.envFrom")).is_none();
+        let field = if said.contains("runAs") {
+            "securityContext"
+        } else if is_env {
+            "env"
+        } else {
+            "envFrom"
+        };
+        return not_running(format!("{container}.{field}"), &said);
+    } else if ended == "OOMKilled" {
+        return not_running(format!("{container}.resources.limits.memory"), ended);
+    } else if let Some(message) =
+        warning("MountVolume").filter(|_| !waiting.is_empty() && ended.is_empty())
+    {
+        return not_running(manifest.pod_path("spec.volumes"), message);
+    }
+    for (start, field) in [
+        ("Startup", "startupProbe"),
+        ("Liveness", "livenessProbe"),
+        ("Readiness", "readinessProbe"),
+    ] {
+        let explains = field != "readinessProbe" && !ended.is_empty()
+            || ended.is_empty() && field != "livenessProbe";
+        if let Some(message) = warning(start).filter(|_| explains) {
+            let port = fork.ports.get(&(workload, index)).copied();
+            let field = format!("{container}.{field}");
+            return Cause::new(CauseKind::Probe(port), workload, field).with(message).at(index);
+        }
+    }
+    let key = api::Key::of(&pod.pod.metadata);
+    let log = fork.cluster.log_tail(&key, text_at(status, "name"), 1).unwrap_or_default();
+    let state = [waiting, ended, &pod.pod.status.phase].into_iter().find(|state| !state.is_empty());
+    not_running(
+        container,
+        format!("{}: {}", state.unwrap_or_default(), log.trim()).trim_end_matches([':', ' ']),
+    )
+}
+
+/// Returns the field that a scheduler message is most likely about.
+pub(super) fn scheduling_field(fork: &Fork, workload: usize, message: &str) -> String {
+    let manifest = fork.manifest(workload);
+    let fields = [
+        ("anti-affinity", "spec.affinity.podAntiAffinity"),
+        ("free ports", "spec.containers[0].ports"),
+        ("Insufficient", "spec.containers[0].resources"),
+        ("topology spread", "spec.topologySpreadConstraints"),
+        ("olume", "spec.volumes"),
+        ("selector", "spec.nodeSelector"),
+        ("affinity", "spec.affinity"),
+    ];
+    let is_set = |field: &str| crate::patch::lookup(manifest.pod(), field).is_some();
+    match fields.iter().find(|(word, field)| message.contains(word) && is_set(field)) {
+        Some((_, field)) => manifest.pod_path(field),
+        None if message.contains("olume") && manifest.kind == "StatefulSet" => {
+            "spec.volumeClaimTemplates".into()
+        }
+        None => manifest.pod_path("spec"),
+    }
+}

@@ -1,0 +1,206 @@
+//! Finds out which objects the cluster accepts, and starts the application.
+
+use std::sync::Arc;
+
+use api::Json;
+use api::core::v1::Node;
+use base::{BTreeSet, Duration};
+use cluster::Cluster;
+use i18n::t;
+use scenario::{Origin, Scenario};
+
+use crate::application::{Application, Manifest, list_at, number_at, text_at};
+use crate::fork::Fork;
+use crate::job::pause;
+use crate::patch::lookup;
+
+/// The maximum number of replicas of one workload.
+const REPLICAS_MAX: i64 = 200;
+/// The longest wait for the nodes to become Ready.
+const NODES_WAIT_MAX: Duration = Duration::mins(5);
+/// How long cluster DNS takes to start.
+const SYSTEM_START: Duration = Duration::secs(8);
+/// The namespaces that every cluster has.
+const NAMESPACES: [&str; 4] = ["default", "kube-system", "kube-public", "kube-node-lease"];
+/// The kinds that other objects need, in the order in which they're applied.
+const FIRST: [&str; 7] = [
+    "Namespace",
+    "CustomResourceDefinition",
+    "PriorityClass",
+    "StorageClass",
+    "LimitRange",
+    "ResourceQuota",
+    "ServiceAccount",
+];
+
+/// The application without the objects that can't be applied.
+pub(crate) struct Accepted {
+    pub app: Application,
+    /// The objects that were left out.
+    pub rejected: Vec<Manifest>,
+    /// What was added or skipped to make the application run.
+    pub notes: Vec<String>,
+    /// Why objects are invalid.
+    pub errors: Vec<String>,
+}
+
+/// Returns the Namespaces and image pull Secrets that the application uses but doesn't define.
+fn prerequisites(app: &Application) -> Vec<Json> {
+    let defines =
+        |kind: &str, name: &str| app.objects.iter().any(|o| o.kind == kind && o.name == name);
+    let object = |kind: &str, name: &str| {
+        let mut object = Json::object();
+        object.set("apiVersion", "v1");
+        object.set("kind", kind);
+        object.entry("metadata").set("name", name);
+        object
+    };
+    let namespaces: BTreeSet<&str> = app.objects.iter().map(|o| &*o.namespace).collect();
+    let is_missing = |name: &&str| !NAMESPACES.contains(name) && !defines("Namespace", name);
+    let mut all: Vec<Json> = namespaces
+        .iter()
+        .copied()
+        .filter(is_missing)
+        .map(|name| object("Namespace", name))
+        .collect();
+    for (_, workload) in app.workloads() {
+        for reference in list_at(workload.pod(), "spec.imagePullSecrets") {
+            let mut secret = object("Secret", text_at(reference, "name"));
+            secret.entry("metadata").set("namespace", workload.namespace.clone());
+            secret.set("type", "kubernetes.io/dockerconfigjson");
+            let credentials = crate::redact::pull_credentials(&app.objects);
+            secret.entry("stringData").set(".dockerconfigjson", credentials);
+            if !defines("Secret", text_at(reference, "name")) && !all.contains(&secret) {
+                all.push(secret);
+            }
+        }
+    }
+    all
+}
+
+/// Returns the indexes of the objects in the order in which they're applied.
+fn apply_order(app: &Application) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..app.objects.len()).collect();
+    let rank = |at: &usize| FIRST.iter().position(|kind| app.objects[*at].kind == *kind);
+    base::sort::by_key(&mut order, |at| (rank(at).unwrap_or(FIRST.len()), *at));
+    order
+}
+
+/// Applies each object to a scratch cluster, and leaves out those that it rejects.
+pub(crate) async fn preflight(mut app: Application, environment: Json) -> Result<Accepted, String> {
+    let scenario = Scenario::parse(&manifest::to_yaml(&environment)).map_err(|e| e.to_string())?;
+    let mut cluster = Cluster::new(scenario.config());
+    let (mut notes, mut errors, mut rejected) = (Vec::new(), Vec::new(), Vec::new());
+    let (namespaces, secrets): (Vec<Json>, Vec<Json>) =
+        prerequisites(&app).into_iter().partition(|object| text_at(object, "kind") == "Namespace");
+    for namespace in &namespaces {
+        cluster.apply_start(&manifest::to_yaml(namespace))?;
+    }
+    notes.extend(
+        secrets.iter().map(|s| t!("drill-note-pull-secret", name = text_at(s, "metadata.name"))),
+    );
+    for index in apply_order(&app) {
+        pause().await;
+        let object = &app.objects[index];
+        let replicas = ["spec.replicas", "spec.minReplicas", "spec.parallelism"];
+        let replicas = replicas.iter().filter_map(|field| number_at(&object.json, field)).max();
+        let result = match replicas.filter(|count| *count > REPLICAS_MAX) {
+            Some(_) => Err(t!("drill-error-replicas", max = REPLICAS_MAX)),
+            None => cluster.apply_start(&manifest::to_yaml(&object.json)),
+        };
+        let Err(error) = result else { continue };
+        let (place, title) = (app.locate(index, ""), object.title());
+        let is_built_in = api::KINDS.iter().any(|info| info.kind == object.kind);
+        let group = object.text("apiVersion").rsplit_once('/').map_or("", |(group, _)| group);
+        if error.contains("no matches for kind")
+            && (!is_built_in || group.contains('.') && !group.ends_with("k8s.io"))
+        {
+            notes.push(t!("drill-note-no-crd", object = title, kind = object.kind));
+        } else {
+            let error = error.trim().replace('\n', " ");
+            errors.push(t!(
+                "drill-error-rejected",
+                file = place.file,
+                line = place.line,
+                object = title,
+                error
+            ));
+        }
+        rejected.push(object.clone());
+    }
+    app.objects.retain(|object| rejected.iter().all(|other| other.id() != object.id()));
+    if app.workloads().next().is_none() {
+        errors.extend(notes);
+        errors.push(t!("drill-error-no-workloads").into());
+        return Err(errors.join("\n"));
+    }
+    Ok(Accepted { app, rejected, notes, errors })
+}
+
+/// Creates a cluster with the given seed, and applies the application.
+///
+/// Workloads come last, once every node has the rules for their Services. A real client would
+/// retransmit a connection attempt that arrives earlier, but a simulated one waits for its timeout.
+pub(crate) async fn boot(app: Arc<Application>, mut file: Json, seed: u32) -> Result<Fork, String> {
+    let (namespaces, secrets): (Vec<Json>, Vec<Json>) =
+        prerequisites(&app).into_iter().partition(|object| text_at(object, "kind") == "Namespace");
+    let objects = apply_order(&app).into_iter().map(|index| &app.objects[index].json);
+    let runs_pods = |object: &&Json| {
+        let fields =
+            ["spec.template", "spec.jobTemplate", "spec.containers", "spec.scaleTargetRef"];
+        fields.iter().any(|field| lookup(object, field).is_some())
+    };
+    let (workloads, others): (Vec<&Json>, Vec<&Json>) =
+        namespaces.iter().chain(objects).chain(&secrets).partition(runs_pods);
+    let [workloads, others] = [workloads, others].map(|objects| {
+        objects.into_iter().map(manifest::to_yaml).collect::<Vec<_>>().join("---\n")
+    });
+    file.set("seed", i64::from(seed));
+    file.set("manifests", others);
+    let text = manifest::to_yaml(&file);
+    let scenario = Scenario::parse(&text).map_err(|error| error.to_string())?;
+    let mut cluster = Cluster::new(scenario.config());
+    cluster.apply_start(&scenario.manifests)?;
+    let mut fork = Fork::new(cluster, app, Origin::File(text.into()), seed);
+    let is_ready = |node: &Arc<Node>| {
+        node.status.conditions.iter().any(|c| c.type_ == "Ready" && c.status == "True")
+    };
+    fork.wait(NODES_WAIT_MAX, &|fork| {
+        fork.nodes().iter().filter(|node| is_ready(node)).count() >= scenario.cluster.nodes as usize
+    })
+    .await;
+    fork.sleep(scenario.cluster.proxy_delay + SYSTEM_START).await;
+    match fork.apply(workloads).await {
+        true => Ok(fork),
+        false => Err(t!("drill-error-apply").into()),
+    }
+}
+
+/// Returns a probe's initial delay, and how long it takes to fail after that, in seconds.
+pub(crate) fn probe_times(probe: &Json) -> (i64, i64) {
+    let field = |name, default| number_at(probe, name).unwrap_or(default).clamp(0, 3_600);
+    let attempt = field("periodSeconds", 10).max(field("timeoutSeconds", 1));
+    (field("initialDelaySeconds", 0), attempt * (field("failureThreshold", 3) + 1))
+}
+
+/// Returns the probes of one type in all of a workload's containers, with their indexes.
+pub(crate) fn probes<'a>(
+    workload: &'a Manifest,
+    name: &'a str,
+) -> impl Iterator<Item = (usize, &'a Json)> {
+    let containers = workload.containers().iter().enumerate();
+    containers.filter_map(move |(at, container)| {
+        Some((at, container.get(name).filter(|p| p.is_object())?))
+    })
+}
+
+/// Returns how long a workload's Pods may take to terminate or start before it counts as stuck.
+pub(crate) fn patience(workload: &Manifest) -> Duration {
+    let delays =
+        ["readinessProbe", "startupProbe"].into_iter().flat_map(|name| probes(workload, name));
+    let delay: i64 =
+        delays.map(|(_, probe)| probe_times(probe)).map(|(first, rest)| first + rest).sum();
+    let grace = number_at(workload.pod(), "spec.terminationGracePeriodSeconds").unwrap_or(30);
+    let minimum = number_at(&workload.json, "spec.minReadySeconds").unwrap_or(0);
+    Duration::secs((60 + delay + grace.min(600) + minimum.min(600)).min(1_200))
+}

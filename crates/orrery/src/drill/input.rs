@@ -1,0 +1,134 @@
+//! Reads the manifests for `orrery drill` from files, folders, charts, kustomizations or stdin.
+
+use std::io::Read as _;
+use std::path::{Component, Path, PathBuf};
+
+use anyhow::{Context as _, Result, bail};
+use cluster::{Cluster, Command, Components, Config};
+use drill::Source;
+use scenario::RunningCommand;
+
+use super::Args;
+use crate::files;
+
+const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+/// The maximum number of files that one path may lead to.
+const FILES_MAX: usize = 2_000;
+
+pub fn read(args: &Args) -> Result<Vec<Source>> {
+    let mut sources = Vec::new();
+    for path in &args.paths {
+        add(path, args, &mut sources)?;
+    }
+    Ok(sources)
+}
+
+fn add(path: &Path, args: &Args, sources: &mut Vec<Source>) -> Result<()> {
+    let name = path.display().to_string();
+    let is_kustomization = KUSTOMIZATIONS.iter().any(|file| path.ends_with(file));
+    if name == "-" {
+        let mut bytes = Vec::new();
+        let mut input = std::io::stdin().take(2 * manifest::TEXT_BYTES_MAX as u64 + 4);
+        input.read_to_end(&mut bytes).context("reading standard input")?;
+        sources.push(Source {
+            name: "stdin".into(),
+            text: manifest::decode(&bytes),
+            rendered: false,
+        });
+    } else if path.join("Chart.yaml").is_file() || files::has_extension(path, &["tgz", "gz"]) {
+        sources.extend(render(path, args).with_context(|| format!("rendering {name}"))?);
+    } else if is_kustomization || kustomization_in(path).is_some() {
+        let folder = if is_kustomization { path.with_file_name(".") } else { path.into() };
+        let text = kustomize(&folder).with_context(|| format!("building {name}"))?;
+        sources.push(Source { name: format!("{name} (rendered)"), text, rendered: true });
+    } else if path.is_dir() {
+        let entries = std::fs::read_dir(path).with_context(|| format!("reading {name}"))?;
+        let mut entries: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+        entries.sort();
+        for entry in entries {
+            let is_hidden =
+                entry.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
+            let is_folder = entry.is_dir() && !entry.is_symlink();
+            if !is_hidden && (is_folder || files::has_extension(&entry, &["yaml", "yml", "json"])) {
+                add(&entry, args, sources)?;
+            }
+        }
+    } else {
+        sources.push(Source { name, text: files::read(path)?, rendered: false });
+    }
+    if sources.len() > FILES_MAX {
+        bail!("the input has more than {FILES_MAX} files; name the folder of one application");
+    }
+    Ok(())
+}
+
+/// Renders a chart into one source per template.
+fn render(chart: &Path, args: &Args) -> Result<Vec<Source>> {
+    let options = helm::Options::new("release-name");
+    let rendered = helm::render(&crate::chart::load(chart)?, &args.values.read()?, &options)?;
+    let crds = rendered.crds.iter().map(|(path, text)| (path, &**text));
+    let objects = rendered.manifests.iter().chain(&rendered.hooks);
+    let mut sources: Vec<Source> = Vec::new();
+    for (template, text) in crds.chain(objects.map(|object| (&object.source, &*object.text))) {
+        let (name, text) = (format!("{template} (rendered)"), format!("{}\n", text.trim_end()));
+        match sources.iter_mut().find(|source| source.name == name) {
+            Some(source) => source.text.extend(["---\n", &text]),
+            None => sources.push(Source { name, text, rendered: true }),
+        }
+    }
+    Ok(sources)
+}
+
+fn kustomization_in(folder: &Path) -> Option<PathBuf> {
+    KUSTOMIZATIONS.iter().map(|file| folder.join(file)).find(|file| file.is_file())
+}
+
+/// Builds a kustomization with the simulator's kubectl.
+fn kustomize(folder: &Path) -> Result<String> {
+    let (folder, mut found) = (folder.canonicalize()?, Vec::new());
+    collect(&folder, &mut found)?;
+    let inside = |path: &Path| {
+        let names = path.components().filter(|part| matches!(part, Component::Normal(_)));
+        names.fold("files".to_owned(), |all, name| {
+            format!("{all}/{}", name.as_os_str().to_string_lossy())
+        })
+    };
+    let mut config = Config { nodes: 0, parts: Components::API_SERVER, ..Config::default() };
+    for file in found.iter().filter(|path| path.is_file()) {
+        config.files.push((inside(file).into(), files::read(file)?.into()));
+    }
+    let mut cluster = Cluster::new(config);
+    let line = format!("kubectl kustomize '{}'", inside(&folder).replace('\'', r"'\''"));
+    let mut command = RunningCommand::start(&mut cluster, Command::Terminal(line.into()));
+    let end = cluster.now() + base::Duration::secs(10);
+    loop {
+        match command.poll(&mut cluster) {
+            Some(0) => return Ok(command.text),
+            None if cluster.step_before(end) => {}
+            _ => bail!("{}", command.text.trim().trim_start_matches("error: ")),
+        }
+    }
+}
+
+/// Collects a kustomization, and the files and kustomizations that it names.
+fn collect(folder: &Path, found: &mut Vec<PathBuf>) -> Result<()> {
+    let Some(file) = kustomization_in(folder).filter(|file| !found.contains(file)) else {
+        return Ok(());
+    };
+    let documents = manifest::parse(&files::read(&file)?).unwrap_or_default();
+    found.push(file);
+    let mut values: Vec<&api::Json> = documents.iter().map(|document| &document.value).collect();
+    while let Some(value) = values.pop() {
+        values.extend(value.items().iter().chain(value.fields().iter().map(|(_, inner)| inner)));
+        // A generator names a file as `path` or as `key=path`.
+        let name =
+            value.as_str().and_then(|text| text.rsplit('=').next()).filter(|name| !name.is_empty());
+        let Some(path) = name.map(|name| folder.join(name)) else { continue };
+        match path.canonicalize() {
+            Ok(inner) if inner.is_dir() => collect(&inner, found)?,
+            Ok(file) if file.starts_with(folder) && !found.contains(&file) => found.push(file),
+            _ => {}
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,50 @@
+//! Tests the inputs, reports and exit codes of `orrery drill`.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+/// A Pod whose image doesn't exist, unless it is replaced.
+const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: ngnix}]}\n";
+
+#[test]
+fn reads_every_kind_of_input_and_reports_through_the_exit_code() {
+    let dir = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("drill");
+    for (name, text) in [
+        ("base/pod.yaml", POD),
+        ("base/kustomization.yaml", "resources: [pod.yaml]\n"),
+        (
+            "prod/kustomization.yaml",
+            "resources: [../base]\nimages: [{name: ngnix, newName: nginx}]\n",
+        ),
+        ("chart/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n"),
+        ("chart/values.yaml", "image: ngnix\n"),
+        ("chart/templates/pod.yaml", &POD.replace("ngnix", "{{ .Values.image }}")),
+        ("bad.yaml", "a: ["),
+    ] {
+        std::fs::create_dir_all(dir.join(name).parent().unwrap()).unwrap();
+        std::fs::write(dir.join(name), text).unwrap();
+    }
+    let drill = |line: &str, code| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_orrery"));
+        command.current_dir(&dir).args(["drill", "--seeds=1"]).args(line.split(' '));
+        let output = command.output().unwrap();
+        assert_eq!(output.status.code(), Some(code), "{line}: {output:?}");
+        output.stdout
+    };
+    drill("base", 1);
+    drill("prod", 0);
+    drill("chart", 1);
+    drill("chart --set image=nginx", 0);
+    drill("base/pod.yaml --ignore never-ready", 0);
+    drill("bad.yaml", 2);
+    drill("base --only nonsense", 2);
+
+    let json = drill("base/pod.yaml --json --junit out.xml", 1);
+    let finding = &serde_json::from_slice::<serde_json::Value>(&json).unwrap()["findings"][0];
+    assert_eq!(finding["class"], "never-ready");
+    assert_eq!(finding["object"], "Pod/web");
+    assert_eq!(finding["cause"]["line"], 4);
+    let xml = std::fs::read_to_string(dir.join("out.xml")).unwrap();
+    let xml = roxmltree::Document::parse(&xml).unwrap();
+    assert_eq!(xml.root_element().attribute("failures"), Some("1"));
+}
