@@ -38,6 +38,7 @@ use crate::panel::learn::{Learn, exam};
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::present_bar::PresentBar;
 use crate::panel::question::QuestionBar;
+use crate::panel::resilience::Resilience;
 use crate::panel::resources::Resources;
 use crate::panel::sidebar::Sidebar;
 use crate::panel::terminal::{self, Terminal};
@@ -138,7 +139,7 @@ pub fn App() -> Html {
                     if presenting {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
-                    <Sidebar view={page.view} {workbench} shows_resources={page.resources.is_some()}
+                    <Sidebar view={page.view} {workbench} shows_resources={page.resources.is_some()} shows_resilience={page.shows_resilience}
                         failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
                     <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
@@ -150,6 +151,8 @@ pub fn App() -> Html {
                     }
                     if let Some(listing) = page.resources.clone() {
                         <Resources {listing} table={page.table.clone()} selected={page.selected.clone()} />
+                    } else if page.shows_resilience {
+                        <Resilience parts={page.resilience.clone()} />
                     } else {
                         <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()} problems={page.shown_problems().total}
                             playing={page.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.spotlight} grid_options={page.grid_options} />

@@ -201,6 +201,9 @@ fn start(
                     // The browser reports a blocked download itself.
                     let _ = save_text("orrery-run.txt", "text/plain", text);
                 }
+                Message::Resilience(protocol::ResilienceMessage::Download(html)) => {
+                    let _ = save_text("resilience-report.html", "text/html", html);
+                }
                 Message::Crashed { .. } => autosave.crashed(),
                 Message::ExamDrawn(text) => exam::begin(text),
                 Message::Lesson(Some(lesson)) => {

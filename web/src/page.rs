@@ -214,6 +214,10 @@ pub struct Page {
     pub resources: Option<protocol::Listing>,
     /// The visible rows of the Resources view.
     pub table: Rc<protocol::ResourceTable>,
+    /// Whether the Resilience test view replaces the diagram.
+    pub shows_resilience: bool,
+    /// The HTML of the Resilience test view, in parts.
+    pub resilience: Rc<Vec<String>>,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
     /// Reports of the crashes that the simulator was restarted after, oldest first.
@@ -328,6 +332,8 @@ impl Default for Page {
             side: SideState::default(),
             resources: None,
             table: Rc::default(),
+            shows_resilience: false,
+            resilience: Rc::default(),
             found: None,
             reports: Vec::new(),
             inspection: None,
@@ -408,6 +414,8 @@ pub enum Action {
     SideTab(SideTab),
     /// Opens the Resources view, or returns to the diagram.
     Resources(Option<protocol::Listing>),
+    /// Opens the Resilience test view.
+    Resilience,
     /// Sets the filters of the Resources view.
     FilterResources {
         /// The label selector.

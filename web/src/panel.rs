@@ -26,6 +26,7 @@ pub mod present_bar;
 pub mod problems;
 pub mod question;
 pub mod remote;
+pub mod resilience;
 pub mod resources;
 pub mod share;
 pub mod sidebar;

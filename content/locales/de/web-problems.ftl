@@ -17,6 +17,8 @@ web-problems-more-impacts = und { $more } weitere
 web-problems-edit = Ändern
 web-problems-no-events = Dieses Objekt hat keine Events.
 
+web-resilience = Resilienztest
+web-resilience-question = Übersteht meine Anwendung Rollouts, Drains und Node-Ausfälle?
 web-resources = Ressourcen
 web-resources-question = Welche Objekte gibt es?
 web-resources-kinds = Kinds

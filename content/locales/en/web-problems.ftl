@@ -17,6 +17,8 @@ web-problems-more-impacts = and { $more } more
 web-problems-edit = Edit
 web-problems-no-events = This object has no Events.
 
+web-resilience = Resilience test
+web-resilience-question = Does my application survive rollouts, drains and node failures?
 web-resources = Resources
 web-resources-question = Which objects exist?
 web-resources-kinds = Kinds

@@ -128,6 +128,8 @@ pub enum Command {
     Find(String),
     /// Selects the rows of the Resources table to send. `None` closes the table.
     Resources(Option<crate::ResourceQuery>),
+    /// Acts on the resilience test.
+    Resilience(crate::ResilienceCommand),
     /// Sends one network request and traces it.
     Request {
         /// The sender: a client or a Pod.

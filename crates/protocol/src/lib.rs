@@ -22,6 +22,7 @@ mod lesson;
 mod message;
 pub mod model;
 mod problems;
+mod resilience;
 mod resources;
 mod talk;
 mod terminal;
@@ -54,6 +55,7 @@ pub use message::{
 };
 pub use model::{Listing, Model, Overflow};
 pub use problems::{ClusterProblem, Impact, ProblemList};
+pub use resilience::{ResilienceCommand, ResilienceMessage};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use talk::{LinkCommand, Reply, Talk};
 pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};

@@ -195,6 +195,8 @@ pub enum Message {
     Problems(crate::ProblemList),
     /// The visible part of the Resources table. Sent whenever it changes.
     Resources(Box<crate::ResourceTable>),
+    /// The state or a result of the resilience test.
+    Resilience(crate::ResilienceMessage),
     /// The trace of a network request.
     Trace(Box<Trace>),
     /// The page that the Browser tab loaded.

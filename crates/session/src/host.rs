@@ -93,6 +93,8 @@ pub struct Host {
     /// Commands that wait for the run to open, oldest first.
     pub(crate) waiting: VecDeque<Command>,
     pub(crate) save_reports: SaveReports,
+    /// The resilience test, which outlives the run so that its links can be replayed.
+    pub(crate) resilience: crate::resilience::Resilience,
 }
 
 /// When to call [`Host::slice`] next.
@@ -140,6 +142,7 @@ impl Default for Host {
             drafts: Drafts::default(),
             waiting: VecDeque::new(),
             save_reports: SaveReports::default(),
+            resilience: Default::default(),
         }
     }
 }
@@ -220,6 +223,7 @@ impl Host {
                     protocol::Exam::parse(&text).map(|exam| scenario::exam::results(&exam));
                 self.out.push(Message::ExamResults(results.unwrap_or_default()));
             }
+            Command::Resilience(command) => self.resilience(&command),
             Command::Grade(text) => self.grade(&text),
             Command::Translation(catalogs) => self.set_translation(&catalogs),
             Command::Browser(command) => self.browse(command),

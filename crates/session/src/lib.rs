@@ -47,6 +47,7 @@ mod questions;
 mod questions_tests;
 mod remote;
 mod requests;
+mod resilience;
 mod resources;
 mod resume;
 mod run;
@@ -75,6 +76,7 @@ i18n::catalog!(
     "session-browser",
     "session-editor",
     "session-notices",
+    "session-resilience",
     "session-timeline",
     "session-why"
 );

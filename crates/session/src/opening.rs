@@ -38,7 +38,7 @@ impl Host {
         }
         if self.waiting.is_empty() {
             self.report_elapsed(clock());
-            return next;
+            return if self.advance_resilience_test(clock) { Next::Now } else { next };
         }
         while !self.is_opening()
             && let Some(command) = self.waiting.pop_front()

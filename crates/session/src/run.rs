@@ -328,7 +328,8 @@ impl Run {
             seed: scenario.seed,
             title: scenario.title.clone(),
             show,
-            pause_on_open: false,
+            // A finding's link shows the moment of the failure.
+            pause_on_open: scenario.name == drill::SCENARIO_NAME,
             notice,
             feed,
             origin,

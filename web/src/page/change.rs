@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Download, FollowCommand, Frame, Inspection, Key, Message, Micros, Moment, Subscription, Talk,
-    TerminalMessage, TimeMessage, View,
+    Download, FollowCommand, Frame, Inspection, Key, Message, Micros, Moment, ResilienceMessage,
+    Subscription, Talk, TerminalMessage, TimeMessage, View,
 };
 use yew::Reducible;
 
@@ -56,7 +56,7 @@ impl Page {
                 self.boards.clear();
                 self.side =
                     super::SideState { has_acted: self.side.has_acted, ..Default::default() };
-                self.resources = None;
+                (self.resources, self.shows_resilience) = (None, false);
                 self.focus.clear();
                 self.selected = None;
                 self.inspection = None;
@@ -130,6 +130,10 @@ impl Page {
             }
             Message::Problems(problems) => self.side.problems = Rc::new(problems),
             Message::Resources(table) => self.table = Rc::new(*table),
+            Message::Resilience(ResilienceMessage::View(parts)) => self.resilience = Rc::new(parts),
+            Message::Resilience(ResilienceMessage::Edit(name, text)) => self.edit(&name, &text),
+            // The connection's message handler downloads the file.
+            Message::Resilience(ResilienceMessage::Download(_)) => {}
             Message::Found(found) => self.found = Some(Rc::new(found)),
             Message::WebPage(mut page) => {
                 if self.diagnosis() != super::Diagnosis::Shown {
@@ -156,7 +160,9 @@ impl Page {
                 // Hops are animated between components, which only the cluster view shows.
                 if story.is_some()
                     && self.story.is_none()
-                    && (self.view != View::Cluster || self.resources.is_some())
+                    && (self.view != View::Cluster
+                        || self.resources.is_some()
+                        || self.shows_resilience)
                 {
                     self.show(View::Cluster);
                 }
@@ -395,6 +401,7 @@ impl Page {
     fn show(&mut self, view: View) {
         (self.view, self.awaiting_selection) = (view, false);
         (self.resources, self.front) = (None, super::Pane::Diagram);
+        self.shows_resilience = false;
         // The worker resolves the selection to an object that this diagram can show.
         // The map's focus is its namespace filter, which a selection doesn't change.
         let selected = self.selected.clone().filter(|_| view != View::Application);
@@ -410,7 +417,7 @@ impl Page {
         let Some(named) = self.presentation.now().cloned() else { return };
         self.moved = false;
         self.focus.extend(named.focus.map(|focus| (named.view, focus)));
-        (self.view, self.resources) = (named.view, None);
+        (self.view, self.resources, self.shows_resilience) = (named.view, None, false);
         (self.selected, self.inspection, self.spotlight) = (None, None, false);
     }
 
@@ -523,6 +530,11 @@ impl Reducible for Page {
             Action::Resources(listing) => {
                 page.table = listing.as_ref().map_or_else(Rc::default, |_| page.table.clone());
                 (page.resources, page.front) = (listing, super::Pane::Diagram);
+                page.shows_resilience = false;
+            }
+            Action::Resilience => {
+                (page.resources, page.front) = (None, super::Pane::Diagram);
+                page.shows_resilience = true;
             }
             Action::FilterResources { selector, filter } => {
                 if let Some(listing) = &mut page.resources {

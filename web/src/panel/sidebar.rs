@@ -15,12 +15,16 @@ use crate::status_icon::Symbol;
 /// A diagram's name and icon.
 type Entry = (&'static str, &'static str);
 
-/// The name of the one entry that isn't a diagram.
+/// The names of the entries that aren't diagrams.
 const RESOURCES: &str = "resources";
+const RESILIENCE: &str = "resilience";
 
 /// The sections of the list, each with its heading.
 const SECTIONS: [(Option<Message>, &[Entry]); 5] = [
-    (None, &[("application", icon::APPLICATION), (RESOURCES, icon::TABLE)]),
+    (
+        None,
+        &[("application", icon::APPLICATION), (RESOURCES, icon::TABLE), (RESILIENCE, icon::SHIELD)],
+    ),
     (
         Some(msg!("web-sidebar-cluster")),
         &[
@@ -76,6 +80,9 @@ pub struct SidebarProps {
     /// Whether the Resources view replaces the diagram.
     #[prop_or_default]
     pub shows_resources: bool,
+    /// Whether the Resilience test view replaces the diagram.
+    #[prop_or_default]
+    pub shows_resilience: bool,
 }
 
 /// Renders the sidebar and the menu. The style sheet shows one of them.
@@ -89,9 +96,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             is_open.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"))
         })
     };
-    let row = shown(props).map(View::row);
-    let (name, title) =
-        row.map_or((RESOURCES, t!("web-resources")), |row| (row.name, row.title.text()));
+    let (name, title) = shown(props);
     let current = SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| entry.0 == name);
     html! {
         <>
@@ -113,9 +118,13 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     }
 }
 
-/// Returns the diagram on screen, or `None` for the Resources view.
-fn shown(props: &SidebarProps) -> Option<View> {
-    (!props.shows_resources).then_some(props.view)
+/// Returns the name and title of the entry on screen.
+fn shown(props: &SidebarProps) -> (&'static str, &'static str) {
+    match props.view.row() {
+        _ if props.shows_resources => (RESOURCES, t!("web-resources")),
+        _ if props.shows_resilience => (RESILIENCE, t!("web-resilience")),
+        row => (row.name, row.title.text()),
+    }
 }
 
 fn list(props: &SidebarProps, is_menu: bool, bus: &Bus) -> Html {
@@ -126,9 +135,12 @@ fn list(props: &SidebarProps, is_menu: bool, bus: &Bus) -> Html {
             None if name == RESOURCES => {
                 (t!("web-resources"), t!("web-resources-question"), resources::show_all("Pod"))
             }
+            None if name == RESILIENCE => {
+                (t!("web-resilience"), t!("web-resilience-question"), Action::Resilience)
+            }
             None => return None,
         };
-        let is_open = view == shown(props);
+        let is_open = name == shown(props).0;
         let is_failing = view.is_some_and(|view| props.failing.contains(&view));
         let act = bus.act.clone();
         let onclick = Callback::from(move |_: MouseEvent| {

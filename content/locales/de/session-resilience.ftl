@@ -1,0 +1,31 @@
+# Die Ansicht „Resilienztest“.
+
+resilience-title = Resilienztest
+resilience-running = Resilienztest: läuft
+resilience-canceled = Resilienztest: abgebrochen, Teilergebnisse
+resilience-intro = Führt deine Manifeste unter Traffic und mit mehreren zufälligen Abläufen durch Rolling Updates, Drains, Node-Ausfälle und mehr. Jeden Befund kannst du abspielen, und wo es eine Lösung gibt, ist sie bestätigt. Dein laufender Cluster bleibt unverändert.
+resilience-intro-input = Um deine eigene Anwendung zu testen, füge ihr YAML auf dieser Seite ein, lege es hier ab oder installiere ihr Chart mit helm. Secret-Werte gelangen nie in einen Bericht oder Link.
+resilience-test-file = Datei im Editor testen
+resilience-test-cluster = Workloads dieses Clusters testen
+resilience-again = Erneut ausführen
+resilience-cancel = Abbrechen
+resilience-new = Neuer Test
+resilience-download = Bericht herunterladen
+resilience-assumptions = Annahmen bearbeiten
+resilience-progress = Fortschritt des Tests
+resilience-replay = Abspielen
+resilience-copy = Link kopieren
+resilience-open-fix = Lösung im Editor öffnen
+resilience-passed = Alle Übungen sind bestanden. Orrery simuliert Kubernetes, nicht deinen Code.
+resilience-file-changed = Die Datei im Editor hat sich seit dem Test geändert. Führe den Test erneut aus, um eine Lösung dafür zu bekommen.
+resilience-settings = Annahmen
+resilience-seeds = Seeds (zufällige Abläufe)
+resilience-nodes = Nodes, in drei Zonen
+resilience-rate = Anfragen pro Sekunde an jeden Service
+resilience-delay = Verzögerung von kube-proxy, in Millisekunden
+resilience-clients = Clients pro Pod in der Lastübung
+resilience-container = Container
+resilience-starts-in = Startzeit
+resilience-on-sigterm = Bei SIGTERM
+resilience-data-dir = Datenverzeichnis
+resilience-images-help = Lass ein Feld leer, um zu verwenden, was Orrery über das Image weiß oder vermutet. Die Startzeit ist eine Dauer wie 20s. „Bei SIGTERM“ ist exit, ignore oder die Dauer, die der Prozess weiter antwortet.

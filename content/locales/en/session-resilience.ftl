@@ -1,0 +1,31 @@
+# The Resilience test view.
+
+resilience-title = Resilience test
+resilience-running = Resilience test: running
+resilience-canceled = Resilience test: canceled, partial results
+resilience-intro = Takes your manifests through rolling updates, drains, node failures and more, under traffic and with several random timings. Every finding has a replay and, where there is one, a verified fix. Your running cluster stays as it is.
+resilience-intro-input = To test your own application, paste or drop its YAML on this page, or install its chart with helm. Secret values never go into a report or a link.
+resilience-test-file = Test the file in the editor
+resilience-test-cluster = Test this cluster's workloads
+resilience-again = Run again
+resilience-cancel = Cancel
+resilience-new = New test
+resilience-download = Download report
+resilience-assumptions = Edit assumptions
+resilience-progress = Progress of the test
+resilience-replay = Replay
+resilience-copy = Copy link
+resilience-open-fix = Open fix in editor
+resilience-passed = Every drill passed. Orrery simulates Kubernetes, not your code.
+resilience-file-changed = The file in the editor has changed since the test. Run the test again to get a fix for it.
+resilience-settings = Assumptions
+resilience-seeds = Seeds (random timings)
+resilience-nodes = Nodes, in three zones
+resilience-rate = Requests per second to each Service
+resilience-delay = kube-proxy delay, in milliseconds
+resilience-clients = Clients per Pod in the load drill
+resilience-container = Container
+resilience-starts-in = Start time
+resilience-on-sigterm = On SIGTERM
+resilience-data-dir = Data directory
+resilience-images-help = Leave a field empty to use what Orrery knows or guesses about the image. A start time is a duration such as 20s. On SIGTERM is exit, ignore, or how long the process keeps serving.

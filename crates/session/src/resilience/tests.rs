@@ -1,0 +1,60 @@
+//! Tests the Resilience test view through the page's protocol.
+
+use std::cell::Cell;
+
+use protocol::{Command, Message, ResilienceCommand, ResilienceMessage};
+
+use crate::Host;
+use crate::host_tests::running;
+
+fn press(host: &mut Host, action: &str, text: &str) -> Vec<Message> {
+    let (fields, file) = (vec![("seeds".into(), "1".into())], (String::new(), text.into()));
+    let command = ResilienceCommand { action: action.into(), fields, file };
+    host.handle(Command::Resilience(command), &|| 0.0, &|| 0.0);
+    host.take()
+}
+
+fn html(messages: &[Message]) -> String {
+    let view = messages.iter().rev().find_map(|message| match message {
+        Message::Resilience(ResilienceMessage::View(parts)) => Some(parts.concat()),
+        _ => None,
+    });
+    view.unwrap_or_default()
+}
+
+/// Runs the test to its end, and returns the number of time slices.
+fn finish(host: &mut Host) -> u32 {
+    let (wall, mut slices) = (Cell::new(0.0), 1);
+    while host.advance_resilience_test(&|| wall.replace(wall.get() + 1.0)) {
+        slices += 1;
+    }
+    slices
+}
+
+#[test]
+fn tests_the_running_cluster_in_slices_without_changing_it() {
+    let mut page = running();
+    let host = &mut page.host;
+    let trace = |host: &Host| host.run().unwrap().cluster.trace_hash();
+    let before = trace(host);
+    assert!(html(&press(host, "test-cluster", "")).contains("<progress"));
+    assert!(finish(host) > 1);
+    assert!(html(&host.take()).contains("Requests fail during a rollout"));
+    assert_eq!(trace(host), before);
+    let is_fix = |message: &Message| matches!(message, Message::Resilience(ResilienceMessage::Edit(_, text)) if text.contains("preStop"));
+    assert!(press(host, "open-fix", "").iter().any(is_fix));
+}
+
+#[test]
+fn cancel_stops_the_test() {
+    let host = &mut running().host;
+    press(host, "test-cluster", "");
+    assert!(html(&press(host, "cancel", "")).contains("canceled"));
+    assert_eq!(finish(host), 1);
+}
+
+#[test]
+fn invalid_yaml_gets_a_message() {
+    let view = html(&press(&mut Host::default(), "test-file", "a: [<b>"));
+    assert!(view.contains("manifests.yaml:") && !view.contains("<b>"), "{view}");
+}

@@ -1,0 +1,48 @@
+// The Resilience test view.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { assertQuiet, close, play, press, violations } from "./harness.mjs";
+
+after(close);
+
+const APP = `# Keep this comment.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: shop}}
+  template:
+    metadata: {labels: {app: shop}}
+    spec:
+      containers:
+      - name: app
+        image: nginx:1.27
+        readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: shop}
+spec: {selector: {app: shop}, ports: [{port: 80}]}
+`;
+
+test("a finding has a fix that opens in the editor, and a link that replays it", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await press(page, "Editor");
+  await page.getByLabel("YAML", { exact: true }).fill(APP);
+  await press(page, "Resilience test");
+  await page.getByLabel("Seeds (random timings)").fill("1");
+  await press(page, "Test the file in the editor");
+  await page.getByRole("heading", { name: "Resilience test: 1 finding" }).waitFor();
+  await page.getByText("Verified by re-running").waitFor();
+  assert.deepEqual(await violations(page), []);
+
+  await press(page, "Open fix in editor");
+  await page.waitForFunction(() => /^# Keep this comment[^]*preStop/.test(globalThis.document.querySelector(".editor textarea").value));
+
+  await press(page, "Replay");
+  await page.getByText(/Opened at/).waitFor();
+  assertQuiet(opened);
+});

@@ -1,0 +1,75 @@
+//! The Resilience test view. The worker renders it, so this only shows its HTML and reports clicks.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Command, ResilienceCommand, Start};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use crate::canvas::found;
+use crate::page::Bus;
+
+/// Properties of [`Resilience`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ResilienceProps {
+    /// The HTML of the header, the progress bar, the results and the details.
+    pub parts: Rc<Vec<String>>,
+}
+
+/// Renders the view. Each part is replaced only when it changes.
+#[component]
+pub fn Resilience(props: &ResilienceProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let send = bus.send.clone();
+    use_effect_with(bus.language.clone(), move |_| {
+        send.emit(Command::Resilience(ResilienceCommand::default()));
+    });
+    // Replacing a part removes the focused button, so focus the one that takes its place.
+    let focused = found(".resilience [id]:focus").map(|element| element.id());
+    use_effect(move || {
+        let id = focused.filter(|_| found(".resilience :focus").is_none());
+        // Focusing fails only for an element that can't have the focus.
+        let _ = id.and_then(|id| found(&format!("#{id}"))).map(|button| button.focus());
+    });
+    let onclick = Callback::from(move |event: MouseEvent| {
+        press(&bus, &event);
+    });
+    let part = |at: usize| {
+        Html::from_html_unchecked(props.parts.get(at).cloned().unwrap_or_default().into())
+    };
+    html! {
+        <section class="stage resilience" aria-label={t!("web-resilience")} {onclick}>
+            { part(0) }{ part(1) }
+            <div class="panes">{ part(2) }{ part(3) }</div>
+        </section>
+    }
+}
+
+fn press(bus: &Bus, event: &MouseEvent) -> Option<()> {
+    let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
+    let action = button.get_attribute("value")?;
+    if let Some(link) = button.get_attribute("data-link") {
+        if action == "replay" {
+            bus.send.emit(Command::Boot { start: Start::Share(link) });
+        } else {
+            let location = web_sys::window()?.location();
+            crate::clipboard::copy(&(location.origin().ok()? + &location.pathname().ok()? + &link));
+        }
+        return Some(());
+    }
+    let inputs = web_sys::window()?.document()?.query_selector_all(".resilience input").ok()?;
+    let field = |at| inputs.get(at).map(JsCast::unchecked_into::<HtmlInputElement>);
+    let fields = (0..inputs.length()).filter_map(field).map(|input| (input.name(), input.value()));
+    let area: HtmlTextAreaElement = found(".editor textarea")?.unchecked_into();
+    // The editor has file tabs once its script has loaded.
+    let tab = found(".editor [aria-selected=true]").and_then(|tab| tab.text_content());
+    let file = (tab.or_else(|| area.get_attribute("data-name")).unwrap_or_default(), area.value());
+    bus.send.emit(Command::Resilience(ResilienceCommand {
+        action,
+        fields: fields.collect(),
+        file,
+    }));
+    Some(())
+}
