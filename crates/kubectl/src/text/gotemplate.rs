@@ -92,7 +92,7 @@ mod tests {
         check("{{and .list 1}}{{or .list 1}}{{not .list}}", "[]1true");
         check("{{eq 1 2 1}}{{ne 1 1}}{{lt 1 2}}{{ge \"b\" \"a\"}}", "truefalsetruetrue");
         check("{{if exists . \"big\" \"port\"}}y{{end}}{{if exists . \"no\"}}n{{end}}", "y");
-        check("{{println 1 2}}{{print 1 2 \"a\" \"b\"}}", "1 2\n1 2a b");
+        check("{{println 1 2}}{{print 1 2 \"a\" \"b\"}}", "1 2\n1 2ab");
     }
 
     #[test]
