@@ -149,7 +149,7 @@ test("a course from an address lists its lessons and keeps their progress", asyn
 test("a site's own course is its Learn page, also with other hosts turned off", async (t) => {
   const html = readFileSync("dist/index.html", "utf8").replace(/connect-src [^;]*/, "connect-src 'self'");
   const index = (response) => response.writeHead(200, { "Content-Type": "text/html" }).end(html);
-  const site = await serve(t, { ...ROUTES, "/": index }, sirv("dist", { dev: true }));
+  const site = await serve(t, { ...ROUTES, "/": index }, sirv("dist", { maxAge: 60 }));
   const other = await serve(t);
   const opened = await play("", { url: `http://${site.host}/` });
   const { page } = opened;

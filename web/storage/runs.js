@@ -26,8 +26,8 @@
 
 /** Sites that share an origin, such as GitHub Pages projects, each get their own database. */
 const NAME = `orrery:${location.protocol === "file:" ? "file" : new URL(".", location.href).pathname}`;
-/** Some browsers never answer a request to open a database. */
-const OPEN_MS_MAX = 10_000;
+/** Some browsers never answer a request, which must not keep the page from starting. */
+const WAIT_MS_MAX = 15_000;
 const CLASS_LINK = "#class/";
 
 const randomId = () => crypto.getRandomValues(new Uint32Array(2)).join("-");
@@ -62,7 +62,7 @@ function connect() {
       resolve(request.result);
     };
     request.onerror = reject;
-    setTimeout(reject, OPEN_MS_MAX);
+    setTimeout(reject, WAIT_MS_MAX);
   });
 }
 
@@ -71,17 +71,22 @@ function connect() {
  * @param {(runs: IDBObjectStore, imported: IDBObjectStore) => void} body
  */
 async function transact(body) {
+  const settled = new AbortController();
   try {
     const transaction = (await (connection ??= connect())).transaction(["runs", "imported"], "readwrite");
     await new Promise((resolve, reject) => {
       transaction.oncomplete = resolve;
       transaction.onabort = reject;
+      // A page in the back/forward cache can't finish its transaction, which would block every other tab.
+      addEventListener("pagehide", ({ persisted }) => persisted && transaction.abort(), { signal: settled.signal });
+      setTimeout(reject, WAIT_MS_MAX);
       body(transaction.objectStore("runs"), transaction.objectStore("imported"));
     });
     isFailing = false;
   } catch {
     [connection, isFailing] = [undefined, true];
   }
+  settled.abort();
   return !isFailing;
 }
 
