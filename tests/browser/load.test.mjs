@@ -84,6 +84,19 @@ test("the first halves are enough for a cluster that lives", { skip: whole }, as
   await context.close();
 });
 
+test("a panel waits for the page's second module, which is fetched until it arrives", { skip: whole }, async () => {
+  const context = await (await launch()).newContext();
+  await context.route(/web_rest-/, (route) => route.abort());
+  const page = await context.newPage();
+  await page.goto(await baseUrl());
+  await waitForOutline(page, "three nodes Ready and three pods of web Running", alive);
+  await press(page, "Terminal");
+  await page.locator("#dock-terminal").getByText("Loading…").waitFor();
+  await context.unrouteAll();
+  await type(page, "kubectl get nodes -o name");
+  await page.locator(".terminal pre", { hasText: "node/node-1" }).waitFor();
+});
+
 test("the worker fetches its second module again if the background download failed", { skip: whole }, async () => {
   const halves = ["worker_rest"];
   const { server, asked, url } = await serveForgetful(...halves);

@@ -105,8 +105,16 @@ function counted() {
 const model = Promise.all([compiled(FILES.worker.wasm, counted), fetched(FILES.texts).then((response) => response.text())]);
 model.catch(nearly);
 const page = nearlyThere.then(() => compiled(FILES.page.wasm, counted));
+/** The page's second module. A failed download is repeated, because much of the page needs it. */
+const restOfPage = Promise.allSettled([page, model]).then(async () => {
+  for (let delay = RETRY_MS; FILES.page.rest; delay = Math.min(2 * delay, 10_000)) {
+    const module = await compiled(FILES.page.rest, () => new TransformStream()).catch(() => undefined);
+    if (module) return module;
+    await new Promise((resolve) => setTimeout(resolve, delay));
+  }
+});
 /** The worker's second module loads in the background. If that fails, the worker fetches it when it needs it. */
-const restOfModel = Promise.all([page, model])
+const restOfModel = Promise.all([restOfPage, model])
   .then(() => FILES.worker.rest && compiled(FILES.worker.rest, () => new TransformStream()))
   .catch(() => undefined);
 
@@ -138,7 +146,8 @@ function start(expects = false) {
   };
   return { worker, attend };
 }
-let waiting = start(isFirstVisit());
+const isFirst = isFirstVisit();
+let waiting = start(isFirst);
 
 /** The worker that runs now. */
 let running;
@@ -197,12 +206,23 @@ globalThis.orreryLoadLanguage = async (code) => {
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
-const [{ default: init }, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch((error) => {
+const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch((error) => {
   still.querySelector("strong").textContent = "Orrery couldn't be downloaded. Check your connection and reload the page.";
   throw error;
 });
+// Nothing calls the placeholders for the second module's functions: the page asks `orreryIsComplete` first.
+const instance = await WebAssembly.instantiate(module, { ...bindings.imports(), late: new Proxy({}, { get: () => () => {} }) });
+let isComplete = false;
+globalThis.orreryIsComplete = () => isComplete;
+const completed = restOfPage.then(async (rest) => {
+  if (rest) await WebAssembly.instantiate(rest, { first: instance.exports });
+  isComplete = true;
+  dispatchEvent(new Event("orrery-complete"));
+});
+// A link or a saved run can open any panel at once.
+if (!(await isFirst) || !FILES.page.rest) await completed;
 document.documentElement.append(still);
-await init({ module_or_path: module });
+bindings.start(instance, module);
 
 // What was loaded here is kept for days without a network, so that comes last. Who reads an article has not asked for it.
 if (!isFigure && !inside) {

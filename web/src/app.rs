@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::autosave;
 use crate::canvas::{Canvas, focus};
 use crate::connection::{use_bus, use_commands};
+use crate::deferred;
 use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::notice_action::NoticeAction;
@@ -130,9 +131,9 @@ pub fn App() -> Html {
                 <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups.clone()}
                     stopped={!page.reports.is_empty()} {workbench} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
-                    <VisitBar name={visit.name.clone()} />
+                    { deferred::html(|| html! { <VisitBar name={visit.name.clone()} /> }) }
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
-                    <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} />
+                    { deferred::html(|| html! { <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} /> }) }
                 }
                 <main {class} style={page.panels.style()} data-maximized={page.maximized().map(|pane| pane.name())}
                     data-front={page.front_pane().map(|pane| pane.name())}>
@@ -143,22 +144,22 @@ pub fn App() -> Html {
                         failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
                     <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
-                        <Learn course={page.course.clone()} exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
-                            recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} />
+                        { deferred::panel(|| html! { <Learn course={page.course.clone()} exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
+                            recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                     </section>
                     if let Some(look) = page.look.clone() {
-                        <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} />
+                        { deferred::html(|| html! { <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} /> }) }
                     }
                     if let Some(listing) = page.resources.clone() {
-                        <Resources {listing} table={page.table.clone()} selected={page.selected.clone()} />
+                        { deferred::panel(|| html! { <Resources {listing} table={page.table.clone()} selected={page.selected.clone()} /> }) }
                     } else if page.shows_resilience {
-                        <Resilience parts={page.resilience.clone()} />
+                        { deferred::panel(|| html! { <Resilience parts={page.resilience.clone()} /> }) }
                     } else {
                         <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()} problems={page.shown_problems().total}
                             playing={page.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.spotlight} grid_options={page.grid_options} />
                     }
                     if page.compared.is_some() {
-                        <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} />
+                        { deferred::html(|| html! { <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} /> }) }
                     }
                     { notice(&page, &bus) }
                     <MobileTabs {sheet} learning={page.screen == Screen::Learn} />
@@ -170,33 +171,33 @@ pub fn App() -> Html {
                     <BottomPanel bottom_tab={if is_workbench { page.details_tab } else { page.bottom_tab }} panels={page.panels}
                         screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
                         is_comparing={page.compared.is_some()} front={page.front_pane()}>
-                        <Terminal screen={page.terminal.clone()} {elsewhere} />
-                        <Editor draft={page.draft.clone()} applied={page.applied.clone()} change={page.edited} />
-                        <Browser state={page.browser.clone()} open={page.shows(BottomTab::Browser)} />
-                        <Traffic board={cluster} traces={page.traces.clone()} requests={page.requests} />
-                        <Events track={page.track.clone()} at={page.at} branch={page.look.as_ref().map(|look| look.branch)}
+                        { deferred::panel(|| html! { <Terminal screen={page.terminal.clone()} {elsewhere} /> }) }
+                        { deferred::panel(|| html! { <Editor draft={page.draft.clone()} applied={page.applied.clone()} change={page.edited} /> }) }
+                        { deferred::panel(|| html! { <Browser state={page.browser.clone()} open={page.shows(BottomTab::Browser)} /> }) }
+                        { deferred::panel(|| html! { <Traffic board={cluster} traces={page.traces.clone()} requests={page.requests} /> }) }
+                        { deferred::panel(|| html! { <Events track={page.track.clone()} at={page.at} branch={page.look.as_ref().map(|look| look.branch)}
                             filter={page.filter} selected={page.selected.clone()}
-                            open={page.shows(BottomTab::Events)} />
+                            open={page.shows(BottomTab::Events)} /> }) }
                         // The right panel covers these two tabs when it has something to show.
                         <p></p>
                         <p class="quiet placeholder">{ t!("web-workbench-select") }</p>
                         if let Some(compared) = page.compared.clone() {
-                            <Differences {compared} {names} />
+                            { deferred::html(|| html! { <Differences {compared} {names} /> }) }
                         }
                     </BottomPanel>
                 </main>
                 if presenting {
-                    <PresentBar view={page.view} clock={page.clock} faults={groups} terminal={page.terminal.clone()} />
+                    { deferred::html(|| html! { <PresentBar view={page.view} clock={page.clock} faults={groups} terminal={page.terminal.clone()} /> }) }
                 }
                 <Timeline at={page.at} clock={page.clock} look={page.look.clone()} track={page.track.clone()} filter={page.filter} selected={page.selected.clone()}
                     enabled={running} story={page.story.clone()} {headline} spotlight={page.spotlight} link={page.link.clone()}
                     presentation={page.presentation.clone()} off_bookmark={page.off_bookmark()} />
             </div>
             <Announce log={page.log.clone()} logged={page.logged} />
-            <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
+            { deferred::html(|| html! { <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
                 view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
-                report={page.reports.last().cloned()} />
+                report={page.reports.last().cloned()} /> }) }
             <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
         </ContextProvider<Bus>>
     }

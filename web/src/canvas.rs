@@ -17,7 +17,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use diagram::diagrams::{TOP, application};
-use diagram::{BATCH_FROM, Board, Scene, Size, layout, whole};
+use diagram::{BATCH_FROM, Board, Scene, Size, cluster_layout, layout, whole};
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
@@ -26,6 +26,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
+use crate::deferred;
 use crate::keys::{Move, Shortcut, shortcut_for};
 use crate::page::{Action, BottomTab, Bus, Dialog, Screen};
 use crate::panel::follow;
@@ -97,17 +98,20 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             *size,
             props.presenting,
             props.whole,
-            bus.language.clone(),
+            (bus.language.clone(), bus.is_complete),
         ),
         |(_, view, board, size, presenting, is_whole, _)| {
-            if is_map {
-                return map.draw(props, *size);
+            if !is_map && !is_whole {
+                return drawn(*view, board, *size, *presenting);
             }
-            if *is_whole {
+            let fitted = || {
+                if is_map {
+                    return map.draw(props, *size);
+                }
                 let (scene, zoom) = whole(*view, board, *size);
-                return (Rc::new(scene), zoom);
-            }
-            drawn(*view, board, *size, *presenting)
+                (Rc::new(scene), zoom)
+            };
+            deferred::run(fitted).unwrap_or_else(|| (Rc::default(), 1.0))
         },
     );
     let larger = use_zoom(frame.clone(), props.view);
@@ -153,7 +157,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} zoom={larger.clone()} {fit}
                 level={is_map.then(|| map.level.clone())} hide_diagnosis={props.hide_diagnosis} />
             if *as_table {
-                <Table scene={scene.clone()} board={is_map.then(|| props.board.clone())} {title} selected={props.selected.clone()} {select} />
+                { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| props.board.clone())} {title} selected={props.selected.clone()} {select} /> }) }
             } else {
                 <div class={classes!("canvas", overflows.then_some("larger"))} ref={frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}
@@ -178,12 +182,12 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     // The highlight has its own layer, so that the diagram isn't repainted.
                     if props.stop.is_some() {
                         <svg class="drawing moves" aria-hidden="true" width={w} height={h} viewBox={view_box}>
-                            <HopHighlight scene={scene.clone()} stop={props.stop.clone()} />
+                            { deferred::html(|| html! { <HopHighlight scene={scene.clone()} stop={props.stop.clone()} /> }) }
                         </svg>
                     }
                     <Animations scene={scene.clone()} {zoom} beat={props.board.beat} pulses={props.board.pulses.clone()} />
                     if props.spotlight {
-                        <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} />
+                        { deferred::html(|| html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }
                 </div>
             }
@@ -210,7 +214,13 @@ fn is_projected(presenting: bool) -> bool {
 
 /// Lays out a diagram, and returns the scene and its display scale.
 pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Scene>, f64) {
-    let at = |zoom: f64| layout(view, board, Size { w: size.w / zoom, h: size.h / zoom + TOP });
+    let at = |zoom: f64| {
+        let size = Size { w: size.w / zoom, h: size.h / zoom + TOP };
+        match view {
+            View::Cluster => cluster_layout(board, size),
+            _ => deferred::run(|| layout(view, board, size)).unwrap_or_default(),
+        }
+    };
     let usual = if is_projected(presenting) { zoom(size) } else { 1.0 };
     let larger = PRESENT_SCALES.iter().filter(|zoom| presenting && **zoom > usual);
     let fits = |scene: &Scene, zoom: f64| {

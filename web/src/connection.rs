@@ -112,7 +112,12 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
         };
         let set_language = language_switch(current_language.setter(), &worker, &act, &pacer);
         let language = AttrValue::default();
-        (Bus { send, act, run, restart, visit, language, set_language }, worker, pacer, autosave)
+        (
+            Bus { send, act, run, restart, visit, language, set_language, is_complete: false },
+            worker,
+            pacer,
+            autosave,
+        )
     });
     {
         let shared = shared.clone();
@@ -128,7 +133,8 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
         let pacer = shared.2.clone();
         use_window_event("keydown", move |_| pacer.typed());
     }
-    Bus { language: (*current_language).clone(), ..shared.0.clone() }
+    let is_complete = crate::deferred::use_is_loaded();
+    Bus { language: (*current_language).clone(), is_complete, ..shared.0.clone() }
 }
 
 /// Creates the callback that switches the page and the running worker to another language.

@@ -11,6 +11,7 @@ mod board;
 mod canvas;
 mod clipboard;
 mod connection;
+mod deferred;
 mod display;
 mod field;
 mod figure;
@@ -55,7 +56,7 @@ i18n::catalog!(
 fn main() {
     if query::is_figure() {
         // The host page chooses the theme.
-        yew::Renderer::<figure::Figure>::new().render();
+        deferred::run(|| yew::Renderer::<figure::Figure>::new().render());
         return;
     }
     autosave::migrate();

@@ -499,6 +499,8 @@ pub struct Bus {
     pub language: AttrValue,
     /// Switches the interface language and saves the choice.
     pub set_language: Callback<AttrValue>,
+    /// Whether the [deferred](crate::deferred) code has loaded.
+    pub is_complete: bool,
 }
 
 impl Bus {

@@ -10,6 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::deferred;
 use crate::display::{SPEEDS, minutes, moment, speed as speed_words};
 use crate::keys::{Shortcut, shortcut_for};
 use crate::page::Bus;
@@ -69,8 +70,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         <section class="timeline" aria-label={t!("web-timeline-label")} {onkeydown}>
             <PlaybackControls playing={props.clock.playing} speed={props.clock.speed} enabled={props.enabled} />
             if presenting || props.story.is_some() {
-                <Caption story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
-                    spotlight={props.spotlight} presentation={props.presentation.clone()} off_bookmark={props.off_bookmark} {list} />
+                { deferred::html(|| html! { <Caption story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
+                    spotlight={props.spotlight} presentation={props.presentation.clone()} off_bookmark={props.off_bookmark} {list} /> }) }
             } else {
                 <Slider at={props.at} look={props.look.clone()} track={props.track.clone()} filter={props.filter}
                     selected={props.selected.clone()} playing={props.clock.playing} />
@@ -86,7 +87,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 <Undo undo={props.track.undo.clone()} />
             </div>
             if let Some(link) = props.link.as_ref().filter(|_| presenting) {
-                <AudienceQrCode link={link.clone()} />
+                { deferred::html(|| html! { <AudienceQrCode link={link.clone()} /> }) }
             }
         </section>
     }

@@ -19,6 +19,7 @@ web-notice-build-mismatch = Seite und Simulator haben verschiedene Versionen. La
 web-notice-previous-saved = Dein vorheriger Cluster wurde gespeichert.
 web-notice-restarted = Der Simulator ist abgestürzt und wurde neu gestartet.
 web-notice-bookmarked = Lesezeichen „{ $name }“ bei { $time } gesetzt. Unter „Vorführen“ gehst du deine Lesezeichen durch.
+web-loading = Wird geladen…
 web-notice-resumed = Dein Cluster ist so, wie du ihn verlassen hast.
 web-notice-opened-same = Bei { $at } geöffnet. Der Zustand stimmt mit dem Original überein.
 web-notice-opened-different = Bei { $at } geöffnet. Der Link stammt aus einer anderen Version von Orrery, und der Zustand weicht vom Original ab.

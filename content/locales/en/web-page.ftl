@@ -19,6 +19,7 @@ web-notice-build-mismatch = The page and the simulator have different versions. 
 web-notice-previous-saved = Your previous cluster was saved.
 web-notice-restarted = The simulator crashed and was restarted.
 web-notice-bookmarked = Bookmarked { $time } as "{ $name }". Use Present to step through your bookmarks.
+web-loading = Loading…
 web-notice-resumed = Your cluster is as you left it.
 web-notice-opened-same = Opened at { $at }. Same state as the author's.
 web-notice-opened-different = Opened at { $at }. The link was created with another version of Orrery, and the state differs from the author's.

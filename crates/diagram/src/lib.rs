@@ -25,7 +25,7 @@ mod text;
 pub use batch::{BATCH_FROM, CHIPS};
 pub use board::{Board, Slot};
 pub use cells::{Cell, Cells};
-pub use diagrams::{layout, legend, whole};
+pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use painter::{Class, Painter, Run, Shape};
 pub use scene::{Figure, Part, Scene, Size, Way, along};

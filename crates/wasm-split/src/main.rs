@@ -4,12 +4,15 @@
 //!   writes `NAME.js` and `NAME_bg.wasm` for each file. The script has no default URL for its
 //!   binary, so the caller passes a compiled module.
 //! - `instrument FILE OUT` writes a binary that records which of its functions are called.
+//! - `reachable FILE LINKED OUT` lists the functions that can run before a deferred entry point.
+//! - `strip FILE OUT` removes the linker's metadata.
 //! - `split FILE LINKED CALLED FIRST REST` splits a binary into two modules. `LINKED` is the linker
-//!   output that it was made from, with relocations. `CALLED` lists the function indexes that an
-//!   instrumented binary recorded.
+//!   output that it was made from, with relocations. `CALLED` lists the function indexes for the
+//!   first module, from an instrumented binary or from `reachable`.
 
 mod binary;
 mod instrument;
+mod reachable;
 mod split;
 mod statics;
 
@@ -29,6 +32,13 @@ fn main() -> Result<()> {
             threads.into_iter().try_for_each(|thread| thread.join().expect("wasm-bindgen panicked"))
         }),
         (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
+        (Some("reachable"), [file, linked, out]) => {
+            let statics = statics::Statics::read(&read(linked)?)?;
+            let functions = reachable::before_entry_points(&read(file)?, &statics)?;
+            let functions: Vec<_> = functions.iter().map(u32::to_string).collect();
+            write(out, functions.join(" ").as_bytes())
+        }
+        (Some("strip"), [file, out]) => write(out, &without_relocations(&read(file)?)?),
         (Some("split"), [file, linked, called, first, rest]) => {
             let called = String::from_utf8(read(called)?)?;
             let called = called.split_whitespace().map(str::parse).collect::<Result<_, _>>()?;
@@ -38,7 +48,7 @@ fn main() -> Result<()> {
             write(rest, &modules[1])
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | split FILE LINKED CALLED FIRST REST"
+            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | reachable FILE LINKED OUT | strip FILE OUT | split FILE LINKED CALLED FIRST REST"
         ),
     }
 }

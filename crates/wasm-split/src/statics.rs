@@ -10,7 +10,8 @@ use std::ops::Range;
 
 use anyhow::{Context, Result, ensure};
 use wasmparser::{
-    Data, KnownCustom, Linking, Parser, Payload, RelocationEntry, RelocationType, SymbolInfo,
+    BinaryReader, Data, KnownCustom, Linking, Parser, Payload, RelocationEntry, RelocationType,
+    SymbolInfo,
 };
 
 use crate::binary::address;
@@ -40,6 +41,8 @@ pub struct Statics {
     /// The statics that code addresses from outside their bounds, such as a lookup table indexed
     /// from 1. Their users can't be found, so they are never deferred.
     pinned: Vec<u32>,
+    /// The table slots that code uses as function pointers. Only data refers to the others.
+    slots_in_code: BTreeSet<u32>,
 }
 
 /// The parts of a module that only its secondary half needs.
@@ -53,11 +56,12 @@ pub struct Deferred {
 impl Statics {
     /// Parses the output of a linker that ran with `--emit-relocs`.
     pub fn read(linked: &[u8]) -> Result<Self> {
-        let (mut segments, mut data_start) = (Vec::new(), 0);
+        let (mut segments, mut code_start, mut data_start) = (Vec::new(), 0, 0);
         let (mut names, mut symbols) = (Vec::new(), Vec::new());
         let mut relocations = BTreeMap::<&str, Vec<RelocationEntry>>::new();
         for payload in Parser::new(0).parse_all(linked) {
             match payload? {
+                Payload::CodeSectionStart { range, .. } => code_start = range.start,
                 Payload::DataSection(section) => {
                     data_start = section.range().start;
                     segments = section.into_iter().collect::<Result<_, _>>()?;
@@ -93,6 +97,10 @@ impl Statics {
 
         let mut statics = Self { ranges: merge(bounds.iter().flatten()), ..Self::default() };
         for entry in relocations.get("reloc.CODE").into_iter().flatten() {
+            if entry.ty == RelocationType::TableIndexSleb {
+                let operand = &linked[code_start + entry.offset as usize..];
+                statics.slots_in_code.insert(BinaryReader::new(operand, 0).read_var_i32()? as u32);
+            }
             let Some(range) = target(entry, &bounds) else { continue };
             if !(0..range.len() as i64).contains(&entry.addend) {
                 statics.pinned.push(range.start);
@@ -109,25 +117,27 @@ impl Statics {
         Ok(statics)
     }
 
-    /// Returns what code with these constants can't reach.
-    pub fn deferred(&self, constants: &BTreeSet<u32>) -> Deferred {
+    /// Returns the table slots that code with these constants can call.
+    pub fn slots(&self, constants: &BTreeSet<u32>) -> BTreeSet<u32> {
+        let (_, mut slots) = self.search(constants);
+        slots.extend(self.slots_in_code.intersection(constants));
+        slots
+    }
+
+    /// Follows the pointers from these constants. Returns whether each static was reached, and the
+    /// table slots that the reached data contains.
+    fn search(&self, constants: &BTreeSet<u32>) -> (Vec<bool>, BTreeSet<u32>) {
         let nearby = |at: &u32| [*at, at.saturating_add(FOLDED_OFFSET_BYTES_MAX)];
         let mut queue: Vec<_> = constants.iter().flat_map(nearby).map(Pointer::Data).collect();
-        queue.extend(constants.iter().copied().map(Pointer::Slot));
         queue.extend(self.pinned.iter().copied().map(Pointer::Data));
         // Mutable data always loads at startup.
         let mutable = self.pointers.iter().filter(|(at, _)| self.index_of(**at).is_none());
         queue.extend(mutable.map(|(_, pointer)| *pointer));
 
-        let slot = |pointer: &Pointer| match pointer {
-            Pointer::Slot(slot) => Some(*slot),
-            Pointer::Data(_) => None,
-        };
-        let mut slots: BTreeSet<u32> = self.pointers.values().filter_map(slot).collect();
-        let mut reached = vec![false; self.ranges.len()];
+        let (mut reached, mut slots) = (vec![false; self.ranges.len()], BTreeSet::new());
         while let Some(pointer) = queue.pop() {
             match pointer {
-                Pointer::Slot(slot) => drop(slots.remove(&slot)),
+                Pointer::Slot(slot) => drop(slots.insert(slot)),
                 Pointer::Data(at) => {
                     let Some(index) = self.index_of(at) else { continue };
                     if !std::mem::replace(&mut reached[index], true) {
@@ -137,6 +147,17 @@ impl Statics {
                 }
             }
         }
+        (reached, slots)
+    }
+
+    /// Returns what code with these constants can't reach.
+    pub fn deferred(&self, constants: &BTreeSet<u32>) -> Deferred {
+        let (reached, used) = self.search(constants);
+        let unused_slot = |pointer: &Pointer| match pointer {
+            Pointer::Slot(slot) if !used.contains(slot) && !constants.contains(slot) => Some(*slot),
+            _ => None,
+        };
+        let slots = self.pointers.values().filter_map(unused_slot).collect();
 
         let mut data: Vec<Range<u32>> = Vec::new();
         for (index, range) in self.ranges.iter().enumerate().filter(|(index, _)| !reached[*index]) {
@@ -205,7 +226,7 @@ pub mod tests {
     pub fn statics() -> Statics {
         let ranges = (10..14).map(|at| at * 100..at * 100 + 100).collect();
         let pointers = [(1004, Pointer::Data(1200)), (1204, Pointer::Slot(1))].into();
-        Statics { ranges, pointers, pinned: Vec::new() }
+        Statics { ranges, pointers, ..Statics::default() }
     }
 
     fn check(statics: &Statics, constants: &[u32], data: &[(u32, u32)], slots: &[u32]) {

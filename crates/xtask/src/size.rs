@@ -17,10 +17,8 @@ enum Phase {
 }
 
 /// Each phase with its label and its budget in kilobytes of 1,000 bytes.
-///
-/// The goal for startup is 1,750 KB. The page is above that, so this budget only keeps it from growing.
 const BUDGETS: [(Phase, &str, usize); 2] =
-    [(Phase::Startup, "before the cluster is live", 1900), (Phase::Later, "loaded later", 2500)];
+    [(Phase::Startup, "before the cluster is live", 1750), (Phase::Later, "loaded later", 2500)];
 
 /// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
@@ -56,8 +54,17 @@ pub fn check() -> Result<()> {
 /// Returns when the browser downloads a file, or `None` for lessons, still images and icons, which
 /// are fetched individually.
 fn phase_of(name: &str) -> Option<Phase> {
-    let startup =
-        ["index.html", "page-", "start-", "texts-", "web-", "web_bg-", "worker-", "worker_bg-"];
+    let startup = [
+        "index.html",
+        "page-",
+        "runs-",
+        "start-",
+        "texts-",
+        "web-",
+        "web_bg-",
+        "worker-",
+        "worker_bg-",
+    ];
     if startup.iter().any(|prefix| name.starts_with(prefix)) {
         return Some(Phase::Startup);
     }

@@ -136,10 +136,14 @@ fn legend_popup(props: &StatusBarProps) -> Html {
     let save = |picture: bool| {
         let props = props.clone();
         Callback::from(move |_: MouseEvent| {
-            let save = if picture { export::save_png } else { export::save_svg };
             // The browser reports a blocked download itself.
-            let still = props.scene.still(&props.board.pulses);
-            let _ = save(props.view.row().name, &still, &props.board.answer);
+            crate::deferred::run(|| {
+                let (name, still) = (props.view.row().name, props.scene.still(&props.board.pulses));
+                match picture {
+                    true => export::save_png(name, &still, &props.board.answer),
+                    false => export::save_svg(name, &still, &props.board.answer),
+                }
+            });
         })
     };
     let table =

@@ -11,6 +11,7 @@ use protocol::{Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
 use yew::prelude::*;
 
 use crate::about;
+use crate::deferred;
 use crate::display::{kind, moment};
 use crate::page::{Action, Bus, Diagnosis, Intent, PanelLayout, SideState, SideTab};
 use crate::panel::faults;
@@ -86,17 +87,19 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         }
     };
     let body = match (&props.inspection, &props.item, &props.selected) {
-        _ if open == SideTab::Problems => {
-            html! { <Problems list={side.problems.clone()} {diagnosis} now_s={props.now_s} /> }
-        }
+        _ if open == SideTab::Problems => deferred::panel(
+            || html! { <Problems list={side.problems.clone()} {diagnosis} now_s={props.now_s} /> },
+        ),
         _ if open == SideTab::History => {
-            html! { if let Some(history) = props.history.clone() { <HistoryTab ..history /> } }
+            html! { if let Some(history) = props.history.clone() { { deferred::panel(|| html! { <HistoryTab ..history /> }) } } }
         }
-        (Some(inspection), ..) => {
+        (Some(inspection), ..) => deferred::panel(|| {
             html! { <ObjectDetails inspection={inspection.clone()} written={props.written.clone()} closer={props.closer}
             {diagnosis} request={side.request} /> }
+        }),
+        (None, Some(item), _) => {
+            deferred::panel(|| html! { <ComponentDetails item={item.clone()} /> })
         }
-        (None, Some(item), _) => html! { <ComponentDetails item={item.clone()} /> },
         (None, None, Some(key)) => heading(
             key.split('/').next().unwrap_or_default(),
             key.rsplit('/').next().unwrap_or_default(),

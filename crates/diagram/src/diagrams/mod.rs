@@ -72,11 +72,6 @@ fn severity(item: &Item) -> u8 {
 
 /// Lays out a diagram.
 pub fn layout(view: View, board: &Board, size: Size) -> Scene {
-    let full = goals::with_outlines(board);
-    let board = full.as_ref().unwrap_or(board);
-    // The application map pans instead of scrolling.
-    let least_w = if view == View::Application { 0.0 } else { LEAST_W };
-    let size = Size { w: size.w.max(least_w), ..size };
     let place: fn(&Board, Size) -> Scene = match view {
         View::Application => application::layout,
         View::Cluster => cluster::layout,
@@ -99,6 +94,21 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         View::Namespace => namespace::layout,
         View::Rights => rbac::layout,
     };
+    arrange(view, board, size, place)
+}
+
+/// Lays out the Cluster diagram. Unlike [`layout`], it doesn't refer to the other diagrams, so the page
+/// can download those later.
+pub fn cluster_layout(board: &Board, size: Size) -> Scene {
+    arrange(View::Cluster, board, size, cluster::layout)
+}
+
+fn arrange(view: View, board: &Board, size: Size, place: fn(&Board, Size) -> Scene) -> Scene {
+    let full = goals::with_outlines(board);
+    let board = full.as_ref().unwrap_or(board);
+    // The application map pans instead of scrolling.
+    let least_w = if view == View::Application { 0.0 } else { LEAST_W };
+    let size = Size { w: size.w.max(least_w), ..size };
     let mut scene = place(board, size);
     goals::mark(&mut scene, board);
     crate::differences::mark(&mut scene, board);

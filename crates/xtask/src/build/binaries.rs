@@ -29,7 +29,7 @@ const WASM_OPT_FLAGS: &[&str] = &[
 ];
 
 /// Returns `web.js`, `web_bg.wasm`, `worker.js`, `worker_bg.wasm` and, for a release,
-/// `worker_rest.wasm`. `prebuilt` is a directory in which Trunk has already put the first two.
+/// `web_rest.wasm` and `worker_rest.wasm`. `prebuilt` is a directory in which Trunk has already put the first two.
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
     println!("compiling for the browser: {}", names.join(", "));
@@ -53,7 +53,7 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
         }
     }
     if mode == Mode::Release {
-        shrink(&mut files, &wasm(&"worker"), &tool)?;
+        shrink(&mut files, &compiled, &split::Splitter::new(&tool))?;
     }
     Ok(files)
 }
@@ -99,26 +99,41 @@ fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
     })
 }
 
-/// Optimizes both binaries, splits the worker, and reorders the functions of the startup modules to
-/// improve compression.
-fn shrink(files: &mut Files, linked_worker: &Path, tool: &Path) -> Result<()> {
+/// Optimizes and splits both binaries, and reorders their functions to improve compression. `linked`
+/// is the directory with the linker's output.
+fn shrink(files: &mut Files, linked: &Path, splitter: &split::Splitter) -> Result<()> {
     tools::wasm_opt()?;
-    let (page, worker) = std::thread::scope(|scope| {
-        let page = scope.spawn(|| {
-            cached("web", &[&files["web_bg.wasm"]], || {
-                order::for_gzip("web_bg.wasm", &optimize("web", &files["web_bg.wasm"])?)
+    files.insert("web_bg.wasm".to_owned(), splitter.strip(&files["web_bg.wasm"])?);
+    transform(files, "optimized", ["web_bg.wasm", "worker_bg.wasm"], optimize)?;
+    let page = splitter.page(files, &linked.join("web.wasm"))?;
+    let worker = splitter.worker(files, &linked.join("worker.wasm"))?;
+    for (name, split::Modules { first, rest }) in [("web", page), ("worker", worker)] {
+        files.insert(format!("{name}_bg.wasm"), first);
+        files.insert(format!("{name}_rest.wasm"), rest);
+    }
+    let modules = ["web_bg.wasm", "web_rest.wasm", "worker_bg.wasm", "worker_rest.wasm"];
+    transform(files, "ordered", modules, order::for_gzip)
+}
+
+/// Replaces each named file with the result of `compute`, in parallel. Results are cached by `stage`.
+fn transform<const N: usize>(
+    files: &mut Files,
+    stage: &str,
+    names: [&str; N],
+    compute: fn(&str, &[u8]) -> Result<Vec<u8>>,
+) -> Result<()> {
+    let results = std::thread::scope(|scope| {
+        let threads = names.map(|name| {
+            let input = files[name].as_slice();
+            scope.spawn(move || {
+                cached(&format!("{stage}-{name}"), &[input], || compute(name, input))
             })
         });
-        let worker = &files["worker_bg.wasm"];
-        let worker = cached("worker", &[worker], || optimize("worker", worker));
-        (page.join().expect("optimizing the page panicked"), worker)
+        threads.map(|thread| thread.join().expect("processing a binary panicked"))
     });
-    files.insert("web_bg.wasm".to_owned(), page?);
-    files.insert("worker_bg.wasm".to_owned(), worker?);
-    let split::Modules { first, rest } = split::worker(files, linked_worker, tool)?;
-    let first = cached("worker-first", &[&first], || order::for_gzip("worker_bg.wasm", &first))?;
-    files.insert("worker_bg.wasm".to_owned(), first);
-    files.insert("worker_rest.wasm".to_owned(), rest);
+    for (name, result) in names.into_iter().zip(results) {
+        files.insert(name.to_owned(), result?);
+    }
     Ok(())
 }
 
@@ -142,7 +157,7 @@ fn cached(
 
 fn optimize(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
     println!("optimizing {name}");
-    let file = process::target_dir().join(format!("{name}-optimized.wasm"));
+    let file = process::target_dir().join(format!("optimized-{name}"));
     std::fs::write(&file, wasm)?;
     process::run(
         process::command("wasm-opt").arg(&file).arg("-o").arg(&file).args(WASM_OPT_FLAGS),

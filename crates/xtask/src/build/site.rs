@@ -27,9 +27,9 @@ pub const ICONS: [(&str, &str, &str); 3] = [
 /// The prefix of each language's Fluent catalog among the input files.
 pub const LOCALES: &str = "locales/";
 
-/// Appended to the worker's bindings. `worker.js` instantiates the module itself, because a split
-/// binary has imports that wasm-bindgen doesn't know.
-const WORKER_EXPORTS: &str =
+/// Appended to the bindings. The loaders instantiate the modules themselves, because a split binary has
+/// imports that wasm-bindgen doesn't know.
+const LOADER_EXPORTS: &str =
     "export { __wbg_get_imports as imports, __wbg_finalize_init as start };\n";
 
 /// The name and contents of a lazily loaded file, such as a lesson.
@@ -127,9 +127,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     for (name, script) in
         files.iter_mut().filter(|(name, _)| ["web.js", "worker.js"].contains(&name.as_str()))
     {
-        if name == "worker.js" {
-            script.extend(WORKER_EXPORTS.bytes());
-        }
+        script.extend(LOADER_EXPORTS.bytes());
         *script = pack("js", std::mem::take(script)).with_context(|| format!("in {name}"))?;
     }
     let mut binary = |name: &str| -> Result<serde_json::Value> {

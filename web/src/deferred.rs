@@ -1,0 +1,65 @@
+//! Marks code that the first screen of a first visit doesn't need.
+//!
+//! A release build moves everything that is reachable only through [`run`] to a second wasm module,
+//! which loads in the background. Until then, [`run`] does nothing. Components that use the
+//! [`Bus`](crate::page::Bus) render again when the module arrives.
+
+use i18n::t;
+use wasm_bindgen::prelude::wasm_bindgen;
+use yew::prelude::*;
+
+use crate::app::use_window_event_while;
+
+/// `wasm-split` recognizes the entry points by this constant, and has the same one.
+const ENTRY_MARKER: u32 = 0x4465_6672;
+
+#[wasm_bindgen]
+extern "C" {
+    /// Defined by `web/loader/start.js`.
+    #[wasm_bindgen(js_name = orreryIsComplete)]
+    fn has_second_module() -> bool;
+}
+
+fn is_loaded() -> bool {
+    !cfg!(target_arch = "wasm32") || has_second_module()
+}
+
+/// Calls `code` if the second module has loaded.
+pub fn run<T>(code: impl FnOnce() -> T) -> Option<T> {
+    is_loaded().then(|| entry(code))
+}
+
+#[inline(never)]
+fn entry<T>(code: impl FnOnce() -> T) -> T {
+    std::hint::black_box(ENTRY_MARKER);
+    code()
+}
+
+/// Renders something that can appear later without a placeholder.
+pub fn html(render: impl FnOnce() -> Html) -> Html {
+    run(render).unwrap_or_default()
+}
+
+/// Renders the content of a panel, or says that it's loading.
+pub fn panel(render: impl FnOnce() -> Html) -> Html {
+    run(render).unwrap_or_else(loading)
+}
+
+fn loading() -> Html {
+    html! { <p class="quiet placeholder">{ t!("web-loading") }</p> }
+}
+
+/// Returns whether the second module has loaded, and renders again when it does.
+#[hook]
+pub fn use_is_loaded() -> bool {
+    let (update, loaded) = (use_force_update(), is_loaded());
+    use_window_event_while(!loaded, "orrery-complete", move |_| update.force_update());
+    // The event could have fired between this render and the effect that adds the listener.
+    let update = use_force_update();
+    use_effect_with(loaded, move |loaded| {
+        if *loaded != is_loaded() {
+            update.force_update();
+        }
+    });
+    loaded
+}
