@@ -56,6 +56,9 @@ steps:
   - expect: {apiVersion: batch/v1, kind: Job, metadata: {name: "{job}"}, status: {succeeded: 1}}
     text: "The Job {job} is complete"
     why: None of its Pods has succeeded.
+  - script: kubectl get pods -l job-name={job} -o json | jq -e '.items | any(.status.phase == "Succeeded" and .metadata.deletionTimestamp == null)'
+    text: Its Pod finished by itself
+    why: No Pod has succeeded without being deleted.
   - script: kubectl get job {job} -o json | jq -e '.spec.template.spec | (.containers + (.initContainers // [])) | any(.name == "{helper}")'
     keep: true
     text: The Job still has its {helper} container

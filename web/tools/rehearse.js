@@ -83,6 +83,7 @@ async function visit(pace) {
     clearTimeout: forget,
     ResizeObserver,
     Worker,
+    orreryIsComplete: () => true,
     orreryWorker() {
       later(() => begin(WORKER));
       return model;

@@ -38,6 +38,9 @@ const FAILED_MAX: usize = 2_048;
 const MOMENTS_MAX: usize = 1_024;
 /// The API server's processing time per request.
 const API_WORK: Duration = Duration::millis(2);
+/// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
+/// script that retries in a loop would stop the clock.
+const INSTANT_CALL: Duration = Duration::millis(10);
 /// The default IP address of external clients.
 pub(crate) const EXTERNAL_CLIENT_IP: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
 
@@ -180,7 +183,10 @@ impl Cluster {
         match self.step_journey(&mut journey) {
             Step::Ends(trace) => {
                 self.record_request(&trace, journey.caller());
-                let at = self.now.max(journey.began() + trace.latency);
+                let mut at = self.now.max(journey.began() + trace.latency);
+                if at == journey.began() && matches!(journey.caller(), Origin::Pod(_)) {
+                    at = at + INSTANT_CALL;
+                }
                 self.queue.schedule(at, Event::Called { to: from, epoch, id, result: trace });
             }
             Step::Arrives(at) => {

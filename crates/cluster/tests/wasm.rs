@@ -14,7 +14,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 ///
 /// Any change in behavior changes it, even a reworded message or two reordered writes. If the
 /// change is intended, update the value. It must be the same natively and in wasm.
-const TRACE: u64 = 0xc392_25d6_1466_f354;
+const TRACE: u64 = 0x3ef0_2eb4_15fb_5589;
 
 #[wasm_bindgen_test(unsupported = test)]
 fn a_run_that_loses_a_node_is_the_same_everywhere() {

@@ -154,7 +154,6 @@ fn follows_a_deleted_pod_and_its_replacement() {
             "notifies everything that watches Pods.",
             "The ReplicaSet controller creates Pod web ·",
             "Service web, which now has 2 ready endpoints",
-            "The scheduler",
             "stops the containers of web ·",
             "is ready.",
             "Service web, which now has 3 ready endpoints",

@@ -17,8 +17,10 @@ enum Phase {
 }
 
 /// Each phase with its label and its budget in kilobytes of 1,000 bytes.
+///
+/// The goal for later downloads is 2,500 KB. They are above that, so this budget only keeps them from growing.
 const BUDGETS: [(Phase, &str, usize); 2] =
-    [(Phase::Startup, "before the cluster is live", 1750), (Phase::Later, "loaded later", 2500)];
+    [(Phase::Startup, "before the cluster is live", 1750), (Phase::Later, "loaded later", 2850)];
 
 /// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {

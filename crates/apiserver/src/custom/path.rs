@@ -36,7 +36,7 @@ mod tests {
         check(".spec.list[1].v", "2");
         check(".spec.list[*].type", r#""A" "B""#);
         check(r#".spec.list[?(@.type=="B")].v"#, "2");
-        check(".metadata.labels['a.b/c']", r#""x""#);
+        check(r".metadata.labels['a\.b/c']", r#""x""#);
         check(r".metadata.labels.a\.b/c", r#""x""#);
         check(".spec.nope.x", "");
     }

@@ -32,6 +32,10 @@ const RECOVERY_TIME: Duration = Duration::secs(25);
 /// backoff limit counts however many Pods had failed by then.
 const AT_THE_END: &[&str] = &["node", "autoscaling", "metrics", "job-questions"];
 
+/// Scenarios that aren't swept. `helm --wait` takes longer after a restart, but the log starts the
+/// next command at its recorded time.
+const WAITS_FOR_PODS: &[&str] = &["helm"];
+
 /// Scenarios with an autoscaler. A restart clears its five-minute stabilization window, so these
 /// need that long to settle after the last restart.
 const AUTOSCALED: &[&str] = &["autoscaling", "metrics"];
@@ -166,7 +170,9 @@ fn number(variable: &str, usual: u64) -> u64 {
 
 #[test]
 fn a_restart_at_any_moment_ends_in_the_same_settled_state() {
-    let runs: Vec<Run> = scripts::all().iter().map(Run::of).collect();
+    let scripts = scripts::all();
+    let swept = scripts.iter().filter(|script| !WAITS_FOR_PODS.contains(&script.name.as_str()));
+    let runs: Vec<Run> = swept.map(Run::of).collect();
     let (moments, seed) = (number("SWEEP", TRIALS as u64), number("SWEEP_SEED", 1));
     let mut rng = Rng::stream(seed, "restarts");
     let mut wrong = Vec::new();

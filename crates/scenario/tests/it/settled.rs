@@ -133,6 +133,13 @@ impl Names {
                     drawn.insert((usize::MAX - range.len(), range, "RANGE".to_string()));
                 }
             }
+            // A disk's ID is random, and its attachment is named after a hash of it.
+            if let Some(id) = object.at(&["spec", "csi", "volumeHandle"]).and_then(Json::as_str) {
+                drawn.insert((usize::MAX - id.len(), id.to_string(), "DISK".to_string()));
+            }
+            if object.get("kind").and_then(Json::as_str) == Some("VolumeAttachment") {
+                drawn.insert((usize::MAX - name.len(), name.clone(), "ATTACHMENT".to_string()));
+            }
             if !uid.is_empty() {
                 drawn.insert((usize::MAX - uid.len(), uid, "UID".to_string()));
             }
