@@ -89,16 +89,12 @@ test("diagrams have German labels that stay in their boxes", async () => {
   const translations = new Set(Object.values(german));
   const onlyEnglish = new Set(Object.values(english).filter((text) => text.includes(" ") && !translations.has(text)));
   const speed = page.getByLabel(german["web-timeline-speed"], { exact: true });
-  for (const example of ["storage", "race", "slow-start", "shelf"]) {
+  for (const example of ["storage", "race", "shelf", "slow-start"]) {
     await speed.waitFor();
     const before = await page.locator(".stage [role=application]").getAttribute("aria-label");
     await more(page, german["web-new-cluster"]);
     await page.locator("input[type=file]").first().setInputFiles(new URL(`content/examples/${example}.yaml`, root).pathname);
-    // Two examples in a row can use the same diagram, so a restarted clock also counts as loaded.
-    await page.waitForFunction(
-      (before) => document.querySelector(".stage [role=application]").ariaLabel !== before || /^0:[0-2]/.test(document.querySelector(".time").textContent),
-      before,
-    );
+    await page.waitForFunction((before) => document.querySelector(".stage [role=application]").ariaLabel !== before, before);
     await speed.selectOption("64×");
     await page.waitForFunction(() => !document.querySelector(".time").textContent.startsWith("0:"));
     await speed.selectOption("1×");
