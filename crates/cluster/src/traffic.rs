@@ -185,7 +185,7 @@ impl Cluster {
                 self.record_request(&trace, journey.caller());
                 let mut at = self.now.max(journey.began() + trace.latency);
                 if at == journey.began() && matches!(journey.caller(), Origin::Pod(_)) {
-                    at = at + INSTANT_CALL;
+                    at += INSTANT_CALL;
                 }
                 self.queue.schedule(at, Event::Called { to: from, epoch, id, result: trace });
             }
