@@ -261,3 +261,4 @@ next: |
 
   - [Using Helm](https://helm.sh/docs/intro/using_helm/)
   - [Chart Template Guide](https://helm.sh/docs/chart_template_guide/)
+  - [Recommended Labels](https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/)
