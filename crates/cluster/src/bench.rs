@@ -1,45 +1,54 @@
-//! Benchmarks shared by the native binary and the browser: Pod scale-up and request throughput.
+//! Benchmarks shared by the native binary and the browser: Pod startup, a rollout, node loss and
+//! request throughput.
 
-use base::{Duration, Str};
+pub mod workload;
+
+use api::Kind as _;
+use api::apps::v1::Deployment;
+use api::wire::WatchSpec;
+use base::Duration;
 use network::{Call, HttpRequest, Payload, To};
 
-use crate::{Cluster, Config, Tally};
+use crate::{Cluster, Command, Config, Fault, Tally};
 
-/// The scale benchmark: a cluster and the number of Pods to start on it.
+/// The scale benchmark: a cluster and the Pods to start on it.
 #[derive(Clone)]
 pub struct Scale {
     /// The cluster.
     pub cluster: Cluster,
     pods: usize,
+    workload: fn(usize) -> Vec<String>,
 }
 
-/// The maximum number of replicas per Deployment.
-const REPLICAS_MAX: usize = 500;
-
 impl Scale {
-    /// Creates an empty cluster of `nodes` nodes with capacity for `pods` Pods.
+    /// Creates an empty cluster of `nodes` nodes with capacity for `pods` Pods of the plain
+    /// workload.
     pub fn new(nodes: usize, pods: usize, seed: u64) -> Scale {
-        let per_node = pods.div_ceil(nodes.max(1));
+        Scale::with_workload(nodes, pods, seed, workload::plain)
+    }
+
+    /// Like [`Scale::new`], with a function from [`workload`] that returns the manifests.
+    pub fn with_workload(
+        nodes: usize,
+        pods: usize,
+        seed: u64,
+        workload: fn(usize) -> Vec<String>,
+    ) -> Scale {
         let config = Config {
             nodes,
             seed,
             node_cpu_milli: 32_000,
             node_memory: 64 << 30,
-            node_pods: (per_node as i64 + 10).max(110),
+            node_pods: workload::node_capacity(nodes, pods) as i64,
             ..Config::default()
         };
-        Scale { cluster: Cluster::new(config), pods }
+        Scale { cluster: Cluster::new(config), pods, workload }
     }
 
-    /// Applies the Deployments.
+    /// Applies the manifests.
     pub fn apply(&mut self) {
-        let mut left = self.pods;
-        let mut number = 0;
-        while left > 0 {
-            let replicas = left.min(REPLICAS_MAX);
-            self.cluster.command(crate::Command::Apply(deployment(number, replicas)));
-            left -= replicas;
-            number += 1;
+        for manifest in (self.workload)(self.pods) {
+            self.cluster.command(Command::Apply(manifest.into()));
         }
     }
 
@@ -52,9 +61,68 @@ impl Scale {
     pub fn wanted(&self) -> usize {
         self.pods
     }
+
+    /// Runs until every Deployment has only updated, available replicas. Returns the virtual time
+    /// taken.
+    pub fn settle(&mut self) -> Result<Duration, String> {
+        self.run_until_all("become available", |deployment| {
+            is_available(deployment) && deployment.status.terminating_replicas.unwrap_or(0) == 0
+        })
+    }
+
+    /// Restarts every Deployment and runs until the old Pods are gone. Returns the virtual time
+    /// taken.
+    pub fn roll_out(&mut self) -> Result<Duration, String> {
+        self.cluster.command(Command::Terminal(workload::ROLLOUT.into()));
+        let restart =
+            self.run_until_all("restart", |deployment| deployment.metadata.generation > 1)?;
+        Ok(restart + self.settle()?)
+    }
+
+    /// Powers off a tenth of the nodes and runs until the Deployments have replaced the evicted
+    /// Pods. Returns the virtual time taken.
+    pub fn lose_nodes(&mut self) -> Result<Duration, String> {
+        /// Long enough for the node controller to mark the lost Pods as not ready.
+        const DETECTION: Duration = Duration::mins(2);
+        for node in workload::lost_nodes(self.cluster.config().nodes) {
+            self.cluster.command(Command::Fault(Fault::NodeOff(node.into())));
+        }
+        self.cluster.run_for(DETECTION);
+        Ok(DETECTION + self.run_until_all("replace its lost Pods", is_available)?)
+    }
+
+    fn run_until_all(
+        &mut self,
+        goal: &str,
+        is_done: fn(&Deployment) -> bool,
+    ) -> Result<Duration, String> {
+        let start = self.cluster.now();
+        loop {
+            let list = self.cluster.server().list(&WatchSpec::all(Deployment::INFO));
+            let items = list.map(|list| list.items).unwrap_or_default();
+            let mut deployments = items.iter().filter_map(|object| object.get::<Deployment>());
+            let passed = self.cluster.now() - start;
+            let Some(late) = deployments.find(|d| d.metadata.namespace == "default" && !is_done(d))
+            else {
+                return Ok(passed);
+            };
+            if passed >= Duration::mins(180) {
+                let name = &late.metadata.name;
+                return Err(format!("Deployment {name} didn't {goal} within three hours"));
+            }
+            self.cluster.run_for(Duration::secs(1));
+        }
+    }
 }
 
-/// Applies the Deployments and runs until all Pods are Running. Returns the virtual time taken, or
+fn is_available(deployment: &Deployment) -> bool {
+    let status = &deployment.status;
+    let counts = [status.replicas, status.updated_replicas, status.available_replicas];
+    status.observed_generation == deployment.metadata.generation
+        && counts == [deployment.spec.replicas.unwrap_or(1); 3]
+}
+
+/// Applies the manifests and runs until all Pods are Running. Returns the virtual time taken, or
 /// an error after one hour.
 pub fn fill(bench: &mut Scale) -> Result<Duration, String> {
     let start = bench.cluster.now();
@@ -71,15 +139,6 @@ pub fn fill(bench: &mut Scale) -> Result<Duration, String> {
         bench.cluster.run_for(Duration::millis(100));
     }
     Ok(bench.cluster.now() - start)
-}
-
-fn deployment(number: usize, replicas: usize) -> Str {
-    format!(
-        "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: app-{number:04}\nspec:\n  replicas: {replicas}\n  \
-         selector:\n    matchLabels: {{app: app-{number:04}}}\n  template:\n    metadata:\n      labels: {{app: app-{number:04}}}\n    \
-         spec:\n      containers:\n      - name: app\n        image: nginx\n        resources:\n          requests: {{cpu: 50m, memory: 64Mi}}\n"
-    )
-    .into()
 }
 
 /// The traffic benchmark: a Service with its Pods, a client Pod, and a NetworkPolicy with ingress
@@ -121,7 +180,7 @@ impl Traffic {
     /// Creates a three-node cluster with `pods` ready web servers.
     pub fn new(pods: usize, seed: u64) -> Result<Traffic, String> {
         let mut cluster = Cluster::new(Config { seed, ..Config::default() });
-        cluster.apply_start(&format!("{}{CLIENT_MANIFESTS}", deployment(0, pods)))?;
+        cluster.apply_start(&format!("{}{CLIENT_MANIFESTS}", workload::deployment(0, pods)))?;
         cluster.run_for(Duration::mins(1));
         let from = cluster.origin("default/client").ok_or("the client has no IP address")?;
         let service =

@@ -1,13 +1,11 @@
 //! `orrery bench`: measures Pod startup rate, memory use and simulation speed.
 
+mod scale;
 mod traffic;
 
 use std::process::ExitCode;
-use std::time::Instant as WallInstant;
 
 use anyhow::Result;
-use base::Duration;
-use cluster::bench::{Scale, fill};
 
 /// Arguments of `orrery bench`.
 #[derive(clap::Args)]
@@ -25,20 +23,7 @@ enum What {
     /// Benchmark requests from one Pod to a Service with ten endpoints.
     Traffic(traffic::Args),
     /// Measure how long a cluster of a given size takes to get all Pods Running.
-    Scale {
-        /// Number of nodes.
-        #[arg(long)]
-        nodes: usize,
-        /// Number of Pods.
-        #[arg(long)]
-        pods: usize,
-        /// Print only one line of JSON.
-        #[arg(long)]
-        json: bool,
-        /// Random seed.
-        #[arg(long, default_value_t = 1)]
-        seed: u64,
-    },
+    Scale(scale::Args),
 }
 
 const TABLE: &[(usize, usize)] =
@@ -51,21 +36,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
         Some(What::Api(args)) => crate::bench_api::main(&args)?,
         Some(What::Scheduler(args)) => crate::bench_scheduler::main(&args),
         Some(What::Traffic(args)) => traffic::main(&args)?,
-        Some(What::Scale { nodes, pods, json, seed }) => {
-            let figures = measure(nodes, pods, seed)?;
-            if !json {
-                eprintln!(
-                    "{nodes} nodes, {pods} pods: {:.2} s to all Running, {:.0} pods/s, peak {} MiB, \
-                     {:.1} virtual s, idle {:.0} virtual s per s",
-                    figures.wall_s,
-                    pods as f64 / figures.wall_s,
-                    figures.peak_bytes >> 20,
-                    figures.virtual_s,
-                    figures.idle_speed
-                );
-            }
-            println!("{}", figures.line(nodes, pods));
-        }
+        Some(What::Scale(args)) => scale::main(&args)?,
         None => table()?,
     }
     Ok(ExitCode::SUCCESS)
@@ -102,54 +73,4 @@ fn table() -> Result<()> {
         );
     }
     Ok(())
-}
-
-struct Measurements {
-    wall_s: f64,
-    virtual_s: f64,
-    peak_bytes: u64,
-    idle_speed: f64,
-}
-
-impl Measurements {
-    fn line(&self, nodes: usize, pods: usize) -> String {
-        serde_json::json!({
-            "nodes": nodes,
-            "pods": pods,
-            "wall_s": round(self.wall_s),
-            "pods_per_s": round(pods as f64 / self.wall_s),
-            "peak_bytes": self.peak_bytes,
-            "virtual_s": round(self.virtual_s),
-            "idle_speed": round(self.idle_speed),
-        })
-        .to_string()
-    }
-}
-
-fn round(value: f64) -> f64 {
-    (value * 1e3).round() / 1e3
-}
-
-fn measure(nodes: usize, pods: usize, seed: u64) -> Result<Measurements> {
-    let mut bench = Scale::new(nodes, pods, seed);
-    let begun = WallInstant::now();
-    let virtual_s = fill(&mut bench).map_err(|why| anyhow::anyhow!(why))?.as_secs_f64();
-    let wall_s = begun.elapsed().as_secs_f64();
-    let peak_bytes = peak_bytes();
-    let idle = WallInstant::now();
-    let mut span = Duration::ZERO;
-    while idle.elapsed().as_secs_f64() < 0.5 {
-        bench.cluster.run_for(Duration::secs(10));
-        span = span + Duration::secs(10);
-    }
-    let idle_speed = span.as_secs_f64() / idle.elapsed().as_secs_f64();
-    Ok(Measurements { wall_s, virtual_s, peak_bytes, idle_speed })
-}
-
-/// Returns this process's peak resident set size in bytes, or 0 if the OS doesn't report it.
-fn peak_bytes() -> u64 {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-    let kib = line.and_then(|rest| rest.split_whitespace().next()?.parse::<u64>().ok());
-    kib.unwrap_or(0) * 1024
 }
