@@ -249,6 +249,16 @@ impl Cluster {
         self.outside.get_mut(&id).map(std::mem::take).unwrap_or_default()
     }
 
+    /// Discards the events of all external watches.
+    pub fn discard_watched(&mut self) {
+        self.outside.clear();
+    }
+
+    /// Returns the number of conntrack entries on all nodes.
+    pub fn tracked_connections(&self) -> usize {
+        self.memories.tracked()
+    }
+
     /// Drains the recorded requests from Pods and external clients, in time order. Only the newest
     /// are kept, with a larger limit for failed ones.
     pub fn take_request_records(&mut self) -> Vec<RequestRecord> {

@@ -3,10 +3,8 @@
 use base::{Instant, Str};
 use cluster::{Cluster, Entry};
 
-use crate::retention;
-
-/// Simulator events between checkpoints. Replaying this many takes no noticeable time.
-const EVENTS_PER_CHECKPOINT: u64 = 2_000;
+use crate::checkpoint_size;
+use crate::retention::{self, Limits};
 
 /// Identifies a branch. IDs are never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -20,7 +18,7 @@ pub struct Branch {
     /// Sorted by time, and never empty.
     checkpoints: Vec<Checkpoint>,
     /// The cluster's latest state, while another branch is live.
-    left: Option<Cluster>,
+    left: Option<Checkpoint>,
 }
 
 /// A snapshot of the cluster.
@@ -33,7 +31,7 @@ struct Checkpoint {
 
 impl Checkpoint {
     fn new(cluster: &Cluster) -> Checkpoint {
-        Checkpoint { bytes: retention::bytes(cluster), cluster: cluster.clone() }
+        Checkpoint { bytes: checkpoint_size::of(cluster), cluster: cluster.clone() }
     }
 }
 
@@ -55,29 +53,28 @@ impl Branch {
     /// Returns the time at which the branch was suspended or, if it is live, of its last
     /// checkpoint.
     pub fn end(&self) -> Instant {
-        let last = self.left.as_ref().or(self.checkpoints().next_back());
+        let last = self.left().or(self.checkpoints().next_back());
         last.map_or(Instant::START, Cluster::now)
     }
 
     /// Returns the suspended cluster, or `None` for the live branch.
     pub fn left(&self) -> Option<&Cluster> {
-        self.left.as_ref()
+        self.left.as_ref().map(|left| &left.cluster)
     }
 
     /// Returns a suspended branch's command log since the start of the run. Empty for the live
     /// branch.
     pub(crate) fn log(&self) -> &[Entry] {
-        self.left.as_ref().map(Cluster::log).unwrap_or_default()
+        self.left().map(Cluster::log).unwrap_or_default()
     }
 
     pub(crate) fn set_name(&mut self, name: Str) {
         self.name = name;
     }
 
-    /// Takes a checkpoint if enough events have run since the last one. Returns whether it did.
-    pub(crate) fn keep(&mut self, cluster: &Cluster) -> bool {
-        let last = self.checkpoints().next_back().map_or(0, Cluster::events_done);
-        let is_due = cluster.events_done() >= last + EVENTS_PER_CHECKPOINT;
+    /// Takes a checkpoint if one is due. Returns whether it did.
+    pub(crate) fn keep(&mut self, cluster: &Cluster, limits: &Limits) -> bool {
+        let is_due = self.checkpoints().next_back().is_none_or(|last| limits.is_due(last, cluster));
         if is_due {
             self.checkpoints.push(Checkpoint::new(cluster));
         }
@@ -95,8 +92,9 @@ impl Branch {
 
     /// Returns the estimated memory use of the checkpoints and the suspended cluster.
     pub(crate) fn bytes(&self) -> usize {
-        let left = self.left.as_ref().map_or(0, retention::bytes);
-        self.checkpoints.iter().map(|kept| kept.bytes).sum::<usize>() + left
+        let pairs = self.checkpoints().zip(self.checkpoints().skip(1));
+        let causes = pairs.map(|(kept, next)| checkpoint_size::of_dropped_causes(kept, next));
+        self.checkpoints.iter().chain(&self.left).map(|kept| kept.bytes).chain(causes).sum()
     }
 
     /// Returns the index and value of the least valuable checkpoint. See [`retention::least_valuable`].
@@ -117,10 +115,10 @@ impl Branch {
     }
 
     pub(crate) fn suspend(&mut self, cluster: &Cluster) {
-        self.left = Some(cluster.clone());
+        self.left = Some(Checkpoint::new(cluster));
     }
 
     pub(crate) fn resume(&mut self) -> Option<Cluster> {
-        self.left.take()
+        self.left.take().map(|left| left.cluster)
     }
 }

@@ -8,6 +8,7 @@
 
 mod branch;
 mod change;
+mod checkpoint_size;
 mod compare;
 mod field_ref;
 mod path;
@@ -21,6 +22,7 @@ pub use change::Change;
 pub use compare::{Comparison, Difference, Truncated, compare};
 pub use field_ref::{FieldRef, FieldRefError};
 pub use path::{Path, PathError, Step};
+pub use retention::Limits;
 pub use seek::{Seek, progress, step};
 pub use why::{CauseKind, Link, Observation, Replay, RootCause};
 
@@ -38,6 +40,7 @@ pub struct RunHistory {
     branches: BTreeMap<BranchId, Branch>,
     live: BranchId,
     begun: u32,
+    limits: Limits,
 }
 
 impl RunHistory {
@@ -45,7 +48,12 @@ impl RunHistory {
     pub fn new(cluster: &Cluster, name: &str) -> RunHistory {
         let mut branches = BTreeMap::new();
         branches.insert(BranchId(0), Branch::new(name.into(), None, cluster));
-        RunHistory { branches, live: BranchId(0), begun: 1 }
+        RunHistory { branches, live: BranchId(0), begun: 1, limits: Limits::default() }
+    }
+
+    /// Replaces the default limits.
+    pub fn set_limits(&mut self, limits: Limits) {
+        self.limits = limits;
     }
 
     /// Returns the live branch, whose cluster the caller is running.
@@ -66,12 +74,12 @@ impl RunHistory {
     /// Takes a checkpoint of the live cluster if one is due. Call this after each time slice.
     pub fn keep(&mut self, cluster: &Cluster) {
         let live = self.branches.get_mut(&self.live);
-        if live.is_some_and(|live| live.keep(cluster)) {
+        if live.is_some_and(|live| live.keep(cluster, &self.limits)) {
             self.prune(cluster.now());
         }
     }
 
-    /// Returns the estimated memory use of all checkpoints. This is at most 200 MB, unless the
+    /// Returns the estimated memory use of all checkpoints. This is within the budget, unless the
     /// first and last checkpoints of each branch alone exceed that.
     pub fn bytes(&self) -> usize {
         self.branches.values().map(Branch::bytes).sum()
@@ -86,7 +94,7 @@ impl RunHistory {
             };
             let all = self.branches.iter().filter_map(least_valuable);
             let Some((id, at, value)) = all.min_by(|a, b| a.2.total_cmp(&b.2)) else { return };
-            if value >= retention::GAP && self.bytes() <= retention::BYTES_MAX {
+            if value >= retention::GAP && self.bytes() <= self.limits.checkpoint_bytes {
                 return;
             }
             if let Some(branch) = self.branches.get_mut(&id) {
@@ -108,14 +116,25 @@ impl RunHistory {
     }
 
     /// Starts replaying branch `id` to time `at`. `cluster` is the live cluster. Returns `None` if
-    /// `at` is before the first checkpoint or after the branch's end.
+    /// `at` is before the first checkpoint, after the branch's end or
+    /// [out of reach](RunHistory::in_reach).
     pub fn seek(&self, cluster: &Cluster, id: BranchId, at: Instant) -> Option<Seek> {
         let branch = self.branches.get(&id)?;
         let (log, end) = match id == self.live {
             true => (cluster.log(), cluster.now()),
             false => (branch.log(), branch.end()),
         };
-        (at <= end).then(|| Seek::new(self.before(id, at)?, log, at))?
+        let is_possible = at <= end && self.in_reach(cluster, id, at) == at;
+        is_possible.then(|| Seek::new(self.before(id, at)?, log, at))?
+    }
+
+    /// Returns the first time from `at` on that a seek can reach. That is `at` itself, unless the
+    /// replay would rebuild so much of a large cluster that both copies might not fit in memory.
+    pub fn in_reach(&self, cluster: &Cluster, id: BranchId, at: Instant) -> Instant {
+        let Some(checkpoint) = self.before(id, at) else { return at };
+        let newest = self.branches.get(&id).and_then(Branch::left).unwrap_or(cluster);
+        let next = self.kept(id).take_while(|kept| kept.now() > at).last().unwrap_or(newest);
+        if self.limits.allows_replay(checkpoint, at, next) { at } else { next.now().max(at) }
     }
 
     /// Returns the checkpoint at exactly `at`, if there is one. A branch starts with a checkpoint
@@ -140,7 +159,7 @@ impl RunHistory {
     /// it again with a link's field to dig deeper. The result is empty if nothing is recorded about
     /// the object.
     pub fn why(&self, then: &Cluster, id: BranchId, place: &FieldRef) -> Vec<Link> {
-        why::why(&mut records::Records::new(then, self.kept(id)), place)
+        why::why(&mut records::Records::new(then, self.kept(id), self.limits), place)
     }
 
     /// Returns the checkpoints of a branch and its ancestors, newest first.

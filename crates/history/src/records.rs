@@ -11,6 +11,7 @@ use cluster::Cluster;
 use cluster::command::TIMELINE;
 
 use crate::field_ref::FieldRef;
+use crate::retention::Limits;
 use crate::seek::step;
 
 /// A cluster at one point in time, with its earlier checkpoints.
@@ -19,6 +20,7 @@ pub(crate) struct Records<'a> {
     kept: Vec<&'a Cluster>,
     /// Clusters replayed to revisions that no checkpoint still had.
     repeated: Vec<Cluster>,
+    limits: Limits,
 }
 
 /// Maximum number of replays per query.
@@ -26,9 +28,17 @@ const REPEATED_MAX: usize = 8;
 
 impl<'a> Records<'a> {
     /// Creates the lookup for cluster `then`. `checkpoints` must be newest first.
-    pub fn new(then: &'a Cluster, checkpoints: impl Iterator<Item = &'a Cluster>) -> Records<'a> {
+    pub fn new(
+        then: &'a Cluster,
+        checkpoints: impl Iterator<Item = &'a Cluster>,
+        limits: Limits,
+    ) -> Records<'a> {
         let before = checkpoints.filter(|kept| kept.now() <= then.now());
-        Records { kept: std::iter::once(then).chain(before).collect(), repeated: Vec::new() }
+        Records {
+            kept: std::iter::once(then).chain(before).collect(),
+            repeated: Vec::new(),
+            limits,
+        }
     }
 
     /// Returns the cluster at the time in question.
@@ -79,8 +89,11 @@ impl<'a> Records<'a> {
         if self.repeated.len() == REPEATED_MAX {
             return None;
         }
-        let mut cluster = (*self.kept.iter().find(|cluster| !has_seen(cluster))?).clone();
-        let then = self.then();
+        let (checkpoint, then) = (*self.kept.iter().find(|kept| !has_seen(kept))?, self.then());
+        if !self.limits.allows_writes(revision - checkpoint.server().revision(), then) {
+            return None;
+        }
+        let mut cluster = checkpoint.clone();
         let mut log: VecDeque<_> = crate::since(&cluster, then.log()).iter().cloned().collect();
         while cluster.server().revision() < revision && step(&mut cluster, &mut log, then.now()) {}
         let found = look(&cluster);

@@ -3,24 +3,64 @@
 use base::{Duration, Instant};
 use cluster::Cluster;
 
-/// The memory budget for all checkpoints.
-pub(crate) const BYTES_MAX: usize = 200 << 20;
+use crate::checkpoint_size;
+
 /// Checkpoints valued below this are dropped even within budget, so gaps can grow to an eighth of
 /// their age.
 pub(crate) const GAP: f64 = 0.125;
 /// Checkpoints younger than this are dropped only to stay within the budget.
 const RECENT: Duration = Duration::mins(10);
+/// The least number of simulator events between checkpoints. Replaying this many takes no noticeable
+/// time.
+const EVENTS_MIN: u64 = 2_000;
+/// Copying this many bytes takes about a twentieth of the time of a simulator event.
+const BYTES_PER_EVENT: usize = 1_000;
 
-/// Estimated bytes per checkpoint, per process and per object, once the live cluster has moved on.
-/// Unchanged data is shared.
-const CLUSTER_BYTES: usize = 160_000;
-const PROCESS_BYTES: usize = 7_500;
-const OBJECT_BYTES: usize = 320;
+/// What history may cost.
+#[derive(Clone, Copy, Debug)]
+pub struct Limits {
+    /// The memory budget for all checkpoints, in bytes.
+    pub checkpoint_bytes: usize,
+    /// The number of objects that a replay may rebuild. Each of its writes can add one.
+    pub replayed_objects: usize,
+}
 
-/// Estimates the memory that a checkpoint of `cluster` retains.
-pub(crate) fn bytes(cluster: &Cluster) -> usize {
-    let (processes, objects) = (cluster.processes().len(), cluster.server().etcd().store().len());
-    CLUSTER_BYTES + processes * PROCESS_BYTES + objects * OBJECT_BYTES
+impl Default for Limits {
+    fn default() -> Limits {
+        Limits { checkpoint_bytes: 200 << 20, replayed_objects: 200_000 }
+    }
+}
+
+impl Limits {
+    /// Returns whether `cluster` needs a checkpoint after `last`.
+    ///
+    /// The live cluster copies whatever it changes after a checkpoint, so larger clusters take them
+    /// more rarely. If the budget holds only one, it stays for as long as it keeps the present in
+    /// reach.
+    pub(crate) fn is_due(&self, last: &Cluster, cluster: &Cluster) -> bool {
+        let bytes = checkpoint_size::of_objects(cluster);
+        if bytes > self.checkpoint_bytes / 2 {
+            let writes = cluster.server().revision() - last.server().revision();
+            return writes as usize >= self.replayed_objects / 4 * 3;
+        }
+        cluster.events_done()
+            >= last.events_done() + EVENTS_MIN.max((bytes / BYTES_PER_EVENT) as u64)
+    }
+
+    /// Returns whether the replay from `checkpoint` to `at` is small enough. `later` is the same
+    /// run at `at` or afterward.
+    pub(crate) fn allows_replay(&self, checkpoint: &Cluster, at: Instant, later: &Cluster) -> bool {
+        let allows = |to: i64| self.allows_writes(to - checkpoint.server().revision(), later);
+        let after = later.server().writes().take_while(|write| write.time > at);
+        checkpoint.now() == at
+            || allows(later.server().revision())
+            || after.last().is_some_and(|write| allows(write.revision - 1))
+    }
+
+    /// Returns whether a replay may make this many writes on its way to `later`.
+    pub(crate) fn allows_writes(&self, writes: i64, later: &Cluster) -> bool {
+        writes.min(later.server().etcd().store().len() as i64) <= self.replayed_objects as i64
+    }
 }
 
 /// Returns the index and value of the least valuable checkpoint in sorted `moments`. The value is

@@ -35,6 +35,11 @@ impl Seek {
         false
     }
 
+    /// Discards the watch events of the replay so far, which hold every version of every object.
+    pub fn discard_watched(&mut self) {
+        self.cluster.discard_watched();
+    }
+
     /// Returns the virtual time reached so far.
     pub fn now(&self) -> Instant {
         self.cluster.now()

@@ -1,17 +1,20 @@
 //! Checks that the estimate from `RunHistory::bytes`, which the memory budget relies on, is close to the
-//! real size of a checkpoint.
+//! real size of a checkpoint, and that a long run doesn't leak memory.
 
 use std::alloc::System;
 use std::sync::Mutex;
 
 use base::Duration;
-use cluster::Command;
 use cluster::bench::{Scale, fill};
+use cluster::{Cluster, Command, Config};
 use history::RunHistory;
 use stats_alloc::{INSTRUMENTED_SYSTEM, StatsAlloc};
 
 #[global_allocator]
 static ALLOCATOR: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
+
+/// The allocator's counts cover all threads, so only one test may measure at a time.
+static MEASURING: Mutex<()> = Mutex::new(());
 
 fn used() -> usize {
     let stats = ALLOCATOR.stats();
@@ -21,8 +24,6 @@ fn used() -> usize {
 /// Returns the measured and estimated bytes of a checkpoint after the cluster has run for another
 /// minute. Each of the `clients` sends five requests a second.
 fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
-    // The allocator's counts cover all threads, so only one test may measure at a time.
-    static MEASURING: Mutex<()> = Mutex::new(());
     let _measuring = MEASURING.lock();
     let mut bench = Scale::new(nodes, pods, 1);
     fill(&mut bench).expect("all pods run");
@@ -45,21 +46,55 @@ fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
     (with - used(), said)
 }
 
+fn is_accurate(takes: usize, said: usize) -> bool {
+    takes < said && said < takes * 3 / 2
+}
+
 #[test]
 fn the_checkpoint_size_estimate_is_accurate() {
-    for (nodes, pods) in [(3, 10), (10, 300), (60, 100)] {
-        let (takes, said) = kept(nodes, pods, 0);
-        println!("{nodes} nodes, {pods} pods: {takes} bytes, said {said}");
-        assert!(
-            takes < said && said < takes * 3 / 2,
-            "{nodes} nodes, {pods} pods: {takes}, said {said}"
-        );
+    let cases = [(3, 10, 0), (10, 300, 0), (60, 100, 0), (3, 10, 10)];
+    let sizes = cases.map(|(nodes, pods, clients)| kept(nodes, pods, clients));
+    println!("{sizes:?}");
+    assert!(sizes.iter().all(|(takes, said)| is_accurate(*takes, *said)), "{cases:?}: {sizes:?}");
+}
+
+/// Runs a cluster with a CronJob, a crash loop and a watch, and takes its output as a session does.
+fn run_busy(cluster: &mut Cluster, minutes: i64, past: &mut Option<RunHistory>) {
+    for _ in 0..minutes {
+        cluster.run_for(Duration::mins(1));
+        drop((cluster.take_printed(), cluster.take_request_records(), cluster.take_pod_events()));
+        past.iter_mut().for_each(|past| past.keep(cluster));
     }
 }
 
-/// The estimate leaves out what requests change, such as access logs and tracked connections.
+/// After the first hour, Events expire as fast as they're created. What still grows are buffers
+/// that take days to reach their limits: the causes of writes, and the caches keyed by Pod spec.
 #[test]
-fn with_traffic_a_checkpoint_takes_at_most_three_times_its_estimate() {
-    let (takes, said) = kept(3, 10, 10);
-    assert!(takes < 3 * said, "{takes}, said {said}");
+fn in_a_long_run_only_the_limited_buffers_grow() {
+    const CAUSE_BYTES: usize = 120;
+    const CACHED_BYTES_PER_JOB: usize = 8_000;
+    const MINUTES: usize = 60;
+    let _measuring = MEASURING.lock();
+    let mut cluster = Cluster::new(Config::default());
+    for line in [
+        "kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- echo tick",
+        "kubectl create deployment crash --image=busybox -- sh -c 'echo failing; exit 1'",
+        "kubectl get pods --watch",
+    ] {
+        cluster.command(Command::Terminal(line.into()));
+    }
+    let mut past = Some(RunHistory::new(&cluster, "main"));
+    run_busy(&mut cluster, 80, &mut past);
+    let (said, with) = (past.as_ref().map_or(0, RunHistory::bytes), used());
+    past = None;
+    let (before, revision) = (used(), cluster.server().revision());
+    println!("checkpoints: {} bytes, said {said}", with - before);
+
+    run_busy(&mut cluster, MINUTES as i64, &mut past);
+    let writes = (cluster.server().revision() - revision) as usize;
+    let (grown, allowed) =
+        (used().saturating_sub(before), writes * CAUSE_BYTES + MINUTES * CACHED_BYTES_PER_JOB);
+    println!("grew by {grown} bytes in {writes} writes, allowed {allowed}");
+    assert!(is_accurate(with - before, said), "checkpoints take {}, said {said}", with - before);
+    assert!(grown < allowed, "grew by {grown} bytes in {writes} writes");
 }

@@ -181,6 +181,14 @@ impl Log {
         self.bytes.min(ON_DISK_MAX)
     }
 
+    /// Estimates the memory that a clone of the log keeps to itself. Clones share the text of their
+    /// lines until the log drops them.
+    pub fn clone_bytes(&self) -> usize {
+        let text = |(_, line): &(Instant, Str)| 2 * size_of::<usize>() + line.len();
+        let text = if self.gone > 0 { self.lines.iter().map(text).sum() } else { 0 };
+        self.lines.len() * size_of::<(Instant, Str)>() + text
+    }
+
     fn push(&mut self, at: Instant, line: Str, lines_max: usize) {
         self.bytes += line.len() as u64 + 1;
         if self.lines.len() >= lines_max {
