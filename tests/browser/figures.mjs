@@ -6,6 +6,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { clock, place } from "./hands.mjs";
+import { largest } from "./largest.mjs";
 import { close, launch, open, press, type } from "./harness.mjs";
 
 const [url, compressed, ...wanted] = process.argv.slice(2);
@@ -357,6 +358,8 @@ const PARTS = {
 };
 
 for (const part of wanted.length > 0 ? wanted : Object.keys(PARTS)) {
-  await PARTS[part]((what, result) => console.log(`| ${what} | ${result} |`));
+  const say = (what, result) => console.log(`| ${what} | ${result} |`);
+  const [name, size] = part.split("=");
+  await (name === "largest" ? largest(url, size, say) : PARTS[part](say));
 }
 await close();

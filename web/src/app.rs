@@ -229,10 +229,19 @@ fn close_all_menus(except: Option<&web_sys::Element>) -> bool {
     open.length() > 0
 }
 
+/// Renders the progress of long work. It's no live region, because it changes too often.
+fn progress_bar(progress: &protocol::Progress) -> Html {
+    html! {
+        <label class="toast">
+            <span>{ &progress.text }</span><progress value={format!("{:.2}", progress.done)}></progress>
+        </label>
+    }
+}
+
 /// Renders the current notice as a toast, with its Undo or navigation button if it has one.
 pub fn notice(page: &Page, bus: &Bus) -> Html {
     let Some(Notice { bad, text, undo, back }) = page.notice.clone() else {
-        return Html::default();
+        return page.progress.as_ref().map(progress_bar).unwrap_or_default();
     };
     let dismiss = {
         let act = bus.act.clone();

@@ -195,6 +195,8 @@ pub struct Page {
     pub at: Micros,
     /// Whether the clock is running, and its speed.
     pub clock: ClockState,
+    /// The progress of long work in the worker.
+    pub progress: Option<protocol::Progress>,
     /// The items of each view that the worker has sent.
     pub boards: BTreeMap<View, Rc<Board>>,
     /// The current diagram.
@@ -323,6 +325,7 @@ impl Default for Page {
             notice: None,
             at: 0,
             clock: ClockState { playing: true, speed: Speed::Times(1.0), rate: 0.0 },
+            progress: None,
             boards: BTreeMap::new(),
             view: View::Cluster,
             focus: BTreeMap::new(),

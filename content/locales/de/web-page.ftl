@@ -150,5 +150,7 @@ web-cluster-seed = Seed
 web-cluster-seed-note = gleicher Seed, gleicher Lauf
 web-cluster-start-sample = Mit Beispiel-App starten
 web-cluster-start-empty = Leer starten
+web-cluster-largest = Größten Cluster starten
+web-cluster-largest-note = 5.000 Nodes und 150.000 Pods. Das dauert einige Minuten und braucht etwa 2 GiB Arbeitsspeicher.
 web-cluster-open-file = Oder öffne eine Datei: ein Szenario, eine Lektion, einen gespeicherten Lauf oder die Ausgabe von kubectl get -o yaml
 web-cluster-file-too-large = Diese Datei ist zu groß. Die Grenze liegt bei 3 MB.

@@ -34,6 +34,7 @@ web-history-note = Klicke auf eine Zeit, um den Cluster zu diesem Zeitpunkt zu s
 web-history-go = Diesen Zeitpunkt ansehen
 web-history-label = Verlauf
 web-history-seeking = Springe zu { $time }
+web-history-time-left = Noch etwa { $seconds } s. Zum Abbrechen geh zurück zur Gegenwart.
 web-history-progress = Fortschritt
 web-history-viewing = Du siehst { $time }
 web-history-read-only = Jede Änderung hier beginnt einen neuen Zweig.

@@ -150,5 +150,7 @@ web-cluster-seed = Seed
 web-cluster-seed-note = the same seed gives the same run
 web-cluster-start-sample = Start with sample app
 web-cluster-start-empty = Start empty
+web-cluster-largest = Start the largest cluster
+web-cluster-largest-note = 5,000 nodes and 150,000 Pods. This takes a few minutes and about 2 GiB of memory.
 web-cluster-open-file = Or open a file: a scenario, a lesson, a saved run, or the output of kubectl get -o yaml
 web-cluster-file-too-large = This file is too large to open. The limit is 3 MB.

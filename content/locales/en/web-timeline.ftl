@@ -34,6 +34,7 @@ web-history-note = Click a time to see the cluster as it was then.
 web-history-go = View this moment
 web-history-label = History
 web-history-seeking = Seeking to { $time }
+web-history-time-left = About { $seconds } s left. To cancel, go back to now.
 web-history-progress = Progress
 web-history-viewing = Viewing { $time }
 web-history-read-only = Any change you make here starts a new branch.

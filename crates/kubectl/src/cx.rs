@@ -23,7 +23,8 @@ pub(crate) const OBJECTS_MAX: usize = 10_000;
 const SERVER: &str = "kubernetes.default:6443";
 
 /// The maximum output of a command, in bytes. The rest is dropped with a notice, and the command fails.
-pub(crate) const OUTPUT_BYTES_MAX: usize = 8 << 20;
+/// A table of 150,000 Pods fits.
+pub(crate) const OUTPUT_BYTES_MAX: usize = 16 << 20;
 
 pub(crate) const JSON: &str = "application/json";
 pub(crate) const STRATEGIC: &str = "application/strategic-merge-patch+json";

@@ -14,6 +14,8 @@ pub enum Start {
     Default,
     /// The default objects, on the cluster that this scenario file describes.
     Sample(String),
+    /// The built-in scenario with 5,000 nodes and 150,000 Pods.
+    Largest,
     /// The fragment of a share link, with or without its `#`.
     Share(String),
     /// A built-in lesson, by name.

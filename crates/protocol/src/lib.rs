@@ -50,8 +50,8 @@ pub use lesson::{
     RecordCommand, Recording, Remedy, Span, StepState, YamlToken,
 };
 pub use message::{
-    AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Reset,
-    Speed, ViewFrame,
+    AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,
+    Reset, Speed, ViewFrame,
 };
 pub use model::{Listing, Model, Overflow};
 pub use problems::{ClusterProblem, Impact, ProblemList};

@@ -91,6 +91,17 @@ pub struct Frame {
     pub requests: Requests,
     /// The changes to the diagrams of the comparison branch.
     pub beside: Vec<ViewFrame>,
+    /// The progress of long work, such as starting thousands of Pods.
+    pub progress: Option<Progress>,
+}
+
+/// The state of a progress bar.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Progress {
+    /// What is being done, as a sentence.
+    pub text: String,
+    /// How much is done, from 0 to 1.
+    pub done: f64,
 }
 
 /// One line of output from applying manifests.

@@ -134,6 +134,8 @@ pub struct Look {
     pub now: Micros,
     /// The progress of the seek, from 0 to 1. `None` once it has finished.
     pub progress: Option<f64>,
+    /// The estimated seconds until a slow seek finishes.
+    pub seconds_left: Option<u32>,
 }
 
 /// The origin of a value: who wrote it, and why.

@@ -220,6 +220,12 @@ impl Run {
         Some(lines(std::mem::take(&mut self.running_commands)))
     }
 
+    /// Returns whether the time just before an action of the live branch is in reach.
+    pub(crate) fn can_seek_before(&self, action: &UserAction) -> bool {
+        let at = action.at - Duration::micros(1);
+        self.past.in_reach(self.live(), self.past.live(), at) == at
+    }
+
     /// Starts a seek to just before command `number` (1-based) of the live branch.
     pub fn seek_before(&self, number: u32) -> Option<Seek> {
         let at = self.live().log().get(number.checked_sub(1)? as usize)?.at;

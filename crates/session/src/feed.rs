@@ -9,7 +9,7 @@ use api::{Kind as _, KindInfo};
 use apiserver::WatchId;
 use apiserver::ledger::WriteRecord;
 use base::{BTreeMap, Instant};
-use cluster::{Body, Cluster, ComponentKind, MemberState};
+use cluster::{Body, Cluster, ComponentKind, MemberState, Process};
 use kubelet::LifecycleEvent;
 use network::Family;
 use protocol::{Answer, Kind, View};
@@ -294,10 +294,9 @@ impl Feed {
     /// Renders the displayed Service's iptables rules again if kube-proxy has synced since the last
     /// call.
     fn rules(&mut self, cluster: &Cluster, views: &mut Views) {
+        let Some(service) = views.service_shown() else { return };
         let proxy = cluster.process(ComponentKind::KubeProxy, "").map(|process| &process.body);
-        let (Some(Body::Proxy(proxy)), Some(service)) = (proxy, views.service_shown()) else {
-            return;
-        };
+        let Some(Body::Proxy(proxy)) = proxy else { return };
         let state = (service.clone(), proxy.publications());
         if self.printed.as_ref() == Some(&state) {
             return;
@@ -345,10 +344,11 @@ pub fn write(record: &WriteRecord) -> Write {
 
 /// Returns which components and nodes are running and connected.
 pub fn infra(cluster: &Cluster) -> Infra {
-    let runs = |component: ComponentKind| {
-        let replicas = cluster.processes().iter().filter(|process| process.component == component);
-        replicas.map(|process| process.running).reduce(|one, other| one || other)
-    };
+    // Thousands of processes can be kubelets, so search the others separately.
+    let others = cluster.processes().iter().filter(|it| !matches!(it.body, Body::Kubelet(_)));
+    let others: Vec<&Process> = others.collect();
+    let replicas = |component| others.iter().filter(move |process| process.component == component);
+    let runs = |component| replicas(component).map(|it| it.running).reduce(|a, b| a || b);
     let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", cluster.server_running())];
     let members = cluster.etcd_members();
     match members.is_empty() {
@@ -364,7 +364,7 @@ pub fn infra(cluster: &Cluster) -> Infra {
     }
     let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
     parts.extend(provider.map(|(name, answers)| status_of(Kind::Provider, name, answers)));
-    let proxies = cluster.process(ComponentKind::KubeProxy, "");
+    let proxies = replicas(ComponentKind::KubeProxy).next();
     let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
         Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
         _ => false,

@@ -97,6 +97,9 @@ impl Host {
             .actions
             .iter()
             .rfind(|action| !action.is_fault() && number.is_none_or(|n| n == action.number));
+        if action.is_some_and(|action| !run.can_seek_before(action)) {
+            return self.notice(t!("notice-action-out-of-reach"));
+        }
         let before = action.and_then(|action| {
             let then = run.seek_before(action.number)?.finish();
             let mut before = run.just_before(action.number, then);

@@ -8,6 +8,7 @@ use std::ops::Range;
 use base::{Duration, Instant};
 use cluster::Cluster;
 use history::BranchId;
+use i18n::t;
 use protocol::{Look, Message, TimeMessage};
 
 use crate::Host;
@@ -20,6 +21,8 @@ use crate::sliced_seek::SlicedSeek;
 /// A seek that has run for this many milliseconds is canceled by a new target. Shorter seeks finish
 /// first, so dragging shows intermediate states.
 const CANCEL_AFTER_MS: f64 = 200.0;
+/// A seek that has run for this many milliseconds is slow, and reports the time that it has left.
+const SLOW_AFTER_MS: f64 = 1_000.0;
 /// Milliseconds between progress updates.
 const PROGRESS_MS: f64 = 100.0;
 /// The lead-in: the period before a seek's target that is replayed with the diagrams attached, so
@@ -85,7 +88,8 @@ impl SeekTask {
         what: Purpose,
         wall: f64,
     ) -> Option<SeekTask> {
-        let seek = run.past.seek(run.live(), target.0, from.max(run.begun))?;
+        let from = run.past.in_reach(run.live(), target.0, from.max(run.begun)).min(target.1);
+        let seek = run.past.seek(run.live(), target.0, from)?;
         Some(SeekTask::new(target, what, SlicedSeek::new(seek), wall))
     }
 
@@ -97,6 +101,17 @@ impl SeekTask {
     /// Returns whether this seek is part of an undo.
     pub(crate) fn undoes(&self) -> bool {
         matches!(self.what, Purpose::Undo(_))
+    }
+
+    /// Returns whether this seek has been running for a noticeable time.
+    pub(crate) fn is_slow(&self, wall: f64) -> bool {
+        wall - self.begun >= SLOW_AFTER_MS
+    }
+
+    /// Estimates the seconds that a slow seek has left, from its `progress` so far.
+    fn seconds_left(&self, progress: f64, wall: f64) -> Option<u32> {
+        let left = (wall - self.begun) / 1e3 * (1.0 - progress) / progress;
+        (self.is_slow(wall) && progress > 0.0).then(|| left.ceil().max(1.0) as u32)
     }
 
     /// Returns the most recently requested target.
@@ -123,6 +138,11 @@ impl Host {
         let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
         let (live, of) = (run.past.live(), of.unwrap_or(bound));
         let Some(end) = run.newest(of).map(Cluster::now) else { return };
+        let wanted = at.min(end).max(run.begun);
+        let at = run.past.in_reach(run.live(), of, wanted);
+        if at > wanted {
+            self.notice(t!("notice-out-of-reach"));
+        }
         if of == live && at >= end {
             return self.return_to_present(wall);
         }
@@ -132,7 +152,7 @@ impl Host {
         self.playback.play(false, wall, run.cluster.now());
         let new = HistoryView { of: live, played, task: None };
         let history_view = self.history_view.get_or_insert(new);
-        let to = (of, at.min(end).max(run.begun));
+        let to = (of, at);
         match &mut history_view.task {
             Some(task) if wall - task.begun < CANCEL_AFTER_MS => task.queued = Some(to),
             _ => history_view.task = SeekTask::begin(run, to, to.1 - LEAD_IN, Purpose::Look, wall),
@@ -263,7 +283,11 @@ impl Host {
                 }
                 None => ((history_view.of, now), comparison),
             };
-            Look { branch: of.0, at: micros(at), now: micros(run.live().now()), progress }
+            let task = history_view.task.as_ref().zip(progress);
+            let seconds_left =
+                task.and_then(|(task, done)| task.seconds_left(done, self.progress_sent_ms));
+            let (at, now) = (micros(at), micros(run.live().now()));
+            Look { branch: of.0, at, now, progress, seconds_left }
         });
         self.out.push(Message::Time(TimeMessage::Look(look)));
     }

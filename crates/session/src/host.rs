@@ -1,43 +1,33 @@
-//! The session's main loop: handles commands, advances virtual time and queues messages for the
-//! page.
+//! The session's state, and the dispatch of the page's commands.
+
+mod context;
+mod time_slice;
+mod updates;
 
 use std::collections::VecDeque;
 
 use base::{Duration, Instant};
-use cluster::{Command as Input, Fault};
-use i18n::t;
+use cluster::Command as Input;
 use protocol::{
-    Clock, ClockState, Command, FollowCommand, Frame, Inspection, LessonCommand, LessonState,
-    LogLine, Message, Recording, Start, Subscription, Talk,
+    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message,
+    Recording, Start, Subscription, Talk,
 };
-use scenario::{Grader, Share, ViewSpec, catalogue};
-use viewmodel::inspect;
+use scenario::{Grader, catalogue};
 
 use crate::browser::Browser;
-use crate::comparison::{self, Comparison};
+use crate::comparison::Comparison;
 use crate::editor::Drafts;
 use crate::follow::Following;
 use crate::history_view::HistoryView;
 use crate::milestones::TimerLookahead;
 use crate::playback::Playback;
 use crate::requests::RecentRequests;
-use crate::run::{OutputTarget, Run};
+use crate::run::Run;
 use crate::saving::SaveReports;
-use crate::source::ClusterSource;
-use crate::{actions, apply, bench, faults, feed, terminal};
+use crate::{apply, bench};
+pub(crate) use context::{CommandContext, input, sender};
+pub(crate) use time_slice::SLICE_MS;
 
-/// Milliseconds of simulation between checks for new commands.
-pub(crate) const SLICE_MS: f64 = 8.0;
-/// Minimum milliseconds between refreshes of the lesson checks and the inspector.
-const REFRESH_MS: f64 = 120.0;
-/// Minimum milliseconds between frames that only advance the clock.
-const CLOCK_MS: f64 = 80.0;
-/// Minimum milliseconds between time slices while the clock is running.
-const PAUSE_MS: f64 = 12.0;
-/// Maximum milliseconds to sleep while the cluster is idle. Any command wakes the host earlier.
-const IDLE_MS_MAX: f64 = 200.0;
-/// Simulator events between reads of the wall clock.
-const EVENTS_PER_CLOCK_READ: u32 = 16;
 /// The Step button runs until the next write, but for at most this much virtual time.
 const STEP_MAX: Duration = Duration::secs(60);
 
@@ -57,6 +47,8 @@ pub struct Host {
     frame_needed: bool,
     /// When the last frame was sent, in wall-clock milliseconds.
     sent: f64,
+    /// The wall-clock time before which a running large cluster sends no update.
+    throttled_until_ms: f64,
     announced: Vec<LogLine>,
     refreshed_ms: f64,
     refreshed_revision: i64,
@@ -121,6 +113,7 @@ impl Default for Host {
             in_flight: false,
             frame_needed: false,
             sent: 0.0,
+            throttled_until_ms: 0.0,
             announced: Vec::new(),
             refreshed_ms: 0.0,
             refreshed_revision: 0,
@@ -171,13 +164,6 @@ impl Host {
     /// Starts building the default cluster while the page is still loading.
     pub fn expect(&mut self) {
         self.expected = Some(Run::default_cluster());
-    }
-
-    /// Advances the preloaded cluster to just before its opening time.
-    fn prepare(&mut self, clock: &dyn Fn() -> f64) -> Next {
-        let Some(run) = &mut self.expected else { return Next::Never };
-        let nearly = run.fast_forward_to - Duration::micros(1);
-        if work(run, nearly, clock(), clock) { Next::Now } else { Next::Never }
     }
 
     /// Executes a command at once. See [`Host::handle`].
@@ -403,340 +389,5 @@ impl Host {
             }
         }
         self.frame_needed = true;
-    }
-
-    /// Advances the simulation. See [`Host::slice`].
-    pub(crate) fn simulate(&mut self, clock: &dyn Fn() -> f64) -> Next {
-        if self.advance_grading(clock) {
-            return Next::Now;
-        }
-        if self.run.is_none() {
-            return self.prepare(clock);
-        }
-        let seeking = self.advance_seek(clock) || self.advance_timer_lookahead(clock);
-        if self.is_replaying_lead_in() {
-            return Next::Now;
-        }
-        let Some(run) = &mut self.run else { return Next::Never };
-        let begun = clock();
-        let (ahead, end) = (run.is_fast_forwarding(), run.copy_ends().unwrap_or(Instant(i64::MAX)));
-        let due = match () {
-            () if seeking || self.following.is_some() => None,
-            () if ahead => Some(run.fast_forward_to),
-            () if !self.playback.playing() => None,
-            () => Some(self.playback.due(begun).unwrap_or(end).min(end)),
-        };
-        let (mut behind, holds) = (false, self.following.is_some());
-        if let Some(due) = due {
-            behind = work(run, due, begun, clock);
-            let wall = clock();
-            if !behind && due.0 < i64::MAX {
-                run.cluster.run_until(due);
-            }
-            if ahead || behind {
-                self.playback.anchor(wall, run.cluster.now());
-            }
-            self.playback.measure(wall, run.cluster.now());
-            if ahead && !behind {
-                self.out.extend(run.finish_opening());
-                if std::mem::take(&mut run.pause_on_open) {
-                    self.playback.play(false, wall, run.cluster.now());
-                }
-                // Don't reopen files that replayed commands opened in the editor.
-                run.cluster.take_edits();
-                self.context().iter_mut().for_each(CommandContext::send_prompt);
-                self.send_branches();
-                self.resume();
-                self.compare_answer(wall);
-            } else if run.cluster.now() >= end {
-                self.caught_up(wall);
-            }
-            self.advance_comparison();
-        }
-        if let Some(mut context) = self.context().filter(|_| !holds) {
-            context.run.drain();
-            if ahead {
-                // Don't animate writes from the fast-forward to the opening time.
-                context.run.views.still();
-            }
-            context.printed();
-            context.run.keep();
-        }
-        let wall = clock();
-        if wall - self.refreshed_ms >= REFRESH_MS {
-            self.refreshed_ms = wall;
-            self.refresh();
-            self.send_resources();
-        }
-        self.frame(wall);
-        let is_scanning = self.run.as_ref().is_some_and(|run| run.views.has_pending_problems());
-        match (behind || seeking, due) {
-            (true, _) => Next::Now,
-            (_, Some(_)) => Next::In(self.idle_ms(wall)),
-            (_, None) if self.frame_needed || self.in_flight => Next::In(PAUSE_MS as i32),
-            _ if is_scanning && !self.views.is_empty() => Next::In(REFRESH_MS as i32),
-            _ => Next::Never,
-        }
-    }
-
-    /// Returns the milliseconds to sleep until the next simulator event.
-    fn idle_ms(&self, wall: f64) -> i32 {
-        let next = self.run.as_ref().and_then(|run| run.cluster.next_event());
-        let ms = next.map_or(IDLE_MS_MAX, |next| self.playback.until(next, wall));
-        ms.ceil().clamp(PAUSE_MS, IDLE_MS_MAX) as i32
-    }
-
-    /// Refreshes the lesson and the inspector if they may have changed.
-    fn refresh(&mut self) {
-        let Some(run) = &mut self.run else { return };
-        let (now, revision) = (run.cluster.now(), run.cluster.server().revision());
-        let changed = revision != self.refreshed_revision;
-        if self.following.is_none() && (changed || self.lesson_due.is_some_and(|at| at <= now)) {
-            self.refresh_lesson();
-        }
-        let Some(run) = &mut self.run else { return };
-        if changed
-            && let Some(key) = &run.inspected
-            && let Some(seen) = inspect(&ClusterSource(&run.cluster), key)
-        {
-            let change = actions::cause_of(&run.cluster, key);
-            let seen = Inspection { key: key.clone(), change, ..seen };
-            if self.inspection.as_ref() != Some(&seen) {
-                self.out.push(Message::Inspection(Box::new(seen.clone())));
-                self.inspection = Some(seen);
-            }
-        }
-        self.refreshed_revision = revision;
-        if changed {
-            self.send_differences();
-        }
-    }
-
-    /// Returns the subscription of the visible diagram, if any.
-    pub(crate) fn visible_views(&self) -> Vec<Subscription> {
-        self.views.last().cloned().into_iter().collect()
-    }
-
-    /// Returns the visible diagram in the form that share links store.
-    pub(crate) fn shown(&self) -> Option<ViewSpec> {
-        let shown = self.views.last()?;
-        let focus = shown.focus.as_deref().map(Into::into);
-        Some(ViewSpec { diagram: shown.view.row().name.into(), focus })
-    }
-
-    fn refresh_lesson(&mut self) {
-        let looked_at = self.history_view.as_ref().map(HistoryView::of);
-        let Some(run) = &mut self.run else { return };
-        let Some((state, due)) = run.lesson_state(looked_at) else { return };
-        self.lesson_due = due;
-        if self.lesson.as_ref() == Some(&state) {
-            return;
-        }
-        let step = self.lesson.as_ref().map(|lesson| lesson.at);
-        self.out.push(Message::Lesson(Some(Box::new(state.clone()))));
-        if looked_at.is_none() {
-            run.branch_state.note_lesson(run.cluster.now());
-            if step != Some(state.at) {
-                self.send_branches();
-            }
-        }
-        self.lesson = Some(state);
-    }
-
-    /// Queues a frame, unless the previous one is unacknowledged or nothing changed.
-    fn frame(&mut self, wall: f64) {
-        let Some(run) = &mut self.run else { return };
-        if self.in_flight || self.views.is_empty() {
-            return;
-        }
-        run.views.set_wall_clock(wall);
-        let (views, mut log) = run.frame();
-        self.out.extend(run.views.take_problems().map(Message::Problems));
-        if run.copy_ends().is_some() {
-            // The page already has the log lines of replayed history.
-            log.clear();
-        }
-        let at = feed::micros(run.cluster.now());
-        let clock = self.playback.state();
-        let clock = ClockState { playing: clock.playing && self.following.is_none(), ..clock };
-        log.append(&mut self.announced);
-        base::sort::by_key(&mut log, |line| line.at);
-        let requests = comparison::requests(&run.cluster);
-        let comparison = self.comparison_frame();
-        let quiet =
-            views.is_empty() && comparison.is_empty() && log.is_empty() && !self.frame_needed;
-        // Throttle frames that only advance the clock.
-        if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
-            return;
-        }
-        self.sent = wall;
-        self.seq = self.seq.wrapping_add(1);
-        self.in_flight = true;
-        self.frame_needed = false;
-        let frame = Frame { seq: self.seq, at, clock, views, log, requests, beside: comparison };
-        self.out.push(Message::Frame(Box::new(frame)));
-    }
-}
-
-/// Runs events up to `due` for one time slice. Returns true if the slice ended first.
-fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> bool {
-    let mut count = 0;
-    while run.step_before(due) {
-        count += 1;
-        if count % EVENTS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
-            return true;
-        }
-    }
-    false
-}
-
-/// Converts a page command to a cluster input. Returns `None` for commands that aren't one.
-pub(crate) fn input(command: &Command) -> Option<Input> {
-    Some(match command {
-        Command::Apply { yaml } => Input::Apply(yaml.as_str().into()),
-        Command::Terminal(command) => return terminal::input(command),
-        Command::Fault(fault) => Input::Fault(faults::of_page(fault)?),
-        Command::Request { from, url } => {
-            Input::Request { from: sender(from).into(), url: url.as_str().into() }
-        }
-        _ => return None,
-    })
-}
-
-/// Converts a diagram key to the network's sender name: `namespace/pod`, a node, or empty for an
-/// external client.
-pub(crate) fn sender(from: &str) -> &str {
-    match from.split_once('/') {
-        Some(("pod" | "client", pod)) if pod.contains('/') => pod,
-        Some(("node", node)) => node,
-        _ => "",
-    }
-}
-
-/// The parts of a [`Host`] that executing a command needs: the run and the outgoing messages.
-pub(crate) struct CommandContext<'a> {
-    version: &'static str,
-    pub(crate) run: &'a mut Run,
-    pub(crate) out: &'a mut Vec<Message>,
-    announced: &'a mut Vec<LogLine>,
-    pub(crate) requests: &'a mut RecentRequests,
-    pub(crate) drafts: &'a mut Drafts,
-}
-
-impl CommandContext<'_> {
-    fn apply(&mut self, yaml: &str, input: Input) {
-        let problems = apply::of_scenario(yaml).unwrap_or_else(|| apply::problems(yaml));
-        if !problems.is_empty() {
-            self.out.push(Message::Applied { lines: Vec::new(), problems });
-            return;
-        }
-        let session = self.run.cluster.sessions();
-        self.run.running_commands.insert(session, OutputTarget::Editor(yaml.into(), String::new()));
-        self.change(input, None);
-        self.printed();
-    }
-
-    /// Executes a cluster input, and notifies the page if it made a change that can be traced in
-    /// Follow mode.
-    pub(crate) fn change(&mut self, input: Input, line: Option<u32>) {
-        let revision = self.run.cluster.server().revision();
-        self.run.cluster.command(input);
-        let number = self.run.record_action(revision);
-        if let Some(action) = self.run.branch_state.actions.last().filter(|_| number.is_some()) {
-            let (at, text) =
-                (feed::micros(action.at), t!("user-action-log-line", action = action.text()));
-            self.announced.push(LogLine { at, text, about: None, warning: false });
-        }
-        self.out.extend(number.map(|number| Message::Changed { line, number }));
-    }
-
-    /// Routes the output of shell sessions to the terminal or the editor.
-    pub(crate) fn printed(&mut self) {
-        self.send_edits();
-        for output in self.run.cluster.take_printed() {
-            self.count_workloads(output.session, &output.text, output.done.is_some());
-            match self.run.running_commands.get_mut(&output.session) {
-                Some(OutputTarget::Line(id)) => {
-                    let id = *id;
-                    self.out.push(terminal::printed(&self.run.cluster, id, &output));
-                    self.out.extend(terminal::paged(&output));
-                    output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
-                }
-                Some(OutputTarget::Editor(yaml, text)) => {
-                    text.push_str(&output.text);
-                    if output.done.is_some() {
-                        let (lines, problems) = apply::outcome(yaml, text);
-                        self.out.push(Message::Applied { lines, problems });
-                    }
-                }
-                None => {}
-            }
-            if output.done.is_some() {
-                self.run.running_commands.remove(&output.session);
-            }
-        }
-    }
-
-    /// Tells the page when one of its commands ends after creating several workloads.
-    fn count_workloads(&mut self, session: usize, printed: &str, is_done: bool) {
-        let before = self.run.created_workloads.remove(&session).unwrap_or(0);
-        let created = before + apply::created_workloads(printed);
-        if created == 0 || !self.run.running_commands.contains_key(&session) {
-            return;
-        }
-        if !is_done {
-            self.run.created_workloads.insert(session, created);
-        } else if created > 1 {
-            self.out.push(Message::WorkloadsCreated);
-        }
-    }
-
-    fn fault(&mut self, fault: Fault) {
-        let text = faults::describe(&fault);
-        let at = feed::micros(self.run.cluster.now());
-        self.announced.push(LogLine { at, text, about: None, warning: true });
-        self.change(Input::Fault(fault), None);
-    }
-
-    fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
-        let fragment = match from_start {
-            true => self.run.link_to_start(),
-            false => {
-                Share { view, ..self.run.share_at(&self.run.cluster) }.to_link().unwrap_or_default()
-            }
-        };
-        let moment = (!from_start).then(|| self.run.moment());
-        self.out.push(Message::Share { fragment, moment });
-    }
-
-    fn lesson(&mut self, command: &LessonCommand) {
-        let now = self.run.cluster.now();
-        match command {
-            LessonCommand::Start(_) | LessonCommand::Again | LessonCommand::Anew => {}
-            LessonCommand::Predict(key) => {
-                if let Some(session) = &mut self.run.branch_state.session {
-                    session.predict(key);
-                }
-            }
-            LessonCommand::HandIn { name, locks } => {
-                let code = self.run.hand_in(name, *locks, self.version);
-                self.out.push(Message::HandIn { code });
-            }
-            LessonCommand::Leave => self.run.branch_state.session = None,
-            LessonCommand::Return => self.run.return_to_lesson(),
-            LessonCommand::Next => {
-                if let Some(session) = &mut self.run.branch_state.session {
-                    session.next(now);
-                }
-            }
-            LessonCommand::Answer(option) => {
-                if let Some(session) = &mut self.run.branch_state.session {
-                    session.answer(*option as usize);
-                }
-            }
-        }
-        let state =
-            self.run.branch_state.session.as_ref().map(|session| Box::new(session.state(now)));
-        self.out.push(Message::Lesson(state));
     }
 }

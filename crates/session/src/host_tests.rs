@@ -55,6 +55,7 @@ pub(crate) struct Page {
     pub(crate) undo: [Option<String>; 2],
     pub(crate) requests: Requests,
     pub(crate) log: Vec<LogLine>,
+    pub(crate) progress: Option<protocol::Progress>,
 }
 
 impl Page {
@@ -90,6 +91,7 @@ impl Page {
             undo: Default::default(),
             requests: Requests::default(),
             log: Vec::new(),
+            progress: None,
         };
         page.send(Command::Boot { start });
         page.look_at(View::Deployment);
@@ -114,6 +116,7 @@ impl Page {
                 Message::Frame(frame) => {
                     (self.at, self.requests) = (frame.at, frame.requests);
                     self.log.extend(frame.log);
+                    self.progress = frame.progress;
                     for view in frame.views {
                         let items = self.items.entry(view.view).or_default();
                         if view.reset.is_some() {

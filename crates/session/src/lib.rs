@@ -37,11 +37,14 @@ mod host;
 mod host_tests;
 #[cfg(test)]
 mod large_cluster_tests;
+#[cfg(test)]
+mod largest_scenario_tests;
 mod milestones;
 mod opening;
 mod playback;
 #[cfg(test)]
 mod pod_timeline_tests;
+mod progress;
 mod questions;
 #[cfg(test)]
 mod questions_tests;

@@ -23,6 +23,8 @@ impl SlicedSeek {
         let begun = clock();
         while !self.0.work(EVENTS_PER_CLOCK_READ) {
             if clock() - begun >= SLICE_MS {
+                // Whoever displays the result lists its objects.
+                self.0.discard_watched();
                 return false;
             }
         }

@@ -28,7 +28,10 @@ const ASK_MAX: Duration = Duration::secs(5);
 impl Host {
     /// Handles a time travel command.
     pub(crate) fn time(&mut self, command: TimeCommand, wall: f64) {
-        if command != TimeCommand::Keep {
+        // Returning to the present cancels a slow undo.
+        let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let cancels = command == TimeCommand::Now && task.is_some_and(|task| task.is_slow(wall));
+        if command != TimeCommand::Keep && !cancels {
             self.end_undo(wall);
         }
         match command {
@@ -201,6 +204,9 @@ impl Host {
         self.return_to_present(wall);
         let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
         let last = run.branch_state.actions.last().cloned();
+        if last.as_ref().is_some_and(|action| !run.can_seek_before(action)) {
+            return self.notice(t!("notice-action-out-of-reach"));
+        }
         let Some((action, seek)) = last.and_then(|action| {
             let seek = run.seek_before(action.number)?;
             Some((action, seek))

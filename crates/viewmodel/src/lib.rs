@@ -8,6 +8,7 @@
 //! This crate depends on API objects, not on the cluster. The code that runs a cluster feeds
 //! [`Views`] and provides a [`Source`] to [`inspect`].
 
+mod activity_log;
 mod canvas;
 mod changes;
 mod diagrams;
@@ -23,6 +24,7 @@ mod pod_lifecycles;
 mod probes;
 mod problems;
 mod resources;
+mod scale_up;
 mod service_requests;
 mod status;
 mod story;

@@ -174,10 +174,12 @@ impl Problems {
             self.known.insert(id, known);
         }
         base::sort::by_key(&mut stale, |(at, ..)| *at);
-        let cost = 50 + 2 * scan.world.count("Pod");
-        let affordable = (EXPLANATION_VISITS_MAX / cost).max(1);
-        self.is_current = stale.len() <= affordable;
-        for (_, id, evidence) in stale.into_iter().take(affordable) {
+        let visits_max = scan.visits + EXPLANATION_VISITS_MAX;
+        for (_, id, evidence) in stale {
+            if scan.visits >= visits_max {
+                self.is_current = false;
+                return;
+            }
             let Some(known) = self.known.get_mut(&id) else { continue };
             let answer = scan.facts.why(evidence.info(), &Key::of(evidence.meta()));
             let Answer { mark, text, why, .. } = answer.unwrap_or_default();
@@ -188,7 +190,7 @@ impl Problems {
                 known.cause = why;
             }
             known.explained = Some((scan.now, evidence.meta().resource_version.clone()));
-            scan.visits += cost;
+            scan.visits += explanation_cost(scan.world, evidence.namespace());
         }
     }
 
@@ -211,6 +213,14 @@ impl Problems {
             id,
         }
     }
+}
+
+/// Estimates the visits that explaining an object in `namespace` takes. The Events of cluster-scoped
+/// objects are in `default`.
+fn explanation_cost(world: &World, namespace: &str) -> usize {
+    let namespace = if namespace.is_empty() { "default" } else { namespace };
+    let nodes = if namespace == "default" { world.count("Node") } else { 0 };
+    50 + 2 * world.within::<Pod>(namespace).count() + nodes
 }
 
 /// Returns the status line for a problem.

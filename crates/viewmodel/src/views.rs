@@ -1,6 +1,5 @@
 //! Keeps the subscribed diagrams up to date and produces their frames.
 
-use std::collections::VecDeque;
 use std::ops::Range;
 
 use api::Object;
@@ -13,6 +12,7 @@ use protocol::{
     Answer, Choice, Found, GridOptions, LogLine, Pulse, Subscription, Tone, View, ViewFrame,
 };
 
+use crate::activity_log::ActivityLog;
 use crate::canvas::Canvas;
 use crate::diagrams::{
     Diagram, DiagramContext, Entry, Subject, client_key, endpoint_key, entry, service_key,
@@ -27,12 +27,13 @@ use crate::pod_lifecycles::{LifecycleEvent, PodLifecycles};
 use crate::probes::Probed;
 use crate::problems::Problems;
 use crate::resources::{Resources, TableSource};
+use crate::scale_up::ScaleUp;
 use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{changes, external, write_markers};
 
-/// The maximum number of activity log entries buffered between frames.
-const CHANGES_MAX: usize = 100;
+/// The maximum number of API writes animated per frame.
+const WRITES_MAX: usize = 512;
 
 /// The view models of all diagrams for one cluster.
 #[derive(Default)]
@@ -45,7 +46,10 @@ pub struct Views {
     /// The subscribed diagrams, sorted by [`View`].
     open: Vec<Open>,
     choices_changed: bool,
-    changes: VecDeque<LogLine>,
+    activity: ActivityLog,
+    /// The number of API writes since the last frame.
+    writes: usize,
+    scale_up: ScaleUp,
     now: Instant,
 }
 
@@ -78,21 +82,15 @@ impl Views {
         self.problems.touched(&self.world, &touched);
         let after = self.world.object(touched.kind, &touched.key);
         self.pod_lifecycles.note(now, event.revision, before.as_ref(), after);
-        let line = match touched.kind {
-            "Pod" => {
-                let pod = |object: Option<&api::Object>| object.and_then(|o| o.get()).cloned();
-                changes::of_pods(now, pod(before.as_ref()).as_ref(), after.and_then(|o| o.get()))
-            }
+        let (came, went) = (before.is_none(), after.is_none());
+        match touched.kind {
+            "Pod" => self.activity.add_pod(now, before, after.cloned()),
             "Node" => {
                 let node = before.as_ref().and_then(|object| object.get());
-                changes::of_nodes(now, node, after.and_then(|object| object.get()))
+                self.activity.add(changes::of_nodes(now, node, after.and_then(|it| it.get())));
             }
-            _ => changes::of_others(now, before.as_ref(), after),
-        };
-        self.changes.extend(line);
-        let excess = self.changes.len().saturating_sub(CHANGES_MAX);
-        self.changes.drain(..excess);
-        let (came, went) = (before.is_none(), after.is_none());
+            _ => self.activity.add(changes::of_others(now, before.as_ref(), after)),
+        }
         for open in &mut self.open {
             open.diagram.touched(&touched);
             open.dirty |= open.entry.hears(&open.about, &touched);
@@ -103,12 +101,15 @@ impl Views {
     /// Handles the first occurrence of a Kubernetes Event.
     pub fn event(&mut self, now: Instant, event: &Event) {
         self.pod_lifecycles.starts.event(now, event);
-        self.changes.extend(changes::of_events(now, event));
+        self.activity.add(changes::of_events(now, event));
     }
 
     /// Animates an API write in the cluster diagram.
     pub fn write(&mut self, write: &Write) {
-        if let Some(open) = find(&mut self.open, View::Cluster) {
+        self.writes = self.writes.saturating_add(1);
+        if let Some(open) =
+            find(&mut self.open, View::Cluster).filter(|_| self.writes <= WRITES_MAX)
+        {
             for pulse in write_markers::of_write(&self.world, write) {
                 open.canvas.pulse(pulse);
             }
@@ -258,7 +259,7 @@ impl Views {
 
     /// Discards the activity log entries and pulses queued since the last frame.
     pub fn discard_pending(&mut self) {
-        self.changes.clear();
+        self.activity = ActivityLog::default();
         self.still();
     }
 
@@ -300,6 +301,11 @@ impl Views {
     /// Returns the cluster's problems, if [`Views::frame`] found that they changed.
     pub fn take_problems(&mut self) -> Option<protocol::ProblemList> {
         self.problems.take()
+    }
+
+    /// Returns the ready and desired Pods of all workloads, while thousands of Pods are starting.
+    pub fn starting_pods(&mut self) -> Option<(u64, u64)> {
+        self.scale_up.progress(&self.world, self.now)
     }
 
     /// Returns whether the problems need another frame to catch up with the cluster.
@@ -405,7 +411,8 @@ impl Views {
             let choices = list.map(|list| list.iter().filter_map(choice).collect());
             frames.push(ViewFrame { answer, choices: choices.or(frame.choices), ..frame });
         }
-        (frames, self.changes.drain(..).collect())
+        self.writes = 0;
+        (frames, self.activity.take())
     }
 }
 

@@ -63,12 +63,11 @@ impl World {
         }
         let (was, is) =
             (before.as_ref().and_then(controlling_owner), controlling_owner(&event.object));
-        if let Some(was) = was
-            && (gone || is.as_ref() != Some(&was))
-        {
+        let has_moved = was != is;
+        if let Some(was) = was.filter(|_| gone || has_moved) {
             self.disown(&was, &(kind, key.clone()));
         }
-        if let Some(is) = is.filter(|_| !gone) {
+        if let Some(is) = is.filter(|_| !gone && has_moved) {
             self.owned.entry(is).or_default().insert((kind, key.clone()));
         }
         if kind == "EndpointSlice"

@@ -57,6 +57,8 @@ fn main() {
         _onwake: onwake,
         _oncommand: oncommand,
     }));
+    // Benchmarks read the memory's size from here. Setting a global property can't fail.
+    let _ = js_sys::Reflect::set(&js_sys::global(), &"memory".into(), &wasm_bindgen::memory());
     send(&Message::Loaded { build: VERSION.into() });
     // The loader script sets this on a first visit, when the page will open the default cluster.
     let expects = js_sys::Reflect::get(&js_sys::global(), &"expects".into());

@@ -305,7 +305,7 @@ impl Page {
         for view in &frame.beside {
             Rc::make_mut(&mut self.beside).apply(view);
         }
-        self.clock = frame.clock;
+        (self.clock, self.progress) = (frame.clock, frame.progress);
         for view in &frame.views {
             Rc::make_mut(self.boards.entry(view.view).or_default()).apply(view);
         }

@@ -54,6 +54,9 @@ pub fn HistoryBanner(props: &HistoryBannerProps) -> Html {
             if let Some(progress) = look.progress {
                 <strong>{ t!("web-history-seeking", time = moment(look.at)) }</strong>
                 <progress aria-label={t!("web-history-progress")} value={format!("{progress:.2}")}></progress>
+                if let Some(seconds) = look.seconds_left {
+                    <p>{ t!("web-history-time-left", seconds) }</p>
+                }
             } else {
                 <strong>{ t!("web-history-viewing", time = moment(*at)) }</strong>
                 <p>{ place }{ " " }{ t!("web-history-read-only") }</p>

@@ -72,6 +72,7 @@ pub fn NewCluster() -> Html {
             }
         })
     };
+    let largest = start.reform(|_: MouseEvent| Start::Largest);
     let before = autosave::before().map(|before| {
         let bus = bus.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -133,6 +134,10 @@ pub fn NewCluster() -> Html {
                     <button type="submit" class="button primary">{ t!("web-cluster-start-empty") }</button>
                 </p>
             </form>
+            <p class="largest">
+                <button type="button" class="button" onclick={largest}>{ t!("web-cluster-largest") }</button>
+                <span class="quiet">{ t!("web-cluster-largest-note") }</span>
+            </p>
             <label class="fileline">{ t!("web-cluster-open-file") }{ " " }
                 <input type="file" accept=".yaml,.yml,.json,.txt,text/yaml,text/plain" {onchange} />
             </label>

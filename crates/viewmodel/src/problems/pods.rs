@@ -59,10 +59,18 @@ pub fn scan(scan: &mut Scan<'_>, suspects: &BTreeSet<Key>) {
     let mut faults: BTreeMap<(Subject, &'static str), FindingId> = BTreeMap::new();
     let mut groups: BTreeMap<(Option<FindingId>, Subject), usize> = BTreeMap::new();
     scan.visits += 2 * suspects.len();
+    let mut previous: Option<(&Pod, &Object)> = None;
     for object in suspects.iter().filter_map(|key| world.object("Pod", key)) {
         let Some(pod) = object.get::<Pod>() else { continue };
         let diagnosis = diagnose(scan, object, pod);
-        let workload = scan.workload(object);
+        // Replicas are next to each other, so most Pods have the previous one's workload.
+        let sibling = previous.filter(|(other, workload)| {
+            workload.get::<Pod>().is_none()
+                && other.metadata.namespace == pod.metadata.namespace
+                && other.metadata.owner_references == pod.metadata.owner_references
+        });
+        let workload = sibling.map_or_else(|| scan.workload(object), |(_, workload)| workload);
+        previous = Some((pod, workload));
         let cause = match diagnosis {
             Diagnosis::Fine => continue,
             Diagnosis::Starting => None,

@@ -1,0 +1,162 @@
+//! Executes the page's commands against a cluster, and routes their output.
+
+use cluster::{Command as Input, Fault};
+use i18n::t;
+use protocol::{Command, LessonCommand, LogLine, Message};
+use scenario::{Share, ViewSpec};
+
+use crate::editor::Drafts;
+use crate::requests::RecentRequests;
+use crate::run::{OutputTarget, Run};
+use crate::{apply, faults, feed, terminal};
+
+/// Converts a page command to a cluster input. Returns `None` for commands that aren't one.
+pub(crate) fn input(command: &Command) -> Option<Input> {
+    Some(match command {
+        Command::Apply { yaml } => Input::Apply(yaml.as_str().into()),
+        Command::Terminal(command) => return terminal::input(command),
+        Command::Fault(fault) => Input::Fault(faults::of_page(fault)?),
+        Command::Request { from, url } => {
+            Input::Request { from: sender(from).into(), url: url.as_str().into() }
+        }
+        _ => return None,
+    })
+}
+
+/// Converts a diagram key to the network's sender name: `namespace/pod`, a node, or empty for an
+/// external client.
+pub(crate) fn sender(from: &str) -> &str {
+    match from.split_once('/') {
+        Some(("pod" | "client", pod)) if pod.contains('/') => pod,
+        Some(("node", node)) => node,
+        _ => "",
+    }
+}
+
+/// The parts of a [`Host`] that executing a command needs: the run and the outgoing messages.
+pub(crate) struct CommandContext<'a> {
+    pub(super) version: &'static str,
+    pub(crate) run: &'a mut Run,
+    pub(crate) out: &'a mut Vec<Message>,
+    pub(super) announced: &'a mut Vec<LogLine>,
+    pub(crate) requests: &'a mut RecentRequests,
+    pub(crate) drafts: &'a mut Drafts,
+}
+
+impl CommandContext<'_> {
+    pub(super) fn apply(&mut self, yaml: &str, input: Input) {
+        let problems = apply::of_scenario(yaml).unwrap_or_else(|| apply::problems(yaml));
+        if !problems.is_empty() {
+            self.out.push(Message::Applied { lines: Vec::new(), problems });
+            return;
+        }
+        let session = self.run.cluster.sessions();
+        self.run.running_commands.insert(session, OutputTarget::Editor(yaml.into(), String::new()));
+        self.change(input, None);
+        self.printed();
+    }
+
+    /// Executes a cluster input, and notifies the page if it made a change that can be traced in
+    /// Follow mode.
+    pub(crate) fn change(&mut self, input: Input, line: Option<u32>) {
+        let revision = self.run.cluster.server().revision();
+        self.run.cluster.command(input);
+        let number = self.run.record_action(revision);
+        if let Some(action) = self.run.branch_state.actions.last().filter(|_| number.is_some()) {
+            let (at, text) =
+                (feed::micros(action.at), t!("user-action-log-line", action = action.text()));
+            self.announced.push(LogLine { at, text, about: None, warning: false });
+        }
+        self.out.extend(number.map(|number| Message::Changed { line, number }));
+    }
+
+    /// Routes the output of shell sessions to the terminal or the editor.
+    pub(crate) fn printed(&mut self) {
+        self.send_edits();
+        for output in self.run.cluster.take_printed() {
+            self.count_workloads(output.session, &output.text, output.done.is_some());
+            match self.run.running_commands.get_mut(&output.session) {
+                Some(OutputTarget::Line(id)) => {
+                    let id = *id;
+                    self.out.push(terminal::printed(&self.run.cluster, id, &output));
+                    self.out.extend(terminal::paged(&output));
+                    output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
+                }
+                Some(OutputTarget::Editor(yaml, text)) => {
+                    text.push_str(&output.text);
+                    if output.done.is_some() {
+                        let (lines, problems) = apply::outcome(yaml, text);
+                        self.out.push(Message::Applied { lines, problems });
+                    }
+                }
+                None => {}
+            }
+            if output.done.is_some() {
+                self.run.running_commands.remove(&output.session);
+            }
+        }
+    }
+
+    /// Tells the page when one of its commands ends after creating several workloads.
+    fn count_workloads(&mut self, session: usize, printed: &str, is_done: bool) {
+        let before = self.run.created_workloads.remove(&session).unwrap_or(0);
+        let created = before + apply::created_workloads(printed);
+        if created == 0 || !self.run.running_commands.contains_key(&session) {
+            return;
+        }
+        if !is_done {
+            self.run.created_workloads.insert(session, created);
+        } else if created > 1 {
+            self.out.push(Message::WorkloadsCreated);
+        }
+    }
+
+    pub(super) fn fault(&mut self, fault: Fault) {
+        let text = faults::describe(&fault);
+        let at = feed::micros(self.run.cluster.now());
+        self.announced.push(LogLine { at, text, about: None, warning: true });
+        self.change(Input::Fault(fault), None);
+    }
+
+    pub(super) fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
+        let fragment = match from_start {
+            true => self.run.link_to_start(),
+            false => {
+                Share { view, ..self.run.share_at(&self.run.cluster) }.to_link().unwrap_or_default()
+            }
+        };
+        let moment = (!from_start).then(|| self.run.moment());
+        self.out.push(Message::Share { fragment, moment });
+    }
+
+    pub(super) fn lesson(&mut self, command: &LessonCommand) {
+        let now = self.run.cluster.now();
+        match command {
+            LessonCommand::Start(_) | LessonCommand::Again | LessonCommand::Anew => {}
+            LessonCommand::Predict(key) => {
+                if let Some(session) = &mut self.run.branch_state.session {
+                    session.predict(key);
+                }
+            }
+            LessonCommand::HandIn { name, locks } => {
+                let code = self.run.hand_in(name, *locks, self.version);
+                self.out.push(Message::HandIn { code });
+            }
+            LessonCommand::Leave => self.run.branch_state.session = None,
+            LessonCommand::Return => self.run.return_to_lesson(),
+            LessonCommand::Next => {
+                if let Some(session) = &mut self.run.branch_state.session {
+                    session.next(now);
+                }
+            }
+            LessonCommand::Answer(option) => {
+                if let Some(session) = &mut self.run.branch_state.session {
+                    session.answer(*option as usize);
+                }
+            }
+        }
+        let state =
+            self.run.branch_state.session.as_ref().map(|session| Box::new(session.state(now)));
+        self.out.push(Message::Lesson(state));
+    }
+}

@@ -1,0 +1,134 @@
+//! Sends the page what changed: frames, the lesson, the inspector and the Resources table.
+
+use protocol::{ClockState, Frame, Inspection, Message, Subscription};
+use scenario::ViewSpec;
+use viewmodel::inspect;
+
+use super::Host;
+use crate::history_view::HistoryView;
+use crate::run::Run;
+use crate::source::ClusterSource;
+use crate::{actions, comparison, feed};
+
+/// Minimum milliseconds between refreshes of the lesson checks and the inspector.
+pub(super) const REFRESH_MS: f64 = 120.0;
+/// Minimum milliseconds between frames that only advance the clock.
+const CLOCK_MS: f64 = 80.0;
+/// After an update of a running large cluster, the next one waits this many times as long as that
+/// took, but at most `THROTTLE_MS_MAX`.
+const THROTTLE_FACTOR: f64 = 12.0;
+const THROTTLE_MS_MAX: f64 = 1_500.0;
+
+impl Host {
+    /// Sends the updates that are due. An update's cost grows with the cluster, so in a large one
+    /// they are spaced out, which leaves most of the time to the simulator. The response to a
+    /// command never waits.
+    pub(super) fn send_updates(&mut self, wall: f64, is_running: bool, clock: &dyn Fn() -> f64) {
+        let is_throttled = is_running && self.run.as_ref().is_some_and(Run::is_large);
+        if is_throttled && !self.frame_needed && wall < self.throttled_until_ms {
+            return;
+        }
+        if wall - self.refreshed_ms >= REFRESH_MS {
+            self.refreshed_ms = wall;
+            self.refresh();
+            self.send_resources();
+        }
+        self.frame(wall);
+        if is_throttled {
+            let now = clock();
+            self.throttled_until_ms = now + (THROTTLE_FACTOR * (now - wall)).min(THROTTLE_MS_MAX);
+        }
+    }
+
+    /// Refreshes the lesson and the inspector if they may have changed.
+    fn refresh(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        let (now, revision) = (run.cluster.now(), run.cluster.server().revision());
+        let changed = revision != self.refreshed_revision;
+        if self.following.is_none() && (changed || self.lesson_due.is_some_and(|at| at <= now)) {
+            self.refresh_lesson();
+        }
+        let Some(run) = &mut self.run else { return };
+        if changed
+            && let Some(key) = &run.inspected
+            && let Some(seen) = inspect(&ClusterSource(&run.cluster), key)
+        {
+            let change = actions::cause_of(&run.cluster, key);
+            let seen = Inspection { key: key.clone(), change, ..seen };
+            if self.inspection.as_ref() != Some(&seen) {
+                self.out.push(Message::Inspection(Box::new(seen.clone())));
+                self.inspection = Some(seen);
+            }
+        }
+        self.refreshed_revision = revision;
+        if changed {
+            self.send_differences();
+        }
+    }
+
+    /// Returns the subscription of the visible diagram, if any.
+    pub(crate) fn visible_views(&self) -> Vec<Subscription> {
+        self.views.last().cloned().into_iter().collect()
+    }
+
+    /// Returns the visible diagram in the form that share links store.
+    pub(crate) fn shown(&self) -> Option<ViewSpec> {
+        let shown = self.views.last()?;
+        let focus = shown.focus.as_deref().map(Into::into);
+        Some(ViewSpec { diagram: shown.view.row().name.into(), focus })
+    }
+
+    fn refresh_lesson(&mut self) {
+        let looked_at = self.history_view.as_ref().map(HistoryView::of);
+        let Some(run) = &mut self.run else { return };
+        let Some((state, due)) = run.lesson_state(looked_at) else { return };
+        self.lesson_due = due;
+        if self.lesson.as_ref() == Some(&state) {
+            return;
+        }
+        let step = self.lesson.as_ref().map(|lesson| lesson.at);
+        self.out.push(Message::Lesson(Some(Box::new(state.clone()))));
+        if looked_at.is_none() {
+            run.branch_state.note_lesson(run.cluster.now());
+            if step != Some(state.at) {
+                self.send_branches();
+            }
+        }
+        self.lesson = Some(state);
+    }
+
+    /// Queues a frame, unless the previous one is unacknowledged or nothing changed.
+    fn frame(&mut self, wall: f64) {
+        let Some(run) = &mut self.run else { return };
+        if self.in_flight || self.views.is_empty() {
+            return;
+        }
+        run.views.set_wall_clock(wall);
+        let (views, mut log) = run.frame();
+        self.out.extend(run.views.take_problems().map(Message::Problems));
+        if run.copy_ends().is_some() {
+            // The page already has the log lines of replayed history.
+            log.clear();
+        }
+        let at = feed::micros(run.cluster.now());
+        let clock = self.playback.state();
+        let clock = ClockState { playing: clock.playing && self.following.is_none(), ..clock };
+        log.append(&mut self.announced);
+        base::sort::by_key(&mut log, |line| line.at);
+        let (requests, progress) = (comparison::requests(&run.cluster), run.progress());
+        let comparison = self.comparison_frame();
+        let quiet =
+            views.is_empty() && comparison.is_empty() && log.is_empty() && !self.frame_needed;
+        // Throttle frames that only advance the clock.
+        if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
+            return;
+        }
+        self.sent = wall;
+        self.seq = self.seq.wrapping_add(1);
+        self.in_flight = true;
+        self.frame_needed = false;
+        let (seq, beside) = (self.seq, comparison);
+        let frame = Frame { seq, at, clock, views, log, requests, beside, progress };
+        self.out.push(Message::Frame(Box::new(frame)));
+    }
+}

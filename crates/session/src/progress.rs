@@ -1,0 +1,32 @@
+//! Reports the progress of long work: replaying a run, and starting thousands of Pods.
+
+use base::Duration;
+use i18n::t;
+use protocol::Progress;
+
+use crate::run::Run;
+
+/// A cluster with more objects than this is large.
+const LARGE_OBJECTS: usize = 5_000;
+/// The replay of a longer run takes noticeable time, even in a small cluster.
+const LONG_RUN: Duration = Duration::mins(60);
+
+impl Run {
+    /// Returns whether the displayed cluster is so large that updating the page takes noticeable
+    /// time.
+    pub(crate) fn is_large(&self) -> bool {
+        self.cluster.server().etcd().store().len() > LARGE_OBJECTS
+    }
+
+    /// Returns the progress that the page should show, if any.
+    pub(crate) fn progress(&mut self) -> Option<Progress> {
+        let (from, now, to) = (self.begun, self.cluster.now(), self.fast_forward_to);
+        if self.is_fast_forwarding() && (self.is_large() || to - from > LONG_RUN) {
+            let text = t!("progress-fast-forwarding").into();
+            return Some(Progress { text, done: history::progress(from, now, to) });
+        }
+        let (ready, wanted) = self.views.starting_pods().filter(|_| self.suspended.is_none())?;
+        let text = t!("progress-starting-pods", ready, wanted);
+        Some(Progress { text, done: ready as f64 / wanted as f64 })
+    }
+}
