@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use crate::app::use_window_event_while;
 
-/// `wasm-split` recognizes the entry points by this constant, and has the same one.
-const ENTRY_MARKER: u32 = 0x4465_6672;
+#[path = "../../crates/wasm-split/src/marker.rs"]
+mod marker;
 
 #[wasm_bindgen]
 extern "C" {
@@ -31,7 +31,7 @@ pub fn run<T>(code: impl FnOnce() -> T) -> Option<T> {
 
 #[inline(never)]
 fn entry<T>(code: impl FnOnce() -> T) -> T {
-    std::hint::black_box(ENTRY_MARKER);
+    std::hint::black_box(marker::ENTRY_MARKER);
     code()
 }
 

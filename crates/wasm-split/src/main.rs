@@ -12,6 +12,7 @@
 
 mod binary;
 mod instrument;
+mod marker;
 mod reachable;
 mod split;
 mod statics;

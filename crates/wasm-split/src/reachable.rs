@@ -8,10 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use anyhow::Result;
 
 use crate::binary::Binary;
+use crate::marker::ENTRY_MARKER;
 use crate::statics::Statics;
-
-/// The constant that marks an entry point. `web/src/deferred.rs` has the same one.
-pub const ENTRY_MARKER: u32 = 0x4465_6672;
 
 /// Returns the functions that the exports can reach without passing an entry point, through direct
 /// calls, function pointers and vtables.
