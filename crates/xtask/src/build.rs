@@ -38,7 +38,9 @@ type Files = BTreeMap<String, Vec<u8>>;
 /// The build mode, which trades build time for download size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// For development: larger and slower, but quick to build.
+    /// For trying Orrery from a fresh clone: the shortest first build.
+    Play,
+    /// For development: incremental, so that rebuilds are quick.
     Quick,
     /// For publishing.
     Release,
@@ -93,7 +95,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.insert("inter.woff2".to_owned(), font("files/inter-latin-wght-normal.woff2")?);
     files.extend(translations()?);
     let late: Vec<_> = lessons::all().iter().copied().chain(assets::later()).collect();
-    let pack: site::Pack = if mode == Mode::Quick { |_, text| Ok(text) } else { editor::minify };
+    let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
     let build_id = site::finish(&mut files, page, &startup_data(), &late, pack)?;
     files.extend(figures::for_articles(mode)?);
     files.extend(read_dir(&root.join("web/site"))?);

@@ -1,10 +1,11 @@
 //! `cargo xtask play`: builds and serves the page, or packs it into one file. Installs any missing
 //! tools.
 
+use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use lexopt::prelude::*;
 
 use crate::build::Mode;
@@ -15,7 +16,7 @@ const PORT: u16 = 8080;
 
 /// Builds the page and serves it until interrupted.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let (mut port, mut mode, mut file) = (PORT, Mode::Quick, None);
+    let (mut port, mut mode, mut file) = (PORT, Mode::Play, None);
     while let Some(arg) = args.next()? {
         match arg {
             Long("port") => port = args.value()?.parse()?,
@@ -27,15 +28,18 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     if let Some(file) = file {
         return single_file(&file, mode);
     }
-    // Start the server first, so that a busy port is reported before the long build.
-    let dir = process::root().join("dist");
-    let server =
-        Server::start(&Site { dir, prefix: String::new(), csp: false, compress: false }, port)?;
+    // Report a busy port before the long build. The server can't start yet, because its npm
+    // packages are installed during the build.
+    TcpListener::bind((Ipv4Addr::LOCALHOST, port))
+        .with_context(|| format!("cannot listen on port {port}; choose another with `--port`"))?;
     if !process::target_dir().join("bound").exists() {
         println!("The first build takes a few minutes; later builds are quicker.");
     }
     let start = Instant::now();
     build::page(mode)?;
+    let dir = process::root().join("dist");
+    let server =
+        Server::start(&Site { dir, prefix: String::new(), csp: false, compress: false }, port)?;
     let took = start.elapsed().as_secs();
     println!("\nBuilt in {took} s. Orrery is at {}  (press Ctrl-C to stop)", server.url);
     server.wait()

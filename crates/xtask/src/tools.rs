@@ -47,20 +47,11 @@ const NODE_MAJOR_MIN: u32 = 20;
 /// The compilation target of the page and the worker.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// Checks the prerequisites for building the page. [`node_packages`] and [`wasm_split`] run later,
-/// in parallel with the compilation.
+/// Checks the prerequisites for building the page. [`node_packages`] runs later, in parallel with
+/// the compilation.
 pub fn for_page() -> Result<()> {
     wasm_target()?;
     node()
-}
-
-/// Builds `wasm-split` and returns its path. It has a separate target directory, so that it can
-/// build in parallel with the page without waiting for Cargo's lock.
-pub fn wasm_split() -> Result<PathBuf> {
-    let folder = process::target_dir().join("wasm-split");
-    let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "wasm-split"]);
-    process::run(cargo.arg("--target-dir").arg(&folder))?;
-    Ok(folder.join("debug").join(format!("wasm-split{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// Installs the tools for running wasm tests in Node.
@@ -163,7 +154,12 @@ pub fn node_packages() -> Result<()> {
     if std::fs::read(&stamp).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    process::run(process::command("npm").args(["ci", "--loglevel=error"]))?;
+    process::run(process::command("npm").args([
+        "ci",
+        "--no-audit",
+        "--no-fund",
+        "--loglevel=error",
+    ]))?;
     Ok(std::fs::write(stamp, lock)?)
 }
 

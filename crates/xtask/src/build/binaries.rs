@@ -63,7 +63,7 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
 pub fn headless(mode: Mode) -> Result<Files> {
     process::run(cargo_for_wasm(mode).arg("--package=headless"))?;
     let (compiled, bound) = output_dirs(mode);
-    let mut bindgen = process::command(&tools::wasm_split()?);
+    let mut bindgen = process::command(&wasm_split(mode)?);
     process::run(bindgen.arg("bindgen").arg(&bound).arg(compiled.join("headless.wasm")))?;
     let read = |name: &str| Ok((name.to_owned(), std::fs::read(bound.join(name))?));
     ["headless.js", "headless_bg.wasm"].into_iter().map(read).collect()
@@ -73,6 +73,7 @@ fn cargo_for_wasm(mode: Mode) -> Command {
     let mut cargo = process::cargo(["build", "--locked", "--target", tools::WASM_TARGET]);
     match mode {
         Mode::Quick => cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", QUICK_RUSTFLAGS),
+        Mode::Play => cargo.args(["--profile", "play"]),
         Mode::Release => cargo.args(["--profile", "page"]),
     };
     cargo
@@ -80,7 +81,11 @@ fn cargo_for_wasm(mode: Mode) -> Command {
 
 /// Returns the directories of Cargo's binaries and of their bindings.
 fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
-    let profile_dir = if mode == Mode::Quick { "debug" } else { "page" };
+    let profile_dir = match mode {
+        Mode::Play => "play",
+        Mode::Quick => "debug",
+        Mode::Release => "page",
+    };
     let dir = |name| process::target_dir().join(name).join(profile_dir);
     (dir(tools::WASM_TARGET), dir("bound"))
 }
@@ -92,11 +97,23 @@ fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
     cargo.args(["--package=web", "--package=worker", "--features=worker/external-assets"]);
     cargo.args(names.iter().map(|name| format!("--bin={name}")));
     std::thread::scope(|scope| {
-        let (tool, packages) = (scope.spawn(tools::wasm_split), scope.spawn(tools::node_packages));
+        let (tool, packages) =
+            (scope.spawn(|| wasm_split(mode)), scope.spawn(tools::node_packages));
         process::run(&mut cargo)?;
         packages.join().expect("installing npm packages panicked")?;
         tool.join().expect("building wasm-split panicked")
     })
+}
+
+/// Builds `wasm-split` and returns its path. It has a separate target directory, so that it can
+/// build in parallel with the page without waiting for Cargo's lock.
+fn wasm_split(mode: Mode) -> Result<PathBuf> {
+    let (profile, profile_dir) =
+        if mode == Mode::Play { ("play", "play") } else { ("dev", "debug") };
+    let dir = process::target_dir().join("wasm-split");
+    let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "wasm-split"]);
+    process::run(cargo.args(["--profile", profile, "--target-dir"]).arg(&dir))?;
+    Ok(dir.join(profile_dir).join(format!("wasm-split{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// Optimizes and splits both binaries, and reorders their functions to improve compression. `linked`
