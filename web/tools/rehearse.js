@@ -12,6 +12,9 @@ const [folder] = process.argv.slice(2);
 const scripts = ["web.js", "worker.js"].map((name) => join(folder, name));
 const [PAGE, WORKER] = [0, 1];
 const VISIT_MS = 30_000;
+/** One visit goes on, at a low frame rate, for as long as the second module can take on a slow connection. Periodic work
+ * that first runs after a minute or two would otherwise stop the cluster until then. */
+const [LONG_VISIT_MS, SLOW_FRAME_MS] = [180_000, 200];
 const SIZE_MS = 8_000;
 const FRAME_MS = 2;
 /** So long the page of a first visit still loads while the model builds its cluster. */
@@ -77,7 +80,7 @@ async function visit(pace) {
     matchMedia: () => ({ matches: false }),
     addEventListener() {},
     removeEventListener() {},
-    requestAnimationFrame: (draw) => later(() => draw(now), FRAME_MS),
+    requestAnimationFrame: (draw) => later(() => draw(now), now < VISIT_MS ? FRAME_MS : SLOW_FRAME_MS),
     performance: { now: () => (now += pace) },
     setTimeout: later,
     clearTimeout: forget,
@@ -107,7 +110,7 @@ async function visit(pace) {
   });
   begin(PAGE);
   SIZES.forEach((next, at) => later(() => (size = next), at * SIZE_MS));
-  while (now < VISIT_MS) {
+  while (now < (expects ? LONG_VISIT_MS : VISIT_MS)) {
     // What waits for promises comes before what waits for time.
     await new Promise((resolve) => turn(resolve));
     const next = waiting.reduce((one, other) => (other.at < one.at || (other.at === one.at && other.turn < one.turn) ? other : one));
