@@ -99,13 +99,13 @@ test("ten figures load the model once, run only while visible, and move nothing"
     globalThis.shift = 0;
     new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (globalThis.shift += value))).observe({ type: "layout-shift", buffered: true });
   });
-  assert.deepEqual(asked.filter((name) => name.endsWith(".wasm")), [], "nothing runs before the first touch");
+  assert.deepEqual(asked.filter((name) => /\.(wasm|bin)$/.test(name)), [], "nothing runs before the first touch");
   await all("setAttribute");
   for (let at = 0; at < shows.length; at++) {
     await page.locator("orrery-cluster").nth(at).scrollIntoViewIfNeeded();
     await page.waitForFunction((at) => document.querySelectorAll("orrery-cluster")[at].live, at, { timeout: LIVE_MS_MAX });
   }
-  const binaries = asked.filter((name) => name.endsWith(".wasm"));
+  const binaries = asked.filter((name) => /\.(wasm|bin)$/.test(name));
   t.diagnostic(`fetched ${binaries.join(", ")}`);
   // Those of a quick build are so large that a browser does not keep them.
   if (!isQuick) assert.deepEqual(binaries.toSorted(), [...new Set(binaries)].toSorted(), "each binary was fetched once");

@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { elapse } from "./hands.mjs";
-import { alive, assertQuiet, baseUrl, close, launch, nodesOf, open, press, type, waitForOutline } from "./harness.mjs";
+import { LIVE_MS_MAX, alive, assertQuiet, baseUrl, close, launch, nodesOf, open, press, type, waitForOutline } from "./harness.mjs";
 
 after(close);
 
@@ -45,8 +45,9 @@ async function serveForgetful(...lost) {
   const server = createServer(async ({ url }, response) => {
     const name = new URL(url, "http://localhost").pathname.slice(1) || "index.html";
     asked.push(name);
-    if (lost.some((start) => name.startsWith(start)) && asked.filter((other) => other === name).length === 1) return response.destroy();
+    const isLost = lost.some((start) => name.startsWith(start)) && asked.filter((other) => other === name).length === 1;
     const body = await readFile(join("dist", name)).catch(() => undefined);
+    if (isLost) return response.writeHead(200, { "Content-Length": body.length }).write(body.subarray(0, 1000), () => response.destroy());
     const type = types[name.split(".").pop()] ?? "text/plain";
     response.writeHead(body ? 200 : 404, { "Content-Type": type, "Cache-Control": "no-cache" }).end(body);
   });
@@ -59,8 +60,8 @@ test("each file is fetched once, whatever the server says of caching, and the co
   const said = [];
   const { page, context } = await open("", { url, listen: (message) => said.push(message.text()) });
   await page.evaluate(() => navigator.serviceWorker.ready);
-  const binaries = asked.filter((name) => name.endsWith(".wasm"));
-  assert.deepEqual(binaries.toSorted(), built.filter((name) => name.endsWith(".wasm")).toSorted());
+  const binaries = asked.filter((name) => /\.(wasm|bin)$/.test(name));
+  assert.deepEqual(binaries.toSorted(), built.filter((name) => /\.(wasm|bin)$/.test(name)).toSorted());
   assert.deepEqual(said, []);
   await context.close();
   server.close();
@@ -92,13 +93,24 @@ test("a panel waits for the page's second module, which is fetched until it arri
   await waitForOutline(page, "three nodes Ready and three pods of web Running", alive);
   await press(page, "Terminal");
   await page.locator("#dock-terminal").getByText("Loading…").waitFor();
+  await page.getByText("Part of Orrery couldn't be downloaded").first().waitFor();
   await context.unrouteAll();
   await type(page, "kubectl get nodes -o name");
   await page.locator(".terminal pre", { hasText: "node/node-1" }).waitFor();
 });
 
-test("the worker fetches its second module again if the background download failed", { skip: whole }, async () => {
-  const halves = ["worker_rest"];
+test("the worker fetches its second module itself if the background download fails", { skip: whole }, async () => {
+  const context = await (await launch()).newContext();
+  await context.route(/worker_rest-/, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue()));
+  const page = await context.newPage();
+  await page.goto(await baseUrl());
+  await waitForOutline(page, "the cluster is live", alive);
+  await type(page, "kubectl explain pods.spec.hostname");
+  await page.locator(".terminal pre", { hasText: "FIELD: hostname" }).waitFor({ timeout: LIVE_MS_MAX });
+});
+
+test("a module is fetched again if its download breaks off", { skip: whole }, async () => {
+  const halves = ["web_bg", "worker_bg", "worker_rest"];
   const { server, asked, url } = await serveForgetful(...halves);
   const { page, context } = await open("", { url });
   await waitForOutline(page, "the cluster lives with the first halves", alive);

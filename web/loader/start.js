@@ -13,21 +13,22 @@ const here = (name) => new URL(name, import.meta.url);
 const isFigure = new URLSearchParams(location.search).has("embed");
 /** A page that is one file has everything with it, and nowhere to fetch from later. */
 const inside = globalThis.orreryInside;
-/** How often a script or file is requested before its download counts as failed, and the pause in between. */
-const [ATTEMPTS, RETRY_MS] = [3, 500];
+/** How often a script or file is requested before its download counts as failed, and the pause in between, which doubles. */
+const [ATTEMPTS, RETRY_MS, RETRY_MS_MAX] = [3, 500, 10_000];
 /** The number of failed imports of each script. Browsers remember a failed URL, so a retry needs another one. */
 const failures = {};
 const figure = isFigure ? script(FILES.figure) : Promise.resolve();
 const total = FILES.page.bytes + FILES.worker.bytes;
-let arrived = 0;
+/** The bytes that have arrived of each module. */
+const arrived = { [FILES.page.wasm]: 0, [FILES.worker.wasm]: 0 };
 
-async function retried(attempt, left = ATTEMPTS) {
+async function retried(attempt, left = ATTEMPTS, pause = RETRY_MS) {
   try {
     return await attempt();
   } catch (error) {
     if (left === 1) throw error;
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-    return retried(attempt, left - 1);
+    await new Promise((resolve) => setTimeout(resolve, pause));
+    return retried(attempt, left - 1, Math.min(2 * pause, RETRY_MS_MAX));
   }
 }
 
@@ -48,8 +49,9 @@ function tell() {
   const still = document.getElementById("still");
   if (!still) return;
   const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
-  still.style.setProperty("--arrived", (arrived / total).toFixed(3));
-  still.querySelector("output").textContent = `${megabytes(arrived)} of ${megabytes(total)} MB`;
+  const sum = arrived[FILES.page.wasm] + arrived[FILES.worker.wasm];
+  still.style.setProperty("--arrived", (sum / total).toFixed(3));
+  still.querySelector("output").textContent = `${megabytes(sum)} of ${megabytes(total)} MB`;
 }
 
 /** The live cluster takes the place of the picture, as soon as it is drawn; so does what went wrong. */
@@ -68,22 +70,37 @@ async function loadFont() {
 }
 
 /** Names hold a hash: what the browser has is right, whatever the server says, and ten figures of an article ask once. */
-function fetched(name) {
-  return retried(async () => {
-    const response = await (inside?.fetch ?? fetch)(here(name), isFigure ? { cache: "force-cache" } : undefined);
-    if (!response.ok) throw new Error(`${name} did not arrive: ${response.status}`);
-    return response;
-  });
+async function fetchedOnce(name) {
+  const response = await (inside?.fetch ?? fetch)(here(name), isFigure ? { cache: "force-cache" } : undefined);
+  if (!response.ok) throw new Error(`${name} did not arrive: ${response.status}`);
+  return response;
 }
 
-/** Compiles while it loads, whatever type the server gives the file. Figures that load it at the same time share one
- * download, and lose it where the browser has no room to keep the file: then it comes once more. */
-async function compiled(name, count) {
-  const load = async () => {
-    const body = (await fetched(name)).body.pipeThrough(count());
-    return WebAssembly.compileStreaming(new Response(body, { headers: { "Content-Type": "application/wasm" } }));
-  };
-  return load().catch((error) => (isFigure ? load() : Promise.reject(error)));
+function fetched(name) {
+  return retried(() => fetchedOnce(name));
+}
+
+function newWorker() {
+  return inside?.worker() ?? new Worker(here(FILES.worker.start), { type: "module" });
+}
+
+/** Downloads and compiles a module. A broken download is repeated from its start. */
+function compiled(name) {
+  const download = async () => new Response((await fetchedOnce(name)).body.pipeThrough(counted(name))).arrayBuffer();
+  return retried(async () => WebAssembly.compile(await (name.endsWith(".bin") ? unpacked(download()) : download())));
+}
+
+/** Decompresses a release's module in a temporary worker, which starts while the module downloads. */
+function unpacked(download) {
+  const worker = newWorker();
+  return new Promise((resolve, reject) => {
+    worker.onmessage = ({ data }) => resolve(data);
+    worker.onerror = (event) => {
+      event.preventDefault();
+      download.finally(() => reject(new Error(event.message ?? `${FILES.worker.start} did not arrive`))).catch(() => {});
+    };
+    download.then((packed) => worker.postMessage({ loader: { packed } }, [packed]), reject);
+  }).finally(() => worker.terminate());
 }
 
 let nearly;
@@ -91,31 +108,35 @@ let nearly;
 const nearlyThere = new Promise((resolve) => (nearly = resolve));
 
 /** Tells what arrives of the two that a visitor waits for. */
-function counted() {
+function counted(name) {
+  arrived[name] = 0;
   return new TransformStream({
     transform(chunk, out) {
-      arrived += chunk.length;
-      if (arrived > 0.9 * FILES.worker.bytes) nearly();
+      arrived[name] += chunk.length;
+      if (arrived[FILES.worker.wasm] > 0.9 * FILES.worker.bytes) nearly();
       tell();
       out.enqueue(chunk);
     },
   });
 }
 
-const model = Promise.all([compiled(FILES.worker.wasm, counted), fetched(FILES.texts).then((response) => response.text())]);
+function downloadFailed(error) {
+  const status = document.querySelector("#still strong");
+  if (status) status.textContent = "Orrery couldn't be downloaded. Check your connection and reload the page.";
+  dispatchEvent(new Event("orrery-download-failed"));
+  throw error;
+}
+
+const model = Promise.all([compiled(FILES.worker.wasm), fetched(FILES.texts).then((response) => response.text())]);
 model.catch(nearly);
-const page = nearlyThere.then(() => compiled(FILES.page.wasm, counted));
-/** The page's second module. A failed download is repeated, because much of the page needs it. */
-const restOfPage = Promise.allSettled([page, model]).then(async () => {
-  for (let delay = RETRY_MS; FILES.page.rest; delay = Math.min(2 * delay, 10_000)) {
-    const module = await compiled(FILES.page.rest, () => new TransformStream()).catch(() => undefined);
-    if (module) return module;
-    await new Promise((resolve) => setTimeout(resolve, delay));
-  }
-});
+const page = nearlyThere.then(() => compiled(FILES.page.wasm));
+/** The page's second module. A failed download is reported and repeated, because much of the page needs it. */
+const restOfPage = Promise.allSettled([page, model]).then(
+  () => FILES.page.rest && retried(() => compiled(FILES.page.rest).catch(downloadFailed), Infinity),
+);
 /** The worker's second module loads in the background. If that fails, the worker fetches it when it needs it. */
 const restOfModel = Promise.all([restOfPage, model])
-  .then(() => FILES.worker.rest && compiled(FILES.worker.rest, () => new TransformStream()))
+  .then(() => FILES.worker.rest && compiled(FILES.worker.rest))
   .catch(() => undefined);
 
 /** The saved runs, which the page reads as soon as it starts. A figure has none. */
@@ -126,7 +147,7 @@ const isFirstVisit = () => runs.then(() => !location.hash && !location.search &&
 
 /** A worker that starts the model. What it says before the page listens is kept. */
 function start(expects = false) {
-  const worker = inside?.worker() ?? new Worker(here(FILES.worker.start), { type: "module" });
+  const worker = newWorker();
   const said = [];
   const keep = (event) => said.push(event);
   const listen = (how) => ["message", "error"].forEach((type) => worker[`${how}EventListener`](type, keep));
@@ -206,10 +227,7 @@ globalThis.orreryLoadLanguage = async (code) => {
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
-const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch((error) => {
-  still.querySelector("strong").textContent = "Orrery couldn't be downloaded. Check your connection and reload the page.";
-  throw error;
-});
+const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch(downloadFailed);
 // Nothing calls the placeholders for the second module's functions: the page asks `orreryIsComplete` first.
 const instance = await WebAssembly.instantiate(module, { ...bindings.imports(), late: new Proxy({}, { get: () => () => {} }) });
 let isComplete = false;

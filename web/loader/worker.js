@@ -1,5 +1,10 @@
 // Starts the simulator in its worker, with the compiled binary and the data files that the page fetched for it.
+// The page also starts this script to decompress a module. The build inlines the decoder.
 import { imports, start } from "./worker.js";
+import { decompress } from "./lzma.js";
+import { fromStreams } from "./streams.js";
+
+const unpack = (packed) => fromStreams(decompress(new Uint8Array(packed)));
 
 /** How often a lesson is requested before its download counts as failed. */
 const ATTEMPTS = 2;
@@ -49,7 +54,7 @@ function link(rest) {
 /** The imports that fill those slots until then: each loads the second module and repeats the call. */
 function placeholders(url) {
   const placeholder = (_, slot) => (...values) => {
-    if (!linked) link(new WebAssembly.Module(fetchNow(url, "arraybuffer", true)));
+    if (!linked) link(new WebAssembly.Module(unpack(fetchNow(url, "arraybuffer", true))));
     return first.table.get(parseInt(slot, 36))(...values);
   };
   return new Proxy({}, { get: placeholder });
@@ -71,5 +76,9 @@ addEventListener("message", (event) => {
   const { loader } = event.data;
   if (!loader) return;
   event.stopImmediatePropagation();
+  if (loader.packed) {
+    const wasm = unpack(loader.packed);
+    return postMessage(wasm, [wasm.buffer]);
+  }
   started = (started ? started.then(() => link(loader.rest)) : begin(loader)).catch(reportError);
 });

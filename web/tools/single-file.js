@@ -33,7 +33,7 @@ function bundle(name, format) {
 /** A text that cannot end the element it stands in. */
 const inline = (value) => JSON.stringify(value).replaceAll("<", "\\u003c");
 const held = (name, content) => `<script type="text/plain" data-name="${name}">${content}</script>\n`;
-const packed = names.filter((name) => /\.(wasm|ftl|woff2)$/.test(name) || name.startsWith("texts-"));
+const packed = names.filter((name) => /\.(wasm|bin|ftl|woff2)$/.test(name) || name.startsWith("texts-"));
 const late = names.find((name) => name.startsWith("late-"));
 const texts = readdirSync(join(dist, late)).map((name) => [name, text(join(late, name))]);
 const scripts = [find("web", ".js"), find("editor", ".js"), find("sandbox", ".js"), find("runs", ".js"), find("remote", ".js")].map((name) => {

@@ -4,6 +4,7 @@
 //!   writes `NAME.js` and `NAME_bg.wasm` for each file. The script has no default URL for its
 //!   binary, so the caller passes a compiled module.
 //! - `instrument FILE OUT` writes a binary that records which of its functions are called.
+//! - `lzma FILE OUT` compresses a file for `web/loader/lzma.js`.
 //! - `reachable FILE LINKED OUT` lists the functions that can run before a deferred entry point.
 //! - `strip FILE OUT` removes the linker's metadata.
 //! - `split FILE LINKED CALLED FIRST REST` splits a binary into two modules. `LINKED` is the linker
@@ -17,9 +18,11 @@ mod reachable;
 mod split;
 mod statics;
 
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use lzma_rust2::{LzmaOptions, LzmaWriter};
 use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<()> {
@@ -33,6 +36,7 @@ fn main() -> Result<()> {
             threads.into_iter().try_for_each(|thread| thread.join().expect("wasm-bindgen panicked"))
         }),
         (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
+        (Some("lzma"), [file, out]) => write(out, &lzma(&read(file)?)?),
         (Some("reachable"), [file, linked, out]) => {
             let statics = statics::Statics::read(&read(linked)?)?;
             let functions = reachable::before_entry_points(&read(file)?, &statics)?;
@@ -49,7 +53,7 @@ fn main() -> Result<()> {
             write(rest, &modules[1])
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | reachable FILE LINKED OUT | strip FILE OUT | split FILE LINKED CALLED FIRST REST"
+            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | lzma FILE OUT | reachable FILE LINKED OUT | strip FILE OUT | split FILE LINKED CALLED FIRST REST"
         ),
     }
 }
@@ -60,6 +64,14 @@ fn bindgen(file: &Path, dir: &Path) -> Result<()> {
     let wasm = without_relocations(&read(file)?)?;
     bindgen.web(true)?.typescript(false).demangle(false).input_bytes(&name, wasm);
     bindgen.generate(dir).with_context(|| format!("generating bindings for {}", file.display()))
+}
+
+/// Compresses a wasm module's streams. Nothing in them is aligned, so the model uses no position bits.
+fn lzma(content: &[u8]) -> Result<Vec<u8>> {
+    let options = LzmaOptions { lc: 4, lp: 0, pb: 0, nice_len: 128, ..LzmaOptions::with_preset(6) };
+    let mut writer = LzmaWriter::new_use_header(Vec::new(), &options, Some(content.len() as u64))?;
+    writer.write_all(content)?;
+    Ok(writer.finish()?)
 }
 
 /// Removes the linker's metadata, which is no longer valid once the code has been rewritten.

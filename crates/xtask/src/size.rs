@@ -1,4 +1,7 @@
 //! `cargo xtask size`: checks the gzipped size of `dist/` against the download budgets.
+//!
+//! Every browser downloads the same files. A release's modules are already compressed, so gzip
+//! doesn't change their size.
 
 use anyhow::{Context, Result, ensure};
 
@@ -17,10 +20,8 @@ enum Phase {
 }
 
 /// Each phase with its label and its budget in kilobytes of 1,000 bytes.
-///
-/// The goal for later downloads is 2,500 KB. They are above that, so this budget only keeps them from growing.
 const BUDGETS: [(Phase, &str, usize); 2] =
-    [(Phase::Startup, "before the cluster is live", 1750), (Phase::Later, "loaded later", 2850)];
+    [(Phase::Startup, "before the cluster is live", 1750), (Phase::Later, "loaded later", 2500)];
 
 /// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
@@ -70,7 +71,7 @@ fn phase_of(name: &str) -> Option<Phase> {
     if startup.iter().any(|prefix| name.starts_with(prefix)) {
         return Some(Phase::Startup);
     }
-    [".js", ".wasm", ".ftl", ".woff2"]
+    [".js", ".bin", ".wasm", ".ftl", ".woff2"]
         .iter()
         .any(|extension| name.ends_with(extension))
         .then_some(Phase::Later)
@@ -87,9 +88,9 @@ mod tests {
     #[test]
     fn files_count_in_the_phase_that_loads_them() {
         assert_eq!(phase_of("web_bg-98304cb4c9c5cd4e.wasm"), Some(Phase::Startup));
-        assert_eq!(phase_of("worker_bg-98304cb4c9c5cd4e.wasm"), Some(Phase::Startup));
+        assert_eq!(phase_of("worker_bg-98304cb4c9c5cd4e.bin"), Some(Phase::Startup));
         assert_eq!(phase_of("index.html"), Some(Phase::Startup));
-        assert_eq!(phase_of("worker_rest-98304cb4c9c5cd4e.wasm"), Some(Phase::Later));
+        assert_eq!(phase_of("worker_rest-98304cb4c9c5cd4e.bin"), Some(Phase::Later));
         assert_eq!(phase_of("editor-98304cb4c9c5cd4e.js"), Some(Phase::Later));
         assert_eq!(phase_of("embed/still/cluster.svg"), None);
     }

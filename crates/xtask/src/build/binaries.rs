@@ -28,8 +28,9 @@ const WASM_OPT_FLAGS: &[&str] = &[
     "--reorder-functions",
 ];
 
-/// Returns `web.js`, `web_bg.wasm`, `worker.js`, `worker_bg.wasm` and, for a release,
-/// `web_rest.wasm` and `worker_rest.wasm`. `prebuilt` is a directory in which Trunk has already put the first two.
+/// Returns `NAME.js` and `NAME_bg.wasm` for `web` and `worker`. A release has the compressed modules
+/// `NAME_bg.bin` and `NAME_rest.bin` instead of the latter. `prebuilt` is a directory in which Trunk
+/// has already put the files for `web`.
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
     println!("compiling for the browser: {}", names.join(", "));
@@ -116,8 +117,7 @@ fn wasm_split(mode: Mode) -> Result<PathBuf> {
     Ok(dir.join(profile_dir).join(format!("wasm-split{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// Optimizes and splits both binaries, and reorders their functions to improve compression. `linked`
-/// is the directory with the linker's output.
+/// Optimizes, splits and compresses both binaries. `linked` is the directory with the linker's output.
 fn shrink(files: &mut Files, linked: &Path, splitter: &split::Splitter) -> Result<()> {
     tools::wasm_opt()?;
     files.insert("web_bg.wasm".to_owned(), splitter.strip(&files["web_bg.wasm"])?);
@@ -129,7 +129,13 @@ fn shrink(files: &mut Files, linked: &Path, splitter: &split::Splitter) -> Resul
         files.insert(format!("{name}_rest.wasm"), rest);
     }
     let modules = ["web_bg.wasm", "web_rest.wasm", "worker_bg.wasm", "worker_rest.wasm"];
-    transform(files, "ordered", modules, order::for_gzip)
+    transform(files, "ordered", modules, order::for_compression)?;
+    transform(files, "compressed", modules, |name, wasm| splitter.compress(name, wasm))?;
+    for name in modules {
+        let compressed = files.remove(name).with_context(|| format!("{name} is missing"))?;
+        files.insert(name.replace(".wasm", ".bin"), compressed);
+    }
+    Ok(())
 }
 
 /// Replaces each named file with the result of `compute`, in parallel. Results are cached by `stage`.
@@ -137,7 +143,7 @@ fn transform<const N: usize>(
     files: &mut Files,
     stage: &str,
     names: [&str; N],
-    compute: fn(&str, &[u8]) -> Result<Vec<u8>>,
+    compute: impl Fn(&str, &[u8]) -> Result<Vec<u8>> + Copy + Send,
 ) -> Result<()> {
     let results = std::thread::scope(|scope| {
         let threads = names.map(|name| {
@@ -161,7 +167,12 @@ fn cached(
     inputs: &[&[u8]],
     compute: impl FnOnce() -> Result<Vec<u8>>,
 ) -> Result<Vec<u8>> {
-    let code = [include_bytes!("binaries.rs").as_slice(), include_bytes!("order.rs")];
+    let code = [
+        include_bytes!("binaries.rs").as_slice(),
+        include_bytes!("order.rs"),
+        include_bytes!("../../../wasm-split/src/main.rs"),
+        include_bytes!("../../../../web/loader/streams.js"),
+    ];
     let hash = super::content_hash(inputs.iter().copied().chain(code));
     let dir = process::target_dir().join("optimized").join(name);
     if let Ok(output) = std::fs::read(dir.join(&hash)) {

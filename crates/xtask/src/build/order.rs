@@ -1,5 +1,5 @@
-//! Reorders the functions of a wasm binary to reduce its gzipped size. gzip only finds repetitions
-//! within 32 KiB, so similar functions are placed next to each other.
+//! Reorders the functions of a wasm binary to reduce its compressed size. A repetition costs fewer
+//! bits when it's close, so similar functions are placed next to each other.
 //!
 //! wasm-opt does the actual reordering and updates the call sites. It sorts functions by name, so
 //! each function is named after its target position.
@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::process;
 
-/// The size of gzip's sliding window.
+/// How much of the preceding code a function is compared with.
 const WINDOW_BYTES: usize = 32 << 10;
 /// Similarity is measured by shared byte sequences ("runs") of this length.
 const RUN_BYTES: usize = 6;
@@ -26,7 +26,7 @@ const CODE_SECTION: u8 = 10;
 
 /// Returns the binary with its functions reordered for compression. `name` is used for wasm-opt's
 /// temporary files.
-pub fn for_gzip(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
+pub fn for_compression(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
     let functions = Functions::of(wasm).with_context(|| format!("reading {name}"))?;
     let order = order(&functions.bodies);
     let dir = process::root().join("target/order");

@@ -15,6 +15,14 @@ use super::{CONTENT_SECURITY_POLICY, Files, content_hash, head, replace_once};
 
 const START: &str = include_str!("../../../../web/loader/start.js");
 const WORKER: &str = include_str!("../../../../web/loader/worker.js");
+/// The modules that the worker's start script imports, as (import statement, source). They are inlined.
+const DECODER: [(&str, &str); 2] = [
+    ("import { decompress } from \"./lzma.js\";", include_str!("../../../../web/loader/lzma.js")),
+    (
+        "import { fromStreams } from \"./streams.js\";",
+        include_str!("../../../../web/loader/streams.js"),
+    ),
+];
 const UPDATE: &str = include_str!("../../../../web/loader/update.js");
 const SERVICE_WORKER: &str = include_str!("../../../../web/loader/service-worker.js");
 
@@ -132,15 +140,19 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     }
     let mut binary = |name: &str| -> Result<serde_json::Value> {
         let script = rename(files, &format!("{name}.js"))?;
-        let wasm = rename(files, &format!("{name}_bg.wasm"))?;
-        // Quick builds aren't split, so this file may be missing.
-        let rest = format!("{name}_rest.wasm");
+        // Only a release is split and compressed.
+        let rest = format!("{name}_rest.bin");
         let rest = files.contains_key(&rest).then(|| rename(files, &rest)).transpose()?;
+        let extension = if rest.is_some() { "bin" } else { "wasm" };
+        let wasm = rename(files, &format!("{name}_bg.{extension}"))?;
         Ok(json!({"script": script, "bytes": files[&wasm].len(), "wasm": wasm, "rest": rest}))
     };
     let (page, mut worker) = (binary("web")?, binary("worker")?);
     let script = worker["script"].as_str().unwrap_or_default();
-    let start = replace_once(WORKER, "./worker.js", &format!("./{script}"))?;
+    let mut start = replace_once(WORKER, "./worker.js", &format!("./{script}"))?;
+    for (import, source) in DECODER {
+        start = replace_once(&start, import, &source.replace("\nexport ", "\n"))?;
+    }
     worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
     let texts = add(files, "texts.txt", texts.as_bytes().to_vec());
     let editor = rename(files, "editor.js")?;
@@ -252,8 +264,8 @@ mod tests {
             "web/page.css",
             "web_bg.wasm",
             "worker.js",
-            "worker_bg.wasm",
-            "worker_rest.wasm",
+            "worker_bg.bin",
+            "worker_rest.bin",
         ];
         names.map(|name| (name.to_owned(), name.as_bytes().to_vec())).into()
     }
@@ -318,7 +330,7 @@ mod tests {
     fn a_changed_worker_gets_a_new_file_name() {
         let before = finished();
         let mut after = built();
-        after.insert("worker_bg.wasm".to_owned(), b"other".to_vec());
+        after.insert("worker_bg.bin".to_owned(), b"other".to_vec());
         finish(&mut after, PAGE.to_owned(), "texts", LESSONS, AS_IT_IS).unwrap();
         let new: Vec<_> = after.keys().filter(|name| !before.contains_key(*name)).collect();
         let [start, worker] = new[..] else { panic!("{new:?}") };

@@ -56,6 +56,17 @@ impl<'a> Splitter<'a> {
         self.split("web_bg.wasm")
     }
 
+    /// Compresses a module into the format that the page's loader unpacks.
+    pub fn compress(&self, name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
+        println!("compressing {name}");
+        let file = self.dir.join(format!("compressed-{name}"));
+        std::fs::write(&file, wasm)?;
+        process::run(
+            process::command("node").arg("web/tools/compress.js").arg(self.tool).arg(&file),
+        )?;
+        Ok(std::fs::read(file)?)
+    }
+
     fn prepare(&self, files: &Files, linked: &Path) -> Result<()> {
         super::write_dir(files, &self.dir)?;
         std::fs::copy(linked, self.dir.join("linked.wasm"))?;

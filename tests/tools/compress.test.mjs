@@ -1,0 +1,39 @@
+// The loader's decoder for compressed modules. Each release build also checks the round trip of its own modules.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { decompress } from "../../web/loader/lzma.js";
+import { fromStreams, toStreams } from "../../web/loader/streams.js";
+
+const TEXT = Array.from({ length: 160 }, (_, i) => `pod-${(i * i) % 23} ${i % 5 ? "Running" : "Pending"} node-${i % 3}\n`).join("");
+/** The text as a `.lzma` file, which `xz -d` also accepts. */
+const PACKED = Buffer.from(
+  "BAAAgABYDQAAAAAAAAA4HKeyYO3xHqLGr8V4N8WHpi2gGw9SkCVqyFHUqCJm81RTlZohOY9eFvmUBXdP4z1tRm3CO9ka0oOZPxr8vQVcvcqjj+ukGTUL+A3Z38AiIFK6uvfPTsTlTCZlpJ6iglFz2LxQ0D0ns12HmliQBgLicSJulWSxHXeWAPPFL0w2ADtbtWdLqjCOT6530jnJajBT+3Q5YUdyCWkrQb4hEqrMZ885Aj6ZRUvcH/bCVjgZk2zg2gwYDfE6lCgOlgjBSoHys1SLTzZkKRubQ44SUhSVJbEm+WvSyJsJOJ3NDTNXCTwtwKv6mL4tZU8N9yAZmpX9uiQ+eNOAInl+81UmGPX+X4JfojU14emysJZQdr6Z2I/DwA==",
+  "base64",
+);
+
+const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
+/** A module with only a code section, which has one function without locals. */
+const moduleWith = (code) => Uint8Array.from([...HEADER, 10, code.length + 3, 1, code.length + 1, 0, ...code]);
+
+test("an LZMA file is decompressed", () => {
+  assert.equal(new TextDecoder().decode(decompress(PACKED)), TEXT);
+});
+
+test("a truncated file and an error page are rejected", () => {
+  assert.throws(() => decompress(PACKED.subarray(0, -20)), /damaged/);
+  assert.throws(() => decompress(Buffer.from("<!doctype html><title>Not found</title>")), /not a supported/);
+});
+
+test("opcodes and their immediates go into separate streams", () => {
+  const streams = toStreams(moduleWith([0x20, 5, 0x41, 7, 0x20, 6, 0x41, 8, 0x0b]));
+  assert.deepEqual([...streams.slice(-9)], [0x20, 0x41, 0x20, 0x41, 0x0b, 5, 6, 7, 8]);
+});
+
+test("unknown instructions and truncated modules survive the round trip", () => {
+  let seed = 1;
+  const random = (below) => (seed = (seed * 48271) % 2147483647) % below;
+  for (let round = 0; round < 2000; round++) {
+    const whole = moduleWith(Array.from({ length: random(100) }, () => random(256)));
+    for (const wasm of [whole, whole.slice(0, random(whole.length))]) assert.deepEqual(fromStreams(toStreams(wasm)), wasm);
+  }
+});
