@@ -13,6 +13,7 @@
 mod entry;
 mod iter;
 mod set;
+pub mod visits;
 
 use std::borrow::Borrow;
 use std::cmp::Ordering;
@@ -131,6 +132,7 @@ impl<K: Clone, V: Clone> BTreeMap<K, V> {
 
     /// Retains only the entries for which `keep` returns `true`.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
+        visits::add(self.len);
         for chunk in &mut self.chunks {
             chunk.retain_mut(|(key, value)| keep(key, value));
         }

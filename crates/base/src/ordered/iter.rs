@@ -3,7 +3,7 @@
 use std::iter::FusedIterator;
 use std::{slice, vec};
 
-use super::{BTreeMap, Chunk, Position};
+use super::{BTreeMap, Chunk, Position, visits};
 
 /// An iterator over a map's entries, in key order.
 pub struct Iter<'a, K, V> {
@@ -72,6 +72,7 @@ macro_rules! walk {
         impl<$($life,)? K $(: $bound)?, V $(: $bound)?> Iterator for $name<$($life,)? K, V> {
             type Item = $item;
             fn next(&mut self) -> Option<$item> {
+                visits::add(1);
                 loop {
                     if let Some(entry) = self.front.next() {
                         return Some($out(entry));
@@ -93,6 +94,7 @@ macro_rules! walk {
             for $name<$($life,)? K, V>
         {
             fn next_back(&mut self) -> Option<$item> {
+                visits::add(1);
                 loop {
                     if let Some(entry) = self.back.next_back() {
                         return Some($out(entry));
