@@ -1,13 +1,28 @@
 //! `cargo xtask bench`: measures how fast Pods are scheduled and started, natively or in Chromium,
-//! and how responsive the page is.
+//! and how responsive the page is. With `--against`, compares the working tree with a commit.
+
+mod browser;
+mod builds;
+mod compare;
+mod driver;
+mod native;
+mod options;
+mod plan;
+mod report;
+mod scenario;
+// Depending on `cluster` would make every xtask command compile the simulator first.
+#[path = "../../cluster/src/bench/workload.rs"]
+mod workload;
 
 use std::ffi::OsString;
 
-use anyhow::Result;
+use anyhow::{Result, bail, ensure};
 use lexopt::prelude::*;
 
 use crate::server::Server;
 use crate::{build, process, tools};
+use options::Options;
+use report::Platform;
 
 /// The default cluster sizes as (nodes, Pods), matching the tables in the performance docs.
 const SIZES: [(u32, u32); 5] =
@@ -17,20 +32,41 @@ const SIZES: [(u32, u32); 5] =
 /// several sizes).
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut nodes, mut pods, mut browser, mut json) = (None, None, false, false);
-    let mut felt = None;
+    let (mut native, mut page_parts) = (false, None);
+    let (mut options, mut comparison_flag) = (Options::default(), None);
     while let Some(arg) = args.next()? {
         match arg {
             Long("browser") => browser = true,
+            Long("native") => native = true,
             Long("json") => json = true,
-            Long("page") => felt = Some(Vec::new()),
-            Value(part) if felt.is_some() => felt.get_or_insert_default().push(part),
+            Long("page") => page_parts = Some(Vec::new()),
+            Value(part) if page_parts.is_some() => page_parts.get_or_insert_default().push(part),
             Long("nodes") => nodes = Some(args.value()?.parse::<u32>()?),
             Long("pods") => pods = Some(args.value()?.parse::<u32>()?),
+            Long(name) => options.set(comparison_flag.insert(name.to_owned()), &mut args)?,
             other => return Err(other.unexpected().into()),
         }
     }
-    if let Some(parts) = felt {
-        return as_felt(&parts);
+    ensure!(!(native && browser), "choose either --native or --browser");
+    if let Some(against) = &options.against {
+        ensure!(
+            nodes.or(pods).is_none() && page_parts.is_none(),
+            "--against doesn't take --nodes, --pods or --page; select sizes with --min-pods and --max-pods"
+        );
+        let platforms = [(!browser, Platform::Native), (!native, Platform::Chromium)];
+        let platforms = platforms.map(|(is_wanted, platform)| is_wanted.then_some(platform));
+        return compare::run(
+            against,
+            &options,
+            &Vec::from_iter(platforms.into_iter().flatten()),
+            json,
+        );
+    }
+    if let Some(name) = comparison_flag {
+        bail!("--{name} needs --against COMMIT");
+    }
+    if let Some(parts) = page_parts {
+        return page(&parts);
     }
     let sizes = match (nodes, pods) {
         (None, None) => SIZES.to_vec(),
@@ -50,7 +86,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
 
 /// Measures the user-visible performance of the built page. `parts` selects benchmarks from
 /// `figures.mjs`; empty means all.
-fn as_felt(parts: &[OsString]) -> Result<()> {
+fn page(parts: &[OsString]) -> Result<()> {
     tools::node_packages()?;
     let mut node = process::command("node");
     node.env("CHROME", tools::chromium()?).arg("tests/browser/figures.mjs");

@@ -79,8 +79,8 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "bench",
-        options: "[--browser] [--nodes N] [--pods M] [--json]",
-        about: "benchmark starting M Pods on N nodes, natively or in Chromium",
+        options: "[--browser] [--nodes N] [--pods M] [--json] [--against COMMIT]",
+        about: "benchmark starting M Pods on N nodes, natively or in Chromium, or compare with a commit",
         run: bench::run,
     },
     Command {

@@ -51,9 +51,8 @@ pub fn main(args: &Args) -> Result<()> {
     let mut scale = Scale::with_workload(nodes, pods, seed, manifests);
     let (wall_s, virtual_s) = timed(&mut scale, fill)?;
     let (pods_per_s, peak_bytes) = (pods as f64 / wall_s, peak_bytes());
-    scale.settle().map_err(|why| anyhow!(why))?;
     // The idle run covers a different span each time, so the later phases start from a copy.
-    let settled = (args.rollout || args.node_loss).then(|| scale.clone());
+    let started = (args.rollout || args.node_loss).then(|| scale.clone());
     let idle_speed = idle_speed(&mut scale);
     if !args.json {
         eprintln!(
@@ -71,12 +70,13 @@ pub fn main(args: &Args) -> Result<()> {
         "virtual_s": round(virtual_s),
         "idle_speed": round(idle_speed),
     });
-    scale = settled.unwrap_or(scale);
+    scale = started.unwrap_or(scale);
     let phases: [(bool, &str, Phase); 2] = [
         (args.rollout, "rollout", Scale::roll_out),
         (args.node_loss, "node_loss", Scale::lose_nodes),
     ];
     for (_, name, phase) in phases.into_iter().filter(|(is_wanted, ..)| *is_wanted) {
+        timed(&mut scale, Scale::settle)?;
         let (wall_s, virtual_s) = timed(&mut scale, phase)?;
         if !args.json {
             eprintln!("{}: {wall_s:.2} s, {virtual_s:.0} virtual s", name.replace('_', " "));

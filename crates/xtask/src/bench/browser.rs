@@ -1,0 +1,98 @@
+//! Runs benchmarks on a built page in Chromium, through `tests/browser/bench-driver.mjs`.
+
+use std::io::{BufRead, BufReader, Write};
+use std::path::PathBuf;
+use std::process::{Child, ChildStdout, Stdio};
+
+use anyhow::{Context, Result, bail, ensure};
+use serde_json::{Value, json};
+
+use super::driver::{Driver, number};
+use super::plan::{Benchmark, Case};
+use super::scenario;
+use crate::server::{Server, Site};
+use crate::{process, tools};
+
+/// The number of moments that the seek benchmark visits.
+const SEEKS: usize = 30;
+
+/// A page that is open in Chromium.
+pub struct Browser {
+    node: Child,
+    replies: BufReader<ChildStdout>,
+    _server: Server,
+}
+
+impl Browser {
+    /// Serves `dist` and opens it.
+    pub fn open(dist: PathBuf) -> Result<Browser> {
+        ensure!(dist.join("index.html").is_file(), "{} has no index.html", dist.display());
+        let site = Site { dir: dist, prefix: String::new(), csp: false, compress: false };
+        let server = Server::start(&site, 0)?;
+        let mut node = process::command("node");
+        node.args(["tests/browser/bench-driver.mjs", &server.url]);
+        node.env("CHROME", tools::chromium()?).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut node = node.spawn().context("starting node")?;
+        let replies = BufReader::new(node.stdout.take().context("node has no output")?);
+        let mut browser = Browser { node, replies, _server: server };
+        // Waiting for the page keeps its startup out of the other build's measurements.
+        browser.reply()?;
+        Ok(browser)
+    }
+
+    fn ask(&mut self, job: &Value) -> Result<Value> {
+        writeln!(self.node.stdin.as_mut().context("node has no input")?, "{job}")?;
+        self.reply()
+    }
+
+    fn reply(&mut self) -> Result<Value> {
+        let mut line = String::new();
+        self.replies.read_line(&mut line)?;
+        let reply: Value = serde_json::from_str(&line).context("the browser driver stopped")?;
+        if let Some(error) = reply["error"].as_str() {
+            bail!("{error}");
+        }
+        Ok(reply)
+    }
+}
+
+impl Drop for Browser {
+    fn drop(&mut self) {
+        // Waiting closes the driver's input, which makes it close Chromium.
+        let _ = self.node.wait();
+    }
+}
+
+impl Driver for Browser {
+    fn scale(&mut self, case: &Case) -> Result<Value> {
+        self.ask(&json!({"kind": "scale", "nodes": case.nodes, "pods": case.pods}))
+    }
+
+    fn traffic(&mut self) -> Result<Value> {
+        // The worker's scale benchmark ends with the traffic benchmark.
+        self.ask(&json!({"kind": "scale", "nodes": 1, "pods": 1}))
+    }
+
+    fn scenario(&mut self, case: &Case) -> Result<f64> {
+        let header = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: bench}\n";
+        let reply = self.ask(&json!({
+            "kind": "scenario",
+            "file": format!("{header}{}", scenario::fields(case)),
+            "startupSeconds": scenario::startup_s(case),
+            "phaseSeconds": scenario::phase_s(case),
+            "statusCommand": scenario::STATUS,
+            "seeks": if case.benchmark == Benchmark::Seek { SEEKS } else { 0 },
+        }))?;
+        scenario::check(case, reply["status"].as_str().unwrap_or_default())?;
+        let field = match case.benchmark {
+            Benchmark::Startup => "startup_s",
+            Benchmark::Seek => "seek_s",
+            _ => "phase_s",
+        };
+        number(&reply, field)
+    }
+
+    fn resilience(&mut self, manifests: &str) -> Result<Option<f64>> {
+        Ok(self.ask(&json!({"kind": "resilience", "manifests": manifests}))?["seconds"].as_f64())
+    }
+}

@@ -1,0 +1,82 @@
+//! The options of `cargo xtask bench --against`.
+
+use std::path::PathBuf;
+
+use anyhow::{Result, bail};
+use lexopt::prelude::*;
+
+use super::plan::{Benchmark, Workload};
+
+/// What to compare, and which benchmarks to run.
+#[derive(Default)]
+pub struct Options {
+    /// The commit to compare the working tree with.
+    pub against: Option<String>,
+    /// The selected benchmarks. Empty means all.
+    pub only: Vec<Benchmark>,
+    /// The selected workload. `None` means both.
+    pub workload: Option<Workload>,
+    /// The smallest size, instead of each benchmark's default.
+    pub min_pods: Option<usize>,
+    /// The largest size, instead of each benchmark's default.
+    pub max_pods: Option<usize>,
+    /// The largest size that the old build runs.
+    pub old_max_pods: Option<usize>,
+    /// Existing builds of the commit.
+    pub old: Prebuilt,
+    /// Existing builds of the working tree.
+    pub new: Prebuilt,
+}
+
+/// Builds that the user supplied.
+#[derive(Default)]
+pub struct Prebuilt {
+    /// The `orrery` binary.
+    pub binary: Option<PathBuf>,
+    /// The directory of the built page.
+    pub dist: Option<PathBuf>,
+}
+
+impl Options {
+    /// Reads the value of the option `--name`.
+    pub fn set(&mut self, name: &str, args: &mut lexopt::Parser) -> Result<()> {
+        match name {
+            "against" => self.against = Some(args.value()?.string()?),
+            "only" => {
+                for word in args.value()?.string()?.split(',') {
+                    self.only.push(one_of(name, word, &Benchmark::ALL)?);
+                }
+            }
+            "workload" => {
+                self.workload = Some(one_of(name, &args.value()?.string()?, &Workload::ALL)?);
+            }
+            "min-pods" => self.min_pods = Some(args.value()?.parse()?),
+            "max-pods" => self.max_pods = Some(args.value()?.parse()?),
+            "old-max-pods" => self.old_max_pods = Some(args.value()?.parse()?),
+            "old-binary" => self.old.binary = Some(existing_path(name, args)?),
+            "old-dist" => self.old.dist = Some(existing_path(name, args)?),
+            "new-binary" => self.new.binary = Some(existing_path(name, args)?),
+            "new-dist" => self.new.dist = Some(existing_path(name, args)?),
+            _ => return Err(Long(name).unexpected().into()),
+        }
+        Ok(())
+    }
+}
+
+fn one_of<T: Copy>(option: &str, word: &str, all: &[(&str, T)]) -> Result<T> {
+    match all.iter().find(|(name, _)| *name == word) {
+        Some((_, value)) => Ok(*value),
+        None => {
+            let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
+            bail!("invalid value {word:?} for --{option}; choose from {}", names.join(", "))
+        }
+    }
+}
+
+fn existing_path(option: &str, args: &mut lexopt::Parser) -> Result<PathBuf> {
+    let path = std::path::absolute(args.value()?)?;
+    if !path.exists() {
+        bail!("--{option} is set to {}, which doesn't exist", path.display());
+    }
+    Ok(path)
+}

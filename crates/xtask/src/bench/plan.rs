@@ -1,0 +1,148 @@
+//! The benchmarks of a comparison, and the sizes at which they run.
+
+use super::options::Options;
+use super::workload;
+
+/// The cluster sizes as (nodes, Pods).
+const SIZES: [(usize, usize); 5] =
+    [(10, 100), (50, 1_000), (500, 5_000), (1_000, 30_000), (5_000, 150_000)];
+
+/// Each benchmark and workload, with its default smallest and largest number of Pods.
+const SCALED: [(Benchmark, Workload, usize, usize); 9] = [
+    (Benchmark::Startup, Workload::Plain, 100, 30_000),
+    (Benchmark::Rollout, Workload::Plain, 100, 5_000),
+    (Benchmark::NodeLoss, Workload::Plain, 1_000, 5_000),
+    (Benchmark::Idle, Workload::Plain, 1_000, 5_000),
+    (Benchmark::Seek, Workload::Plain, 1_000, 1_000),
+    (Benchmark::Startup, Workload::Mixed, 1_000, 1_000),
+    (Benchmark::Rollout, Workload::Mixed, 1_000, 1_000),
+    (Benchmark::NodeLoss, Workload::Mixed, 1_000, 1_000),
+    (Benchmark::Idle, Workload::Mixed, 1_000, 1_000),
+];
+
+/// The benchmarks that have one size, with their nodes and Pods.
+const FIXED: [(Benchmark, Workload, usize, usize); 2] =
+    [(Benchmark::Traffic, Workload::Plain, 3, 10), (Benchmark::Resilience, Workload::Mixed, 3, 8)];
+
+/// What is measured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Benchmark {
+    /// Starting all Pods. With the plain workload, also the peak memory.
+    Startup,
+    /// A rolling restart of every Deployment.
+    Rollout,
+    /// Replacing the Pods of a tenth of the nodes.
+    NodeLoss,
+    /// A cluster in which nothing changes.
+    Idle,
+    /// Seeking to moments of a run with a rollout.
+    Seek,
+    /// Requests through a Service.
+    Traffic,
+    /// The resilience test of one application.
+    Resilience,
+}
+
+impl Benchmark {
+    /// Every benchmark with its name.
+    pub const ALL: [(&str, Benchmark); 7] = [
+        ("startup", Benchmark::Startup),
+        ("rollout", Benchmark::Rollout),
+        ("node-loss", Benchmark::NodeLoss),
+        ("idle", Benchmark::Idle),
+        ("seek", Benchmark::Seek),
+        ("traffic", Benchmark::Traffic),
+        ("resilience", Benchmark::Resilience),
+    ];
+
+    /// Returns the name that `--only` takes.
+    pub fn name(self) -> &'static str {
+        Benchmark::ALL[self as usize].0
+    }
+}
+
+/// The manifests that a cluster runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Workload {
+    /// See [`workload::plain`].
+    Plain,
+    /// See [`workload::mixed`].
+    Mixed,
+}
+
+impl Workload {
+    /// Every workload with its name.
+    pub const ALL: [(&str, Workload); 2] = [("plain", Workload::Plain), ("mixed", Workload::Mixed)];
+
+    /// Returns the name that `--workload` takes.
+    pub fn name(self) -> &'static str {
+        Workload::ALL[self as usize].0
+    }
+}
+
+/// One benchmark at one size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Case {
+    /// What is measured.
+    pub benchmark: Benchmark,
+    /// What the cluster runs.
+    pub workload: Workload,
+    /// The number of nodes.
+    pub nodes: usize,
+    /// The number of Pods.
+    pub pods: usize,
+}
+
+impl Case {
+    /// Returns the workload as one YAML stream.
+    pub fn manifests(&self) -> String {
+        match self.workload {
+            Workload::Plain => workload::plain(self.pods).join("---\n"),
+            Workload::Mixed => workload::mixed(self.pods).concat(),
+        }
+    }
+}
+
+/// Returns the cases that the options select.
+pub fn cases(options: &Options) -> Vec<Case> {
+    let scaled = SCALED.into_iter().flat_map(|(benchmark, workload, min, max)| {
+        let max = options.max_pods.unwrap_or(max.max(options.min_pods.unwrap_or(0)));
+        let min = options.min_pods.unwrap_or(min.min(max));
+        let sizes = SIZES.into_iter().filter(move |(_, pods)| (min..=max).contains(pods));
+        sizes.map(move |(nodes, pods)| (benchmark, workload, nodes, pods))
+    });
+    scaled
+        .chain(FIXED)
+        .map(|(benchmark, workload, nodes, pods)| Case { benchmark, workload, nodes, pods })
+        .filter(|case| options.only.is_empty() || options.only.contains(&case.benchmark))
+        .filter(|case| options.workload.is_none_or(|workload| workload == case.workload))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn check(min_pods: Option<usize>, max_pods: Option<usize>, expected: &[usize]) {
+        let (only, workload) = (vec![Benchmark::NodeLoss], Some(Workload::Plain));
+        let options = Options { only, workload, min_pods, max_pods, ..Options::default() };
+        let sizes: Vec<usize> = cases(&options).iter().map(|case| case.pods).collect();
+        assert_eq!(sizes, expected);
+    }
+
+    #[test]
+    fn size_options_replace_the_default_range() {
+        check(None, None, &[1_000, 5_000]);
+        check(None, Some(150_000), &[1_000, 5_000, 30_000, 150_000]);
+        check(None, Some(100), &[100]);
+        check(Some(150_000), None, &[150_000]);
+        check(Some(5_000), Some(1_000), &[]);
+    }
+
+    #[test]
+    fn names_are_in_declaration_order() {
+        assert!(Benchmark::ALL.iter().all(|(name, benchmark)| benchmark.name() == *name));
+        assert!(Workload::ALL.iter().all(|(name, workload)| workload.name() == *name));
+    }
+}

@@ -1,0 +1,108 @@
+// node tests/browser/bench-driver.mjs URL
+// The browser side of `cargo xtask bench --against`. Opens the page, then reads one JSON job per line and prints one JSON
+// result per line. Each job gets a new worker, with no diagram attached. It sends only messages that older builds know too.
+
+import { createInterface } from "node:readline";
+import { close, open } from "./harness.mjs";
+
+/**
+ * Runs a job in the page.
+ * @param {{ kind: "scale" | "scenario" | "resilience" } & Record<string, any>} job
+ * @returns {Promise<object>}
+ */
+async function runJob(job) {
+  const worker = globalThis.orreryWorker(true);
+  const seconds = () => performance.now() / 1000;
+  let timer;
+
+  /**
+   * Sends commands, and waits until `pick` returns a truthy value for a message.
+   * @template T
+   * @param {object[]} commands
+   * @param {(message: any) => T} pick
+   * @param {number} [secondsMax] The timeout.
+   * @returns {Promise<T>}
+   */
+  const request = (commands, pick, secondsMax = 900) =>
+    new Promise((resolve, reject) => {
+      clearTimeout(timer);
+      timer = setTimeout(() => reject(new Error(`the worker didn't finish within ${secondsMax} s`)), secondsMax * 1000);
+      worker.onerror = ({ message }) => reject(new Error(message));
+      worker.onmessage = ({ data }) => {
+        const error = data.Crashed?.message ?? data.Refused?.reason;
+        if (error) return reject(new Error(error));
+        const picked = pick(data);
+        if (picked) resolve(picked);
+      };
+      for (const command of commands) worker.postMessage(command);
+    });
+
+  async function scale({ nodes, pods }) {
+    return JSON.parse(await request([{ Boot: { start: { Bench: { nodes, pods } } } }], (message) => message.Bench?.json));
+  }
+
+  /** Runs a scenario at full speed. A terminal command prints a marker at the end of each phase. */
+  async function scenario({ file, startupSeconds, phaseSeconds, statusCommand, seeks }) {
+    const line = `sleep ${startupSeconds}; echo @; sleep ${phaseSeconds}; echo @; sleep 1; ${statusCommand}`;
+    const commands = [{ Boot: { start: { File: file } } }, { Terminal: { Run: { id: 1, line } } }, { Clock: { Speed: "Max" } }];
+    const times = [seconds()];
+    let output = "";
+    await request(commands, (message) => {
+      const { text = "", code } = message.Terminal?.Printed ?? {};
+      times.push(...(text.match(/@/g) ?? []).map(seconds));
+      output += text;
+      return Number.isInteger(code);
+    });
+    worker.postMessage({ Clock: "Pause" });
+    const seek_s = seeks > 0 ? await seek(seeks, startupSeconds + phaseSeconds) : undefined;
+    return { startup_s: times[1] - times[0], phase_s: times[2] - times[1], seek_s, status: output.split("@\n").at(-1) };
+  }
+
+  /** Returns the mean time of a seek. Steps of the golden ratio spread the moments evenly, in no order. */
+  async function seek(count, runSeconds) {
+    const begun = seconds();
+    for (let number = 1; number <= count; number++) {
+      const at = Math.round((2 + ((number * 0.618034) % 1) * (runSeconds - 2)) * 1e6);
+      const look = await request([{ Time: { Go: { at } } }], ({ Time }) => Time?.Look?.progress === undefined && Time?.Look, 60);
+      if (look.at !== at) throw new Error(`a seek to ${at} µs ended at ${look.at} µs`);
+    }
+    return (seconds() - begun) / count;
+  }
+
+  async function resilience({ manifests }) {
+    const command = { Resilience: { action: "test-file", fields: [], file: ["app.yaml", manifests] } };
+    const isRunning = (view) => view.some((part) => part.includes("<progress"));
+    const begun = seconds();
+    try {
+      const first = await request([command], (message) => message.Resilience?.View);
+      if (!isRunning(first)) throw new Error("the resilience test didn't start");
+    } catch (error) {
+      if (error.message.includes("unknown variant `Resilience`")) return {};
+      throw error;
+    }
+    await request([], ({ Resilience }) => Resilience?.View && !isRunning(Resilience.View));
+    return { seconds: seconds() - begun };
+  }
+
+  try {
+    await request([], (message) => message.Loaded, 60);
+    // The worker's second module arrives just after it has loaded.
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    return await { scale, scenario, resilience }[job.kind](job);
+  } finally {
+    worker.terminate();
+  }
+}
+
+// With `?bench`, the page runs no cluster of its own, and has loaded all of its code by the end.
+const { page } = await open("", { url: `${process.argv[2]}?bench=1/1` });
+await page.waitForFunction(() => globalThis.__bench !== undefined);
+// Keeps the page's own drawing out of the measurements.
+await page.evaluate(() => (document.documentElement.style.display = "none"));
+console.log("{}");
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const result = await page.evaluate(runJob, JSON.parse(line)).catch((error) => ({ error: error.message.split("\n")[0] }));
+  console.log(JSON.stringify(result));
+}
+await close();
