@@ -300,14 +300,20 @@ pub fn same(a: &dyn Shaped, b: &dyn Shaped) -> bool {
         (Look::Set(a), Look::Set(b)) => same(a, b),
         (Look::Record(a), Look::Record(b)) => same_records(a, b),
         (Look::List(a), Look::List(b)) => {
-            a.count() == b.count() && (0..a.count()).all(|i| same(a.item(i), b.item(i)))
+            let count = a.count();
+            count == b.count()
+                && (count == 0
+                    || std::ptr::addr_eq(a.item(0), b.item(0))
+                    || (0..count).all(|i| same(a.item(i), b.item(i))))
         }
         (Look::Map(a), Look::Map(b)) => {
             let equal = |i| {
                 let ((a_key, a), (b_key, b)) = (a.entry(i), b.entry(i));
                 a_key == b_key && same(a, b)
             };
-            a.count() == b.count() && (0..a.count()).all(equal)
+            let count = a.count();
+            count == b.count()
+                && (count == 0 || std::ptr::eq(a.entry(0).0, b.entry(0).0) || (0..count).all(equal))
         }
         (Look::Bool(a), Look::Bool(b)) => a == b,
         (Look::Int(a), Look::Int(b)) => a == b,
@@ -324,12 +330,12 @@ pub fn same(a: &dyn Shaped, b: &dyn Shaped) -> bool {
 }
 
 /// Returns whether two structs have the same schema and equal fields, with a fast path for
-/// identical pointers.
+/// identical pointers. Starts at the last field, because an object's `status` changes most often.
 pub fn same_records(a: &dyn Record, b: &dyn Record) -> bool {
     let schema = a.schema();
     std::ptr::eq(schema, b.schema())
         && (std::ptr::addr_eq(a, b)
-            || (0..schema.fields.len()).all(|i| {
+            || (0..schema.fields.len()).rev().all(|i| {
                 let (a, b) = (a.field(i), b.field(i));
                 std::ptr::addr_eq(a, b) || same(a, b)
             }))
@@ -668,7 +674,7 @@ fn put_int(value: i64, out: &mut Vec<u8>) {
     let _ = write!(out, "{value}");
 }
 
-/// `ThinVec<api::generated::core::v1::Container>` is `[]v1.Container` in Go.
+/// `List<api::generated::core::v1::Container>` is `[]v1.Container` in Go.
 fn go_name(rust: &str) -> String {
     let (outer, inner) = match rust.split_once('<') {
         Some((outer, rest)) => (outer, rest.strip_suffix('>').unwrap_or(rest)),
@@ -676,7 +682,7 @@ fn go_name(rust: &str) -> String {
     };
     let last = outer.rsplit("::").next().unwrap_or(outer);
     match last {
-        "ThinVec" => format!("[]{}", go_name(inner)),
+        "List" => format!("[]{}", go_name(inner)),
         "Map" if inner.ends_with("Quantity") => "v1.ResourceList".into(),
         "Map" => format!("map[string]{}", go_name(inner)),
         "Box" | "Option" | "Arc" => go_name(inner),

@@ -74,8 +74,10 @@ impl KindInfo {
 }
 
 impl PartialEq for KindInfo {
+    #[inline]
     fn eq(&self, other: &KindInfo) -> bool {
-        (self.group, self.version, self.kind) == (other.group, other.version, other.kind)
+        std::ptr::eq(self, other)
+            || (self.kind, self.group, self.version) == (other.kind, other.group, other.version)
     }
 }
 
@@ -95,7 +97,7 @@ impl Ord for KindInfo {
 
 impl std::hash::Hash for KindInfo {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
-        (self.group, self.version, self.kind).hash(state);
+        self.kind.hash(state);
     }
 }
 
@@ -244,7 +246,7 @@ impl<K: Kind> From<Arc<K>> for Object {
 }
 
 /// An object's namespace and name, as held in a controller's work queue.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Key {
     /// Empty for cluster-scoped objects.
     pub namespace: Str,
@@ -261,6 +263,19 @@ impl Key {
     /// The key of an object with this metadata.
     pub fn of(meta: &ObjectMeta) -> Key {
         Key { namespace: meta.namespace.clone(), name: meta.name.clone() }
+    }
+}
+
+impl Ord for Key {
+    fn cmp(&self, other: &Key) -> std::cmp::Ordering {
+        base::text::compare(&self.namespace, &other.namespace)
+            .then_with(|| base::text::compare(&self.name, &other.name))
+    }
+}
+
+impl PartialOrd for Key {
+    fn partial_cmp(&self, other: &Key) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
     }
 }
 

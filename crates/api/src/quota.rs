@@ -133,7 +133,7 @@ fn raise(sum: &mut Map<Quantity>, other: &Map<Quantity>) {
 /// Returns whether the quota's scopes match a Pod, or a PVC by its VolumeAttributesClass.
 pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
     let selector = quota.spec.scope_selector.as_deref();
-    let terms = selector.map(|selector| &*selector.match_expressions).unwrap_or_default();
+    let terms = selector.map(|selector| selector.match_expressions.as_slice()).unwrap_or_default();
     if quota.spec.scopes.is_empty() && terms.is_empty() {
         return true;
     }

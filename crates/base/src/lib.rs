@@ -3,17 +3,23 @@
 
 pub mod fnv;
 pub mod intern;
+mod list;
 pub mod ordered;
 pub mod rng;
+mod sharded;
 pub mod shared;
 pub mod sort;
+pub mod text;
 pub mod time;
+mod uid_map;
 
 pub use arcstr::{ArcStr as Str, literal as lit};
 pub use intern::intern;
+pub use list::List;
 pub use ordered::{BTreeMap, BTreeSet};
 pub use rng::Rng;
 pub use rustc_hash::{FxHashMap as HashMap, FxHashSet as HashSet};
+pub use sharded::ShardedMap;
 pub use shared::Shared;
-pub use thin_vec::{ThinVec as List, thin_vec as list};
 pub use time::{Duration, Instant};
+pub use uid_map::UidMap;

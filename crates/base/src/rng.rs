@@ -65,15 +65,22 @@ impl Rng {
     /// Returns a random (version 4) UUID as a string.
     pub fn uuid(&mut self) -> String {
         let (a, b) = (self.next_u64(), self.next_u64());
-        format!(
-            "{:08x}-{:04x}-4{:03x}-{:x}{:03x}-{:012x}",
-            a >> 32,
-            (a >> 16) & 0xffff,
-            a & 0xfff,
-            8 + (b >> 62),
-            (b >> 48) & 0xfff,
-            b & 0xffff_ffff_ffff
-        )
+        let variant = (8 + (b >> 62)) << 12 | (b >> 48) & 0xfff;
+        let groups = [(a >> 32, 8), (a >> 16, 4), (0x4000 | a & 0xfff, 4), (variant, 4), (b, 12)];
+        let mut text = String::with_capacity(37);
+        for (number, digits) in groups {
+            crate::text::push_hex(&mut text, number, digits);
+            text.push('-');
+        }
+        text.pop();
+        text
+    }
+
+    /// Returns 64 random hexadecimal digits, like a SHA-256 digest.
+    pub fn digest(&mut self) -> String {
+        let mut text = String::with_capacity(64);
+        (0..4).for_each(|_| crate::text::push_hex(&mut text, self.next_u64(), 16));
+        text
     }
 }
 

@@ -28,6 +28,8 @@ impl<T> Shared<T> {
 
 impl<T> Deref for Shared<T> {
     type Target = T;
+
+    #[inline]
     fn deref(&self) -> &T {
         &self.0
     }

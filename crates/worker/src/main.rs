@@ -19,6 +19,10 @@ thread_local! {
     static CRASHED: Cell<bool> = const { Cell::new(false) };
 }
 
+#[cfg(target_arch = "wasm32")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
 /// The handles and callbacks that schedule the next tick.
 struct Scheduler {
     scope: DedicatedWorkerGlobalScope,

@@ -2,19 +2,9 @@
 
 use base::{List, Str};
 
-/// A compact map with string keys, sorted by key.
-#[derive(PartialEq, Eq, Hash)]
+/// A compact map with string keys, sorted by key. Clones share their entries.
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Map<V>(pub(super) List<(Str, V)>);
-
-impl<V: Clone> Clone for Map<V> {
-    fn clone(&self) -> Map<V> {
-        let mut copy = Map(self.0.clone());
-        if self.is_empty() && self.was_given() {
-            copy.give();
-        }
-        copy
-    }
-}
 
 impl<V> Default for Map<V> {
     fn default() -> Self {
@@ -39,14 +29,50 @@ impl<V> Map<V> {
         self.find(key).ok().map(|i| &self.0[i].1)
     }
 
-    /// The value at `key`, mutably.
-    pub fn get_mut(&mut self, key: &str) -> Option<&mut V> {
-        self.find(key).ok().map(|i| &mut self.0[i].1)
-    }
-
     /// Returns whether the map contains `key`.
     pub fn contains_key(&self, key: &str) -> bool {
         self.find(key).is_ok()
+    }
+
+    /// The number of entries.
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Returns whether the map is empty.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns whether the map was present in the decoded document, even if empty.
+    pub fn was_given(&self) -> bool {
+        self.0.capacity() > 0
+    }
+
+    /// The entries, ordered by key.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Str, &V)> + ExactSizeIterator {
+        self.0.iter().map(|(key, value)| (key, value))
+    }
+
+    /// The keys, in order.
+    pub fn keys(&self) -> impl DoubleEndedIterator<Item = &Str> + ExactSizeIterator {
+        self.0.iter().map(|(key, _)| key)
+    }
+
+    /// The values, ordered by key.
+    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator {
+        self.0.iter().map(|(_, value)| value)
+    }
+
+    fn find(&self, key: &str) -> Result<usize, usize> {
+        self.0.binary_search_by(|(k, _)| base::text::compare(k, key))
+    }
+}
+
+impl<V: Clone> Map<V> {
+    /// The value at `key`, mutably.
+    pub fn get_mut(&mut self, key: &str) -> Option<&mut V> {
+        self.find(key).ok().map(|i| &mut self.0[i].1)
     }
 
     /// Sets `key` and returns the value it had.
@@ -72,46 +98,14 @@ impl<V> Map<V> {
 
     /// Keeps the entries for which `keep` holds.
     pub fn retain(&mut self, mut keep: impl FnMut(&Str, &mut V) -> bool) {
-        self.0.retain_mut(|(key, value)| keep(key, value));
-    }
-
-    /// The number of entries.
-    pub fn len(&self) -> usize {
-        self.0.len()
-    }
-
-    /// Returns whether the map is empty.
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    /// Returns whether the map was present in the decoded document, even if empty.
-    pub fn was_given(&self) -> bool {
-        self.0.capacity() > 0
+        if !self.is_empty() {
+            self.0.retain_mut(|(key, value)| keep(key, value));
+        }
     }
 
     /// Marks the map as present in the document.
     pub fn give(&mut self) {
         self.0.reserve(1);
-    }
-
-    /// The entries, ordered by key.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Str, &V)> + ExactSizeIterator {
-        self.0.iter().map(|(key, value)| (key, value))
-    }
-
-    /// The keys, in order.
-    pub fn keys(&self) -> impl DoubleEndedIterator<Item = &Str> + ExactSizeIterator {
-        self.0.iter().map(|(key, _)| key)
-    }
-
-    /// The values, ordered by key.
-    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator {
-        self.0.iter().map(|(_, value)| value)
-    }
-
-    fn find(&self, key: &str) -> Result<usize, usize> {
-        self.0.binary_search_by(|(k, _)| k.as_str().cmp(key))
     }
 }
 
@@ -154,7 +148,7 @@ impl Map<Str> {
     }
 }
 
-impl<K: Into<Str>, V> FromIterator<(K, V)> for Map<V> {
+impl<K: Into<Str>, V: Clone> FromIterator<(K, V)> for Map<V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(entries: I) -> Map<V> {
         let mut map = Map::new();
         for (key, value) in entries {

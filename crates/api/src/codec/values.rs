@@ -120,7 +120,7 @@ impl<T: Shaped + Clone> Shaped for Arc<T> {
     }
 }
 
-impl<T: Shaped + Default> Shaped for List<T> {
+impl<T: Shaped + Default + Clone> Shaped for List<T> {
     fn look(&self) -> Look<'_> {
         Look::List(self)
     }
@@ -129,7 +129,7 @@ impl<T: Shaped + Default> Shaped for List<T> {
     }
 }
 
-impl<T: Shaped + Default> Sequence for List<T> {
+impl<T: Shaped + Default + Clone> Sequence for List<T> {
     fn count(&self) -> usize {
         self.len()
     }
@@ -138,7 +138,9 @@ impl<T: Shaped + Default> Sequence for List<T> {
     }
     fn restart(&mut self, capacity: usize) {
         self.clear();
-        self.reserve_exact(capacity);
+        if capacity > 0 {
+            self.reserve_exact(capacity);
+        }
     }
     fn add(&mut self) -> &mut dyn Shaped {
         self.push(T::default());
@@ -147,7 +149,7 @@ impl<T: Shaped + Default> Sequence for List<T> {
     }
 }
 
-impl<V: Shaped + Default> Shaped for Map<V> {
+impl<V: Shaped + Default + Clone> Shaped for Map<V> {
     fn look(&self) -> Look<'_> {
         Look::Map(self)
     }
@@ -156,7 +158,7 @@ impl<V: Shaped + Default> Shaped for Map<V> {
     }
 }
 
-impl<V: Shaped + Default> Mapping for Map<V> {
+impl<V: Shaped + Default + Clone> Mapping for Map<V> {
     fn count(&self) -> usize {
         self.len()
     }
