@@ -96,6 +96,8 @@ pub struct ApiServer {
     pub(crate) expiry: expiry::Expiry,
     /// An index of Pod keys by node, for lists that select on `spec.nodeName`.
     pub(crate) by_node: BTreeMap<Str, BTreeSet<Str>>,
+    /// The number of Running Pods in each namespace that has any.
+    pub(crate) running_pods: BTreeMap<Str, usize>,
 }
 
 /// The context of a write request while it is processed.
@@ -147,6 +149,7 @@ pub(crate) fn go_quoted(text: &str) -> String {
 impl Write {
     /// Creates the context for a write that the API server makes itself.
     pub(crate) fn internal(now: Instant, verb: &'static str, actor: Str) -> Write {
+        static NO_USER: std::sync::OnceLock<Arc<UserInfo>> = std::sync::OnceLock::new();
         Write {
             now,
             verb,
@@ -161,7 +164,7 @@ impl Write {
             managed_as: Subresource::None,
             applied: false,
             labels_defaulted: false,
-            user: Arc::default(),
+            user: NO_USER.get_or_init(Arc::default).clone(),
             generated: false,
             is_request: false,
             served: None,
@@ -230,6 +233,7 @@ impl ApiServer {
             measured: None,
             expiry: expiry::Expiry::default(),
             by_node: BTreeMap::new(),
+            running_pods: BTreeMap::new(),
         }
     }
 
@@ -415,6 +419,11 @@ impl ApiServer {
     /// Returns whether any watch events are pending.
     pub fn has_events(&self) -> bool {
         self.hub.has_events()
+    }
+
+    /// Returns the number of Running Pods in a namespace.
+    pub fn pods_running(&self, namespace: &str) -> usize {
+        self.running_pods.get(namespace).copied().unwrap_or(0)
     }
 
     /// Returns the number of open watches.

@@ -20,7 +20,7 @@ pub(crate) fn store(retention: Retention) -> Etcd<Object> {
 }
 
 fn stamp(object: &mut Object, revision: i64) {
-    object.edit().meta_mut().resource_version = revision.to_string().into();
+    object.edit().meta_mut().resource_version = base::text::decimal(revision.unsigned_abs());
 }
 
 /// Returns the size in bytes, which is exact only for kinds that can exceed etcd's size limit.
@@ -134,6 +134,7 @@ impl ApiServer {
         let at = registry::index_of(row.info).expect("the row is registered");
         self.hub.publish(row, at, old, new, revision);
         self.index_node(row, old, new);
+        self.count_running(object.namespace(), old, new);
         self.usage.record(old, new);
         match new {
             Some(new) => self.expiry.note(write.now, new, revision),
@@ -145,6 +146,20 @@ impl ApiServer {
         self.note_change(row, old, new);
         if row.info.group == "admissionregistration.k8s.io" && row.custom.is_none() {
             self.dynamic.update(row.info, object.name(), new);
+        }
+    }
+
+    fn count_running(&mut self, namespace: &Str, old: Option<&Object>, new: Option<&Object>) {
+        let runs = |object: Option<&Object>| {
+            object.and_then(Object::get::<Pod>).is_some_and(|pod| pod.status.phase == "Running")
+        };
+        let (ran, runs) = (runs(old), runs(new));
+        if ran != runs {
+            let count = self.running_pods.entry(namespace.clone()).or_default();
+            *count = if runs { *count + 1 } else { count.saturating_sub(1) };
+            if *count == 0 {
+                self.running_pods.remove(namespace);
+            }
         }
     }
 

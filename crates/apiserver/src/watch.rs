@@ -148,6 +148,7 @@ impl Hub {
             },
         ];
         let mut gone: Option<Object> = None;
+        self.events.reserve(watched.all.len() + 1);
         for id in lists.into_iter().flatten().flatten() {
             let Some(watcher) = self.watchers.get(id) else { continue };
             let matches = |object: &Object| select::matches(row, &watcher.interest, object);
@@ -176,7 +177,7 @@ fn node_of(object: Option<&Object>) -> Option<&Str> {
 /// Returns the final state of an object with the revision of its deletion.
 pub fn stamped(object: Option<&Object>, revision: i64) -> Object {
     let mut object = object.expect("a deletion has a last state").clone();
-    object.edit().meta_mut().resource_version = revision.to_string().into();
+    object.edit().meta_mut().resource_version = base::text::decimal(revision.unsigned_abs());
     object
 }
 

@@ -280,11 +280,7 @@ impl Cluster {
 
     /// Returns the number of Running Pods in the `default` namespace.
     pub fn pods_running(&self) -> usize {
-        let interest = WatchSpec { namespace: "default".into(), ..WatchSpec::all(Pod::INFO) };
-        let pods = self.server.list(&interest).map(|list| list.items).unwrap_or_default();
-        let phase =
-            |object: &api::Object| object.get::<Pod>().is_some_and(|p| p.status.phase == "Running");
-        pods.iter().filter(|object| phase(object)).count()
+        self.server.pods_running("default")
     }
 
     /// Returns the chain of writes that caused a revision, back to a user command, a timer or
@@ -324,14 +320,12 @@ impl Cluster {
 
     /// Adds the writes since the last call to the trace hash.
     fn note_writes(&mut self) {
-        let fresh: Vec<u64> = self
-            .server
-            .writes()
-            .take_while(|record| record.revision > self.traced)
-            .map(fingerprint)
-            .collect();
-        for print in fresh.into_iter().rev() {
-            self.trace = base::fnv::mix(self.trace, print);
+        let mut fresh = self.server.writes().take_while(|record| record.revision > self.traced);
+        if let Some(newest) = fresh.next() {
+            // Most requests write once, and then this allocates nothing.
+            let earlier: Vec<u64> = fresh.map(fingerprint).collect();
+            let prints = earlier.into_iter().rev().chain([fingerprint(newest)]);
+            self.trace = prints.fold(self.trace, base::fnv::mix);
         }
         self.traced = self.server.revision();
     }

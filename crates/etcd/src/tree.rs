@@ -2,6 +2,7 @@
 
 use crate::{End, KeyValue, Range};
 use base::Str;
+use base::text::compare;
 use std::sync::Arc;
 
 /// An index of all keys in bytewise order, each with its latest version and last record number.
@@ -196,7 +197,7 @@ impl<V: Clone> Tree<V> {
 
     /// Returns the index of the chunk that `key` belongs in.
     fn chunk_of(&self, key: &str) -> usize {
-        self.chunks.partition_point(|slot| *slot.first <= *key).saturating_sub(1)
+        self.chunks.partition_point(|slot| compare(&slot.first, key).is_le()).saturating_sub(1)
     }
 
     fn split_if_full(&mut self, number: usize) {
@@ -243,25 +244,29 @@ impl<V> Chunk<V> {
     }
 
     fn search(&self, key: &str) -> Result<usize, usize> {
+        let by_key = |entry: &Entry<V>| compare(&entry.key, key);
         let mark = mark(key, self.shared);
         let low = self.marks.partition_point(|other| *other < mark);
         let equal = self.marks[low..].iter().take_while(|other| **other == mark).count();
-        let by_key = |entry: &Entry<V>| (*entry.key).cmp(key);
         match self.entries[low..low + equal].binary_search_by(by_key) {
             Ok(index) => Ok(low + index),
-            // The key may lack the common prefix, which makes the marks useless, so compare full
-            // keys.
+            Err(index) if self.has_common_prefix(key) => Err(low + index),
+            // Without the common prefix, the marks say nothing about the key's position.
             Err(_) => self.entries.binary_search_by(by_key),
         }
     }
 
+    fn has_common_prefix(&self, key: &str) -> bool {
+        self.entries.first().is_some_and(|first| {
+            key.as_bytes().get(..self.shared) == first.key.as_bytes().get(..self.shared)
+        })
+    }
+
     fn insert(&mut self, index: usize, entry: Entry<V>) {
-        let begins_alike = self.entries.first().is_some_and(|first| {
-            entry.key.as_bytes().get(..self.shared) == first.key.as_bytes().get(..self.shared)
-        });
+        let has_common_prefix = self.has_common_prefix(&entry.key);
         let mark = mark(&entry.key, self.shared);
         self.entries.insert(index, entry);
-        if begins_alike {
+        if has_common_prefix {
             self.marks.insert(index, mark);
         } else {
             self.mark();
@@ -290,15 +295,7 @@ impl<V> Chunk<V> {
 /// Returns eight bytes of `key` starting at `from`, zero-padded, as an integer that preserves key
 /// order.
 fn mark(key: &str, from: usize) -> u64 {
-    let rest = key.as_bytes().get(from..).unwrap_or_default();
-    match rest.first_chunk::<8>() {
-        Some(bytes) => u64::from_be_bytes(*bytes),
-        None => rest
-            .iter()
-            .fold(0, |mark, byte| mark << 8 | u64::from(*byte))
-            .checked_shl(8 * (8 - rest.len()) as u32)
-            .unwrap_or(0),
-    }
+    base::text::prefix(key.as_bytes().get(from..).unwrap_or_default())
 }
 
 #[cfg(test)]

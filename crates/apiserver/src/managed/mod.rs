@@ -217,7 +217,8 @@ pub(crate) fn on_update(
     new: &mut Object,
     last_writer: &dyn Fn() -> Str,
 ) {
-    if write.applied {
+    let is_untracked = |object: &Object| object.meta().managed_fields.is_empty();
+    if write.applied || !write.is_http && is_untracked(new) && is_untracked(old) {
         return;
     }
     let reset = {

@@ -183,9 +183,9 @@ impl Row {
     /// Returns the etcd key of an object.
     pub fn key(&self, namespace: &str, name: &str) -> Str {
         if self.info.namespaced {
-            base_format(&["/registry/", self.prefix, "/", namespace, "/", name])
+            base::text::concat(&["/registry/", self.prefix, "/", namespace, "/", name])
         } else {
-            base_format(&["/registry/", self.prefix, "/", name])
+            base::text::concat(&["/registry/", self.prefix, "/", name])
         }
     }
 
@@ -209,12 +209,6 @@ impl Row {
             None => object.clone(),
         }
     }
-}
-
-fn base_format(parts: &[&str]) -> Str {
-    let mut text = String::with_capacity(parts.iter().map(|part| part.len()).sum());
-    parts.iter().for_each(|part| text.push_str(part));
-    text.into()
 }
 
 /// Returns all built-in registry entries, by group.

@@ -12,6 +12,7 @@ use api::apps::v1::*;
 use api::batch::v1::{Job, JobSpec};
 use api::certificates::v1::CertificateSigningRequest;
 use api::codec::{Record, Value};
+use api::coordination::v1::Lease;
 use api::core::v1::*;
 use api::discovery::v1::EndpointSlice;
 use api::networking::v1::{IPAddress, IngressClass, ServiceCIDR};
@@ -80,6 +81,10 @@ fn frozen(e: &mut Errors, field: &str, same: bool) {
 
 /// Runs the update checks that come after full validation.
 pub fn after(e: &mut Errors, new: &Object, old: &Object, subresource: Subresource) {
+    // Leases have no immutable fields, and are by far the most frequently updated objects.
+    if new.get::<Lease>().is_some() {
+        return;
+    }
     let at = Path::root("spec");
     macro_rules! both {
         ($kind:ty) => {

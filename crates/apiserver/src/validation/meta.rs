@@ -194,5 +194,11 @@ pub fn update(e: &mut Errors, new: &Object, old: &Object) {
     let at_grace = at.child("deletionGracePeriodSeconds");
     let grace = &before.deletion_grace_period_seconds;
     e.immutable(&at_grace, &meta.deletion_grace_period_seconds, grace);
-    common(e, new, &at);
+    // The stored values have passed these checks.
+    let is_unchanged = (&meta.labels, &meta.annotations) == (&before.labels, &before.annotations)
+        && meta.owner_references == before.owner_references
+        && meta.finalizers == before.finalizers;
+    if !is_unchanged {
+        common(e, new, &at);
+    }
 }

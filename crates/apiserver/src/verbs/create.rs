@@ -118,7 +118,7 @@ impl ApiServer {
         let mut name = Str::new();
         for _ in 0..GENERATE_TRIES {
             let suffix = self.names.suffix(object.namespace(), &prefix[..cut]);
-            name = format!("{}{suffix}", &prefix[..cut]).into();
+            name = base::text::concat(&[&prefix[..cut], &suffix]);
             if self.stored(row, object.namespace(), &name).is_none() {
                 return (name, true);
             }
@@ -180,7 +180,7 @@ fn settle_namespace(row: &Row, namespace: &str, object: &mut Object) -> Result<(
         return Ok(());
     }
     if object.namespace().is_empty() {
-        object.edit().meta_mut().namespace = namespace.into();
+        object.edit().meta_mut().namespace = base::intern(namespace);
     } else if !namespace.is_empty() && *object.namespace() != *namespace {
         return Err(errors::bad_request(
             "the namespace of the provided object does not match the namespace sent on the request",
