@@ -3,12 +3,16 @@
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-use api::core::v1::Pod;
+use api::core::v1::{Pod, Service};
 use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, KindInfo, Object};
 use api::selector::Selector;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeMap, BTreeSet, HashMap, Str};
+
+mod store;
+
+use store::{Index, Store};
 
 /// The cached objects of every watched kind. Only lists and watch events update them, never the
 /// component's writes.
@@ -18,6 +22,7 @@ pub struct Caches {
     pub measured: Option<Arc<api::usage::Measurements>>,
     places: HashMap<&'static KindInfo, usize>,
     stores: Vec<Store>,
+    is_pod_index_off: bool,
 }
 
 /// A change to one cached object.
@@ -80,123 +85,15 @@ impl Delta {
     }
 }
 
-#[derive(Clone)]
-struct Store {
-    kind: &'static KindInfo,
-    objects: BTreeMap<Key, Object>,
-    /// Index by owner UID. Objects without a controller are also listed under the empty UID.
-    by_owner: HashMap<Str, BTreeMap<Key, Object>>,
-    /// Pods by node name; unbound ones under the empty name.
-    by_node: BTreeMap<Str, BTreeSet<Key>>,
-    /// Pods by namespace, label and value.
-    by_label: HashMap<(Str, Str, Str), BTreeSet<Key>>,
-    revision: i64,
-    listed: bool,
-}
-
-impl Store {
-    fn new(kind: &'static KindInfo) -> Store {
-        Store {
-            kind,
-            objects: BTreeMap::new(),
-            by_owner: HashMap::default(),
-            by_node: BTreeMap::new(),
-            by_label: HashMap::default(),
-            revision: 0,
-            listed: false,
-        }
-    }
-
-    fn put(&mut self, key: Key, object: Object) -> Option<Object> {
-        let old = self.objects.insert(key.clone(), object.clone());
-        if let Some(old) = &old
-            && same_index(old, &object)
-        {
-            let old = old.clone();
-            self.index_owners(&key, &object);
-            return Some(old);
-        }
-        if let Some(old) = &old {
-            self.unindex(&key, old);
-        }
-        self.index_owners(&key, &object);
-        if let Some(pod) = object.get::<Pod>() {
-            self.by_node.entry(pod.spec.node_name.clone()).or_default().insert(key.clone());
-            for (label, value) in pod.metadata.labels.iter() {
-                let at = (key.namespace.clone(), label.clone(), value.clone());
-                self.by_label.entry(at).or_default().insert(key.clone());
-            }
-        }
-        old
-    }
-
-    fn index_owners(&mut self, key: &Key, object: &Object) {
-        for uid in owner_uids(object) {
-            self.by_owner.entry(uid).or_default().insert(key.clone(), object.clone());
-        }
-    }
-
-    fn remove(&mut self, key: &Key) -> Option<Object> {
-        let old = self.objects.remove(key)?;
-        self.unindex(key, &old);
-        Some(old)
-    }
-
-    fn unindex(&mut self, key: &Key, old: &Object) {
-        for uid in owner_uids(old) {
-            if let Some(owned) = self.by_owner.get_mut(&uid) {
-                owned.remove(key);
-                if owned.is_empty() {
-                    self.by_owner.remove(&uid);
-                }
-            }
-        }
-        if let Some(pod) = old.get::<Pod>() {
-            if let Some(keys) = self.by_node.get_mut(&pod.spec.node_name) {
-                keys.remove(key);
-                if keys.is_empty() {
-                    self.by_node.remove(&pod.spec.node_name);
-                }
-            }
-            for (label, value) in pod.metadata.labels.iter() {
-                let at = (key.namespace.clone(), label.clone(), value.clone());
-                drop_from(&mut self.by_label, &at, key);
-            }
-        }
-    }
-}
-
-/// Returns the keys of an object in the owner index.
-fn owner_uids(object: &Object) -> impl Iterator<Item = Str> {
-    let owners = &object.meta().owner_references;
-    let orphan = !owners.iter().any(|owner| owner.controller == Some(true));
-    owners.iter().map(|owner| owner.uid.clone()).chain(orphan.then(Str::new))
-}
-
-fn same_index(old: &Object, new: &Object) -> bool {
-    let (a, b) = (old.meta(), new.meta());
-    if a.owner_references != b.owner_references {
-        return false;
-    }
-    match (old.get::<Pod>(), new.get::<Pod>()) {
-        (Some(old), Some(new)) => old.spec.node_name == new.spec.node_name && a.labels == b.labels,
-        _ => true,
-    }
-}
-
-fn drop_from<I: std::hash::Hash + Eq>(index: &mut HashMap<I, BTreeSet<Key>>, at: &I, key: &Key) {
-    if let Some(keys) = index.get_mut(at) {
-        keys.remove(key);
-        if keys.is_empty() {
-            index.remove(at);
-        }
-    }
-}
-
 impl Caches {
     /// Empty caches.
     pub fn new() -> Caches {
         Caches::default()
+    }
+
+    /// Creates empty caches for a component that finds Pods only by name, never by owner, node or label.
+    pub fn without_pod_indexes() -> Caches {
+        Caches { is_pod_index_off: true, ..Caches::default() }
     }
 
     fn store(&self, kind: &'static KindInfo) -> Option<&Store> {
@@ -207,7 +104,7 @@ impl Caches {
         let next = self.stores.len();
         let at = *self.places.entry(kind).or_insert(next);
         if at == next {
-            self.stores.push(Store::new(kind));
+            self.stores.push(Store::new(kind, !(self.is_pod_index_off && kind == Pod::INFO)));
         }
         &mut self.stores[at]
     }
@@ -225,7 +122,7 @@ impl Caches {
         store.listed = true;
         let names: BTreeSet<Key> = objects.iter().map(|object| Key::of(object.meta())).collect();
         let gone: Vec<Key> =
-            store.objects.keys().filter(|key| !names.contains(key)).cloned().collect();
+            store.by_key.keys().filter(|key| !names.contains(key)).cloned().collect();
         let mut deltas = Vec::new();
         for key in gone {
             let old = store.remove(&key);
@@ -282,12 +179,12 @@ impl Caches {
 
     /// An object of any kind.
     pub fn object(&self, kind: &'static KindInfo, key: &Key) -> Option<&Object> {
-        self.store(kind)?.objects.get(key)
+        self.store(kind)?.get(key)
     }
 
     /// All objects of a kind, ordered by key.
     pub fn objects(&self, kind: &'static KindInfo) -> impl Iterator<Item = &Object> {
-        self.store(kind).into_iter().flat_map(|store| store.objects.values())
+        self.store(kind).into_iter().flat_map(|store| store.objects(Some(&store.by_key)))
     }
 
     /// The objects of a kind in one namespace, ordered by name.
@@ -296,14 +193,14 @@ impl Caches {
         kind: &'static KindInfo,
         namespace: &'a str,
     ) -> impl Iterator<Item = &'a Object> {
-        self.store(kind).into_iter().flat_map(move |store| range(store, namespace))
+        self.store(kind)
+            .into_iter()
+            .flat_map(move |store| store.in_namespace(&store.by_key, namespace))
     }
 
     /// Returns the objects with an owner reference to this UID, ordered by kind and then key.
     pub fn dependents<'a>(&'a self, uid: &'a str) -> impl Iterator<Item = &'a Object> {
-        self.stores
-            .iter()
-            .flat_map(move |store| store.by_owner.get(uid).into_iter().flat_map(BTreeMap::values))
+        self.stores.iter().flat_map(move |store| store.objects(store.by_owner.get(uid)))
     }
 
     /// The cached kinds, in the order of their first listing.
@@ -313,16 +210,8 @@ impl Caches {
 
     /// How many objects of a kind are cached.
     pub fn count(&self, kind: &'static KindInfo) -> usize {
-        self.store(kind).map_or(0, |store| store.objects.len())
+        self.store(kind).map_or(0, |store| store.by_key.len())
     }
-}
-
-fn range<'a>(store: &'a Store, namespace: &'a str) -> impl Iterator<Item = &'a Object> {
-    store
-        .objects
-        .range(Key::new(namespace, "")..)
-        .take_while(move |(key, _)| key.namespace == namespace)
-        .map(|(_, object)| object)
 }
 
 fn newest(a: Object, b: Object) -> Object {
@@ -361,24 +250,29 @@ impl<'a, K: Kind> Lister<'a, K> {
 
     /// The untyped object with this key.
     pub fn object(self, key: &Key) -> Option<&'a Object> {
-        self.store?.objects.get(key)
+        self.store?.get(key)
     }
 
     /// The object called `name` in `namespace`.
     pub fn named(self, namespace: &str, name: &str) -> Option<&'a K> {
-        self.get(&Key::new(namespace, name))
+        self.get(&Key::new(base::intern(namespace), name))
+    }
+
+    /// The cluster-scoped object called `name`.
+    pub fn global(self, name: &Str) -> Option<&'a K> {
+        self.get(&Key::new(Str::new(), name.clone()))
     }
 
     /// All objects, ordered by key.
     pub fn all(self) -> impl Iterator<Item = &'a K> {
-        self.store.into_iter().flat_map(|store| store.objects.values()).filter_map(Object::get)
+        self.keyed(self.store.map(|store| &store.by_key))
     }
 
     /// The objects of a namespace, ordered by name.
     pub fn in_namespace(self, namespace: &'a str) -> impl Iterator<Item = &'a K> {
         self.store
             .into_iter()
-            .flat_map(move |store| range(store, namespace))
+            .flat_map(move |store| store.in_namespace(&store.by_key, namespace))
             .filter_map(Object::get)
     }
 
@@ -391,18 +285,21 @@ impl<'a, K: Kind> Lister<'a, K> {
 
     /// Returns the objects with any owner reference to this UID, ordered by key.
     pub fn dependents_of(self, uid: &str) -> impl Iterator<Item = &'a K> {
-        let owned = self.store.and_then(|store| store.by_owner.get(uid));
-        owned.into_iter().flat_map(BTreeMap::values).filter_map(Object::get)
+        self.keyed(self.store.and_then(|store| store.by_owner.get(uid)))
+    }
+
+    /// Returns the number of objects with any owner reference to this UID.
+    pub fn count_dependents(self, uid: &str) -> usize {
+        self.store.and_then(|store| store.by_owner.get(uid)).map_or(0, BTreeMap::len)
     }
 
     /// The objects of a namespace that have no controller, ordered by name.
     pub fn orphans_in(self, namespace: &'a str) -> impl Iterator<Item = &'a K> {
-        let orphans = self.store.and_then(|store| store.by_owner.get(""));
+        let orphans = self.store.and_then(|store| Some((store, store.by_owner.get("")?)));
         orphans
             .into_iter()
-            .flat_map(move |orphans| orphans.range(Key::new(namespace, "")..))
-            .take_while(move |(key, _)| key.namespace == namespace)
-            .filter_map(|(_, object)| object.get())
+            .flat_map(move |(store, orphans)| store.in_namespace(orphans, namespace))
+            .filter_map(Object::get)
     }
 
     /// Pods bound to a node, ordered by key; the empty name gives the unbound ones.
@@ -418,7 +315,7 @@ impl<'a, K: Kind> Lister<'a, K> {
 
     /// Returns the number of Pods bound to a node.
     pub fn count_on_node(self, node: &str) -> usize {
-        self.store.and_then(|store| store.by_node.get(node)).map_or(0, BTreeSet::len)
+        self.store.and_then(|store| store.by_node.get(node)).map_or(0, BTreeMap::len)
     }
 
     /// Returns the objects in a namespace that match the selector, ordered by name.
@@ -431,17 +328,19 @@ impl<'a, K: Kind> Lister<'a, K> {
     ) -> impl Iterator<Item = &'a K> {
         let narrow = self.narrowest(namespace, selector);
         let wide = if narrow.is_some() { None } else { self.store };
+        // The index for a selector with one requirement holds exactly the Pods that match.
+        let is_exact = narrow.is_some() && selector.requirements().len() == 1;
         self.keyed(narrow.flatten())
             .chain(
                 wide.into_iter()
-                    .flat_map(move |store| range(store, namespace))
+                    .flat_map(move |store| store.in_namespace(&store.by_key, namespace))
                     .filter_map(Object::get),
             )
-            .filter(|object| crate::owner::selects(selector, object.meta()))
+            .filter(move |object| is_exact || crate::owner::selects(selector, object.meta()))
     }
 
     /// The smallest index set that covers the selector; `Some(None)` if nothing can match.
-    fn narrowest(self, namespace: &str, selector: &Selector) -> Option<Option<&'a BTreeSet<Key>>> {
+    fn narrowest(self, namespace: &str, selector: &Selector) -> Option<Option<&'a Index>> {
         let store = self.store?;
         if selector.is_nothing() {
             return Some(None);
@@ -449,11 +348,11 @@ impl<'a, K: Kind> Lister<'a, K> {
         if *store.kind != *Pod::INFO {
             return None;
         }
-        let mut best: Option<Option<&'a BTreeSet<Key>>> = None;
+        let mut best: Option<Option<&'a Index>> = None;
         for requirement in selector.requirements() {
             let label = requirement.key();
             let Some(value) = selector.exact(label) else { continue };
-            let at = (Str::from(namespace), label.clone(), value.clone());
+            let at = (base::intern(namespace), label.clone(), value.clone());
             let Some(keys) = store.by_label.get(&at) else { return Some(None) };
             if best.flatten().is_none_or(|best| keys.len() < best.len()) {
                 best = Some(Some(keys));
@@ -462,9 +361,27 @@ impl<'a, K: Kind> Lister<'a, K> {
         best
     }
 
-    fn keyed(self, keys: Option<&'a BTreeSet<Key>>) -> impl Iterator<Item = &'a K> {
-        let objects = self.store.map(|store| &store.objects);
-        keys.into_iter().flatten().filter_map(move |key| objects?.get(key)?.get())
+    fn keyed(self, keys: Option<&'a Index>) -> impl Iterator<Item = &'a K> {
+        self.store.into_iter().flat_map(move |store| store.objects(keys)).filter_map(Object::get)
+    }
+}
+
+impl<'a> Lister<'a, Service> {
+    /// Returns the Services whose selector matches a Pod with this metadata, ordered by name.
+    pub fn selecting(self, pod: &ObjectMeta) -> Vec<&'a Service> {
+        let Some(store) = self.store.filter(|store| !store.by_label.is_empty()) else {
+            return Vec::new();
+        };
+        let mut found = Vec::new();
+        for (label, value) in pod.labels.iter() {
+            let at = (pod.namespace.clone(), label.clone(), value.clone());
+            found.extend(self.keyed(store.by_label.get(&at)).filter(|service| {
+                let mut selector = service.spec.selector.iter();
+                selector.all(|(label, value)| pod.labels.get(label) == Some(value))
+            }));
+        }
+        base::sort::by(&mut found, |a, b| a.metadata.name.cmp(&b.metadata.name));
+        found
     }
 }
 

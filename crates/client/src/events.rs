@@ -10,9 +10,10 @@ use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, Object};
 use api::time::{MicroTime, Time};
 use api::wire::{Answer, Cause, Patch, Reply, Request, Trigger, Verb};
-use base::{BTreeMap, Duration, HashMap, Instant, List, Str};
+use base::{Duration, Instant, Str};
 use std::sync::Arc;
 
+use crate::lru::Lru;
 use crate::plan::EventSpec;
 
 /// Events with the same object and reason are aggregated at this many distinct messages.
@@ -42,7 +43,7 @@ pub struct Recorder {
     outgoing: Vec<(u64, Request)>,
 }
 
-/// A cached event, written or pending. Its text is kept only while a request may need it.
+/// A cached event, written or pending. The text of a repeat is kept until it is written.
 #[derive(Clone, Debug)]
 struct CachedEvent {
     name: Str,
@@ -58,7 +59,7 @@ struct CachedEvent {
 #[derive(Clone, Debug)]
 struct Group {
     /// At most [`MESSAGES_MAX`] hashes.
-    messages: List<u64>,
+    messages: Vec<u64>,
     last: Instant,
 }
 
@@ -78,15 +79,15 @@ impl Recorder {
     ) -> Recorder {
         let (component, host) = (component.into(), host.into());
         Recorder {
-            seed: hash(&[&component, &host]),
+            seed: name_seed(&component, &host),
             component,
             host,
             series: false,
             manager: manager.into(),
             said: 0,
-            known: Lru::default(),
-            groups: Lru::default(),
-            budgets: Lru::default(),
+            known: Lru::new(CACHE_SIZE),
+            groups: Lru::new(CACHE_SIZE),
+            budgets: Lru::new(CACHE_SIZE),
             outgoing: Vec::new(),
         }
     }
@@ -104,7 +105,7 @@ impl Recorder {
     /// Limits the event cache to `max` entries. An event that repeats after eviction is recorded as
     /// new.
     pub fn remembering(mut self, max: usize) -> Recorder {
-        (self.known.max, self.groups.max, self.budgets.max) = (max, max, max);
+        (self.known, self.groups, self.budgets) = (Lru::new(max), Lru::new(max), Lru::new(max));
         self
     }
 
@@ -132,8 +133,11 @@ impl Recorder {
             event.action = action.into();
             event.related = related.map(Box::new);
             self.observe_series(now, event, cause);
-        } else if let Some(event) = self.admit(now, event) {
-            self.observe(now, event, cause);
+        } else {
+            let group = group_key(&event);
+            if self.admit(now, group, &mut event) {
+                self.observe(now, group, event, cause);
+            }
         }
     }
 
@@ -204,10 +208,9 @@ impl Recorder {
         }
     }
 
-    /// Aggregates the event with similar ones. Returns `None` if the spam filter drops it.
-    fn admit(&mut self, now: Instant, mut event: Event) -> Option<Event> {
-        let group =
-            self.groups.entry(group_key(&event), || Group { messages: List::new(), last: now });
+    /// Aggregates the event with similar ones. Returns `false` if the spam filter drops it.
+    fn admit(&mut self, now: Instant, group: u64, event: &mut Event) -> bool {
+        let group = self.groups.entry(group, || Group { messages: Vec::new(), last: now });
         if now - group.last > AGGREGATION {
             group.messages.clear();
         }
@@ -239,20 +242,17 @@ impl Recorder {
         budget.tokens = (budget.tokens + refill).min(BURST);
         budget.at = now;
         if budget.tokens < 1.0 {
-            return None;
+            return false;
         }
         budget.tokens -= 1.0;
-        Some(event)
+        true
     }
 
-    fn observe(&mut self, now: Instant, event: Event, cause: Cause) {
-        let combined = event.reporting_component.is_empty();
-        let text = if combined { group_key(&event) } else { 0 };
-        let about = &event.involved_object;
-        let token = if combined {
-            text ^ 1
-        } else {
-            hash_more(group_key(&event), &[&about.field_path, &event.message])
+    fn observe(&mut self, now: Instant, group: u64, event: Event, cause: Cause) {
+        let is_combined = event.reporting_component.is_empty();
+        let token = match is_combined {
+            true => group ^ 1,
+            false => hash_more(group, &[&event.involved_object.field_path, &event.message]),
         };
         if let Some(known) = self.known.get(token) {
             known.count += 1;
@@ -295,13 +295,15 @@ impl Recorder {
     fn begin(&mut self, now: Instant, token: u64, mut event: Event, cause: Cause) {
         self.said += 1;
         let nanos = now.unix_micros() as u64 * 1000 + hash_more(self.seed ^ self.said, &[]) % 1000;
-        let name: Str = format!("{}.{nanos:016x}", event.involved_object.name).into();
+        let mut suffix = String::with_capacity(16);
+        base::text::push_hex(&mut suffix, nanos, 16);
+        let name = base::text::concat(&[&event.involved_object.name, ".", &suffix]);
         Arc::make_mut(&mut event.metadata).name = name.clone();
         let first = event.first_timestamp;
-        let event = Some(Box::new(event));
+        let request = Request::create(Object::new(event)).by(self.manager.clone(), cause.clone());
         let (busy, stale, in_series) = (true, false, false);
-        let known = CachedEvent { name, count: 1, busy, stale, first, in_series, event, cause };
-        let request = create(&known, &self.manager);
+        let known =
+            CachedEvent { name, count: 1, busy, stale, first, in_series, event: None, cause };
         self.known.insert(token, known);
         self.outgoing.push((token, request));
     }
@@ -355,62 +357,26 @@ fn group_key(event: &Event) -> u64 {
     ])
 }
 
+/// Returns the seed for the last digits of a recorder's Event names.
+fn name_seed(component: &str, host: &str) -> u64 {
+    let add = |hash, part: &str| base::fnv::mix(base::fnv::extend(hash, part.as_bytes()), 0xff);
+    hash_more(add(add(base::fnv::OFFSET_64, component), host), &[])
+}
+
 fn hash(parts: &[&Str]) -> u64 {
     hash_more(base::fnv::OFFSET_64, parts)
 }
 
-/// Hashes the strings with FNV-1a, terminating each with a byte that is invalid in UTF-8.
+/// Hashes the strings eight bytes at a time, with the same result on every platform.
 fn hash_more(start: u64, parts: &[&Str]) -> u64 {
     let mut hash = start;
     for part in parts {
-        hash = base::fnv::extend(hash, part.as_bytes());
-        hash = base::fnv::mix(hash, 0xff);
+        for word in part.as_bytes().chunks(8).map(base::text::prefix).chain([part.len() as u64]) {
+            hash = (hash ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+            hash ^= hash >> 32;
+        }
     }
     hash ^ (hash >> 29).wrapping_mul(0xbf58_476d_1ce4_e5b9)
-}
-
-/// An LRU cache with at most `max` entries.
-#[derive(Clone, Debug)]
-struct Lru<V> {
-    values: HashMap<u64, (u64, V)>,
-    order: BTreeMap<u64, u64>,
-    clock: u64,
-    max: usize,
-}
-
-impl<V> Default for Lru<V> {
-    fn default() -> Lru<V> {
-        Lru { values: HashMap::default(), order: BTreeMap::new(), clock: 0, max: CACHE_SIZE }
-    }
-}
-
-impl<V> Lru<V> {
-    fn get(&mut self, key: u64) -> Option<&mut V> {
-        let (stamp, value) = self.values.get_mut(&key)?;
-        self.clock += 1;
-        self.order.remove(stamp);
-        self.order.insert(self.clock, key);
-        *stamp = self.clock;
-        Some(value)
-    }
-
-    fn insert(&mut self, key: u64, value: V) {
-        if self.values.len() >= self.max
-            && let Some((_, oldest)) = self.order.pop_first()
-        {
-            self.values.remove(&oldest);
-        }
-        self.clock += 1;
-        self.order.insert(self.clock, key);
-        self.values.insert(key, (self.clock, value));
-    }
-
-    fn entry(&mut self, key: u64, new: impl FnOnce() -> V) -> &mut V {
-        if !self.values.contains_key(&key) {
-            self.insert(key, new());
-        }
-        self.get(key).expect("the entry was just inserted")
-    }
 }
 
 #[cfg(test)]

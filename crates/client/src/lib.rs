@@ -6,6 +6,7 @@ pub mod cloud;
 pub mod component;
 pub mod events;
 pub mod leader;
+mod lru;
 pub mod owner;
 pub mod plan;
 pub mod queue;

@@ -35,6 +35,8 @@ pub struct Runner {
     listed: Vec<bool>,
     caches: Caches,
     slots: Vec<Slot>,
+    /// For each controller, when it next has work. This spares visiting every [`Slot`] on every input.
+    due: Vec<Due>,
     flights: HashMap<u64, InFlight>,
     next_id: u64,
     expectations: Expectations,
@@ -45,8 +47,28 @@ pub struct Runner {
     exited: bool,
 }
 
+/// When a controller next has work.
+#[derive(Clone, Copy)]
+enum Due {
+    /// Its queue or its plans may have changed since it last ran.
+    Now,
+    At(Instant),
+    Never,
+}
+
+impl Due {
+    fn has_come(self, now: Instant) -> bool {
+        match self {
+            Due::Now => true,
+            Due::At(at) => at <= now,
+            Due::Never => false,
+        }
+    }
+}
+
 #[derive(Clone)]
 struct Slot {
+    name: Str,
     logic: Box<dyn Reconcile>,
     queue: WorkQueue<Key>,
     triggers: HashMap<Key, Trigger>,
@@ -55,14 +77,16 @@ struct Slot {
     resync: Option<Instant>,
     /// Per-key rate limiter state: the time at which each key's burst allowance is full again.
     rate_limits: HashMap<Key, Instant>,
+    /// The number of rate limiter entries at which the expired ones are next pruned.
+    rate_limits_max: usize,
 }
 
 /// The minimum average interval between reconciles of one key.
 const RECONCILE_INTERVAL_MIN: Duration = Duration::millis(50);
 /// The rate limiter's burst size.
 const RECONCILE_BURST: i64 = 32;
-/// Expired rate limiter entries are pruned at this many keys.
-const RATE_LIMITED_KEYS_MAX: usize = 4_096;
+/// Expired rate limiter entries are kept while there are fewer keys than this.
+const RATE_LIMITED_KEYS_MIN: usize = 256;
 
 /// A plan in progress.
 #[derive(Clone)]
@@ -148,7 +172,11 @@ impl Component for Runner {
         if !self.working {
             return election;
         }
-        let slots = self.slots.iter().flat_map(|slot| [slot.queue.next_wake(), slot.resync]);
+        let slots = self.due.iter().zip(&self.slots).map(|(due, slot)| match due {
+            Due::Now => slot.next_wake(),
+            Due::At(at) => Some(*at),
+            Due::Never => None,
+        });
         slots.chain([election, self.expectations.deadline()]).flatten().min()
     }
 }
@@ -171,8 +199,10 @@ impl Runner {
                 }
             }
         }
-        let slots = controllers.into_iter().map(|logic| Slot::new(logic, &name)).collect();
+        let slots: Vec<Slot> =
+            controllers.into_iter().map(|logic| Slot::new(logic, &name)).collect();
         Runner {
+            due: vec![Due::Now; slots.len()],
             listed: vec![false; kinds.len()],
             named: kinds.len(),
             kinds,
@@ -223,6 +253,7 @@ impl Runner {
         self.listed = vec![false; self.named];
         self.caches = Caches::new();
         self.flights.clear();
+        self.due.fill(Due::Now);
         self.expectations = Expectations::default();
         self.working = false;
         self.exited = false;
@@ -258,7 +289,10 @@ impl Runner {
         for &at in &self.readers[watch] {
             let slot = &mut self.slots[at];
             slot.logic.on_delta(&cx, delta, &mut queue);
-            slot.enqueue(now, &mut queue, trigger);
+            if !queue.now.is_empty() || !queue.later.is_empty() {
+                slot.enqueue(now, &mut queue, trigger);
+                self.due[at] = Due::Now;
+            }
         }
         let ready = self.expectations.on_change(delta);
         self.release(ready);
@@ -267,6 +301,7 @@ impl Runner {
     fn release(&mut self, ready: Vec<(usize, Key)>) {
         for (slot, key) in ready {
             self.slots[slot].queue.done(&key);
+            self.due[slot] = Due::Now;
         }
     }
 
@@ -285,11 +320,21 @@ impl Runner {
             let expired = self.expectations.expired(now);
             self.release(expired);
             for at in 0..self.slots.len() {
-                self.slots[at].queue.advance(now);
-                self.work(now, at, out);
+                if self.due[at].has_come(now) {
+                    self.due[at] = Due::Now;
+                    self.slots[at].queue.advance(now);
+                    self.work(now, at, out);
+                }
             }
         }
         self.send_events(out);
+        if works {
+            for (due, slot) in self.due.iter_mut().zip(&self.slots) {
+                if let Due::Now = due {
+                    *due = slot.next_wake().map_or(Due::Never, Due::At);
+                }
+            }
+        }
     }
 
     fn elect(&mut self, now: Instant, out: &mut Outbox) -> bool {
@@ -320,8 +365,9 @@ impl Runner {
     fn resync(&mut self, now: Instant, all: bool) {
         let cx = Cx { now, caches: &self.caches, trigger: Trigger::Timer };
         let mut queue = Enqueue::default();
-        for slot in &mut self.slots {
-            if all || slot.resync.is_some_and(|at| at <= now) {
+        for (due, slot) in self.due.iter_mut().zip(&mut self.slots) {
+            if all || due.has_come(now) && slot.resync.is_some_and(|at| at <= now) {
+                *due = Due::Now;
                 slot.logic.on_start(&cx, &mut queue);
                 slot.resync = slot.logic.resync().map(|every| now + every);
                 let trigger = if all { Trigger::Start } else { Trigger::Timer };
@@ -346,7 +392,7 @@ impl Runner {
             let trigger = slot.triggers.remove(&key).unwrap_or(Trigger::Timer);
             let cx = Cx { now, caches: &self.caches, trigger };
             let mut plan = slot.logic.reconcile(&cx, &key);
-            let cause = Cause { actor: slot.logic.name().into(), trigger };
+            let cause = Cause { actor: slot.name.clone(), trigger };
             out.evidence.extend(plan.evidence.drain(..).map(|one| (cause.actor.clone(), one)));
             slot.start(now, &key, plan, cause);
             self.proceed(now, at, &key, out);
@@ -390,9 +436,11 @@ impl Runner {
             }
             Some(InFlight::Event { slot: None, token }) => self.recorder.answered(token, &reply),
             Some(InFlight::Event { slot: Some(slot), token }) => {
+                self.due[slot] = Due::Now;
                 self.slots[slot].recorder.answered(token, &reply);
             }
             Some(InFlight::Write { slot, key, at }) => {
+                self.due[slot] = Due::Now;
                 let was_last = self.slots[slot].written(now, &key, at, reply);
                 if was_last {
                     self.step_done(now, slot, &key, out);
@@ -405,6 +453,7 @@ impl Runner {
     fn on_cloud_reply(&mut self, now: Instant, id: u64, reply: CloudReply, out: &mut Outbox) {
         let flight = self.flights.remove(&id);
         let Some(InFlight::Cloud { slot: at, key, since }) = flight else { return };
+        self.due[at] = Due::Now;
         let slot = &mut self.slots[at];
         let Some(run) = slot.runs.get_mut(&key) else { return };
         let Some(ask) = run.ask.take() else { return };
@@ -484,6 +533,9 @@ impl Runner {
             out.send(id, request);
         }
         for at in 0..self.slots.len() {
+            if !matches!(self.due[at], Due::Now) {
+                continue;
+            }
             for (token, request) in self.slots[at].recorder.drain() {
                 let id = self.fly(InFlight::Event { slot: Some(at), token });
                 out.send(id, request);
@@ -495,6 +547,7 @@ impl Runner {
 impl Slot {
     fn new(logic: Box<dyn Reconcile>, process: &Str) -> Slot {
         Slot {
+            name: logic.name().into(),
             recorder: Recorder::new(logic.source(), "", process.clone()),
             queue: WorkQueue::new(logic.backoff()),
             logic,
@@ -502,7 +555,12 @@ impl Slot {
             runs: BTreeMap::new(),
             resync: None,
             rate_limits: HashMap::default(),
+            rate_limits_max: RATE_LIMITED_KEYS_MIN,
         }
+    }
+
+    fn next_wake(&self) -> Option<Instant> {
+        [self.queue.next_wake(), self.resync].into_iter().flatten().min()
     }
 
     fn enqueue(&mut self, now: Instant, from: &mut Enqueue, trigger: Trigger) {
@@ -524,8 +582,10 @@ impl Slot {
     /// This coalesces a burst of changes into a few reconciles, as happens in a real controller,
     /// where reconciling takes time.
     fn throttled_until(&mut self, now: Instant, key: &Key) -> Option<Instant> {
-        if self.rate_limits.len() >= RATE_LIMITED_KEYS_MAX {
+        if self.rate_limits.len() >= self.rate_limits_max {
             self.rate_limits.retain(|_, paid_until| *paid_until > now);
+            self.rate_limits_max = RATE_LIMITED_KEYS_MIN.max(self.rate_limits.len() * 2);
+            self.rate_limits.shrink_to(self.rate_limits_max);
         }
         let paid_until = self.rate_limits.entry(key.clone()).or_insert(now);
         let next = (*paid_until).max(now) + RECONCILE_INTERVAL_MIN;

@@ -206,18 +206,17 @@ fn wanted(
     family: Family,
     complete: &mut bool,
 ) -> Groups {
-    let mut groups = Groups::new();
+    let mut endpoints = Vec::with_capacity(pods.len());
     for pod in pods {
         let Some(ip) = address(pod, family).filter(|_| !pods::is_terminal(pod)) else { continue };
-        let node = cx.nodes().named("", &pod.spec.node_name);
+        let node = cx.nodes().global(&pod.spec.node_name);
         if node.is_none() && !pod.spec.node_name.is_empty() {
             *complete = false;
             continue;
         }
-        let endpoint = endpoint(service, pod, ip, node);
-        groups.entry(ports(service, pod)).or_default().push(endpoint);
+        endpoints.push((*pod, endpoint(service, pod, ip, node)));
     }
-    groups
+    services::group_by_ports(endpoints, |pod| ports(service, pod))
 }
 
 fn address(pod: &Pod, family: Family) -> Option<&Str> {
@@ -229,7 +228,7 @@ fn address(pod: &Pod, family: Family) -> Option<&Str> {
 fn ports(service: &Service, pod: &Pod) -> Ports {
     let of = |port: &api::core::v1::ServicePort| {
         let number = services::target_port(pod, port)?;
-        let protocol = services::protocol(&port.protocol).into();
+        let protocol = base::intern(services::protocol(&port.protocol));
         Some((port.name.clone(), protocol, Some(number), port.app_protocol.clone()))
     };
     let mut ports: Ports = service.spec.ports.iter().filter_map(of).collect();

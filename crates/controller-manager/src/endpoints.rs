@@ -11,7 +11,7 @@ use api::core::v1::{
 use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
-use base::{BTreeMap, List, Str, lit};
+use base::{List, Str, lit};
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::endpoint_slice::target;
@@ -118,15 +118,10 @@ type Ports = Vec<(Str, i32, Str, Option<Str>)>;
 
 fn subsets(service: &Service, pods: &[&Pod]) -> List<EndpointSubset> {
     let publish = service.spec.publish_not_ready_addresses;
-    let mut by_ports: BTreeMap<Ports, (Vec<EndpointAddress>, Vec<EndpointAddress>)> =
-        BTreeMap::new();
+    let mut addresses = Vec::with_capacity(pods.len());
     for pod in pods {
         let going = pod.metadata.deletion_timestamp.is_some() && !publish;
         if pod.status.pod_ip.is_empty() || pods::is_terminal(pod) || going {
-            continue;
-        }
-        let ports = ports(service, pod);
-        if ports.is_empty() && !service.spec.ports.is_empty() {
             continue;
         }
         let address = EndpointAddress {
@@ -135,16 +130,19 @@ fn subsets(service: &Service, pods: &[&Pod]) -> List<EndpointSubset> {
             node_name: Some(pod.spec.node_name.clone()),
             target_ref: Some(Box::new(target(pod))),
         };
-        let subset = by_ports.entry(ports).or_default();
-        if publish || pods::is_ready(pod) { subset.0.push(address) } else { subset.1.push(address) }
+        addresses.push((*pod, (publish || pods::is_ready(pod), address)));
     }
-    let sorted = |mut addresses: Vec<EndpointAddress>| {
-        base::sort::by(&mut addresses, |a, b| a.ip.cmp(&b.ip));
-        addresses.into_iter().collect()
+    let mut by_ports = services::group_by_ports(addresses, |pod| ports(service, pod));
+    by_ports.retain(|ports, _| !ports.is_empty() || service.spec.ports.is_empty());
+    let sorted = |all: &mut Vec<(bool, EndpointAddress)>, ready: bool| {
+        let matching = all.extract_if(.., |(is_ready, _)| *is_ready == ready);
+        let mut addresses: Vec<EndpointAddress> = matching.map(|(_, address)| address).collect();
+        base::sort::by(&mut addresses, |a, b| base::text::compare(&a.ip, &b.ip));
+        List::from(addresses)
     };
-    let subset = |(ports, (ready, unready)): (Ports, _)| EndpointSubset {
-        addresses: sorted(ready),
-        not_ready_addresses: sorted(unready),
+    let subset = |(ports, mut all): (Ports, _)| EndpointSubset {
+        addresses: sorted(&mut all, true),
+        not_ready_addresses: sorted(&mut all, false),
         ports: ports
             .into_iter()
             .map(|(name, port, protocol, app_protocol)| EndpointPort {
@@ -162,7 +160,7 @@ fn subsets(service: &Service, pods: &[&Pod]) -> List<EndpointSubset> {
 fn ports(service: &Service, pod: &Pod) -> Ports {
     let of = |port: &api::core::v1::ServicePort| {
         let number = services::target_port(pod, port)?;
-        let protocol = services::protocol(&port.protocol).into();
+        let protocol = base::intern(services::protocol(&port.protocol));
         Some((port.name.clone(), number, protocol, port.app_protocol.clone()))
     };
     service.spec.ports.iter().filter_map(of).collect()

@@ -94,7 +94,7 @@ impl Options {
 pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
     vec![
         Box::new(deployment::Deployments),
-        Box::new(replica_set::ReplicaSets),
+        Box::new(replica_set::ReplicaSets::default()),
         Box::new(job::Jobs::default()),
         Box::new(job::orphans::JobOrphans),
         Box::new(job_ttl::JobTtl),

@@ -11,7 +11,7 @@ use api::core::v1::{Node, NodeCondition, ObjectReference, Pod, Taint};
 use api::object::{Key, Kind, KindInfo};
 use api::time::{MicroTime, Time};
 use api::wire::time_of;
-use base::{BTreeMap, Duration, Instant, Str, lit};
+use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
@@ -38,7 +38,7 @@ const CONDITIONS: [&str; 4] = ["Ready", "MemoryPressure", "DiskPressure", "PIDPr
 /// The node lifecycle controller.
 #[derive(Clone, Default)]
 pub struct NodeLifecycle {
-    health: BTreeMap<Str, Health>,
+    health: HashMap<Str, Health>,
     zones: BTreeMap<Str, Zone>,
     /// The last result of [`NodeLifecycle::is_full_disruption`].
     full_disruption: bool,
@@ -312,8 +312,9 @@ fn same_taints(a: &[Taint], b: &[Taint]) -> bool {
 
 fn zone_of(node: &Node) -> Str {
     let label = |key| node.metadata.labels.text(key).unwrap_or("");
-    format!("{}:{}", label("topology.kubernetes.io/region"), label("topology.kubernetes.io/zone"))
-        .into()
+    let (region, zone) =
+        (label("topology.kubernetes.io/region"), label("topology.kubernetes.io/zone"));
+    base::text::concat(&[region, ":", zone])
 }
 
 fn condition<'a>(node: &'a Node, type_: &str) -> Option<&'a NodeCondition> {

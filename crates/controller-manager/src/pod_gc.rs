@@ -29,6 +29,8 @@ pub struct PodGc {
     ended: BTreeSet<(Option<api::time::Time>, Key)>,
     /// Missing nodes that Pods are bound to, with the time each was first missed.
     missing: BTreeMap<Str, Instant>,
+    /// Whether the last run found nothing to watch or delete, and nothing has changed since.
+    is_settled: bool,
 }
 
 impl Default for PodGc {
@@ -63,6 +65,12 @@ impl Reconcile for PodGc {
     }
 
     fn on_delta(&mut self, _: &Cx<'_>, delta: &Delta, _: &mut Enqueue) {
+        // A node's heartbeat can't make a Pod collectable.
+        let is_heartbeat = delta
+            .before::<Node>()
+            .zip(delta.after::<Node>())
+            .is_some_and(|(_, node)| !is_out_of_service(node));
+        self.is_settled &= is_heartbeat;
         let entry = |pod: &Pod| (pod.metadata.creation_timestamp, Key::of(&pod.metadata));
         if let Some(pod) = delta.before::<Pod>().filter(|pod| pods::is_terminal(pod)) {
             self.ended.remove(&entry(pod));
@@ -73,6 +81,9 @@ impl Reconcile for PodGc {
     }
 
     fn reconcile(&mut self, cx: &Cx<'_>, _: &Key) -> Plan {
+        if self.is_settled {
+            return Plan::settled();
+        }
         let mut writes = Vec::new();
         let surplus = self.ended.len().saturating_sub(self.terminated_max);
         for (_, key) in self.ended.iter().take(surplus) {
@@ -87,13 +98,13 @@ impl Reconcile for PodGc {
             }
         }
         for node in cx.nodes().all() {
-            let out = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE);
-            let ready = node
-                .status
-                .conditions
-                .iter()
-                .any(|condition| condition.type_ == "Ready" && condition.status == "True");
-            if out && !ready {
+            let is_ready = || {
+                node.status
+                    .conditions
+                    .iter()
+                    .any(|condition| condition.type_ == "Ready" && condition.status == "True")
+            };
+            if is_out_of_service(node) && !is_ready() {
                 for pod in cx.pods().on_node(&node.metadata.name) {
                     if pods::is_terminating(pod) {
                         delete(cx.now, pod, None, &mut writes);
@@ -101,6 +112,7 @@ impl Reconcile for PodGc {
                 }
             }
         }
+        self.is_settled = writes.is_empty() && self.missing.is_empty();
         let mut plan = Plan::settled();
         plan.batch(writes);
         plan
@@ -110,12 +122,17 @@ impl Reconcile for PodGc {
 impl PodGc {
     /// Creates a collector that keeps `terminated_max` terminated Pods.
     pub fn keeping(terminated_max: usize) -> PodGc {
-        PodGc { terminated_max, ended: BTreeSet::new(), missing: BTreeMap::new() }
+        PodGc {
+            terminated_max,
+            ended: BTreeSet::new(),
+            missing: BTreeMap::new(),
+            is_settled: false,
+        }
     }
 
     /// Deletes the Pods of nodes that have been gone for a while.
     fn orphans(&mut self, cx: &Cx<'_>, writes: &mut Vec<Write>) {
-        let gone = |node: &&Str| cx.nodes().named("", node).is_none();
+        let gone = |node: &&Str| cx.nodes().global(node).is_none();
         let missing: Vec<Str> = cx.pods().nodes_with_pods().filter(gone).cloned().collect();
         self.missing.retain(|node, _| missing.contains(node));
         for node in missing {
@@ -129,6 +146,10 @@ impl PodGc {
             }
         }
     }
+}
+
+fn is_out_of_service(node: &Node) -> bool {
+    node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE)
 }
 
 /// Force-deletes a Pod, first marking it Failed if it isn't terminal.

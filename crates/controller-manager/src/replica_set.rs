@@ -16,14 +16,19 @@ use client::{Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Write};
 
 use crate::{claim, pods, template};
 
+mod counts;
 pub mod rank;
+
+use counts::{Counts, PodCounter};
 
 /// The maximum number of Pods created or deleted per reconcile.
 pub const BURST_MAX: usize = 500;
 
 /// The ReplicaSet controller.
 #[derive(Clone, Default)]
-pub struct ReplicaSets;
+pub struct ReplicaSets {
+    counter: PodCounter,
+}
 
 impl Reconcile for ReplicaSets {
     fn name(&self) -> &'static str {
@@ -38,6 +43,7 @@ impl Reconcile for ReplicaSets {
         if delta.is::<ReplicaSet>() {
             return queue.add(delta.key());
         }
+        self.counter.record(delta.before(), delta.after());
         claim::owners_of::<ReplicaSet>(cx, delta, queue, |set, meta| {
             Selector::of(&set.spec.selector).is_ok_and(|selector| selects(&selector, meta))
         });
@@ -46,8 +52,9 @@ impl Reconcile for ReplicaSets {
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan {
         let Some(set) = cx.replica_sets().get(key) else { return Plan::settled() };
         let Ok(selector) = Selector::of(&set.spec.selector) else { return Plan::settled() };
-        let claimed = claim::claim::<Pod>(cx, set, &selector);
-        let (mut plan, status) = sync(cx, set, set, claimed);
+        let (mut plan, status) = self
+            .sync_by_counts(cx, set, &selector)
+            .unwrap_or_else(|| sync(cx, set, set, claim::claim::<Pod>(cx, set, &selector)));
         write_status(set, status, &mut plan);
         plan
     }
@@ -60,6 +67,38 @@ impl Reconcile for ReplicaSets {
         }
         plan
     }
+
+    fn reset(&mut self) {
+        *self = ReplicaSets::default();
+    }
+}
+
+impl ReplicaSets {
+    /// Does what [`sync`] does without visiting the Pods. Returns `None` if that isn't possible,
+    /// because a Pod must be adopted, released or deleted, or has to wait for `minReadySeconds`.
+    fn sync_by_counts(
+        &self,
+        cx: &Cx<'_>,
+        set: &ReplicaSet,
+        selector: &Selector,
+    ) -> Option<(Plan, ReplicaSetStatus)> {
+        let dependents = cx.pods().count_dependents(&set.metadata.uid);
+        let counts = self.counter.counts(set, selector, dependents)?;
+        let missing = wanted(set).checked_sub(counts.active as usize)?;
+        let mut orphans = cx.pods().orphans_in(&set.metadata.namespace);
+        if set.spec.min_ready_seconds != 0 || orphans.any(|pod| selects(selector, &pod.metadata)) {
+            return None;
+        }
+        let mut plan = Plan::settled();
+        if set.metadata.deletion_timestamp.is_none() {
+            create_pods(set, set, missing, &mut plan);
+        }
+        Some((plan, observed(set, counts, None)))
+    }
+}
+
+fn wanted(set: &ReplicaSet) -> usize {
+    usize::try_from(set.spec.replicas.unwrap_or(1)).unwrap_or(0)
 }
 
 fn write_status(set: &ReplicaSet, status: ReplicaSetStatus, plan: &mut Plan) {
@@ -88,7 +127,7 @@ pub(crate) fn sync(
     if let Some(wait) = next_available(cx.now, set, &active) {
         plan.again(wait);
     }
-    let status = observed(cx.now, set, &claimed.owned, &active, None);
+    let status = observed(set, Counts::of(set, &claimed.owned, cx.now), None);
     (plan, status)
 }
 
@@ -104,7 +143,6 @@ pub(crate) fn after_failure(
         _ => return None,
     };
     let owned: Vec<&Pod> = cx.pods().owned_by(&set.metadata.uid).collect();
-    let active: Vec<&Pod> = owned.iter().copied().filter(|pod| pods::is_active(pod)).collect();
     let condition = ReplicaSetCondition {
         type_: lit!("ReplicaFailure"),
         status: lit!("True"),
@@ -112,17 +150,13 @@ pub(crate) fn after_failure(
         message: failure.message().clone(),
         last_transition_time: Some(time_of(cx.now)),
     };
-    Some(observed(cx.now, set, &owned, &active, Some(condition)))
+    Some(observed(set, Counts::of(set, &owned, cx.now), Some(condition)))
 }
 
 /// Creates missing Pods or deletes excess ones.
 fn scale(cx: &Cx<'_>, set: &ReplicaSet, owner: &dyn Resource, active: &[&Pod], plan: &mut Plan) {
-    let want = usize::try_from(set.spec.replicas.unwrap_or(1)).unwrap_or(0);
-    if active.len() < want {
-        let missing = (want - active.len()).min(BURST_MAX);
-        let pod = template::pod(&set.spec.template, owner);
-        plan.slow_start((0..missing).map(|_| create(owner, pod.clone())).collect());
-    }
+    let want = wanted(set);
+    create_pods(set, owner, want.saturating_sub(active.len()), plan);
     let surplus = active.len().saturating_sub(want).min(BURST_MAX);
     if surplus > 0 {
         let ranked = rank::deletion_order(active, &related(cx, set), cx.now);
@@ -130,11 +164,14 @@ fn scale(cx: &Cx<'_>, set: &ReplicaSet, owner: &dyn Resource, active: &[&Pod], p
     }
 }
 
-fn create(set: &dyn Resource, pod: Pod) -> Write {
-    let mut write = Write::create(pod);
-    write.on_success(EventSpec::new(set, "Normal", "SuccessfulCreate", "Created pod: {name}"));
-    write.on_failure(EventSpec::new(set, "Warning", "FailedCreate", "Error creating: {error}"));
-    write
+fn create_pods(set: &ReplicaSet, owner: &dyn Resource, count: usize, plan: &mut Plan) {
+    if count == 0 {
+        return;
+    }
+    let mut write = Write::create(template::pod(&set.spec.template, owner));
+    write.on_success(EventSpec::new(owner, "Normal", "SuccessfulCreate", "Created pod: {name}"));
+    write.on_failure(EventSpec::new(owner, "Warning", "FailedCreate", "Error creating: {error}"));
+    plan.slow_start(vec![write; count.min(BURST_MAX)]);
 }
 
 fn delete(set: &dyn Resource, pod: &Pod) -> Write {
@@ -159,24 +196,16 @@ fn related<'a>(cx: &Cx<'a>, set: &'a ReplicaSet) -> Vec<&'a Pod> {
 }
 
 fn observed(
-    now: Instant,
     set: &ReplicaSet,
-    owned: &[&Pod],
-    active: &[&Pod],
+    counts: Counts,
     failure: Option<ReplicaSetCondition>,
 ) -> ReplicaSetStatus {
-    let labels = &set.spec.template.metadata.labels;
-    let count = |test: &dyn Fn(&Pod) -> bool| active.iter().filter(|pod| test(pod)).count() as i32;
     let mut status = ReplicaSetStatus {
-        replicas: active.len() as i32,
-        fully_labeled_replicas: count(&|pod| {
-            labels.iter().all(|(key, value)| pod.metadata.labels.text(key) == Some(value))
-        }),
-        ready_replicas: count(&pods::is_ready),
-        available_replicas: count(&|pod| pods::is_available(pod, set.spec.min_ready_seconds, now)),
-        terminating_replicas: Some(
-            owned.iter().filter(|pod| pods::is_terminating(pod)).count() as i32
-        ),
+        replicas: counts.active,
+        fully_labeled_replicas: counts.fully_labeled,
+        ready_replicas: counts.ready,
+        available_replicas: counts.available,
+        terminating_replicas: Some(counts.terminating),
         observed_generation: set.metadata.generation,
         conditions: set.status.conditions.clone(),
     };

@@ -6,7 +6,7 @@ use api::int_or_string::IntOrString;
 use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use api::time::Time;
-use base::{BTreeMap, Str};
+use base::{BTreeMap, HashMap, Str};
 use client::{Cx, Delta, Enqueue};
 
 use crate::pods;
@@ -29,13 +29,12 @@ pub fn concerned(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     {
         return;
     }
-    for service in cx.services().in_namespace(&pod.metadata.namespace) {
-        if selects(service, &pod.metadata)
-            || before.is_some_and(|old| selects(service, &old.metadata))
-        {
-            queue.of(&service.metadata);
-        }
+    let mut services = cx.services().selecting(&pod.metadata);
+    if let Some(old) = before.filter(|old| old.metadata.labels != pod.metadata.labels) {
+        services.extend(cx.services().selecting(&old.metadata));
+        base::sort::by(&mut services, |a, b| a.metadata.name.cmp(&b.metadata.name));
     }
+    services.into_iter().for_each(|service| queue.of(&service.metadata));
 }
 
 /// Returns the Pod fields that affect its endpoints.
@@ -83,6 +82,26 @@ pub fn target_port(pod: &Pod, port: &ServicePort) -> Option<i32> {
     ports.into_iter().find(same).map(|found| found.container_port)
 }
 
+/// Groups items by the ports of their Pods, keeping their order. `ports` is called once for each run
+/// of replicas.
+pub fn group_by_ports<P: Ord + Clone, T: Clone>(
+    items: Vec<(&Pod, T)>,
+    ports: impl Fn(&Pod) -> P,
+) -> BTreeMap<P, Vec<T>> {
+    let mut groups: BTreeMap<P, Vec<T>> = BTreeMap::new();
+    let mut items = items.into_iter().peekable();
+    while let Some((first, item)) = items.next() {
+        let group = groups.entry(ports(first)).or_default();
+        group.push(item);
+        let is_replica =
+            |(pod, _): &(&Pod, T)| std::sync::Arc::ptr_eq(pod.spec.shared(), first.spec.shared());
+        while let Some((_, item)) = items.next_if(is_replica) {
+            group.push(item);
+        }
+    }
+    groups
+}
+
 /// The protocol, TCP where none is given.
 pub fn protocol(given: &str) -> &str {
     if given.is_empty() { "TCP" } else { given }
@@ -99,7 +118,7 @@ pub fn hostname<'a>(service: &Service, pod: &'a Pod) -> Option<&'a Str> {
 /// Tracks when the change behind an endpoints update happened. Follows `TriggerTimeTracker`.
 #[derive(Clone, Debug, Default)]
 pub struct TriggerTimes {
-    services: BTreeMap<Key, (Option<Time>, BTreeMap<Str, Time>)>,
+    services: BTreeMap<Key, (Option<Time>, HashMap<Str, Time>)>,
 }
 
 impl TriggerTimes {
@@ -113,7 +132,8 @@ impl TriggerTimes {
         if let Some(at) = born.filter(|at| state.0.is_none_or(|known| *at > known)) {
             earliest(at);
         }
-        let mut seen = BTreeMap::new();
+        let mut seen = HashMap::default();
+        seen.reserve(pods.len());
         for pod in pods {
             let ready = pods::condition(pod, "Ready").and_then(|ready| ready.last_transition_time);
             let Some(at) = ready else { continue };

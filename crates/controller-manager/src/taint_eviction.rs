@@ -56,7 +56,7 @@ impl Reconcile for TaintEviction {
             if pod.spec.node_name.is_empty() || same && !delta.deleted() {
                 return;
             }
-            let node = cx.nodes().named("", &pod.spec.node_name);
+            let node = cx.nodes().global(&pod.spec.node_name);
             let tainted = node.is_some_and(|node| !node.spec.taints.is_empty());
             if tainted || self.since.contains_key(&delta.key()) {
                 queue.add(delta.key());
@@ -71,8 +71,8 @@ impl Reconcile for TaintEviction {
             self.since.remove(key);
             return plan;
         };
-        let node = cx.nodes().named("", &pod.spec.node_name);
-        let taints = node.map(|node| &*node.spec.taints).unwrap_or_default();
+        let node = cx.nodes().global(&pod.spec.node_name);
+        let taints = node.map(|node| node.spec.taints.as_slice()).unwrap_or_default();
         match stay(taints, &pod.spec.tolerations) {
             Stay::Forever => {
                 if self.since.remove(key).is_some() {

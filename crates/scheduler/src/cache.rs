@@ -11,7 +11,7 @@ use std::sync::Arc;
 use api::core::v1::{Namespace, Node, Pod, PodSpec};
 use api::object::Key;
 use api::{Map, PlacedSpec};
-use base::{BTreeMap, BTreeSet, HashMap, Str};
+use base::{BTreeMap, BTreeSet, HashMap, ShardedMap, Str};
 
 use crate::needs::{Requirements, Terms};
 use crate::nominees::Nominee;
@@ -139,7 +139,7 @@ pub struct Cache {
     free: Vec<NodeId>,
     class_ids: HashMap<u64, Vec<ClassId>>,
     needs: HashMap<usize, Arc<Requirements>>,
-    where_is: HashMap<Key, NodeId>,
+    where_is: ShardedMap<Key, NodeId>,
     classes_max: usize,
 }
 
@@ -398,8 +398,10 @@ impl Cache {
     pub fn place(&mut self, pod: &Pod, node: &Str) -> bool {
         let key = Key::of(&pod.metadata);
         let placed = self.as_placed(pod);
-        let id = self.node_id(node);
-        if self.where_is.get(&key) == Some(&id)
+        let current = self.where_is.get(&key).copied();
+        let is_same_node = |id: &NodeId| self.nodes[*id as usize].name == *node;
+        let id = current.filter(is_same_node).unwrap_or_else(|| self.node_id(node));
+        if current == Some(id)
             && let Some(known) = self.nodes[id as usize].pods.get_mut(&key)
             && known.class == placed.class
             && known.terminating == placed.terminating

@@ -159,6 +159,7 @@ impl Cycle<'_> {
         }
         let total = self.cache.order.len();
         let wanted = sample_size(total, self.percentage);
+        feasible.reserve(wanted);
         let mut looked_at = 0;
         let mut at = if total > 0 { cursor.next % total } else { 0 };
         while looked_at < total && feasible.len() < wanted {
@@ -268,13 +269,10 @@ impl Cycle<'_> {
             }
             let raw = if self.report { scores.clone() } else { Vec::new() };
             plugin.normalize(nodes, &mut scores, &memo.state);
-            for (i, score) in scores.iter().enumerate() {
-                totals[i] += score * slot.weight;
-                if self.report {
-                    let row = &mut reports[first + i];
-                    row.scores.push((plugin.name(), raw[i], *score, slot.weight));
-                    row.total = totals[i];
-                }
+            totals.iter_mut().zip(&scores).for_each(|(total, score)| *total += score * slot.weight);
+            for (i, row) in reports[first..].iter_mut().enumerate() {
+                row.scores.push((plugin.name(), raw[i], scores[i], slot.weight));
+                row.total = totals[i];
             }
         }
         totals

@@ -157,6 +157,7 @@ impl Memo {
     }
 
     /// Returns a feasible node's score from the plugin at this index in [`Profile::local_scorers`].
+    #[inline]
     pub fn score(&self, id: NodeId, place: usize) -> i64 {
         i64::from(self.scores[id as usize][place])
     }

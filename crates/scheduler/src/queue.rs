@@ -9,7 +9,7 @@ use std::sync::Arc;
 use api::core::v1::Pod;
 use api::object::Key;
 use api::wire::Trigger;
-use base::{BTreeMap, BTreeSet, Duration, Instant};
+use base::{BTreeMap, BTreeSet, Duration, Instant, ShardedMap};
 
 use crate::hints::Change;
 use crate::needs::Requirements;
@@ -51,7 +51,7 @@ const UNSCHEDULABLE_MAX: Duration = Duration::mins(5);
 /// The queue.
 #[derive(Clone, Debug)]
 pub struct Queue {
-    pods: BTreeMap<Key, Waiting>,
+    pods: ShardedMap<Key, Waiting>,
     active: BTreeSet<(Rank, Key)>,
     /// Pods whose backoff may be cut short when there is nothing else to do.
     backoff: BTreeMap<(Instant, u64), Key>,
@@ -75,7 +75,7 @@ impl Queue {
     /// An empty queue whose backoff starts at `first` and doubles up to `max`.
     pub fn new(first: Duration, max: Duration) -> Queue {
         Queue {
-            pods: BTreeMap::new(),
+            pods: ShardedMap::default(),
             active: BTreeSet::new(),
             backoff: BTreeMap::new(),
             backoff_errors: BTreeMap::new(),
@@ -173,7 +173,7 @@ impl Queue {
         base::sort::naturally(&mut numbers);
         for number in numbers {
             let (_, key) = &self.unschedulable[&number];
-            let waiting = &self.pods[key];
+            let waiting = self.pods.get(key).expect("an unschedulable Pod is tracked");
             if waiting.rejected_by == 0 || change.may_help(waiting) {
                 let key = key.clone();
                 self.retry(now, &key);

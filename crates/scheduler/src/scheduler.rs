@@ -108,7 +108,7 @@ impl Scheduler {
             queue: Queue::new(config.backoff_first, config.backoff_max),
             config,
             cache: Cache::default(),
-            caches: Caches::new(),
+            caches: Caches::without_pod_indexes(),
             cursor: Cursor::default(),
             memos: Memos::default(),
             busy_until: Instant::default(),
@@ -327,6 +327,9 @@ impl Scheduler {
             }
             return;
         }
+        if delta.before::<Pod>().is_some_and(|old| is_same_placement(old, &pod)) {
+            return;
+        }
         self.queue.remove(&key);
         self.pending.remove(&key);
         self.cache.withdraw(&key);
@@ -401,13 +404,10 @@ impl Scheduler {
     }
 
     fn find_selector(&self, pod: &Pod, owner: Option<&OwnerReference>) -> Option<Selector> {
-        let (namespace, labels) = (&pod.metadata.namespace, &pod.metadata.labels);
+        let namespace = &pod.metadata.namespace;
         let mut equal: BTreeMap<Str, Str> = BTreeMap::new();
-        for service in self.caches.all::<Service>().in_namespace(namespace) {
-            let selector = &service.spec.selector;
-            if !selector.is_empty() && selector.iter().all(|(k, v)| labels.text(k) == Some(v)) {
-                equal.extend(selector.iter().map(|(k, v)| (k.clone(), v.clone())));
-            }
+        for service in self.caches.all::<Service>().selecting(&pod.metadata) {
+            equal.extend(service.spec.selector.iter().map(|(k, v)| (k.clone(), v.clone())));
         }
         let mut more = None;
         if let Some(owner) = owner {
@@ -488,6 +488,17 @@ impl Component for Scheduler {
         let volumes = self.deadlines.front().map(|(at, _)| *at);
         [busy, volumes, self.queue.next_wake(), election].into_iter().flatten().min()
     }
+}
+
+/// Whether an update of a running Pod changes nothing that the scheduler's cache holds.
+fn is_same_placement(old: &Pod, new: &Pod) -> bool {
+    Arc::ptr_eq(old.spec.shared(), new.spec.shared())
+        && old.spec.node_name == new.spec.node_name
+        && old.metadata.uid == new.metadata.uid
+        && old.metadata.labels == new.metadata.labels
+        && old.status.start_time == new.status.start_time
+        && matches!(old.status.phase.as_str(), "Pending" | "Running")
+        && new.metadata.deletion_timestamp.is_none()
 }
 
 /// A selector that may be absent.

@@ -23,7 +23,7 @@ fn deployment(replicas: i32, image: &str, more: &str) -> Deployment {
 type World = Bench<Runner>;
 
 fn world(replicas: i32) -> World {
-    let runner = Runner::new("kcm", vec![Box::new(Deployments), Box::new(ReplicaSets)]);
+    let runner = Runner::new("kcm", vec![Box::new(Deployments), Box::new(ReplicaSets::default())]);
     Bench::new(runner, [Object::new(deployment(replicas, "v1", ""))])
 }
 
@@ -310,7 +310,7 @@ fn name_collision_changes_the_hash() {
         "selector": {{"matchLabels": {{"app": "other"}}}}, "template": {{"metadata": {{"labels": {{"app": "other"}}}},
         "spec": {{"containers": []}}}}}}}}"#
     ));
-    let runner = Runner::new("kcm", vec![Box::new(Deployments), Box::new(ReplicaSets)]);
+    let runner = Runner::new("kcm", vec![Box::new(Deployments), Box::new(ReplicaSets::default())]);
     let objects = [Object::new(deployment(1, "v1", "")), Object::new(stranger)];
     let mut world = Bench::new(runner, objects);
     settle(&mut world);

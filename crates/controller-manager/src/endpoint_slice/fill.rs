@@ -8,7 +8,7 @@ use api::discovery::v1::{Endpoint, EndpointPort, EndpointSlice};
 use api::meta::v1::ObjectMeta;
 use api::time::Time;
 use api::wire::Request;
-use base::{BTreeMap, Str, list};
+use base::{BTreeMap, HashMap, Str, list};
 use client::owner::controller_reference;
 use client::{Plan, Write};
 
@@ -69,7 +69,8 @@ impl<'a> Work<'a> {
         let uid = |endpoint: &Endpoint| {
             endpoint.target_ref.as_ref().map(|target| target.uid.clone()).unwrap_or_default()
         };
-        let mut places: BTreeMap<Str, usize> = BTreeMap::new();
+        let mut places: HashMap<Str, usize> = HashMap::default();
+        places.reserve(wanted.len());
         let mut wanted: Vec<Option<Endpoint>> = wanted.into_iter().map(Some).collect();
         for (at, endpoint) in wanted.iter().enumerate() {
             places.insert(endpoint.as_ref().map(uid).unwrap_or_default(), at);

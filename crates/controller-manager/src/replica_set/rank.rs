@@ -25,6 +25,9 @@ pub fn deletion_order<'a>(active: &[&'a Pod], related: &[&Pod], now: Instant) ->
         .iter()
         .map(|pod| Ranked {
             pod,
+            is_bound: !pod.spec.node_name.is_empty(),
+            phase: phase(pod),
+            restarts: pods::restarts(pod),
             crowd: crowd.get(&pod.spec.node_name).copied().unwrap_or(0),
             cost: cost(pod),
             ready: pods::is_ready(pod),
@@ -38,6 +41,9 @@ pub fn deletion_order<'a>(active: &[&'a Pod], related: &[&Pod], now: Instant) ->
 
 struct Ranked<'a> {
     pod: &'a Pod,
+    is_bound: bool,
+    phase: u8,
+    restarts: i32,
     crowd: usize,
     cost: i32,
     ready: bool,
@@ -48,15 +54,13 @@ struct Ranked<'a> {
 impl Ranked<'_> {
     fn order(&self, other: &Ranked<'_>) -> Ordering {
         let (a, b) = (self.pod, other.pod);
-        let bound = |pod: &Pod| !pod.spec.node_name.is_empty();
-        bound(a)
-            .cmp(&bound(b))
-            .then_with(|| phase(a).cmp(&phase(b)))
+        (self.is_bound, self.phase)
+            .cmp(&(other.is_bound, other.phase))
             .then_with(|| self.ready.cmp(&other.ready))
             .then_with(|| self.cost.cmp(&other.cost))
             .then_with(|| other.crowd.cmp(&self.crowd))
             .then_with(|| self.ready_for.cmp(&other.ready_for))
-            .then_with(|| pods::restarts(b).cmp(&pods::restarts(a)))
+            .then_with(|| other.restarts.cmp(&self.restarts))
             .then_with(|| self.age.cmp(&other.age))
             .then_with(|| a.metadata.uid.cmp(&b.metadata.uid))
             .then_with(|| a.metadata.name.cmp(&b.metadata.name))

@@ -83,7 +83,7 @@ fn world(replicas: i32, pods: &str) -> Vec<Object> {
 fn check(replicas: i32, pods: &str, expect: &str) {
     let caches = caches(world(replicas, pods));
     let cx = Cx { now: Instant::START, caches: &caches, trigger: Default::default() };
-    let plan = ReplicaSets.reconcile(&cx, &Key::new("d", "web"));
+    let plan = ReplicaSets::default().reconcile(&cx, &Key::new("d", "web"));
     let status = plan.requests().find_map(|request| match &request.verb {
         Verb::Update(object) => object.get::<ReplicaSet>().map(|set| set.status.clone()),
         _ => None,
@@ -164,7 +164,8 @@ fn adopts_matching_orphans_and_releases_mismatched_pods() {
 
 #[test]
 fn creates_pods_and_records_events() {
-    let mut bench = Bench::new(Runner::new("kcm", vec![Box::new(ReplicaSets)]), world(2, ""));
+    let mut bench =
+        Bench::new(Runner::new("kcm", vec![Box::new(ReplicaSets::default())]), world(2, ""));
     assert_eq!(
         bench.take_log(),
         "+Pod web-; +Pod web-; ~ReplicaSet/status web; ~ReplicaSet/status web"
@@ -177,7 +178,8 @@ fn creates_pods_and_records_events() {
 
 #[test]
 fn pod_creation_failure_sets_condition_and_event() {
-    let mut bench = Bench::new(Runner::new("kcm", vec![Box::new(ReplicaSets)]), world(0, ""));
+    let mut bench =
+        Bench::new(Runner::new("kcm", vec![Box::new(ReplicaSets::default())]), world(0, ""));
     bench.api.refuse("+Pod", api::wire::failure(403, "Forbidden", "pods are forbidden: quota"));
     bench.take_log();
     bench.put(set(5));
@@ -198,7 +200,7 @@ fn pod_creation_failure_sets_condition_and_event() {
 fn creates_at_most_five_hundred_pods_at_once() {
     let caches = caches(world(700, ""));
     let cx = Cx { now: Instant::START, caches: &caches, trigger: Default::default() };
-    let plan = ReplicaSets.reconcile(&cx, &Key::new("d", "web"));
+    let plan = ReplicaSets::default().reconcile(&cx, &Key::new("d", "web"));
     assert_eq!(print(&plan).matches("+Pod").count(), 500);
 }
 
@@ -236,7 +238,7 @@ fn ranking_counts_pods_of_sibling_replica_sets() {
         let pods = pods.split_whitespace().map(|text| Object::new(pod(text)));
         let caches = caches(pods.chain([owned_set("web", "u"), owned_set("old", "old")]));
         let cx = Cx { now: Instant::START, caches: &caches, trigger: Default::default() };
-        print(&ReplicaSets.reconcile(&cx, &Key::new("d", "web")))
+        print(&ReplicaSets::default().reconcile(&cx, &Key::new("d", "web")))
     };
     assert!(deleted(true).starts_with("-Pod b"), "{}", deleted(true));
     assert!(deleted(false).starts_with("-Pod a"), "{}", deleted(false));
