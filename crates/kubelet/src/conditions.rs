@@ -2,7 +2,7 @@
 
 use api::core::v1::{ContainerStatus, Pod, PodCondition, PodStatus};
 use api::time::Time;
-use base::{Instant, List, Str};
+use base::{Instant, List, intern, lit};
 
 use crate::worker::is_sidecar;
 
@@ -33,6 +33,7 @@ type Verdict = (bool, &'static str, String);
 pub(crate) fn all(view: &View<'_>) -> List<PodCondition> {
     let others = view.pod.status.conditions.iter().filter(|c| !is_kubelet_condition(&c.type_));
     let mut out: List<PodCondition> = others.cloned().collect();
+    out.reserve_exact(KUBELET_CONDITIONS.len());
     let containers = containers_ready(view);
     let ready = ready(view, &containers);
     let verdicts: [Verdict; 5] = [
@@ -43,15 +44,15 @@ pub(crate) fn all(view: &View<'_>) -> List<PodCondition> {
         (true, "", String::new()),
     ];
     for (type_, (status, reason, message)) in KUBELET_CONDITIONS.into_iter().zip(verdicts) {
-        let status: Str = if status { "True".into() } else { "False".into() };
+        let status = if status { lit!("True") } else { lit!("False") };
         let old = view.old.conditions.iter().find(|c| c.type_ == type_);
         let since = old.filter(|old| old.status == status).and_then(|old| old.last_transition_time);
         out.push(PodCondition {
-            type_: type_.into(),
+            type_: intern(type_),
             observed_generation: view.pod.metadata.generation,
             status,
-            reason: reason.into(),
-            message: message.into(),
+            reason: intern(reason),
+            message: intern(&message),
             last_transition_time: since.or(Some(Time::from(view.now))),
             last_probe_time: None,
         });

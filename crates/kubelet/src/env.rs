@@ -22,9 +22,7 @@ use shell::Env;
 pub(crate) struct Source<'a> {
     pub pod: &'a Pod,
     pub refs: &'a References,
-    pub pod_ip: Str,
-    pub host_ip: Str,
-    pub allocatable: Map<Quantity>,
+    pub pod_ip: Option<network::IpAddr>,
     /// The node's host filesystem, if it has been initialized.
     pub host: Option<std::sync::Arc<shell::files::Tree>>,
     pub config: &'a crate::NodeConfig,
@@ -106,8 +104,8 @@ pub(crate) fn environment(source: &Source<'_>, index: usize) -> Result<Env, Stri
     for (name, value) in services {
         env.entry(name).or_insert(value);
     }
-    let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    env.entry(base::lit!("PATH")).or_insert(path.into());
+    let path = base::lit!("/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+    env.entry(base::lit!("PATH")).or_insert(path);
     env.entry(base::lit!("HOME")).or_insert(base::lit!("/root"));
     if !spec.working_dir.is_empty() {
         env.entry(base::lit!("PWD")).or_insert(spec.working_dir.clone());
@@ -177,8 +175,10 @@ pub(crate) fn field_value(source: &Source<'_>, path: &str) -> Result<Str, String
         "metadata.annotations" => lines(&pod.metadata.annotations),
         "spec.nodeName" => pod.spec.node_name.clone(),
         "spec.serviceAccountName" => pod.spec.service_account_name.clone(),
-        "status.hostIP" | "status.hostIPs" => source.host_ip.clone(),
-        "status.podIP" | "status.podIPs" => source.pod_ip.clone(),
+        "status.hostIP" | "status.hostIPs" => source.config.internal_ip.to_string().into(),
+        "status.podIP" | "status.podIPs" => {
+            source.pod_ip.map(|ip| ip.to_string()).unwrap_or_default().into()
+        }
         path => {
             if let Some(inner) = path.strip_prefix("metadata.labels") {
                 keyed(&pod.metadata.labels, inner)
@@ -211,8 +211,9 @@ pub(crate) fn resource_value(
         },
     };
     let (kind, name) = field.resource.split_once('.').unwrap_or(("", &field.resource));
+    let allocatable = source.config.allocatable();
     let amount = match kind {
-        "limits" => spec.resources.limits.get(name).or(source.allocatable.get(name)),
+        "limits" => spec.resources.limits.get(name).or(allocatable.get(name)),
         "requests" => spec.resources.requests.get(name),
         _ => return Err(format!("unsupported container resource : {}", field.resource)),
     };

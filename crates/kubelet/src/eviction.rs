@@ -50,6 +50,15 @@ impl Pressure {
     }
 }
 
+/// The memory and disk usage of all Pods, in bytes.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TotalUsage {
+    /// The versions of the Pod workers and of the runtime's sandboxes that were measured.
+    versions: (u64, u64),
+    memory: i64,
+    disk: i64,
+}
+
 /// The memory and disk usage of a Pod.
 struct PodUsage {
     uid: Str,
@@ -89,15 +98,22 @@ impl Kubelet {
     /// Enforces storage limits, updates the pressure conditions, and evicts at most one Pod for
     /// node pressure.
     pub(crate) fn check_eviction(&mut self) {
-        let uses: Vec<PodUsage> =
-            self.agent.workers.iter().filter_map(|(uid, w)| self.use_of(uid, w)).collect();
-        self.enforce_storage_limits(&uses);
-        let total = |starved| uses.iter().map(|one| one.of(starved)).sum::<i64>();
+        let versions = (self.agent.workers.version(), self.machine.pods_version());
+        let mut measured = None;
+        let total =
+            self.agent.usage.filter(|usage| usage.versions == versions).unwrap_or_else(|| {
+                let uses = measured.insert(self.measure_pods());
+                self.enforce_storage_limits(uses);
+                let sum = |starved| uses.iter().map(|one| one.of(starved)).sum::<i64>();
+                let (memory, disk) = (sum(PressureResource::Memory), sum(PressureResource::Disk));
+                TotalUsage { versions, memory, disk }
+            });
+        self.agent.usage = Some(total);
         let memory = self.config.memory.value();
-        let memory_left = memory - self.system_memory() - total(PressureResource::Memory);
+        let memory_left = memory - self.system_memory() - total.memory;
         let disk = self.config.ephemeral_storage.value();
         let images = self.machine.images.values().map(|image| image.size).sum::<i64>();
-        let disk_left = disk / 100 * (100 - DISK_SYSTEM) - images - total(PressureResource::Disk);
+        let disk_left = disk / 100 * (100 - DISK_SYSTEM) - images - total.disk;
         let disk_left = disk_left + self.collect_images(disk, disk_left);
         self.machine.free = disk_left.max(0) as u64;
         let before = self.agent.pressure.conditions(self.now);
@@ -111,11 +127,19 @@ impl Kubelet {
         if before != after {
             self.pressure_changed(before, after);
         }
-        if memory_left < MEMORY_MIN {
-            self.evict_for(PressureResource::Memory, &uses, MEMORY_MIN, memory_left);
-        } else if disk_left < disk / 100 * DISK_MIN {
-            self.evict_for(PressureResource::Disk, &uses, disk / 100 * DISK_MIN, disk_left);
+        let (starved, threshold, left) = if memory_left < MEMORY_MIN {
+            (PressureResource::Memory, MEMORY_MIN, memory_left)
+        } else {
+            (PressureResource::Disk, disk / 100 * DISK_MIN, disk_left)
+        };
+        if left < threshold {
+            let uses = measured.unwrap_or_else(|| self.measure_pods());
+            self.evict_for(starved, &uses, threshold, left);
         }
+    }
+
+    fn measure_pods(&self) -> Vec<PodUsage> {
+        self.agent.workers.iter().filter_map(|(uid, worker)| self.use_of(uid, worker)).collect()
     }
 
     /// Records a SystemOOM Event if a container was killed at `at` because the node itself, not

@@ -83,7 +83,7 @@ impl Kubelet {
         let end = self.now + hook + left;
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.units[index].stopping = Some(end);
-        self.agent.timers.set(end, Timer::Kill(uid.clone(), index));
+        self.agent.timers.schedule(end, Timer::Kill(uid.clone(), index));
     }
 
     /// Handles the completion of a `preStop` hook and sends SIGTERM.
@@ -133,7 +133,7 @@ impl Kubelet {
         for (index, unit) in worker.units.iter_mut().enumerate() {
             if unit.stopping.is_some_and(|at| at > end) {
                 unit.stopping = Some(end);
-                self.agent.timers.set(end, Timer::Kill(uid.clone(), index));
+                self.agent.timers.schedule(end, Timer::Kill(uid.clone(), index));
             }
         }
     }
@@ -160,7 +160,7 @@ impl Kubelet {
         if let Some(worker) = self.agent.workers.get_mut(uid) {
             worker.stage = Stage::Stopped;
         }
-        self.agent.timers.set(tick, Timer::Final(uid.clone()));
+        self.agent.timers.schedule(tick, Timer::Final(uid.clone()));
     }
 
     /// Computes the final status of a Pod whose containers have all stopped.

@@ -6,7 +6,7 @@ use api::core::v1::{Node, ObjectReference, Pod};
 use api::object::{Key, Kind, Object};
 use api::selector::FieldSelector;
 use api::wire::{self, Answer, Cause, Change, Request, Trigger, Verb, WatchEvent, WatchSpec};
-use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str};
+use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str, UidMap, intern};
 use client::component::{Component, Input, Outbox};
 use client::{EventSpec, Recorder};
 use network::Trace;
@@ -16,7 +16,7 @@ use crate::exec::Purpose;
 use crate::node::NodeState;
 use crate::refs::References;
 use crate::static_pods::{Manifest, Mirror};
-use crate::timers::{Timer, Timers};
+use crate::timers::Timer;
 use crate::worker::Worker;
 use runtime::{ImageRegistry, Machine};
 
@@ -44,9 +44,9 @@ pub struct Kubelet {
 pub(crate) struct KubeletState {
     pub running: bool,
     pub node: NodeState,
-    pub workers: BTreeMap<Str, Worker>,
+    pub workers: UidMap<Worker>,
     pub uids: HashMap<Key, Str>,
-    pub timers: Timers,
+    pub timers: sim::Queue<Timer>,
     pub asks: HashMap<u64, PendingRequest>,
     pub probe_calls: HashMap<u64, (Str, usize, usize, u32)>,
     /// In-flight HTTP hook requests, by call ID.
@@ -81,6 +81,8 @@ pub(crate) struct KubeletState {
     pub taken: (i64, i64, i64),
     /// The memory and disk pressure state.
     pub pressure: crate::eviction::Pressure,
+    /// The totals from the last eviction check.
+    pub usage: Option<crate::eviction::TotalUsage>,
     pub collection: crate::image_gc::Collection,
 }
 
@@ -115,9 +117,9 @@ impl KubeletState {
         KubeletState {
             running: false,
             node: NodeState::default(),
-            workers: BTreeMap::new(),
+            workers: UidMap::default(),
             uids: HashMap::default(),
-            timers: Timers::default(),
+            timers: sim::Queue::new(),
             asks: HashMap::default(),
             probe_calls: HashMap::default(),
             hook_calls: Vec::new(),
@@ -139,6 +141,7 @@ impl KubeletState {
             started: now,
             taken: (0, 0, 0),
             pressure: Default::default(),
+            usage: None,
             collection: Default::default(),
         }
     }
@@ -217,7 +220,7 @@ impl Kubelet {
     }
 
     pub(crate) fn later(&mut self, wait: Duration, timer: Timer) {
-        self.agent.timers.set(self.now + wait, timer);
+        self.agent.timers.schedule(self.now + wait, timer);
     }
 
     /// Returns the time of the first PLEG relist after `at`.
@@ -249,8 +252,8 @@ impl Kubelet {
         };
         self.note(EventSpec {
             about,
-            type_: type_.into(),
-            reason: reason.into(),
+            type_: intern(type_),
+            reason: intern(reason),
             message: message.into(),
         });
     }
@@ -389,7 +392,7 @@ impl Kubelet {
     fn catch_up(&mut self) {
         let until = self.now;
         loop {
-            let next = match (self.machine.next_wake(), self.agent.timers.next()) {
+            let next = match (self.machine.next_wake(), self.agent.timers.peek_time()) {
                 (Some(a), Some(b)) => a.min(b),
                 (Some(at), None) | (None, Some(at)) => at,
                 (None, None) => break,
@@ -399,7 +402,7 @@ impl Kubelet {
             }
             self.machine.advance(next);
             self.notice_ended();
-            while let Some(timer) = self.agent.timers.due(next) {
+            while let Some((_, timer)) = self.agent.timers.pop_until(next) {
                 self.fire(timer);
                 self.notice_ended();
             }
@@ -416,7 +419,7 @@ impl Kubelet {
     }
 
     fn flush(&mut self, out: &mut Outbox) {
-        out.evidence.extend(std::mem::take(&mut self.agent.evidence));
+        out.evidence.append(&mut self.agent.evidence);
         for (uid, message) in std::mem::take(&mut self.machine.assumed) {
             self.assume(&uid, message);
         }
@@ -426,8 +429,10 @@ impl Kubelet {
             self.agent.asks.insert(id, PendingRequest::Event(token));
             out.send(id, request);
         }
-        for (id, request) in std::mem::take(&mut self.agent.requests) {
-            out.send(id, request);
+        if out.requests.is_empty() {
+            std::mem::swap(&mut out.requests, &mut self.agent.requests);
+        } else {
+            out.requests.append(&mut self.agent.requests);
         }
         for (id, call) in std::mem::take(&mut self.machine.outgoing) {
             out.call(id, call);
@@ -485,7 +490,7 @@ impl Component for Kubelet {
     }
 
     fn next_wake(&self) -> Option<Instant> {
-        let timers = if self.agent.running { self.agent.timers.next() } else { None };
+        let timers = if self.agent.running { self.agent.timers.peek_time() } else { None };
         match (timers, self.machine.next_wake()) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),

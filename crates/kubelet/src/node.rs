@@ -18,7 +18,7 @@ use api::meta::v1::{ObjectMeta, OwnerReference};
 use api::object::{Key, Kind, Object};
 use api::time::{MicroTime, Time};
 use api::wire::{Answer, Reply, Request, Verb};
-use base::{Duration, Instant, Rng, Str};
+use base::{Duration, Instant, Rng, Str, intern};
 use client::EventSpec;
 
 use crate::eviction::PressureConditions;
@@ -85,7 +85,7 @@ impl Kubelet {
         let at = self.now + wait;
         if self.agent.node.next_check.is_none_or(|known| known > at) {
             self.agent.node.next_check = Some(at);
-            self.agent.timers.set(at, Timer::NodeStatus);
+            self.agent.timers.schedule(at, Timer::NodeStatus);
         }
     }
 
@@ -193,7 +193,7 @@ impl Kubelet {
             "RestartAllContainersOnContainerExits",
         ]
         .into_iter()
-        .map(Str::from)
+        .map(intern)
         .collect();
         status.images = self.node_images();
         status.volumes_in_use = self.volumes_in_use();
@@ -259,10 +259,10 @@ impl Kubelet {
             old.map(|status| status.conditions.clone()).unwrap_or_default();
         for (type_, status, reason, message) in ours {
             let mut condition = NodeCondition {
-                type_: type_.into(),
-                status: status.into(),
-                reason: reason.into(),
-                message: message.into(),
+                type_: intern(type_),
+                status: intern(status),
+                reason: intern(reason),
+                message: intern(message),
                 last_heartbeat_time: now,
                 last_transition_time: now,
             };

@@ -254,7 +254,7 @@ impl Kubelet {
         let tick = self.tick_after(at).max(self.now);
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if !std::mem::replace(&mut worker.relist, true) {
-            self.agent.timers.set(tick, Timer::Relist(uid.clone()));
+            self.agent.timers.schedule(tick, Timer::Relist(uid.clone()));
         }
     }
 
@@ -263,7 +263,7 @@ impl Kubelet {
         let at = self.now + self.config.times.inspect;
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.relist = true;
-        self.agent.timers.set(at, Timer::Relist(uid.clone()));
+        self.agent.timers.schedule(at, Timer::Relist(uid.clone()));
     }
 
     /// Handles a change found by a PLEG relist.
@@ -298,7 +298,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.planned.is_none_or(|planned| planned > at) {
             worker.planned = Some(at);
-            self.agent.timers.set(at, Timer::Sync(uid.clone()));
+            self.agent.timers.schedule(at, Timer::Sync(uid.clone()));
         }
     }
 
@@ -317,7 +317,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if let Some(seconds) = worker.pod.spec.active_deadline_seconds {
             let at = (worker.start_time + Duration::secs(seconds)).max(self.now);
-            self.agent.timers.set(at, Timer::Deadline(uid.clone()));
+            self.agent.timers.schedule(at, Timer::Deadline(uid.clone()));
         }
     }
 

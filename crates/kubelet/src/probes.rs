@@ -121,7 +121,9 @@ impl Kubelet {
                 prober.kind == Kind::Readiness && self.delay_over(uid, index, place, self.now);
             if at_once {
                 let serial = self.agent.workers[uid].units[index].probes[place].serial;
-                self.agent.timers.set(self.now, Timer::Probe(uid.clone(), index, place, serial));
+                self.agent
+                    .timers
+                    .schedule(self.now, Timer::Probe(uid.clone(), index, place, serial));
             } else {
                 self.next_tick(uid, index, place);
             }
@@ -152,7 +154,7 @@ impl Kubelet {
         let past = self.now.since(from).0.div_euclid(period.0) + 1;
         let due = (earliest.since(from).0 + period.0 - 1).div_euclid(period.0);
         let at = from + period * past.max(due);
-        self.agent.timers.set(at, Timer::Probe(uid.clone(), index, place, serial));
+        self.agent.timers.schedule(at, Timer::Probe(uid.clone(), index, place, serial));
     }
 
     /// Runs a probe when its timer fires.

@@ -79,11 +79,11 @@ impl Kubelet {
         }
         worker.dirty = false;
         let status = merged(worker);
-        if status == *worker.pod.status {
+        if status == worker.pod.status {
             return self.written(uid);
         }
         worker.writing = true;
-        let pod = Pod { status: Arc::new(status), ..(*worker.pod).clone() };
+        let pod = Pod { status, ..(*worker.pod).clone() };
         self.ask(PendingRequest::Status(uid.clone()), Request::update_status(Object::new(pod)));
     }
 
@@ -201,9 +201,13 @@ pub(crate) fn deletion(pod: &Pod) -> Request {
 }
 
 /// Merges the cached status with the latest conditions that other components own.
-fn merged(worker: &Worker) -> PodStatus {
-    let mut status = (*worker.status).clone();
+fn merged(worker: &Worker) -> Arc<PodStatus> {
     let shown = &worker.pod.status.conditions;
+    let mut all = shown.iter().chain(&worker.status.conditions);
+    if all.all(|c| is_kubelet_condition(&c.type_)) && !worker.status.qos_class.is_empty() {
+        return worker.status.clone();
+    }
+    let mut status = (*worker.status).clone();
     let others = shown.iter().filter(|c| !is_kubelet_condition(&c.type_));
     // Another component may already have set `DisruptionTarget`.
     let evicted = shown.iter().all(|c| c.type_ != DISRUPTED);
@@ -213,5 +217,5 @@ fn merged(worker: &Worker) -> PodStatus {
     if status.qos_class.is_empty() {
         status.qos_class = worker.pod.status.qos_class.clone();
     }
-    status
+    Arc::new(status)
 }

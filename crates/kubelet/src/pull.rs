@@ -177,7 +177,13 @@ impl Kubelet {
             self.fails(uid, index, base::lit!("ImagePullBackOff"), message.into());
             return false;
         }
-        self.pod_event(uid, Some(index), "Normal", "Pulling", format!("Pulling image \"{image}\""));
+        self.pod_event(
+            uid,
+            Some(index),
+            "Normal",
+            "Pulling",
+            base::intern(&format!("Pulling image \"{image}\"")),
+        );
         let known = self.machine.image_registry.find(reference).clone();
         let (_, time) = self.machine.image_registry.pull(&known);
         let secrets = self.credentials(uid, &reference.registry, false);

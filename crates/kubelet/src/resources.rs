@@ -30,8 +30,12 @@ pub(crate) fn of_pod(spec: &PodSpec) -> ResourceRequirements {
 /// higher.
 fn total(spec: &PodSpec, of: impl Fn(&Container) -> &Map<Quantity>) -> Map<Quantity> {
     let mut sum = Map::new();
-    for container in &spec.containers {
-        of(container).iter().for_each(|(name, amount)| add(&mut sum, name, amount));
+    for amounts in spec.containers.iter().map(&of).filter(|amounts| !amounts.is_empty()) {
+        if sum.is_empty() {
+            sum = amounts.clone();
+        } else {
+            amounts.iter().for_each(|(name, amount)| add(&mut sum, name, amount));
+        }
     }
     let mut sidecars: Map<Quantity> = Map::new();
     let mut peak: Map<Quantity> = Map::new();

@@ -19,7 +19,7 @@ use runtime::components::misconfigured;
 use runtime::container::{Container, Settings};
 use runtime::image::Reference;
 use runtime::images::description::Description;
-use runtime::images::{ImageContext, ProcessEnv};
+use runtime::images::{ImageContext, memo};
 use runtime::process_table::FileTree;
 use runtime::program::Program;
 use runtime::rootfs;
@@ -203,7 +203,8 @@ impl Kubelet {
         };
         let hostname = self.machine.pod(uid).map(|pod| pod.hostname.clone()).unwrap_or_default();
         let mut set = self.settings(uid, index, env);
-        let spec = self.agent.workers[uid].spec(index).clone();
+        let pod = self.agent.workers[uid].pod.clone();
+        let spec = container(&pod, index);
         let Ok(reference) = Reference::parse(&spec.image) else { return self.start_next(uid) };
         self.apply_fs_group(uid);
         self.assume_ownership(uid, index, &set);
@@ -213,7 +214,7 @@ impl Kubelet {
         set.locked = self.machine.locked_dirs(uid, &set.mounts);
         let (now, is_static, mut assumed) = (self.now, self.is_static(uid), Vec::new());
         let made = self.machine.with_files(uid, &set, now, |files| {
-            let program = resolve(&set, &spec, is_static, &hostname, files, &mut assumed)?;
+            let program = resolve(&set, spec, is_static, &hostname, files, &mut assumed)?;
             Ok(prepare(program, &set, cpu_share, files))
         });
         let made: Result<Program, String> =
@@ -231,14 +232,20 @@ impl Kubelet {
         let mut container =
             Container::new(set, reference.full(), reference.id(), before.unwrap_or(0), now);
         container.memory = memory;
-        self.pod_event(uid, Some(index), "Normal", "Created", "Container created");
+        self.pod_event(uid, Some(index), "Normal", "Created", base::lit!("Container created"));
         match made {
             Ok(program) => {
                 if let Program::Script(..) = program {
                     container.files.extend(self.kubelet_files(uid));
                 }
                 self.machine.start(uid, index, container, &program, self.now);
-                self.pod_event(uid, Some(index), "Normal", "Started", "Container started");
+                self.pod_event(
+                    uid,
+                    Some(index),
+                    "Normal",
+                    "Started",
+                    base::lit!("Container started"),
+                );
                 if too_little {
                     self.machine.kill(uid, index, self.now, 137, "OOMKilled");
                 }
@@ -397,11 +404,9 @@ fn resolve(
     {
         return Err(not_allowed(first));
     }
-    let tree = FileTree(files);
-    let process_env = ProcessEnv::new(&set.env, hostname, &tree);
-    let program = set.image_context.program(&command, &args, &process_env);
-    assumed.extend(process_env.into_assumptions());
-    program
+    let resolved = memo::resolve(set, &command, &args, hostname, &FileTree(files));
+    assumed.extend(resolved.assumed);
+    resolved.program
 }
 
 /// Lets a server open its files. Returns the program that fails instead if it can't.

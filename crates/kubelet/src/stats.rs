@@ -66,7 +66,7 @@ impl Kubelet {
     /// Returns the usage of each running container up to `now`, ordered by Pod UID.
     pub fn stats(&self, now: Instant) -> Vec<ContainerStats> {
         let mut out = Vec::new();
-        for (uid, worker) in &self.agent.workers {
+        for (uid, worker) in self.agent.workers.iter() {
             for index in 0..worker.units.len() {
                 let Some(container) = self.machine.container(uid, index).filter(|c| c.running())
                 else {

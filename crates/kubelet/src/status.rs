@@ -81,8 +81,8 @@ impl Kubelet {
                 phase = "Failed";
             }
         }
-        let host: Str = self.config.internal_ip.to_string().into();
-        let ip = sandbox.and_then(|pod| pod.ip).map(|ip| Str::from(ip.to_string()));
+        let host = address_text(self.config.internal_ip, &old.host_ip);
+        let ip = sandbox.and_then(|pod| pod.ip).map(|ip| address_text(ip, &old.pod_ip));
         let ip = ip.unwrap_or_else(|| {
             if pod.spec.host_network { host.clone() } else { old.pod_ip.clone() }
         });
@@ -115,7 +115,7 @@ impl Kubelet {
         }
         let status = PodStatus {
             observed_generation: generation,
-            phase: phase.into(),
+            phase: base::intern(phase),
             conditions,
             reason,
             message,
@@ -262,11 +262,20 @@ impl Kubelet {
     }
 }
 
+/// Formats an IP address, reusing `known` if it is the same address.
+fn address_text(ip: network::IpAddr, known: &Str) -> Str {
+    if known.parse().is_ok_and(|known: network::IpAddr| known == ip) {
+        known.clone()
+    } else {
+        ip.to_string().into()
+    }
+}
+
 fn waiting(unit: &ContainerRecord, has_inits: bool) -> ContainerState {
     let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
     let (reason, message) = match unit.waiting.as_deref() {
         Some((reason, message)) => (reason.clone(), message.clone()),
-        None => (default.into(), Str::new()),
+        None => (base::intern(default), Str::new()),
     };
     let waiting = Some(Box::new(ContainerStateWaiting { reason, message }));
     ContainerState { waiting, ..ContainerState::default() }
@@ -372,5 +381,5 @@ fn mark_unknown_containers(
 /// Returns `other` if the statuses are equal, so that they share one allocation, and `known`
 /// otherwise.
 pub(crate) fn shared(known: &Arc<PodStatus>, other: &Arc<PodStatus>) -> Arc<PodStatus> {
-    if known == other { other.clone() } else { known.clone() }
+    if Arc::ptr_eq(known, other) || known == other { other.clone() } else { known.clone() }
 }

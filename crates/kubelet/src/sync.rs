@@ -194,15 +194,11 @@ impl Kubelet {
     /// Returns the data for resolving a Pod's downward API and object references.
     pub(crate) fn source(&self, uid: &Str) -> Source<'_> {
         let worker = &self.agent.workers[uid];
-        let sandbox = self.machine.pod(uid);
-        let ip = sandbox.and_then(|pod| pod.ip).map(|ip| ip.to_string());
         Source {
             pod: &worker.pod,
             refs: &self.agent.refs,
             config: &self.config,
-            pod_ip: ip.unwrap_or_default().into(),
-            host_ip: self.config.internal_ip.to_string().into(),
-            allocatable: self.config.allocatable(),
+            pod_ip: self.machine.pod(uid).and_then(|pod| pod.ip),
             host: self.machine.disk(volumes::HOST).cloned(),
             images: &self.machine.image_registry,
         }

@@ -1,6 +1,6 @@
-//! The kubelet's timer queue.
+//! The actions that the kubelet schedules.
 
-use base::{BTreeMap, Instant, Str};
+use base::Str;
 
 /// A scheduled kubelet action.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,30 +31,4 @@ pub(crate) enum Timer {
     Refresh(Str),
     /// Retries writing a Pod's status.
     Publish(Str),
-}
-
-/// Timers ordered by due time, then by insertion order.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Timers {
-    queue: BTreeMap<(Instant, u64), Timer>,
-    set: u64,
-}
-
-impl Timers {
-    pub fn set(&mut self, at: Instant, timer: Timer) {
-        self.set += 1;
-        self.queue.insert((at, self.set), timer);
-    }
-
-    pub fn next(&self) -> Option<Instant> {
-        self.queue.first_key_value().map(|((at, _), _)| *at)
-    }
-
-    pub fn due(&mut self, now: Instant) -> Option<Timer> {
-        let ((at, _), _) = self.queue.first_key_value()?;
-        if *at > now {
-            return None;
-        }
-        self.queue.pop_first().map(|(_, timer)| timer)
-    }
 }

@@ -208,7 +208,7 @@ impl Worker {
             _ if index >= self.added() => "ephemeralContainers",
             _ => "containers",
         };
-        format!("spec.{list}{{{}}}", self.spec(index).name).into()
+        base::intern(&["spec.", list, "{", &self.spec(index).name, "}"].concat())
     }
 }
 

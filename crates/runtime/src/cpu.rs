@@ -89,6 +89,18 @@ impl CpuAccount {
         (used - before).0.max(0) * 1_000 / now.since(since.max(started)).0.max(PERIOD.0)
     }
 
+    /// Moves a sample taken at `from` to `to`, for an account that used no CPU in between.
+    pub fn postpone_sample(&mut self, from: Instant, to: Instant) {
+        if self.sampled.0 == from {
+            self.sampled.0 = to;
+        }
+    }
+
+    /// Returns whether any work is still queued.
+    pub fn has_backlog(&self, now: Instant) -> bool {
+        self.requests.until.max(self.scripts.until) > now
+    }
+
     /// Sets how many millicores of the constant load get no CPU from now on.
     pub fn deny(&mut self, now: Instant, milli: i64) {
         self.denied = (self.denied(now), now, milli);

@@ -1,8 +1,9 @@
 //! Container images: references, metadata and pull errors.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
-use base::{BTreeMap, Duration, Rng, Str};
+use base::{BTreeMap, Duration, HashMap, Rng, Str};
 
 use super::images::behavior::Behavior;
 use super::images::catalog::catalog;
@@ -181,11 +182,35 @@ pub struct Reference {
     pub tag: Str,
     /// `sha256:…`; empty if none is given.
     pub digest: Str,
+    full: Str,
+    id: Str,
+}
+
+/// The maximum number of parsed references that are remembered.
+const PARSED_MAX: usize = 1_024;
+
+thread_local! {
+    /// Every replica parses its image name several times, so the results are kept.
+    static PARSED: RefCell<HashMap<Str, Reference>> = RefCell::default();
 }
 
 impl Reference {
     /// Parses an image reference. Error messages match containerd's reference parser.
     pub fn parse(text: &str) -> Result<Reference, String> {
+        PARSED.with_borrow_mut(|parsed| {
+            if let Some(known) = parsed.get(text) {
+                return Ok(known.clone());
+            }
+            let reference = Reference::parse_new(text)?;
+            if parsed.len() >= PARSED_MAX {
+                parsed.clear();
+            }
+            parsed.insert(text.into(), reference.clone());
+            Ok(reference)
+        })
+    }
+
+    fn parse_new(text: &str) -> Result<Reference, String> {
         let bad = || "invalid reference format".to_string();
         let (rest, digest) = text.split_once('@').unwrap_or((text, ""));
         let (path, tag) = match rest.rsplit_once(':') {
@@ -220,7 +245,17 @@ impl Reference {
             return Err(bad());
         }
         let tag = if tag.is_empty() && digest.is_empty() { "latest" } else { tag };
+        let full = match tag {
+            "" => format!("{registry}/{repository}@{digest}"),
+            tag => format!("{registry}/{repository}:{tag}"),
+        };
+        let id = match digest {
+            "" => format!("{registry}/{repository}@sha256:{}", hex(&full)),
+            digest => format!("{registry}/{repository}@{digest}"),
+        };
         Ok(Reference {
+            full: full.into(),
+            id: id.into(),
             registry: registry.into(),
             repository: repository.into(),
             tag: tag.into(),
@@ -230,22 +265,12 @@ impl Reference {
 
     /// Returns the fully qualified name with its tag or digest.
     pub fn full(&self) -> Str {
-        let mut name = format!("{}/{}", self.registry, self.repository);
-        if !self.tag.is_empty() {
-            name += &format!(":{}", self.tag);
-        } else if !self.digest.is_empty() {
-            name += &format!("@{}", self.digest);
-        }
-        name.into()
+        self.full.clone()
     }
 
     /// Returns the fully qualified name with its digest.
     pub fn id(&self) -> Str {
-        let digest = match self.digest.as_str() {
-            "" => format!("sha256:{}", hex(&self.full())),
-            digest => digest.to_string(),
-        };
-        format!("{}/{}@{digest}", self.registry, self.repository).into()
+        self.id.clone()
     }
 
     /// Returns the repository without the `library/` prefix.
@@ -256,8 +281,7 @@ impl Reference {
 
 /// Returns a deterministic, non-cryptographic hash of `text` as 64 hexadecimal digits.
 pub fn hex(text: &str) -> String {
-    let mut rng = Rng::stream(0, text);
-    (0..4).map(|_| format!("{:016x}", rng.next_u64())).collect()
+    Rng::stream(0, text).digest()
 }
 
 /// The simulated image registry: all images that can be pulled, and their behavior.
@@ -325,6 +349,9 @@ impl ImageRegistry {
     }
 
     fn added(&self, reference: &Reference) -> Option<&Arc<Image>> {
+        if self.images.is_empty() {
+            return None;
+        }
         let short = reference.short();
         let tagged = format!("{short}:{}", reference.tag);
         let full = format!("{}/{short}", reference.registry);
@@ -352,8 +379,9 @@ impl ImageRegistry {
             return None;
         }
         let full = reference.full();
-        let what = format!("failed to pull and unpack image \"{full}\"");
-        let resolve = format!("{what}: failed to resolve reference \"{full}\"");
+        let resolve = format_args!(
+            "failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\""
+        );
         let known = self.find(reference);
         let (short, hub) = (reference.short(), reference.registry == "docker.io");
         let official = hub && !short.contains('/');

@@ -8,7 +8,7 @@ mod serve;
 use std::sync::Arc;
 
 use api::object::Key;
-use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str};
+use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str, UidMap};
 use network::{Call, Cidr, IpAddr, PodPool, Protocol, To, Trace};
 
 use shell::Env;
@@ -78,7 +78,7 @@ pub struct Machine {
     pub image_registry: Arc<ImageRegistry>,
     /// Images on the node by full name.
     pub images: BTreeMap<Str, StoredImage>,
-    pods: BTreeMap<Str, Sandbox>,
+    pods: UidMap<Sandbox>,
     by_ip: HashMap<IpAddr, Str>,
     host_pods: BTreeSet<Str>,
     /// The node's host filesystem and attached disks.
@@ -113,6 +113,8 @@ pub struct Machine {
     rng: Rng,
     /// The millicores per unit of weight that a container gets while the CPUs are contended.
     cpu_level: Option<f64>,
+    /// Set while no container has used CPU since the last measurement.
+    cpu_idle: Option<cpu::Idle>,
     node_ip: IpAddr,
     shared: Shared,
 }
@@ -130,7 +132,8 @@ const SHARED_MAX: usize = 16;
 
 /// Interns `value`, returning an existing equal value if there is one.
 fn share<T: PartialEq>(known: &mut Vec<Arc<T>>, value: Arc<T>) -> Arc<T> {
-    if let Some(known) = known.iter().find(|known| **known == value) {
+    if let Some(known) = known.iter().rfind(|known| Arc::ptr_eq(known, &value) || **known == value)
+    {
         return known.clone();
     }
     if known.len() >= SHARED_MAX {
@@ -146,7 +149,7 @@ impl Machine {
         Machine {
             image_registry,
             images: BTreeMap::new(),
-            pods: BTreeMap::new(),
+            pods: UidMap::default(),
             by_ip: HashMap::default(),
             host_pods: BTreeSet::new(),
             disks: BTreeMap::new(),
@@ -168,6 +171,7 @@ impl Machine {
             moments: Vec::new(),
             rng,
             cpu_level: None,
+            cpu_idle: None,
             node_ip,
             shared: Shared::default(),
         }
@@ -198,6 +202,11 @@ impl Machine {
     /// Returns all sandboxes, ordered by Pod UID.
     pub fn pods(&self) -> impl Iterator<Item = (&Str, &Sandbox)> {
         self.pods.iter()
+    }
+
+    /// Returns a number that increases whenever a sandbox or a container may have changed.
+    pub fn pods_version(&self) -> u64 {
+        self.pods.version()
     }
 
     /// Returns the sandboxes that use the host network.
@@ -309,7 +318,7 @@ impl Machine {
         program: &Program,
         now: Instant,
     ) {
-        container.id = format!("containerd://{}", self.hex()).into();
+        container.id = self.container_id();
         container.set = share(&mut self.shared.settings, container.set);
         if let Some((name, stored)) = self.images.get_key_value(&container.image) {
             container.image = name.clone();
@@ -343,7 +352,7 @@ impl Machine {
         why: &str,
         now: Instant,
     ) {
-        container.id = format!("containerd://{}", self.hex()).into();
+        container.id = self.container_id();
         container.end(now, 128, "StartError");
         if let Some(exit) = &mut container.exit {
             exit.message = why.into();
@@ -645,8 +654,8 @@ impl Machine {
         Some(result)
     }
 
-    fn hex(&mut self) -> String {
-        (0..4).map(|_| format!("{:016x}", self.rng.next_u64())).collect()
+    fn container_id(&mut self) -> Str {
+        base::text::concat(&["containerd://", &self.rng.digest()])
     }
 }
 

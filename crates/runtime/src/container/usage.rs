@@ -34,6 +34,11 @@ impl Container {
         (self.load() + if is_starved { measured * 2 } else { measured }).min(self.set.cpu)
     }
 
+    /// Returns the container's CPU account, if it has used any CPU.
+    pub(crate) fn cpu_account(&mut self) -> Option<&mut crate::cpu::CpuAccount> {
+        self.cpu.as_deref_mut()
+    }
+
     /// Cuts the constant load to the container's share.
     pub(crate) fn limit_load(&mut self, now: Instant, level: Option<f64>) {
         let excess = (self.load() - share(&self.set, level)).max(0);

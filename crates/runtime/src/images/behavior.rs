@@ -244,7 +244,7 @@ impl Behavior {
         let host = |text: &Str| {
             let text = line.fill(text, port);
             let known = |name: &str| match name {
-                "host" => Known::Value(line.process_env.hostname.into()),
+                "host" => Known::Value(line.process_env.hostname().into()),
                 _ => Known::Value(String::new()),
             };
             if text.contains("{{") { fill(&text, &known).into() } else { text }

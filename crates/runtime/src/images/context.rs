@@ -1,6 +1,6 @@
 //! Resolves commands and files in a container, based on its image and its role in the Pod.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use api::core::v1::{Container, PodSpec, Probe};
@@ -40,8 +40,8 @@ pub trait Tree {
 pub struct ProcessEnv<'a> {
     /// The environment variables.
     pub env: &'a Env,
-    /// The Pod's hostname.
-    pub hostname: &'a str,
+    hostname: &'a str,
+    has_read_hostname: Cell<bool>,
     /// The container's filesystem.
     pub files: &'a dyn Tree,
     assumed: RefCell<Vec<String>>,
@@ -50,7 +50,24 @@ pub struct ProcessEnv<'a> {
 impl<'a> ProcessEnv<'a> {
     /// Creates the environment of a program.
     pub fn new(env: &'a Env, hostname: &'a str, files: &'a dyn Tree) -> ProcessEnv<'a> {
-        ProcessEnv { env, hostname, files, assumed: RefCell::default() }
+        ProcessEnv {
+            env,
+            hostname,
+            files,
+            has_read_hostname: Cell::new(false),
+            assumed: RefCell::default(),
+        }
+    }
+
+    /// Returns the Pod's hostname.
+    pub fn hostname(&self) -> &'a str {
+        self.has_read_hostname.set(true);
+        self.hostname
+    }
+
+    /// Returns whether the program has read the hostname.
+    pub(super) fn has_read_hostname(&self) -> bool {
+        self.has_read_hostname.get()
     }
 
     /// Notes what was guessed about the program.
@@ -124,7 +141,8 @@ impl PartialEq for ImageContext {
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
             && (&self.ports, self.runs_to_completion, self.alone)
                 == (&other.ports, other.runs_to_completion, other.alone)
-            && self.is_open == other.is_open
+            && (self.is_open, self.is_operator_image, self.declared_ports)
+                == (other.is_open, other.is_operator_image, other.declared_ports)
             && (&self.container, &self.description) == (&other.container, &other.description)
     }
 }

@@ -14,6 +14,7 @@ mod file_server;
 pub mod fill;
 mod language;
 mod loopback;
+pub mod memo;
 mod nginx;
 mod settings;
 pub mod store;

@@ -7,13 +7,36 @@ use super::Machine;
 use crate::container::{Container, Settings};
 use crate::cpu::share;
 
+/// A measurement that stays valid until a container changes, because no work was queued.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Idle {
+    pods_version: u64,
+    /// An upper bound for the total demand, in millicores.
+    demand: i64,
+    measured: Instant,
+    /// The time of the last measurement that was skipped.
+    skipped: Instant,
+}
+
 impl Machine {
     /// Measures what the containers demand, and limits each to its share if that exceeds
     /// `capacity` millicores.
     pub fn share_cpu(&mut self, now: Instant, capacity: i64) {
-        let level = self.cpu_level;
+        if let Some(idle) = &mut self.cpu_idle
+            && idle.pods_version == self.pods.version()
+            && idle.demand <= capacity
+        {
+            idle.skipped = now;
+            return;
+        }
+        let (level, idle) = (self.cpu_level, self.cpu_idle.take());
         let mut demands: Vec<(i64, i64)> = Vec::new();
+        let mut has_backlog = false;
         for container in self.running_containers() {
+            if let Some(account) = container.cpu_account() {
+                idle.inspect(|idle| account.postpone_sample(idle.measured, idle.skipped));
+                has_backlog |= account.has_backlog(now);
+            }
             let demand = container.cpu_demand(now, level);
             demands.extend((demand > 0).then_some((demand, container.set.cpu_weight)));
         }
@@ -21,6 +44,10 @@ impl Machine {
         if level.is_some() || self.cpu_level.is_some() {
             let level = self.cpu_level;
             self.running_containers().for_each(|container| container.limit_load(now, level));
+        } else if !has_backlog {
+            let demand = demands.iter().map(|(demand, _)| demand).sum();
+            let pods_version = self.pods.version();
+            self.cpu_idle = Some(Idle { pods_version, demand, measured: now, skipped: now });
         }
     }
 
