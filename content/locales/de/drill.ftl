@@ -53,7 +53,7 @@ drill-found-node-loss-lasting = { $scope ->
         [zone] Der Service war { $seconds } s nach dem Ausfall der Zone { $name } noch immer nicht erreichbar
        *[node] Der Service war { $seconds } s nach dem Ausfall von { $name } noch immer nicht erreichbar
     }
-drill-found-replicas-reset = Ein erneutes Apply senkte die Replicas von { $before } auf { $after }
+drill-found-replicas-reset = Ein erneutes Apply änderte die Replicas von { $before } auf { $after }
 drill-found-stale = { $count } von { $total } Pods nutzten { $seconds } s nach der Änderung der ConfigMap { $name } noch die alten Werte
 drill-found-data-loss = Die Daten in { $directory } waren weg, nachdem { $pod } ersetzt wurde
 drill-found-cascade-dependency = { $count ->
@@ -78,15 +78,19 @@ drill-cause-no-pre-stop-or-probe = { drill-cause-no-pre-stop } { drill-cause-rea
 drill-cause-recreate = Die Strategie Recreate beendet alle alten Pods, bevor sie neue startet.
 drill-cause-max-unavailable = Die Update-Strategie lässt alle alten Pods enden, bevor ein neuer bereit ist.
 drill-cause-single-replica = Nur ein Pod bedient den Service. Bis ein Ersatz bereit ist, hat er deshalb keine Endpoints.
-drill-cause-single-stateful = Nur ein Pod bedient den Service, und er speichert Daten. Mehr Replicas helfen nur, wenn die Anwendung diese Daten repliziert. Eine Standardlösung gibt es daher nicht.
+drill-cause-single-stateful = Nur ein Pod bedient den Service, und der Workload ist zustandsbehaftet. Mehr Replicas helfen nur, wenn die Anwendung ihre Daten repliziert. Eine Standardlösung gibt es daher nicht.
 drill-cause-same-node = Alle Replicas liefen auf demselben Node oder in derselben Zone, weil nichts ihre Verteilung vorschreibt.
 drill-cause-pinned = Dieses Feld bindet alle Replicas an denselben Node oder dieselbe Zone.
-drill-cause-no-surge-room = Für den neuen Pod ist kein Platz, und die Strategie behält alle alten Pods, bis ein neuer bereit ist. { $detail }
+drill-cause-no-surge-capacity = Der Cluster hat keine Kapazität für einen Surge-Pod, und die Strategie behält alle alten Pods, bis ein neuer bereit ist. { $detail }
 drill-cause-shared-volume = Der neue Pod braucht das Volume des alten, und der alte bleibt, bis der neue bereit ist. { $detail }
+drill-cause-volume-pins-pod = Das Volume bindet den neuen Pod an den Node des alten. Dort kann er erst laufen, wenn der alte Pod beendet ist. { $detail }
 drill-cause-spread-old-pods = Der Constraint zählt auch die Pods der vorigen Revision, die nach dem Rollout weg sind.
 drill-cause-spread-optional = Mit ScheduleAnyway bevorzugt der Scheduler eine gleichmäßige Verteilung nur.
 drill-cause-spread-selector = Der Selector des Constraints passt nicht zu den eigenen Pods des Workloads.
 drill-cause-budget = Das PodDisruptionBudget { $detail } erlaubt die Eviction nie.
+drill-cause-budget-awaits-pod = Das PodDisruptionBudget erlaubt keine Eviction, solange ein anderer Pod des Workloads keinen Node findet. { $detail }
+drill-cause-budget-unready = Standardmäßig schützt das PodDisruptionBudget { $detail } auch Pods, die nicht bereit sind.
+drill-cause-budgets-overlap = Der API-Server verweigert die Eviction eines Pods mit mehr als einem PodDisruptionBudget: { $detail }.
 drill-cause-replicas-field = Das Manifest setzt spec.replicas. Jedes Apply überschreibt deshalb den HorizontalPodAutoscaler.
 drill-cause-ephemeral-data = Das Datenverzeichnis liegt nicht auf einem PersistentVolume. Ein Ersatz-Pod startet deshalb ohne die Daten.
 drill-cause-liveness-dependency = Die Liveness-Probe schlägt fehl, wenn { $detail } fehlt, obwohl ein Neustart daran nichts ändert.
@@ -94,6 +98,7 @@ drill-cause-liveness-load = Das CPU-Limit drosselt den Container unter Last, sod
 drill-cause-config-environment = Umgebungsvariablen werden beim Start des Containers gesetzt, und eine Änderung der ConfigMap startet nichts neu.
 drill-cause-config-sub-path = Das Kubelet aktualisiert eine mit subPath eingebundene Datei nie, und eine Änderung der ConfigMap startet nichts neu.
 drill-cause-config-read-once = Das Kubelet aktualisiert die Datei, aber der Server liest sie nur beim Start, und eine Änderung der ConfigMap startet nichts neu.
+drill-cause-config-copied = Ein Init-Container schreibt die Konfiguration nur einmal in ein gemeinsames Volume, und eine Änderung der ConfigMap startet nichts neu.
 
 ## Fixes
 
@@ -101,17 +106,20 @@ drill-fix-probe-port = Richte die Probe auf den Port, an dem der Container lausc
 drill-fix-pre-stop = Lass den Container mit einem preStop-Sleep noch einige Sekunden weiterlaufen.
 drill-fix-pre-stop-and-readiness = Ergänze eine Readiness-Probe für den Port des Service und, falls er fehlt, einen preStop-Sleep.
 drill-fix-surge = Starte einen neuen Pod, bevor ein alter endet.
-drill-fix-no-surge = Beende zuerst einen alten Pod, um Platz für einen neuen zu schaffen.
+drill-fix-no-surge = Beende zuerst einen alten Pod, um Kapazität für einen neuen freizugeben.
 drill-fix-recreate = Nutze die Strategie Recreate, damit der alte Pod das Volume zuerst freigibt. Das kostet einen kurzen Ausfall.
 drill-fix-replicas = Betreibe mindestens zwei Replicas, verteile sie und schütze sie mit einem PodDisruptionBudget.
 drill-fix-unpin = Entferne die Einschränkung und verteile mindestens zwei Replicas.
 drill-fix-spread-revision = Zähle mit matchLabelKeys nur die eigenen Pods derselben Revision.
 drill-fix-spread-required = Erzwinge die Verteilung mit DoNotSchedule und zähle nur Pods derselben Revision.
+drill-fix-spread-own = Erzwinge die Verteilung mit DoNotSchedule, und wähle die eigenen Pods des Workloads aus.
 drill-fix-second-replica = Betreibe eine zweite Replica, damit das Budget eine Eviction erlaubt.
 drill-fix-budget = Erlaube im Budget einen nicht verfügbaren Pod.
+drill-fix-evict-unready = Erlaube die Eviction von Pods, die nicht bereit sind.
 drill-fix-remove-replicas = Entferne spec.replicas. Damit das erste Apply nicht auf 1 skaliert, entferne es auch mit kubectl apply edit-last-applied.
 drill-fix-claim = Lege die Daten auf einen PersistentVolumeClaim, den immer nur ein Pod nutzt. Passe seine Größe an deine Daten an.
 drill-fix-liveness = Lass die Liveness-Probe nur prüfen, ob der Prozess Verbindungen annimmt.
+drill-fix-no-liveness = Entferne die Liveness-Probe. Das Kubelet startet den Container weiterhin neu, wenn er sich beendet.
 drill-fix-immutable = Mache die ConfigMap immutable und nimm eine Version in ihren Namen auf. Jede Änderung braucht dann einen neuen Namen, der einen Rollout auslöst.
 drill-fix-rendered = { $text } Der Patch bezieht sich auf die gerenderten Manifeste. Nimm die Änderung im Chart oder in der Kustomization vor.
 
@@ -125,7 +133,7 @@ drill-assume-local-volume = Die StorageClass liefert Node-lokale Volumes, daher 
 drill-assume-node-stays-off = Der Node bleibt aus und wird nicht gelöscht.
 drill-assume-apply = Du deployst mit kubectl apply oder einem anderen Werkzeug, das jedes Feld des Manifests setzt.
 drill-assume-no-restart = Nichts anderes startet die Pods nach einer Konfigurationsänderung neu oder lädt sie neu.
-drill-assume-data-matters = Die Daten müssen den Pod überdauern. Ist es nur ein Cache, ignoriere diesen Befund.
+drill-assume-data-matters = Die Daten in { $directory } müssen den Pod überdauern. Ist es nur ein Cache, ignoriere diesen Befund.
 drill-assume-cost = Eine Anfrage kostet { $ms } ms CPU-Zeit.
 drill-assume-load = { $clients } Clients senden je eine Anfrage, warten auf die Antwort und pausieren eine Sekunde.
 
@@ -178,6 +186,7 @@ drill-table = Ergebnisse nach Workload und Übung
 drill-workload = Workload
 drill-workloads = { $count } Workloads
 drill-findings = Befunde
+drill-same-cause = Gleiche Ursache
 drill-notes = Hinweise
 drill-legend = ✓ Bestanden · ▲ 23 Fehlgeschlagene Anfragen im schlechtesten Seed · ▲ 360 s Ausfall · 50 s Rechtzeitig erholt · – Trifft nicht zu
 drill-severe = Schwerwiegend
@@ -192,7 +201,7 @@ drill-cell-dropped = { $count ->
        *[other] { $count } Anfragen schlugen fehl
     }
 drill-cell-down = { $seconds } s ausgefallen
-drill-cell-reset = Replicas von { $before } auf { $after } gesenkt
+drill-cell-reset = Replicas von { $before } auf { $after } geändert
 drill-position = Befund { $number } von { $count }
 drill-place = { $file }, Zeile { $line }
 drill-seeds = { $count } Seeds

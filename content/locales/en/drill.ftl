@@ -53,7 +53,7 @@ drill-found-node-loss-lasting = { $scope ->
         [zone] The Service was still down { $seconds } s after zone { $name } was lost
        *[node] The Service was still down { $seconds } s after { $name } was lost
     }
-drill-found-replicas-reset = Applying the manifest again cut the replicas from { $before } to { $after }
+drill-found-replicas-reset = Applying the manifest again changed the replicas from { $before } to { $after }
 drill-found-stale = { $count } of { $total } Pods still used the old values { $seconds } s after the ConfigMap { $name } changed
 drill-found-data-loss = The data in { $directory } was gone after { $pod } was replaced
 drill-found-cascade-dependency = { $count ->
@@ -78,15 +78,19 @@ drill-cause-no-pre-stop-or-probe = { drill-cause-no-pre-stop } { drill-cause-rea
 drill-cause-recreate = The Recreate strategy stops all old Pods before it starts new ones.
 drill-cause-max-unavailable = The update strategy lets all old Pods stop before a new one is ready.
 drill-cause-single-replica = Only one Pod serves the Service, so it has no endpoints until a replacement is ready.
-drill-cause-single-stateful = Only one Pod serves the Service, and it stores data. More replicas help only if the application replicates that data, so there is no standard fix.
+drill-cause-single-stateful = Only one Pod serves the Service, and the workload is stateful. More replicas help only if the application replicates its data, so there is no standard fix.
 drill-cause-same-node = All replicas ran on the same node or in the same zone, because nothing requires them to be spread.
 drill-cause-pinned = This field ties all replicas to the same node or zone.
-drill-cause-no-surge-room = The new Pod has no room, and the strategy keeps every old Pod until a new one is ready. { $detail }
+drill-cause-no-surge-capacity = The cluster has no capacity for a surge Pod, and the strategy keeps every old Pod until a new one is ready. { $detail }
 drill-cause-shared-volume = The new Pod needs the volume that the old Pod holds, and the old Pod stays until the new one is ready. { $detail }
+drill-cause-volume-pins-pod = The volume ties the new Pod to the old Pod's node, where it can't be scheduled until the old Pod is gone. { $detail }
 drill-cause-spread-old-pods = The constraint also counts the Pods of the previous revision, which are gone after the rollout.
 drill-cause-spread-optional = With ScheduleAnyway, the scheduler only prefers an even spread.
 drill-cause-spread-selector = The constraint's selector doesn't match the workload's own Pods.
-drill-cause-budget = The eviction is never allowed by the PodDisruptionBudget { $detail }.
+drill-cause-budget = The PodDisruptionBudget { $detail } never allows an eviction.
+drill-cause-budget-awaits-pod = The PodDisruptionBudget allows no eviction while another Pod of the workload is unschedulable. { $detail }
+drill-cause-budget-unready = By default, the PodDisruptionBudget { $detail } also protects Pods that aren't ready.
+drill-cause-budgets-overlap = The API server refuses to evict a Pod that has more than one PodDisruptionBudget: { $detail }.
 drill-cause-replicas-field = The manifest sets spec.replicas, so every apply overrides the HorizontalPodAutoscaler.
 drill-cause-ephemeral-data = The data directory isn't on a PersistentVolume, so a replacement Pod starts without the data.
 drill-cause-liveness-dependency = The liveness probe fails when { $detail } is down, although a restart can't fix that.
@@ -94,6 +98,7 @@ drill-cause-liveness-load = The CPU limit throttles the container under load, so
 drill-cause-config-environment = Environment variables are set when a container starts, and changing the ConfigMap restarts nothing.
 drill-cause-config-sub-path = The kubelet never updates a file that is mounted with subPath, and changing the ConfigMap restarts nothing.
 drill-cause-config-read-once = The kubelet updates the file, but the server reads it only at startup, and changing the ConfigMap restarts nothing.
+drill-cause-config-copied = An init container writes the configuration to a shared volume only once, and changing the ConfigMap restarts nothing.
 
 ## Fixes
 
@@ -101,17 +106,20 @@ drill-fix-probe-port = Probe the port on which the container listens.
 drill-fix-pre-stop = Keep serving for a few seconds after termination begins, with a preStop sleep.
 drill-fix-pre-stop-and-readiness = Add a readiness probe for the Service's port, and a preStop sleep if there is none.
 drill-fix-surge = Start a new Pod before stopping an old one.
-drill-fix-no-surge = Stop one old Pod first, to make room for a new one.
+drill-fix-no-surge = Stop one old Pod first, to free capacity for a new one.
 drill-fix-recreate = Use the Recreate strategy, so that the old Pod releases the volume first. This costs a short outage.
 drill-fix-replicas = Run at least two replicas, spread them, and protect them with a PodDisruptionBudget.
 drill-fix-unpin = Remove the restriction, and spread at least two replicas.
 drill-fix-spread-revision = Count only the workload's Pods of the same revision, with matchLabelKeys.
 drill-fix-spread-required = Require the spread with DoNotSchedule, and count only Pods of the same revision.
+drill-fix-spread-own = Require the spread with DoNotSchedule, and select the workload's own Pods.
 drill-fix-second-replica = Run a second replica, so that the budget allows one eviction.
 drill-fix-budget = Let the budget allow one unavailable Pod.
+drill-fix-evict-unready = Allow the eviction of Pods that aren't ready.
 drill-fix-remove-replicas = Remove spec.replicas. To keep the first apply from scaling to 1, run kubectl apply edit-last-applied and remove it there too.
 drill-fix-claim = Keep the data on a PersistentVolumeClaim that only one Pod uses at a time. Adjust its size to your data.
 drill-fix-liveness = Make the liveness probe check only that the process accepts connections.
+drill-fix-no-liveness = Remove the liveness probe. The kubelet still restarts the container if it exits.
 drill-fix-immutable = Make the ConfigMap immutable and put a version in its name. Each change then needs a new name, which rolls the Pods.
 drill-fix-rendered = { $text } The patch is against the rendered manifests, so make the change in the chart or kustomization.
 
@@ -122,10 +130,10 @@ drill-assume-traffic = Clients send { $rate } requests per second, each on a new
 drill-assume-proxy-delay = kube-proxy takes up to { $delay } s to apply an endpoint change.
 drill-assume-sigterm = The process doesn't delay its own shutdown after SIGTERM.
 drill-assume-local-volume = The StorageClass provides node-local volumes, so the Pod waits for its node. With network storage, the outage is shorter.
-drill-assume-node-stays-off = The node stays off, and nobody deletes it.
+drill-assume-node-stays-off = The node stays off, and its Node object isn't deleted.
 drill-assume-apply = You deploy with kubectl apply, or another tool that sets every field of the manifest.
 drill-assume-no-restart = Nothing else restarts or reloads the Pods after a configuration change.
-drill-assume-data-matters = The data has to outlive the Pod. If it's only a cache, ignore this finding.
+drill-assume-data-matters = The data in { $directory } has to outlive the Pod. If it's only a cache, ignore this finding.
 drill-assume-cost = A request takes { $ms } ms of CPU time.
 drill-assume-load = { $clients } clients each send a request, wait for the response, and pause for a second.
 
@@ -178,6 +186,7 @@ drill-table = Results by workload and drill
 drill-workload = Workload
 drill-workloads = { $count } workloads
 drill-findings = Findings
+drill-same-cause = Same cause
 drill-notes = Notes
 drill-legend = ✓ Passed · ▲ 23 Failed requests in the worst seed · ▲ 360 s Outage · 50 s Recovered in time · – Doesn't apply
 drill-severe = Severe
@@ -192,7 +201,7 @@ drill-cell-dropped = { $count ->
        *[other] { $count } requests failed
     }
 drill-cell-down = Down for { $seconds } s
-drill-cell-reset = Replicas cut from { $before } to { $after }
+drill-cell-reset = Replicas changed from { $before } to { $after }
 drill-position = Finding { $number } of { $count }
 drill-place = { $file }, line { $line }
 drill-seeds = { $count } seeds

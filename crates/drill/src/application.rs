@@ -136,6 +136,19 @@ impl Application {
         budgets.filter(|(_, budget)| selects(budget)).map(|(index, _)| index).collect()
     }
 
+    /// Returns the index of the workload's volume whose PersistentVolumeClaim is hardest to share.
+    pub fn claim(&self, workload: usize) -> Option<usize> {
+        let volumes = list_at(self.objects[workload].pod(), "spec.volumes").iter().enumerate();
+        let ranked = volumes.filter_map(|(index, volume)| {
+            let name = text_at(volume.get("persistentVolumeClaim")?, "claimName");
+            let mut claims = self.siblings(workload, "PersistentVolumeClaim");
+            let claim = claims.find(|(_, claim)| claim.name == name);
+            let mode = claim.map_or("", |(_, claim)| claim.text("spec.accessModes[0]"));
+            Some((mode != "ReadWriteOncePod", mode != "ReadWriteOnce", index))
+        });
+        ranked.min().map(|(.., index)| index)
+    }
+
     /// Returns the file and line of a field, or of its nearest ancestor if it isn't set.
     pub fn locate(&self, object: usize, field: &str) -> Location {
         let object = &self.objects[object];
@@ -232,9 +245,24 @@ impl Manifest {
         list_at(self.pod(), "spec.containers")
     }
 
-    /// Returns the path of a field in one of the workload's containers.
+    /// Returns the app containers and then the init containers, each with its container index.
+    pub fn all_containers(&self) -> impl Iterator<Item = (usize, &Json)> {
+        self.containers().iter().chain(list_at(self.pod(), "spec.initContainers")).enumerate()
+    }
+
+    /// Like [`Manifest::all_containers`], without the init containers that aren't sidecars.
+    pub fn lasting_containers(&self) -> impl Iterator<Item = (usize, &Json)> {
+        self.all_containers().filter(|(index, container)| {
+            *index < self.containers().len() || text_at(container, "restartPolicy") == "Always"
+        })
+    }
+
+    /// Returns the path of a field in a container, by its index in [`Manifest::all_containers`].
     pub fn container_path(&self, container: usize, field: &str) -> String {
-        self.pod_path(&format!("spec.containers[{container}].{field}"))
+        self.pod_path(&match container.checked_sub(self.containers().len()) {
+            Some(init) => format!("spec.initContainers[{init}].{field}"),
+            None => format!("spec.containers[{container}].{field}"),
+        })
     }
 
     /// Returns whether the workload's Pods have all of these labels.
@@ -273,11 +301,5 @@ impl Manifest {
             }),
             kind => owner.is_some_and(|owner| owner.kind == kind && owner.name == self.name),
         }
-    }
-
-    /// Returns the index of the first volume that is a PersistentVolumeClaim.
-    pub fn claim(&self) -> Option<usize> {
-        let volumes = list_at(self.pod(), "spec.volumes");
-        volumes.iter().position(|volume| volume.get("persistentVolumeClaim").is_some())
     }
 }

@@ -34,12 +34,18 @@ pub(crate) enum CauseKind {
     SingleStateful,
     SameNode,
     Pinned,
-    NoSurgeRoom,
+    NoSurgeCapacity,
     SharedVolume,
+    /// The volume ties the surge Pod to a node on which it can't run.
+    VolumePinsPod,
     SpreadCountsOldPods,
     SpreadIsOptional,
     SpreadSelector,
     Budget,
+    BudgetsOverlap,
+    BudgetKeepsUnready,
+    /// The budget allows no eviction while another Pod is unschedulable.
+    BudgetAwaitsPod,
     ReplicasField,
     EphemeralData,
     LivenessNeedsDependency,
@@ -47,6 +53,8 @@ pub(crate) enum CauseKind {
     ConfigInEnvironment,
     ConfigInSubPath,
     ConfigReadOnce,
+    /// An init container wrote the configuration to a shared volume.
+    ConfigCopied,
 }
 
 impl Cause {
@@ -79,18 +87,23 @@ impl Cause {
             CauseKind::SingleStateful => t!("drill-cause-single-stateful").into(),
             CauseKind::SameNode => t!("drill-cause-same-node").into(),
             CauseKind::Pinned => t!("drill-cause-pinned").into(),
-            CauseKind::NoSurgeRoom => t!("drill-cause-no-surge-room", detail),
+            CauseKind::NoSurgeCapacity => t!("drill-cause-no-surge-capacity", detail),
+            CauseKind::VolumePinsPod => t!("drill-cause-volume-pins-pod", detail),
             CauseKind::SharedVolume => t!("drill-cause-shared-volume", detail),
             CauseKind::SpreadCountsOldPods => t!("drill-cause-spread-old-pods").into(),
             CauseKind::SpreadIsOptional => t!("drill-cause-spread-optional").into(),
             CauseKind::SpreadSelector => t!("drill-cause-spread-selector").into(),
             CauseKind::Budget => t!("drill-cause-budget", detail),
+            CauseKind::BudgetsOverlap => t!("drill-cause-budgets-overlap", detail),
+            CauseKind::BudgetKeepsUnready => t!("drill-cause-budget-unready", detail),
+            CauseKind::BudgetAwaitsPod => t!("drill-cause-budget-awaits-pod", detail),
             CauseKind::ReplicasField => t!("drill-cause-replicas-field").into(),
             CauseKind::EphemeralData => t!("drill-cause-ephemeral-data").into(),
             CauseKind::LivenessNeedsDependency => t!("drill-cause-liveness-dependency", detail),
             CauseKind::LivenessUnderLoad => t!("drill-cause-liveness-load").into(),
             CauseKind::ConfigInEnvironment => t!("drill-cause-config-environment").into(),
             CauseKind::ConfigInSubPath => t!("drill-cause-config-sub-path").into(),
+            CauseKind::ConfigCopied => t!("drill-cause-config-copied").into(),
             CauseKind::ConfigReadOnce => t!("drill-cause-config-read-once").into(),
         }
     }

@@ -84,10 +84,16 @@ impl TrackedPod {
         all.map(|container| i64::from(container.restart_count)).sum()
     }
 
-    /// Returns why the scheduler can't place the Pod.
-    pub fn unschedulable(&self) -> Option<&Str> {
+    /// Returns why the scheduler can't place the Pod, without its remarks on preemption.
+    pub fn unschedulable(&self) -> Option<&str> {
         let mut conditions = self.pod.status.conditions.iter();
-        conditions.find(|c| c.type_ == "PodScheduled" && c.status == "False").map(|c| &c.message)
+        let message =
+            &conditions.find(|c| c.type_ == "PodScheduled" && c.status == "False")?.message;
+        let remarks = [" no new claims", " preemption:"].into_iter();
+        Some(
+            &message
+                [..remarks.filter_map(|start| message.find(start)).min().unwrap_or(message.len())],
+        )
     }
 }
 
@@ -288,22 +294,23 @@ impl Fork {
         events.iter().map(|e| (text_at(e, "reason").into(), text_at(e, "message").into())).collect()
     }
 
-    /// Returns a running container, by its index in `spec.containers`, with its Pod's sandbox.
+    /// Returns a running container, by its index in [`Manifest::all_containers`], with its sandbox.
     pub fn container(&self, pod: &TrackedPod, index: usize) -> Option<(&Sandbox, &Container)> {
         let process = self.cluster.process(ComponentKind::Kubelet, pod.node())?;
         let Body::Kubelet(kubelet) = &process.body else { return None };
         let (machine, uid) = (kubelet.runtime(), &pod.pod.metadata.uid);
-        Some((
-            machine.pod(uid)?,
-            machine.container(uid, pod.pod.spec.init_containers.len() + index)?,
-        ))
+        let spec = &pod.pod.spec;
+        // The runtime counts the init containers first.
+        let slot =
+            index.checked_sub(spec.containers.len()).unwrap_or(spec.init_containers.len() + index);
+        Some((machine.pod(uid)?, machine.container(uid, slot)?))
     }
 
     /// Records the ports of the running containers, which are unknown once they have exited.
     pub fn note_ports(&mut self) {
         let mut ports = std::mem::take(&mut self.ports);
         for pod in &self.pods {
-            for index in 0..pod.pod.spec.containers.len() {
+            for (index, _) in self.manifest(pod.workload).lasting_containers() {
                 let server =
                     self.container(pod, index).and_then(|(_, container)| container.any_server());
                 let port = server.and_then(|server| server.ports.first());

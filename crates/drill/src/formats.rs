@@ -17,27 +17,37 @@ pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-fn describe(finding: &Finding, page: &str) -> String {
-    let mut out = String::new();
-    for Subject { object, summary, location: Location { field, file, line }, .. } in
-        &finding.subjects
-    {
-        let _ = writeln!(out, "  {object}: {summary}\n    {file}:{line}: {field}");
+/// Describes findings that share a cause, by their indexes.
+fn describe(report: &Report, members: &[usize], page: &str) -> String {
+    let findings = || members.iter().map(|at| &report.findings[*at]);
+    let (widest, mut out) = (report.widest(members), String::new());
+    for Subject { object, location, .. } in &widest.subjects {
+        for finding in findings() {
+            let same = |it: &&Subject| it.object == *object && it.location == *location;
+            if let Some(Subject { summary, .. }) = finding.subjects.iter().find(same) {
+                let _ = writeln!(out, "  {object}: {summary}");
+            }
+        }
+        let Location { field, file, line } = location;
+        let _ = writeln!(out, "    {file}:{line}: {field}");
     }
-    let _ = writeln!(out, "  {}: {}", t!("drill-label-cause"), finding.cause);
-    if let Some(fix) = &finding.fix {
-        let _ = writeln!(
-            out,
-            "  {} ({}): {}",
-            t!("drill-label-fix"),
-            t!("drill-label-verified"),
-            fix.text
-        );
+    let _ = writeln!(out, "  {}: {}", t!("drill-label-cause"), widest.cause);
+    if let Some(fix) = &widest.fix {
+        let (label, verified) = (t!("drill-label-fix"), t!("drill-label-verified"));
+        let _ = writeln!(out, "  {label} ({verified}): {}", fix.text);
         fix.patch.lines().for_each(|line| out.extend(["    ", line, "\n"]));
     }
     let _ = writeln!(out, "  {}:", t!("drill-label-assumptions"));
-    finding.assumptions.iter().for_each(|line| out.extend(["    - ", line, "\n"]));
-    let _ = writeln!(out, "  {}: {page}{}", t!("drill-label-replay"), finding.link);
+    let assumptions: Vec<&String> = findings().flat_map(|finding| &finding.assumptions).collect();
+    for (at, line) in assumptions.iter().enumerate() {
+        if !assumptions[..at].contains(line) {
+            out.extend(["    - ", line, "\n"]);
+        }
+    }
+    for Finding { class, link, .. } in findings() {
+        let which = if members.len() > 1 { format!(" ({})", class.name()) } else { String::new() };
+        let _ = writeln!(out, "  {}{which}: {page}{link}", t!("drill-label-replay"));
+    }
     out
 }
 
@@ -48,14 +58,12 @@ fn scope(report: &Report) -> String {
 /// Formats a report for a terminal. Errors are left to the caller.
 pub fn text(report: &Report, page: &str) -> String {
     let mut out = String::new();
-    for (number, finding) in (1..).zip(&report.findings) {
-        let _ = writeln!(
-            out,
-            "{number}. {} ({})\n{}",
-            finding.class.name(),
-            finding.drill,
-            describe(finding, page)
-        );
+    for (number, members) in (1..).zip(report.merged()) {
+        let findings = members.iter().map(|at| &report.findings[*at]);
+        let classes: Vec<String> =
+            findings.map(|it| format!("{} ({})", it.class.name(), it.drill)).collect();
+        let _ =
+            writeln!(out, "{number}. {}\n{}", classes.join(", "), describe(report, &members, page));
     }
     for note in &report.notes {
         let _ = writeln!(out, "{}: {note}", t!("drill-label-note"));
@@ -83,7 +91,9 @@ pub fn json(report: &Report, page: &str) -> String {
             ("line", Json::Int(location.line as i64)),
         ])
     };
-    let finding = |finding: &Finding| {
+    let merged = report.merged();
+    let finding = |(at, finding): (usize, &Finding)| {
+        let number = 1 + merged.iter().take_while(|members| !members.contains(&at)).count();
         let Subject { object: name, summary, location, .. } = &finding.subjects[0];
         let cause = object([
             ("text", text(&finding.cause)),
@@ -106,11 +116,12 @@ pub fn json(report: &Report, page: &str) -> String {
             ("fix", fix.unwrap_or_default()),
             ("assumptions", list(&finding.assumptions)),
             ("link", format!("{page}{}", finding.link).into()),
+            ("group", Json::Int(number as i64)),
             ("objects", finding.subjects.iter().map(subject).collect()),
         ])
     };
     let all = object([
-        ("findings", report.findings.iter().map(finding).collect()),
+        ("findings", report.findings.iter().enumerate().map(finding).collect()),
         ("notes", list(&report.notes)),
         ("errors", list(&report.errors)),
         ("disclaimer", text(t!("drill-disclaimer"))),
@@ -123,15 +134,15 @@ pub fn junit(report: &Report, page: &str) -> String {
     let mut cases = Vec::new();
     for class in &report.classes {
         let name = class.name();
-        let mut findings =
-            report.findings.iter().filter(|finding| finding.class == *class).peekable();
+        let all = report.findings.iter().enumerate();
+        let mut findings = all.filter(|(_, finding)| finding.class == *class).peekable();
         if findings.peek().is_none() {
             cases.push(format!(r#"<testcase classname="drill" name="{name}"/>"#));
         }
-        for finding in findings {
+        for (at, finding) in findings {
             let Subject { object, summary, location, .. } = &finding.subjects[0];
             let [object, summary, file, body] =
-                [object, summary, &location.file, &describe(finding, page)]
+                [object, summary, &location.file, &describe(report, &[at], page)]
                     .map(|text| escape(text));
             cases.push(format!(
                 r#"<testcase classname="drill" name="{name}: {object}" file="{file}" line="{}"><failure type="{name}" message="{summary}">{body}</failure></testcase>"#,

@@ -95,8 +95,8 @@ impl Fixer<'_> {
             CauseKind::Recreate | CauseKind::MaxUnavailable if is_stateless => {
                 vec![(msg!("drill-fix-surge"), self.strategy(1, 0))]
             }
-            CauseKind::NoSurgeRoom => vec![(msg!("drill-fix-no-surge"), self.strategy(0, 1))],
-            CauseKind::SharedVolume => {
+            CauseKind::NoSurgeCapacity => vec![(msg!("drill-fix-no-surge"), self.strategy(0, 1))],
+            CauseKind::SharedVolume | CauseKind::VolumePinsPod => {
                 vec![(
                     msg!("drill-fix-recreate"),
                     vec![self.set("spec.strategy", yaml("type: Recreate"))],
@@ -107,6 +107,11 @@ impl Fixer<'_> {
             }
             CauseKind::Pinned if !self.cause.field.contains("volumes") => {
                 vec![(msg!("drill-fix-unpin"), [self.unpin(), self.redundancy()].concat())]
+            }
+            CauseKind::SpreadIsOptional | CauseKind::SpreadSelector
+                if self.manifest.kind != "Deployment" =>
+            {
+                vec![(msg!("drill-fix-spread-own"), self.spread(true))]
             }
             CauseKind::SpreadCountsOldPods
             | CauseKind::SpreadIsOptional
@@ -124,15 +129,27 @@ impl Fixer<'_> {
                     (msg!("drill-fix-budget"), self.budget()),
                 ]
             }
+            CauseKind::BudgetKeepsUnready => {
+                let change = Change::Set("AlwaysAllow".into());
+                let edit = Edit::Field(self.cause.object, self.cause.field.clone(), change);
+                vec![(msg!("drill-fix-evict-unready"), vec![edit])]
+            }
+            CauseKind::BudgetAwaitsPod if self.cause.field.ends_with("nodeSelector") => {
+                vec![(msg!("drill-fix-unpin"), [self.unpin(), self.redundancy()].concat())]
+            }
             CauseKind::ReplicasField => {
                 vec![(msg!("drill-fix-remove-replicas"), vec![self.remove("spec.replicas")])]
             }
             CauseKind::EphemeralData => vec![(msg!("drill-fix-claim"), self.claim())],
             CauseKind::LivenessNeedsDependency | CauseKind::LivenessUnderLoad => {
-                vec![(msg!("drill-fix-liveness"), self.liveness())]
+                vec![
+                    (msg!("drill-fix-liveness"), self.liveness()),
+                    (msg!("drill-fix-no-liveness"), vec![self.remove(&self.cause.field)]),
+                ]
             }
             CauseKind::ConfigInEnvironment
             | CauseKind::ConfigInSubPath
+            | CauseKind::ConfigCopied
             | CauseKind::ConfigReadOnce => {
                 vec![(msg!("drill-fix-immutable"), self.versioned_config())]
             }
@@ -252,7 +269,10 @@ impl Fixer<'_> {
         let own_port = self
             .get(&path("httpGet.port"))
             .map(|port| Json::Object(vec![("port".into(), port.clone())]));
-        let Some(check) = own_port.or_else(|| self.tcp_check()) else { return Vec::new() };
+        // A container that doesn't listen must not be restarted for another container's port.
+        let listening = self.fork.ports.get(&(self.workload, self.cause.index));
+        let listening = listening.map(|port| yaml(&format!("port: {port}")));
+        let Some(check) = own_port.or(listening) else { return Vec::new() };
         let mut edits = vec![self.set(path("tcpSocket"), check)];
         edits.extend(["httpGet", "exec", "grpc"].map(|handler| self.remove(path(handler))));
         edits
@@ -329,7 +349,8 @@ impl Fixer<'_> {
             edits.push(self.set(path("labelSelector"), self.selector()));
         }
         let revision = Json::from("pod-template-hash");
-        if !list_at(&self.manifest.json, &path("matchLabelKeys")).contains(&revision) {
+        let keys = list_at(&self.manifest.json, &path("matchLabelKeys"));
+        if self.manifest.kind == "Deployment" && !keys.contains(&revision) {
             edits.push(self.prepend(path("matchLabelKeys"), revision));
         }
         if required {

@@ -23,7 +23,7 @@ pub struct Report {
     pub columns: Vec<String>,
     /// The results of each workload.
     pub rows: Vec<Row>,
-    /// The findings, most harmful first.
+    /// The findings, most harmful first. A cause that shows in several classes has one per class.
     pub findings: Vec<Finding>,
     /// What wasn't tested, and what was added to make the application run.
     pub notes: Vec<String>,
@@ -32,9 +32,34 @@ pub struct Report {
 }
 
 impl Report {
-    /// Returns a heading with the number of findings.
+    /// Returns a heading with the number of findings, counting those with one cause once.
     pub fn title(&self) -> String {
-        t!("drill-title-done", count = self.findings.len())
+        t!("drill-title-done", count = self.merged().len())
+    }
+
+    /// Returns the indexes of the findings, with one list per cause, most harmful first.
+    ///
+    /// Findings of different classes merge if they have the same cause and fix, and one of them
+    /// covers the fields of all the others.
+    pub fn merged(&self) -> Vec<Vec<usize>> {
+        let mut merged: Vec<Vec<usize>> = Vec::new();
+        for (at, finding) in self.findings.iter().enumerate() {
+            let fits = |members: &&mut Vec<usize>| {
+                let widest = self.widest(members);
+                widest.explains(finding) || finding.explains(widest)
+            };
+            match merged.iter_mut().find(fits) {
+                Some(members) => members.push(at),
+                None => merged.push(vec![at]),
+            }
+        }
+        merged
+    }
+
+    /// Returns the finding with the most workloads. Its fix covers all that were merged with it.
+    pub(crate) fn widest(&self, members: &[usize]) -> &Finding {
+        let widest = members.iter().rev().max_by_key(|at| self.findings[**at].subjects.len());
+        &self.findings[*widest.expect("a merged finding has a member")]
     }
 }
 
@@ -71,7 +96,7 @@ pub enum CellState {
     Dropped(u32),
     /// The Service was down for this many seconds.
     Down(i64),
-    /// The number of replicas fell from the first to the second.
+    /// The number of replicas changed from the first to the second.
     Reset(i64, i64),
     /// The drill failed in another way.
     Failed,
@@ -104,6 +129,18 @@ pub struct Finding {
     pub seeds: Vec<bool>,
     /// The Pods and requests of the run that the link replays.
     pub timeline: Timeline,
+}
+
+impl Finding {
+    /// Returns whether `other` has the same cause and fix, in the same workloads or some of them.
+    fn explains(&self, other: &Finding) -> bool {
+        let fix = |finding: &Finding| finding.fix.as_ref().map(|fix| fix.text.clone());
+        let has = |subject: &Subject| {
+            let mut own = self.subjects.iter();
+            own.any(|own| own.object == subject.object && own.location == subject.location)
+        };
+        self.cause == other.cause && fix(self) == fix(other) && other.subjects.iter().all(has)
+    }
 }
 
 /// A workload that a finding affects.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use i18n::t;
 
 use crate::application::{Application, Manifest, Source};
+use crate::cause::CauseKind;
 use crate::drills::{self, Observation, Outcome};
 use crate::job::{Job, JobResult, Output, Setup, Task};
 use crate::remedy::Remedy;
@@ -152,7 +153,9 @@ impl Test {
         });
         let mut all: Vec<_> = wanted.enumerate().collect();
         base::sort::by_key(&mut all, |(at, (_, found))| {
-            (found.class, found.workload, -found.harm, *at)
+            // A run that shows both reasons for dropped requests explains more.
+            let is_partial = found.cause.kind != CauseKind::NoPreStopOrProbe;
+            (found.class, found.workload, is_partial, -found.harm, *at)
         });
         all.dedup_by_key(|(_, (_, found))| (found.class, found.workload));
         base::sort::by_key(&mut all, |(_, (_, found))| (found.class, -found.harm, found.workload));

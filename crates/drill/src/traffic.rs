@@ -74,13 +74,18 @@ fn call(node: &Str, address: SocketAddr) -> Call {
     Call { detail: false, ..Call::new(from, to, address.port(), Payload::Connect) }
 }
 
+/// Returns whether the name of a port or Service says that users' requests don't go there.
+fn is_for_monitoring(name: &str) -> bool {
+    let words = ["metric", "exporter", "prom", "monitor", "stat", "health", "admin", "debug"];
+    name.split('-').any(|part| part != "static" && words.iter().any(|word| part.starts_with(word)))
+}
+
 impl Fork {
     /// Chooses the Service and port for a workload's traffic: the first that responds, or else a
-    /// Service without a TCP address. The error is a Service that should respond but doesn't.
+    /// Service without a TCP address. Monitoring ports come last. The error is a Service that
+    /// should respond but doesn't.
     pub fn find_target(&self, workload: usize) -> Result<Option<Target>, usize> {
-        let nodes = self.nodes();
-        let nodes: Vec<&Str> = nodes.iter().take(CLIENTS_MAX).map(|n| &n.metadata.name).collect();
-        let mut fallback = Ok(None);
+        let (mut candidates, mut fallback) = (Vec::new(), Ok(None));
         for (service, manifest) in self.app.siblings(workload, "Service") {
             let Some(selector) = lookup(&manifest.json, "spec.selector") else { continue };
             let selects = |other: &usize| {
@@ -92,35 +97,38 @@ impl Fork {
             else {
                 continue;
             };
-            let backends = self.healthy.iter().copied().filter(selects).collect();
-            let target = Target {
-                workload,
-                service,
-                backends,
-                address: None,
-                pod_port: 0,
-                clients: Vec::new(),
-            };
-            let ip = live.spec.cluster_ip.parse::<IpAddr>().ok();
+            let (backends, clients) =
+                (self.healthy.iter().copied().filter(selects).collect(), Vec::new());
+            let target =
+                Target { workload, service, backends, address: None, pod_port: 0, clients };
+            let (ip, known) = (live.spec.cluster_ip.parse::<IpAddr>().ok(), candidates.len());
             let ports = live.spec.ports.iter().filter(|port| port.protocol == "TCP");
-            let addresses: Vec<_> =
-                ports.filter_map(|port| Some(SocketAddr::new(ip?, port.port as u16))).collect();
-            for &address in &addresses {
-                let calls: Vec<Call> = nodes.iter().map(|node| call(node, address)).collect();
-                let traces = self.cluster.sample_requests(&calls, 0);
-                let answered =
-                    || nodes.iter().zip(&traces).filter(|(_, t)| t.outcome.error().is_none());
-                if let Some(place) = answered().find_map(|(_, trace)| trace.place.as_ref()) {
-                    let clients = answered().map(|(node, _)| (*node).clone()).collect();
-                    let (address, pod_port) = (Some(address), place.at.port());
-                    return Ok(Some(Target { address, pod_port, clients, ..target }));
-                }
-            }
+            candidates.extend(ports.filter_map(|port| {
+                let suffix = manifest.name.rsplit('-').next().unwrap_or_default();
+                let rank = [&*port.name, suffix].map(is_for_monitoring);
+                Some((rank, SocketAddr::new(ip?, port.port as u16), target.clone()))
+            }));
             if !matches!(fallback, Ok(Some(_))) {
-                fallback = if addresses.is_empty() { Ok(Some(target)) } else { Err(service) };
+                fallback = if candidates.len() == known { Ok(Some(target)) } else { Err(service) };
             }
         }
-        fallback
+        let mut order: Vec<usize> = (0..candidates.len()).collect();
+        base::sort::by_key(&mut order, |at| (candidates[*at].0, *at));
+        let mut ordered = order.into_iter().map(|at| &candidates[at]);
+        let found = ordered.find_map(|(_, address, target)| self.connect(target, *address));
+        if found.is_some() { Ok(found) } else { fallback }
+    }
+
+    /// Returns the target with an address, if that responds to any node.
+    fn connect(&self, target: &Target, address: SocketAddr) -> Option<Target> {
+        let nodes = self.nodes();
+        let nodes = || nodes.iter().take(CLIENTS_MAX).map(|node| &node.metadata.name);
+        let calls: Vec<Call> = nodes().map(|node| call(node, address)).collect();
+        let traces = self.cluster.sample_requests(&calls, 0);
+        let answered = || nodes().zip(&traces).filter(|(_, trace)| trace.outcome.error().is_none());
+        let pod_port = answered().find_map(|(_, trace)| trace.place.as_ref())?.at.port();
+        let clients = answered().map(|(node, _)| node.clone()).collect();
+        Some(Target { address: Some(address), pod_port, clients, ..target.clone() })
     }
 
     /// Begins a drill. `only` limits the traffic to one workload.

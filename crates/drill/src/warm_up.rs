@@ -188,8 +188,7 @@ pub(crate) fn probes<'a>(
     workload: &'a Manifest,
     name: &'a str,
 ) -> impl Iterator<Item = (usize, &'a Json)> {
-    let containers = workload.containers().iter().enumerate();
-    containers.filter_map(move |(at, container)| {
+    workload.lasting_containers().filter_map(move |(at, container)| {
         Some((at, container.get(name).filter(|p| p.is_object())?))
     })
 }

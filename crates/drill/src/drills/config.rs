@@ -98,8 +98,7 @@ pub(super) async fn run(fork: &mut Fork, object: usize) -> Outcome {
             .pods_of(workload)
             .filter(|_| is_at_risk)
             .filter_map(|pod| {
-                let containers = 0..fork.manifest(workload).containers().len();
-                containers.into_iter().find_map(|index| {
+                fork.manifest(workload).lasting_containers().find_map(|(index, _)| {
                     stale(fork, workload, index, config_map, fork.container(pod, index)?)
                 })
             })
@@ -136,27 +135,53 @@ fn stale(
     {
         return cause(CauseKind::ConfigInEnvironment, path.trim_end_matches(".name").into());
     }
-    let volumes = list_at(manifest.pod(), "spec.volumes");
-    for (at, mount) in list_at(&manifest.containers()[index], "volumeMounts").iter().enumerate() {
-        let volume = volumes.iter().position(|volume| volume.get("name") == mount.get("name"))?;
-        let prefix = manifest.pod_path(&format!("spec.volumes[{volume}]"));
-        let path = text_at(mount, "mountPath").trim_end_matches('/');
-        let mounted = container.set.mounts.iter().find(|mounted| mounted.path == path);
-        let Some(mounted) = mounted.filter(|_| references.iter().any(|r| r.starts_with(&prefix)))
-        else {
+    let is_config = |volume: &str| {
+        let volumes = list_at(manifest.pod(), "spec.volumes");
+        let at = volumes.iter().position(|it| text_at(it, "name") == volume);
+        let prefix = at.map(|at| manifest.pod_path(&format!("spec.volumes[{at}]")));
+        prefix.is_some_and(|prefix| references.iter().any(|path| path.starts_with(&prefix)))
+    };
+    let reads_config = |(at, container): &(usize, &Json)| {
+        references.iter().any(|path| path.starts_with(&manifest.container_path(*at, "env")))
+            || mounts(container).any(is_config)
+    };
+    let others = || manifest.lasting_containers().filter(|(other, _)| *other != index);
+    // A second container that reads the ConfigMap may be there to pass changes on.
+    let has_reloader =
+        others().any(|other| reads_config(&other) || text_at(other.1, "image").contains("reload"));
+    let (_, spec) = manifest.all_containers().nth(index)?;
+    for (at, mount) in list_at(spec, "volumeMounts").iter().enumerate() {
+        let (name, path) =
+            (text_at(mount, "name"), text_at(mount, "mountPath").trim_end_matches('/'));
+        let Some(mounted) = container.set.mounts.iter().find(|mounted| mounted.path == path) else {
             continue;
         };
-        let mut files =
-            sandbox.volumes.get(mounted.volume)?.values().filter_map(|file| file.text());
+        let files = || sandbox.volumes.get(mounted.volume).into_iter().flat_map(|it| it.values());
+        let is_updated = files().filter_map(|file| file.text()).any(|text| text.contains(MARK));
         let field = manifest.container_path(index, &format!("volumeMounts[{at}]"));
-        if !files.any(|text| text.contains(MARK)) && !mounted.sub_path.is_empty() {
+        if !is_config(name) {
+            let inits = manifest.all_containers().skip(manifest.containers().len());
+            let mut writers = inits.filter(|(_, init)| mounts(init).any(|it| it == name));
+            let is_old = files().any(|file| file.text().is_some()) && !is_updated && !has_reloader;
+            if let Some((writer, _)) = writers.find(reads_config).filter(|_| is_old) {
+                return cause(
+                    CauseKind::ConfigCopied,
+                    manifest.container_path(writer, "volumeMounts"),
+                );
+            }
+        } else if !is_updated && !mounted.sub_path.is_empty() {
             return cause(CauseKind::ConfigInSubPath, field + ".subPath");
-        }
-        // A second container may be there to reload the first.
-        let has_kept_running = container.started <= fork.began && manifest.containers().len() == 1;
-        if has_kept_running && READ_ONCE.iter().any(|directory| path.starts_with(directory)) {
+        } else if container.started <= fork.began
+            && !has_reloader
+            && READ_ONCE.iter().any(|directory| path.starts_with(directory))
+        {
             return cause(CauseKind::ConfigReadOnce, field);
         }
     }
     None
+}
+
+/// Returns the names of the volumes that a container mounts.
+fn mounts(container: &Json) -> impl Iterator<Item = &str> {
+    list_at(container, "volumeMounts").iter().map(|mount| text_at(mount, "name"))
 }

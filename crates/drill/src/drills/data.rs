@@ -60,7 +60,9 @@ fn claimed_directory<'a>(pod: &'a TrackedPod, index: usize, usual: &str) -> Opti
 /// Returns whether a workload stores data, so that its Pods aren't interchangeable.
 pub(crate) fn is_stateful(fork: &Fork, workload: usize) -> bool {
     let manifest = fork.manifest(workload);
-    manifest.kind == "StatefulSet" || manifest.claim().is_some() || store(fork, workload).is_some()
+    manifest.kind == "StatefulSet"
+        || fork.app.claim(workload).is_some()
+        || store(fork, workload).is_some()
 }
 
 /// Returns the name of the disk that holds a running container's data directory, unless the
@@ -174,6 +176,6 @@ fn loss(fork: &Fork, workload: usize, store: &Store, pod: &str) -> Observation {
         cause,
         t!("drill-found-data-loss", directory, pod),
     );
-    found.assumptions.push(t!("drill-assume-data-matters").into());
+    found.assumptions.push(t!("drill-assume-data-matters", directory));
     found
 }

@@ -4,6 +4,7 @@ use base::Duration;
 use i18n::t;
 
 use super::{Column, Observation, Outcome};
+use crate::application::text_at;
 use crate::cause::{Cause, CauseKind};
 use crate::fork::{Fork, TrackedPod};
 use crate::patch::lookup;
@@ -64,12 +65,11 @@ async fn watch(fork: &mut Fork, workloads: &[usize], before: &[i64]) -> Vec<(usi
         };
         let pod = fork.pods_of(workload).filter(|pod| pod.restarts() > 0).find(has_failed)?;
         let has_restarted = |index: &usize| {
-            let name = &pod.pod.spec.containers[*index].name;
-            pod.pod
-                .status
-                .container_statuses
-                .iter()
-                .any(|status| status.name == *name && status.restart_count > 0)
+            let container = fork.manifest(workload).all_containers().nth(*index);
+            let name = container.map_or("", |(_, container)| text_at(container, "name"));
+            let status = &pod.pod.status;
+            let mut all = status.container_statuses.iter().chain(&status.init_container_statuses);
+            all.any(|status| status.name == name && status.restart_count > 0)
         };
         let index = probes(fork.manifest(workload), "livenessProbe")
             .map(|(index, _)| index)

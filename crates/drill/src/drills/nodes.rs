@@ -7,6 +7,7 @@ use base::{BTreeMap, Duration, Str};
 use cluster::{Command, Fault};
 use i18n::t;
 
+use super::steady::scheduling_field;
 use super::{
     Column, OUTAGE_MIN, Observation, Outcome, cool_down, is_stateful, seconds, traffic_assumptions,
     traffic_state,
@@ -61,7 +62,7 @@ fn placement_cause(fork: &Fork, workload: usize) -> Cause {
     ];
     let pin =
         pins.iter().find(|(field, applies)| *applies && lookup(manifest.pod(), field).is_some());
-    let (kind, field) = match (pin, manifest.claim()) {
+    let (kind, field) = match (pin, fork.app.claim(workload)) {
         _ if manifest.kind == "Pod" => (CauseKind::SingleReplica, "kind".into()),
         _ if fork.desired(workload) == 1 && is_stateful(fork, workload) => {
             (CauseKind::SingleStateful, "spec.replicas".into())
@@ -83,7 +84,8 @@ fn waits_for_local_volume(fork: &Fork, workload: usize) -> bool {
 }
 
 fn longest_patience(fork: &Fork) -> Duration {
-    fork.healthy.iter().map(|workload| patience(fork.manifest(*workload))).max().unwrap_or_default()
+    let scheduled = fork.pods.iter().filter(|pod| !pod.node().is_empty());
+    scheduled.map(|pod| patience(fork.manifest(pod.workload))).max().unwrap_or_default()
 }
 
 pub(super) async fn drain(fork: &mut Fork, node: Str, options: &Options) -> Outcome {
@@ -98,8 +100,8 @@ pub(super) async fn drain(fork: &mut Fork, node: Str, options: &Options) -> Outc
     let is_drained = fork.exit_code(session) == Some(0);
     let mut outcome = Outcome::new(Column::Drain(node.clone()), fork);
     let workloads = fork.healthy.clone();
-    let blocked: Vec<Observation> =
-        workloads.iter().filter(|_| !is_drained).filter_map(|w| blocked(fork, *w, &node)).collect();
+    let all = fork.app.workloads().filter(|_| !is_drained);
+    let blocked: Vec<Observation> = all.filter_map(|(w, _)| blocked(fork, w, &node)).collect();
     let pinned: Vec<usize> =
         workloads.iter().copied().filter(|w| waits_for_local_volume(fork, *w)).collect();
     if is_drained {
@@ -109,11 +111,12 @@ pub(super) async fn drain(fork: &mut Fork, node: Str, options: &Options) -> Outc
         fork.settle(patience, &is_up).await;
     }
     fork.sleep(cool_down(fork)).await;
-    for workload in workloads {
+    for found in &blocked {
+        outcome.check(found.workload, CellState::Blocked, Some(found.clone()));
+    }
+    for workload in workloads.into_iter().filter(|w| blocked.iter().all(|it| it.workload != *w)) {
         let traffic = fork.traffic_of(workload).filter(|traffic| traffic.outage >= OUTAGE_MIN);
-        if let Some(found) = blocked.iter().find(|found| found.workload == workload) {
-            outcome.check(workload, CellState::Blocked, Some(found.clone()));
-        } else if let (Some(traffic), Some(cause)) =
+        if let (Some(traffic), Some(cause)) =
             (traffic, exposed.iter().find(|cause| cause.object == workload))
         {
             let summary = t!("drill-found-drain-outage", node, seconds = seconds(traffic.outage));
@@ -144,7 +147,19 @@ fn blocked(fork: &Fork, workload: usize, node: &Str) -> Option<Observation> {
         .find(|f| lookup(&budget.json, f).is_some());
     let field = limit.filter(|_| budgets.len() == 1).unwrap_or("spec.selector");
     let names: Vec<&str> = budgets.iter().map(|budget| &*fork.manifest(*budget).name).collect();
-    let cause = Cause::new(CauseKind::Budget, *budgets.last()?, field).with(names.join(", "));
+    let blame =
+        |kind, field| Some(Cause::new(kind, *budgets.last()?, field).with(names.join(", ")));
+    let cause = match fork.pods_of(workload).find_map(TrackedPod::unschedulable) {
+        _ if budgets.len() > 1 => blame(CauseKind::BudgetsOverlap, field)?,
+        _ if !pod.is_ready() => {
+            blame(CauseKind::BudgetKeepsUnready, "spec.unhealthyPodEvictionPolicy")?
+        }
+        Some(message) => {
+            let field = scheduling_field(fork, workload, message);
+            Cause::new(CauseKind::BudgetAwaitsPod, workload, field).with(message)
+        }
+        None => blame(CauseKind::Budget, field)?,
+    };
     let summary = t!(
         "drill-found-drain-blocked",
         node,

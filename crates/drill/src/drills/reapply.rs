@@ -1,4 +1,4 @@
-//! The re-apply drill: lets the autoscaler add replicas, and applies the workload's manifest again.
+//! The re-apply drill: lets the autoscaler scale, and applies the workload's manifest again.
 
 use api::wire::WatchSpec;
 use base::Duration;
@@ -17,14 +17,17 @@ pub(super) async fn run(fork: &mut Fork, workload: usize) -> Outcome {
     else {
         return outcome;
     };
-    // Raising minReplicas stands in for load. From then on, only an apply can lower the count.
-    let maximum = number_at(&autoscaler.json, "spec.maxReplicas").unwrap_or(1);
-    let scaled = (fork.desired(workload) as i64 + 2).min(maximum);
-    let patch = format!(r#"{{"spec":{{"minReplicas":{scaled}}}}}"#);
+    // Narrowing the autoscaler's range stands in for a change in load. From then on, only an apply
+    // can change the count. A manifest that sets the maximum shows its effect when load is low.
+    let limit = |field| number_at(&autoscaler.json, field).unwrap_or(1);
+    let higher = (fork.desired(workload) as i64 + 2).min(limit("spec.maxReplicas"));
+    let declared = number_at(&fork.manifest(workload).json, "spec.replicas");
+    let scaled = if declared < Some(higher) { higher } else { limit("spec.minReplicas") };
+    let patch = format!(r#"{{"spec":{{"minReplicas":{scaled},"maxReplicas":{scaled}}}}}"#);
     let line = format!("kubectl patch {} --type merge -p '{patch}'", autoscaler.argument());
     fork.run(line).await;
     fork.wait(Duration::secs(60), &|fork| {
-        fork.desired(workload) as i64 >= scaled && fork.is_settled(workload)
+        fork.desired(workload) as i64 == scaled && fork.is_settled(workload)
     })
     .await;
 
@@ -37,14 +40,15 @@ pub(super) async fn run(fork: &mut Fork, workload: usize) -> Outcome {
     fork.apply(text).await;
     let writes = fork.cluster.take_watched(watch);
     let own = writes.iter().filter(|write| write.object.meta().uid == live.meta().uid);
-    let lowest = own.filter_map(|write| number_at(&write.object.to_json(), "spec.replicas")).min();
-    let found = lowest.filter(|after| *after < before).map(|after| {
+    let mut counts = own.filter_map(|write| number_at(&write.object.to_json(), "spec.replicas"));
+    let changed = counts.find(|after| *after != before && Some(*after) == declared);
+    let found = changed.map(|after| {
         let cause = Cause::new(CauseKind::ReplicasField, workload, "spec.replicas");
         let summary = t!("drill-found-replicas-reset", before, after);
         let mut found = Observation::new(fork, Class::ReplicasReset, workload, cause, summary);
         found.assumptions.push(t!("drill-assume-apply").into());
         Observation { harm: before - after, ..found }
     });
-    outcome.check(workload, CellState::Reset(before, lowest.unwrap_or(before)), found);
+    outcome.check(workload, CellState::Reset(before, changed.unwrap_or(before)), found);
     outcome
 }

@@ -38,6 +38,12 @@ pub(super) async fn run(fork: &mut Fork, workload: usize, options: &Options) -> 
     fork.sleep(cool_down(fork)).await;
     let mut outcome = Outcome::new(Column::Rollout, fork);
     if !is_complete && let Some(stuck) = stuck(fork, workload) {
+        // The surge Pod is unschedulable as well, which is a second class with the same cause.
+        if stuck.cause.kind == CauseKind::VolumePinsPod {
+            outcome
+                .observations
+                .push(Observation { class: Class::RolloutDeadlock, ..stuck.clone() });
+        }
         outcome.check(workload, CellState::Blocked, Some(stuck));
     } else {
         let traffic = fork.traffic_of(workload);
@@ -63,14 +69,15 @@ fn stuck(fork: &Fork, workload: usize) -> Option<Observation> {
     };
     let is_scheduled = waiting.is_some_and(|pod| pod.unschedulable().is_none());
     let has_old_pods = fork.pods_of(workload).any(|pod| pod.created <= fork.began);
-    let claim =
-        manifest.claim().filter(|_| has_old_pods && (is_scheduled || message.contains("olume")));
+    let claim = fork.app.claim(workload);
+    let claim = claim.filter(|_| has_old_pods && (is_scheduled || message.contains("olume")));
     let (class, cause) = if let Some(volume) = claim {
         let field = manifest.pod_path(&format!("spec.volumes[{volume}].persistentVolumeClaim"));
-        (
-            Class::VolumeBlocksRollout,
-            Cause::new(CauseKind::SharedVolume, workload, field).with(message),
-        )
+        let kind = match is_scheduled || message.contains("ReadWriteOncePod") {
+            true => CauseKind::SharedVolume,
+            false => CauseKind::VolumePinsPod,
+        };
+        (Class::VolumeBlocksRollout, Cause::new(kind, workload, field).with(message))
     } else if is_scheduled {
         (Class::RolloutDeadlock, diagnose(fork, workload))
     } else {
@@ -78,7 +85,10 @@ fn stuck(fork: &Fork, workload: usize) -> Option<Observation> {
             Some(_) => scheduling_field(fork, workload, &message),
             None => strategy_path(manifest).into(),
         };
-        (Class::RolloutDeadlock, Cause::new(CauseKind::NoSurgeRoom, workload, field).with(message))
+        (
+            Class::RolloutDeadlock,
+            Cause::new(CauseKind::NoSurgeCapacity, workload, field).with(message),
+        )
     };
     let updated = new_pods().filter(|pod| pod.is_ready()).count();
     let waited = seconds(fork.now() - fork.progressed);
@@ -140,10 +150,10 @@ fn downtime_cause(fork: &Fork, workload: usize) -> Cause {
 fn dropping_cause(fork: &Fork, workload: usize, traffic: &Traffic) -> Cause {
     let manifest = fork.manifest(workload);
     let port = Some(i64::from(traffic.target.pod_port));
-    let declares = |container| {
+    let declares = |(_, container): &(usize, &api::Json)| {
         list_at(container, "ports").iter().any(|p| number_at(p, "containerPort") == port)
     };
-    let index = manifest.containers().iter().position(declares).unwrap_or(0);
+    let index = manifest.lasting_containers().find(declares).map_or(0, |(index, _)| index);
     let hook = manifest.container_path(index, "lifecycle.preStop");
     let has_hook = crate::patch::lookup(&manifest.json, &hook).is_some();
     let (kind, field) = match (has_hook, traffic.premature > 0) {

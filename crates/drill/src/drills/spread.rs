@@ -1,4 +1,4 @@
-//! The spread drill: restarts a Deployment repeatedly, and counts its Pods per topology domain.
+//! The spread drill: restarts a workload repeatedly, and counts its Pods per topology domain.
 
 use api::Json;
 use api::node_fit::{fits_affinity, tolerates_all};
@@ -17,14 +17,20 @@ const ROLLOUTS: u32 = 40;
 const CONSTRAINTS: &str = "spec.topologySpreadConstraints";
 
 pub(super) fn applies(workload: &Manifest) -> bool {
-    workload.kind == "Deployment" && !list_at(workload.pod(), CONSTRAINTS).is_empty()
+    ["Deployment", "StatefulSet"].contains(&&*workload.kind)
+        && super::rollout::applies(workload)
+        && !list_at(workload.pod(), CONSTRAINTS).is_empty()
 }
 
 pub(super) async fn run(fork: &mut Fork, workload: usize, options: &Options) -> Outcome {
     let mut outcome = Outcome::new(Column::Rollout, fork);
-    // One Pod can't be skewed.
-    let rollouts =
-        if fork.desired(workload) > 1 { ROLLOUTS.div_ceil(options.seeds).max(4) } else { 0 };
+    let rollouts = match &*fork.manifest(workload).kind {
+        // One Pod can't be skewed.
+        _ if fork.desired(workload) < 2 => 0,
+        // Without surge Pods, timing doesn't affect placement.
+        "StatefulSet" => 1,
+        _ => ROLLOUTS.div_ceil(options.seeds).max(4),
+    };
     for count in 1..=rollouts {
         if !restart(fork, workload).await {
             break;
@@ -75,9 +81,10 @@ fn skew(
     }
     let (kind, field) = match (selector, text_at(rule, "whenUnsatisfiable")) {
         (None, _) => (CauseKind::SpreadSelector, "labelSelector"),
-        (_, "ScheduleAnyway") if is_per_revision => {
+        (_, "ScheduleAnyway") if is_per_revision || manifest.kind != "Deployment" => {
             (CauseKind::SpreadIsOptional, "whenUnsatisfiable")
         }
+        _ if manifest.kind != "Deployment" => return None,
         _ => (CauseKind::SpreadCountsOldPods, "matchLabelKeys"),
     };
     let field = manifest.pod_path(&format!("{CONSTRAINTS}[{index}].{field}"));

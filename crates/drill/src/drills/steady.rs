@@ -1,5 +1,6 @@
 //! The steady-state drill: starts the application, and checks that it becomes and stays ready.
 
+use api::quantity::Quantity;
 use api::{Json, Object};
 use base::Duration;
 use i18n::t;
@@ -88,7 +89,8 @@ pub(crate) async fn start(setup: &Setup, seed: u32) -> Result<(Fork, Outcome), S
 /// Returns why the controller can't create a workload's Pods, if it has said so.
 pub(super) fn creation_error(fork: &Fork, workload: usize) -> Option<String> {
     let warnings = fork.warnings(workload, &fork.manifest(workload).name);
-    warnings.into_iter().rfind(|(reason, _)| reason == "FailedCreate").map(|(_, message)| message)
+    let (_, message) = warnings.iter().rfind(|(reason, _)| reason == "FailedCreate")?;
+    Some(message.trim_start_matches("(combined from similar events): ").into())
 }
 
 /// Explains why a workload isn't ready, from the status and events of its worst Pod.
@@ -103,7 +105,7 @@ pub(super) fn diagnose(fork: &Fork, workload: usize) -> Cause {
     };
     if let Some(message) = pod.unschedulable() {
         let field = scheduling_field(fork, workload, message);
-        return Cause::new(CauseKind::Unschedulable, workload, field).with(&**message);
+        return Cause::new(CauseKind::Unschedulable, workload, field).with(message);
     }
     let json = Object::from_arc(pod.pod.clone()).to_json();
     let failing = |(list, statuses): (&'static str, &str)| {
@@ -114,7 +116,8 @@ pub(super) fn diagnose(fork: &Fork, workload: usize) -> Cause {
             all().find(is_failing).or_else(|| restarted().filter(|_| list == "containers"))?;
         let containers = list_at(manifest.pod(), &format!("spec.{list}"));
         let index = containers.iter().position(|c| c.get("name") == status.get("name"))?;
-        Some((manifest.pod_path(&format!("spec.{list}[{index}]")), index, status))
+        let first = if list == "containers" { 0 } else { manifest.containers().len() };
+        Some((manifest.pod_path(&format!("spec.{list}[{index}]")), first + index, status))
     };
     let lists = [
         ("initContainers", "status.initContainerStatuses"),
@@ -176,10 +179,30 @@ pub(super) fn diagnose(fork: &Fork, workload: usize) -> Cause {
 /// Returns the field that a scheduler message is most likely about.
 pub(super) fn scheduling_field(fork: &Fork, workload: usize, message: &str) -> String {
     let manifest = fork.manifest(workload);
+    let containers = || manifest.all_containers();
+    let has_host_port = |(_, container): &(usize, &Json)| {
+        list_at(container, "ports").iter().any(|port| port.get("hostPort").is_some())
+    };
+    let resource = message.split_once("Insufficient ").map(|(_, rest)| rest.split([',', ' ']));
+    let resource = resource.and_then(|mut words| words.next()).map(|it| it.trim_end_matches('.'));
+    let request = |container: &Json| {
+        let amount = |list| container.at(&["resources", list, resource?]);
+        let amount = manifest::to_yaml(amount("requests").or(amount("limits"))?);
+        Some(Quantity::parse(amount.trim().trim_matches(['"', '\''])).ok()?.milli_value())
+    };
+    let largest = containers().filter_map(|(index, it)| Some((request(it)?, index))).max();
+    if !message.contains("anti-affinity") {
+        if let Some((index, _)) =
+            containers().find(has_host_port).filter(|_| message.contains("free ports"))
+        {
+            return manifest.container_path(index, "ports");
+        } else if let Some((_, index)) = largest {
+            return manifest.container_path(index, "resources");
+        }
+    }
     let fields = [
         ("anti-affinity", "spec.affinity.podAntiAffinity"),
-        ("free ports", "spec.containers[0].ports"),
-        ("Insufficient", "spec.containers[0].resources"),
+        ("free ports", "spec.hostNetwork"),
         ("topology spread", "spec.topologySpreadConstraints"),
         ("olume", "spec.volumes"),
         ("selector", "spec.nodeSelector"),

@@ -49,7 +49,7 @@ pub fn document(report: &Report, page: &str) -> String {
         STYLES.concat(),
         heading(report, &title),
         overview(report, None),
-        (0..report.findings.len()).map(detail).collect::<String>(),
+        report.merged().into_iter().flatten().map(detail).collect::<String>(),
     )
 }
 
@@ -97,17 +97,11 @@ pub fn overview(report: &Report, selected: Option<usize>) -> String {
             r#"<div class="sheet"><h3>{}</h3><ol class="findings">"#,
             t!("drill-findings")
         );
-        for (at, finding) in report.findings.iter().enumerate() {
-            let name = match &finding.subjects[..] {
-                [only] => escape(only.object.split_once('/').map_or("", |(_, name)| name)),
-                all => t!("drill-workloads", count = all.len()),
-            };
-            let content =
-                format!("{}<b>{name}</b><span>{}</span>", mark(finding), finding.class.title());
-            out.extend([
-                "<li>",
-                &opener(at, selected, &format!("drill-finding-{at}"), "entry", &content),
-            ]);
+        for members in report.merged() {
+            out.push_str("<li>");
+            for (row, &at) in members.iter().enumerate() {
+                out.push_str(&entry(report, at, row == 0, selected));
+            }
         }
         out.push_str("</ol></div>");
     }
@@ -123,6 +117,21 @@ pub fn overview(report: &Report, selected: Option<usize>) -> String {
         );
     }
     out + "</div>"
+}
+
+/// Returns a row of the findings list. Only the first row of a cause has a mark.
+fn entry(report: &Report, at: usize, is_first: bool, selected: Option<usize>) -> String {
+    let finding = &report.findings[at];
+    let name = match &finding.subjects[..] {
+        [only] => escape(only.object.split_once('/').map_or("", |(_, name)| name)),
+        all => t!("drill-workloads", count = all.len()),
+    };
+    let start = match is_first {
+        true => format!("{}<b>{name}</b>", mark(finding)),
+        false => format!("<i></i><small>{}</small>", t!("drill-same-cause")),
+    };
+    let content = format!("{start}<span>{}</span>", finding.class.title());
+    opener(at, selected, &format!("drill-finding-{at}"), "entry", &content)
 }
 
 fn mark(finding: &Finding) -> String {
@@ -167,7 +176,9 @@ fn cell(cell: Option<&Cell>, selected: Option<usize>, id: &str) -> String {
 pub fn finding(report: &Report, at: usize) -> String {
     let finding = &report.findings[at];
     let Subject { object, summary, location, .. } = &finding.subjects[0];
-    let position = t!("drill-position", number = at + 1, count = report.findings.len());
+    let merged = report.merged();
+    let number = 1 + merged.iter().take_while(|members| !members.contains(&at)).count();
+    let position = t!("drill-position", number, count = merged.len());
     let mut out = format!(
         r#"<p class="caption">{}<span>{} · {}</span><span>{position}</span></p><h3>{}</h3>"#,
         mark(finding),

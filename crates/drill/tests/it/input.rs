@@ -61,6 +61,27 @@ fn everything_else_is_tested_next_to_bad_objects() {
 }
 
 #[test]
+fn classes_with_one_cause_count_once_but_stay_in_json() {
+    let classes = vec![Class::NodeLossOutage, Class::DrainOutage, Class::RolloutDropsRequests];
+    let report =
+        run(vec![source(APP)], Options { seeds: 1, classes, ..Options::default() }).unwrap();
+    assert_eq!(report.merged(), [vec![0, 1], vec![2]]);
+    assert_eq!(report.title(), "Resilience test: 2 findings");
+    let text = formats::text(&report, "");
+    assert!(text.starts_with("1. node-loss-outage (Node failure), drain-outage (Drain"), "{text}");
+    assert_eq!(text.matches("Cause:").count(), 2);
+    let json = manifest::parse(&formats::json(&report, "")).unwrap().remove(0).value;
+    let entries = json.get("findings").unwrap().items().iter();
+    let entries: Vec<_> = entries
+        .filter_map(|it| Some((it.get("class")?.as_str()?, it.get("group")?.as_i64()?)))
+        .collect();
+    assert_eq!(
+        entries,
+        [("node-loss-outage", 1), ("drain-outage", 1), ("rollout-drops-requests", 2)]
+    );
+}
+
+#[test]
 fn secret_values_reach_no_report_or_link() {
     let secret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {password: aHVudGVyLXR3bw==}\nstringData: {pin: x9z}\n";
     let classes = vec![Class::DrainOutage, Class::RolloutDropsRequests];

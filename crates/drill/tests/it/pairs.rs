@@ -54,7 +54,7 @@ macro_rules! pairs {
 pairs! {
     liveness_probe_on_a_closed_port: "never-ready" => "livenessProbe",
     claim_at_the_wrong_path: "data-loss" => "volumeMounts",
-    quota_without_room_to_surge: "rollout-deadlock" => "spec.strategy",
+    quota_without_capacity_to_surge: "rollout-deadlock" => "spec.strategy",
     volume_and_anti_affinity: "volume-blocks-rollout" => "persistentVolumeClaim",
     liveness_probe_needs_a_dependency: "restart-cascade" => "livenessProbe",
     liveness_probe_times_out_under_load: "restart-cascade.load" => "livenessProbe",
@@ -65,5 +65,10 @@ pairs! {
     replicas_equal_the_autoscalers_minimum: "replicas-reset" => "spec.replicas",
     pods_are_ready_before_they_listen: "rollout-drops-requests" => "readinessProbe",
     config_file_in_a_sub_path: "stale-config" => "subPath",
+    budget_protects_unready_pods: "drain-blocked.unready" => "unhealthyPodEvictionPolicy",
+    replicas_equal_the_autoscalers_maximum: "replicas-reset.maximum" => "spec.replicas",
+    sidecar_needs_a_dependency: "restart-cascade.sidecar" => "initContainers[0].livenessProbe",
+    metrics_port_comes_first: "rollout-drops-requests.ports" => "containers[1].lifecycle.preStop",
+    init_container_copies_config: "stale-config.init" => "initContainers[0].volumeMounts",
     spread_counts_old_pods: "uneven-spread" => "matchLabelKeys",
 }
