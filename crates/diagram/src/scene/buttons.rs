@@ -1,0 +1,135 @@
+//! A scene's buttons: suggested commands, "+N more", and the footer that holds them.
+
+use std::rc::Rc;
+
+use protocol::Overflow;
+
+use super::{Figure, Part, Scene};
+use crate::painter::{Class, Painter};
+use crate::text::width_of;
+
+impl Scene {
+    /// Draws a button that runs a command in the terminal.
+    pub fn act(&mut self, x: f64, y: f64, w: f64, label: &str, line: &str) {
+        const H: f64 = 28.0;
+        self.flush();
+        let mut painter = Painter::default();
+        painter.rect(0.0, 0.0, w, H, 8.0, "act");
+        painter.text(w / 2.0, 18.5, crate::text::fit(label, w - 12.0, "t13 b"), "t13 b m acc");
+        let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
+        let figure = Figure {
+            item: None,
+            run,
+            overflow: None,
+            x,
+            y,
+            w,
+            h: H,
+            r: 8.0,
+            class,
+            shapes: painter.shapes,
+        };
+        self.parts.push(Part::Figure(Rc::new(figure)));
+    }
+
+    /// Draws a "+N more" button, which opens the Resources table. Draws nothing if no object is
+    /// left out.
+    pub fn more(&mut self, [x, y, w, h]: [f64; 4], overflow: Overflow) {
+        let Overflow { hidden, failing, .. } = overflow;
+        if hidden == 0 {
+            return;
+        }
+        self.flush();
+        let (label, class) = match failing {
+            0 => (i18n::t!("drawing-overflow", hidden), "t12 b m acc"),
+            _ => (i18n::t!("drawing-overflow-failing", hidden, failing), "t12 b m badt"),
+        };
+        let mut painter = Painter::default();
+        painter.rect(0.0, 0.0, w, h, 8.0, "act");
+        // A narrow button keeps the number, and its color still shows that objects are failing.
+        let labels = [label, i18n::t!("drawing-overflow", hidden), format!("+{hidden}")];
+        let label = labels.iter().find(|label| width_of(label, class) <= w - 8.0);
+        painter.fitted(w / 2.0, h / 2.0 + 4.0, w - 4.0, label.unwrap_or(&labels[2]), class);
+        let (overflow, class, shapes) = (Some(overflow), Class::Borrowed("press"), painter.shapes);
+        let figure = Figure { item: None, run: None, overflow, x, y, w, h, r: 8.0, class, shapes };
+        self.parts.push(Part::Figure(Rc::new(figure)));
+    }
+
+    /// Draws a text link that runs a command in the terminal, right-aligned at `right`.
+    pub fn link(&mut self, right: f64, base: f64, label: &str, line: &str) {
+        const H: f64 = 24.0;
+        self.flush();
+        let (mut painter, w) = (Painter::default(), width_of(label, "t12 b") + 16.0);
+        painter.rect(0.0, 0.0, w, H, 4.0, "hit");
+        painter.text(w - 8.0, 16.5, label, "t12 b e acc");
+        let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
+        let (x, y) = (right + 8.0 - w, base - 16.5);
+        let figure = Figure {
+            item: None,
+            run,
+            overflow: None,
+            x,
+            y,
+            w,
+            h: H,
+            r: 4.0,
+            class,
+            shapes: painter.shapes,
+        };
+        self.parts.push(Part::Figure(Rc::new(figure)));
+    }
+
+    /// Draws the buttons for a summary's suggested commands, right-aligned at `x` with their bottom
+    /// at `y`.
+    pub fn help(&mut self, answer: &protocol::Answer, mut x: f64, y: f64) {
+        for help in answer.help.iter().rev() {
+            let w = width_of(&help.label, "t13 b") + 28.0;
+            x -= w;
+            self.act(x, y - 28.0, w, &help.label, &help.line);
+            x -= 12.0;
+        }
+    }
+
+    /// Returns the total width of the buttons for a summary's suggested commands.
+    pub fn help_w(answer: &protocol::Answer) -> f64 {
+        answer.help.iter().map(|help| width_of(&help.label, "t13 b") + 40.0).sum()
+    }
+
+    /// Draws a summary's explanation and buttons from `y` down, between `left` and `right`. They
+    /// share a line if they fit. Returns the bottom y.
+    pub fn footer(
+        &mut self,
+        answer: &protocol::Answer,
+        [left, right]: [f64; 2],
+        mut y: f64,
+    ) -> f64 {
+        const LINE: f64 = 18.0;
+        const ROW: f64 = 36.0;
+        let (w, buttons) = (right - left, Scene::help_w(answer));
+        let mut x = left;
+        if buttons > 0.0 && !answer.why.is_empty() && width_of(&answer.why, "t13") + buttons <= w {
+            self.painter.text(left, y + 18.5, answer.why.as_str(), "t13");
+            x += width_of(&answer.why, "t13") + 12.0;
+        } else if !answer.why.is_empty() {
+            for line in crate::text::lines(&answer.why, w, "t13", 3) {
+                self.painter.text(left, y + 13.0, line, "t13");
+                y += LINE;
+            }
+            y += 6.0;
+        }
+        for help in &answer.help {
+            let button_w = (width_of(&help.label, "t13 b") + 28.0).min(w);
+            if x > left && x + button_w > right {
+                (x, y) = (left, y + ROW);
+            }
+            self.act(x, y, button_w, &help.label, &help.line);
+            x += button_w + 8.0;
+        }
+        if answer.help.is_empty() { y } else { y + ROW }
+    }
+
+    /// Returns the height that [`Scene::footer`] needs at width `w`.
+    pub fn footer_h(answer: &protocol::Answer, w: f64) -> f64 {
+        Scene::default().footer(answer, [0.0, w], 0.0)
+    }
+}
