@@ -36,7 +36,7 @@ deployment-label-ready = { $age ->
    *[other] { $ready } von { $all } bereit
 }
 deployment-label-empty = auf 0 skaliert, bleibt für Rollbacks
-deployment-label-old-pods-stay = Übrige alte Pods warten auf diese.
+deployment-label-old-pods-stay = Alte Pods bleiben, bis diese bereit sind.
 deployment-label-revision = Revision { $revision }
 deployment-label-changed = geändert: { $fields }
 

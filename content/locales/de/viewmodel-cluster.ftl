@@ -159,6 +159,10 @@ grid-pods-failing = { $failing ->
     [one] { $summary }, aber auf { $failing } Node schlagen Pods fehl.
    *[other] { $summary }, aber auf { $failing } Nodes schlagen Pods fehl.
 }
+grid-unscheduled = { $count ->
+    [one] { $summary }. 1 Pod wartet auf einen Node.
+   *[other] { $summary }. { $count } Pods warten auf einen Node.
+}
 grid-in-one-group = { $bad ->
     [one] { $summary }, in { $group }.
    *[other] { $summary }, alle in { $group }.

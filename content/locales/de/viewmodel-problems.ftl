@@ -3,6 +3,7 @@
 ## Titles. Those that Kubernetes provides, such as ImagePullBackOff, aren't translated.
 
 problem-summary = { $object }: { $title }.
+problem-summary-no-service = { $caller } ruft Service { $name } auf, der nicht existiert.
 problem-component-on-node = { $component } auf { $node }
 problem-stopped = Läuft nicht
 problem-unreachable = Nicht erreichbar
@@ -11,6 +12,7 @@ problem-kubelet-stopped = kubelet läuft nicht
 problem-stuck = Hängt in Terminating
 problem-stuck-in = Hängt in { $word }
 problem-readiness = Readiness-Probe schlägt fehl
+problem-probe-port = Falscher Probe-Port
 problem-unready = Läuft, aber nicht bereit
 problem-pods-not-created = Pods nicht erstellt
 problem-no-endpoints = Keine Endpoints
@@ -21,6 +23,7 @@ problem-bad-certificate = Ungültiges TLS-Zertifikat
 problem-denied = Aufrufe blockiert
 problem-dns-denied = DNS-Anfragen blockiert
 problem-missing-service = Service nicht gefunden
+problem-service-deleted = Service gelöscht
 problem-wrong-port = Ruft einen falschen Port auf
 problem-missing-config = { $kind } nicht gefunden
 problem-no-certificate = TLS-Secret fehlt
@@ -36,6 +39,7 @@ problem-kube-proxy = Die iptables-Regeln des Nodes folgen Änderungen an Service
 problem-progress-deadline = Der Rollout kam innerhalb von progressDeadlineSeconds ({ $seconds } s) nicht voran.
 problem-scaled-to-zero = Der Selector passt zu den Pods von Deployment { $name }, das auf 0 skaliert ist.
 problem-port-closed = Der targetPort des Service ist { $port }, aber seine Pods lauschen dort nicht.
+problem-probe-port-closed = Die Readiness-Probe prüft Port { $port }, aber Container { $name } lauscht auf { $actual }.
 problem-no-service = Der Backend-Service { $name } existiert nicht.
 problem-no-port = Der Backend-Service { $name } hat keinen Port { $port }.
 problem-no-class = Die IngressClass { $name } existiert nicht, daher bedient kein Controller diesen Ingress.
@@ -46,6 +50,7 @@ problem-call-configured = Die Pods rufen { $address } auf, laut { $source }.
 problem-call-observed = Die Pods senden Anfragen an { $address }.
 problem-call-no-service = Der Service { $name } existiert nicht.
 problem-call-no-port = Der Service { $name } hat diesen Port nicht.
+problem-unexposed = Service { $name } wurde gelöscht, und kein anderer Service wählt diese Pods aus. Clients, die seinen DNS-Namen nutzen, können sich nicht verbinden.
 problem-no-config = { $kind } { $name } existiert nicht. Laufende Container behalten ihre Werte, aber neue können nicht starten.
 problem-no-secret = Das TLS-Secret { $name } existiert nicht.
 

@@ -65,7 +65,12 @@ deployment-view-broken = Die neue Revision startet nicht. { $old ->
 deployment-view-scale-up = Auf 1 Replica skalieren
 deployment-view-paused = Das Rollout von { $name } ist pausiert.
 deployment-view-resume = Rollout fortsetzen
+deployment-view-unschedulable = { $count ->
+    [one] 1 Pod findet keinen Node.
+   *[other] { $count } Pods finden keinen Node.
+} Bereite Replicas: { $ready } von { $wanted }.
 deployment-view-rolling = Rollout läuft: { $new } von { $wanted } Pods sind aktualisiert und bereit.
+deployment-view-stalled = Der Rollout stockt bei { $new } von { $wanted } aktualisierten, bereiten Pods.
 deployment-view-ready = { $wanted ->
     [one] 1 Pod läuft
    *[other] Alle { $wanted } Pods laufen

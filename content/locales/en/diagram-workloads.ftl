@@ -36,7 +36,7 @@ deployment-label-ready = { $age ->
    *[other] { $ready } of { $all } ready
 }
 deployment-label-empty = scaled to 0, kept for rollbacks
-deployment-label-old-pods-stay = The other old Pods wait for these.
+deployment-label-old-pods-stay = Old Pods stay until these are ready.
 deployment-label-revision = Revision { $revision }
 deployment-label-changed = changed: { $fields }
 

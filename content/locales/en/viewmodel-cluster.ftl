@@ -159,6 +159,10 @@ grid-pods-failing = { $failing ->
     [one] { $summary }, but Pods are failing on { $failing } node.
    *[other] { $summary }, but Pods are failing on { $failing } nodes.
 }
+grid-unscheduled = { $count ->
+    [one] { $summary }. 1 Pod is waiting for a node.
+   *[other] { $summary }. { $count } Pods are waiting for a node.
+}
 grid-in-one-group = { $bad ->
     [one] { $summary }, in { $group }.
    *[other] { $summary }, all in { $group }.

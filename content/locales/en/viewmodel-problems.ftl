@@ -3,6 +3,7 @@
 ## Titles. Those that Kubernetes provides, such as ImagePullBackOff, aren't translated.
 
 problem-summary = { $object }: { $title }.
+problem-summary-no-service = { $caller } calls Service { $name }, which doesn't exist.
 problem-component-on-node = { $component } on { $node }
 problem-stopped = Not running
 problem-unreachable = Unreachable
@@ -11,6 +12,7 @@ problem-kubelet-stopped = kubelet not running
 problem-stuck = Stuck in Terminating
 problem-stuck-in = Stuck in { $word }
 problem-readiness = Readiness probe failing
+problem-probe-port = Wrong probe port
 problem-unready = Running but not ready
 problem-pods-not-created = Pods not created
 problem-no-endpoints = No endpoints
@@ -21,6 +23,7 @@ problem-bad-certificate = Invalid TLS certificate
 problem-denied = Calls denied
 problem-dns-denied = DNS lookups denied
 problem-missing-service = Service not found
+problem-service-deleted = Service deleted
 problem-wrong-port = Calls a wrong port
 problem-missing-config = { $kind } not found
 problem-no-certificate = Missing TLS Secret
@@ -36,6 +39,7 @@ problem-kube-proxy = The node's iptables rules no longer follow changes to Servi
 problem-progress-deadline = The rollout made no progress within progressDeadlineSeconds ({ $seconds } s).
 problem-scaled-to-zero = The selector matches the Pods of Deployment { $name }, which is scaled to 0.
 problem-port-closed = The Service's targetPort is { $port }, but its Pods don't listen there.
+problem-probe-port-closed = The readiness probe checks port { $port }, but container { $name } listens on { $actual }.
 problem-no-service = The backend Service { $name } doesn't exist.
 problem-no-port = The backend Service { $name } has no port { $port }.
 problem-no-class = IngressClass { $name } doesn't exist, so no controller serves this Ingress.
@@ -46,6 +50,7 @@ problem-call-configured = Its Pods call { $address }, from { $source }.
 problem-call-observed = Its Pods send requests to { $address }.
 problem-call-no-service = Service { $name } doesn't exist.
 problem-call-no-port = Service { $name } has no such port.
+problem-unexposed = Service { $name } was deleted, and no other Service selects these Pods. Clients that use its DNS name can't connect.
 problem-no-config = { $kind } { $name } doesn't exist. Running containers keep their values, but new ones can't start.
 problem-no-secret = The TLS Secret { $name } doesn't exist.
 

@@ -65,7 +65,12 @@ deployment-view-broken = The new revision can't start. { $old ->
 deployment-view-scale-up = Scale to 1 replica
 deployment-view-paused = The rollout of { $name } is paused.
 deployment-view-resume = Resume the rollout
+deployment-view-unschedulable = { $count ->
+    [one] 1 Pod can't be scheduled.
+   *[other] { $count } Pods can't be scheduled.
+} Ready replicas: { $ready } of { $wanted }.
 deployment-view-rolling = Rollout in progress: { $new } of { $wanted } Pods are updated and ready.
+deployment-view-stalled = The rollout is stalled at { $new } of { $wanted } updated and ready Pods.
 deployment-view-ready = { $wanted ->
     [one] 1 Pod is
    *[other] All { $wanted } Pods are

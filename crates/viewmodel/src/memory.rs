@@ -97,6 +97,8 @@ pub struct Memory {
     scaled: VecDeque<(Str, usize)>,
     /// The recently deleted objects of the kinds that workloads refer to.
     deleted: VecDeque<(&'static str, Key, Instant)>,
+    /// The recently deleted Services, newest first.
+    deleted_services: VecDeque<(Object, Instant)>,
 }
 
 impl Memory {
@@ -121,7 +123,12 @@ impl Memory {
     }
 
     /// Records a deletion, if workloads can refer to objects of this kind.
-    pub fn note_deleted(&mut self, now: Instant, kind: &'static str, key: &Key) {
+    pub fn note_deleted(&mut self, now: Instant, key: &Key, object: &Object) {
+        let kind = object.info().kind;
+        if kind == "Service" {
+            self.deleted_services.truncate(DELETED_MAX - 1);
+            self.deleted_services.push_front((object.clone(), now));
+        }
         if matches!(kind, "Service" | "ConfigMap" | "Secret") {
             self.deleted.truncate(DELETED_MAX - 1);
             self.deleted.push_front((kind, key.clone(), now));
@@ -131,6 +138,11 @@ impl Memory {
     /// Returns when a Service, ConfigMap or Secret was last deleted.
     pub fn deleted_at(&self, kind: &str, key: &Key) -> Option<Instant> {
         self.deleted.iter().find(|(of, name, _)| *of == kind && name == key).map(|(.., at)| *at)
+    }
+
+    /// Returns the recently deleted Services with their deletion times, newest first.
+    pub fn deleted_services(&self) -> impl Iterator<Item = (&api::core::v1::Service, Instant)> {
+        self.deleted_services.iter().filter_map(|(object, at)| Some((object.get()?, *at)))
     }
 
     /// Records a probe result.
@@ -237,6 +249,7 @@ impl Memory {
             changes.retain(|change| change.at <= now);
         }
         self.deleted.retain(|(.., at)| *at <= now);
+        self.deleted_services.retain(|(_, at)| *at <= now);
         self.hpa_samples
             .values_mut()
             .for_each(|record_hpa| record_hpa.retain(|point| point.at <= now));

@@ -14,6 +14,7 @@ mod infrastructure;
 mod network;
 mod pods;
 mod scan;
+mod unexposed;
 mod workloads;
 
 use api::core::v1::Pod;

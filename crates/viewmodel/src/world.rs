@@ -58,7 +58,7 @@ impl World {
             objects.insert(key.clone(), event.object.clone())
         };
         match gone {
-            true => self.memory.note_deleted(now, kind, &key),
+            true => self.memory.note_deleted(now, &key, &event.object),
             false => self.memory.note(now, &key, before.as_ref(), &event.object),
         }
         let (was, is) =

@@ -153,6 +153,17 @@ fn a_failing_readiness_probe() {
 }
 
 #[test]
+fn a_wrong_probe_port_is_listed_during_the_initial_delay() {
+    let probe = container(
+        r#""ports":[{"containerPort":80}],"readinessProbe":{"tcpSocket":{"port":81},"initialDelaySeconds":600}"#,
+    );
+    check(
+        &[&probe],
+        "Wrong probe port | Deployment web | …port 81, but container web listens on 80…",
+    );
+}
+
+#[test]
 fn a_missing_secret() {
     let from = container(r#""envFrom":[{"secretRef":{"name":"keys"}}]"#);
     check(&[&from], "CreateContainerConfigError | Deployment web | …Secret keys doesn't exist…");
@@ -265,6 +276,16 @@ fn a_call_to_a_deleted_service() {
          Service api doesn't exist. | front can't call api",
     );
     page.run("kubectl expose deployment web --name=api --port=80").unwrap();
+    assert!(page.waits(Duration::secs(10), |page| page.problems.total == 0));
+}
+
+#[test]
+fn a_deleted_service_without_known_callers() {
+    let mut page = check(
+        &["kubectl delete service web"],
+        "Service deleted | Deployment web | Service web was deleted, and no other Service…",
+    );
+    page.run("kubectl expose deployment web --name=renamed --port=80").unwrap();
     assert!(page.waits(Duration::secs(10), |page| page.problems.total == 0));
 }
 

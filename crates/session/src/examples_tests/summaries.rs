@@ -230,3 +230,33 @@ fn initial_nodes_are_ordered_and_look_healthy() {
     }
     assert_eq!(page.board.children(None, protocol::Kind::Node).count(), 12);
 }
+
+#[test]
+fn an_unschedulable_pod_is_in_the_deployment_and_node_summaries() {
+    let huge = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {\
+        selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, \
+        spec: {containers: [{name: web, image: nginx, resources: {requests: {cpu: 64}}}]}}}}";
+    let (view, want) =
+        ("{diagram: deployment}", "1 Pod can't be scheduled. Ready replicas: 0 of 1.");
+    check(view, "{nodes: 2}", huge, 30, want);
+    check(
+        "{diagram: dense}",
+        "{nodes: 2}",
+        huge,
+        30,
+        "…nodes are ready. 1 Pod is waiting for a node.",
+    );
+}
+
+#[test]
+fn only_a_pod_with_successors_blocks_a_stateful_set() {
+    let set = |replicas: u32| {
+        format!(
+            "{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: db}}, spec: {{\
+            replicas: {replicas}, selector: {{matchLabels: {{app: db}}}}, template: {{\
+            metadata: {{labels: {{app: db}}}}, spec: {{containers: [{{name: db, image: rdeis}}]}}}}}}}}"
+        )
+    };
+    check("{diagram: statefulset}", "{nodes: 1}", &set(1), 30, "db-0 can't start.");
+    check("{diagram: statefulset}", "{nodes: 1}", &set(2), 30, "…the Pods after it have to wait.");
+}

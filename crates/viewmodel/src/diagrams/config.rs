@@ -435,9 +435,16 @@ fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str
                     let key = is_sub_path.then(|| mount.sub_path.clone());
                     all.push((container.name.clone(), file(&mount.mount_path, key)));
                 }
-                all.extend(items.iter().map(|item| {
-                    let path = format!("{}/{}", mount.mount_path, item.path);
-                    (container.name.clone(), file(&path, Some(item.key.clone())))
+                // A mount with subPath has only that file or directory of the volume.
+                all.extend(items.iter().filter_map(|item| {
+                    let path = match item.path.strip_prefix(mount.sub_path.as_str())? {
+                        rest if !is_sub_path => format!("{}/{rest}", mount.mount_path),
+                        rest if rest.is_empty() || rest.starts_with('/') => {
+                            format!("{}{rest}", mount.mount_path)
+                        }
+                        _ => return None,
+                    };
+                    Some((container.name.clone(), file(&path, Some(item.key.clone()))))
                 }));
             }
         }

@@ -49,7 +49,7 @@ impl Diagram for Dense {
         let (grid, tally) = cells::grid(cx, &self.0);
         canvas.replace(self.listed_nodes(cx, few));
         canvas.cells((!few).then_some(grid));
-        sentence(&tally, cx.grid_options.group, self.0.failing())
+        sentence(&tally, cx.grid_options.group, &self.0)
     }
 }
 
@@ -105,8 +105,8 @@ impl Dense {
 }
 
 /// Returns the summary: the number of unhealthy objects, and their group if they share one.
-/// `failing` is the number of nodes with failing Pods.
-fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
+fn sentence(tally: &Tally, group: Grouping, pods: &PodStats) -> Answer {
+    let (failing, unscheduled) = (pods.failing(), pods.load(&base::Str::new()).pods.len());
     let kind = if group == Grouping::Zone { "node" } else { "pod" };
     let Tally { all, bad, .. } = *tally;
     if all == 0 {
@@ -121,6 +121,9 @@ fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
     match (bad, &tally.place) {
         (0, _) if failing > 0 => {
             marked(StatusIcon::NotReady, t!("grid-pods-failing", summary, failing))
+        }
+        (0, _) if unscheduled > 0 && group == Grouping::Zone => {
+            marked(StatusIcon::Pending, t!("grid-unscheduled", summary, count = unscheduled))
         }
         (0, _) => marked(StatusIcon::Ready, format!("{summary}.")),
         (_, Some(group)) => marked(tally.worst, t!("grid-in-one-group", summary, bad, group)),

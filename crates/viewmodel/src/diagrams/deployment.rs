@@ -46,7 +46,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     items.extend(overflow_item(Some(&parent), dropped, all));
     DiagramContent {
         items,
-        answer: answer(cx.world, deployment, key, &sets),
+        answer: answer(cx, deployment, key, &sets),
         ..DiagramContent::default()
     }
 }
@@ -99,7 +99,7 @@ fn rollout_limits(deployment: &Deployment) -> (i64, i64) {
 
 /// Summarizes the rollout by comparing the newest ReplicaSet with the older ones.
 fn answer(
-    world: &World,
+    cx: &DiagramContext<'_>,
     deployment: &Deployment,
     key: &Key,
     sets: &[(&Key, &ReplicaSet)],
@@ -116,25 +116,11 @@ fn answer(
         let line = format!("kubectl rollout undo deployment/{}{place}", key.name);
         help(t!("deployment-view-undo", revision = revision(set)), line)
     });
-    let failure = deployment
-        .status
-        .conditions
-        .iter()
-        .chain(&[])
-        .find(|condition| condition.type_ == "ReplicaFailure" && condition.status == "True");
-    if let Some(failure) = failure {
-        let text = match deployment.status.replicas {
-            0 => t!("deployment-view-rejected", name = key.name),
-            _ => t!("deployment-view-partly-rejected", name = key.name),
-        };
-        return Answer {
-            why: strip_error_prefix(&failure.message),
-            ..marked(StatusIcon::Failed, text)
-        };
+    if let Some(answer) = rejection(deployment) {
+        return answer;
     }
-    let broken = world
-        .owned::<ReplicaSet, Pod>(newest)
-        .map(|(_, pod)| pod)
+    let new_pods = || cx.world.owned::<ReplicaSet, Pod>(newest).map(|(_, pod)| pod);
+    let broken = new_pods()
         .find(|pod| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
     if let Some(pod) = broken {
         let text = match old {
@@ -142,7 +128,7 @@ fn answer(
             0 => t!("deployment-view-broken-no-old").into(),
             _ => t!("deployment-view-broken", old),
         };
-        let why = waiting_message(pod).unwrap_or_else(|| format!("{}.", pod_state(pod).word));
+        let why = waiting_message(pod).unwrap_or_else(|| explanation(cx, pod));
         return Answer {
             why,
             help: undo.into_iter().collect(),
@@ -165,15 +151,74 @@ fn answer(
             ..marked(StatusIcon::Pending, text)
         };
     }
-    let (new, image) = (ready(set), images(&set.spec.template));
-    if old > 0 {
-        let text = t!("deployment-view-rolling", new, wanted);
-        return marked(StatusIcon::Creating, text);
+    progress(cx, deployment, (newest, set), old, undo)
+}
+
+/// Summarizes an active Deployment by its newest ReplicaSet. `old` counts the other ready Pods.
+fn progress(
+    cx: &DiagramContext<'_>,
+    deployment: &Deployment,
+    (key, set): (&Key, &ReplicaSet),
+    old: usize,
+    undo: Option<protocol::Help>,
+) -> Answer {
+    let wanted = deployment.spec.replicas.unwrap_or(1).max(0) as usize;
+    let (new, image) = (set.status.ready_replicas.max(0) as usize, images(&set.spec.template));
+    let new_pods = || cx.world.owned::<ReplicaSet, Pod>(key).map(|(_, pod)| pod);
+    let mut unschedulable = new_pods().filter(|pod| {
+        let mut conditions = pod.status.conditions.iter();
+        conditions.any(|condition| condition.reason == "Unschedulable")
+    });
+    if let Some(pod) = unschedulable.next() {
+        let text = t!(
+            "deployment-view-unschedulable",
+            count = 1 + unschedulable.count(),
+            ready = new + old,
+            wanted
+        );
+        let help = undo.into_iter().filter(|_| old > 0).collect();
+        return Answer { why: explanation(cx, pod), help, ..marked(StatusIcon::Pending, text) };
     }
+    let conditions = &deployment.status.conditions;
     match new {
+        _ if new < wanted && conditions.iter().any(|c| c.reason == "ProgressDeadlineExceeded") => {
+            let text = t!("deployment-view-stalled", new, wanted);
+            Answer { help: undo.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
+        }
+        _ if old > 0 => marked(StatusIcon::Creating, t!("deployment-view-rolling", new, wanted)),
         _ if new >= wanted => marked(StatusIcon::Ready, t!("deployment-view-ready", wanted, image)),
-        _ => marked(StatusIcon::Creating, t!("deployment-view-starting", new, wanted)),
+        _ => {
+            let text = t!("deployment-view-starting", new, wanted);
+            // Between two crashes, a Pod looks as if it were starting.
+            let is_failing = |pod: &&Pod| {
+                pod.status.container_statuses.iter().any(|c| !c.ready && c.restart_count > 0)
+            };
+            match new_pods().find(is_failing) {
+                Some(pod) => {
+                    Answer { why: explanation(cx, pod), ..marked(StatusIcon::NotReady, text) }
+                }
+                None => marked(StatusIcon::Creating, text),
+            }
+        }
     }
+}
+
+/// Returns the summary for a Deployment whose Pods the API server rejects.
+fn rejection(deployment: &Deployment) -> Option<Answer> {
+    let mut conditions = deployment.status.conditions.iter();
+    let failure = conditions.find(|c| c.type_ == "ReplicaFailure" && c.status == "True")?;
+    let name = &deployment.metadata.name;
+    let text = match deployment.status.replicas {
+        0 => t!("deployment-view-rejected", name),
+        _ => t!("deployment-view-partly-rejected", name),
+    };
+    Some(Answer { why: strip_error_prefix(&failure.message), ..marked(StatusIcon::Failed, text) })
+}
+
+/// Returns the inspector's explanation of a Pod's status.
+fn explanation(cx: &DiagramContext<'_>, pod: &Pod) -> String {
+    let answer = cx.facts.why(<Pod as api::Kind>::INFO, &Key::of(&pod.metadata));
+    answer.map_or_else(|| format!("{}.", pod_state(pod).word), |answer| answer.text)
 }
 
 /// Strips the prefix up to the first colon from an error message, and ends it with a period.

@@ -301,10 +301,15 @@ fn answer(
         return answer;
     }
     let pods = world.within::<Pod>(name).count();
+    let broken_service = || {
+        let mut services = world.within::<Service>(name);
+        services.find_map(|(key, service)| Some(Problem::of(cx, key, service)?.summary(&key.name)))
+    };
     match (full, pods) {
-        _ if failing > 0 => {
-            marked(StatusIcon::CrashLoop, t!("namespace-view-failing", failing, pods, name))
-        }
+        _ if failing > 0 => Answer {
+            why: broken_service().unwrap_or_default().text,
+            ..marked(StatusIcon::CrashLoop, t!("namespace-view-failing", failing, pods, name))
+        },
         (Some((_, what)), _) => {
             marked(StatusIcon::NotReady, t!("namespace-view-quota-full", resource = what, name))
         }
@@ -326,9 +331,7 @@ fn answer(
                 None => marked(StatusIcon::Plain, t!("namespace-view-empty", name)),
             }
         }
-        (None, _) => world
-            .within::<Service>(name)
-            .find_map(|(key, service)| Some(Problem::of(cx, key, service)?.summary(&key.name)))
+        (None, _) => broken_service()
             .unwrap_or_else(|| marked(StatusIcon::Plain, t!("namespace-view-pods", name, pods))),
     }
 }

@@ -54,7 +54,9 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         item.model = Model::ContainerLane(ContainerLane { role: role.into(), probes });
         item.spans = spans(cx, key, container, observed);
         // Label a running sidecar differently from an app container.
-        let lasts = item.spans.last_mut().filter(|span| span.to.is_none() && is_sidecar(container));
+        let lasts = item.spans.last_mut().filter(|span| {
+            span.to.is_none() && span.mark != StatusIcon::Pending && is_sidecar(container)
+        });
         if let Some(span) = lasts {
             span.word = t!("pod-view-sidecar-running").into();
         }
@@ -79,7 +81,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     while from + length < micros(now) + length / 24 {
         length *= 2;
     }
-    items.iter_mut().for_each(|item| add_results(cx, key, item, length));
+    for item in &mut items {
+        add_results(cx, key, item, length);
+        // A container that has never run shows what it's waiting for.
+        let has_ended = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
+        if item.spans.is_empty() && !has_ended {
+            let word = item.state.word.clone();
+            item.spans.push(TimeRange { from, to: None, mark: StatusIcon::Pending, word });
+        }
+    }
     let volumes = pod.spec.volumes.iter().filter_map(|volume| volume_item(volume, &pod_key));
     let mut volumes: Vec<Item> = volumes.collect();
     keep_items(&mut volumes, LANES_MAX, &mut omitted);

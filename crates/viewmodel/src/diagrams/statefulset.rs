@@ -146,13 +146,17 @@ fn answer(
     let name = &key.name;
     let place = in_namespace(&key.namespace);
     let has_claims = !set.spec.volume_claim_templates.is_empty();
+    let blocks_others = |n: i32| {
+        set.spec.pod_management_policy != "Parallel"
+            && n.saturating_add(1) < first.saturating_add(wanted)
+    };
     let broken = pods
         .iter()
         .find(|(_, pod)| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
     if let Some((n, pod)) = broken {
-        let text = match set.spec.pod_management_policy.as_str() {
-            "Parallel" => t!("statefulset-view-failing", name, n),
-            _ => t!("statefulset-view-blocked", name, n),
+        let text = match blocks_others(*n) {
+            true => t!("statefulset-view-blocked", name, n),
+            false => t!("statefulset-view-failing", name, n),
         };
         let line = format!("kubectl logs {}{place}", pod.metadata.name);
         let mut answer = marked(StatusIcon::CrashLoop, text);
@@ -173,7 +177,7 @@ fn answer(
         (Some(n), _) if has_claims => {
             marked(StatusIcon::Creating, t!("statefulset-view-starting-with-pvc", name, n))
         }
-        (Some(n), _) if set.spec.pod_management_policy == "Parallel" => {
+        (Some(n), _) if !blocks_others(n) => {
             marked(StatusIcon::Creating, t!("statefulset-view-not-ready", name, n))
         }
         (Some(n), _) => marked(StatusIcon::Creating, t!("statefulset-view-starting", name, n)),

@@ -41,6 +41,7 @@ pub fn scan(scan: &mut Scan<'_>, cx: &DiagramContext<'_>, dependencies: &Depende
             reported.add(scan, finding, Some((kind, key.clone())), workload, text);
         }
     }
+    super::unexposed::scan(scan, &|key| dependencies.calls.iter().any(|call| call.service == *key));
     for router in scan.each("Ingress").chain(scan.each("Gateway")) {
         let Some(cause) = invalid_certificate(cx, router) else { continue };
         let since = scan.written(router.meta());
@@ -134,7 +135,9 @@ fn broken_call(scan: &Scan<'_>, call: &ServiceCall) -> Option<Finding> {
     };
     let since = broken_since(scan, caller, "Service", service)?;
     let (view, cause) = (View::Application, Some(format!("{origin} {fault}")));
-    Some(Finding { view, cause, ..Finding::new(caller, reason, title, since) })
+    let summary = (call.status == CallStatus::MissingService)
+        .then(|| t!("problem-summary-no-service", caller = caller.name(), name));
+    Some(Finding { view, cause, summary, ..Finding::new(caller, reason, title, since) })
 }
 
 /// Returns the problem of a workload that couldn't start another Pod, unless one already fails to.

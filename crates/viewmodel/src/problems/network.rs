@@ -23,7 +23,8 @@ pub fn scan(scan: &mut Scan<'_>) {
     scan.each("Gateway").chain(scan.each("HTTPRoute")).for_each(|object| route(scan, object));
 }
 
-fn selects(service: &Service, meta: &ObjectMeta) -> bool {
+/// Returns whether a Pod has all the labels in a Service's selector.
+pub fn selects(service: &Service, meta: &ObjectMeta) -> bool {
     service.spec.selector.iter().all(|(key, value)| meta.labels.get(key.as_str()) == Some(value))
 }
 

@@ -79,7 +79,8 @@ pub fn scan(scan: &mut Scan<'_>, suspects: &BTreeSet<Key>) {
                 let id = *faults.entry((subject(workload), reason)).or_insert_with(|| {
                     let finding = Finding::new(workload, reason, &title, since);
                     let evidence = Some(object.clone());
-                    scan.report(subject(workload), Finding { mark, evidence, ..finding })
+                    let cause = wrong_probe_port(scan, pod).filter(|_| reason == "probe-port");
+                    scan.report(subject(workload), Finding { mark, evidence, cause, ..finding })
                 });
                 scan.findings[id].since = scan.findings[id].since.min(since);
                 Some(id)
@@ -231,12 +232,34 @@ fn unready(scan: &Scan<'_>, pod: &Pod, since: Instant) -> Diagnosis {
     let is_probed = containers().any(|container| container.readiness_probe.is_some());
     let was_ready = is_probed && since.since(started) > SETTLES_IN;
     if !was_ready && !scan.has_lasted(started.max(since), limit) {
+        // A long initial delay would hide this fault for minutes.
+        if scan.has_lasted(started.max(since), READY_IN) && wrong_probe_port(scan, pod).is_some() {
+            return fault("probe-port", t!("problem-probe-port"), StatusIcon::NotReady, since);
+        }
         return Diagnosis::Starting;
     }
     let has_failed = pod.status.container_statuses.iter().any(|status| !status.ready);
     let title =
         if is_probed && has_failed { t!("problem-readiness") } else { t!("problem-unready") };
     fault("unready", title, StatusIcon::NotReady, since)
+}
+
+/// Explains a readiness probe for a closed port, in a container that listens on a declared one.
+fn wrong_probe_port(scan: &Scan<'_>, pod: &Pod) -> Option<String> {
+    pod.spec.containers.iter().find_map(|container| {
+        let probe = container.readiness_probe.as_ref()?;
+        let port = probe.http_get.as_ref().map(|http| &http.port);
+        let port = port.or(probe.tcp_socket.as_ref().map(|tcp| &tcp.port))?;
+        let port = u16::try_from(port.int()).ok().filter(|_| port.as_str().is_none())?;
+        let mut declared =
+            container.ports.iter().filter_map(|it| u16::try_from(it.container_port).ok());
+        // A declared port may still open.
+        if declared.clone().any(|it| it == port) || !scan.facts.is_closed(pod, port) {
+            return None;
+        }
+        let actual = declared.find(|it| !scan.facts.is_closed(pod, *it))?;
+        Some(t!("problem-probe-port-closed", port, name = container.name, actual))
+    })
 }
 
 /// Returns the problem of a PVC that a Pod is waiting for.

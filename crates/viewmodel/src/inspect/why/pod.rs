@@ -277,6 +277,20 @@ impl PodDiagnosis<'_> {
                 }
             }
             StatusIcon::NotReady => {
+                let has_restarted =
+                    pod.status.container_statuses.iter().any(|c| c.restart_count > 0);
+                let is_liveness =
+                    |e: &Event| e.reason == "Unhealthy" && e.message.starts_with("Liveness");
+                if let Some(event) = self.newest(is_liveness).filter(|_| has_restarted) {
+                    let text = t!("why-pod-liveness", message = probe_message(&event.message));
+                    let mut probed = pod.spec.containers.iter();
+                    let fix = probed
+                        .find_map(|c| self.probe(c, "livenessProbe", c.liveness_probe.as_deref()));
+                    return Answer {
+                        help: fix.into_iter().collect(),
+                        ..says(StatusIcon::NotReady, text)
+                    };
+                }
                 let event =
                     self.newest(|e| e.reason == "Unhealthy" && !e.message.starts_with("Liveness"));
                 let Some(event) = event else {
