@@ -208,7 +208,12 @@ impl SceneDom {
         if !self.drawn.iter().map(|drawn| name(&drawn.part)).eq(parts.iter().map(name)) {
             self.arrange(layer, parts)?;
         }
-        self.drawn.iter_mut().zip(parts).try_for_each(|(drawn, part)| drawn.show(part))
+        let has_moved = self.drawn.iter().zip(parts).any(|pair| match (&pair.0.part, pair.1) {
+            (Part::Figure(was), Part::Figure(is)) => (was.x, was.y) != (is.x, is.y),
+            _ => false,
+        });
+        let is_sliding = has_moved && layer.closest(".slides")?.is_some();
+        self.drawn.iter_mut().zip(parts).try_for_each(|(drawn, part)| drawn.show(part, is_sliding))
     }
 
     /// Adds, removes and reorders elements until there is exactly one per scene part.
@@ -266,8 +271,9 @@ impl RenderedPart {
         Ok(RenderedPart { part: part.clone(), element, content: None })
     }
 
-    /// Updates the element if the part has changed.
-    fn show(&mut self, part: &Part) -> Result<(), JsValue> {
+    /// Updates the element if the part has changed. While cards slide, changed lines are marked, so
+    /// that they appear once the cards have arrived.
+    fn show(&mut self, part: &Part, is_sliding: bool) -> Result<(), JsValue> {
         if self.content.is_some() && self.part == *part {
             return Ok(());
         }
@@ -276,7 +282,18 @@ impl RenderedPart {
         {
             place(&self.element, is)?;
         }
-        let now = content(part);
+        let now = match (&self.part, part) {
+            (Part::Loose(was), Part::Loose(is)) if is_sliding => {
+                let mut all = String::new();
+                for shape in is.chunks(1) {
+                    all += if was.contains(&shape[0]) { "<g>" } else { "<g class=rerouted>" };
+                    all += &markup("", shape);
+                    all += "</g>";
+                }
+                all
+            }
+            _ => content(part),
+        };
         if self.content.as_ref() != Some(&now) {
             self.element.set_inner_html(&now);
             self.content = Some(now);

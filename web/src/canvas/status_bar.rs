@@ -105,7 +105,10 @@ fn key(props: &StatusBarProps) -> Html {
                 { line("map-edge dashed failing", FAILING_CALL, "map-end", t!("web-legend-failing-call")) }
                 { for chips.into_iter().map(chip) }
             }
-            { for dots(props.view) }
+            // A Pod timeline of steps has no requests.
+            if props.view != View::Race || props.scene.items().all(|item| item.kind != Kind::Cell) {
+                { for dots(props.view) }
+            }
             if is_map && !props.board.is_empty() {
                 <li class="tip">{ t!("web-legend-open-card") }</li>
             }

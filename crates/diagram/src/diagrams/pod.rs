@@ -102,7 +102,7 @@ fn ruler(painter: &mut Painter, axis: &Axis, top: f64, foot: f64) {
             painter.down(x, top, foot, "timel hair grid");
         }
         let seconds = (after / 1e6).round() as u64;
-        let words = if seconds < 120 {
+        let words = if axis.to.0 - axis.from.0 < 150e6 {
             format!("{seconds} s")
         } else {
             format!("{}:{:02}", seconds / 60, seconds % 60)

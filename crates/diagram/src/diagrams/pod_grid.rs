@@ -104,15 +104,19 @@ impl PodGrid<'_> {
 
     /// Returns the most spacious arrangement that names all Pods, or else the densest one.
     fn pills(&self, w: f64, h: f64) -> Pills {
-        let is_long = |pod: &&&Rc<Item>| priority(pod) > 0 && width_of(&pod.label, "t12 b") > 104.0;
-        let long = self.slots.iter().flatten().find(is_long).is_some();
-        let [roomy, tight] = if long { [186.0, 124.0] } else { [120.0, 96.0] };
+        let named = self.slots.iter().flatten().filter(|pod| priority(pod) > 0);
+        let longest = named.map(|pod| width_of(&pod.label, "t12 b")).fold(0.0, f64::max);
+        let [roomy, tight] = if longest > 104.0 { [186.0, 124.0] } else { [120.0, 96.0] };
         let with = |least_w: f64, pitch: f64| {
             let cols = (((w + GAP.0) / (least_w + GAP.0)) as usize).max(usize::from(w >= PILL_W.0));
             Pills { cols, rows: if cols == 0 { 0 } else { ((h + GAP.1) / pitch) as usize }, pitch }
         };
         let wanted = self.slots.len().max(self.reserve);
-        let mut all = [roomy, tight].into_iter().flat_map(|w| PITCHES.map(|pitch| with(w, pitch)));
+        // Long names get wider pills if there is space. The steps keep the width stable.
+        let whole = (((longest + 36.0) / 40.0).ceil() * 40.0).min(PILL_W.1);
+        let wide = (whole > roomy && longest > 104.0).then(|| with(whole, PITCHES[0]));
+        let others = [roomy, tight].into_iter().flat_map(|w| PITCHES.map(|pitch| with(w, pitch)));
+        let mut all = wide.into_iter().chain(others);
         all.find(|pills| pills.cols * pills.rows >= wanted).unwrap_or(with(tight, PITCHES[2]))
     }
 }

@@ -130,7 +130,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // Spare width goes to the DNS names.
     let dns_w = width_of(&format!("{}-10{}", set.label, model.domain), "t12 mono") + 24.0;
     let wide = Tile { w: dns_w, w_max: dns_w, ..sizes[level] };
-    let is_wide = level == 0 && dns_w > sizes[0].w && replicas.len().max(3) <= wide.columns(grid);
+    let is_wide =
+        level == 0 && dns_w > sizes[0].w && dns_w <= grid.w && replicas.len() <= wide.columns(grid);
     let tile = if is_wide { wide } else { sizes[level] };
     let placed = tile.arrange(grid, &priorities, is_partial || hides_claims);
     for (i, at) in placed.tiles {

@@ -14,7 +14,7 @@ use super::tiles::{Tile, select, slots};
 use super::{severity, volumes};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::text::{begin, lines};
+use crate::text::{begin, lines, width_of};
 
 const CLASS_H: f64 = 42.0;
 
@@ -51,7 +51,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let [claims, volumes] = ["PersistentVolumeClaim", "PersistentVolume"]
         .map(|kind| unsent(board, None, listing(kind, "", "")));
     let has_more = level + 1 == sizes.len() || claims.hidden + volumes.hidden > 0;
-    let placed = sizes[level].arrange(grid, &priorities, has_more);
+    // Spare space goes to long names.
+    let names = of_kind(board, Kind::Claim).map(|claim| width_of(&claim.label, "t13 b") + 44.0);
+    let name_w = names.fold(sizes[level].w, f64::max).min(2.0 * sizes[level].w).min(grid.w);
+    let wide = Tile { w: name_w, w_max: sizes[level].w_max.max(name_w), ..sizes[level] };
+    let fits = !has_more && wide.columns(grid) * wide.rows(grid.h) >= all.len();
+    let placed = if fits { wide } else { sizes[level] }.arrange(grid, &priorities, has_more);
     for (item, at) in placed.tiles.iter().filter_map(|(i, at)| Some((all[*i]?, *at))) {
         column(&mut scene, board, subject(board, item), at, DETAILS[level].1);
     }

@@ -452,19 +452,26 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
     };
     let has_count =
         !(1..=DOTS_MAX).contains(&view.pod_count()) || view.card.readiness == Readiness::Status;
+    // The icons move to the second line if the name needs their space.
+    let icons_w = 16.0 * icons.len() as f64;
+    let used = 16.0 + dots_w + port_w + if has_count { 64.0 } else { 0.0 };
+    let is_below =
+        width_of(&view.item.name, SMALL_NAME) + 33.0 + icons_w > w && used + icons_w <= w;
+    let [above_w, below_w] = if is_below { [0.0, icons_w] } else { [icons_w, 0.0] };
+    let (icon_x, icon_y) = if is_below { (w - 21.0 - port_w, 23.5) } else { (w - 21.0, 5.0) };
     scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
         frame(painter, view, w, h, 8.0);
         painter.glyph(view.glyph(), 8.0, 5.0, 14.0);
-        painter.fitted(
-            27.0,
-            16.0,
-            w - 33.0 - 16.0 * icons.len() as f64,
-            &view.item.name,
-            SMALL_NAME,
-        );
+        painter.fitted(27.0, 16.0, w - 33.0 - above_w, &view.item.name, SMALL_NAME);
         if has_count {
             let left = 8.0 + dots_w + dots_w.min(4.0);
-            painter.fitted(left, 34.0, w - left - 5.0 - port_w, &view.readiness(true), "t12 q");
+            painter.fitted(
+                left,
+                34.0,
+                w - left - 5.0 - port_w - below_w,
+                &view.readiness(true),
+                "t12 q",
+            );
         }
         if let Some((text, class)) = view.problem(Level::Compact) {
             painter.fitted(8.0, 52.0, w - 14.0, text, class);
@@ -472,7 +479,7 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
     });
     dots(scene, view, &view.pods, [x + 8.0, y + 24.0, dots_w], 12.0);
     for (i, chip) in icons.iter().enumerate() {
-        let at = [x + w - 21.0 - 16.0 * i as f64, y + 5.0, 13.0, 13.0, 3.0];
+        let at = [x + icon_x - 16.0 * i as f64, y + icon_y, 13.0, 13.0, 3.0];
         scene.item(chip, at, "map-part", |painter| painter.glyph(chip_glyph(chip), 0.0, 0.0, 13.0));
     }
     if let Some(service) = view.services.first() {

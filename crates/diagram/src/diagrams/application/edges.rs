@@ -42,7 +42,7 @@ pub fn draw(
             };
             let keys = (key(from), key(&graph.nodes[to]));
             if matches!((from.body, graph.nodes[to].body), (Body::Card(_), Body::Card(_))) {
-                scene.route_only(keys.0, keys.1, &points);
+                scene.route_only(keys.0, keys.1, &before_the_tip(&points));
             }
             let is_selected = selected.is_some_and(|it| it == keys.0 || it == keys.1);
             routes.push(Route { points, status, is_selected });
@@ -72,6 +72,15 @@ pub fn draw(
     }
     scene.painter().path(highlighted, "map-edge selected");
     ends
+}
+
+/// Returns a route that stops early, so that request dots don't cover its arrowhead or cross.
+fn before_the_tip(points: &[Point]) -> Vec<Point> {
+    let mut points = points.to_vec();
+    if let [.., before, last] = &mut points[..] {
+        *last = toward(*last, *before, length(*before, *last).min(20.0));
+    }
+    points
 }
 
 fn key<'a>(node: &Node<'a>) -> &'a str {
