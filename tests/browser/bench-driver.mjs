@@ -54,15 +54,15 @@ async function runJob(job) {
       return Number.isInteger(code);
     });
     worker.postMessage({ Clock: "Pause" });
-    const seek_s = seeks > 0 ? await seek(seeks, startupSeconds + phaseSeconds) : undefined;
+    const seek_s = seeks > 0 ? await seek(seeks, startupSeconds, phaseSeconds) : undefined;
     return { startup_s: times[1] - times[0], phase_s: times[2] - times[1], seek_s, status: output.split("@\n").at(-1) };
   }
 
-  /** Returns the mean time of a seek. Steps of the golden ratio spread the moments evenly, in no order. */
-  async function seek(count, runSeconds) {
+  /** Returns the mean time of a seek within the phase. Steps of the golden ratio spread the moments evenly, in no order. */
+  async function seek(count, startupSeconds, phaseSeconds) {
     const begun = seconds();
     for (let number = 1; number <= count; number++) {
-      const at = Math.round((2 + ((number * 0.618034) % 1) * (runSeconds - 2)) * 1e6);
+      const at = Math.round((startupSeconds + ((number * 0.618034) % 1) * phaseSeconds) * 1e6);
       const look = await request([{ Time: { Go: { at } } }], ({ Time }) => Time?.Look?.progress === undefined && Time?.Look, 60);
       if (look.at !== at) throw new Error(`a seek to ${at} µs ended at ${look.at} µs`);
     }
@@ -94,11 +94,13 @@ async function runJob(job) {
   }
 }
 
-// With `?bench`, the page runs no cluster of its own, and has loaded all of its code by the end.
+// With `?bench`, the page runs no cluster of its own.
 const { page } = await open("", { url: `${process.argv[2]}?bench=1/1` });
 await page.waitForFunction(() => globalThis.__bench !== undefined);
 // Keeps the page's own drawing out of the measurements.
 await page.evaluate(() => (document.documentElement.style.display = "none"));
+// A first job gives the page time to load and compile the rest of its code.
+await page.evaluate(runJob, { kind: "scale", nodes: 1, pods: 1 });
 console.log("{}");
 
 for await (const line of createInterface({ input: process.stdin })) {

@@ -15,8 +15,8 @@ pub const STATUS: &str = "kubectl get deployments --no-headers -o custom-columns
     R:.status.replicas,U:.status.updatedReplicas,A:.status.availableReplicas";
 
 /// The virtual seconds between the end of startup and the timeline's actions. In the browser, the
-/// measurement begins a few seconds after the cluster has started.
-const MARGIN_S: usize = 15;
+/// clock of the measurement starts once the nodes are ready, which takes up to 30 seconds.
+const MARGIN_S: usize = 35;
 
 /// Returns the virtual seconds in which all Pods become ready. A script's first command runs after
 /// one minute, so this is never less.
