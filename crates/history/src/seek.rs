@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use apiserver::WatchId;
 use base::Instant;
 use cluster::{Cluster, Entry};
 
@@ -35,9 +36,10 @@ impl Seek {
         false
     }
 
-    /// Discards the watch events of the replay so far, which hold every version of every object.
-    pub fn discard_watched(&mut self) {
-        self.cluster.discard_watched();
+    /// Discards the events that the replay has queued for an external watch. They hold every version
+    /// of the watched objects.
+    pub fn discard_watched(&mut self, watch: WatchId) {
+        self.cluster.take_watched(watch);
     }
 
     /// Returns the virtual time reached so far.

@@ -113,6 +113,11 @@ impl Feed {
         Feed { watches, definitions: 0, ..self.clone() }
     }
 
+    /// Returns the watches that every checkpoint has.
+    pub fn initial_watches(&self) -> impl Iterator<Item = WatchId> {
+        self.watches.iter().take(KINDS.len()).map(|(_, watch)| *watch).chain(self.events)
+    }
+
     /// Resets the views to `cluster`'s current state, discarding pending watch events.
     pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: HistorySnapshot) {
         self.discover(cluster);

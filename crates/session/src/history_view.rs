@@ -185,10 +185,10 @@ impl Host {
         let is_displayed = task.is_some();
         let there = match (task, comparison) {
             (Some(task), _) => match &mut task.seek {
-                Some(seek) => seek.advance_seek(clock),
+                Some(seek) => seek.advance_seek(&run.feed, clock),
                 None => advance_to(run, task.target.1, clock),
             },
-            (None, Some(seek)) => seek.advance_seek(clock),
+            (None, Some(seek)) => seek.advance_seek(&run.feed, clock),
             (None, None) => return false,
         };
         let wall = clock();

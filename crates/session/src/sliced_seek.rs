@@ -4,6 +4,7 @@ use base::Instant;
 use cluster::Cluster;
 use history::Seek;
 
+use crate::feed::Feed;
 use crate::host::SLICE_MS;
 
 /// Events to replay between reads of the wall clock.
@@ -19,12 +20,12 @@ impl SlicedSeek {
     }
 
     /// Replays for one time slice. Returns true once the target is reached.
-    pub(crate) fn advance_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
+    pub(crate) fn advance_seek(&mut self, feed: &Feed, clock: &dyn Fn() -> f64) -> bool {
         let begun = clock();
         while !self.0.work(EVENTS_PER_CLOCK_READ) {
             if clock() - begun >= SLICE_MS {
                 // Whoever displays the result lists its objects.
-                self.0.discard_watched();
+                feed.initial_watches().for_each(|watch| self.0.discard_watched(watch));
                 return false;
             }
         }
