@@ -4,7 +4,7 @@
 //! - `(?i)` only folds ASCII letters.
 //! - The only Unicode classes are `L`, `Ll`, `Lu`, `N` and `Nd`. Matching with any other fails.
 
-use regex_lite::Regex;
+use regex_lite::{Regex, RegexBuilder};
 
 /// Returns whether `pattern` matches anywhere in `text`, or why the pattern can't be compiled.
 pub fn matches(pattern: &str, text: &str) -> Result<bool, String> {
@@ -20,11 +20,16 @@ pub fn check(pattern: &str) -> Result<(), String> {
     }
 }
 
+/// The maximum size of a compiled pattern with up to 16 groups.
+const COMPILED_BYTES_MAX: usize = 4 << 20;
+
 const UNSUPPORTED: &str = "the simulator doesn't support";
 
 /// Compiles a pattern for matching `text`. Common errors have Go's wording.
 pub(crate) fn compile(pattern: &str, text: &str) -> Result<Regex, String> {
-    Regex::new(&translate(pattern, text)?).map_err(|error| {
+    // Matching needs memory for every group in every state, so more groups leave room for fewer states.
+    let limit = COMPILED_BYTES_MAX * 16 / pattern.matches('(').count().max(16);
+    RegexBuilder::new(&translate(pattern, text)?).size_limit(limit).build().map_err(|error| {
         let error = error.to_string();
         let from = |start: &str, len: usize| {
             pattern[pattern.find(start).unwrap_or(0)..].chars().take(len).collect()
@@ -113,7 +118,13 @@ fn unicode_class(name: &str, text: &str) -> Result<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::matches;
+    use super::{compile, matches};
+
+    #[test]
+    fn rejects_a_pattern_whose_groups_need_too_much_memory() {
+        assert!(compile(&"(a+)".repeat(100), "a").is_ok());
+        assert!(compile(&"(a+)".repeat(3_000), "a").unwrap_err().contains("size limit"));
+    }
 
     #[test]
     fn patterns_of_real_definitions_match_as_they_should() {

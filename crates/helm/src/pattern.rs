@@ -9,7 +9,9 @@ const COMPILED_BYTES_MAX: usize = 1 << 20;
 
 /// Compiles a regular expression in Go's syntax.
 pub fn regex(pattern: &str) -> Result<Regex, String> {
-    let built = RegexBuilder::new(&translate(pattern)).size_limit(COMPILED_BYTES_MAX).build();
+    // Matching needs memory for every group in every state, so more groups leave room for fewer states.
+    let limit = COMPILED_BYTES_MAX * 16 / pattern.matches('(').count().max(16);
+    let built = RegexBuilder::new(&translate(pattern)).size_limit(limit).build();
     built.map_err(|why| format!("error parsing regexp: {why}: `{pattern}`"))
 }
 
@@ -108,4 +110,15 @@ pub fn glob(pattern: &str) -> Result<Regex, String> {
         }
     }
     regex(&(out + "$"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::regex;
+
+    #[test]
+    fn rejects_a_pattern_whose_groups_need_too_much_memory() {
+        assert!(regex(&"(a+)".repeat(100)).is_ok());
+        assert!(regex(&"(a+)".repeat(3_000)).unwrap_err().contains("size limit"));
+    }
 }

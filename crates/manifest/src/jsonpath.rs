@@ -93,7 +93,7 @@ impl Template {
     /// Renders the template for a document.
     pub fn print(&self, document: &Json) -> Result<String, String> {
         let mut out = String::new();
-        evaluate::nodes(&self.nodes, document, self.allow_missing, &mut out)?;
+        evaluate::nodes(&self.nodes, document, self.allow_missing, &mut 0, &mut out)?;
         Ok(out)
     }
 

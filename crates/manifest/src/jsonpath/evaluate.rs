@@ -8,25 +8,29 @@ use super::{Comparison, Node, Operand, Step};
 
 /// The maximum number of results for one path.
 const VALUES_MAX: usize = 1_000_000;
+/// The maximum number of values that all steps of a template visit.
+const VISITS_MAX: usize = 4_000_000;
+const TOO_MANY: &str = "the path matches too many values";
 const OUTPUT_BYTES_MAX: usize = 8 << 20;
 
 pub(super) fn nodes(
     nodes: &[Node],
     at: &Json,
     allow_missing: bool,
+    visits: &mut usize,
     out: &mut String,
 ) -> Result<(), String> {
     for node in nodes {
         match node {
             Node::Text(text) => out.push_str(text),
             Node::Path(steps) => {
-                let values = path(steps, at, allow_missing)?;
-                let texts: Vec<String> = values.iter().map(text_of).collect();
+                let values = select(steps, vec![at], allow_missing, visits)?;
+                let texts: Vec<String> = values.into_iter().map(text_of).collect();
                 out.push_str(&texts.join(" "));
             }
             Node::Range(steps, inner) => {
-                for value in path(steps, at, allow_missing)? {
-                    self::nodes(inner, &value, allow_missing, out)?;
+                for value in select(steps, vec![at], allow_missing, visits)? {
+                    self::nodes(inner, value, allow_missing, visits, out)?;
                 }
             }
         }
@@ -46,7 +50,7 @@ pub(super) fn text_of(value: &Json) -> String {
 }
 
 pub(super) fn path(steps: &[Step], at: &Json, allow_missing: bool) -> Result<Vec<Json>, String> {
-    Ok(select(steps, vec![at], allow_missing)?.into_iter().cloned().collect())
+    Ok(select(steps, vec![at], allow_missing, &mut 0)?.into_iter().cloned().collect())
 }
 
 /// Applies each step to all results of the one before.
@@ -54,23 +58,26 @@ fn select<'a>(
     steps: &'a [Step],
     mut values: Vec<&'a Json>,
     allow_missing: bool,
+    visits: &mut usize,
 ) -> Result<Vec<&'a Json>, String> {
     for step in steps {
         let mut next = Vec::new();
         if let Step::Union(paths) = step {
             for steps in paths {
-                next.extend(select(steps, values.clone(), allow_missing)?);
+                next.extend(select(steps, values.clone(), allow_missing, visits)?);
                 check_count(&next)?;
             }
         } else {
             for value in &values {
-                if !walk(step, value, &mut next)? {
+                if !walk(step, value, visits, &mut next)? {
                     break;
                 }
                 check_count(&next)?;
             }
         }
+        *visits += values.len() + next.len();
         match step {
+            _ if *visits > VISITS_MAX => return Err(TOO_MANY.into()),
             Step::Field(name) if next.is_empty() && !values.is_empty() && !allow_missing => {
                 return Err(format!("{name} is not found"));
             }
@@ -81,11 +88,16 @@ fn select<'a>(
 }
 
 fn check_count(values: &[&Json]) -> Result<(), String> {
-    if values.len() > VALUES_MAX { Err("the path matches too many values".into()) } else { Ok(()) }
+    if values.len() > VALUES_MAX { Err(TOO_MANY.into()) } else { Ok(()) }
 }
 
 /// Applies a step to one value. Returns whether to go on with the next.
-fn walk<'a>(step: &'a Step, value: &'a Json, out: &mut Vec<&'a Json>) -> Result<bool, String> {
+fn walk<'a>(
+    step: &'a Step,
+    value: &'a Json,
+    visits: &mut usize,
+    out: &mut Vec<&'a Json>,
+) -> Result<bool, String> {
     match (step, value) {
         (Step::Literal(literal), _) => out.push(literal),
         (Step::Field(name), _) => out.extend(value.get(name)),
@@ -105,7 +117,7 @@ fn walk<'a>(step: &'a Step, value: &'a Json, out: &mut Vec<&'a Json>) -> Result<
         }
         (Step::Filter(left, test), Json::Array(items)) => {
             for item in items {
-                out.extend(passes(item, left, test.as_ref())?.then_some(item));
+                out.extend(passes(item, left, test.as_ref(), visits)?.then_some(item));
             }
         }
         (Step::Filter(..), _) => {
@@ -166,14 +178,15 @@ fn recurse<'a>(value: &'a Json, depth: usize, out: &mut Vec<&'a Json>) {
     }
 }
 
-fn passes(
-    item: &Json,
-    left: &Operand,
-    test: Option<&(Comparison, Operand)>,
+fn passes<'a>(
+    item: &'a Json,
+    left: &'a Operand,
+    test: Option<&'a (Comparison, Operand)>,
+    visits: &mut usize,
 ) -> Result<bool, String> {
-    let values = |operand: &Operand| match operand {
-        Operand::Literal(value) => Ok(vec![value.clone()]),
-        Operand::Path(steps) => path(steps, item, true),
+    let mut values = |operand: &'a Operand| match operand {
+        Operand::Literal(value) => Ok(vec![value]),
+        Operand::Path(steps) => select(steps, vec![item], true, visits),
     };
     let Some((operator, right)) = test else {
         return Ok(values(left).is_ok_and(|found| !found.is_empty()));

@@ -61,6 +61,11 @@ fn what_is_missing_or_malformed_is_said() {
     check("{end}", "!not in range, nothing to end");
 }
 
+#[test]
+fn repeated_recursion_is_limited() {
+    check(&format!("{{.items{}}}", "..".repeat(1_500)), "!the path matches too many values");
+}
+
 /// Each case is a template, and then `= ` with what kubectl v1.36 printed for it, or `= error`.
 #[test]
 fn results_match_kubectl() {
