@@ -81,7 +81,7 @@ spec:
       dnsPolicy: Default
       tolerations:
       - {key: CriticalAddonsOnly, operator: Exists}
-      - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+      CONTROL_PLANE_TOLERATION
       # Without these two, both replicas would start on whichever node of a new cluster is ready first.
       - {key: node.kubernetes.io/not-ready, effect: NoSchedule}
       - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists, effect: NoSchedule}

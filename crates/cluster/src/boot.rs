@@ -21,7 +21,7 @@ use crate::{Cloud, Cluster};
 /// The add-on manifests are files in the `assets` crate.
 const DNS_MANIFEST: &str = "dns.yaml";
 const CONTROL_PLANE_TOLERATION: &str =
-    "      - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}\n";
+    "- {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}";
 const INGRESS_MANIFEST: &str = "ingress.yaml";
 /// The CRDs must be applied before the GatewayClass.
 const GATEWAY_MANIFESTS: [&str; 2] = ["gateway.yaml", "gateway-class.yaml"];
@@ -126,11 +126,12 @@ impl Cluster {
             dns.outside = self.config.outside.clone();
             self.add(ComponentKind::Dns, Str::new(), Body::Dns(Shared::new(dns)));
             let address = self.config.api_server.service_range.dns().to_string();
-            let mut manifest = assets::text(DNS_MANIFEST).replace("DNS_ADDRESS", &address);
             // Unlike kubeadm, keep CoreDNS on the workers, where the diagrams show it.
-            if self.config.control_plane_node && self.config.nodes > 0 {
-                manifest = manifest.replace(CONTROL_PLANE_TOLERATION, "");
-            }
+            let stays_on_workers = self.config.control_plane_node && self.config.nodes > 0;
+            let toleration = if stays_on_workers { "" } else { CONTROL_PLANE_TOLERATION };
+            let manifest = assets::text(DNS_MANIFEST)
+                .replace("DNS_ADDRESS", &address)
+                .replace("CONTROL_PLANE_TOLERATION", toleration);
             self.run(&Command::Apply(manifest.into()));
         }
         if parts.ingress || parts.gateway {
