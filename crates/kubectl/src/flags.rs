@@ -64,12 +64,12 @@ pub(crate) const GLOBAL: &[Flag] = &[
 ];
 
 /// Flags that are accepted wherever `-f` is.
-const WITH_FILES: &[Flag] = &[text("kustomize").short('k')];
+const WITH_FILES: &[Flag] = &[text("kustomize").short('k'), switch("recursive").short('R')];
 
 /// Returns the flags that a command with these definitions accepts, apart from the global ones.
 pub(crate) fn specific(flags: &'static [Flag]) -> impl Iterator<Item = &'static Flag> + Clone {
-    let has = |long: &str| flags.iter().any(|flag| flag.long == long);
-    flags.iter().chain(if has("filename") && !has("kustomize") { WITH_FILES } else { &[] })
+    let has = move |long: &str| flags.iter().any(|flag| flag.long == long);
+    flags.iter().chain(WITH_FILES.iter().filter(move |flag| has("filename") && !has(flag.long)))
 }
 
 /// A parsed command line.
@@ -163,6 +163,11 @@ impl Args {
         base::sort::naturally(&mut flags);
         let words = [vec!["kubectl".into(), self.command.clone()], self.words.clone(), flags];
         words.concat().join(" ")
+    }
+
+    /// Gives a flag a new value.
+    pub fn set(&mut self, long: &'static str, value: String) {
+        self.flags.push((long, value));
     }
 
     /// Returns the last value of a flag.

@@ -7,7 +7,7 @@
 //!   equality.
 
 mod change;
-mod generate;
+pub(crate) mod generate;
 mod names;
 pub(crate) mod standalone;
 

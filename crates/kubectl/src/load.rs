@@ -4,6 +4,7 @@
 //! - URLs aren't fetched. Those of well-known examples resolve to an equivalent bundled manifest.
 
 use api::Json;
+use api::selector::Selector;
 
 use crate::custom;
 use crate::cx::Cx;
@@ -84,6 +85,13 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
                 }
             }
         }
+    }
+    // For `expose`, the selector is that of the new Service.
+    if let Some(text) = args.text("selector").filter(|_| args.command != "expose") {
+        let selector = Selector::parse(text).or_else(|why| fail(why.to_string()))?;
+        objects.retain(|one| {
+            selector.matches(|key| one.object.look("metadata.labels").get(key)?.as_str())
+        });
     }
     if objects.is_empty() && failures.is_empty() {
         return fail(format!("no objects passed to {}", args.command));

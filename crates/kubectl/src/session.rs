@@ -139,7 +139,7 @@ impl Session {
 }
 
 /// The maximum interval between polls of a command's watches and streams.
-const POLL_INTERVAL: Duration = Duration::millis(100);
+pub(crate) const POLL_INTERVAL: Duration = Duration::millis(100);
 
 fn step(cx: &mut Cx<'_>, mut follow: Box<dyn Follow>) -> (State, Option<Instant>) {
     match follow.step(cx) {

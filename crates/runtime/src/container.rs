@@ -344,6 +344,7 @@ impl Container {
             now,
             free: host.free,
             root: None,
+            umask: shell::files::UMASK,
         };
         let mut signals = Vec::new();
         let ProcessTable { processes, calls, planned, servers, tool_calls, .. } =

@@ -496,6 +496,7 @@ impl Machine {
             now,
             free: self.free,
             root: None,
+            umask: shell::files::UMASK,
         };
         let result = see(&mut files);
         exchange(&mut self.disks, sandbox);

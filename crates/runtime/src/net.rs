@@ -90,7 +90,7 @@ pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> To
         "wget" => wget::begin(&args, ask, ip),
         "nc" | "ncat" | "netcat" | "telnet" => nc::begin(&args, ask, ip),
         CONNECT => nc::socket(args.first().copied().unwrap_or_default(), ip),
-        "ping" => ping(&args, ip),
+        "ping" => ping(&args, ask, ip),
         "openssl" => openssl::begin(&args, ask, ip, files),
         name => lookup(name, &args, ip, files),
     };
@@ -186,36 +186,14 @@ fn header(text: &str) -> Option<(Str, Str)> {
     text.split_once(':').map(|(name, value)| (name.trim().into(), value.trim().into()))
 }
 
-/// Parses arguments into flag and value pairs. `takes` lists the flags that have a value.
-/// Positional arguments get an empty name.
-fn flags<'a>(args: &[&'a str], takes: &str) -> Vec<(String, &'a str)> {
-    let mut out = Vec::new();
-    let mut args = args.iter().copied();
-    while let Some(arg) = args.next() {
-        if let Some(long) = arg.strip_prefix("--") {
-            let (name, value) = long.split_once('=').map_or((long, None), |(n, v)| (n, Some(v)));
-            let known = takes.split(' ').any(|flag_name| flag_name == name);
-            let value = value.or_else(|| if known { args.next() } else { None });
-            out.push((name.to_string(), value.unwrap_or_default()));
-        } else if let Some(letters) = arg.strip_prefix('-').filter(|l| !l.is_empty()) {
-            for (at, letter) in letters.char_indices() {
-                if takes
-                    .split(' ')
-                    .any(|flag_name| flag_name.len() == 1 && flag_name.starts_with(letter))
-                {
-                    let rest = &letters[at + letter.len_utf8()..];
-                    let value =
-                        if rest.is_empty() { args.next().unwrap_or_default() } else { rest };
-                    out.push((letter.to_string(), value));
-                    break;
-                }
-                out.push((letter.to_string(), ""));
-            }
-        } else {
-            out.push((String::new(), arg));
-        }
-    }
-    out
+/// Parses a tool's arguments by a specification for [`shell::parse_options`], or fails with its usage error.
+fn flags(
+    ask: &Ask<'_>,
+    spec: &'static str,
+    args: &[&str],
+) -> Result<Vec<(String, String)>, ToolStart> {
+    let name = images::base_name(&ask.words[0]);
+    shell::parse_options(name, spec, args).map_err(|why| fails(why, 2))
 }
 
 /// Encodes text as Base64, like `base64 -w0`.
@@ -257,9 +235,13 @@ pub fn http(text: &str) -> Option<Payload> {
     Some(Payload::Http(request))
 }
 
-fn ping(args: &[&str], ip: IpAddr) -> ToolStart {
+fn ping(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
     let (mut host, mut count) = (None, 4);
-    for (name, value) in flags(args, "c i W w s I") {
+    let options = match flags(ask, "c: i: W: w: s: q n 4", args) {
+        Ok(options) => options,
+        Err(usage) => return usage,
+    };
+    for (name, value) in &options {
         match name.as_str() {
             "" => host = Some(value),
             "c" => count = value.parse().unwrap_or(count).clamp(1, 100),

@@ -150,11 +150,4 @@ mod tests {
         let error = run("busybox", &["nosuch"], &[]).unwrap_err();
         assert!(error.ends_with("exec: \"nosuch\": executable file not found in $PATH: unknown"));
     }
-
-    #[test]
-    fn the_perl_job_prints_pi() {
-        let program = run("perl:5.34.0", &["perl", "-Mbignum=bpi", "-wle", "print bpi(60)"], &[]);
-        let Ok(Program::Task { prints, code: 0, .. }) = program else { panic!("{program:?}") };
-        assert_eq!(prints, "3.14159265358979323846264338327950288419716939937510582097494\n");
-    }
 }

@@ -66,7 +66,7 @@ fn read(text: &'static str) -> Vec<System> {
             "d" => {
                 for path in rest.split(' ') {
                     let mode = match path {
-                        "tmp" | "var/tmp" => 0o1777,
+                        "tmp" | "var/tmp" | "dev/shm" => 0o1777,
                         "root" => 0o700,
                         _ => 0o755,
                     };

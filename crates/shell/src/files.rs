@@ -209,7 +209,12 @@ pub struct Files<'a> {
     pub free: u64,
     /// The current process's root directory, which hides all layers and mounts.
     pub root: Option<Arc<Root>>,
+    /// The permission bits that the current process leaves out of new files.
+    pub umask: u16,
 }
+
+/// The file mode creation mask that processes start with.
+pub const UMASK: u16 = 0o022;
 
 /// An error message, as `strerror` words it.
 pub type Why = &'static str;
@@ -242,6 +247,7 @@ impl<'a> Files<'a> {
             now,
             free: 1 << 40,
             root: None,
+            umask: UMASK,
         }
     }
 
@@ -395,7 +401,7 @@ impl<'a> Files<'a> {
                 return Err(DENIED);
             }
             Some(node) => node,
-            None => self.new_node(&path, Kind::File(Str::new(), 0), 0o644)?,
+            None => self.new_node(&path, Kind::File(Str::new(), 0), 0o666 & !self.umask)?,
         };
         let (old, counted) = match &node.kind {
             Kind::File(old, counted) if add => (old.as_str(), *counted),
@@ -653,6 +659,7 @@ mod tests {
             now: Instant::START,
             free: 1 << 30,
             root: None,
+            umask: UMASK,
         });
     }
 

@@ -150,6 +150,21 @@ impl<'a> Options<'a> {
     }
 }
 
+/// Parses the arguments of a command that another crate implements. The error is the message for stderr.
+///
+/// Returns each option's letter, or its long name if it has none, and its value. Operands come last, with an empty name.
+pub fn parse_options(
+    name: &str,
+    spec: &'static str,
+    args: &[&str],
+) -> Result<Vec<(String, String)>, String> {
+    let Options { flags, long, words } = Options::parse(name, spec, args)?;
+    let letters = flags.into_iter().map(|(letter, value)| (letter.to_string(), value));
+    let long = long.into_iter().map(|(name, value)| (name.to_string(), value));
+    let operands = words.into_iter().map(|word| (String::new(), word.to_string()));
+    Ok(letters.chain(long).chain(operands).collect())
+}
+
 fn definitions(spec: &'static str) -> impl Iterator<Item = Definition> {
     spec.split_whitespace().filter(|word| !word.starts_with(['+', '!', '#'])).map(|word| match word
         .strip_prefix("--")

@@ -30,6 +30,7 @@ mod vm;
 mod tests;
 
 pub use files::Files;
+pub use getopt::parse_options;
 pub use parse::{Script, command, compile};
 pub use process::{Env, Handle, Process};
 pub use terminal::Terminal;

@@ -1,7 +1,9 @@
 //! Compiles shell scripts to a flat list of instructions.
 
 mod code;
+mod compound;
 mod socket;
+mod words;
 
 use std::sync::Arc;
 
@@ -11,6 +13,7 @@ pub use code::{
     Assign, Code, Fork, Part, Piece, Redirect, Script, Simple, Startup, Target, Var, Word,
 };
 pub use socket::CONNECT;
+use words::assignment;
 
 /// The maximum nesting of compound commands, expansions and tests, which are handled recursively.
 pub(crate) const NESTING_MAX: usize = 40;
@@ -322,165 +325,6 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn test(&mut self) -> Result<(), String> {
-        self.at += 1;
-        let mut parts = Vec::new();
-        while !self.word_is("]]") {
-            match self.peek().cloned() {
-                Some(Token::Word(raw)) => parts.push(Part::Word(self.compile_word(raw)?)),
-                Some(Token::Op(op)) => parts.push(Part::Op(op)),
-                Some(token) => return Err(unexpected(&token)),
-                None => return Err(ended("]]")),
-            }
-            self.at += 1;
-        }
-        self.emit(Code::Test(Arc::new(parts)));
-        Ok(())
-    }
-
-    fn branch(&mut self) -> Result<(), String> {
-        let mut ends = Vec::new();
-        self.at += 1;
-        loop {
-            let start = self.here();
-            self.some(&["then"])?;
-            self.need("then")?;
-            self.tested(start);
-            let skip = self.emit(Code::IfFail(0));
-            self.some(&["elif", "else", "fi"])?;
-            ends.push(self.emit(Code::Jump(0)));
-            self.patch_jump(skip);
-            if self.word_is("elif") {
-                continue;
-            }
-            if self.word_is("else") {
-                self.list(&["fi"])?;
-            } else {
-                self.emit(Code::Ok);
-            }
-            self.need("fi")?;
-            break;
-        }
-        ends.into_iter().for_each(|place| self.patch_jump(place));
-        Ok(())
-    }
-
-    /// Compiles a loop body. `step` is the arithmetic expression that runs after each iteration.
-    fn body(&mut self, start: usize, leave: Option<usize>, step: &str) -> Result<(), String> {
-        self.lines();
-        let braces = self.word_is("{");
-        if !braces {
-            self.need("do")?;
-        }
-        let words = leave.is_some_and(|at| matches!(self.out.code[at], Code::Next(_)));
-        self.loops.push(Loop { words, ..Loop::default() });
-        let end = if braces { "}" } else { "done" };
-        self.some(&[end])?;
-        self.need(end)?;
-        let this = self.loops.pop().expect("the loop was pushed");
-        this.continues.into_iter().for_each(|place| self.patch_jump(place));
-        let slot = (!words).then_some(self.out.slots);
-        self.out.slots += usize::from(!words);
-        self.out.code.extend(slot.map(Code::SaveStatus));
-        if !step.is_empty() {
-            self.sum(step)?;
-        }
-        self.back(start);
-        this.breaks.into_iter().for_each(|place| self.patch_jump(place));
-        self.out.code.extend(slot.map(Code::SaveStatus));
-        leave.into_iter().for_each(|place| self.patch_jump(place));
-        self.out.code.extend(slot.map(Code::TakeStatus));
-        Ok(())
-    }
-
-    fn repeat(&mut self, until: bool) -> Result<(), String> {
-        self.at += 1;
-        let start = self.here();
-        self.some(&["do"])?;
-        self.tested(start);
-        let leave = self.emit(if until { Code::IfOk(0) } else { Code::IfFail(0) });
-        self.body(start, Some(leave), "")
-    }
-
-    fn each(&mut self) -> Result<(), String> {
-        self.at += 1;
-        if let Some(Token::Sum(text)) = self.peek().cloned() {
-            self.at += 1;
-            let mut parts = text.splitn(3, ';').map(str::trim);
-            let mut part = || parts.next().unwrap_or_default();
-            let (first, holds, step) = (part(), part(), part());
-            self.sum(first)?;
-            let start = self.here();
-            let leave = if holds.is_empty() {
-                None
-            } else {
-                self.sum(holds)?;
-                Some(self.emit(Code::IfFail(0)))
-            };
-            return self.body(start, leave, step);
-        }
-        let name = self.plain().unwrap_or_default().to_string();
-        if !is_name(&name) {
-            return Err("sh: syntax error: bad for loop variable".into());
-        }
-        self.at += 1;
-        self.lines();
-        let mut words = None;
-        if self.word_is("in") {
-            let mut all = Vec::new();
-            while let Some(Token::Word(raw)) = self.peek().cloned() {
-                self.at += 1;
-                all.push(self.compile_word(raw)?);
-            }
-            words = Some(all);
-        }
-        self.emit(Code::For(name, words));
-        let start = self.emit(Code::Next(0));
-        self.body(start, Some(start), "")
-    }
-
-    fn case(&mut self) -> Result<(), String> {
-        self.at += 1;
-        let Some(Token::Word(raw)) = self.peek().cloned() else { return Err(ended("")) };
-        self.at += 1;
-        let word = self.compile_word(raw)?;
-        self.lines();
-        self.need("in")?;
-        let mut ends = Vec::new();
-        loop {
-            self.lines();
-            if self.word_is("esac") {
-                break;
-            }
-            if self.peek().is_none() {
-                return Err(ended("esac"));
-            }
-            self.op("(");
-            let mut patterns = Vec::new();
-            while let Some(Token::Word(raw)) = self.peek().cloned() {
-                self.at += 1;
-                patterns.push(self.compile_word(raw)?);
-                if !self.op("|") {
-                    break;
-                }
-            }
-            if !self.op(")") {
-                return Err("sh: syntax error: unexpected word (expecting \")\")".into());
-            }
-            let skip = self.emit(Code::Unless(word.clone(), patterns, 0));
-            self.list(&["esac"])?;
-            if self.here() == skip + 1 {
-                self.emit(Code::Ok);
-            }
-            ends.push(self.emit(Code::Jump(0)));
-            self.patch_jump(skip);
-            self.op(";;");
-        }
-        self.emit(Code::Ok);
-        ends.into_iter().for_each(|place| self.patch_jump(place));
-        Ok(())
-    }
-
     fn simple(&mut self) -> Result<(), String> {
         if let [Some(Token::Word(_)), Some(Token::Op("(")), Some(Token::Op(")"))] =
             [0, 1, 2].map(|i| self.tokens.get(self.at + i))
@@ -546,40 +390,6 @@ impl Parser<'_> {
         if breaks { this.breaks.push(place) } else { this.continues.push(place) }
     }
 
-    fn assign(&mut self, written: RawAssignment) -> Result<Assign, String> {
-        let RawAssignment { name, index, add, mut value } = written;
-        let index = index.map(|raw| self.compile_word(raw)).transpose()?;
-        let value = match value.pop() {
-            Some(Raw::List(words)) => {
-                let mut list = Vec::new();
-                for word in words {
-                    list.push(self.array_element(word)?);
-                }
-                Err(list)
-            }
-            last => {
-                value.extend(last);
-                Ok(self.compile_word(value)?)
-            }
-        };
-        Ok(Assign { name, index, add, value })
-    }
-
-    /// Compiles `value` or `[key]=value` in an array literal.
-    fn array_element(&mut self, word: Vec<Raw>) -> Result<(Option<Word>, Word), String> {
-        let mut named = word.clone();
-        if let Some(Raw::Text(text, false)) = named.first_mut()
-            && text.starts_with('[')
-        {
-            // With a name in front, this is an assignment to an element.
-            text.insert(0, '_');
-            if let Some(RawAssignment { index: Some(key), value, .. }) = assignment(&named) {
-                return Ok((Some(self.compile_word(key)?), self.compile_word(value)?));
-            }
-        }
-        Ok((None, self.compile_word(word)?))
-    }
-
     fn function(&mut self) -> Result<(), String> {
         let name = self.plain().unwrap_or_default().to_string();
         self.at += 1;
@@ -626,39 +436,6 @@ impl Parser<'_> {
         }
         Ok(out)
     }
-
-    /// Compiles a word, emitting its command substitutions before the command that uses it.
-    fn compile_word(&mut self, raw: Vec<Raw>) -> Result<Word, String> {
-        let mut out = Word::new();
-        for piece in raw {
-            out.push(match piece {
-                Raw::Text(text, quoted) => Piece::Text(text, quoted),
-                Raw::Sum(raw) => Piece::Sum(self.compile_word(raw)?),
-                Raw::Var(var) => {
-                    let index = var.index.map(|raw| self.compile_word(raw)).transpose()?;
-                    let mut args = Vec::new();
-                    for arg in var.args {
-                        args.push(self.compile_word(arg)?);
-                    }
-                    let (name, op, colon, quoted) = (var.name, var.op, var.colon, var.quoted);
-                    Piece::Var(Box::new(Var { name, index, op, colon, args, quoted }))
-                }
-                Raw::Command(text, quoted) => Piece::Slot(self.capture(&text)?, quoted),
-                Raw::File(text) => Piece::File(self.capture(&text)?),
-                Raw::List(_) => return Err("sh: syntax error: unexpected \"(\"".into()),
-            });
-        }
-        Ok(out)
-    }
-
-    fn capture(&mut self, text: &str) -> Result<usize, String> {
-        let slot = self.out.slots;
-        self.out.slots += 1;
-        let start = self.emit(Code::Nop);
-        compile_into(text, self.out, self.depth + 1)?;
-        self.child(start, Fork::Capture(slot));
-        Ok(slot)
-    }
 }
 
 fn plain(raw: &[Raw]) -> Option<&str> {
@@ -666,47 +443,4 @@ fn plain(raw: &[Raw]) -> Option<&str> {
         [Raw::Text(text, false)] => Some(text),
         _ => None,
     }
-}
-
-/// An assignment whose words aren't compiled yet.
-struct RawAssignment {
-    name: String,
-    index: Option<Vec<Raw>>,
-    add: bool,
-    value: Vec<Raw>,
-}
-
-fn assignment(raw: &[Raw]) -> Option<RawAssignment> {
-    let Some(Raw::Text(text, false)) = raw.first() else { return None };
-    let end = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_')?;
-    let (name, mut tail) = text.split_at(end);
-    if !is_name(name) {
-        return None;
-    }
-    let (mut index, mut after) = (None, 1);
-    if let Some(inner) = tail.strip_prefix('[') {
-        let mut index_pieces = Vec::new();
-        let mut part = inner;
-        loop {
-            if let Some((last, rest)) = part.split_once(']') {
-                index_pieces.push(Raw::Text(last.into(), false));
-                tail = rest;
-                break;
-            }
-            index_pieces.push(Raw::Text(part.into(), false));
-            while let Some(piece) = raw.get(after).filter(|p| !matches!(p, Raw::Text(_, false))) {
-                index_pieces.push(piece.clone());
-                after += 1;
-            }
-            let Some(Raw::Text(next, false)) = raw.get(after) else { return None };
-            part = next;
-            after += 1;
-        }
-        index = Some(index_pieces);
-    }
-    let add = tail.starts_with("+=");
-    let value = tail.strip_prefix(if add { "+=" } else { "=" })?;
-    let mut all = vec![Raw::Text(value.into(), false)];
-    all.extend_from_slice(&raw[after..]);
-    Some(RawAssignment { name: name.into(), index, add, value: all })
 }

@@ -252,6 +252,8 @@ pub struct Process {
     /// The current time and user, for `SECONDS` and `UID`.
     pub(crate) now: Instant,
     pub(crate) uid: u32,
+    /// The permission bits that new files lack.
+    pub(crate) umask: u16,
     /// The time at which `SECONDS` was 0.
     pub(crate) seconds_from: Instant,
     /// Whether [`VARIABLE_BYTES_MAX`] applies.
@@ -312,6 +314,7 @@ impl Process {
             directories: Vec::new(),
             now: Instant::START,
             uid: 0,
+            umask: crate::files::UMASK,
             seconds_from: Instant::START,
             limits_variables: false,
         }

@@ -231,6 +231,7 @@ impl Processes {
         let process = &mut self.list[at];
         process.limits_variables = !world.host.ends_when_full();
         (process.now, process.uid) = (world.now, world.files.user.uid);
+        world.files.umask = process.umask;
         world.files.root.clone_from(&self.list[at].root);
         for _ in 0..SLICE {
             if self.list[at].wait != Wait::Ready || *budget == 0 || self.full {
@@ -243,7 +244,7 @@ impl Processes {
             self.kill_if_full(at, world);
             *budget = budget.saturating_sub(1 + std::mem::take(&mut self.work));
         }
-        world.files.root = None;
+        (world.files.root, world.files.umask) = (None, crate::files::UMASK);
         true
     }
 

@@ -78,6 +78,7 @@ pub(super) fn files<'a>(
         now,
         free,
         root: None,
+        umask: shell::files::UMASK,
     }
 }
 

@@ -120,13 +120,28 @@ fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
 
 /// Implements `apply set-last-applied`, which updates the annotation without applying the manifest.
 fn set_last_applied(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let (format, dry_run) = (Format::of(args)?, DryRun::of(args)?);
     let (objects, mut failures) = load::load(cx, args)?;
     for loaded in &objects {
         let (bare, _) = remembered(&loaded.object);
         let mut patch = Json::object();
         patch.entry("metadata").entry("annotations").set(LAST_APPLIED, format!("{bare}\n"));
-        match cx.patch(&loaded.path(), MERGE, &patch) {
-            Ok(object) => cx.print(&format!("{} configured\n", output::name_of(&object))),
+        let path = resource::with_query(&loaded.path(), &[("dryRun", dry_run.query())]);
+        let changed = cx.get(&loaded.path()).and_then(|current| {
+            let is_new = current.look("metadata.annotations").get(LAST_APPLIED).is_none();
+            if is_new && !args.is("create-annotation") {
+                return fail(format!(
+                    "no last-applied-configuration annotation found on resource: {}, to create the \
+                     annotation, run the command with --create-annotation",
+                    loaded.name
+                ));
+            }
+            if dry_run == DryRun::Client { Ok(current) } else { cx.patch(&path, MERGE, &patch) }
+        });
+        match changed
+            .and_then(|object| output::changed(&format, &object, &dry_run.note("configured")))
+        {
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }

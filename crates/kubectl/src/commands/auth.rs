@@ -8,6 +8,7 @@ use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
 use crate::json_ext::{JsonExt, object, put, scalar};
 use crate::resource;
+use crate::text::output::{self, Format};
 use crate::text::tab::Tabs;
 
 pub(crate) const COMMAND: Command = Command {
@@ -30,7 +31,7 @@ const FLAGS: &[Flag] = &[
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     match args.words.first().map(String::as_str) {
         Some("can-i") => can_i(cx, args),
-        Some("whoami") => whoami(cx),
+        Some("whoami") => whoami(cx, &Format::of(args)?),
         None => super::help::of(cx, &COMMAND, &[]),
         Some(other) => fail(format!("unknown command \"{other}\" for \"kubectl auth\"")),
     }
@@ -161,12 +162,16 @@ fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-fn whoami(cx: &mut Cx<'_>) -> Result<Outcome> {
+fn whoami(cx: &mut Cx<'_>, format: &Format) -> Result<Outcome> {
     let review = object([
         ("apiVersion", "authentication.k8s.io/v1".into()),
         ("kind", "SelfSubjectReview".into()),
     ]);
     let answer = cx.post("/apis/authentication.k8s.io/v1/selfsubjectreviews", &review)?;
+    if !format.is_table() {
+        cx.print(&output::changed(format, &answer, "")?);
+        return Ok(Outcome::Done);
+    }
     let user = answer.look("status.userInfo");
     let mut text = String::from("ATTRIBUTE\tVALUE\n");
     text.push_str(&format!("Username\t{}\n", user.text("username")));

@@ -88,12 +88,16 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         "set-credentials" | "set-cluster" => {
             let Some(name) = name else { return fail("you must specify a name") };
             let (list, key, word, fields): (_, _, _, &[(&str, &str)]) = match sub.as_str() {
-                "set-cluster" => ("clusters", "cluster", "Cluster", &[("server", "server")]),
+                "set-cluster" => ("clusters", "cluster", "Cluster", CLUSTER_FIELDS),
                 _ => ("users", "user", "User", USER_FIELDS),
             };
             change(cx, args, list, key, name, fields);
+            if key == "cluster" && args.has("insecure-skip-tls-verify") {
+                let cluster = cx.home.named_mut(list, key, name).0.entry(key);
+                cluster.set("insecure-skip-tls-verify", args.is("insecure-skip-tls-verify"));
+            }
             if args.is("embed-certs") {
-                embed(cx, name)?;
+                embed(cx, list, key, name)?;
             }
             format!("{word} \"{name}\" set.\n")
         }
@@ -116,12 +120,15 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             format!("deleted {what} {name} from {FILE}\n")
         }
         "rename-context" => rename(cx, names)?,
-        "set" | "unset" => property(cx, sub, names)?,
+        "set" | "unset" => property(cx, args, sub, names)?,
         other => return fail(format!("unknown command \"{other}\" for \"kubectl config\"")),
     };
     cx.print(&said);
     Ok(Outcome::Done)
 }
+
+const CLUSTER_FIELDS: &[(&str, &str)] =
+    &[("server", "server"), ("certificate-authority", "certificate-authority")];
 
 const USER_FIELDS: &[(&str, &str)] = &[
     ("token", "token"),
@@ -151,11 +158,10 @@ fn change(
     was_there
 }
 
-/// Embeds a user's certificate and key files in the kubeconfig.
-fn embed(cx: &mut Cx<'_>, name: &str) -> Result<()> {
-    for field in ["client-certificate", "client-key"] {
-        let path =
-            cx.home.named_mut("users", "user", name).0.text(&format!("user.{field}")).to_string();
+/// Embeds the certificate and key files of a user or cluster in the kubeconfig.
+fn embed(cx: &mut Cx<'_>, list: &str, key: &str, name: &str) -> Result<()> {
+    for field in ["client-certificate", "client-key", "certificate-authority"] {
+        let path = cx.home.named_mut(list, key, name).0.look(key).text(field).to_string();
         if path.is_empty() {
             continue;
         }
@@ -164,9 +170,9 @@ fn embed(cx: &mut Cx<'_>, name: &str) -> Result<()> {
                 "could not read {field} data from {path}: no such file or directory"
             ));
         };
-        let user = cx.home.named_mut("users", "user", name).0.entry("user");
-        user.remove(field);
-        user.set(format!("{field}-data"), encoded(&text));
+        let entry = cx.home.named_mut(list, key, name).0.entry(key);
+        entry.remove(field);
+        entry.set(format!("{field}-data"), encoded(&text));
     }
     Ok(())
 }
@@ -241,7 +247,7 @@ fn rename(cx: &mut Cx<'_>, names: &[String]) -> Result<String> {
 }
 
 /// Implements `config set` and `config unset` for a path such as `contexts.NAME.namespace`.
-fn property(cx: &mut Cx<'_>, sub: &str, names: &[String]) -> Result<String> {
+fn property(cx: &mut Cx<'_>, args: &Args, sub: &str, names: &[String]) -> Result<String> {
     let (path, value) = match names {
         [path, value] if sub == "set" => (path, Some(value)),
         [path] if sub == "unset" => (path, None),
@@ -265,7 +271,9 @@ fn property(cx: &mut Cx<'_>, sub: &str, names: &[String]) -> Result<String> {
     };
     match (value, field) {
         (Some(value), field) if !field.is_empty() => {
-            put(cx.home.named_mut(first, key, name).0, &format!("{key}.{field}"), value.as_str());
+            let is_raw = args.is("set-raw-bytes") && field.ends_with("-data");
+            let value = if is_raw { encoded(value) } else { value.as_str().into() };
+            put(cx.home.named_mut(first, key, name).0, &format!("{key}.{field}"), value);
         }
         (None, "") => {
             let entries = cx.home.config.entry(first).as_array_mut();

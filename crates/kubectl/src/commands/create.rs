@@ -77,7 +77,7 @@ const FLAGS: &[Flag] = &[
     text("preemption-policy"),
     text("min-available"),
     text("max-unavailable"),
-    text("selector"),
+    text("selector").short('l'),
     text("verb"),
     text("resource"),
     text("resource-name"),
@@ -160,7 +160,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             ));
         }
     };
-    apply::save_config(args, &mut made);
+    if args.is("append-hash") {
+        config::append_hash(&mut made);
+    }
     let made = submit(cx, args, made, dry_run, "kubectl-create").map_err(|failure| {
         if failed.is_empty() {
             failure
@@ -183,6 +185,7 @@ pub(crate) fn submit(
 ) -> Result<Json> {
     let kind = resource::of_object(made.text("apiVersion"), made.text("kind"));
     let Some(kind) = kind else { return fail("the generator made an unknown kind") };
+    apply::save_config(args, &mut made);
     let namespace = cx.place.namespace.clone();
     if kind.namespaced && (dry_run != DryRun::Client || args.has("namespace")) {
         put(&mut made, "metadata.namespace", namespace.as_str());

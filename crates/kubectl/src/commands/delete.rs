@@ -169,8 +169,9 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failur
     Ok((doomed, Vec::new()))
 }
 
-fn options(args: &Args) -> Result<Json> {
-    let policy = match args.text("cascade") {
+/// Returns the propagation policy for `--cascade`.
+pub(super) fn propagation(args: &Args) -> Result<&'static str> {
+    Ok(match args.text("cascade") {
         None | Some("background" | "true") => "Background",
         Some("foreground") => "Foreground",
         Some("orphan" | "false") => "Orphan",
@@ -179,7 +180,11 @@ fn options(args: &Args) -> Result<Json> {
                 "invalid cascade value ({other}). Must be \"background\", \"foreground\", or \"orphan\""
             ));
         }
-    };
+    })
+}
+
+fn options(args: &Args) -> Result<Json> {
+    let policy = propagation(args)?;
     let mut grace = args.int("grace-period")?.filter(|seconds| *seconds >= 0);
     if args.is("now") {
         if grace.is_some() {

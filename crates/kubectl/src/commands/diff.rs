@@ -30,6 +30,7 @@ const FLAGS: &[Flag] = &[
     switch("show-managed-fields"),
     text("field-manager"),
     text("concurrency"),
+    text("selector").short('l'),
 ];
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -55,7 +56,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let yaml = |object: Option<&Json>| {
             object.map_or(String::new(), |object| {
                 let mut object = object.clone();
-                output::without_managed_fields(&mut object);
+                if !args.is("show-managed-fields") {
+                    output::without_managed_fields(&mut object);
+                }
                 output::document(&object, true)
             })
         };
@@ -75,12 +78,15 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
 /// Returns the object that would result from applying the manifest.
 fn merged(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, live: Option<&Json>) -> Result<Json> {
+    let manager = args.text("field-manager");
     if args.is("server-side") {
         let force = if args.is("force-conflicts") { "true" } else { "false" };
-        let query = [("dryRun", "All"), ("fieldManager", "kubectl"), ("force", force)];
+        let query =
+            [("dryRun", "All"), ("fieldManager", manager.unwrap_or("kubectl")), ("force", force)];
         return cx.patch(&resource::with_query(&loaded.path(), &query), APPLY, &loaded.object);
     }
-    let query = [("dryRun", "All"), ("fieldManager", "kubectl-client-side-apply")];
+    let query =
+        [("dryRun", "All"), ("fieldManager", manager.unwrap_or("kubectl-client-side-apply"))];
     let (_, applied) = apply::remembered(&loaded.object);
     let Some(live) = live else {
         return cx.post(&resource::with_query(&loaded.collection(), &query), &applied);

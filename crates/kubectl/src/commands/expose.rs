@@ -34,6 +34,7 @@ const FLAGS: &[Flag] = &[
     text("filename").short('f'),
     text("field-manager"),
     text("overrides"),
+    text("override-type"),
     switch("save-config"),
     text("output").short('o'),
     text("template"),
@@ -52,6 +53,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let namespace = cx.place.namespace.clone();
         let current = cx.object(&target.kind, &namespace, name)?;
         let made = service(args, target.kind.kind, &current)?;
+        let made = super::run::overridden(made, "services", args)?;
         let made = submit(cx, args, made, dry_run, "kubectl-expose")?;
         let text = output::changed(&format, &made, &dry_run.note("exposed"))?;
         cx.print(&text);

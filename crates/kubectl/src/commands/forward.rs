@@ -1,8 +1,11 @@
 //! `kubectl port-forward` and `kubectl proxy`. The terminal's `curl` can connect to the local ports
 //! that they open.
 
+use core::net::IpAddr;
+
 use api::Json;
 use base::Duration;
+use shell::regex::Regex;
 
 use super::{Command, Follow, Outcome, Pause, exec};
 use crate::cx::Cx;
@@ -38,6 +41,7 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if ports.is_empty() {
         return usage("port-forward", USAGE);
     }
+    let addresses = addresses(args)?;
     let service = match word.split_once('/').map(|(kind, name)| (resource::find(kind), name)) {
         Some((Some(kind), name)) if kind.kind == "Service" => {
             let namespace = cx.place.namespace.clone();
@@ -78,11 +82,25 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             credentials: Vec::new(),
         });
         bound.push((local, 0));
-        for address in ["127.0.0.1", "[::1]"] {
+        for address in &addresses {
             cx.print(&format!("Forwarding from {address}:{local} -> {remote}\n"));
         }
     }
     Ok(Outcome::Follow(Box::new(Forwarding { ports: bound, pod: Some(to) })))
+}
+
+/// Returns the addresses of `--address`, as they are printed. The terminal has only the loopback interface.
+fn addresses(args: &Args) -> Result<Vec<String>> {
+    let given =
+        if args.has("address") { args.all("address").join(",") } else { "localhost".into() };
+    let address = |text: &str| match text.parse::<IpAddr>() {
+        Ok(ip) if !ip.is_loopback() && !ip.is_unspecified() => {
+            fail(format!("listen tcp {ip}: bind: cannot assign requested address"))
+        }
+        Ok(ip) => Ok(if ip.is_ipv6() { format!("[{ip}]") } else { ip.to_string() }),
+        Err(_) => fail(format!("{text} is not a valid IP")),
+    };
+    given.replace("localhost", "127.0.0.1,::1").split(',').map(address).collect()
 }
 
 /// Resolves a port number or name. Returns that port and the Pod's port, which for a Service is the
@@ -145,6 +163,12 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         Some(Ok(port)) => port,
         Some(Err(_)) => return fail("invalid port"),
     };
+    let address = addresses(args)?.remove(0).replace("0.0.0.0", "[::]");
+    let accepts_localhost =
+        |pattern: &str| Regex::new(pattern, false).is_ok_and(|regex| regex.is_match("localhost"));
+    if args.text("accept-hosts").is_some_and(|list| !list.split(',').any(accepts_localhost)) {
+        return fail("in the simulator, --accept-hosts must match localhost");
+    }
     if is_taken(cx, port) {
         return fail(format!("listen tcp 127.0.0.1:{port}: bind: address already in use"));
     }
@@ -154,7 +178,7 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         connections: 0,
         credentials: cx.place.who.clone(),
     });
-    cx.print(&format!("Starting to serve on 127.0.0.1:{port}\n"));
+    cx.print(&format!("Starting to serve on {address}:{port}\n"));
     Ok(Outcome::Follow(Box::new(Forwarding { ports: vec![(port, 0)], pod: None })))
 }
 

@@ -165,7 +165,10 @@ fn one(
         (false, true) => words.removed,
         (false, false) => words.same,
     };
-    let body = object([("metadata", object([(words.field, patch.clone())]))]);
+    let mut body = object([("metadata", object([(words.field, patch.clone())]))]);
+    if let Some(version) = args.text("resource-version") {
+        body.entry("metadata").set("resourceVersion", version);
+    }
     let changed = if patch.fields().is_empty() {
         current
     } else if dry_run == DryRun::Client || args.is("local") {

@@ -31,12 +31,14 @@ mod other;
 mod patch;
 mod prune;
 mod replace;
+mod request_timeout;
 mod rollout;
 mod run;
 mod scale;
 mod selected;
 mod set;
 mod stream;
+mod subcommands;
 mod taint;
 mod top;
 mod unsupported;
@@ -231,7 +233,11 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     if args.is("help") {
         return help::of(cx, command, &args.words);
     }
+    subcommands::check(&args)?;
     unsupported::check(&args)?;
+    args.int("chunk-size")?;
+    let timeout = request_timeout::of(&args)?;
+    crate::text::output::read_template_file(cx, &mut args)?;
     // In commands such as `create rolebinding`, `--user` isn't a kubeconfig user.
     let names_user = matches!(name, "create" | "set" | "config");
     cx.place = place(cx, &args, !names_user)?;
@@ -243,11 +249,18 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
         cx.eprint("Flag --record has been deprecated, --record will be removed in the future\n");
         cx.place.cause = Some(args.line());
     }
-    (command.run)(cx, &args)
+    let outcome = (command.run)(cx, &args)?;
+    Ok(match timeout.filter(|_| matches!(name, "get" | "events" | "logs")) {
+        Some(timeout) => request_timeout::limit(outcome, cx.now + timeout),
+        None => outcome,
+    })
 }
 
 /// Determines a command's namespace and identity from its flags, falling back to the kubeconfig.
 fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
+    if args.command != "config" {
+        check_connection(cx, args, by_user)?;
+    }
     let name = args.text("context").unwrap_or(cx.home.context());
     let context = cx.home.named("contexts", name);
     if context.is_none() && args.has("context") {
@@ -273,6 +286,21 @@ fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
         who.extend(args.all(flag).into_iter().map(|value| (header.into(), value.into())));
     }
     Ok(Scope { namespace, who, level: args.int("v")?.unwrap_or(0), ..Scope::default() })
+}
+
+/// Checks the flags that choose a cluster, server or kubeconfig user.
+fn check_connection(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<()> {
+    let unknown = |flag, list| args.text(flag).filter(|name| cx.home.named(list, name).is_none());
+    if let Some(name) = unknown("cluster", "clusters") {
+        return fail(format!("no server found for cluster \"{name}\""));
+    }
+    if let Some(name) = unknown("user", "users").filter(|_| by_user) {
+        return fail(format!("auth info \"{name}\" does not exist"));
+    }
+    if args.text("server").is_some_and(|server| !server.contains("kubernetes.default")) {
+        cx.warn("the simulator has only one API server, and ignores --server");
+    }
+    Ok(())
 }
 
 /// Returns the index of the subcommand, skipping global flags.

@@ -5,6 +5,7 @@
 //!   with a notice. This makes cluster DNS names and IP addresses usable.
 //! - Multiple URLs (at most [`URLS_MAX`]) are requested at the same virtual time, and `-o` applies
 //!   to all of them.
+//! - A failed request isn't retried. With `--retry`, curl says so.
 
 use base::Str;
 use shell::urls::{REDIRECTS_MAX, redirected, written};
@@ -42,6 +43,8 @@ struct Options {
     follows: bool,
     file: Option<String>,
     format: String,
+    /// Whether `--retry` is given.
+    retries: bool,
     /// The value of `--max-time`, in milliseconds.
     max_time_ms: Option<u64>,
     /// The value of `--connect-timeout`, in milliseconds.
@@ -52,102 +55,77 @@ struct Options {
     data: Vec<(String, String)>,
 }
 
-/// The curl flags that take a value. Unsupported ones are skipped together with their value.
-const CURL: &str = "-m --max-time -o --output -H --header -X --request -d --data --data-raw --data-binary --json \
-    --connect-timeout --resolve -w --write-out --retry --retry-delay -u --user -A --user-agent --cacert --cert --key -b -e \
-    --rate -D --dump-header --max-redirs --limit-rate --noproxy -x --proxy -c --cookie --referer --data-urlencode -F --proto";
-const WGET: &str = "-O --output-document -T --timeout --tries -t --header --post-data -o -U -P \
-    --ca-certificate";
+/// The options from `--compressed` on can't change a result in the simulator.
+const CURL: &str = "o:=output O=remote-name w:=write-out H:=header X:=request d:=data --data-raw: --data-binary: \
+    --json: m:=max-time --connect-timeout: A:=user-agent u:=user b:=cookie e:=referer --resolve: --cacert: k=insecure \
+    --url: D:=dump-header g=globoff s=silent S=show-error f=fail i=include I=head v=verbose L=location --retry: \
+    --retry-delay: --retry-max-time: --retry-connrefused --retry-all-errors --compressed --no-progress-meter \
+    --progress-bar N=no-buffer 4=ipv4 --http1.1 --http2 --tlsv1.2 --tlsv1.3 --proto: --noproxy: --no-keepalive --rate:";
+const WGET: &str = "O:=output-document T:=timeout --header: --post-data: U:=user-agent --spider q=quiet \
+    S=server-response t:=tries --no-check-certificate --ca-certificate: --no-verbose --no-cache --no-proxy 4";
 
-fn read(name: &str, words: &[String]) -> Options {
-    let mut options = Options { follows: name == "wget", ..Options::default() };
-    let takes = |flag: &str| {
-        (if name == "wget" { WGET } else { CURL }).split_whitespace().any(|f| f == flag)
-    };
-    let mut words = words.iter().peekable();
-    let mut quiet_file = name == "wget";
-    while let Some(word) = words.next() {
-        if !word.starts_with('-') || word.len() == 1 {
-            options.question.url = word.clone();
-            options.targets.push(word.clone());
-            continue;
-        }
-        let (flag, joined) = match word.split_once('=') {
-            Some((flag, value)) if word.starts_with("--") => (flag, Some(value.to_string())),
-            _ => (word.as_str(), None),
-        };
-        // `-sSLo FILE` combines several flags, and the last one may take a value.
-        let letters: Vec<String> = match flag.strip_prefix("--") {
-            Some(_) => vec![flag.into()],
-            None => flag.chars().skip(1).map(|letter| format!("-{letter}")).collect(),
-        };
-        for (at, letter) in letters.iter().enumerate() {
-            let rest: String = flag.chars().skip(at + 2).collect();
-            let mut value = String::new();
-            if takes(letter) {
-                let rest = Some(rest).filter(|rest| !rest.is_empty() && !flag.starts_with("--"));
-                value =
-                    joined.clone().or(rest).or_else(|| words.next().cloned()).unwrap_or_default();
+impl Options {
+    fn set(&mut self, name: &str, flag: &str, value: String) {
+        let headers = &mut self.question.headers;
+        match (name, flag) {
+            (_, "" | "url") => {
+                self.question.url.clone_from(&value);
+                self.targets.push(value);
             }
-            let is_taken = takes(letter);
-            match (name, letter.as_str()) {
-                (_, "-s" | "--silent" | "-q" | "--quiet") => options.silent = true,
-                (_, "-S" | "--show-error" | "--server-response") => options.errors = true,
-                (_, "-g" | "--globoff") => options.literal = true,
-                (_, "-f" | "--fail") => options.fail = true,
-                (_, "-i" | "--include") => options.head = true,
-                (_, "-D" | "--dump-header") => options.dumps = value == "-",
-                (_, "-v" | "--verbose") => options.verbose = true,
-                (_, "-L" | "--location") => options.follows = true,
-                ("curl", "-u" | "--user") => {
-                    let basic = format!("Basic {}", encoded(&value).as_str().unwrap_or(""));
-                    options.question.headers.push(("Authorization".into(), basic.into()));
-                }
-                (_, "-A" | "-U" | "--user-agent") => {
-                    options.question.headers.push(("User-Agent".into(), value.into()));
-                }
-                (_, "-b" | "--cookie") => {
-                    options.question.headers.push(("Cookie".into(), value.into()))
-                }
-                (_, "-I" | "--head") => (options.head, options.only_head) = (true, true),
-                (_, "-o" | "-O" | "--output" | "--output-document") => {
-                    quiet_file = false;
-                    options.file = Some(value).filter(|file| file != "-");
-                }
-                (_, "-w" | "--write-out") => options.format = shell::tools::unescape(&value),
-                ("curl", "-m" | "--max-time") => options.max_time_ms = millis(&value),
-                ("curl", "--connect-timeout") => options.connect_timeout_ms = millis(&value),
-                (_, "--resolve") => options.resolve.push(value),
-                (_, "-k" | "--insecure" | "--no-check-certificate") => {
-                    options.question.trust = Trust::AnyCertificate;
-                }
-                (_, "--cacert" | "--ca-certificate") => options.question.trust = Trust::Given,
-                (_, "-X" | "--request") => options.question.method = value,
-                (
-                    _,
-                    "-d" | "--data" | "--data-raw" | "--data-binary" | "--json" | "--post-data",
-                ) => {
-                    options.data.push((letter.clone(), value));
-                }
-                (_, "-H" | "--header") => {
-                    let header = value
-                        .split_once(':')
-                        .map(|(name, value)| (Str::from(name.trim()), value.trim().into()));
-                    options.question.headers.extend(header);
-                }
-                _ => {}
+            (_, "s" | "q") => self.silent = true,
+            (_, "S") => self.errors = true,
+            (_, "g") => self.literal = true,
+            (_, "f") => self.fail = true,
+            (_, "i") => self.head = true,
+            (_, "D") => self.dumps = value == "-",
+            (_, "v") => self.verbose = true,
+            (_, "L") => self.follows = true,
+            (_, "u") => {
+                let basic = format!("Basic {}", encoded(&value).as_str().unwrap_or(""));
+                headers.push(("Authorization".into(), basic.into()));
             }
-            if is_taken {
-                break;
+            (_, "A" | "U") => headers.push(("User-Agent".into(), value.into())),
+            (_, "b") => headers.push(("Cookie".into(), value.into())),
+            (_, "e") => headers.push(("Referer".into(), value.into())),
+            (_, "H" | "header") => {
+                let header = value.split_once(':');
+                headers
+                    .extend(header.map(|(name, value)| (name.trim().into(), value.trim().into())));
             }
+            (_, "I") => (self.head, self.only_head) = (true, true),
+            ("curl", "o") | ("wget", "O") => self.file = Some(value).filter(|file| file != "-"),
+            ("curl", "O") => self.file = Some(String::new()),
+            (_, "spider") => self.file = Some("/dev/null".into()),
+            (_, "w") => self.format = shell::tools::unescape(&value),
+            (_, "m" | "T") => self.max_time_ms = millis(&value),
+            (_, "connect-timeout") => self.connect_timeout_ms = millis(&value),
+            (_, "resolve") => self.resolve.push(value),
+            (_, "retry") => self.retries = value != "0",
+            (_, "k" | "no-check-certificate") => self.question.trust = Trust::AnyCertificate,
+            (_, "cacert" | "ca-certificate") => self.question.trust = Trust::Given,
+            (_, "X") => self.question.method = value,
+            (_, "d") => self.data.push(("-d".into(), value)),
+            (_, "data-raw" | "data-binary" | "json" | "post-data") => {
+                self.data.push((format!("--{flag}"), value));
+            }
+            _ => {}
         }
     }
-    if quiet_file {
-        let url = options
-            .question
-            .url
-            .split_once("://")
-            .map_or(options.question.url.as_str(), |(_, rest)| rest);
+}
+
+/// Parses the command line. The error is the message for an unsupported option.
+fn read(name: &str, words: &[String]) -> std::result::Result<Options, String> {
+    let is_wget = name == "wget";
+    // An empty file name stands for the last part of the URL.
+    let mut options =
+        Options { follows: is_wget, file: is_wget.then(String::new), ..Options::default() };
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    for (flag, value) in shell::parse_options(name, if is_wget { WGET } else { CURL }, &words)? {
+        options.set(name, &flag, value);
+    }
+    if options.file.as_deref() == Some("") {
+        let url = &options.question.url;
+        let url = url.split_once("://").map_or(url.as_str(), |(_, rest)| rest);
         let name =
             url.split_once('/').map_or("", |(_, path)| path).rsplit('/').next().unwrap_or("");
         options.file = Some(if name.is_empty() { "index.html" } else { name }.into());
@@ -162,7 +140,7 @@ fn read(name: &str, words: &[String]) -> Options {
         };
         options.question.method = method.into();
     }
-    options
+    Ok(options)
 }
 
 /// Parses a time limit in seconds. Zero means no limit.
@@ -208,11 +186,7 @@ fn body(
                 };
                 let text = text.ok_or_else(|| flag.clone())?;
                 // Plain `-d` strips newlines from a file.
-                if matches!(&**flag, "-d" | "--data") {
-                    text.replace(['\r', '\n'], "")
-                } else {
-                    text
-                }
+                if flag == "-d" { text.replace(['\r', '\n'], "") } else { text }
             }
         });
     }
@@ -226,7 +200,10 @@ pub(super) fn curl(
     words: &[String],
     input: Option<&str>,
 ) -> Result<Outcome> {
-    let mut options = read(name, words);
+    let mut options = read(name, words).map_err(|why| {
+        cx.eprint(&why);
+        Failure::Code(2)
+    })?;
     options.question.body = match body(cx, &options.data, input) {
         Ok(body) => body,
         Err(flag) => {
@@ -255,6 +232,9 @@ pub(super) fn curl(
     let mut last = Ok(Outcome::Done);
     for url in urls {
         last = fetch(cx, name, &mut options, url);
+    }
+    if options.retries && last.is_err() {
+        cx.eprint("curl: the terminal doesn't retry; use `until curl …; do sleep 1; done`\n");
     }
     last
 }
@@ -503,7 +483,7 @@ mod tests {
 
     fn check(line: &str, want: &str) {
         let words: Vec<String> = line.split(' ').map(String::from).collect();
-        let options = read(&words[0], &words[1..]);
+        let options = read(&words[0], &words[1..]).unwrap();
         let Question { url, method, headers, trust, .. } = options.question;
         let body =
             options.data.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join("&");
@@ -530,7 +510,7 @@ mod tests {
     #[test]
     fn curl_reports_its_own_time_limit() {
         let error = |reply: &Reply, flag: &str| {
-            error_of(reply, &read("curl", &[flag.into()])).map(|error| error.1)
+            error_of(reply, &read("curl", &[flag.into()]).unwrap()).map(|error| error.1)
         };
         let why = "Connection timed out after 30000 milliseconds";
         let dropped = Reply { error: Some((28, why.into())), ..Reply::default() };

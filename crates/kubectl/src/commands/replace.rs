@@ -59,7 +59,7 @@ fn one(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, dry_run: DryRun) -> Result
     if args.is("force") {
         let options = object([
             ("gracePeriodSeconds", args.int("grace-period")?.unwrap_or(0).max(0).into()),
-            ("propagationPolicy", "Background".into()),
+            ("propagationPolicy", delete::propagation(args)?.into()),
         ]);
         match cx.delete(&loaded.path(), &options) {
             Ok(_) => {

@@ -1,7 +1,6 @@
 //! `kubectl run`.
 
-use api::core::v1::Pod;
-use api::{Json, Kind as _, patch};
+use api::{Json, patch};
 
 use super::create::{plain, submit};
 use super::stream::{Attached, Input, StreamTarget};
@@ -11,6 +10,7 @@ use crate::failure::{Result, fail, usage};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::json_ext::{JsonExt, object, put, texts};
 use crate::load::DryRun;
+use crate::resource;
 use crate::text::output::{self, Format};
 
 pub(crate) const COMMAND: Command = Command {
@@ -92,6 +92,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let to = StreamTarget { namespace, pod, container: name.clone(), input, tty };
     let mut attached = Attached::new(to, args.is("rm"), true);
     attached.deletion_timeout = args.is("wait").then_some(timeout);
+    attached.start_timeout =
+        args.duration("pod-running-timeout")?.unwrap_or(attached.start_timeout);
+    attached.is_quiet = args.is("quiet");
     Ok(Outcome::Follow(Box::new(attached)))
 }
 
@@ -134,6 +137,8 @@ fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
     container.set("resources", Json::object());
     if args.is("stdin") {
         container.set("stdin", true);
+    }
+    if args.is("stdin") && !args.is("leave-stdin-open") {
         container.set("stdinOnce", true);
     }
     if args.is("tty") {
@@ -151,17 +156,17 @@ fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
     put(&mut made, "spec.containers", Json::Array(vec![container]));
     put(&mut made, "spec.dnsPolicy", "ClusterFirst");
     put(&mut made, "spec.restartPolicy", restart);
-    overridden(made, args)
+    overridden(made, "pods", args)
 }
 
-/// Applies `--overrides` to the generated Pod.
-fn overridden(pod: Json, args: &Args) -> Result<Json> {
-    let Some(text) = args.text("overrides") else { return Ok(pod) };
+/// Applies `--overrides` to a generated object. `kind` is its resource name, such as `pods`.
+pub(super) fn overridden(made: Json, kind: &str, args: &Args) -> Result<Json> {
+    let Some(text) = args.text("overrides") else { return Ok(made) };
     let Ok(overrides) = Json::parse(text.as_bytes()) else { return fail("Invalid JSON Patch") };
     let patched = match args.text("override-type").unwrap_or("merge") {
-        "merge" => patch::merge::apply(pod, &overrides),
-        "json" => patch::json_patch::apply(&pod, &overrides),
-        "strategic" => patch::strategic::apply(pod, overrides, Pod::INFO.schema),
+        "merge" => patch::merge::apply(made, &overrides),
+        "json" => patch::json_patch::apply(&made, &overrides),
+        "strategic" => patch::strategic::apply(made, overrides, resource::known(kind).schema),
         other => return fail(format!("invalid override type: {other}")),
     };
     patched.or_else(|error| fail(error.to_string()))

@@ -1,6 +1,8 @@
 //! `kubectl scale`.
 
-use super::{Command, Outcome, get};
+use base::{Duration, Instant};
+
+use super::{Command, Follow, Outcome, Pause, get};
 use crate::cx::{Cx, MERGE};
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
@@ -48,16 +50,58 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if targets.is_empty() {
         return fail("no objects passed to scale");
     }
-    let mut failures = Vec::new();
+    let timeout = args.duration("timeout")?.filter(|span| *span > Duration::ZERO);
+    let (mut failures, mut pending) = (Vec::new(), Vec::new());
     for target in &targets {
         match one(cx, args, target, replicas, dry_run, &format) {
-            Ok(()) => {}
+            Ok(text) if timeout.is_some() && dry_run == DryRun::No => {
+                let name = target.name.clone().unwrap_or_default();
+                pending.push((resource::path(&target.kind, &cx.place.namespace, &name), text));
+            }
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }
-    get::end(cx, failures)
+    let Some(timeout) = timeout.filter(|_| failures.is_empty()) else {
+        pending.iter().for_each(|(_, text)| cx.print(text));
+        return get::end(cx, failures);
+    };
+    Ok(Outcome::Follow(Box::new(Scaling { pending, deadline: cx.now + timeout })))
 }
 
+/// Waits until the controllers report the new number of replicas, for `--timeout`.
+#[derive(Clone, Debug)]
+struct Scaling {
+    /// The path of each remaining object, and its message.
+    pending: Vec<(String, String)>,
+    deadline: Instant,
+}
+
+impl Follow for Scaling {
+    fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
+        while let Some((path, text)) = self.pending.first() {
+            let scale = cx.get(&format!("{path}/scale"))?;
+            if scale.int("status.replicas") == scale.int("spec.replicas") {
+                cx.print(text);
+                self.pending.remove(0);
+            } else if cx.now >= self.deadline {
+                return fail(format!(
+                    "timed out waiting for {:?} to be synced",
+                    scale.text("metadata.name")
+                ));
+            } else {
+                return Ok(Pause::Until(cx.now + Duration::secs(1)));
+            }
+        }
+        Ok(Pause::Over)
+    }
+
+    fn copy(&self) -> Box<dyn Follow> {
+        Box::new(self.clone())
+    }
+}
+
+/// Scales one object, and returns the text to print.
 fn one(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -65,7 +109,7 @@ fn one(
     replicas: i64,
     dry_run: DryRun,
     format: &Format,
-) -> Result<()> {
+) -> Result<String> {
     let name = target.name.as_deref().unwrap_or("");
     let namespace = cx.place.namespace.clone();
     let current = cx.object(&target.kind, &namespace, name)?;
@@ -74,6 +118,10 @@ fn one(
         if is != expected {
             return fail(format!("Expected replicas to be {expected}, was {is}"));
         }
+    }
+    let version = current.text("metadata.resourceVersion");
+    if let Some(expected) = args.text("resource-version").filter(|expected| *expected != version) {
+        return fail(format!("Expected resource version to be {expected}, was {version}"));
     }
     if dry_run != DryRun::Client {
         let path = resource::path(&target.kind, &namespace, name) + "/scale";
@@ -87,17 +135,26 @@ fn one(
             false => failure,
         })?;
     }
-    let text = output::changed(format, &current, &dry_run.note("scaled"))?;
-    cx.print(&text);
-    Ok(())
+    output::changed(format, &current, &dry_run.note("scaled"))
 }
 
-/// Returns a command's targets by name, resolving selectors and `--all`.
+/// Returns a command's targets by name, resolving selectors and `--all`. With files, also switches to their namespace.
 pub(crate) fn named(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
     if args.has_files() {
         let (loaded, mut failures) = crate::load::load(cx, args)?;
         if !failures.is_empty() {
             return Err(failures.remove(0));
+        }
+        let mut namespaces =
+            loaded.iter().map(|one| &one.namespace).filter(|name| !name.is_empty());
+        if let Some(first) = namespaces.next() {
+            if namespaces.any(|other| other != first) {
+                return fail(format!(
+                    "in the simulator, the objects passed to {} must be in one namespace",
+                    args.command
+                ));
+            }
+            cx.place.namespace = first.as_str().into();
         }
         let target = |l: crate::load::Loaded| Target { kind: l.kind, name: Some(l.name.into()) };
         return Ok(loaded.into_iter().map(target).collect());

@@ -142,12 +142,24 @@ pub(super) struct Attached {
     whole: bool,
     /// How long to wait for the removed Pod to disappear. Zero means no limit, and `None` doesn't wait.
     pub deletion_timeout: Option<base::Duration>,
+    /// How long to wait for the container to start.
+    pub start_timeout: base::Duration,
+    /// Whether to leave out kubectl's own notices.
+    pub is_quiet: bool,
     state: State,
 }
 
 impl Attached {
     pub fn new(to: StreamTarget, removes: bool, whole: bool) -> Attached {
-        Attached { to, removes, whole, deletion_timeout: None, state: State::Starts(None) }
+        Attached {
+            to,
+            removes,
+            whole,
+            deletion_timeout: None,
+            start_timeout: START_MAX,
+            is_quiet: false,
+            state: State::Starts(None),
+        }
     }
 
     fn pod(&self, cx: &mut Cx<'_>) -> Result<Json> {
@@ -177,8 +189,14 @@ impl Attached {
             }
             let path = resource::path(&resource::known("pods"), &namespace, &name);
             cx.delete(&path, &options)?;
-            cx.print(&format!("pod \"{name}\" deleted from {namespace} namespace\n"));
-        } else if self.whole && ended.is_null() && self.to.input == Input::Terminal {
+            if !self.is_quiet {
+                cx.print(&format!("pod \"{name}\" deleted from {namespace} namespace\n"));
+            }
+        } else if self.whole
+            && !self.is_quiet
+            && ended.is_null()
+            && self.to.input == Input::Terminal
+        {
             cx.eprint(&format!(
                 "Session ended, resume using 'kubectl attach {name} -c {} -i -t' command when the pod is running\n",
                 self.to.container
@@ -238,12 +256,12 @@ impl Follow for Attached {
                     Ok(stream) => State::Open(stream),
                     Err(_) => State::Log(shown),
                 };
-                if self.to.tty && self.to.input == Input::Terminal {
+                if self.to.tty && self.to.input == Input::Terminal && !self.is_quiet {
                     cx.eprint("If you don't see a command prompt, try pressing enter.\n");
                 }
                 return Ok(Pause::Events);
             }
-            let until = until.unwrap_or(cx.now + START_MAX);
+            let until = until.unwrap_or(cx.now + self.start_timeout);
             if cx.now >= until {
                 return fail("timed out waiting for the condition");
             }

@@ -7,23 +7,19 @@ use crate::flags::Args;
 /// Unsupported flags by command. The empty name stands for every command.
 const FLAGS: &[(&str, &str)] = &[
     ("", "warnings-as-errors"),
-    ("annotate", "resource-version"),
-    ("autoscale", "save-config"),
-    ("create", "append-hash edit raw"),
+    ("apply", "show-managed-fields"),
+    ("cp", "no-preserve"),
+    ("create", "edit raw"),
     ("delete", "interactive"),
-    ("diff", "show-managed-fields"),
+    ("drain", "skip-wait-for-delete-timeout"),
     ("edit", "subresource"),
-    ("expose", "overrides save-config"),
-    ("label", "resource-version"),
     ("proxy", "api-prefix"),
-    ("replace", "save-config"),
-    ("run", "save-config"),
-    ("scale", "resource-version"),
 ];
 
 /// Boolean flags that can't be turned off, by command.
 const ALWAYS_ON: &[(&str, &str)] = &[
     ("apply", "overwrite"),
+    ("config", "merge"),
     ("get", "allow-missing-template-keys server-print"),
     ("set", "overwrite"),
 ];
@@ -46,6 +42,9 @@ pub(super) fn check(args: &Args) -> Result<()> {
     }
     if let Some(flag) = flags_of(ALWAYS_ON, &args.command).find(|flag| !args.on(flag, true)) {
         return fail(format!("--{flag}=false is not supported in the simulator"));
+    }
+    if args.is("prune") && args.is("wait") {
+        return fail("--wait is not supported with --prune in the simulator");
     }
     if args.text("kubeconfig").is_some_and(|path| !path.ends_with(".kube/config")) {
         return fail(

@@ -99,9 +99,14 @@ pub(super) fn add_hash(one: &mut Resource) {
     for field in ["data", "type"].into_iter().filter(|field| one.object.has(field)) {
         told.set(field, one.object.look(field).clone());
     }
-    let text = told.sorted().to_string();
+    one.rename(format!("{}-{}", one.name(), content_hash(told)));
+}
+
+/// Returns the suffix that kustomize and `kubectl create --append-hash` derive from an object's fields.
+pub(crate) fn content_hash(fields: Json) -> String {
+    let text = fields.sorted().to_string();
     let sum = shell::tools::run("sha256sum", &[], &|_| Some(text.clone())).unwrap_or_default().out;
     // Replace vowels and vowel-like digits, so that the hash can't spell a word.
     let letter = |c| "013ae".find(c).map_or(c, |at| char::from(b"ghkmt"[at]));
-    one.rename(format!("{}-{}", one.name(), sum.chars().take(10).map(letter).collect::<String>()));
+    sum.chars().take(10).map(letter).collect()
 }

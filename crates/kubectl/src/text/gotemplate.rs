@@ -21,7 +21,7 @@ impl GoTemplate {
     /// Renders the template for a document.
     pub fn print(&self, document: &Json) -> Result<String, String> {
         let mut executor = Executor::new(self.0.clone(), &Functions);
-        executor.render(NAME, &Value::decoded(document)).map_err(|error| error.message)
+        executor.render(NAME, &Value::from(document)).map_err(|error| error.message)
     }
 }
 
@@ -66,7 +66,7 @@ mod tests {
         check("{{ .text }}{{\"\\n\"}}{{`x\\n`}}", "it's\nx\\n");
         check("{{.nobody}} {{.nobody.there}}", "<no value> <no value>");
         check("{{.data}} {{(index .items 0).ready}}", "map[k:v z:aGk=] true");
-        check("{{(index .items 1).n}} {{1}} {{1.5}} {{-3}}", "1.234567e+06 1 1.5 -3");
+        check("{{(index .items 1).n}} {{1}} {{1.5}} {{-3}}", "1234567 1 1.5 -3");
         check("x {{- /* nothing */ -}} y {{- 1 }}", "xy1");
     }
 
@@ -80,7 +80,7 @@ mod tests {
         check("{{range .items}}{{.name}}{{break}}{{end}}", "a");
         check("{{if .list}}1{{else if eq .text \"it's\"}}2{{else}}3{{end}}", "2");
         check("{{with .big}}{{.port}}{{$.text}}{{end}}", "31234it's");
-        check("{{$n := 0}}{{range .items}}{{$n = .n}}{{end}}{{$n}}", "1.234567e+06");
+        check("{{$n := 0}}{{range .items}}{{$n = .n}}{{end}}{{$n}}", "1234567");
     }
 
     #[test]
@@ -92,6 +92,7 @@ mod tests {
         check("{{and .list 1}}{{or .list 1}}{{not .list}}", "[]1true");
         check("{{eq 1 2 1}}{{ne 1 1}}{{lt 1 2}}{{ge \"b\" \"a\"}}", "truefalsetruetrue");
         check("{{if exists . \"big\" \"port\"}}y{{end}}{{if exists . \"no\"}}n{{end}}", "y");
+        check("{{gt .big.port 1}} {{printf \"%d\" .big.port}}", "true 31234");
         check("{{println 1 2}}{{print 1 2 \"a\" \"b\"}}", "1 2\n1 2ab");
     }
 

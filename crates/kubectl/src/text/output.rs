@@ -6,6 +6,7 @@ use api::{Decode, Json};
 use super::columns::Columns;
 use super::gotemplate::GoTemplate;
 use crate::custom;
+use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, object};
@@ -110,6 +111,33 @@ impl Format {
     pub fn is_table(&self) -> bool {
         matches!(self, Format::Table { .. })
     }
+}
+
+/// Replaces a format that names a file, such as `-o jsonpath-file=FILE`, with the one that has the file's text.
+pub(crate) fn read_template_file(cx: &mut Cx<'_>, args: &mut Args) -> Result<()> {
+    let Some(output) = args.text("output") else { return Ok(()) };
+    let (name, path) =
+        output.split_once('=').unwrap_or((output, args.text("template").unwrap_or("")));
+    if !matches!(
+        name,
+        "jsonpath-file" | "go-template-file" | "templatefile" | "custom-columns-file"
+    ) {
+        return Ok(());
+    }
+    let Some(mut text) = cx.server.file(path) else {
+        return fail(format!(
+            "error reading --template {path}, open {path}: no such file or directory"
+        ));
+    };
+    let name = name.trim_end_matches("file").trim_end_matches('-');
+    if name == "custom-columns" {
+        let (headers, paths) = text.split_once('\n').unwrap_or((&text, ""));
+        let columns = headers.split_whitespace().zip(paths.split_whitespace());
+        text =
+            columns.map(|(header, path)| format!("{header}:{path}")).collect::<Vec<_>>().join(",");
+    }
+    args.set("output", format!("{name}={text}"));
+    Ok(())
 }
 
 /// Removes `metadata.managedFields`.

@@ -129,6 +129,11 @@ $ kubectl get pods --token=
 Error from server (Forbidden): pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "default"
 (exit 1)
 $ kubectl get pods --user=ann
+error: auth info "ann" does not exist
+(exit 1)
+$ kubectl config set-credentials ann
+User "ann" set.
+$ kubectl get pods --user=ann
 Error from server (Forbidden): pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "default"
 (exit 1)
 $ kubectl get pods --token=garbage

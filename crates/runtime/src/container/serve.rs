@@ -66,6 +66,7 @@ impl Container {
                 now: host.now,
                 free: host.free,
                 root: None,
+                umask: shell::files::UMASK,
             },
             log: &mut self.log,
             hostname: host.hostname,

@@ -23,6 +23,8 @@ pub struct Client {
     /// The flags and environment variables for each parameter: `host`, `port`, `user`, `password`,
     /// `database`, `text` and `takes`.
     pub options: Vec<(Str, Vec<Str>)>,
+    /// The flags without a value, by their effect: `pretty`, `bare` or `accepts`.
+    pub switches: Vec<(Str, Vec<Str>)>,
     /// The parameter that the first positional argument sets. If empty, all positional arguments
     /// form the query.
     pub first: Str,
@@ -162,14 +164,9 @@ impl Client {
                     && (plain.is_empty() || !self.first.is_empty()) =>
                 {
                     let found = self.option(word);
-                    // Detect `-N`, `-t` and `-A`, alone or combined with a flag that takes the next
-                    // argument.
-                    let letters =
-                        !word.starts_with("--") && matches!(found, None | Some((_, None)));
-                    // For mysql, `-t` selects table output.
-                    let frame = letters && self.names[0] == "mysql" && word.contains('t');
-                    parsed.question.pretty |= frame;
-                    parsed.question.bare |= letters && !frame && word.contains(['N', 't', 'A']);
+                    for switch in switches(word, found) {
+                        self.apply_switch(&switch, &mut parsed.question, process_env);
+                    }
                     match found {
                         Some((what, Some(value))) => parsed.set(what, value),
                         Some((what, None)) => {
@@ -195,6 +192,19 @@ impl Client {
             parsed.set("port", port);
         }
         parsed
+    }
+
+    fn apply_switch(&self, switch: &str, question: &mut Question, process_env: &ProcessEnv<'_>) {
+        let known = self.switches.iter().find(|(_, names)| names.iter().any(|name| name == switch));
+        match known.map(|(effect, _)| effect.as_str()) {
+            Some("pretty") => question.pretty = true,
+            Some("bare") => question.bare = true,
+            None if !self.pings && !self.reads => process_env.assume(format!(
+                "The simulator ignores the option {switch} of {}, so its output can differ from the real one.",
+                self.names[0]
+            )),
+            _ => {}
+        }
     }
 
     /// Returns the parameter that a flag sets, and its value if it is in the same argument.
@@ -229,6 +239,21 @@ impl Client {
         }
         joined
     }
+}
+
+/// Returns the flags in an argument, apart from the one that `found` identifies. For `-tAc`, these are `-t` and `-A`.
+fn switches(word: &str, found: Option<(&Str, Option<&str>)>) -> Vec<String> {
+    if word.starts_with("--") {
+        return word.split('=').take(usize::from(found.is_none())).map(String::from).collect();
+    }
+    let mut letters: Vec<String> =
+        word.chars().skip(1).map(|letter| format!("-{letter}")).collect();
+    match found {
+        Some((_, Some(_))) => letters.clear(),
+        Some((_, None)) => drop(letters.pop()),
+        None => {}
+    }
+    letters
 }
 
 impl Ask {
@@ -315,6 +340,9 @@ mod tests {
         check("psql --host=db -U me -tAc select", "db:5432 1 me word  select");
         check("psql postgres://me:pw@db:5433/shop -c select", "db:5433 me pw shop select");
         check("mongosh mongodb://m-0.m:27017/test --eval db", "m-0.m:27017 test db");
+        check("mysql -te select", "localhost:3306 1       select");
+        check("mysql --table -e select", "localhost:3306 1       select");
+        check("mysql -Ae select", "localhost:3306 select");
         check("pg_isready -U me", "localhost:5432 Connect");
         check("reach db 80", "db:80 Connect");
         check("fetch http://web:8080/a", "web:8080 GET /a");

@@ -265,7 +265,7 @@ impl ImageContext {
         last: bool,
         process_env: &ProcessEnv<'_>,
     ) -> Option<Act> {
-        let words = &words[wrappers(words)..];
+        let (whole, words) = (words, &words[wrappers(words)..]);
         let first = words.first()?;
         let name = base_name(first);
         let line = Line { words, tag: &self.tag, folder: &self.folder, process_env };
@@ -283,6 +283,11 @@ impl ImageContext {
                 && self.is_open
             {
                 server.writes.clear();
+            }
+            if let Act::Serves(server) = &mut act
+                && behavior.stays_local(whole)
+            {
+                server.loopback = server.ports.iter().map(|(port, _)| *port).collect();
             }
             if behavior.is_assumed {
                 process_env.assume(unknown::not_run(&self.container, words));

@@ -8,6 +8,9 @@ use base::Str;
 use super::context::{Act, ImageContext, ProcessEnv, base_name, ends};
 use super::file_server;
 
+const NAMES: &[&str] =
+    &["python", "python3", "perl", "node", "ruby", "php", "java", "go", "jshell", "irb", "deno"];
+
 /// Simulates an interpreter that is started with a one-liner or without a program.
 pub fn act(
     image_context: &ImageContext,
@@ -15,9 +18,6 @@ pub fn act(
     words: &[String],
     process_env: &ProcessEnv<'_>,
 ) -> Option<Act> {
-    const NAMES: &[&str] = &[
-        "python", "python3", "perl", "node", "ruby", "php", "java", "go", "jshell", "irb", "deno",
-    ];
     if !NAMES.contains(&name) || !(image_context.image.language || image_context.is_open) {
         return None;
     }
@@ -33,40 +33,56 @@ pub fn act(
             words,
         ))));
     }
-    let text = words[1..].join(" ");
-    if name == "perl" && text.contains("bpi(") {
-        let digits = text.split("bpi(").nth(1)?.split(')').next()?.trim().parse().unwrap_or(100);
-        return Some(ends(5_000, format!("{}\n", pi(digits)), 0));
+    let Some(text) = inline_code(words) else {
+        let asks = ["--version", "-version", "-V", "-v", "-a", "-de0"];
+        return first.is_none_or(|first| asks.contains(&first)).then(|| ends(200, "", 0));
+    };
+    // A one-liner that doesn't end is treated like any other unknown server.
+    if keeps_running(text) {
+        return None;
     }
-    let short = matches!(
-        first,
-        None | Some(
-            "-c" | "-e"
-                | "-r"
-                | "-wle"
-                | "-le"
-                | "-E"
-                | "--version"
-                | "-version"
-                | "-V"
-                | "-v"
-                | "-a"
-                | "-de0"
-        )
-    );
-    if short && words.len() > 2 {
-        process_env.assume(format!(
-            "The simulator doesn't run {name} code, and guesses its output and exit code in container {} from \
-             its literals. A shell script does run.",
-            image_context.container
-        ));
-    }
-    short.then(|| ends(200, printed(&text), code(&text)))
+    process_env.assume(format!(
+        "The simulator doesn't run {name} code, and guesses its output and exit code in container {} from \
+         its literals. A shell script does run.",
+        image_context.container
+    ));
+    Some(ends(200, printed(text), code(text)))
 }
 
-/// Extracts the exit code from a call such as `sys.exit(3)` or `process.exit(1)`.
+/// Returns the program of a one-liner, which follows `-c`, `-r`, `--eval` or a group of options such as `-wle`.
+fn inline_code(words: &[String]) -> Option<&str> {
+    let name = base_name(words.first()?);
+    if !NAMES.contains(&name) {
+        return None;
+    }
+    let options = words[1..].iter().take_while(|word| word.starts_with('-') && *word != "-m");
+    let is_inline = |word: &String| match name {
+        "python" | "python3" => word.len() <= 3 && word.ends_with('c'),
+        "php" => word == "-r",
+        "java" | "go" => false,
+        _ => word == "--eval" || word.len() <= 5 && word.ends_with(['e', 'E']),
+    };
+    words.get({ options }.position(is_inline)? + 2).map(String::as_str)
+}
+
+/// Guesses whether source code serves requests or loops forever.
+fn keeps_running(source: &str) -> bool {
+    const ENDLESS: &[&str] = &[
+        ".listen(",
+        "serve_forever(",
+        "setInterval(",
+        "while True",
+        "while (true)",
+        "while(true)",
+    ];
+    const LEAVES: &[&str] = &["break", "clearInterval(", ".close("];
+    let has = |signs: &[&str]| signs.iter().any(|sign| source.contains(sign));
+    has(ENDLESS) && !has(LEAVES)
+}
+
+/// Extracts the exit code from a call such as `sys.exit(3)`, `SystemExit(2)` or `process.exit(1)`.
 fn code(text: &str) -> i32 {
-    let rest = text.split("exit(").nth(1).and_then(|rest| rest.split(')').next());
+    let rest = text.split("xit(").nth(1).and_then(|rest| rest.split(')').next());
     rest.and_then(|code| code.trim().parse().ok()).unwrap_or(0)
 }
 
@@ -86,13 +102,16 @@ fn printed(text: &str) -> String {
     lines.map(|text| format!("{text}\n")).collect()
 }
 
-/// Returns the mounted source file that a command line runs, if any.
+/// Returns the one-liner or mounted source file that a command line runs, if any.
 pub fn source(
     image_context: &ImageContext,
     words: &[String],
     process_env: &ProcessEnv<'_>,
 ) -> Option<Str> {
     const ENDS: &[&str] = &[".js", ".mjs", ".ts", ".py", ".rb", ".php", ".go", ".java", ".pl"];
+    if let Some(code) = inline_code(words) {
+        return Some(code.into());
+    }
     let read = |name: &str| {
         let path = if name.starts_with('/') {
             name.into()
@@ -146,44 +165,4 @@ pub fn answer(source: &str) -> Option<String> {
         "return ",
     ];
     quoted_after(source, WORDS).map(|text| text.replace("\\n", "\n"))
-}
-
-/// Computes the first digits of pi with the Rabinowitz-Wagon spigot algorithm.
-fn pi(digits: usize) -> String {
-    let digits = digits.clamp(2, 4_000);
-    let len = digits * 10 / 3 + 2;
-    let mut cells = vec![2i64; len];
-    let mut out = String::new();
-    let (mut nines, mut held) = (0, None::<i64>);
-    let mut put = |digit: i64| out.push(char::from(b'0' + digit.rem_euclid(10) as u8));
-    for _ in 0..=digits {
-        let mut carry = 0;
-        for i in (0..len).rev() {
-            let value = cells[i] * 10 + carry * (i as i64 + 1);
-            let base = if i == 0 { 10 } else { 2 * i as i64 + 1 };
-            cells[i] = value % base;
-            carry = value / base;
-        }
-        match carry {
-            9 => nines += 1,
-            10 => {
-                put(held.unwrap_or(0) + 1);
-                (0..nines).for_each(|_| put(0));
-                (nines, held) = (0, Some(0));
-            }
-            digit => {
-                if let Some(held) = held {
-                    put(held);
-                }
-                (0..nines).for_each(|_| put(9));
-                (nines, held) = (0, Some(digit));
-            }
-        }
-    }
-    if let Some(held) = held {
-        put(held);
-    }
-    out.truncate(digits);
-    out.insert(1, '.');
-    out
 }

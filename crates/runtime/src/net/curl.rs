@@ -1,7 +1,8 @@
 //! Simulates curl. URLs are fetched in order, reusing one connection per server.
 //!
 //! Known deviations:
-//! - There is no progress meter, and there are no retries or parallel transfers.
+//! - There is no progress meter, and transfers never run in parallel.
+//! - Client certificates aren't sent.
 
 use network::Connection;
 use pki::openssl::date;
@@ -10,10 +11,15 @@ use shell::urls::REDIRECTS_MAX;
 use super::output::called;
 use super::*;
 
-const TAKES: &str = "o output w write-out H header X request d data data-raw data-binary data-urlencode json m \
-                     max-time connect-timeout A user-agent u user b cookie c cookie-jar e referer retry retry-delay \
-                     retry-max-time resolve cacert capath cert key E T upload-file F form x proxy noproxy connect-to \
-                     url rate D dump-header max-redirs limit-rate r range C interface keepalive-time proto stderr";
+/// The options from `--compressed` on can't change a result in the simulator.
+const OPTIONS: &str = "o:=output O=remote-name w:=write-out H:=header X:=request d:=data --data-raw: --data-binary: \
+    --data-urlencode: --json: T:=upload-file F:=form m:=max-time --connect-timeout: A:=user-agent u:=user b:=cookie \
+    e:=referer --retry: --retry-delay: --retry-connrefused --retry-all-errors --resolve: --cacert: k=insecure --url: \
+    --rate: D:=dump-header g=globoff s=silent S=show-error f=fail --fail-with-body i=include I=head G=get v=verbose \
+    L=location V=version --compressed --no-progress-meter --progress-bar N=no-buffer 4=ipv4 --http1.1 --http2 \
+    --tlsv1.2 --tlsv1.3 --proto: --noproxy: --keepalive-time: --no-keepalive Z=parallel E:=cert --key: --retry-max-time:";
+/// The status codes that `--retry` treats as transient.
+const TRANSIENT: [u16; 6] = [408, 429, 500, 502, 503, 504];
 /// The maximum number of idle connections to keep.
 const OPEN_MAX: usize = 5;
 
@@ -36,7 +42,10 @@ pub struct Curl {
     wait_seconds: f64,
     /// The minimum interval between request starts (`--rate`).
     every: Duration,
+    retry: Retry,
     silent: bool,
+    /// Whether to print the body of a response that `fail` rejects.
+    keeps_body: bool,
     fail: bool,
     /// Whether to print the response headers (`-i`).
     include_headers: bool,
@@ -60,20 +69,36 @@ pub struct Curl {
     asked: String,
 }
 
+/// The `--retry` options.
+#[derive(Clone, Debug, Default)]
+struct Retry {
+    /// The maximum number of retries for each URL, and how many the current one has had.
+    limit: u32,
+    used: u32,
+    /// The fixed delay. If it is zero, the delay starts at one second and doubles.
+    delay: Duration,
+    on_refusal: bool,
+    on_any_error: bool,
+}
+
 /// Parses the command line and starts the first request.
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>) -> ToolStart {
     let (from, folder) = (Some(ip), ask.process.cwd.clone());
     let mut curl =
         Curl { from, folder, trust: Trust::Public, wait_seconds: 300.0, ..Curl::default() };
     let (mut shows, mut kind) = (false, "application/x-www-form-urlencoded");
-    for (name, value) in flags(args, TAKES) {
+    let options = match flags(ask, OPTIONS, args) {
+        Ok(options) => options,
+        Err(usage) => return usage,
+    };
+    for (name, value) in options.iter().map(|(name, value)| (name, value.as_str())) {
         match name.as_str() {
-            "d" | "data" | "data-raw" | "data-binary" | "data-urlencode" | "json" | "T" | "F" => {
+            "d" | "data-raw" | "data-binary" | "data-urlencode" | "json" | "T" | "F" => {
                 let text = match data(value, ask, files) {
                     Ok(text) => text,
                     Err(instead) => return instead,
                 };
-                if let Some(size) = sparse_size(&name, value, ask, files) {
+                if let Some(size) = sparse_size(name, value, ask, files) {
                     curl.headers.push((base::lit!("Content-Length"), size.to_string().into()));
                 }
                 if name == "json" {
@@ -85,8 +110,8 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>)
                 Some(every) => curl.every = every,
                 None => return fails("curl: option --rate: is badly used here\n", 2),
             },
-            "S" | "show-error" => shows = true,
-            "V" | "version" => {
+            "S" => shows = true,
+            "V" => {
                 return ToolStart::Said(
                     "curl 8.14.1 (x86_64-pc-linux-gnu)\n".into(),
                     String::new(),
@@ -156,35 +181,43 @@ impl Curl {
     fn set(&mut self, flag: &str, value: &str) {
         match flag {
             "" | "url" => self.targets.push(value.into()),
-            "o" | "output" | "O" | "remote-name" => self.outputs.push(value.into()),
-            "g" | "globoff" => self.literal = true,
-            "w" | "write-out" => self.format = value.into(),
-            "H" | "header" => self.headers.extend(header(value)),
-            "X" | "request" => self.method = Some(value.into()),
-            "m" | "max-time" | "connect-timeout" => {
+            "o" | "O" => self.outputs.push(value.into()),
+            "g" => self.literal = true,
+            "w" => self.format = value.into(),
+            "H" => self.headers.extend(header(value)),
+            "X" => self.method = Some(value.into()),
+            "m" | "connect-timeout" => {
                 self.wait_seconds = self.wait_seconds.min(value.parse().unwrap_or(f64::MAX));
             }
-            "k" | "insecure" => self.trust = Trust::AnyCertificate,
+            "k" => self.trust = Trust::AnyCertificate,
             "cacert" => self.trust = Trust::Given,
             "resolve" => self.resolve.push(value.into()),
-            "A" | "user-agent" => self.headers.push((base::lit!("User-Agent"), value.into())),
-            "u" | "user" => {
+            "A" => self.headers.push((base::lit!("User-Agent"), value.into())),
+            "u" => {
                 let basic = format!("Basic {}", encoded(value));
                 self.headers.push((base::lit!("Authorization"), basic.into()));
             }
-            "b" | "cookie" => self.headers.push((base::lit!("Cookie"), value.into())),
-            "s" | "silent" => self.silent = true,
-            "f" | "fail" => self.fail = true,
-            "i" | "include" => self.include_headers = true,
-            "I" | "head" => {
+            "b" => self.headers.push((base::lit!("Cookie"), value.into())),
+            "e" => self.headers.push((base::lit!("Referer"), value.into())),
+            "retry" => self.retry.limit = value.parse().unwrap_or(0),
+            "retry-delay" => {
+                self.retry.delay = Duration::secs(value.parse::<u16>().unwrap_or(0).into())
+            }
+            "retry-connrefused" => self.retry.on_refusal = true,
+            "retry-all-errors" => self.retry.on_any_error = true,
+            "fail-with-body" => (self.fail, self.keeps_body) = (true, true),
+            "s" => self.silent = true,
+            "f" => self.fail = true,
+            "i" => self.include_headers = true,
+            "I" => {
                 self.include_headers = true;
                 self.headers_only = true;
                 self.method = Some("HEAD".into());
             }
-            "G" | "get" => self.method = Some("GET".into()),
-            "v" | "verbose" => self.verbose = true,
-            "L" | "location" => self.follows = true,
-            "D" | "dump-header" => self.dump = Some(value.into()),
+            "G" => self.method = Some("GET".into()),
+            "v" => self.verbose = true,
+            "L" => self.follows = true,
+            "D" => self.dump = Some(value.into()),
             _ => {}
         }
     }
@@ -209,7 +242,27 @@ impl Curl {
             let repeats = trace.http().is_some_and(|answer| answer.status >= 307);
             return Some((PAUSE_MIN, *self.call_to(url, repeats)?));
         }
+        if self.retry.used < self.retry.limit && self.is_retriable(trace) {
+            let backoff = Duration::secs((1_i64 << self.retry.used.min(10)).min(600));
+            self.retry.used += 1;
+            let delay = if self.retry.delay == Duration::ZERO { backoff } else { self.retry.delay };
+            return Some((delay, *self.call_to(self.url.clone(), true)?));
+        }
         Some(((self.every - trace.latency).max(PAUSE_MIN), *self.call()?))
+    }
+
+    fn is_retriable(&self, trace: &Trace) -> bool {
+        let is_wanted = self.retry.on_any_error;
+        match (&trace.outcome, trace.http()) {
+            (_, Some(answer)) => {
+                TRANSIENT.contains(&answer.status) || is_wanted && self.fail && answer.status >= 400
+            }
+            (
+                Outcome::Unresolved { .. } | Outcome::ConnectTimeout(_) | Outcome::AnswerTimeout(_),
+                _,
+            ) => true,
+            _ => is_wanted || self.retry.on_refusal && !trace.connected(),
+        }
     }
 
     /// Returns the redirect target if redirects are followed.
@@ -235,7 +288,7 @@ impl Curl {
     /// Builds the call for the next URL, if there is one.
     fn call(&mut self) -> Option<Box<Call>> {
         let url = self.next_url()?;
-        self.redirects = 0;
+        (self.redirects, self.retry.used) = (0, 0);
         let remote_name = url.path.split('?').next().and_then(|path| path.rsplit('/').next());
         let file = self.outputs.get(self.place.0).map(String::as_str);
         let file = if file == Some("") { remote_name } else { file };
@@ -290,6 +343,9 @@ impl Curl {
                 if self.fail && status >= 400 {
                     err = format!("curl: (22) The requested URL returned error: {status}\n");
                     code = 22;
+                    if self.keeps_body {
+                        out = response.body.to_string();
+                    }
                 } else if goes_on && self.redirects == REDIRECTS_MAX {
                     err = format!("curl: (47) Maximum ({REDIRECTS_MAX}) redirects followed\n");
                     code = 47;

@@ -9,6 +9,10 @@ use shell::compile;
 use super::*;
 use crate::program::quote;
 use crate::server::{DefaultResponse, Term};
+use crate::startup::is_loopback;
+
+const OPTIONS: &str = "l=listen k=keep-open v=verbose z u=udp w:=wait p: s: i: q: n N d 4 --send-only --recv-only \
+    --max-conns:";
 
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
     // The arguments after `-e` are the program to run.
@@ -17,12 +21,18 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
     let (mut listens, mut stays, mut verbose, mut looks) = (0, false, false, false);
     let (mut wait, mut plain, mut local_port, mut protocol) =
         (30.0, Vec::new(), None, Protocol::Tcp);
-    for (name, value) in flags(args, "w p i s q") {
+    let mut source = None;
+    let options = match flags(ask, OPTIONS, args) {
+        Ok(options) => options,
+        Err(usage) => return usage,
+    };
+    for (name, value) in options.iter().map(|(name, value)| (name, value.as_str())) {
         match name.as_str() {
             "" => plain.push(value),
-            "l" | "listen" => listens += 1,
-            "k" | "keep-open" => stays = true,
+            "l" => listens += 1,
+            "k" => stays = true,
             "v" => verbose = true,
+            "s" => source = Some(value),
             "z" => looks = true,
             "u" => protocol = Protocol::Udp,
             "w" => wait = value.parse().unwrap_or(wait),
@@ -37,7 +47,10 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
         let port = local_port.or_else(|| plain.last()?.parse().ok()).unwrap_or(0);
         let stays = stays || listens > 1 || protocol == Protocol::Udp;
         return match program {
-            [] => listen((port, protocol), ask.stdin.unwrap_or_default(), stays),
+            [] => {
+                let is_local = source.or(plain.first().copied()).is_some_and(is_loopback);
+                listen((port, protocol), is_local, ask.stdin.unwrap_or_default(), stays)
+            }
             [flag, words @ ..] => with_program(port, flag, words, stays),
         };
     }
@@ -53,10 +66,11 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
     ToolStart::Calls(call, Tool::Nc(host.to_string(), port, verbose))
 }
 
-fn listen(port: (u16, Protocol), text: &str, stays: bool) -> ToolStart {
+fn listen(port: (u16, Protocol), is_local: bool, text: &str, stays: bool) -> ToolStart {
     let server = Server::new(&[], DefaultResponse::Raw { text: text.into(), stays });
+    let loopback = is_local.then_some(port.0).into_iter().collect();
     ToolStart::Listens(Box::new(
-        Server { ports: vec![port], ..server }.starts(0).on_term(Term::Ignores),
+        Server { ports: vec![port], loopback, ..server }.starts(0).on_term(Term::Ignores),
     ))
 }
 

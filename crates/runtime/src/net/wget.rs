@@ -3,7 +3,9 @@
 use super::output::{called, reason};
 use super::*;
 
-const TAKES: &str = "O output-document T timeout header post-data U user-agent P t tries o Y";
+/// As in BusyBox, `-t` is accepted, but there is only one attempt. Certificates are never checked.
+const OPTIONS: &str = "O:=output-document P:=directory-prefix T:=timeout --header: --post-data: U:=user-agent --spider \
+    q=quiet S=server-response t:=tries --no-check-certificate --no-verbose --no-cache --no-proxy Y: c=continue 4 n:";
 /// The maximum number of redirects to follow.
 const REDIRECTS_MAX: u8 = 16;
 
@@ -26,16 +28,22 @@ pub struct Wget {
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, from: IpAddr) -> ToolStart {
     let (mut file, mut quiet, mut wait, mut target, mut shows) = (None, false, 900.0, None, false);
     let (mut body, mut headers, mut spider, mut agent) = (None, Vec::new(), false, "Wget");
-    for (name, value) in flags(args, TAKES) {
+    let mut folder = ask.process.cwd.to_string();
+    let options = match flags(ask, OPTIONS, args) {
+        Ok(options) => options,
+        Err(usage) => return usage,
+    };
+    for (name, value) in options.iter().map(|(name, value)| (name, value.as_str())) {
         match name.as_str() {
             "" => target = Some(value),
-            "O" | "output-document" => file = Some(value),
-            "q" | "quiet" => quiet = true,
-            "S" | "server-response" => shows = true,
-            "T" | "timeout" => wait = value.parse().unwrap_or(wait),
-            "U" | "user-agent" => agent = value,
+            "O" => file = Some(value),
+            "q" => quiet = true,
+            "S" => shows = true,
+            "T" => wait = value.parse().unwrap_or(wait),
+            "U" => agent = value,
             "header" => headers.extend(header(value)),
             "post-data" => body = Some(value),
+            "P" => folder = join(&folder, value),
             "spider" => spider = true,
             _ => {}
         }
@@ -43,7 +51,8 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, from: IpAddr) -> ToolStart {
     let Some(target) = target else { return fails("wget: missing URL\n", 1) };
     let url = url(target);
     let last = url.path.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("index.html");
-    let file = file.unwrap_or(if spider { "/dev/null" } else { last });
+    let last = join(&folder, last);
+    let file = file.unwrap_or(if spider { "/dev/null" } else { &last });
     let file = if file == "-" { file.into() } else { join(&ask.process.cwd, file) };
     headers.push((base::lit!("User-Agent"), agent.into()));
     let wget = Wget { from, url, headers, wait_seconds: wait, file, quiet, shows, redirects: 0 };

@@ -30,6 +30,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             false => Step::Becomes(cx.plain()),
         }),
         "alias" | "unalias" => ("+ a p", alias),
+        "umask" => ("+", super::disk::umask),
         "shopt" => ("+ s u q o", super::options::shopt),
         _ => return run_without_options(cx),
     };
@@ -40,16 +41,12 @@ fn run_without_options(cx: &mut Cx<'_, '_>) -> Option<Step> {
     let first = cx.args.first().copied();
     let status = first.and_then(|text| text.parse().ok()).unwrap_or(cx.process.status);
     Some(match cx.name {
-        "umask" if first.is_none() => {
-            cx.out = "0022\n".into();
-            Step::Done(0)
-        }
         "ulimit" if cx.args.iter().all(|arg| arg.starts_with('-')) => {
             cx.out =
                 if cx.args.concat().contains('n') { "1048576\n" } else { "unlimited\n" }.into();
             Step::Done(0)
         }
-        ":" | "ulimit" | "umask" | "hash" | "times" | "disown" | "bg" | "enable" | "complete" => {
+        ":" | "ulimit" | "hash" | "times" | "disown" | "bg" | "enable" | "complete" => {
             Step::Done(0)
         }
         CONNECT if !cx.process.flags.bash || !cx.world.host.knows(CONNECT) => {
@@ -334,6 +331,8 @@ fn options(cx: &mut Cx<'_, '_>) -> Step {
         };
         position = 1;
         cx.process.set("OPTARG", value);
+    } else {
+        cx.process.set("OPTARG", "");
     }
     let result = match (known, lacks_value) {
         (Some(_), false) => letter,

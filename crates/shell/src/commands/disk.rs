@@ -56,9 +56,24 @@ pub(super) fn touch(cx: &mut Cx<'_, '_>) -> Step {
     })
 }
 
+/// Implements the `umask` builtin. A symbolic mask names the permissions to keep.
+pub(super) fn umask(cx: &mut Cx<'_, '_>) -> Step {
+    let Some(text) = cx.plain().pop() else {
+        cx.out = format!("{:04o}\n", cx.process.umask);
+        return Step::Done(0);
+    };
+    let symbolic = || changed_mode(&text, !cx.process.umask & 0o777, true).map(|mode| !mode);
+    match u16::from_str_radix(&text, 8).ok().or_else(symbolic) {
+        Some(mask) => (cx.process.umask, cx.world.files.umask) = (mask & 0o777, mask & 0o777),
+        None => cx.fail(&text, "invalid mode"),
+    }
+    cx.ended()
+}
+
 pub(super) fn mkdir(cx: &mut Cx<'_, '_>) -> Step {
+    let default = 0o777 & !cx.process.umask;
     let (parents, paths) = (cx.has('p'), cx.plain());
-    let Some(mode) = cx.value('m').map_or(Some(0o755), |mode| changed_mode(&mode, 0o777, true))
+    let Some(mode) = cx.value('m').map_or(Some(default), |mode| changed_mode(&mode, 0o777, true))
     else {
         cx.err = "mkdir: invalid mode\n".into();
         return Step::Done(1);
@@ -74,7 +89,7 @@ pub(super) fn mkdir(cx: &mut Cx<'_, '_>) -> Step {
                 None => cx.world.files.make(
                     &path[..end],
                     Kind::Dir,
-                    if end == path.len() { mode } else { 0o755 },
+                    if end == path.len() { mode } else { default },
                 )?,
             }
         }

@@ -425,8 +425,8 @@ impl Processes {
             options::shell(&mut cx)
         } else if tools::knows(name) {
             text_tool(&mut cx)
-        } else if let Some(script) = script(name).and_then(|text| compile(text).ok()) {
-            Step::Child(script, words[1..].iter().map(Str::from).collect(), None)
+        } else if let Some(text) = script(name) {
+            scripted_tool(text, &mut cx)
         } else if let Some(step) = host(words, &mut self.asked, open, &mut cx) {
             step
         } else if let Some(path) = in_path(full, &cx) {
@@ -441,6 +441,20 @@ impl Processes {
             }
         }
         (step, out, err)
+    }
+}
+
+/// Runs a tool from `tools.txt`. A first line `#options SPEC` lists the options that it accepts.
+fn scripted_tool(text: &'static str, cx: &mut Cx<'_, '_>) -> Step {
+    let start = |cx: &mut Cx<'_, '_>| match compile(text) {
+        Ok(script) => {
+            Step::Child(script, cx.args.iter().map(|arg| Str::from(*arg)).collect(), None)
+        }
+        Err(_) => missing(cx.name, cx),
+    };
+    match text.lines().next().and_then(|line| line.strip_prefix("#options")) {
+        Some(spec) => cx.with_options(spec, start),
+        None => start(cx),
     }
 }
 

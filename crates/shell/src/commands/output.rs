@@ -207,6 +207,12 @@ fn parse_date(text: &str, now: Instant) -> Option<Instant> {
     {
         return parse_date(&format!("{year}-{:02}-{day:0>2}T{time}", month + 1), now);
     }
+    if let [start, count, unit] = words.as_slice()
+        && start.parse::<i64>().is_err()
+        && count.starts_with(['+', '-'])
+    {
+        return parse_date(&format!("{count} {unit}"), parse_date(start, now)?);
+    }
     if let [count, unit, rest @ ..] = words.as_slice()
         && let Ok(count) = count.parse::<i64>()
     {

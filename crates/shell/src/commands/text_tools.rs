@@ -2,10 +2,13 @@
 
 use std::cell::Cell;
 
+use base::Instant;
+
 use super::disk::walk;
 use super::{Cx, Step};
 use crate::files::{MISSING, Why};
-use crate::tools::{self, Directories, Done};
+use crate::process::Env;
+use crate::tools::{self, Context, Done};
 
 /// Runs a text tool as soon as enough of its input has arrived.
 pub(super) fn text_tool(cx: &mut Cx<'_, '_>) -> Step {
@@ -59,12 +62,19 @@ fn finish(cx: &mut Cx<'_, '_>, mut done: Done) -> Step {
     }
     cx.out = done.out;
     cx.err += &done.err;
+    if !done.script.is_empty() {
+        match crate::compile(&format!("{}exit {}", done.script, done.status)) {
+            Ok(script) => return Step::Child(script, Vec::new(), None),
+            Err(why) => cx.fail("can't run its commands", &why),
+        }
+        done.status = 2;
+    }
     // A match in input that was already consumed also counts for grep's exit status.
     let found = cx.name.ends_with("grep") && done.status == 1 && cx.running.state == 1;
     Step::Done(if found { 0 } else { done.status })
 }
 
-impl Directories for Cx<'_, '_> {
+impl Context for Cx<'_, '_> {
     fn walk(&self, path: &str) -> Option<Vec<String>> {
         let full = self.path(path);
         self.world.files.is_dir(&full).then(|| {
@@ -82,5 +92,13 @@ impl Directories for Cx<'_, '_> {
 
     fn error(&self, path: &str) -> Why {
         self.load(path).err().unwrap_or(MISSING)
+    }
+
+    fn environment(&self) -> Env {
+        self.process.environment()
+    }
+
+    fn now(&self) -> Instant {
+        self.world.now
     }
 }

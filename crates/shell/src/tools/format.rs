@@ -100,22 +100,19 @@ fn take_while<'a>(text: &mut &'a str, wanted: fn(char) -> bool) -> &'a str {
     taken
 }
 
-/// Expands a `printf` format.
-///
-/// `next` yields the arguments in order. A conversion without an argument prints an empty string or
-/// zero.
-pub fn printf(mut format: &str, mut next: impl FnMut() -> Option<String>) -> String {
+/// Expands a `printf` format. `next` yields the argument for a conversion letter, or for `*`.
+pub(super) fn printf(mut format: &str, next: &mut dyn FnMut(char) -> String) -> String {
     let mut out = String::new();
     while let Some((text, rest)) = format.split_once('%') {
         out += text;
         format = rest;
-        let mut conversion = Conversion::parse(&mut format, &mut next);
+        let mut conversion = Conversion::parse(&mut format, &mut || Some(next('*')));
         conversion.width = conversion.width.min(WIDTH_MAX);
-        if matches!(conversion.kind, None | Some('%')) {
+        let Some(kind) = conversion.kind.filter(|kind| *kind != '%') else {
             out.push('%');
             continue;
-        }
-        let text = next().unwrap_or_default();
+        };
+        let text = next(kind);
         out += &conversion.format(&text, text.trim().parse::<f64>().unwrap_or(0.0) as i64);
     }
     out + format

@@ -64,6 +64,7 @@ pub(super) fn grep(given: &mut Invocation<'_>) -> Result<Done, Done> {
         status: if found { 0 } else { 1 + i32::from(!errors.is_empty()) },
         err: if given.has('s') { String::new() } else { errors },
         files: Vec::new(),
+        script: String::new(),
         is_per_line: files.len() == 1 && !"cmnqlLABC".chars().any(|letter| given.has(letter)),
     })
 }
@@ -90,7 +91,7 @@ fn files(given: &Invocation<'_>, operands: &[&str]) -> (Vec<String>, bool) {
     let (mut files, mut has_directory) = (Vec::new(), false);
     let default = [if is_recursive { "" } else { "-" }];
     for operand in if operands.is_empty() { &default } else { operands } {
-        let Some(found) = is_recursive.then(|| given.directories.walk(operand)).flatten() else {
+        let Some(found) = is_recursive.then(|| given.context.walk(operand)).flatten() else {
             files.push(operand.to_string());
             continue;
         };

@@ -1,10 +1,11 @@
 //! `jq`, evaluated by the jaq interpreter.
 //!
 //! Known deviations:
-//! - No modules, dates, environment variables, `debug` or streaming. Of the math library, only rounding and `sqrt`.
+//! - No modules, time zones, `debug` or streaming. Of the math library, only rounding and `sqrt`.
 //! - Steps, value size and recursion depth are limited (see [`limits`]).
 //! - When both operands of an operator have several outputs, jaq combines them in a different order.
 
+mod dates;
 mod functions;
 mod limits;
 mod operations;
@@ -41,8 +42,10 @@ fn next_input() -> Option<Json> {
 
 pub(super) fn jq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (names, values): (Vec<String>, Vec<Json>) = variables(given)?.into_iter().unzip();
-    let program =
-        given.words.first().copied().filter(|text| !text.trim().is_empty()).unwrap_or(".");
+    let first = given.words.first().copied().unwrap_or_default();
+    let program = if given.has('f') { given.load(first)? } else { first.into() };
+    let program = if program.trim().is_empty() { "." } else { &program };
+    let indent = indentation(given)?;
     let filter = compile(program, &names).map_err(|why| {
         Done::fail(
             format!("jq: error: {why} at <top-level>, line 1:\n{program}\njq: 1 compile error\n"),
@@ -50,7 +53,7 @@ pub(super) fn jq(given: &mut Invocation<'_>) -> Result<Done, Done> {
         )
     })?;
     let reads = !given.has('n') || program.contains("input");
-    let (text, missing) = if reads { given.text(1) } else { Default::default() };
+    let (text, missing) = if reads { given.text(first_file(given)) } else { Default::default() };
     let mut inputs = parse_inputs(given, &text)?;
     if given.has('n') {
         inputs.insert(0, Json::Null);
@@ -67,7 +70,7 @@ pub(super) fn jq(given: &mut Invocation<'_>) -> Result<Done, Done> {
             match output.map_err(|exception| exception.get_err()) {
                 _ if !limits::spend(limits::STEP_COST) => break,
                 Ok(value) => {
-                    show(given, value.read(), &mut done.out);
+                    show(given, value.read(), &indent, &mut done.out);
                     last_is_true = value.as_bool();
                 }
                 Err(Ok(raised)) => {
@@ -95,17 +98,58 @@ pub(super) fn jq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     Ok(done)
 }
 
-/// Returns the variables of `--arg` and `--argjson`, each name with its `$`.
+/// Returns the index of the first operand that is a file. With `--args`, none is.
+fn first_file(given: &Invocation<'_>) -> usize {
+    if given.long("args").next().is_some() { given.words.len() } else { 1 }
+}
+
+/// Returns one level of indentation. It is empty for compact output.
+fn indentation(given: &Invocation<'_>) -> Result<String, Done> {
+    match given.long("indent").last().map_or(Ok(2), str::parse) {
+        _ if given.has('c') => Ok(String::new()),
+        _ if given.long("tab").next().is_some() => Ok("\t".into()),
+        Ok(width @ 0..=7) => Ok(" ".repeat(width)),
+        _ => Err(Done::fail("jq: --indent takes a number between 0 and 7\n", 2)),
+    }
+}
+
+/// Returns the predefined variables and those that options set, each name with its `$`.
 fn variables(given: &Invocation<'_>) -> Result<Vec<(String, Json)>, Done> {
-    let variable = |(is_json, text): (bool, &str)| {
-        let (name, value) = text.split_once('=').unwrap_or((text, ""));
-        let value = if is_json { Json::parse(value.as_bytes()) } else { Ok(value.into()) };
-        let value =
-            value.map_err(|_| Done::fail("jq: Invalid JSON text passed to --argjson\n", 2))?;
-        Ok((format!("${name}"), value))
-    };
-    let texts = given.long("arg").map(|text| (false, text));
-    texts.chain(given.long("argjson").map(|text| (true, text))).map(variable).collect()
+    let mut named = Json::object();
+    for option in ["arg", "argjson", "rawfile", "slurpfile"] {
+        for text in given.long(option) {
+            let (name, value) = text.split_once('=').unwrap_or((text, ""));
+            let parse = |text: &str| {
+                let invalid =
+                    |_| Done::fail(format!("jq: Invalid JSON text passed to --{option}\n"), 2);
+                Json::parse(text.as_bytes()).map_err(invalid)
+            };
+            let value = match option {
+                "arg" => value.into(),
+                "argjson" => parse(value)?,
+                "rawfile" => given.load(value)?.into(),
+                _ => Json::Array(
+                    documents(&given.load(value)?)
+                        .into_iter()
+                        .map(parse)
+                        .collect::<Result<_, _>>()?,
+                ),
+            };
+            named.set(name, value);
+        }
+    }
+    let environment = given.context.environment().into_iter();
+    let positional = given.words.iter().take(first_file(given)).skip(1);
+    let mut arguments = Json::object();
+    arguments.set("positional", Json::Array(positional.map(|word| Json::from(*word)).collect()));
+    arguments.set("named", named.clone());
+    named.set("ARGS", arguments);
+    named.set(
+        "ENV",
+        Json::Object(environment.map(|(name, text)| (name, Json::Str(text))).collect()),
+    );
+    named.set("__now", Json::Float(given.context.now().0 as f64 / 1e6));
+    Ok(named.fields().iter().map(|(name, value)| (format!("${name}"), value.clone())).collect())
 }
 
 fn parse_inputs(given: &Invocation<'_>, text: &str) -> Result<Vec<Json>, Done> {
@@ -153,13 +197,12 @@ fn compile(program: &str, variables: &[String]) -> Result<Filter<Data>, String> 
     })
 }
 
-fn show(given: &Invocation<'_>, value: &Json, out: &mut String) {
+fn show(given: &Invocation<'_>, value: &Json, indent: &str, out: &mut String) {
+    let layout = (!indent.is_empty()).then_some((indent, 0));
     match value {
         Json::Str(text) if given.has('r') || given.has('j') => out.push_str(text),
-        value if given.has('S') => {
-            print::write(&value.clone().sorted(), (!given.has('c')).then_some(0), out)
-        }
-        value => print::write(value, (!given.has('c')).then_some(0), out),
+        value if given.has('S') => print::write(&value.clone().sorted(), layout, out),
+        value => print::write(value, layout, out),
     }
     if !given.has('j') {
         out.push('\n');

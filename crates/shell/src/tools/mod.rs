@@ -21,13 +21,15 @@ mod text;
 pub use compare::unified;
 pub use escape::unescape;
 pub(crate) use escape::{Escapes, expand_escapes};
-pub use format::printf;
 pub(crate) use format::{Conversion, shell_quoted};
 pub use jq::documents;
 pub use sort::natural;
 
+use base::Instant;
+
 use crate::files::{MISSING, Why};
 use crate::getopt::{Options, supported};
+use crate::process::Env;
 
 /// The result of running a tool.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,6 +42,8 @@ pub struct Done {
     pub status: i32,
     /// Files to overwrite and their new contents, for `sed -i` and `sort -o`.
     pub files: Vec<(String, String)>,
+    /// A shell script to run afterward, for awk's `system()` and pipes.
+    pub script: String,
     /// Whether each input line was processed on its own, so that the tool can run on parts of a stream.
     pub is_per_line: bool,
 }
@@ -59,8 +63,8 @@ impl Done {
 /// A callback that reads a file. The name `-` is stdin.
 pub type Read<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// What a tool can ask a file system, beyond the contents of files.
-pub(crate) trait Directories {
+/// What a tool can ask the system, beyond the contents of files.
+pub(crate) trait Context {
     /// Returns the files below a directory, or `None` if the path isn't one.
     fn walk(&self, _path: &str) -> Option<Vec<String>> {
         None
@@ -69,9 +73,17 @@ pub(crate) trait Directories {
     fn error(&self, _path: &str) -> Why {
         MISSING
     }
+    /// Returns the environment variables.
+    fn environment(&self) -> Env {
+        Env::new()
+    }
+    /// Returns the current time.
+    fn now(&self) -> Instant {
+        Instant::START
+    }
 }
 
-impl Directories for () {}
+impl Context for () {}
 
 /// The maximum output of the tools that can print more than they read.
 const OUTPUT_BYTES_MAX: usize = 8 << 20;
@@ -104,7 +116,8 @@ const TOOLS: &[(&str, &str, Tool)] = &[
     (
         "jq",
         "r=raw-output c=compact-output e=exit-status n=null-input s=slurp j=join-output S=sort-keys \
-            C=color-output M=monochrome-output R=raw-input --arg:: --argjson:: --unbuffered",
+            C=color-output M=monochrome-output R=raw-input f=from-file --arg:: --argjson:: \
+            --slurpfile:: --rawfile:: --args --tab --indent: --unbuffered",
         jq::jq,
     ),
     ("md5sum", "c=check", dump::sum),
@@ -147,20 +160,19 @@ pub fn run(name: &str, args: &[&str], read: Read<'_>) -> Option<Done> {
     run_in(name, args, read, &())
 }
 
-/// Like [`run`], with access to directories.
+/// Like [`run`], with access to directories, the environment and the clock.
 pub(crate) fn run_in(
     name: &str,
     args: &[&str],
     read: Read<'_>,
-    directories: &dyn Directories,
+    context: &dyn Context,
 ) -> Option<Done> {
     let (name, spec, tool) = TOOLS.iter().find(|(known, ..)| *known == name)?;
     if args == ["--help"] {
         return Some(Done::ok(supported(name, spec)));
     }
     let options = Options::parse(name, spec, args).map_err(|why| Done::fail(why, 2));
-    let done =
-        options.and_then(|options| tool(&mut Invocation { name, options, read, directories }));
+    let done = options.and_then(|options| tool(&mut Invocation { name, options, read, context }));
     Some(done.unwrap_or_else(|failure| failure))
 }
 
@@ -169,7 +181,7 @@ struct Invocation<'a> {
     name: &'static str,
     options: Options<'a>,
     read: Read<'a>,
-    directories: &'a dyn Directories,
+    context: &'a dyn Context,
 }
 
 impl<'a> std::ops::Deref for Invocation<'a> {
@@ -207,7 +219,7 @@ impl<'a> Invocation<'a> {
 
     /// Returns the message for a file that can't be read.
     fn unreadable(&self, file: &str) -> String {
-        format!("{}: {file}: {}\n", self.name, self.directories.error(file))
+        format!("{}: {file}: {}\n", self.name, self.context.error(file))
     }
 
     /// Reads a file that an option names, such as a script.

@@ -143,6 +143,16 @@ fn awk_picks_fields_and_sums() {
         "",
         "awk: the program exceeded the simulator's limit on steps or size\n(2)",
     );
+    check(
+        "awk 'function f() { f() } BEGIN { f() }'",
+        "",
+        "awk: the program exceeded the simulator's limit on steps or size\n(2)",
+    );
+    check(
+        "awk 'BEGIN { \"date\" | getline now }'",
+        "",
+        "awk: reading from a command is not supported in the simulator\n(2)",
+    );
     check("awk '{print $1'", "a\n", "awk: unexpected end of program\n(2)");
 }
 

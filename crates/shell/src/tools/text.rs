@@ -240,7 +240,7 @@ pub(super) fn seq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     for i in 0..length {
         let number = zero_padded(&text(first + i * step), width);
         out += &match given.value('f') {
-            Some(format) => super::printf(format, || Some(number.clone())),
+            Some(format) => super::format::printf(format, &mut |_| number.clone()),
             None => number,
         };
         out += if i + 1 < length { separator } else { "\n" };

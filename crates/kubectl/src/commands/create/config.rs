@@ -7,6 +7,7 @@ use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, object, put};
+use crate::kustomize::generate::content_hash;
 
 /// Generates the object for `create configmap`.
 pub(super) fn config_map(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Json> {
@@ -55,6 +56,14 @@ pub(super) fn secret<'a>(
             made.set("type", "kubernetes.io/tls");
             Ok(made)
         }
+        "docker-registry" if args.has("from-file") => {
+            let mut made = plain("v1", "Secret", name()?);
+            for (_, value) in entries(cx, args)? {
+                made.entry("data").set(".dockerconfigjson", encoded(&value));
+            }
+            made.set("type", "kubernetes.io/dockerconfigjson");
+            Ok(made)
+        }
         "docker-registry" => {
             let mut made = plain("v1", "Secret", name()?);
             let part = |flag: &str| args.text(flag).unwrap_or("").to_string();
@@ -80,6 +89,18 @@ pub(super) fn secret<'a>(
         }
         _ => fail("must specify one of the secret types: docker-registry, generic, tls"),
     }
+}
+
+/// Appends a hash of a ConfigMap's or Secret's content to its name.
+pub(super) fn append_hash(made: &mut Json) {
+    let (kind, name) = (made.text("kind"), made.text("metadata.name"));
+    let data = if made.has("data") { made.look("data").clone() } else { Json::object() };
+    let mut fields = object([("data", data), ("kind", kind.into()), ("name", name.into())]);
+    if kind == "Secret" {
+        fields.set("type", made.text("type"));
+    }
+    let name = format!("{name}-{}", content_hash(fields));
+    put(made, "metadata.name", name);
 }
 
 fn entries(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<(String, String)>> {

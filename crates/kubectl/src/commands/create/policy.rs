@@ -10,6 +10,7 @@ use crate::failure::{Failure, Result, fail};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, object, put, texts};
 use crate::resource;
+use crate::text::output::{self, Format};
 
 /// `create quota NAME --hard=K=V,…`
 pub(super) fn quota(args: &Args, name: &str) -> Result<Json> {
@@ -197,6 +198,10 @@ pub(super) fn binding(args: &Args, name: &str, kind: &str) -> Result<Json> {
 
 /// `create token SERVICEACCOUNT`
 pub(super) fn token(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Outcome> {
+    if args.has("dry-run") {
+        return fail("unknown flag: --dry-run\nSee 'kubectl create token --help' for usage.");
+    }
+    let format = Format::of(args)?;
     let namespace = cx.place.namespace.clone();
     let path = resource::path(&resource::known("sa"), &namespace, name) + "/token";
     let mut request = object([
@@ -212,6 +217,9 @@ pub(super) fn token(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Outcome>
         put(&mut request, "spec.audiences", texts(audiences));
     }
     let answer = cx.post(&path, &request).map_err(|no| no.with_prefix("failed to create token"))?;
-    cx.print(&format!("{}\n", answer.text("status.token")));
+    cx.print(&match format.is_table() {
+        true => format!("{}\n", answer.text("status.token")),
+        false => output::changed(&format, &answer, "")?,
+    });
     Ok(Outcome::Done)
 }

@@ -83,6 +83,18 @@ fn every_flag_is_described() {
 }
 
 #[test]
+fn subcommands_accept_the_flags_that_their_help_shows() {
+    for (command, page) in pages() {
+        for flag in page.flags(command) {
+            let mut line = words(page.name).split_off(1);
+            line.push(format!("--{}=true", flag.long));
+            let args = Args::parse(command.name, command.flags, &line).unwrap();
+            assert!(commands::subcommands::check(&args).is_ok(), "{} --{}", page.name, flag.long);
+        }
+    }
+}
+
+#[test]
 fn every_example_parses() {
     for (command, page) in pages() {
         for example in page.lines("$ ") {

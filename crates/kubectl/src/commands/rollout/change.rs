@@ -10,6 +10,7 @@ use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, object};
 use crate::resource::{self, Target};
+use crate::text::output::{self, Format};
 
 pub(super) fn restart(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let now = Time::from(cx.now).to_string();
@@ -61,17 +62,19 @@ fn each(
     if args.words.is_empty() && !args.has_files() {
         return fail("required resource not specified");
     }
+    let format = Format::of(args)?;
+    let manager = args.text("field-manager").unwrap_or("kubectl-rollout");
     let mut failures = Vec::new();
     for target in named_or_all(cx, args)? {
         let name = target.name.as_deref().unwrap_or("");
         let path = resource::path(&target.kind, &cx.place.namespace, name);
         let outcome = cx.get(&path).and_then(|current| {
             let patch = change(&target, &current)?;
-            let path = resource::with_query(&path, &[("fieldManager", "kubectl-rollout")]);
+            let path = resource::with_query(&path, &[("fieldManager", manager)]);
             cx.patch(&path, STRATEGIC, &patch)
         });
-        match outcome {
-            Ok(_) => cx.print(&format!("{} {what}\n", target.kind.named(name))),
+        match outcome.and_then(|changed| output::changed(&format, &changed, what)) {
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }

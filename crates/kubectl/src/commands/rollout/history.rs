@@ -13,6 +13,7 @@ use crate::flags::Args;
 use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
 use crate::resource::{self, Target};
+use crate::text::output::{self, Format};
 use crate::text::tab::Tabs;
 
 const REVISION: &str = "deployment.kubernetes.io/revision";
@@ -35,6 +36,11 @@ struct Revision {
 pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.words.is_empty() && !args.has_files() {
         return fail("required resource not specified");
+    }
+    if args.has("output") {
+        return fail(
+            "--output is not supported for rollout history in the simulator; use --revision=N",
+        );
     }
     let wanted = args.int("revision")?.unwrap_or(0);
     let mut failures = Vec::new();
@@ -150,10 +156,18 @@ pub(super) fn undo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         return fail("required resource not specified");
     }
     let to = args.int("to-revision")?.unwrap_or(0);
-    let dry_run = DryRun::of(args)?;
+    let (format, dry_run) = (Format::of(args)?, DryRun::of(args)?);
     let mut failures = Vec::new();
     for target in named(cx, args)? {
-        match undo_one(cx, &target, to, dry_run) {
+        let printed = undo_one(cx, &target, to, dry_run).and_then(|text| {
+            if format.is_table() {
+                return Ok(text);
+            }
+            let (namespace, name) =
+                (cx.place.namespace.clone(), target.name.as_deref().unwrap_or(""));
+            output::changed(&format, &cx.object(&target.kind, &namespace, name)?, "")
+        });
+        match printed {
             Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }

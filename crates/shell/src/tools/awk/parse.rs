@@ -1,74 +1,30 @@
 //! Parses awk programs into syntax trees.
 
-use super::super::unescape;
+use super::builtins;
+use super::syntax::{Expr, Function, Print, Program, Redirection, Rule, Stmt, When};
+use super::value::leading_number;
 use crate::regex::Regex;
-
-pub struct Rule {
-    pub when: When,
-    pub body: Vec<Stmt>,
-}
-
-pub enum When {
-    Begin,
-    End,
-    Always,
-    If(Expr),
-    Range(Expr, Expr),
-}
-
-pub enum Stmt {
-    Print(Vec<Expr>),
-    Printf(Vec<Expr>),
-    Eval(Expr),
-    If(Expr, Vec<Stmt>, Vec<Stmt>),
-    /// A loop. `tested` is whether the condition is checked before the first iteration.
-    Loop {
-        first: Option<Expr>,
-        test: Option<Expr>,
-        next: Option<Expr>,
-        body: Vec<Stmt>,
-        tested: bool,
-    },
-    Each(String, String, Vec<Stmt>),
-    Delete(String, Vec<Expr>),
-    Next,
-    Break,
-    Continue,
-    Exit(Option<Expr>),
-}
-
-pub enum Expr {
-    Number(f64),
-    Text(String),
-    Pattern(Regex),
-    Var(String),
-    Field(Box<Expr>),
-    Item(String, Vec<Expr>),
-    In(Vec<Expr>, String),
-    Assign(Box<Expr>, char, Box<Expr>),
-    Step(Box<Expr>, f64, bool),
-    Not(Box<Expr>),
-    If(Box<Expr>, Box<Expr>, Box<Expr>),
-    And(Box<Expr>, Box<Expr>),
-    Or(Box<Expr>, Box<Expr>),
-    Join(Box<Expr>, Box<Expr>),
-    Sum(char, Box<Expr>, Box<Expr>),
-    Compare(&'static str, Box<Expr>, Box<Expr>),
-    Matches(Box<Expr>, Box<Expr>, bool),
-    Call(String, Vec<Expr>),
-}
+use crate::tools::unescape;
 
 type Parsed<T> = Result<T, String>;
 
 const DEPTH_MAX: usize = 60;
 
-pub fn program(text: &str) -> Parsed<Vec<Rule>> {
-    let mut parser = Parser { text, at: 0, depth: 0, in_print: false };
-    let mut rules = Vec::new();
+pub fn program(text: &str) -> Parsed<Program> {
+    let mut parser = Parser { text, ..Parser::default() };
+    let mut program = Program::default();
     loop {
         parser.lines();
         if parser.rest().is_empty() {
-            return Ok(rules);
+            return match parser.calls.iter().find(|name| !program.functions.contains_key(**name)) {
+                Some(name) => Err(format!("cmd. line:1: Call to undefined function '{name}'")),
+                None => Ok(program),
+            };
+        }
+        if parser.word("function") {
+            let name = parser.take_name()?;
+            program.functions.insert(name.into(), parser.function(name)?.into());
+            continue;
         }
         let when = if parser.word("BEGIN") {
             When::Begin
@@ -83,24 +39,26 @@ pub fn program(text: &str) -> Parsed<Vec<Rule>> {
         parser.space();
         let body = match parser.rest().starts_with('{') {
             true => parser.block()?,
-            false => vec![Stmt::Print(Vec::new())],
+            false => {
+                vec![Stmt::Print(Print { is_formatted: false, values: Vec::new(), target: None })]
+            }
         };
-        rules.push(Rule { when, body });
+        program.rules.push(Rule { when, body });
     }
 }
 
+#[derive(Default)]
 struct Parser<'a> {
     text: &'a str,
     at: usize,
     depth: usize,
     /// Whether the parser is inside `print`, where `>` is a redirection.
     in_print: bool,
+    /// The name and parameters of the function that is being parsed.
+    scope: (&'a str, Vec<&'a str>),
+    /// The user-defined functions that are called.
+    calls: Vec<&'a str>,
 }
-
-const FUNCTIONS: &[&str] = &[
-    "length", "substr", "split", "gsub", "sub", "toupper", "tolower", "index", "int", "sprintf",
-    "match", "sqrt",
-];
 
 impl<'a> Parser<'a> {
     fn rest(&self) -> &'a str {
@@ -161,6 +119,63 @@ impl<'a> Parser<'a> {
         fits
     }
 
+    /// Skips the newlines that may follow `,`, `&&`, `||` or a condition.
+    fn newlines(&mut self) {
+        while self.eat("\n") {}
+    }
+
+    /// Consumes an operator, and any newlines after it.
+    fn continues(&mut self, op: &str) -> bool {
+        let fits = self.eat(op);
+        if fits {
+            self.newlines();
+        }
+        fits
+    }
+
+    fn take_name(&mut self) -> Parsed<&'a str> {
+        let name = self.name();
+        self.at += name.len();
+        match self.rest().chars().next() {
+            _ if !name.is_empty() => Ok(name),
+            Some(found) => Err(format!("cmd. line:1: Unexpected token '{found}'")),
+            None => Err("unexpected end of program".into()),
+        }
+    }
+
+    /// Consumes the name of a variable or array.
+    fn variable(&mut self) -> Parsed<String> {
+        let name = self.take_name()?;
+        let (function, parameters) = &self.scope;
+        Ok(if parameters.contains(&name) { format!("{function}:{name}") } else { name.into() })
+    }
+
+    /// Parses one level of nesting.
+    fn nested<T>(&mut self, parse: fn(&mut Self) -> Parsed<T>) -> Parsed<T> {
+        if self.depth >= DEPTH_MAX {
+            return Err("program is nested too deeply".into());
+        }
+        self.depth += 1;
+        let parsed = parse(self);
+        self.depth -= 1;
+        parsed
+    }
+
+    fn function(&mut self, name: &'a str) -> Parsed<Function> {
+        self.need("(")?;
+        let mut names = Vec::new();
+        while !self.eat(")") {
+            names.push(self.take_name()?);
+            self.continues(",");
+        }
+        let parameters = names.iter().map(|parameter| format!("{name}:{parameter}")).collect();
+        self.scope = (name, names);
+        self.newlines();
+        let body = self.block()?;
+        self.scope = Default::default();
+        Ok(Function { parameters, body })
+    }
+
     fn block(&mut self) -> Parsed<Vec<Stmt>> {
         self.need("{")?;
         let mut body = Vec::new();
@@ -169,57 +184,36 @@ impl<'a> Parser<'a> {
             if self.eat("}") {
                 return Ok(body);
             }
-            body.push(self.stmt()?);
+            body.push(self.nested(Parser::stmt)?);
         }
     }
 
-    /// Parses a block or a single statement.
+    /// Parses a block, a single statement or an empty one.
     fn body(&mut self) -> Parsed<Vec<Stmt>> {
-        self.space();
-        while self.rest().starts_with('\n') {
-            self.at += 1;
-            self.space();
+        self.newlines();
+        match self.rest().chars().next() {
+            Some('{') => self.block(),
+            Some(';') => Ok(Vec::new()),
+            _ => Ok(vec![self.nested(Parser::stmt)?]),
         }
-        if self.rest().starts_with('{') { self.block() } else { Ok(vec![self.stmt()?]) }
+    }
+
+    fn parenthesized(&mut self) -> Parsed<Expr> {
+        self.need("(")?;
+        let value = self.expr()?;
+        self.need(")")?;
+        Ok(value)
     }
 
     fn stmt(&mut self) -> Parsed<Stmt> {
-        self.depth += 1;
-        if self.depth > DEPTH_MAX {
-            return Err("program is nested too deeply".into());
-        }
         let name = self.name();
         let start = self.at;
         self.at += name.len();
-        let stmt = match name {
-            "print" | "printf" => {
-                self.in_print = true;
-                let wrapped = self.eat("(") && self.closes_statement();
-                if !wrapped {
-                    self.at = start + name.len();
-                }
-                let mut values = Vec::new();
-                let empty = self.ends() || wrapped && self.eat(")");
-                if !empty {
-                    values.push(self.expr()?);
-                    while self.eat(",") {
-                        values.push(self.expr()?);
-                    }
-                    if wrapped {
-                        self.need(")")?;
-                    }
-                }
-                self.in_print = false;
-                if self.eat(">") || self.eat("|") {
-                    return Err("output redirection is not supported in the simulator".into());
-                }
-                if name == "print" { Stmt::Print(values) } else { Stmt::Printf(values) }
-            }
+        Ok(match name {
+            "print" | "printf" => Stmt::Print(self.print(name == "printf")?),
+            "system" => Stmt::System(self.parenthesized()?),
             "if" => {
-                self.need("(")?;
-                let test = self.expr()?;
-                self.need(")")?;
-                let yes = self.body()?;
+                let (test, yes) = (self.parenthesized()?, self.body()?);
                 let here = self.at;
                 self.lines();
                 if self.word("else") {
@@ -230,40 +224,58 @@ impl<'a> Parser<'a> {
                 }
             }
             "while" => {
-                self.need("(")?;
-                let test = Some(self.expr()?);
-                self.need(")")?;
+                let test = self.parenthesized()?;
                 Stmt::Loop { first: None, test, next: None, body: self.body()?, tested: true }
             }
             "do" => {
                 let body = self.body()?;
                 self.lines();
-                if !self.word("while") {
-                    return Err("'while' is missing".into());
-                }
-                self.need("(")?;
-                let test = Some(self.expr()?);
-                self.need(")")?;
+                self.need("while")?;
+                let test = self.parenthesized()?;
                 Stmt::Loop { first: None, test, next: None, body, tested: false }
             }
             "for" => self.each()?,
             "delete" => {
-                let array = self.name().to_string();
-                self.at += array.len();
+                let array = self.variable()?;
                 let key = if self.eat("[") { self.list("]")? } else { Vec::new() };
                 Stmt::Delete(array, key)
             }
             "next" => Stmt::Next,
+            "nextfile" => Stmt::NextFile,
             "break" => Stmt::Break,
             "continue" => Stmt::Continue,
             "exit" => Stmt::Exit(if self.ends() { None } else { Some(self.expr()?) }),
+            "return" => Stmt::Return(if self.ends() { None } else { Some(self.expr()?) }),
+            "" if self.rest().starts_with('{') => {
+                Stmt::If(Expr::Number(1.0), self.block()?, Vec::new())
+            }
             _ => {
                 self.at = start;
                 Stmt::Eval(self.expr()?)
             }
+        })
+    }
+
+    fn print(&mut self, is_formatted: bool) -> Parsed<Print> {
+        let start = self.at;
+        let mut values = Vec::new();
+        self.in_print = true;
+        if self.eat("(") && self.closes_statement() {
+            values = self.list(")")?;
+        } else {
+            self.at = start;
+            while values.is_empty() && !self.ends() || self.continues(",") {
+                values.push(self.expr()?);
+            }
+        }
+        let operators =
+            [(">>", Redirection::Append), (">", Redirection::Write), ("|", Redirection::Pipe)];
+        let target = match operators.into_iter().find(|(op, _)| self.eat(op)) {
+            Some((_, kind)) => Some((kind, self.joined()?)),
+            None => None,
         };
-        self.depth -= 1;
-        Ok(stmt)
+        self.in_print = false;
+        Ok(Print { is_formatted, values, target })
     }
 
     /// Returns whether the parenthesis just opened closes at the end of the statement, as in
@@ -279,7 +291,7 @@ impl<'a> Parser<'a> {
             }
             if depth == 0 {
                 let after = self.rest()[at + 1..].trim_start_matches([' ', '\t']);
-                return after.is_empty() || after.starts_with(['\n', ';', '}']);
+                return after.is_empty() || after.starts_with(['\n', ';', '}', '>', '|', '#']);
             }
             before = c;
         }
@@ -294,11 +306,10 @@ impl<'a> Parser<'a> {
     fn each(&mut self) -> Parsed<Stmt> {
         self.need("(")?;
         let here = self.at;
-        let name = self.name().to_string();
-        self.at += name.len();
-        if !name.is_empty() && self.word("in") {
-            let array = self.name().to_string();
-            self.at += array.len();
+        if let Ok(name) = self.variable()
+            && self.word("in")
+        {
+            let array = self.variable()?;
             if self.eat(")") {
                 return Ok(Stmt::Each(name, array, self.body()?));
             }
@@ -313,6 +324,7 @@ impl<'a> Parser<'a> {
             Ok(Some(value))
         };
         let (first, test, next) = (part(";")?, part(";")?, part(")")?);
+        let test = test.unwrap_or(Expr::Number(1.0));
         Ok(Stmt::Loop { first, test, next, body: self.body()?, tested: true })
     }
 
@@ -324,7 +336,7 @@ impl<'a> Parser<'a> {
         let outer = std::mem::take(&mut self.in_print);
         loop {
             values.push(self.expr()?);
-            if !self.eat(",") {
+            if !self.continues(",") {
                 self.need(end)?;
                 self.in_print = outer;
                 return Ok(values);
@@ -333,13 +345,11 @@ impl<'a> Parser<'a> {
     }
 
     fn expr(&mut self) -> Parsed<Expr> {
-        self.depth += 1;
-        if self.depth > DEPTH_MAX {
-            return Err("expression is nested too deeply".into());
+        let value = self.nested(Parser::choice)?;
+        if !self.in_print && self.eat("|") {
+            return Err("reading from a command is not supported in the simulator".into());
         }
-        let value = self.choice();
-        self.depth -= 1;
-        value
+        Ok(value)
     }
 
     fn choice(&mut self) -> Parsed<Expr> {
@@ -365,7 +375,7 @@ impl<'a> Parser<'a> {
 
     fn either(&mut self) -> Parsed<Expr> {
         let mut left = self.both()?;
-        while self.eat("||") {
+        while self.continues("||") {
             left = Expr::Or(Box::new(left), Box::new(self.both()?));
         }
         Ok(left)
@@ -373,7 +383,7 @@ impl<'a> Parser<'a> {
 
     fn both(&mut self) -> Parsed<Expr> {
         let mut left = self.compared()?;
-        while self.eat("&&") {
+        while self.continues("&&") {
             left = Expr::And(Box::new(left), Box::new(self.compared()?));
         }
         Ok(left)
@@ -394,9 +404,7 @@ impl<'a> Parser<'a> {
             }
         }
         if self.word("in") {
-            let array = self.name().to_string();
-            self.at += array.len();
-            return Ok(Expr::In(vec![left], array));
+            return Ok(Expr::In(vec![left], self.variable()?));
         }
         Ok(left)
     }
@@ -408,7 +416,7 @@ impl<'a> Parser<'a> {
             let begins = self
                 .rest()
                 .starts_with(|c: char| c.is_ascii_alphanumeric() || "\"$(_.".contains(c));
-            if !begins || self.name() == "in" {
+            if !begins || matches!(self.name(), "in" | "else") {
                 return Ok(left);
             }
             left = Expr::Join(Box::new(left), Box::new(self.sum()?));
@@ -442,12 +450,14 @@ impl<'a> Parser<'a> {
             }
         }
         if self.eat("!") {
-            return Ok(Expr::Not(Box::new(self.signed()?)));
+            return Ok(Expr::Not(Box::new(self.nested(Parser::signed)?)));
         }
-        if self.eat("-") {
-            return Ok(Expr::Sum('-', Box::new(Expr::Number(0.0)), Box::new(self.signed()?)));
+        for (text, op) in [("-", '-'), ("+", '+')] {
+            if self.eat(text) {
+                let operand = self.nested(Parser::signed)?;
+                return Ok(Expr::Sum(op, Box::new(Expr::Number(0.0)), Box::new(operand)));
+            }
         }
-        self.eat("+");
         let left = self.atom()?;
         for (op, by) in [("++", 1.0), ("--", -1.0)] {
             if self.eat(op) {
@@ -457,7 +467,7 @@ impl<'a> Parser<'a> {
         self.space();
         if self.rest().starts_with('^') && !self.rest().starts_with("^=") {
             self.at += 1;
-            return Ok(Expr::Sum('^', Box::new(left), Box::new(self.signed()?)));
+            return Ok(Expr::Sum('^', Box::new(left), Box::new(self.nested(Parser::signed)?)));
         }
         Ok(left)
     }
@@ -469,9 +479,9 @@ impl<'a> Parser<'a> {
             return Err("unexpected end of program".into());
         };
         if first.is_ascii_digit() || first == '.' {
-            let long = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
-            self.at += long;
-            return rest[..long].parse().map(Expr::Number).map_err(|_| "a bad number".into());
+            let (number, length) = leading_number(rest).ok_or("invalid number")?;
+            self.at += length;
+            return Ok(Expr::Number(number));
         }
         if first == '"' || first == '/' {
             let text = self.until(first)?;
@@ -481,35 +491,44 @@ impl<'a> Parser<'a> {
             };
         }
         if self.eat("$") {
-            self.depth += 1;
-            if self.depth > DEPTH_MAX {
-                return Err("expression is nested too deeply".into());
-            }
-            let number = if self.eat("-") { Expr::Number(0.0) } else { self.atom()? };
-            self.depth -= 1;
+            let is_unary = self.rest().starts_with(['+', '-']);
+            let number = self.nested(if is_unary { Parser::signed } else { Parser::atom })?;
             return Ok(Expr::Field(Box::new(number)));
         }
         if self.eat("(") {
             let mut values = self.list(")")?;
             if values.len() > 1 && self.word("in") {
-                let array = self.name().to_string();
-                self.at += array.len();
-                return Ok(Expr::In(values, array));
+                return Ok(Expr::In(values, self.variable()?));
             }
             return values.pop().ok_or_else(|| "an empty bracket".into());
         }
-        let name = self.name().to_string();
-        if name.is_empty() {
-            return Err(format!("cmd. line:1: Unexpected token '{first}'"));
+        self.named()
+    }
+
+    /// Parses a call, `getline`, a variable or an array element.
+    fn named(&mut self) -> Parsed<Expr> {
+        let name = self.name();
+        let is_call = self.rest()[name.len()..].starts_with('(');
+        if name == "system" {
+            return Err("the status of system() is not available in the simulator".into());
         }
-        self.at += name.len();
-        if FUNCTIONS.contains(&name.as_str()) {
+        if self.word("getline") {
+            let has_target = !self.name().is_empty() || self.rest().starts_with('$');
+            let target = has_target.then(|| self.nested(Parser::atom)).transpose()?;
+            let file = self.eat("<").then(|| self.nested(Parser::atom)).transpose()?;
+            return Ok(Expr::Getline(target.map(Box::new), file.map(Box::new)));
+        }
+        let is_builtin = builtins::NAMES.split(' ').any(|known| known == name);
+        if is_builtin || is_call {
+            self.at += name.len();
             let args = if self.eat("(") { self.list(")")? } else { Vec::new() };
-            return Ok(Expr::Call(name, args));
+            if is_builtin {
+                return Ok(Expr::Builtin(name.into(), args));
+            }
+            self.calls.push(name);
+            return Ok(Expr::Call(name.into(), args));
         }
-        if self.rest().starts_with('(') {
-            return Err(format!("cmd. line:1: Call to undefined function '{name}'"));
-        }
+        let name = self.variable()?;
         if self.rest().starts_with('[') {
             self.at += 1;
             return Ok(Expr::Item(name, self.list("]")?));
@@ -517,12 +536,13 @@ impl<'a> Parser<'a> {
         Ok(Expr::Var(name))
     }
 
+    /// Consumes a string or pattern that starts and ends with `end`.
     fn until(&mut self, end: char) -> Parsed<String> {
-        let mut out = String::new();
+        let (mut out, mut in_brackets) = (String::new(), false);
         let mut chars = self.rest().char_indices().skip(1);
         while let Some((at, c)) = chars.next() {
             match c {
-                c if c == end => {
+                c if c == end && !in_brackets => {
                     self.at += at + 1;
                     return Ok(out);
                 }
@@ -531,7 +551,10 @@ impl<'a> Parser<'a> {
                     Some((_, c)) => out.extend(['\\', c]),
                     None => break,
                 },
-                c => out.push(c),
+                c => {
+                    in_brackets = end == '/' && (c == '[' || in_brackets && c != ']');
+                    out.push(c);
+                }
             }
         }
         Err("unterminated string or pattern".into())

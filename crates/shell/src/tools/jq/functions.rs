@@ -8,7 +8,7 @@ use jaq_core::native::{Fun, bome, v};
 use jaq_core::{Bind, Cv, Exn, Native, RunPtr, ValXs};
 
 use super::value::Value;
-use super::{limits, operations as ops, print};
+use super::{dates, limits, operations as ops, print};
 use crate::regex::Regex;
 
 pub(super) type Data = JustLut<Value>;
@@ -32,7 +32,7 @@ pub(super) fn definitions<'s>() -> Vec<Def<&'s str>> {
 
 /// Returns the built-in functions that are written in Rust. The first one with a given name and arity wins.
 pub(super) fn natives() -> impl Iterator<Item = Fun<Data>> {
-    let functions: [(&str, usize, RunPtr<Data>); 23] = [
+    let functions: [(&str, usize, RunPtr<Data>); 27] = [
         ("!step", 0, |cv| match limits::spend(limits::STEP_COST) {
             true => box_once(Ok(cv.1)),
             false => box_once(Err(Exn::halt(5))),
@@ -50,6 +50,10 @@ pub(super) fn natives() -> impl Iterator<Item = Fun<Data>> {
                 root.ok_or_else(|| ops::error(input, "number required"))
             })
         }),
+        ("gmtime", 0, |cv| nullary(cv, dates::gmtime)),
+        ("mktime", 0, |cv| nullary(cv, dates::mktime)),
+        ("strftime", 1, |cv| unary(cv, dates::strftime)),
+        ("strptime", 1, |cv| unary(cv, dates::strptime)),
         ("tojson", 0, |cv| nullary(cv, |input| Ok(print::compact(input).into()))),
         ("fromjson", 0, |cv| {
             nullary(cv, |input| {

@@ -7,15 +7,15 @@ use super::operations::{abbreviate, error};
 /// Printing stops once the output is longer than this.
 pub(super) const OUTPUT_BYTES_MAX: usize = 16 << 20;
 
-/// Appends a value, indented by `level`, or on one line if `level` is `None`.
-pub(super) fn write(value: &Json, level: Option<usize>, out: &mut String) {
-    let line = |level: Option<usize>, out: &mut String| {
-        if let Some(level) = level.filter(|_| out.len() <= OUTPUT_BYTES_MAX) {
+/// Appends a value, on one line if `level` is `None`. Otherwise, it has the indentation and the depth.
+pub(super) fn write(value: &Json, level: Option<(&str, usize)>, out: &mut String) {
+    let line = |level: Option<(&str, usize)>, out: &mut String| {
+        if let Some((indent, depth)) = level.filter(|_| out.len() <= OUTPUT_BYTES_MAX) {
             out.push('\n');
-            out.extend(std::iter::repeat_n("  ", level));
+            out.extend(std::iter::repeat_n(indent, depth));
         }
     };
-    let inner = level.map(|level| level + 1);
+    let inner = level.map(|(indent, depth)| (indent, depth + 1));
     match value {
         _ if out.len() > OUTPUT_BYTES_MAX => {}
         Json::Float(number) if number.is_nan() => *out += "null",
