@@ -17,7 +17,7 @@ const REPLAY_TAIL: Duration = Duration::secs(60);
 /// Arguments of `orrery run`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Scenario file, lesson file or Markdown script (.md). Optional if the --replay file includes
+    /// Scenario file, lesson file, Kubernetes manifests or Markdown script (.md). Optional if the --replay file includes
     /// its scenario.
     #[arg(required_unless_present = "replay")]
     file: Option<PathBuf>,
@@ -46,6 +46,29 @@ pub fn read_scenario(path: &Path) -> Result<Scenario> {
     Scenario::parse(&text).map_err(|error| anyhow::anyhow!("{}: {error}", path.display()))
 }
 
+/// Reads a scenario file, or Kubernetes manifests to apply to a default cluster.
+fn read_input(path: &Path) -> Result<Scenario> {
+    let text = crate::files::text_of(path)?;
+    let field = |value: &Json, name| value.get(name).and_then(Json::as_str).map(str::to_string);
+    let is_object = |value: &Json| {
+        field(value, "apiVersion").is_some_and(|version| !version.starts_with("orrery"))
+            && field(value, "kind").is_some_and(|kind| kind != "Scenario" && kind != "Lesson")
+    };
+    let first = manifest::documents(&text).next();
+    match first {
+        Some(Ok(document)) if is_object(&document.value) => {
+            Ok(Scenario::bare(Default::default(), 1, text.as_str().into()))
+        }
+        _ => read_scenario(path),
+    }
+}
+
+fn print_assumptions(assumptions: &[String]) {
+    for assumption in assumptions {
+        eprintln!("assumed: {assumption}");
+    }
+}
+
 /// Runs the scenario and prints the final state. Exits with code 1 if a check fails.
 pub fn main(args: Args) -> Result<ExitCode> {
     let is_script = |path: &&PathBuf| crate::files::has_extension(path, &["md", "markdown"]);
@@ -58,7 +81,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
     };
     let (embedded, seen) = Report::read(&text);
     let scenario = match (&args.file, embedded) {
-        (Some(path), _) => read_scenario(path)?,
+        (Some(path), _) => read_input(path)?,
         (None, Some(embedded)) => {
             Scenario::parse(&embedded).map_err(|e| anyhow!("the scenario in the log: {e}"))?
         }
@@ -85,9 +108,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
         Output::Table => print!("{}", outcome.table),
     }
     eprintln!("trace {:016x} at {}", outcome.trace, outcome.at);
-    for assumption in &outcome.assumptions {
-        eprintln!("assumed: {assumption}");
-    }
+    print_assumptions(&outcome.assumptions);
     for failed in &outcome.failed {
         eprintln!("check failed: {failed}");
     }
@@ -119,6 +140,7 @@ fn play(path: &Path) -> Result<ExitCode> {
         Script::parse(&name, &written).map_err(|error| anyhow!("{}: {error}", path.display()))?;
     let played = script.play().map_err(|why| anyhow!("{why}"))?;
     print!("{}", played.text);
+    print_assumptions(&scenario::assumptions(&played.cluster));
     if played.text == written {
         return Ok(ExitCode::SUCCESS);
     }

@@ -50,7 +50,7 @@ pub use import::{ImportedCluster, copy};
 pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
 pub use markdown::blocks;
 pub use names::{Names, places};
-pub use outcome::{HistoryRecorder, Outcome, run};
+pub use outcome::{HistoryRecorder, Outcome, assumptions, run};
 pub use read::{Invalid, Problem, distance};
 pub use record::Recorder;
 pub use report::{Report, Seen};

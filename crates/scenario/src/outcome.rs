@@ -70,7 +70,7 @@ pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcom
 }
 
 /// Returns the cluster's assumptions, each as `Kind namespace/name: message`.
-fn assumptions(cluster: &Cluster) -> Vec<String> {
+pub fn assumptions(cluster: &Cluster) -> Vec<String> {
     let all = cluster.server().assumptions().into_iter();
     all.map(|one| format!("{} {}: {}", one.kind.kind, one.key, one.message)).collect()
 }

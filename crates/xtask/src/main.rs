@@ -115,7 +115,7 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "golden",
-        options: "[DIR] [--show N] [--speed X] [--seed N] [--etcd N] [--kubectl FILE]",
+        options: "[DIR] [--show N] [--speed X] [--seed N] [--etcd N] [--kubectl FILE] [--server FILE]",
         about: "replay recorded runs of a real cluster against `orrery serve`",
         run: golden::run,
     },
@@ -127,7 +127,7 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "tour",
-        options: "[--show N] [--kubectl FILE]",
+        options: "[FILE] [--show N] [--kubectl FILE] [--server FILE]",
         about: "compare the output of the real and the simulated kubectl",
         run: tour::run,
     },

@@ -3,7 +3,7 @@
 //!
 //! The commands are in `tests/tour.md`. Random names, times and addresses are masked on both sides.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
@@ -25,7 +25,7 @@ struct Turn {
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let (mut show, mut script) = (20, process::root().join("tests/tour.md"));
     let mut settings = Settings {
-        binary: process::target_dir().join("debug/orrery"),
+        binary: PathBuf::new(),
         kubectl: "kubectl".to_owned(),
         port: 7291,
         speed: 20.0,
@@ -39,11 +39,15 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
         match arg {
             Long("show") => show = args.value()?.parse()?,
             Long("kubectl") => settings.kubectl = args.value()?.string()?,
+            Long("server") => settings.binary = args.value()?.into(),
             Value(path) => script = path.into(),
             other => return Err(other.unexpected().into()),
         }
     }
-    process::run(&mut process::cargo(["build", "-p", "orrery"]))?;
+    if settings.binary.as_os_str().is_empty() {
+        process::run(&mut process::cargo(["build", "-p", "orrery"]))?;
+        settings.binary = process::target_dir().join("debug/orrery");
+    }
     let ours = process::command(&settings.binary).arg("run").arg(&script).output()?;
     let ours = turns(&String::from_utf8_lossy(&ours.stdout));
     let server = Server::start(&settings, 3, "tour")?;

@@ -79,3 +79,38 @@ fn older_names_are_hidden_aliases() {
     let help = stdout("lesson --help") + &stdout("lesson students --help");
     assert!(!help.contains("pupils") && !help.contains("during"), "{help}");
 }
+
+#[test]
+fn run_reports_assumptions_for_manifests_and_scripts() {
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\n\
+               spec: {containers: [{name: app, image: example.com/shop:1}]}\n";
+    let script = "```console\n$ kubectl run shop --image=example.com/shop:1\npod/shop created\n$ run 20s\n```\n";
+    for (name, text) in [("pod.yaml", pod), ("script.md", script)] {
+        let dir = directory("assumptions", name, text);
+        let output = orrery(&format!("run {name}")).current_dir(dir).output().unwrap();
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "{name}: {errors}");
+        assert!(
+            errors.contains("assumed: Pod default/shop: The simulator doesn't run"),
+            "{errors}"
+        );
+        assert!(!String::from_utf8_lossy(&output.stdout).contains("assumed:"));
+    }
+}
+
+fn check_script(name: &str) {
+    let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
+    let output = orrery(&format!("run {name}")).current_dir(&dir).output().unwrap();
+    let expected = std::fs::read_to_string(dir.join(name)).unwrap();
+    assert_eq!(String::from_utf8_lossy(&output.stdout), expected);
+}
+
+#[test]
+fn kubectl_flags_have_their_effect_or_fail() {
+    check_script("flags.md");
+}
+
+#[test]
+fn programs_follow_their_source_and_options() {
+    check_script("programs.md");
+}
