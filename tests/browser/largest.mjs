@@ -6,7 +6,7 @@ import { open, press, type } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const SCENARIO = new URL("../../crates/session/src/largest.yaml", import.meta.url);
+const SCENARIO = new URL("../../content/data/largest.yaml", import.meta.url);
 /** The number of Deployments in the scenario. */
 const DEPLOYMENTS = 300;
 const FULL_SIZE = "5000/150000";

@@ -7,13 +7,14 @@
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 
 /// Files that are loaded lazily, because only commands and the editor read them.
-pub const LATER: [&str; 10] = [
+pub const LATER: [&str; 11] = [
     "charts.txt",
     "component-flags.txt",
     "elsewhere.txt",
     "examples.txt",
     "fields.txt",
     "kubectl-help.txt",
+    "largest.yaml",
     "nginx.txt",
     "orbit-cafe.yaml",
     "templates.yaml",

@@ -249,11 +249,6 @@ impl Cluster {
         self.outside.get_mut(&id).map(std::mem::take).unwrap_or_default()
     }
 
-    /// Discards the events of all external watches.
-    pub fn discard_watched(&mut self) {
-        self.outside.clear();
-    }
-
     /// Returns the number of conntrack entries on all nodes.
     pub fn tracked_connections(&self) -> usize {
         self.memories.tracked()

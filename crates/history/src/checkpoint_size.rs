@@ -14,8 +14,8 @@ const CONNECTION_BYTES: usize = 300;
 const CACHE_BYTES_PER_WRITE: usize = 30;
 const CACHE_BYTES_MAX: usize = 6_000_000;
 /// etcd keeps replaced versions until it compacts them, and Events until they expire.
-const REPLACED_BYTES_PER_WRITE: usize = 150;
-const REPLACED_BYTES_MAX: usize = 300_000;
+const REPLACED_BYTES_PER_WRITE: usize = 200;
+const REPLACED_BYTES_MAX: usize = 400_000;
 /// The writes that an object typically takes to reach its steady state.
 const WRITES_PER_OBJECT: usize = 3;
 

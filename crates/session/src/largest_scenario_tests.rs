@@ -7,7 +7,7 @@ use scenario::Scenario;
 
 use crate::host_tests::{Page, running};
 
-const LARGEST: &str = include_str!("largest.yaml");
+const LARGEST: &str = include_str!("../../../content/data/largest.yaml");
 
 /// Opens the scenario with 10 nodes and one team, whose ten Deployments have `replicas` Pods each.
 fn open(replicas: u32) -> Page {

@@ -121,7 +121,7 @@ impl Run {
                 let manifests = DEFAULT.find("\nmanifests:").map_or("", |at| &DEFAULT[at..]);
                 Run::file(&format!("{}{manifests}", file.trim_end()))
             }
-            Start::Largest => Run::file(include_str!("largest.yaml")),
+            Start::Largest => Run::file(assets::text("largest.yaml")),
             Start::Lesson(name) => Run::lesson(name, 1),
             Start::Pupil { lesson, name } => Run::for_student(lesson, name),
             Start::File(text) => Run::file(text),
