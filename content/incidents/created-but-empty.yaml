@@ -45,7 +45,7 @@ steps:
     why: "Ready: {readyReplicas} of {size.all}."
   hints:
   - {after: 60s, text: "A Deployment doesn't create Pods directly. What does, and where would it report an error?"}
-  - {after: 120s, text: "Read the events in `kubectl describe replicaset`{run}."}
+  - {after: 120s, text: "Read the events in `kubectl describe replicaset --show-events`{run}."}
   - {after: 180s, text: "The Pod template has `serviceAccountName: {account}`, and that ServiceAccount doesn't exist: `kubectl create serviceaccount {account}`. The next retry can take a few minutes."}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: "{size.more}"}}}
     text: More replicas won't help, because each Pod is rejected for the same reason. Scale back to {size.all}.

@@ -186,7 +186,7 @@ steps:
     why: The db Pod isn't ready.
   hints:
   - {after: 60s, text: "The fourth Pod isn't Pending: it was never created. What can limit the Pods in one namespace?"}
-  - {after: 120s, text: "Read the events in `kubectl describe replicaset -n shop-dev`{run}, then compare Used and Hard in `kubectl describe quota -n shop-dev`{run}."}
+  - {after: 120s, text: "Read the events in `kubectl describe replicaset -n shop-dev --show-events`{run}, then compare Used and Hard in `kubectl describe quota -n shop-dev`{run}."}
   - {after: 180s, text: "One value in the ResourceQuota's `spec.hard` is used up. Raise it: `kubectl edit quota room -n shop-dev`{run}. The next retry can take a few minutes."}
   - when: {expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop-dev}, spec: {replicas: 0}}}
     text: That frees some quota, but it stops the other team's database. Scale `db` back to 1.

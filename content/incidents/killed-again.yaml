@@ -64,6 +64,9 @@ steps:
     text: The Pod is gone. No controller manages it, so it won't be recreated.
   solution:
   - "kubectl patch pod {app} --subresource=resize -p '{\"spec\":{\"containers\":[{\"name\":\"{app}\",\"resources\":{\"limits\":{\"memory\":\"{memory.enough}\"}}}]}}'"
+  alternatives:
+  - - |-
+      kubectl patch pod {app} --subresource=resize --type=json -p '[{"op": "replace", "path": "/spec/containers/0/resources/limits/memory", "value": "2Gi"}]'
   wrong:
   - {run: "kubectl delete pod {app} --wait=false", failed: true}
 next: |

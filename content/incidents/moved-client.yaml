@@ -67,6 +67,12 @@ steps:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: "{app}", namespace: "{space}"}, spec: {type: ClusterIP}}}
     text: "The name resolves now, but a selector matches Pods only in the Service's own namespace."
   solution: ["kubectl create service externalname {app} -n {space} --external-name={app}.default.svc.cluster.local"]
+  alternatives:
+  - - apply: |
+        apiVersion: v1
+        kind: Service
+        metadata: {name: {app}, namespace: {space}}
+        spec: {type: ExternalName, externalName: {app}.default.svc.cluster.local.}
   wrong:
   - {run: "kubectl create service clusterip {app} -n {space} --tcp=80", hint: The name resolves}
 next: |

@@ -83,6 +83,12 @@ steps:
             - {name: {helper}, image: "nginx:1.27", restartPolicy: Always}
             containers:
             - {name: {job}, image: "busybox:1.36", command: [sh, -c, "sleep 5; echo done"]}
+  alternatives:
+  - - |-
+      kubectl create -f job.yaml --dry-run=client -o json | jq '.spec.template.spec |= (
+        .initContainers = [.containers[] | select(.name == "{helper}") | .restartPolicy = "Always"]
+        | .containers |= map(select(.name != "{helper}")))' > sidecar.json
+    - kubectl replace --force -f sidecar.json
   wrong:
   - {run: "kubectl delete pod -l job-name={job} --wait=false", hint: A new Pod behaves}
 next: |

@@ -53,6 +53,8 @@ steps:
     text: The site responds from more than one Pod
     why: "{good} of {times} requests succeeded."
   hints:
+  - when: {history: {event: Deleted, kind: Pod}}
+    text: If the site still doesn't respond, new Pods won't help. The cause is in the Deployment or the Service.
   - {after: 60s, text: "Are the Pods ready? Does the Service have endpoints? Do they have the right port?"}
   - {after: 120s, text: "Start with `{spot.look}`{run}."}
   - {after: 180s, text: "Check three fields in `kubectl get deployment,service {app} -o yaml`{run}: `image` must be `nginx:1.27`, the Service's `selector` must match the Pod labels, and `targetPort` must be 80."}
@@ -63,6 +65,8 @@ steps:
   - - kubectl set image deployment/{app} site=nginx:1.27
     - kubectl delete service {app}
     - kubectl expose deployment {app} --port=80
+  wrong:
+  - {run: kubectl delete pods --all --wait=false, hint: If the site still}
 next: |
   **Cause:** one of three values was wrong. The site had the image `{spot.image}`, the selector `tier={spot.tier}` and `targetPort`
   {spot.port}. It needed `nginx:1.27`, `tier=front` and 80.

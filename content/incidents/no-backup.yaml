@@ -102,6 +102,13 @@ steps:
               image: busybox:1.36
               command: [sh, -c, "echo copying; ls {path} || exit 1"]
               volumeMounts: [{name: backups, mountPath: {path}}]
+  alternatives:
+  - - kubectl apply -f storage.yaml
+    - |-
+      kubectl create -f job.yaml --dry-run=client -o json | jq '.spec.template.spec |= (
+        .volumes = [{name: "data", persistentVolumeClaim: {claimName: "backups"}}]
+        | .containers[0].volumeMounts = [{name: "data", mountPath: "{path}/"}])' > fixed.json
+    - kubectl replace --force -f fixed.json
   wrong:
   - {run: "kubectl patch job {job} -p '{\"spec\":{\"backoffLimit\":9}}'", hint: A Job that has failed}
   - run: |-

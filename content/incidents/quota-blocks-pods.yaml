@@ -62,7 +62,7 @@ steps:
     why: The ResourceQuota cost-control was changed or deleted.
   hints:
   - {after: 60s, text: "The missing Pods aren't even Pending. Which controller creates them, and where would it report an error?"}
-  - {after: 120s, text: "Read the `FailedCreate` events in `kubectl describe replicaset -l app={app}`{run}, then `kubectl describe quota`{run}."}
+  - {after: 120s, text: "Read the `FailedCreate` events in `kubectl describe replicaset -l app={app} --show-events`{run}, then `kubectl describe quota`{run}."}
   - {after: 180s, text: "The quota counts `{quota.key}`, so every new container must set it under `resources`. Use `kubectl set resources deployment {app}`, or create a LimitRange with defaults."}
   - when: {expect: {apiVersion: v1, kind: ResourceQuota, metadata: {name: cost-control}}, atLeast: 0, atMost: 0}
     text: "Deleting the quota removes the cost controls. Restore it: `kubectl create quota cost-control --hard={quota.key}={quota.hard}`"

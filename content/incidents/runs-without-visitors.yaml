@@ -52,6 +52,8 @@ steps:
     when: {expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}"}}, atLeast: 0, atMost: 0}
     text: The Pod is gone. No controller manages it, so it won't be recreated.
   solution: ["kubectl create configmap {map.name} --from-literal={map.key}=yes"]
+  alternatives:
+  - ["echo yes > {map.key}", "kubectl create configmap {map.name} --from-file={map.key}"]
   wrong:
   - {run: "kubectl delete pod {app} --wait=false --grace-period=1", failed: true}
 next: |

@@ -107,7 +107,7 @@ steps:
     why: The Pods that do the check still depend on it.
   hints:
   - {after: 60s, text: "Which controller creates the Pods, and what does it report? `kubectl get events`{run}"}
-  - {after: 120s, text: "The webhook's Service has no endpoints. Why not? `kubectl describe replicaset -n security`{run}"}
+  - {after: 120s, text: "The webhook's Service has no endpoints. Why not? `kubectl describe replicaset -n security --show-events`{run}"}
   - {after: 180s, text: "The webhook has to approve its own Pod. Exclude its namespace with a `namespaceSelector`: `kubectl edit validatingwebhookconfiguration {hook}`{run}. Controllers retry with a growing delay, so give them time."}
   - when: {script: "kubectl get validatingwebhookconfiguration {hook} -o yaml | grep -q 'failurePolicy: Ignore'"}
     text: "`Ignore` ends the outage, but lets unchecked images in whenever the webhook is down."

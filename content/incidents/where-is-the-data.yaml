@@ -88,6 +88,8 @@ steps:
     when: {expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: "data-{app}-{size.less}"}}, atLeast: 0, atMost: 0}
     text: "You deleted the PVC of {app}-{size.less}, so a new Pod would get an empty volume. The old PersistentVolume is retained, but it would have to be bound again by hand."
   solution: ["kubectl scale statefulset {app} --replicas={size.all}"]
+  alternatives:
+  - ["kubectl get statefulset {app} -o json | jq '.spec.replicas = {size.all}' | kubectl replace -f -"]
   wrong:
   - {run: "kubectl delete pvc data-{app}-{size.less} --wait=false", failed: true}
 next: |

@@ -128,7 +128,8 @@ steps:
   text: |
     # Reject a Deployment with one replica
 
-    RBAC decides who can create a Deployment, but not what's in it. For that, write a **ValidatingAdmissionPolicy** in **CEL**:
+    RBAC decides who can create a Deployment, but not what's in it. For that, write a **ValidatingAdmissionPolicy**.
+    Its rules are in **CEL**, the Common Expression Language:
 
     ```yaml
     kind: ValidatingAdmissionPolicy
@@ -165,19 +166,24 @@ steps:
   solution: [kubectl apply -f policy.yaml]
   quiz:
     ask: A Deployment with one replica existed before the policy. What happens to it?
-    options: [It's scaled to two replicas., It's deleted., It keeps running until an update is rejected.]
+    options: [It's scaled up to two replicas right away., It's deleted as a violation of the policy., It keeps running with one replica.]
     answer: 2
     explain:
     - A validating policy accepts or rejects a request, and never changes an object.
     - Admission checks requests. It doesn't look at objects that are already stored.
-    - The policy matches updates too, so the next change has to satisfy it.
+    - Admission doesn't affect stored objects. The policy matches updates too, so the next change has to satisfy it.
 - name: write
   text: |
     # Your turn: ban the latest tag
 
     Add a validation to `policy.yaml` that rejects a Deployment if any of its containers has an image that ends with `:latest`.
 
-    Strings have functions such as `endsWith`, and `list.all(x, condition)` is true if the condition holds for every item.
+    An expression follows the same field path as the manifest. You need these parts of CEL:
+
+    - `NAME.endsWith('text')` tests the end of a string.
+    - `LIST.all(x, CONDITION)` is true if the condition holds for every item `x`.
+    - `!` negates a condition.
+
     Edit the file with `nano policy.yaml`{run}, apply it, and test it:
 
     - `kubectl create deployment test -n shop --image=nginx:latest --replicas=2 --dry-run=server`{run}
@@ -195,7 +201,9 @@ steps:
   hints:
   - when: {script: "kubectl get validatingadmissionpolicy deployment-rules -o yaml | grep -qF 'containers[0]'"}
     text: That checks only the first container. Use `all` to check every one.
-  - {after: 120s, text: "The containers are in `object.spec.template.spec.containers`. `!` negates a condition."}
+  - when: {script: "kubectl get validatingadmissionpolicy deployment-rules -o yaml | grep -qF object.spec.containers"}
+    text: A Deployment has no `spec.containers`, so the expression fails and rejects every request. Where is its Pod spec?
+  - {after: 120s, text: "The containers are in `object.spec.template.spec.containers`. The expression must be true for a Deployment that's allowed."}
   solution:
   - apply: |
       apiVersion: admissionregistration.k8s.io/v1
@@ -216,6 +224,8 @@ steps:
   wrong:
   - run: "sed \"s/>= 2/>= 2 \\&\\& !object.spec.template.spec.containers[0].image.endsWith(':latest')/\" policy.yaml | kubectl apply -f -"
     hint: That checks only
+  - run: "sed \"s/>= 2/>= 2 \\&\\& object.spec.containers.all(c, !c.image.endsWith(':latest'))/\" policy.yaml | kubectl apply -f -"
+    hint: A Deployment has no
 - name: mutate
   text: |
     # Change an object on its way in
@@ -276,8 +286,15 @@ steps:
     text: New Pods in shop fail because the webhook is down
     why: The webhook isn't configured, or still responds.
   hints:
+  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: scanner, namespace: security}, spec: {replicas: 0}}}
+    after: 30s
+    text: The scanner is down. If new Pods are still accepted, apply `webhook.yaml`, because nothing calls the scanner without it.
   - {after: 90s, text: "`kubectl scale` takes `--replicas` and a namespace."}
   solution: [kubectl apply -f webhook.yaml, kubectl scale deployment scanner -n security --replicas=0]
+  alternatives:
+  - [kubectl apply -f webhook.yaml, kubectl delete deployment scanner -n security]
+  wrong:
+  - {run: kubectl scale deployment scanner -n security --replicas=0, hint: The scanner is down}
   quiz:
     ask: Why can the scanner's own Pod still be created?
     options: [Controllers skip admission., The namespaceSelector leaves out its namespace., Webhooks never apply to their own Pods.]

@@ -248,6 +248,8 @@ steps:
     - `kubectl get pods -l app=cache -o wide`{run}
 
     One Pod stays Pending. Find out why, and get all five running. They should still avoid each other where possible.
+    A `preferred…` rule has different fields than a `required…` one, so look them up with
+    `kubectl explain pod.spec.affinity.podAntiAffinity --recursive`{run}.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cache}, status: {readyReplicas: 5, updatedReplicas: 5, replicas: 5}}
     hold: 2s

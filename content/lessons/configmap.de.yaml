@@ -196,7 +196,7 @@ steps:
 
     - `kubectl apply -f cafe.yaml`{run}
 
-    Öffne den Tab **Browser**, rufe `http://cafe` auf und schalte **Auto-Reload** ein. Setze in der ConfigMap `cafe` den Wert von
+    Öffne den Tab **Browser**, rufe `http://cafe` auf und lass **Auto-Reload** eingeschaltet. Setze in der ConfigMap `cafe` den Wert von
     `notice` auf `Free refills` und den von `greeting` auf `Good evening`. Beobachte die Seite dann eine Minute lang.
 
     Nur eine der beiden Änderungen erscheint von selbst. Bring auch die andere auf die Seite.

@@ -489,7 +489,7 @@ steps:
 
     - `kubectl apply -f cafe.yaml`{run}
 
-    Open the **Browser** tab, go to `http://cafe`, and turn on **Auto-reload**. In the ConfigMap `cafe`, set `notice` to
+    Open the **Browser** tab, go to `http://cafe`, and leave **Auto-reload** on. In the ConfigMap `cafe`, set `notice` to
     `Free refills` and `greeting` to `Good evening`. Then watch the page for a minute.
 
     Only one of the two changes appears by itself. Get the other one onto the page too.

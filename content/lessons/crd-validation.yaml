@@ -76,7 +76,7 @@ steps:
 
     1. Only these values are allowed.
     2. Defaults are filled in before validation.
-    3. A CEL expression. `self` is the value where the rule is declared, here `spec`.
+    3. An expression in CEL, the Common Expression Language. `self` is the value where the rule is declared, here `spec`.
 
     Create the definition, and then try to create a Database:
 

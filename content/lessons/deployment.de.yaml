@@ -186,7 +186,7 @@ steps:
 
     - `kubectl apply -f cafe.yaml`{run}
 
-    Öffne den Tab **Browser**, rufe `http://cafe` auf und schalte **Auto-Reload** ein. Aktualisiere dann das Deployment auf
+    Öffne den Tab **Browser**, rufe `http://cafe` auf und lass **Auto-Reload** eingeschaltet. Aktualisiere dann das Deployment auf
     `orbit-cafe/web:2.0` und wechsle zurück zum Tab **Browser**.
 
     Bis zum Ende des Rollouts wechselt die Seite zwischen beiden Designs, weil alte und neue Pods gleichzeitig Anfragen beantworten.

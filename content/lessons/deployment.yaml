@@ -422,7 +422,7 @@ steps:
 
     - `kubectl apply -f cafe.yaml`{run}
 
-    Open the **Browser** tab, go to `http://cafe`, and turn on **Auto-reload**. Then update the Deployment to
+    Open the **Browser** tab, go to `http://cafe`, and leave **Auto-reload** on. Then update the Deployment to
     `orbit-cafe/web:2.0`, and switch back to the **Browser** tab.
 
     The page alternates between the two designs until the rollout ends, because old and new Pods serve requests side by side.

@@ -183,9 +183,15 @@ steps:
     text: You sent a request from the client Pod
     why: Run curl in the client Pod with a web Pod's IP address.
   hints:
+  - when: {ran: curl 10.244}
+    text: A Pod IP is meant for traffic inside the cluster. Run curl in the `client` Pod, with `kubectl exec`.
   - {after: 90s, text: "Replace `POD_IP` with a value from the IP column. It starts with 10.244."}
   solution:
   - "kubectl exec client -- curl -s $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}')"
+  alternatives:
+  - ["kubectl exec pod/client -- curl http://$(kubectl get pods -l app=web -o jsonpath='{.items[1].status.podIP}')/"]
+  wrong:
+  - {run: curl -s -m 2 10.244.0.2, hint: A Pod IP is meant}
   quiz:
     ask: Which source address does the web Pod see?
     options: [The IP of the client's node, The IP of the client Pod itself, The cluster IP of the Service]
@@ -415,6 +421,8 @@ steps:
   solution:
   - kubectl scale deployment coredns -n kube-system --replicas=0
   - kubectl scale deployment coredns -n kube-system --replicas=2
+  alternatives:
+  - [kubectl scale deployment coredns -n kube-system --replicas=0, kubectl scale deployment coredns -n kube-system --replicas=1]
   wrong:
   - {run: kubectl scale deployment coredns -n kube-system --replicas=0, hint: kubectl doesn't depend}
 next: |

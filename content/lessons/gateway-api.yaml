@@ -220,7 +220,8 @@ steps:
     ```
 
     1. The GatewayClass, which plays the role of an IngressClass.
-    2. Each **listener** accepts one protocol on one port.
+    2. Each **listener** accepts one protocol on one port. Its `allowedRoutes.namespaces.from` field says which namespaces
+       can attach routes: `Same` by default, `All`, or those that match a `Selector`.
 
     Apply it, and wait for an ADDRESS and for PROGRAMMED to be True:
 

@@ -145,7 +145,8 @@ steps:
   text: |
     # Break it on purpose
 
-    Upgrade to an image tag that doesn't exist. `--reuse-values` keeps the release's other values:
+    Upgrade to an image tag that doesn't exist, with the letter O instead of a zero. `--reuse-values` keeps the release's
+    other values:
 
     - `helm upgrade cafe orrery/orbit-cafe --reuse-values --set web.tag=2.O`{run}
 
@@ -165,7 +166,7 @@ steps:
     options:
     - The API server accepted all of its objects.
     - The Pods of the previous revision still run.
-    - Helm hasn't refreshed the status of it yet.
+    - Helm hasn't checked the release again yet.
     answer: 0
     explain:
     - By default, Helm doesn't wait for Pods. With --wait, this upgrade would time out and be marked as failed.
@@ -181,8 +182,8 @@ steps:
     - `helm history cafe`{run}
     - `kubectl get secrets -l owner=helm`{run}
 
-    Use Helm to return the release to its last working revision. `kubectl rollout undo` would fix only the Deployment,
-    and leave the wrong tag in the release's values.
+    Roll the release back to its last working revision. `helm --help`{run} lists the subcommands. `kubectl rollout undo`
+    would fix only the Deployment, and leave the wrong tag in the release's values.
 
     Afterward, look at the history again, and run the chart's own test with `helm test cafe`{run}.
   checks:
@@ -198,9 +199,17 @@ steps:
     text: Three Pods run orbit-cafe/web:2.0 again
     why: "Up-to-date Pods: {updatedReplicas} of 3."
   hints:
-  - {after: 60s, text: "`helm --help`{run} lists the subcommands."}
+  - when: {script: "helm status cafe | grep 'DESCRIPTION: Rollback to [12]'"}
+    text: "That revision is older than your upgrade to 2.0.0. Find the last working one in `helm history cafe`{run}, and name it."
+  - when: {script: "helm get values cafe | grep 2.O && kubectl get deployment cafe -o wide | grep web:2.0"}
+    text: The Deployment is fixed, but the release still has the wrong tag, so the next upgrade would bring it back. Use Helm.
   - {after: 120s, text: "`helm rollback` takes the release's name and a revision. Without one, it uses the previous revision."}
   solution: [helm rollback cafe]
+  alternatives:
+  - [helm rollback cafe 3 --wait]
+  wrong:
+  - {run: helm rollback cafe 2, hint: That revision is older}
+  - {run: kubectl rollout undo deployment cafe, hint: The Deployment is fixed}
   quiz:
     ask: A release is at revision 4, and you roll it back to revision 3. Which revision is deployed now?
     options: [Revision 3, Revision 4, Revision 5]
@@ -227,8 +236,9 @@ steps:
 
     - `helm template lunch ./menu --set replicas=2`{run}
 
-    The output ignores the `replicas` value. Find out why, and fix the chart. Then install it as the release `lunch`,
-    with two replicas.
+    The output ignores the `replicas` value. Open the template with `nano menu/templates/deployment.yaml`{run}, and fix it.
+    Then install the chart from its directory as the release `lunch`, with two replicas. Don't click **Apply**: a template
+    isn't a manifest until Helm renders it.
   checks:
   - script: "helm template lunch ~/menu --set replicas=7 | grep 'replicas: 7'"
     text: The chart uses the replicas value
@@ -241,11 +251,24 @@ steps:
     text: The lunch release has two ready Pods
     why: "Ready Pods: {readyReplicas} of 2."
   hints:
-  - {after: 90s, text: "Where does the template get its replica count from? Open it with `nano menu/templates/deployment.yaml`{run}"}
+  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: lunch}, spec: {replicas: 1}}}
+    text: "The release exists, with one replica. Once the template uses the value, pass it to `helm upgrade`."
+  - when: {script: "helm template lunch ~/menu --set replicas=7 | grep 'replicas: 2'"}
+    text: The template now always renders two replicas. Make it refer to the value instead.
+  - {after: 90s, text: "Where does the template get its replica count from?"}
   - {after: 180s, text: "A value has an effect only where a template refers to it, as the `image` line does with `.Values`."}
   solution:
   - "sed -i 's/replicas: 1/replicas: {{ .Values.replicas }}/' menu/templates/deployment.yaml"
   - helm install lunch ./menu --set replicas=2
+  alternatives:
+  - - helm install lunch ./menu
+    - "sed -i 's/replicas: 1/replicas: {{ .Values.replicas | default 1 }}/' menu/templates/deployment.yaml"
+    - "sed -i 's/replicas: 1/replicas: 2/' menu/values.yaml"
+    - helm upgrade lunch ./menu
+  wrong:
+  - {run: helm install lunch ./menu --set replicas=2, hint: The release exists}
+  - run: "sed -i 's/replicas: 1/replicas: 2/' menu/templates/deployment.yaml && helm install lunch ./menu"
+    hint: The template now always
 next: |
   # Recap
 

@@ -242,6 +242,8 @@ steps:
     text: shop.example responds with 200
     why: No controller is serving this Ingress yet.
   hints:
+  - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: shop}, spec: {ingressClassName: ingress-nginx}}}
+    text: "`ingress-nginx` is the controller. `ingressClassName` takes the NAME of its IngressClass."
   - {after: 60s, text: "Is there an IngressClass named `traefik`?"}
   - {after: 120s, text: "Set `spec.ingressClassName` to `nginx`, and apply the file."}
   solution:
@@ -260,6 +262,10 @@ steps:
               pathType: Prefix
               backend:
                 service: {name: web, port: {number: 80}}
+  alternatives:
+  - [kubectl delete ingress shop, "sed /ingressClassName/d shop.yaml | kubectl apply -f -"]
+  wrong:
+  - {run: "sed s/traefik/ingress-nginx/ shop.yaml | kubectl apply -f -", hint: "`ingress-nginx` is"}
 - name: path
   text: |
     # Your turn: route a path

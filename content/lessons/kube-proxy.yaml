@@ -255,7 +255,9 @@ steps:
     # Your turn: restore the Service
 
     Two things are wrong now. Fix both, so that every request from the client succeeds and both remaining `web` Pods
-    receive traffic. You can start components from the **Break something** menu.
+    receive traffic. This button fixes one of them:
+
+    - `Plug in kube-proxy on node-1`{do}
   checks:
   - request: {get: "http://web/", from: app=client, times: 16, distinctPods: 2}
     text: Every request succeeds, on two Pods

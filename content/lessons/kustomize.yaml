@@ -209,6 +209,8 @@ steps:
   solution:
   - sed -i s/debug/trace/ dev/kustomization.yaml
   - kubectl apply -k dev
+  alternatives:
+  - [sed -i s/debug/trace/ dev/kustomization.yaml, "kubectl kustomize dev | kubectl apply -f -"]
   wrong:
   - {run: "sed -i s/info/trace/ base/kustomization.yaml; kubectl apply -k dev", hint: You changed the base}
   quiz:
@@ -226,7 +228,8 @@ steps:
   text: |
     # Your turn: write the prod overlay
 
-    Complete the overlay with `nano prod/kustomization.yaml`{run} and apply it, without changing the base. Production needs:
+    Complete the overlay with `nano prod/kustomization.yaml`{run}, without changing the base. Apply it with
+    `kubectl apply -k`, because the Editor's **Apply** button takes only plain manifests. Production needs:
 
     - the `prod` namespace
     - three replicas of `nginx:1.27`

@@ -249,7 +249,7 @@ steps:
   hints:
   - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: web}}, spec: {containers: [{image: "nginxinc/nginx-unprivileged:1.27", ports: [{containerPort: 80}]}]}}}
     text: "The new image starts. Which port does the Service's `targetPort: http` refer to?"
-  - {after: 60s, text: "What does the kubelet report? `kubectl describe pod -l app=web`{run}"}
+  - {after: 60s, text: "What does the kubelet report? `kubectl describe pod -l app=web --show-events`{run}"}
   - {after: 180s, text: "Setting `runAsUser` isn't enough, because this image needs root to write its cache. Change `image` and `containerPort`."}
   solution:
   - apply: |
@@ -490,7 +490,9 @@ steps:
   hints:
   - when: {expect: {apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: baseline}}}}
     text: "That weakens the policy for the whole namespace. Restore it, and fix the Pod template instead."
-  - {after: 60s, text: "`enforce` applies to Pods, not Deployments. Which controller creates them? `kubectl describe replicaset -n shop`{run}"}
+  - when: {expect: {apiVersion: v1, kind: Pod, metadata: {namespace: shop}, status: {containerStatuses: [{state: {waiting: {reason: CreateContainerConfigError}}}]}}}
+    text: The new Pod is admitted, but its image runs as root, and `runAsNonRoot` only checks the user. Which field from step 1 sets it?
+  - {after: 60s, text: "`enforce` applies to Pods, not Deployments. Which controller creates them? `kubectl describe replicaset -n shop --show-events`{run}"}
   - {after: 180s, text: "The event lists four required settings. You can put all of them in the container's `securityContext`. Add a `runAsUser`, too."}
   solution:
   - apply: |
@@ -544,6 +546,10 @@ steps:
               securityContext: {runAsNonRoot: true, runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
   wrong:
   - {run: "kubectl label namespace shop pod-security.kubernetes.io/enforce=baseline --overwrite", hint: That weakens}
+  - run: |-
+      echo '        securityContext: {runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, seccompProfile: {type: RuntimeDefault}}' >> api.yaml
+      kubectl apply -f api.yaml
+    hint: The new Pod is admitted
 next: |
   # Recap
 

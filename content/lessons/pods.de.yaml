@@ -204,7 +204,7 @@ next: |
 
   1. `Init:0/1`: Lies die Logs des Init-Containers mit `kubectl logs POD -c CONTAINER`.
   2. `CrashLoopBackOff`: Lies die Logs des vorigen Containers mit `--previous`.
-  3. Alles andere: Lies die Events in `kubectl describe pod POD`.
+  3. Alles andere: Lies die Events in `kubectl describe pod POD`. Standardmäßig erscheinen sie nur, wenn du ein einzelnes Objekt angibst.
 
   In der Kubernetes-Dokumentation (auf Englisch):
 

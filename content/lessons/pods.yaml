@@ -441,7 +441,7 @@ next: |
 
   1. `Init:0/1`: read the init container's logs with `kubectl logs POD -c CONTAINER`.
   2. `CrashLoopBackOff`: read the previous container's logs with `--previous`.
-  3. Anything else: read the Events in `kubectl describe pod POD`.
+  3. Anything else: read the Events in `kubectl describe pod POD`. By default, they appear only if you describe a single object.
 
   In the Kubernetes documentation:
 

@@ -512,7 +512,7 @@ steps:
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: api}, spec: {template: {spec: {containers: [{readinessProbe: null}]}}}}}
     text: Without a readiness probe, the Pod gets traffic whether it works or not. Put the probe back and correct it.
-  - {after: 60s, text: "Is the Pod ready? If not, what do its events say? `kubectl describe pod -l app=api`{run}"}
+  - {after: 60s, text: "Is the Pod ready? If not, what do its events say? `kubectl describe pod -l app=api --show-events`{run}"}
   - {after: 120s, text: "A 404 means that the port is right. Which path does the application serve? `kubectl logs deploy/api | head`{run}"}
   - {after: 200s, text: "Correct `readinessProbe.httpGet.path` with `nano api.yaml`{run}"}
   solution:

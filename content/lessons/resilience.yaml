@@ -184,7 +184,8 @@ steps:
     # Roll out without losing requests
 
     Two findings come from the rolling update drill. The API has no ready Pod for several seconds, because of its update
-    strategy. The frontend loses only a few requests: the kubelet sends SIGTERM before kube-proxy has updated every node.
+    strategy. The frontend always has one, but still loses requests: the kubelet sends SIGTERM before kube-proxy has updated
+    every node.
 
     A **preStop hook** delays SIGTERM, so the container keeps serving until no node routes to it:
 
@@ -196,21 +197,21 @@ steps:
           sleep: {seconds: 5}
     ```
 
-    Change `cafe.yaml` so that **both** Deployments roll out without a failed request. Click **Run again** to check, then apply
-    the file. One finding can hide another, so test after every change.
+    Change `cafe.yaml` so that **both** Deployments roll out without a failed request. To check, go back to the **Diagram**
+    tab and click **Run again**. One finding can hide another, so test after every change. Then apply the file.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe-api}, spec: {strategy: {type: RollingUpdate}}}
     text: cafe-api keeps old Pods until new ones are ready
     why: Its strategy still stops all Pods first.
-  - script: kubectl get deployment cafe -o jsonpath='{.spec.template.spec.containers[0].lifecycle.preStop}' | grep -q sleep
+  - script: kubectl get deployment cafe -o jsonpath='{.spec.template.spec.containers[0].lifecycle.preStop}' | grep -q 'sleep[^0-9]*[1-9]'
     text: The cafe Pods sleep in a preStop hook
     why: The applied Pod template has no sleep in lifecycle.preStop.
-  - script: kubectl get deployment cafe-api -o jsonpath='{.spec.template.spec.containers[0].lifecycle.preStop}' | grep -q sleep
+  - script: kubectl get deployment cafe-api -o jsonpath='{.spec.template.spec.containers[0].lifecycle.preStop}' | grep -q 'sleep[^0-9]*[1-9]'
     text: The cafe-api Pods sleep in a preStop hook
     why: The applied Pod template has no sleep in lifecycle.preStop.
   hints:
   - {after: 90s, text: "Select the finding for `cafe-api`. Which field does its cause name?"}
-  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe-api}, spec: {strategy: {type: RollingUpdate}}}}
+  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe-api}, spec: {strategy: {type: RollingUpdate}, template: {spec: {containers: [{name: api, lifecycle: null}]}}}}}
     text: The outage is gone. Run the test again, because the API now loses requests for the same reason as the frontend.
   solution:
   - apply: |
@@ -273,6 +274,14 @@ steps:
               lifecycle:
                 preStop:
                   sleep: {seconds: 5}
+  alternatives:
+  - - |-
+      sed -i '/strategy:/d; /type: Recreate/d; s/^        image: .*/&\n        lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}/' cafe.yaml
+    - kubectl apply -f cafe.yaml
+  wrong:
+  - run: |-
+      sed 's/Recreate/RollingUpdate/; s/web:1.0/&\n        lifecycle: {preStop: {sleep: {seconds: 5}}}/' cafe.yaml | kubectl apply -f -
+    hint: The outage is gone
 - name: nodes
   text: |
     # Survive the loss of a node
@@ -296,20 +305,22 @@ steps:
     1. Don't count nodes that are cordoned or unreachable.
     2. Count each revision separately, so that a rollout ends evenly spread.
 
-    Run at least two frontend Pods, spread over zones, and apply the file.
+    Run at least two frontend Pods with such a constraint, and apply the file.
   checks:
   - expect:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: cafe}
-      spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone}]}}}
+      spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {}}]}}}
     text: The frontend is spread over zones
-    why: Its Pod template has no constraint for topology.kubernetes.io/zone.
+    why: Its Pod template has no constraint for topology.kubernetes.io/zone with a labelSelector.
   - request: {get: "http://cafe/healthz", times: 24, distinctPods: 2}
     hold: 15s
     text: At least two frontend Pods receive traffic
     why: "Pods receiving traffic: {pods} of 2."
   hints:
+  - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, spec: {replicas: 2, template: {spec: {topologySpreadConstraints: null}}}}}
+    text: The scheduler prefers to spread replicas, but without a constraint it may still put both in one zone.
   - {after: 90s, text: "You need two changes in the `cafe` Deployment: one in `spec`, and one in `spec.template.spec`."}
   - {after: 180s, text: "Select the node failure finding, and click **Open fix in editor** to see a verified change."}
   solution:
@@ -347,6 +358,20 @@ steps:
               lifecycle:
                 preStop:
                   sleep: {seconds: 5}
+  alternatives:
+  - - |-
+      kubectl patch deployment cafe -p '
+      spec:
+        replicas: 3
+        template:
+          spec:
+            topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: topology.kubernetes.io/zone
+              whenUnsatisfiable: DoNotSchedule
+              labelSelector: {matchExpressions: [{key: app, operator: In, values: [cafe]}]}'
+  wrong:
+  - {run: kubectl scale deployment cafe --replicas=2, hint: The scheduler prefers}
 - name: config
   text: |
     # Make configuration changes take effect
@@ -362,14 +387,14 @@ steps:
   - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe-v1}, immutable: true}
     text: An immutable ConfigMap named cafe-v1 exists
     why: There is no such ConfigMap, or it can still be edited.
-  - expect:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: cafe}
-      spec: {template: {spec: {containers: [{name: web, envFrom: [{configMapRef: {name: cafe-v1}}]}]}}}
+  - script: |
+      kubectl get deployment cafe -o json | jq -e '.spec.template.spec.containers[0]
+        | [.envFrom[]?.configMapRef.name, .env[]?.valueFrom.configMapKeyRef.name] - [null] | unique == ["cafe-v1"]'
     text: The frontend uses it
-    why: Its envFrom still names another ConfigMap.
+    why: Its Pod template doesn't refer to cafe-v1, or still refers to another ConfigMap.
   hints:
+  - when: {script: "kubectl get configmap cafe-v1 && ! kubectl get deployment cafe -o yaml | grep cafe-v1"}
+    text: "`cafe-v1` exists, but the Deployment doesn't refer to it yet."
   - {after: 90s, text: "The name appears twice in `cafe.yaml`: in the ConfigMap, and under `envFrom`."}
   solution:
   - apply: |
@@ -414,23 +439,38 @@ steps:
               lifecycle:
                 preStop:
                   sleep: {seconds: 5}
+  alternatives:
+  - - apply: |
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: cafe-v1}
+        immutable: true
+        data: {GREETING: Fresh coffee}
+    - "kubectl get deployment cafe -o json | jq 'del(.spec.template.spec.containers[0].envFrom)' | kubectl replace -f -"
+    - kubectl set env deployment/cafe --from=configmap/cafe-v1
+  wrong:
+  - run: "kubectl get configmap cafe -o json | jq '.metadata = {name: \"cafe-v1\"} | .immutable = true' | kubectl create -f -"
+    hint: "`cafe-v1` exists"
 - name: drain
   text: |
     # Your turn: pass every drill
 
     Run the test again. One finding is left, and it would stop every node upgrade. Find its cause and fix it. The API must still
-    have a **PodDisruptionBudget** that keeps one Pod available.
+    have a **PodDisruptionBudget** that keeps at least one Pod available.
 
     When the test reports no findings, apply the file. Then do it for real: drain `node-1` and `node-2`, one after the other, and
     uncordon each afterward. Leave `node-3` alone, because it runs the database.
   checks:
-  - expect: {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: cafe-api}, status: {desiredHealthy: 1, disruptionsAllowed: 1}}
-    text: The API's budget allows one eviction
-    why: It must keep one Pod available and let the other go.
+  - script: kubectl get pdb cafe-api -o json | jq -e '.status | .desiredHealthy >= 1 and .disruptionsAllowed >= 1'
+    text: The API's budget allows an eviction
+    why: The budget must keep at least one Pod available, and let another be evicted.
   - ran: kubectl drain node-1
     text: You drained node-1
   - ran: kubectl drain node-2
     text: You drained node-2
+  - history: {event: Deleted, kind: Pod, selector: app=cafe-api}
+    text: A drain moved an API Pod
+    why: No API Pod has been evicted yet.
   - expect: {apiVersion: v1, kind: Node, spec: {unschedulable: null}}
     atLeast: 3
     keep: true
@@ -442,7 +482,9 @@ steps:
     why: "{good} of {times} requests succeeded."
   hints:
   - {after: 90s, text: "Compare the budget with the number of replicas: `kubectl get pdb`{run}"}
-  - {after: 180s, text: "`kubectl drain` needs `--ignore-daemonsets`. `kubectl uncordon` lets a node take Pods again."}
+  - when: {expect: {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: cafe-api}}, atLeast: 0, atMost: 0}
+    text: Without a budget, two drains at once could evict both API Pods. Create it again, with a limit that allows an eviction.
+  - {after: 180s, text: "`kubectl drain NODE` evicts a node's Pods, and `kubectl uncordon NODE` lets it take Pods again."}
   solution:
   - apply: |
       apiVersion: policy/v1
@@ -455,6 +497,14 @@ steps:
           matchLabels: {app: cafe-api}
   - kubectl drain node-1 --ignore-daemonsets && kubectl uncordon node-1
   - kubectl drain node-2 --ignore-daemonsets && kubectl uncordon node-2
+  alternatives:
+  - - kubectl delete pdb cafe-api
+    - kubectl create pdb cafe-api --selector=app=cafe-api --max-unavailable=50%
+    - kubectl drain node-2 && kubectl uncordon node-2
+    - kubectl drain node-1 && kubectl uncordon node-1
+  wrong:
+  - run: kubectl delete pdb cafe-api && for node in node-1 node-2; do kubectl drain $node; kubectl uncordon $node; done
+    hint: Without a budget
 next: |
   # Recap
 

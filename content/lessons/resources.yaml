@@ -373,7 +373,7 @@ steps:
 
     - `kubectl get pods -o custom-columns=NAME:.metadata.name,QOS:.status.qosClass`{run}
 
-    Start a file with `nano cache.yaml`{run}, and create a Guaranteed Pod named `cache` that runs `redis:7.4` with a quarter of a
+    Start a file with `nano guaranteed.yaml`{run}, and create a Guaranteed Pod named `cache` that runs `redis:7.4` with a quarter of a
     core and 256Mi of memory. A Pod's QoS class can't change, so delete the Pod before a second attempt.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: cache}, spec: {containers: [{image: "redis:7.4", resources: {requests: {cpu: 250m, memory: 256Mi}}}]}, status: {phase: Running}}
@@ -442,7 +442,7 @@ steps:
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: mailer}, spec: {template: {spec: {containers: [{resources: {requests: {cpu: null}}}]}}}}}
     text: You removed the CPU request. Put it back with the value that its author meant.
-  - {after: 60s, text: "Which resource is insufficient, and how much of it does the Pod request? `kubectl describe pod -l app=mailer`{run}"}
+  - {after: 60s, text: "Which resource is insufficient, and how much of it does the Pod request? `kubectl describe pod -l app=mailer --show-events`{run}"}
   - {after: 150s, text: "A CPU value without a suffix means whole cores. Correct it with `nano mailer.yaml`{run}"}
   solution:
   - apply: |

@@ -279,7 +279,7 @@ steps:
     - `kubectl exec deploy/client -- sh -c 'for i in $(seq 25); do wget -qO- web | grep Version; sleep 1; done'`{run}
     - `kubectl rollout status deployment web`{run}
 
-    To see this and later releases as a user would, open the **Browser** tab, go to `http://web`, and turn on **Auto-reload**.
+    To see this and later releases as a user would, open the **Browser** tab, go to `http://web`, and leave **Auto-reload** on.
   predict: {ask: "Which component decides when the next old Pod is removed?", pick: part, answer: kube-controller-manager}
   checks:
   - expect:
@@ -461,7 +461,8 @@ steps:
     connections are split roughly by their numbers of Pods.
 
     The `cart` Service has four Pods, from `cart-stable.yaml`. Add a Deployment named `cart-canary` that runs
-    `gcr.io/google-samples/hello-app:2.0` and gets about 25% of the traffic. Keep four Pods in total.
+    `gcr.io/google-samples/hello-app:2.0` and gets about 25% of the traffic. Keep four Pods in total. Each connection
+    goes to a random Pod, so your count won't be exactly 10 of 40.
 
     - `kubectl exec deploy/client -- sh -c 'for i in $(seq 40); do wget -qO- cart | grep Version; done' | sort | uniq -c`{run}
   checks:

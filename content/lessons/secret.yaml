@@ -139,7 +139,7 @@ steps:
   hints:
   - when: {expect: {apiVersion: v1, kind: Pod, spec: {containers: [{env: [{value: s3cret}]}]}}}
     text: "That puts the password in the Pod spec as plain text. Use `secretKeyRef` instead."
-  - {after: 60s, text: "What do the Pod's events report? `kubectl describe pod -l app=cart`{run}"}
+  - {after: 60s, text: "What do the Pod's events report? `kubectl describe pod -l app=cart --show-events`{run}"}
   - {after: 120s, text: "Compare each `secretKeyRef.key` with the keys in `kubectl describe secret db-login`{run}"}
   solution:
   - apply: |
@@ -368,8 +368,14 @@ steps:
     - `kubectl apply -f billing.yaml`{run}
     - `kubectl describe pod -l app=billing`{run}
 
-    The kubelet needs an **image pull Secret**, of type `kubernetes.io/dockerconfigjson`. A Pod lists such Secrets by
-    name in `spec.imagePullSecrets`.
+    The kubelet needs an **image pull Secret**, of type `kubernetes.io/dockerconfigjson`. `kubectl create secret docker-registry`
+    creates one, and a Pod refers to it like this:
+
+    ```
+    spec:
+      imagePullSecrets:
+      - name: SECRET
+    ```
 
     Get `billing` running. The registry is `registry.example.com`, the user is `shop`, and the password is `pull-me`.
     (The simulator checks that you have credentials for the registry, but not the password.)

@@ -88,6 +88,7 @@ steps:
     - Verbindungen auf Port 8000 annehmen und an die `web`-Pods weiterleiten
 
     Zwei Angaben fehlen dir noch: das Label der Pods und der Port, auf dem nginx lauscht. Finde sie mit kubectl heraus.
+    Um deinen Service im Diagramm zu sehen, wähle ihn in der Liste neben dem Titel des Diagramms aus.
 
     Teste deinen Service mit einer Anfrage aus dem Pod `client`:
 
@@ -112,6 +113,7 @@ steps:
   checks:
   - {text: Der Selector von storefront passt auf keinen Pod, why: Der Selector ist noch nicht app=website.}
   hints:
+  - Dieses Label hängt am Service selbst. Der Selector steht unter `spec`.
   - Ändere im Editor den Wert unter `spec.selector` und klicke auf **Anwenden**.
   quiz:
     ask: Was passiert, wenn der Selector eines Service auf keinen Pod passt?
@@ -230,7 +232,7 @@ steps:
     - `kubectl apply -f cafe.yaml`{run}
 
     Gib ihr einen Service namens `cafe`, der Verbindungen auf Port 80 annimmt. Öffne dann den Tab **Browser**, rufe `http://cafe`
-    auf und schalte **Auto-Reload** ein. Die Statuszeile nennt bei jeder Anfrage den Pod, der geantwortet hat.
+    auf und lass **Auto-Reload** eingeschaltet. Die Statuszeile nennt bei jeder Anfrage den Pod, der geantwortet hat.
 
     Sieh weiter zu, während du alle Pods ersetzt. Die Namen ändern sich, die Adresse nicht:
 

@@ -211,6 +211,7 @@ steps:
     - accept connections on port 8000 and forward them to the `web` Pods
 
     You need two facts that aren't given here: the Pods' label and the port that nginx listens on. Look them up with kubectl.
+    To see your Service in the diagram, choose it in the list next to the diagram's title.
 
     To test your Service, send a request from the `client` Pod:
 
@@ -258,8 +259,20 @@ steps:
     text: The storefront selector matches no Pods
     why: The selector isn't app=website yet.
   hints:
+  - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: storefront, labels: {app: website}}}}
+    text: That label is on the Service itself. The selector is under `spec`.
   - {after: 60s, text: "Change the value under `spec.selector` in the Editor, then click **Apply**."}
   solution: [kubectl set selector service storefront app=website]
+  alternatives:
+  - - apply: |
+        apiVersion: v1
+        kind: Service
+        metadata: {name: storefront}
+        spec:
+          selector: {app: website}
+          ports: [{port: 8000, targetPort: 80}]
+  wrong:
+  - {run: kubectl label service storefront app=website --overwrite, hint: That label is on}
   quiz:
     ask: What happens when a Service's selector matches no Pods?
     options:
@@ -467,7 +480,7 @@ steps:
     - `kubectl apply -f cafe.yaml`{run}
 
     Give it a Service named `cafe` that accepts connections on port 80. Then open the **Browser** tab, go to `http://cafe`,
-    and turn on **Auto-reload**. The status line names the Pod that answered each request.
+    and leave **Auto-reload** on. The status line names the Pod that answered each request.
 
     Keep watching while you replace every Pod. The names change, but the address doesn't:
 

@@ -462,7 +462,7 @@ steps:
 
     - `kubectl apply -f https://orrery.example/orbit-cafe.yaml`{run}
 
-    Open the **Browser** tab, go to `http://cafe`, and turn on **Auto-reload**. When the menu appears, click **Order now** a
+    Open the **Browser** tab, go to `http://cafe`, and leave **Auto-reload** on. When the menu appears, click **Order now** a
     few times. Then delete the database's Pod, and switch back to the **Browser** tab:
 
     - `kubectl delete pod cafe-db-0`{run}
@@ -476,12 +476,25 @@ steps:
     text: The café has at least one order
     why: The database is down or has no orders.
   hints:
+  - when: {history: {event: Deleted, kind: PersistentVolumeClaim, name: data-cafe-db-0}}
+    text: You deleted the database's PVC, and the orders went with it. Order again, and this time delete only the Pod.
   - {after: 90s, text: "The site needs all its Pods. Are they ready? `kubectl get pods,pvc`{run}"}
   - {after: 180s, text: "You can also order from the terminal: `curl http://cafe/order`{run}"}
   solution:
   - kubectl apply -f https://orrery.example/orbit-cafe.yaml
   - until curl -sf http://cafe/order > /dev/null; do sleep 2; done
   - kubectl delete pod cafe-db-0
+  alternatives:
+  - - kubectl apply -f https://orrery.example/orbit-cafe.yaml
+    - until curl -sf http://cafe/order > /dev/null; do sleep 2; done
+    - kubectl rollout restart statefulset cafe-db
+  wrong:
+  - run: |-
+      kubectl apply -f https://orrery.example/orbit-cafe.yaml
+      until curl -sf http://cafe/order > /dev/null; do sleep 2; done
+      kubectl delete pvc data-cafe-db-0 --wait=false
+      kubectl delete pod cafe-db-0
+    hint: You deleted the database's PVC
 next: |
   # Recap
 

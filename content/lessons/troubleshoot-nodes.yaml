@@ -72,7 +72,13 @@ steps:
     text: You logged in to node-2
   hints:
   - {after: 60s, text: "`ssh NODE COMMAND` runs one command on a node. `ssh NODE` opens a shell there, and `exit` closes it."}
+  - when: {ran: ssh node-1}
+    text: node-1 is Ready. Log in to the node that isn't.
   solution: [ssh node-2 systemctl status kubelet || true]
+  alternatives:
+  - [ssh node-2 journalctl -u kubelet -n 5]
+  wrong:
+  - {run: ssh node-1 systemctl status kubelet, hint: node-1 is Ready}
 - name: start
   text: |
     # Your turn: bring node-2 back
@@ -250,7 +256,7 @@ steps:
     - `kubectl get pods`{run}
 
     **crictl** needs no API server, because it asks the node's container runtime. Without `-a`, it hides containers
-    that have exited, and those are the ones you're looking for:
+    that have exited, and those are the ones you're looking for. The new kube-apiserver runs for 20 seconds before it exits:
 
     - `ssh control-plane crictl ps -a`{run}
   checks:

@@ -3,7 +3,7 @@
 
 use std::sync::Mutex;
 
-use scenario::{catalog, validate};
+use scenario::{Step, TimelineEvent, catalog, validate};
 
 #[test]
 fn every_lesson_and_incident_is_valid() {
@@ -49,6 +49,33 @@ fn every_lesson_of_the_course_has_all_that_a_lesson_needs() {
         ];
         let missing = needs.into_iter().filter(|(_, has)| !has);
         lacks.extend(missing.map(|(what, _)| format!("{name} needs {what}")));
+    }
+    assert!(lacks.is_empty(), "\n{}", lacks.join("\n"));
+}
+
+/// Returns whether solving the step takes a manifest or a command that its text doesn't give.
+fn is_unaided(step: &Step) -> bool {
+    step.solution.iter().any(|action| match action {
+        TimelineEvent::Apply(_) => true,
+        TimelineEvent::Run(line) => !step.text.contains(line.trim()),
+        TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => false,
+    })
+}
+
+#[test]
+fn every_unaided_task_has_an_alternative_and_a_wrong_solution() {
+    let mut lacks = Vec::new();
+    for name in catalog::lesson_names() {
+        let lesson = catalog::lesson(name).expect("a built-in lesson");
+        assert!(lesson.steps.iter().any(is_unaided), "{name} has no unaided task");
+        for step in lesson.steps.iter().filter(|step| is_unaided(step)) {
+            if step.alternatives.is_empty() {
+                lacks.push(format!("{name}, step {} needs `alternatives`", step.name));
+            }
+            if step.wrong.is_empty() {
+                lacks.push(format!("{name}, step {} needs `wrong`", step.name));
+            }
+        }
     }
     assert!(lacks.is_empty(), "\n{}", lacks.join("\n"));
 }
