@@ -57,6 +57,23 @@ fn an_editor_file_does_not_overwrite_a_terminal_file() {
 }
 
 #[test]
+fn a_file_from_another_cluster_does_not_overwrite_a_resumed_one() {
+    let mut page = running();
+    page.writes("web.yaml", "first lesson\n");
+    assert_eq!(page.prints("cat web.yaml"), "first lesson\n");
+    page.send(Command::Share { from_start: false });
+    let first = Start::Share(page.fragment.clone());
+
+    page.send(Command::Boot { start: Start::Default });
+    page.writes("web.yaml", "second lesson\n");
+    page.send(Command::Boot { start: first });
+    page.until("the end of the link", |page| page.repeated.is_some());
+    assert_eq!(page.prints("cat web.yaml"), "first lesson\n");
+    page.writes("web.yaml", "edited\n");
+    assert_eq!(page.prints("cat web.yaml"), "edited\n");
+}
+
+#[test]
 fn a_starter_file_can_be_edited_and_is_there_after_a_replay() {
     let file = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}\n\
                 files: {note.txt: \"one\\n\", base/note.txt: \"two\\n\"}\n";

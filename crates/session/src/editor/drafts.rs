@@ -19,6 +19,8 @@ pub(crate) struct Drafts {
     /// Files opened from the terminal, such as with `vi`: their text and the log length at that
     /// time.
     opened: BTreeMap<String, (String, usize)>,
+    /// Files that are unchanged since before this cluster booted, so they belong to another one.
+    inherited: BTreeMap<String, String>,
     /// The folder that was dropped on the page.
     pub(super) folder: Folder,
 }
@@ -28,17 +30,21 @@ impl Drafts {
     pub fn set(&mut self, files: Vec<(String, String)>) {
         self.texts = files.into_iter().filter(|(_, text)| text.len() <= TEXT_MAX).collect();
         self.opened.retain(|name, _| self.texts.contains_key(name));
+        self.inherited.retain(|name, text| self.texts.get(name) == Some(text));
     }
 
     /// Records that the terminal opened a file in the editor.
     pub fn open(&mut self, name: &str, text: &str, cluster: &Cluster) {
         self.texts.remove(name);
+        self.inherited.remove(name);
         self.opened.insert(name.into(), (text.into(), cluster.log().len()));
     }
 
-    /// Forgets which files the terminal opened, when another cluster boots.
+    /// Forgets which files the terminal opened, when another cluster boots. Until they're edited,
+    /// the editor's files don't replace that cluster's files of the same name.
     pub fn forget_opened(&mut self) {
         self.opened.clear();
+        self.inherited.clone_from(&self.texts);
     }
 
     /// Returns the files to write before `line` runs: changed files that the terminal opened, and
@@ -49,6 +55,9 @@ impl Drafts {
             let opened = self.opened.get(name);
             if opened.is_none() && !line.split(|c| !is_part(c)).any(|word| word == name) {
                 return false;
+            }
+            if self.inherited.contains_key(name) {
+                return !cluster.has_file(name);
             }
             let since = cluster.log().iter().skip(opened.map_or(0, |(_, since)| *since));
             let handed = since.rev().find_map(|entry| match &entry.command {
