@@ -82,6 +82,12 @@ fn Shell(props: &ShellProps) -> Html {
     let (scroll, follows) = (use_node_ref(), use_mut_ref(|| true));
     let (tab, is_open) = (props.screen.tabs[props.at].clone(), props.at == props.screen.open);
     {
+        // A new command shows its output, even if it came from a button in a lesson.
+        let follows = follows.clone();
+        let newest = tab.entries.last().map(|entry| entry.id);
+        use_effect_with(newest, move |_| *follows.borrow_mut() = true);
+    }
+    {
         let (scroll, follows) = (scroll.clone(), follows.clone());
         use_effect_with(tab.clone(), move |_| {
             if let Some(element) = scroll.cast::<Element>().filter(|_| *follows.borrow()) {
@@ -89,13 +95,17 @@ fn Shell(props: &ShellProps) -> Html {
             }
         });
     }
+    let last_top = use_mut_ref(|| 0);
     let onscroll = {
         let follows = follows.clone();
         Callback::from(move |event: Event| {
             if let Some(element) = event.target_dyn_into::<Element>() {
-                let below =
-                    element.scroll_height() - element.scroll_top() - element.client_height();
-                *follows.borrow_mut() = below < NEAR;
+                let top = element.scroll_top();
+                let below = element.scroll_height() - top - element.client_height();
+                // More output can arrive before this event, so only scrolling up stops following.
+                if top < last_top.replace(top) || below < NEAR {
+                    *follows.borrow_mut() = below < NEAR;
+                }
             }
         })
     };
