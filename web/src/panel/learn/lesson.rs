@@ -69,10 +69,11 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let asked = !step.done && step.quiz.is_some() && step.checks.iter().all(|check| check.done);
     // Once a submission code exists, its Copy button becomes the primary button.
     let asks = lesson.done && props.submission.is_none();
-    let shown = *helped == Some(at);
+    let here = Some((name.clone(), at));
+    let shown = *helped == here;
     let help = {
         let helped = helped.setter();
-        Callback::from(move |_: MouseEvent| helped.set((!shown).then_some(at)))
+        Callback::from(move |_: MouseEvent| helped.set(here.clone().filter(|_| !shown)))
     };
     let to_question = Callback::from(|_: MouseEvent| focus(".lesson fieldset button"));
     html! {
