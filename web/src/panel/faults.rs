@@ -106,6 +106,15 @@ pub fn groups(
     for node in all.filter(|node| is_off(node) || is_cut(node)).take(2 * NODES_MAX) {
         broken.extend(of(node).into_iter().filter(|action| action.expect.is_empty()));
     }
+    for node in board.children(None, Kind::Node).filter(|node| !is_off(&node.item)) {
+        for kind in [Kind::Kubelet, Kind::KubeProxy] {
+            let stopped = board.children(Some(&node.item.key), kind).find(|it| is_off(&it.item));
+            for mut action in stopped.map(|it| of(&it.item)).unwrap_or_default() {
+                action.label = format!("{} ({})", action.label, node.item.name);
+                broken.push(action);
+            }
+        }
+    }
     out.push(Group { title: t!("web-faults-restore").into(), actions: broken });
     if let Some(inspection) = inspection.filter(|inspection| !inspection.gone) {
         let destructive =
@@ -260,6 +269,14 @@ mod tests {
             None,
             &["Plug in the scheduler", "Power on n1", "Partition n1"],
         );
+    }
+    #[test]
+    fn a_stopped_kube_proxy_can_be_restored() {
+        let state = State { mark: StatusIcon::Off, ..State::default() };
+        let proxy = Item { state, ..item("part/proxy", Kind::KubeProxy, Some("node/n1")) };
+        let items = [item("node/n1", Kind::Node, None), proxy];
+        let board = board(items.map(|item| Op::Upsert(Box::new(item))).into());
+        assert_eq!(groups(&board, None, None)[0].actions[0].label, "Plug in kube-proxy (n1)");
     }
     #[test]
     fn selected_pods_node_can_be_partitioned() {
