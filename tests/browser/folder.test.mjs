@@ -19,7 +19,7 @@ const drop = (page, files) =>
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, files);
 
-test("a dropped chart renders as its values change, and installs from the terminal", async () => {
+test("a dropped chart renders as its values change, installs from the terminal, and survives a reload", async () => {
   const opened = await play();
   const { page } = opened;
   const template = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: paint}\ndata:\n  shade: {{ required \"set a color\" .Values.color | upper }}\n";
@@ -40,4 +40,10 @@ test("a dropped chart renders as its values change, and installs from the termin
   await type(page, "kubectl delete configmap paint && helm install app ./app && helm get manifest app");
   await page.locator(".terminal").getByText("shade: BLUE").waitFor();
   assertQuiet(opened);
+
+  await page.reload();
+  await press(page, "Editor");
+  await page.getByLabel("YAML", { exact: true }).focus();
+  await page.locator(".rich").getByRole("button", { name: /\/$/ }).click();
+  await output.getByText("BLUE").waitFor();
 });

@@ -10,7 +10,7 @@ import { EditorState } from "@codemirror/state";
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { Files } from "./files.js";
 import { Folder } from "./folder.js";
-import { readFolder } from "./folder-files.js";
+import { readFolder, savedFolder } from "./folder-files.js";
 import { ordinaryKeys } from "./keys.js";
 import { colours, look } from "./look.js";
 import { asking, checking, comparing, completing, explaining } from "./model.js";
@@ -131,16 +131,18 @@ export function dress(field, before, worker) {
   root.append(files.bar, view.dom, programs.line);
   // The folder view is created on first use.
   let folder;
-  const showFolder = async (dropped) => {
+  const showFolder = async (dropped, isShown) => {
     if (!folder) {
       const apply = (yaml) => worker().postMessage({ Apply: { yaml } });
       folder = new Folder(root, { field, host, extensions: [basics, ordinaryKeys(programs, false), keys], ask, apply, message: (id) => files.messages[id] });
       files.tabs.before(folder.buttons.show);
       root.append(folder.dom);
     }
-    await folder.open(dropped);
+    await folder.open(dropped, isShown);
   };
   folders.set(field, showFolder);
+  const saved = savedFolder();
+  if (saved) showFolder(saved, false);
   files.openFolder = (sources) => openFolder(sources, worker);
   field.after(host);
   field.parentElement.classList.add("dressed");

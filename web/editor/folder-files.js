@@ -1,5 +1,5 @@
 // @ts-check
-// Reads dropped or chosen folders into the form in which the worker takes them.
+// Reads dropped or chosen folders into the form in which the worker takes them, and keeps one across reloads.
 
 const FILES_MAX = 5000;
 const BYTES_MAX = 32 * 1024 * 1024;
@@ -66,4 +66,29 @@ export async function readFolder(sources) {
   const files = [];
   for (const [path, file] of found) files.push([name ? path.slice(name.length + 1) : path, decode(await file.arrayBuffer())]);
   return { name, files };
+}
+
+const STORAGE_KEY = "editor-folder";
+
+/**
+ * Keeps a folder for the next load of this tab. An empty one, or one that doesn't fit, is forgotten.
+ * @param {FolderFiles} folder
+ */
+export function saveFolder(folder) {
+  if (parent !== window) return;
+  try {
+    sessionStorage.removeItem(STORAGE_KEY);
+    if (folder.files.length > 0) sessionStorage.setItem(STORAGE_KEY, JSON.stringify(folder));
+  } catch {
+    // Storage is full or blocked, so the folder lasts until the page is reloaded.
+  }
+}
+
+/** @returns {FolderFiles | null} The folder that was open before this tab was reloaded. Embedded figures have none. */
+export function savedFolder() {
+  try {
+    return parent === window ? JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "null") : null;
+  } catch {
+    return null;
+  }
 }

@@ -2,7 +2,7 @@
 // A chart, kustomization or folder in the editor: its file tree, one of its files, and the rendered manifests.
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import { isBinary } from "./folder-files.js";
+import { isBinary, saveFolder } from "./folder-files.js";
 import { releaseTab } from "./tab-focus.js";
 
 const RENDER_AFTER_MS = 200;
@@ -108,8 +108,9 @@ export class Folder {
   /**
    * Opens files, or says why it can't. A folder that is already open stays in that case.
    * @param {FolderFiles | undefined} dropped `undefined` if there were too many.
+   * @param {boolean} [isShown] Whether to show the folder, or only its tab.
    */
-  async open(dropped) {
+  async open(dropped, isShown = true) {
     const { Folder: opened, Rendered: failure } = dropped ? await this.context.ask({ OpenFolder: dropped }) : { Folder: null, Rendered: null };
     if (opened) {
       this.name = opened.folder.name;
@@ -120,7 +121,7 @@ export class Folder {
       this.drawTree();
     }
     this.dom.classList.toggle("empty", this.files.size === 0);
-    this.show(true);
+    this.show(isShown);
     if (opened) this.choose(opened.first);
     else this.report(failure ?? { status: this.context.message("editor-folder-too-large"), file: "", line: 0 });
   }
@@ -194,6 +195,7 @@ export class Folder {
   async render() {
     clearTimeout(this.timer);
     const request = { folder: { name: this.name, files: [...this.files] }, path: this.path };
+    saveFolder(request.folder);
     const rendering = this.context.ask({ RenderFolder: request }).then((reply) => reply.Rendered);
     this.rendering = rendering;
     /** @type {Rendered} */
