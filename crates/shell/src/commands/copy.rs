@@ -38,7 +38,7 @@ fn copy_one(cx: &mut Cx<'_, '_>, from: &str, to: &str) -> Result<(), String> {
     let is_deep = moves || cx.has('a') || cx.has('r') || cx.has('R');
     let follows_first =
         cx.has('H') || from.ends_with("/.") || !is_deep && !cx.has('P') && !cx.has('d');
-    let nodes = walk(cx, &source, follows_first, cx.has('L'));
+    let mut nodes = walk(cx, &source, follows_first, cx.has('L'));
     let Some((_, first)) = nodes.first() else {
         // An image with unknown contents generates files on demand.
         let text =
@@ -52,11 +52,16 @@ fn copy_one(cx: &mut Cx<'_, '_>, from: &str, to: &str) -> Result<(), String> {
     if target == source {
         return Err(format!("'{from}' and '{to}' are the same file"));
     }
-    if target.starts_with(&format!("{source}/")) && moves {
+    let is_inside = target.starts_with(&format!("{source}/"));
+    if is_inside && moves {
         return Err(format!("can't rename '{from}': Invalid argument"));
     }
     if !first.is_dir() && to.ends_with('/') {
         return Err(format!("can't create '{to}': Not a directory"));
+    }
+    if is_inside {
+        // Like GNU cp, copy everything but the target, and then fail.
+        nodes.retain(|(path, _)| !format!("{path}/").starts_with(&format!("{target}/")));
     }
     // A move needs no space, although it copies first.
     let lent: u64 =
@@ -85,6 +90,9 @@ fn copy_one(cx: &mut Cx<'_, '_>, from: &str, to: &str) -> Result<(), String> {
     let result = copied.and_then(|()| match moves && is_complete {
         true => {
             cx.world.files.remove(&source).map_err(|why| format!("can't rename '{from}': {why}"))
+        }
+        false if is_inside => {
+            Err(format!("cannot copy a directory, '{from}', into itself, '{to}'"))
         }
         false => Ok(()),
     });

@@ -18,6 +18,14 @@ fn check_terminal(script: &str, want: &str) {
 const DISK_FULL: &str = "sh: write error: No space left on device\n";
 
 #[test]
+fn a_directory_is_not_copied_into_itself_again_and_again() {
+    check_terminal(
+        "cd /tmp; mkdir d; touch d/a; cp -r d d d d d d 2>&1 | uniq; find d | sort",
+        "cp: cannot copy a directory, 'd', into itself, 'd/d'\nd\nd/a\nd/d\nd/d/a\n",
+    );
+}
+
+#[test]
 fn files_are_written_whole() {
     check_terminal(
         "seq 100001 > b; mv b c; head -1 c; tail -1 c; seq 100001 > c; wc -l < c",
