@@ -84,7 +84,7 @@ impl Template {
                 .ok_or_else(|| format!("unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{{name1.name2}}' or '{{.name1.name2}}'; got {text:?}"))?,
             None => trimmed,
         };
-        let inner = inner.trim_start_matches('.');
+        let inner = inner.strip_prefix('.').unwrap_or(inner);
         let mut template = Template::parse(&format!("{{.{inner}}}"))?;
         template.allow_missing = true;
         Ok(template)

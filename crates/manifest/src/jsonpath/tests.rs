@@ -62,6 +62,13 @@ fn what_is_missing_or_malformed_is_said() {
 }
 
 #[test]
+fn a_relaxed_path_can_start_with_recursion() {
+    let document = Json::parse(DOCUMENT.as_bytes()).expect("JSON");
+    let found = Template::relaxed("..cpu").and_then(|template| template.find(&document));
+    assert_eq!(found, Ok(vec!["4".into(), "8".into()]));
+}
+
+#[test]
 fn repeated_recursion_is_limited() {
     check(&format!("{{.items{}}}", "..".repeat(1_500)), "!the path matches too many values");
 }
