@@ -1,23 +1,22 @@
 //! Runs a set of controllers that share caches in one process, and executes their plans.
 
-use std::collections::VecDeque;
-
 use api::object::{Key, KindInfo, Object};
-use api::wire::{Answer, Cause, Reply, Request, Subresource, Trigger, Verb, WatchSpec};
-use base::{BTreeMap, Duration, HashMap, Instant, Str};
+use api::wire::{Cause, Reply, Request, Subresource, Trigger, Verb, WatchSpec};
+use base::{HashMap, Instant, Str};
 
-use crate::cache::{Caches, Delta, revision_of};
+use crate::cache::{Caches, Delta};
 use crate::cloud::CloudReply;
 use crate::component::{Component, Input, Outbox};
 use crate::events::Recorder;
 use crate::leader::Elector;
-use crate::plan::{CloudCall, Failure, Plan, Step, Write};
 use crate::queue::WorkQueue;
 use crate::reconcile::{Cx, Enqueue, Reconcile};
 
 mod expect;
+mod slot;
 
 use expect::{Expectation, Expectations};
+use slot::Slot;
 
 /// A process that hosts controllers, such as the controller manager or an ingress controller.
 ///
@@ -64,47 +63,6 @@ impl Due {
             Due::Never => false,
         }
     }
-}
-
-#[derive(Clone)]
-struct Slot {
-    name: Str,
-    logic: Box<dyn Reconcile>,
-    queue: WorkQueue<Key>,
-    triggers: HashMap<Key, Trigger>,
-    runs: BTreeMap<Key, Run>,
-    recorder: Recorder,
-    resync: Option<Instant>,
-    /// Per-key rate limiter state: the time at which each key's burst allowance is full again.
-    rate_limits: HashMap<Key, Instant>,
-    /// The number of rate limiter entries at which the expired ones are next pruned.
-    rate_limits_max: usize,
-}
-
-/// The minimum average interval between reconciles of one key.
-const RECONCILE_INTERVAL_MIN: Duration = Duration::millis(50);
-/// The rate limiter's burst size.
-const RECONCILE_BURST: i64 = 32;
-/// Expired rate limiter entries are kept while there are fewer keys than this.
-const RATE_LIMITED_KEYS_MIN: usize = 256;
-
-/// A plan in progress.
-#[derive(Clone)]
-struct Run {
-    steps: VecDeque<Step>,
-    writes: Vec<Option<Write>>,
-    /// The pending cloud provider request.
-    ask: Option<CloudCall>,
-    open: usize,
-    failure: Option<Failure>,
-    /// Whether these are the steps that follow a failure.
-    failing: bool,
-    waits: Vec<Expectation>,
-    /// The new resourceVersions of the objects that this plan has updated.
-    updated: Vec<(&'static KindInfo, Key, Str)>,
-    again: Option<Duration>,
-    retry: bool,
-    cause: Cause,
 }
 
 #[derive(Clone, Debug)]
@@ -182,7 +140,7 @@ impl Component for Runner {
 }
 
 impl Runner {
-    /// A process called `name` that runs these controllers.
+    /// Creates a process called `name` that runs these controllers.
     pub fn new(name: impl Into<Str>, controllers: Vec<Box<dyn Reconcile>>) -> Runner {
         let name = name.into();
         let mut kinds: Vec<&'static KindInfo> = Vec::new();
@@ -540,141 +498,6 @@ impl Runner {
                 let id = self.fly(InFlight::Event { slot: Some(at), token });
                 out.send(id, request);
             }
-        }
-    }
-}
-
-impl Slot {
-    fn new(logic: Box<dyn Reconcile>, process: &Str) -> Slot {
-        Slot {
-            name: logic.name().into(),
-            recorder: Recorder::new(logic.source(), "", process.clone()),
-            queue: WorkQueue::new(logic.backoff()),
-            logic,
-            triggers: HashMap::default(),
-            runs: BTreeMap::new(),
-            resync: None,
-            rate_limits: HashMap::default(),
-            rate_limits_max: RATE_LIMITED_KEYS_MIN,
-        }
-    }
-
-    fn next_wake(&self) -> Option<Instant> {
-        [self.queue.next_wake(), self.resync].into_iter().flatten().min()
-    }
-
-    fn enqueue(&mut self, now: Instant, from: &mut Enqueue, trigger: Trigger) {
-        for key in from.now.drain(..) {
-            let known = self.triggers.entry(key.clone()).or_insert(trigger);
-            if matches!(known, Trigger::Timer | Trigger::Start) {
-                *known = trigger;
-            }
-            self.queue.add(key);
-        }
-        for (key, wait) in from.later.drain(..) {
-            self.queue.add_at(key, now + wait);
-        }
-    }
-
-    /// Rate-limits reconciles of a key. Returns when to retry if it is throttled, and otherwise
-    /// counts one reconcile.
-    ///
-    /// This coalesces a burst of changes into a few reconciles, as happens in a real controller,
-    /// where reconciling takes time.
-    fn throttled_until(&mut self, now: Instant, key: &Key) -> Option<Instant> {
-        if self.rate_limits.len() >= self.rate_limits_max {
-            self.rate_limits.retain(|_, paid_until| *paid_until > now);
-            self.rate_limits_max = RATE_LIMITED_KEYS_MIN.max(self.rate_limits.len() * 2);
-            self.rate_limits.shrink_to(self.rate_limits_max);
-        }
-        let paid_until = self.rate_limits.entry(key.clone()).or_insert(now);
-        let next = (*paid_until).max(now) + RECONCILE_INTERVAL_MIN;
-        if next > now + RECONCILE_INTERVAL_MIN * RECONCILE_BURST {
-            return Some(next - RECONCILE_INTERVAL_MIN * RECONCILE_BURST);
-        }
-        *paid_until = next;
-        None
-    }
-
-    fn start(&mut self, now: Instant, key: &Key, plan: Plan, cause: Cause) {
-        for note in &plan.notes {
-            self.recorder.record(now, note, cause.trigger);
-        }
-        let run = Run {
-            steps: plan.steps.into(),
-            writes: Vec::new(),
-            ask: None,
-            open: 0,
-            failure: None,
-            failing: false,
-            waits: Vec::new(),
-            updated: Vec::new(),
-            again: plan.again,
-            retry: plan.retry,
-            cause,
-        };
-        self.runs.insert(key.clone(), run);
-    }
-
-    /// Records the result of a write. Returns `true` if it was the last one in its step.
-    fn written(&mut self, now: Instant, key: &Key, at: usize, reply: Reply) -> bool {
-        let Some(run) = self.runs.get_mut(key) else { return false };
-        let Some(write) = run.writes.get_mut(at).and_then(Option::take) else { return false };
-        let trigger = run.cause.trigger;
-        match reply {
-            Ok(answer) => {
-                let name = match &answer {
-                    Answer::Object(object, _) => object.name().clone(),
-                    _ => write.request.name.clone(),
-                };
-                if let Some(note) = write.note_of_success(&name) {
-                    self.recorder.record(now, &note, trigger);
-                }
-                let stopped = matches!(&answer, Answer::Object(object, _) if write.is_stopped_by(object.meta()));
-                run.succeeded(&write.request, &answer);
-                if stopped && run.failure.is_none() {
-                    let (kind, name) = (write.request.kind, write.request.name.clone());
-                    let status = api::wire::conflict(kind, &name, "it still exists");
-                    run.failure = Some(Failure { request: write.request, status });
-                }
-            }
-            Err(status) => {
-                if !write.tolerates(&status) {
-                    let message = &status.message;
-                    if let Some(note) = write.note_of_failure(message) {
-                        self.recorder.record(now, &note, trigger);
-                    }
-                    if run.failure.is_none() {
-                        run.failure = Some(Failure { request: write.request, status });
-                    }
-                }
-            }
-        }
-        run.open -= 1;
-        run.open == 0
-    }
-}
-
-impl Run {
-    /// Records what the caches must reflect before the key is reconciled again.
-    fn succeeded(&mut self, request: &Request, answer: &Answer) {
-        let kind = request.kind;
-        if let Verb::Delete(options) = &request.verb {
-            let key = Key::new(request.namespace.clone(), request.name.clone());
-            let uid = options.preconditions.as_ref().and_then(|p| p.uid.clone());
-            self.waits.push(Expectation::Gone(kind, key, uid));
-            return;
-        }
-        let Answer::Object(object, _) = answer else { return };
-        if object.info() != kind || matches!(request.verb, Verb::Get) {
-            return;
-        }
-        let meta = object.meta();
-        self.waits.push(Expectation::Revision(kind, revision_of(meta)));
-        if matches!(request.verb, Verb::Update(_)) {
-            let key = Key::of(meta);
-            self.updated.retain(|(k, known, _)| *k != kind || *known != key);
-            self.updated.push((kind, key, meta.resource_version.clone()));
         }
     }
 }

@@ -137,6 +137,21 @@ mod tests {
     }
 
     #[test]
+    fn a_postponed_sample_equals_the_samples_that_were_skipped() {
+        let at = |seconds| Instant::START + Duration::secs(seconds);
+        let (mut sampled, mut skipped) = (CpuAccount::default(), CpuAccount::default());
+        for seconds in [10, 20, 30] {
+            sampled.sample(at(seconds), at(0));
+        }
+        skipped.sample(at(10), at(0));
+        skipped.postpone_sample(at(10), at(30));
+        for account in [&mut sampled, &mut skipped] {
+            account.charge(Duration::secs(5));
+            assert_eq!(account.sample(at(40), at(0)), 500);
+        }
+    }
+
+    #[test]
     fn excess_work_is_throttled_to_the_limit() {
         check(1, 100, (300, 40));
         check(50, 500, (3_900, 500));

@@ -135,3 +135,31 @@ fn other_kinds_are_selected_without_an_index() {
     check("app!=web", 1);
     assert_eq!(caches.all::<ConfigMap>().selected("d", &Selector::nothing()).count(), 0);
 }
+
+#[test]
+fn finds_the_services_that_select_a_pod() {
+    let service = |name: &str, selector: &str| {
+        Object::new(object::<Service>(&format!(
+            r#"{{"metadata": {{"name": "{name}", "namespace": "d"}}, "spec": {{"selector": {{{selector}}}}}}}"#
+        )))
+    };
+    let mut caches = Caches::new();
+    let services = vec![
+        service("both", r#""app": "web", "tier": "front""#),
+        service("by-tier", r#""tier": "front""#),
+        service("manual", ""),
+        service("other-tier", r#""app": "web", "tier": "back""#),
+    ];
+    caches.listed(Service::INFO, services, 1);
+    let selecting = |caches: &Caches, text: &str| {
+        let services = caches.all::<Service>().selecting(pod(text).meta());
+        services.iter().map(|service| &*service.metadata.name).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(selecting(&caches, "a,app=web,tier=front"), "both by-tier");
+    assert_eq!(selecting(&caches, "a,app=web,tier=front,ns=other"), "");
+
+    let object = service("by-tier", r#""tier": "back""#);
+    caches.watched(Service::INFO, WatchEvent { change: Change::Modified, object, revision: 2 });
+    assert_eq!(selecting(&caches, "a,app=web,tier=front"), "both");
+    assert_eq!(selecting(&caches, "a,app=web,tier=back"), "by-tier other-tier");
+}

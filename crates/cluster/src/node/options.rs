@@ -6,7 +6,7 @@ use runtime::node_tools::ToolOutput;
 pub(super) struct Options<'a> {
     /// The arguments that are not options.
     pub words: Vec<&'a str>,
-    /// Each option's last name in the specification, and its value.
+    /// The options that were given, with their values. An option with aliases is listed under the last one.
     given: Vec<(&'static str, &'a str)>,
 }
 

@@ -8,7 +8,7 @@ use base::{Duration, Instant};
 /// How many starts were missed, roughly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missed {
-    /// None, or just the one that is due.
+    /// No start was missed, apart from the one that is due now.
     None,
     /// Up to a hundred.
     Few,

@@ -108,6 +108,23 @@ fn creates_missing_pods_with_slow_start() {
 }
 
 #[test]
+fn incremental_counts_equal_a_recount() {
+    let (set, mut counter) = (set(5), PodCounter::default());
+    let selector = Selector::of(&set.spec.selector).expect("a valid selector");
+    let before = ["a:pending", "b:ready", "c:ready", "d:ready", "e:label=db"].map(pod);
+    let after = ["a:ready", "b:ready,dying", "c:failed", "d:pending"].map(pod);
+    before.iter().for_each(|pod| counter.record(None, Some(pod)));
+    assert_eq!(counter.counts(&set, &selector, 5), None, "Pod e must be released");
+
+    for (at, old) in before.iter().enumerate() {
+        counter.record(Some(old), after.get(at));
+    }
+    let recount = Counts::of(&set, &after.each_ref(), Instant::START);
+    assert_eq!((recount.active, recount.ready, recount.terminating), (2, 1, 1));
+    assert_eq!(counter.counts(&set, &selector, 4), Some(recount));
+}
+
+#[test]
 fn does_nothing_at_desired_replicas() {
     check(1, "a:ready", " | replicas=1 ready=1 terminating=0");
 }

@@ -321,7 +321,7 @@ fn draw_tray(
     }
 }
 
-/// Draws Pods on both sides of the trunks. Only those that get traffic are connected.
+/// Draws Pods on both sides of the vertical lines from the Service, and connects those that get traffic.
 fn connected_pods(
     scene: &mut Scene,
     service: &Item,

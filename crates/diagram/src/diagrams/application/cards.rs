@@ -135,7 +135,7 @@ impl<'a> CardView<'a> {
         }
     }
 
-    /// Returns a band's text while the Service works.
+    /// Returns the label of a healthy Service on a workload's card.
     fn band_name(&self, service: &'a Item) -> &'a str {
         if service.name == self.item.name { "Service" } else { &service.name }
     }
