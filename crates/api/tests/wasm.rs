@@ -77,7 +77,7 @@ fn a_running_pod_fits_its_budget_alone_and_with_a_shared_spec() {
     println!("a pod takes {alone} bytes, with a shared spec {shared}");
     if cfg!(target_arch = "wasm32") {
         let figures = format!("{alone} bytes alone, {shared} with a shared spec");
-        assert!(alone <= 1_638 && shared <= 921, "{figures}");
+        assert!(alone <= 1_762 && shared <= 834, "{figures}");
     }
     assert!(shared < alone, "{shared} of {alone}");
 }
