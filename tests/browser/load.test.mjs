@@ -39,7 +39,7 @@ test("every name but that of the page holds a hash, so that no page meets an old
 
 /** Serves dist/ as a web server does that lets nobody keep anything, and notes what is asked for. The first time that
  * somebody wants a file whose name starts with one of `lost`, the connection breaks. */
-async function serveForgetful(...lost) {
+async function serveForgetful(t, ...lost) {
   const types = { html: "text/html", js: "text/javascript", css: "text/css", wasm: "application/wasm", svg: "image/svg+xml" };
   const asked = [];
   const server = createServer(async ({ url }, response) => {
@@ -51,12 +51,13 @@ async function serveForgetful(...lost) {
     const type = types[name.split(".").pop()] ?? "text/plain";
     response.writeHead(body ? 200 : 404, { "Content-Type": type, "Cache-Control": "no-cache" }).end(body);
   });
+  t.after(() => server.close().closeAllConnections());
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return { server, asked, url: `http://127.0.0.1:${server.address().port}/` };
+  return { asked, url: `http://127.0.0.1:${server.address().port}/` };
 }
 
-test("each file is fetched once, whatever the server says of caching, and the console stays empty", async () => {
-  const { server, asked, url } = await serveForgetful();
+test("each file is fetched once, whatever the server says of caching, and the console stays empty", async (t) => {
+  const { asked, url } = await serveForgetful(t);
   const said = [];
   const { page, context } = await open("", { url, listen: (message) => said.push(message.text()) });
   await page.evaluate(() => navigator.serviceWorker.ready);
@@ -64,7 +65,6 @@ test("each file is fetched once, whatever the server says of caching, and the co
   assert.deepEqual(binaries.toSorted(), built.filter((name) => /\.(wasm|bin)$/.test(name)).toSorted());
   assert.deepEqual(said, []);
   await context.close();
-  server.close();
 });
 
 // A quick build has both whole.
@@ -109,9 +109,9 @@ test("the worker fetches its second module itself if the background download fai
   await page.locator(".terminal pre", { hasText: "FIELD: hostname" }).waitFor({ timeout: LIVE_MS_MAX });
 });
 
-test("a module is fetched again if its download breaks off", { skip: whole }, async () => {
+test("a module is fetched again if its download breaks off", { skip: whole }, async (t) => {
   const halves = ["web_bg", "worker_bg", "worker_rest"];
-  const { server, asked, url } = await serveForgetful(...halves);
+  const { asked, url } = await serveForgetful(t, ...halves);
   const { page, context } = await open("", { url });
   await waitForOutline(page, "the cluster lives with the first halves", alive);
   await press(page, "Simulates Kubernetes v1.36");
@@ -121,7 +121,6 @@ test("a module is fetched again if its download breaks off", { skip: whole }, as
   await page.locator(".terminal pre", { hasText: "FIELD: hostname" }).waitFor();
   for (const half of halves) assert.ok(asked.filter((name) => name.startsWith(half)).length >= 2, half);
   await context.close();
-  server.close();
 });
 
 /** A slow telephone: 1.6 Mbit/s, and 150 ms there and back. */

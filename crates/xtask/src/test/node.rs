@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
+use std::time::Duration;
 
 use anyhow::Result;
 
@@ -14,6 +15,8 @@ use crate::{process, tools};
 pub const FAILURE_PREFIX: &str = "test at ";
 /// With more failures than this, the page is broken, and a second attempt would only waste time.
 const RETRIED_MAX: usize = 5;
+/// The time limit of each test file. The slowest one takes about three minutes.
+const FILE_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 const TEST_SUFFIX: &str = ".test.mjs";
 
 /// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
@@ -88,6 +91,9 @@ pub fn test_runner(dirs: &[&str]) -> Result<Command> {
 fn runner_for(files: impl IntoIterator<Item = PathBuf>) -> Command {
     let mut node = process::command("node");
     // One page keeps two cores busy, and running files in parallel makes input tests flaky.
-    node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]).args(files);
+    node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]);
+    // A failed test can leave a server open, and a page can wait forever. Neither may hang the run.
+    node.arg("--test-force-exit").arg(format!("--test-timeout={}", FILE_TIMEOUT.as_millis()));
+    node.args(files);
     node
 }
