@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, keys, select, tabTo, toStage } from "./hands.mjs";
+import { breakIt, keys, select, settled, tabTo, toStage } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, play, press, type, waitForOutline, web } from "./harness.mjs";
 
@@ -180,10 +180,12 @@ test("ask why nobody answers, and mend it, by keyboard", async () => {
   await page.keyboard.type(`${MISSPELLED}\n`);
   await page.getByText("service/web patched").waitFor();
   await toStage(page);
-  const chosen = page.getByRole("heading", { name: "web", exact: true });
-  await keys(page, "ArrowDown");
-  for (let left = 12; left > 0 && (await chosen.count()) === 0; left--) await keys(page, "ArrowDown");
-  await chosen.waitFor();
+  const chosen = page.locator('[role=treeitem][data-key="service/default/web"][aria-selected=true]');
+  for (let left = 12; left > 0 && (await chosen.count()) === 0; left--) {
+    await keys(page, "ArrowDown");
+    await settled(page);
+  }
+  await page.getByRole("heading", { name: "web", exact: true }).waitFor();
   await keys(page, "Enter");
   await page.waitForFunction(() => document.activeElement?.id === "inspector");
   await tabTo(page, /^kubectl /);

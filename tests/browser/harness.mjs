@@ -20,6 +20,14 @@ const FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  // Chromium renders its address bar's pop-ups for every context, which takes a quarter of a short test's CPU time.
+  // This option replaces Playwright's, so the list also has the features that Playwright turns off.
+  `--disable-features=${[
+    "WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
+    "AimEnabled,AvoidCorsURLLoaderRestartOnRedirect,AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose",
+    "HttpsFirstBalancedModeAutoEnable,HttpsUpgrades,LensOverlay,MediaRouter,NetworkTimeServiceQuerying",
+    "OptimizationHints,PaintHolding,PreconnectToSearch,ThirdPartyStoragePartitioning",
+  ]}`,
 ];
 
 /** How long a cluster may take to come alive on a busy machine. */
@@ -106,7 +114,10 @@ export async function open(query = "", options = {}) {
   });
   if (options.listen) page.on("console", options.listen);
   page.on("pageerror", (error) => errors.push(`uncaught: ${error.message}`));
-  page.on("requestfailed", (request) => errors.push(`failed: ${request.url()}`));
+  page.on("requestfailed", (request) => {
+    // A reload cancels the downloads that are in progress.
+    if (request.failure()?.errorText !== "net::ERR_ABORTED") errors.push(`failed: ${request.url()}`);
+  });
   context.on("request", (request) => {
     const url = request.url();
     if (!url.startsWith(base) && !/^(data|blob):/.test(url)) foreign.push(url);
