@@ -20,7 +20,7 @@ const FRAME_MS = 2;
 /** So long the page of a first visit still loads while the model builds its cluster. */
 const LOAD_MS = 50;
 /** What has passed whenever somebody looks at the clock: on slower machines the cluster is seen half built. */
-const PACES_MS = [0.01, 1, 8];
+const PACES_MS = [0.01, 1, 2, 3, 4, 6, 8, 12, 16, 24, 32];
 /** What the stage measures, one after the other: on a desk, above an open terminal, on a telephone. */
 const SIZES = [{ w: 900, h: 480 }, { w: 900, h: 240 }, { w: 390, h: 300 }];
 
