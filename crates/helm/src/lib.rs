@@ -1,16 +1,6 @@
 //! Loads and renders Helm charts, following Helm 4.2. Nothing here does I/O.
 //!
-//! ```
-//! let mut files = helm::Files::new();
-//! files.insert("Chart.yaml".into(), "apiVersion: v2\nname: demo\nversion: 1.0.0".into());
-//! files.insert("templates/a.yaml".into(), "kind: {{ .Values.kind }}".into());
-//! let chart = helm::Chart::load(&files)?;
-//! let mut values = helm::Values::default();
-//! values.set(helm::SetKind::Typed, "kind=Pod")?;
-//! let rendered = helm::render(&chart, &values, &helm::Options::new("web"))?;
-//! assert_eq!(rendered.manifest(), "---\n# Source: demo/templates/a.yaml\nkind: Pod\n");
-//! # Ok::<(), helm::Error>(())
-//! ```
+//! [`Chart::load`] reads a chart from its [`Files`], and [`render()`] renders it with [`Values`].
 //!
 //! Known deviations:
 //! - Dependencies are never downloaded, and neither are schemas that `$ref` names by URL.

@@ -28,6 +28,13 @@ fn check_error(template: &str, expected: &str) {
 }
 
 #[test]
+fn a_manifest_names_the_template_that_it_came_from() {
+    let template = ("templates/a.yaml", "kind: {{ .Values.kind }}");
+    let rendered = render_files(&[template], "kind=Pod").unwrap();
+    assert_eq!(rendered.manifest(), "---\n# Source: demo/templates/a.yaml\nkind: Pod\n");
+}
+
+#[test]
 fn functions_match_helm() {
     let lines: Vec<&str> = include_str!("tests/functions.txt").lines().collect();
     let wrong = lines.chunks(2).filter_map(|case| {
