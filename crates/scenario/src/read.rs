@@ -1,6 +1,6 @@
 //! Typed access to the fields of a YAML file, collecting every error with its position.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::fmt;
 
 use api::json::Json;
@@ -8,6 +8,9 @@ use base::{Duration, Str};
 use manifest::{Document, Position};
 
 use crate::span::parse_span;
+
+/// The most errors reported for one file. Finding the position of each parses the file again.
+const PROBLEMS_MAX: usize = 50;
 
 /// One error in a file.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,11 +43,13 @@ fn lines(problems: &[Problem]) -> String {
 pub(crate) struct Reader<'d> {
     document: &'d Document,
     problems: RefCell<Vec<Problem>>,
+    /// The number of errors beyond [`PROBLEMS_MAX`].
+    omitted: Cell<usize>,
 }
 
 impl<'d> Reader<'d> {
     pub fn new(document: &'d Document) -> Reader<'d> {
-        let reader = Reader { document, problems: RefCell::default() };
+        let reader = Reader { document, problems: RefCell::default(), omitted: Cell::new(0) };
         for duplicate in &document.duplicates {
             let message = format!("{:?} is set twice", &*duplicate.key);
             let position = Some(duplicate.position);
@@ -67,6 +72,10 @@ impl<'d> Reader<'d> {
     pub fn finish<T>(self, value: Option<T>) -> Result<T, Invalid> {
         let mut problems = self.problems.into_inner();
         base::sort::by_key(&mut problems, |problem| problem.position);
+        if let omitted @ 1.. = self.omitted.get() {
+            let message = format!("and {omitted} more; fix the errors above first");
+            problems.push(Problem { position: None, message });
+        }
         match value {
             Some(value) if problems.is_empty() => Ok(value),
             _ => Err(Invalid(problems)),
@@ -80,6 +89,9 @@ struct Diagnostics<'r>(&'r Reader<'r>);
 
 impl Diagnostics<'_> {
     fn report_error(self, path: &str, message: String) {
+        if self.0.problems.borrow().len() >= PROBLEMS_MAX {
+            return self.0.omitted.set(self.0.omitted.get() + 1);
+        }
         let position = self.0.document.locate(path).map(|place| place.mark());
         self.0.problems.borrow_mut().push(Problem { position, message });
     }
@@ -368,4 +380,19 @@ pub fn distance(a: &str, b: &str) -> usize {
         }
     }
     row[b.len()]
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::Scenario;
+
+    #[test]
+    fn thousands_of_errors_are_counted_instead_of_listed() {
+        let addons = ["unknown"; 3_000].join(", ");
+        let head = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}";
+        let errors =
+            Scenario::parse(&format!("{head}\ncluster: {{addons: [{addons}]}}\n")).unwrap_err().0;
+        assert_eq!(errors.len(), 51);
+        assert_eq!(errors[50].message, "and 2950 more; fix the errors above first");
+    }
 }

@@ -6,6 +6,8 @@ use scenario::Scenario;
 
 /// Maximum length of an error message. Longer ones keep their end, which holds the cause.
 const MESSAGE_MAX: usize = 400;
+/// The most errors that get a position. Finding one parses the documents again.
+const LOCATED_MAX: usize = 100;
 
 /// Returns YAML syntax errors and duplicate keys. Duplicates are checked here because kubectl drops
 /// them before the API server could reject them.
@@ -74,7 +76,8 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
             },
         }
     }
-    (lines, wrong.iter().map(|line| problem(line, &documents)).collect())
+    let searched = |at| if at < LOCATED_MAX { documents.as_slice() } else { &[] };
+    (lines, wrong.iter().enumerate().map(|(at, line)| problem(line, searched(at))).collect())
 }
 
 /// Counts the workload controllers that kubectl's output reports as created.

@@ -26,7 +26,7 @@ pub fn problems(text: &str) -> Vec<Problem> {
     }
     let mut problems = apply::problems(text);
     if problems.is_empty() {
-        for document in manifest::parse(text).unwrap_or_default() {
+        'documents: for document in manifest::parse(text).unwrap_or_default() {
             let items = match document.value.get("items") {
                 Some(items) if is_list(&document.value) => items.items(),
                 _ => std::slice::from_ref(&document.value),
@@ -35,9 +35,9 @@ pub fn problems(text: &str) -> Vec<Problem> {
                 let above =
                     if is_list(&document.value) { format!("items[{at}]") } else { String::new() };
                 Reader { document: &document, above }.object(item, &mut problems);
-            }
-            if problems.len() >= DIAGNOSTICS_MAX {
-                break;
+                if problems.len() >= DIAGNOSTICS_MAX {
+                    break 'documents;
+                }
             }
         }
     }
@@ -116,7 +116,7 @@ impl Reader<'_> {
             &registry::Cx { now, user: &UserInfo::default(), subresource, labels_defaulted: false },
         );
         let cx = validation::Ctx { now, subresource, new_events: false };
-        for error in validation::create(&object, &cx) {
+        for error in validation::create(&object, &cx).into_iter().take(DIAGNOSTICS_MAX) {
             problems
                 .push(self.diagnostic(&error.field, format!("{}: {}", error.field, error.message)));
         }
