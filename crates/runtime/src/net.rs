@@ -1,6 +1,7 @@
 //! Network tools in containers: curl, wget, nc, ping, telnet, DNS clients and openssl.
 
 mod curl;
+mod lookup;
 mod nc;
 mod openssl;
 mod output;
@@ -9,7 +10,6 @@ mod wget;
 use std::sync::Arc;
 
 use base::{Duration, Str};
-use network::dns::{self, Question, Type};
 use network::resolver::{ResolvConf, in_hosts_file};
 use network::trace::What;
 use network::{
@@ -24,6 +24,7 @@ use super::images::{self, store::Store};
 use super::server::Server;
 
 pub use curl::greeting;
+use lookup::Form;
 pub(super) use nc::{answer, received_text};
 
 /// A network tool that is waiting for the result of a call.
@@ -92,7 +93,7 @@ pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> To
         CONNECT => nc::socket(args.first().copied().unwrap_or_default(), ip),
         "ping" => ping(&args, ask, ip),
         "openssl" => openssl::begin(&args, ask, ip, files),
-        name => lookup(name, &args, ip, files),
+        name => lookup::begin(name, &args, ip, files),
     };
     if let ToolStart::Calls(call, _) = &mut begun {
         apply_resolver_edits(call, files);
@@ -255,75 +256,6 @@ fn ping(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
         }
         None => fails("ping: missing host\n", 1),
     }
-}
-
-/// The output format of dig.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
-    /// The full output.
-    Whole,
-    /// Only the answer section (`+noall`).
-    Answer,
-    /// Only the record values (`+short`).
-    Short,
-}
-
-fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> ToolStart {
-    let (mut kind, mut server, mut form, mut plain) = (None, None, Form::Whole, Vec::new());
-    let (mut reverses, mut searches) = (false, name != "dig");
-    let mut args = args.iter().copied();
-    while let Some(arg) = args.next() {
-        let typed =
-            ["-type=", "-querytype=", "-q=", "-query="].iter().find_map(|p| arg.strip_prefix(p));
-        if let Some(name) = typed {
-            kind = Type::parse(name);
-        } else if arg == "-t" {
-            kind = args.next().and_then(Type::parse);
-        } else if arg == "-x" {
-            reverses = true;
-        } else if let Some(at) = arg.strip_prefix('@') {
-            server = at.parse::<IpAddr>().ok();
-        } else if arg.starts_with('+') || arg.starts_with('-') {
-            searches |= arg == "+search";
-            form = match arg {
-                "+short" => Form::Short,
-                "+noall" => Form::Answer,
-                _ => form,
-            };
-        } else if name == "dig" && Type::parse(arg).is_some() {
-            kind = Type::parse(arg);
-        } else {
-            plain.push(arg);
-        }
-    }
-    if name == "getent" {
-        plain.drain(..1.min(plain.len()));
-    }
-    let [asked, rest @ ..] = plain.as_slice() else {
-        return fails(format!("{name}: missing name\n"), 1);
-    };
-    if name != "dig" {
-        server = rest.first().and_then(|text| text.parse().ok()).or(server);
-    }
-    let address = asked.parse::<IpAddr>().ok();
-    let conf = files.read("/etc/resolv.conf").unwrap_or_default();
-    let names = match address {
-        Some(ip) => {
-            kind = kind.or(Some(Type::Ptr));
-            vec![dns::reverse(ip)]
-        }
-        // dig doesn't use the search list by default.
-        None if !searches && !reverses => vec![format!("{}.", asked.trim_end_matches('.'))],
-        None => ResolvConf::parse(&conf).candidates(asked),
-    };
-    let kind = kind.unwrap_or(Type::A);
-    let questions =
-        names.iter().map(|name| Question { name: name.as_str().into(), kind }).collect();
-    let call = dns::call(Origin::Pod(ip), server, questions);
-    ToolStart::Calls(
-        Box::new(call),
-        Tool::Lookup(name.into(), format!("{asked} {}", kind.name()), form),
-    )
 }
 
 /// Serializes an HTTP response in wire format.

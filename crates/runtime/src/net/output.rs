@@ -1,5 +1,7 @@
 //! Formats the output of network tools from the results of their calls.
 
+use network::dns::{self, Type};
+
 use super::*;
 
 impl Tool {
