@@ -33,6 +33,8 @@ pub struct Ledger {
 
 const BLOCK_LEN: usize = 1_024;
 const BLOCKS_MAX: usize = 256;
+/// The most writes that a [`Ledger`] keeps.
+pub const WRITES_MAX: usize = BLOCK_LEN * BLOCKS_MAX;
 
 impl Ledger {
     /// Appends a write, which must be newer than all earlier ones.
@@ -71,7 +73,7 @@ mod tests {
     fn finds_each_write_by_its_revision_and_forgets_the_oldest() {
         let mut ledger = Ledger::default();
         let kind = api::KINDS[0];
-        let last = 3 * (BLOCK_LEN * BLOCKS_MAX) as i64;
+        let last = 3 * WRITES_MAX as i64;
         for revision in (3..=last).step_by(3) {
             let key = Key::new("ns", format!("n{revision}"));
             let (verb, cause, time) = ("create", Cause::default(), Instant::START);

@@ -65,12 +65,12 @@ impl Reconcile for PodGc {
     }
 
     fn on_delta(&mut self, _: &Cx<'_>, delta: &Delta, _: &mut Enqueue) {
-        // A node's heartbeat can't make a Pod collectable.
-        let is_heartbeat = delta
+        // Updating a node that stays in service can't make a Pod collectable.
+        let node_stays_in_service = delta
             .before::<Node>()
             .zip(delta.after::<Node>())
             .is_some_and(|(_, node)| !is_out_of_service(node));
-        self.is_settled &= is_heartbeat;
+        self.is_settled &= node_stays_in_service;
         let entry = |pod: &Pod| (pod.metadata.creation_timestamp, Key::of(&pod.metadata));
         if let Some(pod) = delta.before::<Pod>().filter(|pod| pods::is_terminal(pod)) {
             self.ended.remove(&entry(pod));

@@ -3,7 +3,6 @@
 
 use api::core::v1::{Pod, Service, ServicePort};
 use api::int_or_string::IntOrString;
-use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use api::time::Time;
 use base::{BTreeMap, HashMap, Str};
@@ -45,12 +44,6 @@ fn view(pod: &Pod) -> impl PartialEq + '_ {
         (&meta.labels, meta.deletion_timestamp.is_some()),
         (&spec.node_name, &spec.hostname, &spec.subdomain),
     )
-}
-
-/// Whether the Service's selector matches the object.
-pub fn selects(service: &Service, meta: &ObjectMeta) -> bool {
-    let selector = &service.spec.selector;
-    !selector.is_empty() && selector.iter().all(|(key, value)| meta.labels.text(key) == Some(value))
 }
 
 /// Whether the Service's endpoints come from a Pod selector.

@@ -1,6 +1,7 @@
 //! Estimates the memory that a checkpoint retains once the live cluster has moved on. Unchanged data
 //! is shared. `tests/memory.rs` compares the estimates with the allocator's counts.
 
+use apiserver::ledger::WRITES_MAX;
 use cluster::{Body, Cluster};
 
 /// Bytes per checkpoint, process, object and conntrack entry.
@@ -19,8 +20,7 @@ const REPLACED_BYTES_MAX: usize = 400_000;
 /// The writes that an object typically takes to reach its steady state.
 const WRITES_PER_OBJECT: usize = 3;
 
-/// The number of causes that the API server keeps, and the size of one.
-const CAUSES_MAX: i64 = 1 << 18;
+/// The size of one write's cause in the API server's ledger.
 const CAUSE_BYTES: usize = 150;
 
 /// Estimates the size of a checkpoint of `cluster`. This visits every container.
@@ -42,7 +42,7 @@ pub(crate) fn of_objects(cluster: &Cluster) -> usize {
 
 /// Estimates the causes that `checkpoint` has, but that `next` has already dropped.
 pub(crate) fn of_dropped_causes(checkpoint: &Cluster, next: &Cluster) -> usize {
-    let oldest = |cluster: &Cluster| (cluster.server().revision() - CAUSES_MAX).max(0);
+    let oldest = |cluster: &Cluster| (cluster.server().revision() - WRITES_MAX as i64).max(0);
     let dropped = oldest(next).min(checkpoint.server().revision()) - oldest(checkpoint);
     dropped.max(0) as usize * CAUSE_BYTES
 }

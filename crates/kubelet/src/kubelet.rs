@@ -429,11 +429,7 @@ impl Kubelet {
             self.agent.asks.insert(id, PendingRequest::Event(token));
             out.send(id, request);
         }
-        if out.requests.is_empty() {
-            std::mem::swap(&mut out.requests, &mut self.agent.requests);
-        } else {
-            out.requests.append(&mut self.agent.requests);
-        }
+        out.requests.append(&mut self.agent.requests);
         for (id, call) in std::mem::take(&mut self.machine.outgoing) {
             out.call(id, call);
         }

@@ -262,7 +262,8 @@ impl Kubelet {
     }
 }
 
-/// Formats an IP address, reusing `known` if it is the same address.
+/// Formats an IP address. Reuses `known` if it is the same address, so that all stored versions of a
+/// Pod share one string.
 fn address_text(ip: network::IpAddr, known: &Str) -> Str {
     if known.parse().is_ok_and(|known: network::IpAddr| known == ip) {
         known.clone()
@@ -381,5 +382,5 @@ fn mark_unknown_containers(
 /// Returns `other` if the statuses are equal, so that they share one allocation, and `known`
 /// otherwise.
 pub(crate) fn shared(known: &Arc<PodStatus>, other: &Arc<PodStatus>) -> Arc<PodStatus> {
-    if Arc::ptr_eq(known, other) || known == other { other.clone() } else { known.clone() }
+    if known == other { other.clone() } else { known.clone() }
 }

@@ -175,9 +175,7 @@ impl Plugin for PodTopologySpread {
             };
             score += count as f64 * counter.weight + (counter.constraint.max_skew - 1) as f64;
         }
-        // The score isn't negative, and `f64::round` is a slow library call on most targets.
-        let whole = score as i64;
-        whole + i64::from(score - whole as f64 >= 0.5)
+        score.round() as i64
     }
 
     fn normalize(&self, nodes: &[NodeId], scores: &mut [i64], state: &State) {
