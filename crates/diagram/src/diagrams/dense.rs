@@ -21,6 +21,8 @@ const PITCHES: [f64; 27] = [
     62., 56., 52., 48., 44., 40., 36., 32., 28., 26., 24., 22., 20., 18., 17., 16., 15., 14., 13.,
     12., 11., 10., 9., 8., 7., 6., 5.,
 ];
+/// Rows line up with zones only if the cells keep this share of their largest possible size.
+const ALIGNED_PITCH_MIN: f64 = 0.7;
 /// Cells of at least this size show their names.
 const NAMED: f64 = 48.0;
 /// The gap between blocks, and the height of a block's heading.
@@ -51,8 +53,7 @@ impl GridLayout {
             false => (size.w - 2.0 * MARGIN - BESIDE, size.h - TOP - 46.0),
         };
         let most = grid.blocks.iter().map(|block| block.keys.len()).max().unwrap_or(0);
-        let zone = blocks_per_zone(grid);
-        let with = |across: usize, pitch: f64| {
+        let with = |zone: usize, across: usize, pitch: f64| {
             let high = most.div_ceil(across) as f64 * pitch + NAME;
             let cols = ((w + GAP) / (across as f64 * pitch + GAP)).floor().max(1.0) as usize;
             // Each zone starts a new row, or each row holds whole zones.
@@ -62,7 +63,7 @@ impl GridLayout {
             GridLayout { across, pitch, cols: cols.unwrap_or(1), high, columns: false }
         };
         // One column per zone, if all columns fit.
-        let in_columns = |across: usize, pitch: f64| {
+        let in_columns = |zone: usize, across: usize, pitch: f64| {
             let high = most.div_ceil(across) as f64 * pitch + NAME;
             let cols = grid.blocks.len() / zone;
             let fits = cols as f64 * (across as f64 * pitch + GAP) <= w + GAP;
@@ -80,13 +81,19 @@ impl GridLayout {
             let left = (h - lines * field.high) / lines;
             GridLayout { high: field.high + left.clamp(0.0, 18.0), ..field }
         };
-        let found = PITCHES.into_iter().find_map(|pitch| {
-            let usual = ACROSS.into_iter().map(|across| with(across, pitch));
-            let columns = ACROSS.into_iter().filter_map(|across| in_columns(across, pitch));
-            // Prefer square blocks, which show clusters of failures best.
-            columns.chain(usual).filter(fits).min_by_key(|field| (free(field), field.across))
-        });
-        found.map_or_else(|| with(ACROSS[0], 6.0), spread)
+        let largest = |zone: usize| {
+            PITCHES.into_iter().find_map(|pitch| {
+                let usual = ACROSS.into_iter().map(|across| with(zone, across, pitch));
+                let columns =
+                    ACROSS.into_iter().filter_map(|across| in_columns(zone, across, pitch));
+                // Prefer square blocks, which show clusters of failures best.
+                columns.chain(usual).filter(fits).min_by_key(|field| (free(field), field.across))
+            })
+        };
+        let Some(unaligned) = largest(1) else { return with(1, ACROSS[0], 6.0) };
+        let by_zone = largest(blocks_per_zone(grid))
+            .filter(|aligned| aligned.pitch >= unaligned.pitch * ALIGNED_PITCH_MIN);
+        spread(by_zone.unwrap_or(unaligned))
     }
 
     fn lines(&self, grid: &Grid) -> usize {
@@ -295,4 +302,31 @@ fn node_card(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f
         }
     });
     super::trays::pods_of(board, node).draw(scene, [x + 14.0, y + 62.0, w - 28.0, h - CARD_H]);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn grid(zones: usize, blocks_per_zone: usize) -> Grid {
+        let block = |at: usize| GridBlock {
+            name: format!("zone {} · {}", at / blocks_per_zone, at % blocks_per_zone + 1),
+            keys: vec![Default::default(); 100],
+            shades: vec![0; 100],
+        };
+        Grid { blocks: (0..zones * blocks_per_zone).map(block).collect(), ..Grid::default() }
+    }
+
+    #[test]
+    fn any_number_of_blocks_per_zone_fits_a_laptop_screen() {
+        let size = Size { w: 918.0, h: 570.0 };
+        for zones in 1..=6 {
+            for blocks in 1..=51 / zones {
+                let grid = grid(zones, blocks);
+                let layout = GridLayout::of(&grid, size);
+                let height = layout.lines(&grid) as f64 * layout.high;
+                assert!(height <= size.h, "{zones} zones of {blocks} blocks are {height} high");
+            }
+        }
+    }
 }
