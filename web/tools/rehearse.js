@@ -20,7 +20,15 @@ const FRAME_MS = 2;
 /** So long the page of a first visit still loads while the model builds its cluster. */
 const LOAD_MS = 50;
 /** What has passed whenever somebody looks at the clock: on slower machines the cluster is seen half built. */
-const PACES_MS = [0.01, 1, 2, 3, 4, 6, 8, 12, 16, 24, 32];
+const PACES_MS = [0.01, 1, 8, 32];
+/** The page can arrive after any time slice of the cluster's start-up, and each state can need other code. At this pace, a
+ * slice ends at the first look at the clock. */
+const ARRIVALS = { pace: 8, count: 50, stepMs: 16, visitMs: 4_000 };
+const VISITS = [
+  { pace: PACES_MS[0], loadMs: LOAD_MS, visitMs: LONG_VISIT_MS },
+  ...PACES_MS.slice(1).map((pace) => ({ pace, visitMs: VISIT_MS })),
+  ...Array.from({ length: ARRIVALS.count }, (_, at) => ({ ...ARRIVALS, loadMs: at * ARRIVALS.stepMs })),
+];
 /** What the stage measures, one after the other: on a desk, above an open terminal, on a telephone. */
 const SIZES = [{ w: 900, h: 480 }, { w: 900, h: 240 }, { w: 390, h: 300 }];
 
@@ -29,8 +37,8 @@ const modules = ["web_bg.wasm", "instrumented.wasm"].map((name) => new WebAssemb
 const turn = globalThis.setImmediate;
 
 /** A visit on a machine of this pace; returns what both binaries export. */
-async function visit(pace) {
-  const expects = pace === PACES_MS[0];
+async function visit({ pace, loadMs, visitMs }) {
+  const expects = loadMs !== undefined;
   let now = 0;
   let count = 0;
   let size = SIZES[0];
@@ -65,7 +73,7 @@ async function visit(pace) {
   }
 
   // Scripts keep their program, so each visit has its own.
-  const programs = await Promise.all(scripts.map((script) => import(`${pathToFileURL(script)}?${pace}`)));
+  const programs = await Promise.all(scripts.map((script) => import(`${pathToFileURL(script)}?${pace}-${loadMs}`)));
   const exports = [];
   const begin = (at) => (exports[at] = programs[at].initSync({ module: modules[at] }));
   const page = new Window();
@@ -93,7 +101,7 @@ async function visit(pace) {
     },
     MessageChannel,
     postMessage(data) {
-      send(() => model, data, expects && data.Loaded ? LOAD_MS : 0);
+      send(() => model, data, expects && data.Loaded ? loadMs : 0);
     },
     texts,
     late(name) {
@@ -110,7 +118,7 @@ async function visit(pace) {
   });
   begin(PAGE);
   SIZES.forEach((next, at) => later(() => (size = next), at * SIZE_MS));
-  while (now < (expects ? LONG_VISIT_MS : VISIT_MS)) {
+  while (now < visitMs) {
     // What waits for promises comes before what waits for time.
     await new Promise((resolve) => turn(resolve));
     const next = waiting.reduce((one, other) => (other.at < one.at || (other.at === one.at && other.turn < one.turn) ? other : one));
@@ -123,8 +131,8 @@ async function visit(pace) {
 }
 
 const called = new Set();
-for (const pace of PACES_MS) {
-  const marks = (await visit(pace))[WORKER];
+for (const plan of VISITS) {
+  const marks = (await visit(plan))[WORKER];
   const names = Object.keys(marks).filter((name) => name.startsWith("called ") && marks[name].value === 1);
   names.forEach((name) => called.add(name.slice("called ".length)));
 }
