@@ -19,6 +19,9 @@ pub struct Playback {
 
 /// The window for measuring the actual speed, in milliseconds.
 const RATE_MS: f64 = 1_000.0;
+/// How far the simulation may lag behind the clock, in wall-clock milliseconds. Without a backlog,
+/// a simulation that is too slow would seem to catch up in its next time slice, and then sleep.
+const BACKLOG_MS_MAX: f64 = 100.0;
 
 impl Playback {
     /// Starts playing at 1×. `wall` is the wall-clock time in milliseconds.
@@ -63,10 +66,19 @@ impl Playback {
         }
     }
 
-    /// Resets the reference point after a pause, a speed change, or when the simulation fell
-    /// behind.
+    /// Resets the reference point after a pause, a speed change or a jump in time.
     pub fn anchor(&mut self, wall: f64, at: Instant) {
         (self.wall, self.at) = (wall, at);
+    }
+
+    /// Notes that the simulation has only reached `at`, and drops any backlog beyond
+    /// [`BACKLOG_MS_MAX`].
+    pub fn fall_behind(&mut self, wall: f64, at: Instant) {
+        let backlog = match (self.speed, self.due(wall)) {
+            (Speed::Times(times), Some(due)) => (due - at).as_secs_f64() * 1e3 / times,
+            _ => 0.0,
+        };
+        self.anchor(wall - backlog.clamp(0.0, BACKLOG_MS_MAX), at);
     }
 
     /// Starts or pauses the clock.
@@ -152,6 +164,16 @@ mod tests {
             playback.state().speed
         };
         assert_eq!([after(None), after(Some(8.0))], [Speed::Times(1.0), Speed::Times(8.0)]);
+    }
+    #[test]
+    fn a_slow_simulation_keeps_a_limited_backlog() {
+        let due_ms = |wall: f64| {
+            let mut playback = Playback::new(0.0, Instant::START);
+            playback.set_speed(Speed::Times(2.0), 0.0, Instant::START);
+            playback.fall_behind(wall, Instant::START);
+            playback.due(wall).map(|at| (at - Instant::START).0 / 1000)
+        };
+        assert_eq!([due_ms(30.0), due_ms(5_000.0)], [Some(60), Some(200)]);
     }
     #[test]
     fn a_nan_speed_means_real_time() {

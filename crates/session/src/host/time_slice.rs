@@ -44,8 +44,10 @@ impl Host {
             if !behind && due.0 < i64::MAX {
                 run.cluster.run_until(due);
             }
-            if ahead || behind {
+            if ahead {
                 self.playback.anchor(wall, run.cluster.now());
+            } else if behind {
+                self.playback.fall_behind(wall, run.cluster.now());
             }
             self.playback.measure(wall, run.cluster.now());
             if ahead && !behind {
