@@ -97,6 +97,9 @@ pub struct Screen {
     /// The latest tab completions.
     pub choices: Rc<Choices>,
     tabs_made: u32,
+    /// The commands that had no response when the cluster was replaced. One that was entered while
+    /// the new cluster started runs there, and is shown again with its first output.
+    unanswered: Vec<Rc<Entry>>,
 }
 
 impl Default for Screen {
@@ -109,6 +112,7 @@ impl Default for Screen {
             place: Default::default(),
             choices: Rc::default(),
             tabs_made: 1,
+            unanswered: Vec::new(),
         }
     }
 }
@@ -158,6 +162,10 @@ impl Screen {
     pub fn hear(&mut self, message: TerminalMessage, now: When) {
         match message {
             TerminalMessage::Printed { id, text, mentions, fresh, reads, code } => {
+                if let Some(at) = self.unanswered.iter().position(|entry| entry.id == id) {
+                    let entry = Rc::unwrap_or_clone(self.unanswered.remove(at));
+                    self.push(Entry { when: None, ..entry });
+                }
                 for tab in &mut self.tabs {
                     let Some(at) = tab.entries.iter().position(|entry| entry.id == id) else {
                         continue;
@@ -257,7 +265,9 @@ impl Screen {
 
     /// Clears every tab, because its output describes a cluster that has been replaced.
     pub fn clear_all(&mut self) {
-        self.tabs.iter_mut().for_each(|tab| Rc::make_mut(tab).entries.clear());
+        let entries = self.tabs.iter_mut().flat_map(|tab| Rc::make_mut(tab).entries.drain(..));
+        self.unanswered =
+            entries.filter(|entry| entry.code.is_none() && entry.blocks.is_empty()).collect();
     }
 
     /// Appends a command to the open tab.
@@ -380,6 +390,18 @@ mod tests {
         assert_eq!(transcript(entries), want);
         let name = Piece::Name("web-1".into(), "pod/default/web-1".into());
         assert!(entries[0].blocks[0].pieces.contains(&name));
+    }
+
+    #[test]
+    fn a_command_entered_while_a_cluster_starts_shows_its_output() {
+        let mut screen = Screen::default();
+        run(&mut screen, 1, "sleep 60");
+        run(&mut screen, 2, "kubectl get nodes -o name");
+        screen.clear_all();
+        assert_eq!(transcript(&screen.tab().entries), "");
+        screen.hear(printed(2, "node/node-1\n", Vec::new()), START);
+        let want = "$ kubectl get nodes -o name\nnode/node-1\n";
+        assert_eq!(transcript(&screen.tab().entries), want);
     }
 
     #[test]
