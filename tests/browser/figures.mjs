@@ -177,7 +177,7 @@ async function lanes(page) {
   const moveTo = async (second) => {
     const { x, y } = await place(page, second);
     // The times stand in the lower part of the line.
-    await page.mouse.move(x, y + 32, { steps: 4 });
+    await page.mouse.move(x, y + 18, { steps: 4 });
   };
   await page.waitForTimeout(3000);
   const from = await clock(page);

@@ -51,7 +51,7 @@ export async function start(page, nodes, replicas) {
   const text = full.replace(/nodes: \d+/, `nodes: ${nodes}`).replace(/--replicas=\d+/, `--replicas=${replicas}`);
   if (text === full) await press(page, "Start the largest cluster");
   else await page.locator(".fileline input").setInputFiles({ name: "largest.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
-  // A command that is typed before the new cluster starts runs in the old one.
+  // A command that is typed before the file has been read would run in the old cluster.
   await page.getByText(`${nodes} nodes are ready`).first().waitFor();
 }
 
