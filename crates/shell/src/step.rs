@@ -11,7 +11,7 @@ use crate::files::join;
 use crate::parse::{Code, Fork, Part, Redirect, Simple, Target, Var, Word, compile};
 use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
 use crate::text::fits;
-use crate::vm::{Processes, ReadResult, World};
+use crate::vm::{BYTES_PER_INSTRUCTION, Processes, ReadResult, World};
 
 impl Processes {
     /// Executes a process's next instruction.
@@ -358,6 +358,8 @@ impl Processes {
             self.print(at, 2, &line, world);
         }
         self.account_memory(added, world);
+        // A long command costs as much as printing it.
+        self.work += (added + words.len()) / BYTES_PER_INSTRUCTION;
         if !self.open(at, &simple.redirects, world) {
             return self.list[at].shut();
         }

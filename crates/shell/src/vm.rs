@@ -97,6 +97,8 @@ pub struct Processes {
 
 /// The number of instructions per run. When it runs out, all processes pause for [`REST`].
 const BUDGET: usize = 10_000;
+/// Handling this much text counts as one instruction.
+pub(crate) const BYTES_PER_INSTRUCTION: usize = 256;
 /// The CPU time that a full instruction budget represents.
 pub const REST: Duration = Duration::millis(500);
 /// The time slice of one process, in instructions.
@@ -522,7 +524,7 @@ impl Processes {
         if text.is_empty() {
             return;
         }
-        self.work += text.len() / 256;
+        self.work += text.len() / BYTES_PER_INSTRUCTION;
         match self.list[at].stream(stream) {
             Handle::Null | Handle::From(_) | Handle::Text(..) => {}
             Handle::Terminal(id, stream) => {

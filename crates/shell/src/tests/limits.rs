@@ -92,6 +92,18 @@ fn the_terminal_survives_growing_values() {
 }
 
 #[test]
+fn a_loop_of_long_commands_yields_sooner() {
+    let script = |words: u32| {
+        format!(
+            "x=$(seq {words}); start=$(date +%s%N); for i in $(seq 300); do : $x; done
+             [ $(date +%s%N) = $start ] && echo no pause || echo paused"
+        )
+    };
+    bash(&script(3), "no pause\n");
+    bash(&script(3_000), "paused\n");
+}
+
+#[test]
 fn patterns_handle_large_values() {
     check_terminal(
         "x=$(seq 20000); y=${x//1*z/}; y=${y#*z}; y=${y//0/}; echo ${#x} ${y: -1}",
