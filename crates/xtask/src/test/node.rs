@@ -61,7 +61,7 @@ fn test_page(report: &mut Report, dir: &str, configure: impl Fn(&mut Command)) -
     if !files.iter().all(|file| file.ends_with(TEST_SUFFIX)) {
         return Err(error);
     }
-    run(report, runner_for(files.into_iter().map(PathBuf::from)))?;
+    run(report, runner_for(files.into_iter().map(PathBuf::from), FILE_TIMEOUT))?;
     report.flaky = failures;
     Ok(())
 }
@@ -75,7 +75,12 @@ pub fn package(report: &mut Report) -> Result<()> {
 
 /// Creates a `node --test` command for the tests in `dirs`. Files are listed explicitly, because
 /// Node 20 doesn't accept globs and later versions don't accept directories.
-pub fn test_runner(dirs: &[&str]) -> Result<Command> {
+fn test_runner(dirs: &[&str]) -> Result<Command> {
+    test_runner_with_timeout(dirs, FILE_TIMEOUT)
+}
+
+/// Like [`test_runner`], with another time limit for each file.
+pub fn test_runner_with_timeout(dirs: &[&str], timeout: Duration) -> Result<Command> {
     tools::node_packages()?;
     let mut files = Vec::new();
     for dir in dirs {
@@ -85,15 +90,15 @@ pub fn test_runner(dirs: &[&str]) -> Result<Command> {
     }
     files.retain(|path| path.to_string_lossy().ends_with(TEST_SUFFIX));
     files.sort();
-    Ok(runner_for(files))
+    Ok(runner_for(files, timeout))
 }
 
-fn runner_for(files: impl IntoIterator<Item = PathBuf>) -> Command {
+fn runner_for(files: impl IntoIterator<Item = PathBuf>, timeout: Duration) -> Command {
     let mut node = process::command("node");
     // One page keeps two cores busy, and running files in parallel makes input tests flaky.
     node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]);
     // A failed test can leave a server open, and a page can wait forever. Neither may hang the run.
-    node.arg("--test-force-exit").arg(format!("--test-timeout={}", FILE_TIMEOUT.as_millis()));
+    node.arg("--test-force-exit").arg(format!("--test-timeout={}", timeout.as_millis()));
     node.args(files);
     node
 }
