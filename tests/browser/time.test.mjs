@@ -92,7 +92,7 @@ test("walk, take back and do again, by keyboard", async () => {
 });
 
 test("the events follow the slider, a filter acts on both, and those of one object are found", async () => {
-  const { page, items, at } = await scaled();
+  const { page, items, at } = await scaled({}, 3);
   const [{ name }] = web(items);
   await press(page, "Events");
   const rows = page.locator(".happened li");
