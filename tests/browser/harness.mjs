@@ -91,15 +91,20 @@ async function serveDist() {
  * Opens the page in a fresh profile. `query` is what follows the address (`?embed=1`, `#lesson/…`).
  * Returns the Playwright page with `errors` (console errors, uncaught exceptions, failed loads) and `foreign`
  * (addresses asked for outside the page's own folder), both filled as the page runs.
+ *
+ * Decompressing the modules and filling the service worker's cache take half of a visit's CPU time. Tests skip both,
+ * unless they set the option `fullLoad`.
  */
 export async function open(query = "", options = {}) {
   const { width = 1366, height = 768, theme = "light", reducedMotion = "no-preference", offline = false } = options;
+  const { fullLoad = !process.env.NODE_TEST_CONTEXT } = options;
   const isPalette = theme === "projector";
   const context = await (await launch()).newContext({
     viewport: { width, height },
     colorScheme: isPalette ? "light" : theme,
     reducedMotion,
     offline,
+    serviceWorkers: fullLoad ? "allow" : "block",
   });
   context.setDefaultTimeout(LIVE_MS_MAX);
   const page = await context.newPage();
@@ -107,6 +112,7 @@ export async function open(query = "", options = {}) {
   if (isPalette) await page.addInitScript(() => localStorage.setItem("theme", "projector"));
   if (options.init) await page.addInitScript(options.init);
   const base = options.url ? new URL(".", options.url).href : await baseUrl();
+  if (!fullLoad && base.startsWith("http")) await context.addCookies([{ name: "decompressed", value: "1", url: base }]);
   const errors = [];
   const foreign = [];
   page.on("console", (message) => {
@@ -167,6 +173,8 @@ export const alive = (items) =>
 /** Opens the page and waits until its cluster is alive; `items` is the outline then. */
 export async function play(query = "", options = {}) {
   const opened = await open(query, options);
+  // Reading the accessibility tree is expensive, so wait for the Pods in the DOM first.
+  await opened.page.locator('[role=treeitem][data-key^="pod/default/web-"]').first().waitFor({ state: "attached" });
   const items = await waitForOutline(opened.page, "three nodes Ready and three pods of web Running", alive);
   return { ...opened, items };
 }

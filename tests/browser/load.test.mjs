@@ -13,7 +13,7 @@ after(close);
 const built = await readdir("dist");
 
 test("loads below a sub-path without a console error or a request to anybody else", async () => {
-  const opened = await open();
+  const opened = await open("", { fullLoad: true });
   await opened.page.waitForLoadState("networkidle");
   assertQuiet(opened);
   assert.match(opened.page.url(), /\/sub\/path\/$/);
@@ -59,7 +59,7 @@ async function serveForgetful(t, ...lost) {
 test("each file is fetched once, whatever the server says of caching, and the console stays empty", async (t) => {
   const { asked, url } = await serveForgetful(t);
   const said = [];
-  const { page, context } = await open("", { url, listen: (message) => said.push(message.text()) });
+  const { page, context } = await open("", { url, fullLoad: true, listen: (message) => said.push(message.text()) });
   await page.evaluate(() => navigator.serviceWorker.ready);
   const binaries = asked.filter((name) => /\.(wasm|bin)$/.test(name));
   assert.deepEqual(binaries.toSorted(), built.filter((name) => /\.(wasm|bin)$/.test(name)).toSorted());
@@ -152,7 +152,7 @@ test("there is something to look at after one second on a slow network, with a t
 });
 
 test("loads again with the network cut after the first visit", async () => {
-  const { page, context, errors } = await open();
+  const { page, context, errors } = await open("", { fullLoad: true });
   const live = (items) => nodesOf(items).some((node) => node.status === "Ready");
   await waitForOutline(page, "a node is Ready on the first visit", live);
   await page.evaluate(async () => {

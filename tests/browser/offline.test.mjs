@@ -34,7 +34,7 @@ async function serve() {
 
 test("a new version is offered, and brings the visitor's cluster along", async () => {
   const { server, url, publish } = await serve();
-  const { page, context } = await open("", { url });
+  const { page, context } = await open("", { url, fullLoad: true });
   await waitForOutline(page, "the cluster lives", alive);
   await type(page, "kubectl scale deployment web --replicas=5");
   const five = (items) => web(items).filter(({ status }) => status === "Running").length === 5;
@@ -50,7 +50,7 @@ test("a new version is offered, and brings the visitor's cluster along", async (
 });
 
 test("with the network cut after the first visit a lesson opens", async () => {
-  const { page, context, errors } = await open();
+  const { page, context, errors } = await open("", { fullLoad: true });
   await kept(page);
   await context.setOffline(true);
   await page.reload();
@@ -63,7 +63,7 @@ test("with the network cut after the first visit a lesson opens", async () => {
 });
 
 test("a browser can install the page", async () => {
-  const { page, context } = await open();
+  const { page, context } = await open("", { fullLoad: true });
   const session = await context.newCDPSession(page);
   const { errors, manifest } = await session.send("Page.getAppManifest");
   assert.deepEqual(errors, []);

@@ -30,7 +30,7 @@ test("trunk serve serves a page on which kubectl works", async (t) => {
   }
   assert.ok(url, "trunk serve printed no URL");
   trunk.stdout.resume();
-  const opened = await play("", { url });
+  const opened = await play("", { url, fullLoad: true });
   await type(opened.page, "kubectl explain pods.spec.hostname");
   await opened.page.locator(".terminal", { hasText: "FIELD: hostname" }).waitFor();
   assertQuiet(opened);

@@ -4,7 +4,10 @@ import { imports, start } from "./worker.js";
 import { decompress } from "./lzma.js";
 import { fromStreams } from "./streams.js";
 
-const unpack = (packed) => fromStreams(decompress(new Uint8Array(packed)));
+const WASM_MAGIC = 0x0061736d;
+/** Returns a module's bytes. The test server may send a module that is already decompressed. */
+const unpack = (packed) =>
+  new DataView(packed).getUint32(0) === WASM_MAGIC ? new Uint8Array(packed) : fromStreams(decompress(new Uint8Array(packed)));
 
 /** How often a lesson is requested before its download counts as failed. */
 const ATTEMPTS = 2;

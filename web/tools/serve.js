@@ -4,9 +4,14 @@
 // node serve.js DIR [--port N] [--prefix /PATH] [--csp POLICY] [--compressed DIR]
 //
 // Prints the page's URL, then runs until its standard input closes, so it never outlives its parent.
+// A request with the cookie `decompressed=1` gets the wasm modules decompressed, which spares each browser test that work.
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
 import sirv from "sirv";
+import { decompress } from "../loader/lzma.js";
+import { fromStreams } from "../loader/streams.js";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -38,6 +43,23 @@ const options = { dev: true, setHeaders: addHeaders };
 const plain = sirv(positionals[0], options);
 const precompressed = compressed && sirv(compressed, { ...options, brotli: true, gzip: true });
 
+/**
+ * The decompressed modules by path. A path has a content hash, so no entry gets stale.
+ * @type {Map<string, Uint8Array>}
+ */
+const modules = new Map();
+
+/**
+ * Returns the decompressed module at `path`, if there is one.
+ * @param {string} path The request path, without the prefix.
+ */
+function decompressedModule(path) {
+  const file = join(positionals[0], path);
+  if (!/^\/[\w-]+\.bin$/.test(path) || !existsSync(file)) return undefined;
+  if (!modules.has(path)) modules.set(path, fromStreams(decompress(readFileSync(file))));
+  return modules.get(path);
+}
+
 const server = createServer((request, response) => {
   const { method, url = "" } = request;
   const [path] = url.split("?");
@@ -45,7 +67,11 @@ const server = createServer((request, response) => {
   if (path === prefix) return response.writeHead(308, { Location: `${prefix}/` }).end();
   if (!path.startsWith(`${prefix}/`) || /\/(\.|%2e)/i.test(path)) return response.writeHead(404).end();
   request.url = url.slice(prefix.length);
-  if (precompressed) precompressed(request, response, () => plain(request, response));
+  const wasm = request.headers.cookie?.includes("decompressed=1") && decompressedModule(request.url);
+  if (wasm) {
+    addHeaders(response, request.url);
+    response.end(wasm);
+  } else if (precompressed) precompressed(request, response, () => plain(request, response));
   else plain(request, response);
 });
 

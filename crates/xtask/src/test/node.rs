@@ -17,6 +17,8 @@ pub const FAILURE_PREFIX: &str = "test at ";
 const RETRIED_MAX: usize = 5;
 /// The time limit of each test file. The slowest one takes about three minutes.
 const FILE_TIMEOUT: Duration = Duration::from_secs(15 * 60);
+/// The most test files that run at once, each with its own Chromium.
+const BROWSERS_MAX: usize = 4;
 const TEST_SUFFIX: &str = ".test.mjs";
 
 /// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
@@ -30,7 +32,9 @@ pub fn clients(report: &mut Report) -> Result<()> {
 pub fn browser(report: &mut Report) -> Result<()> {
     process::build_native(&["--bin=orrery"])?;
     let chromium = tools::chromium()?;
-    test_page(report, "tests/browser", |node| {
+    // A test often waits for its cluster, so one file per core keeps the cores busy.
+    let concurrency = std::thread::available_parallelism()?.get().min(BROWSERS_MAX);
+    test_page(report, "tests/browser", concurrency, |node| {
         node.env("ORRERY", process::native_binary("orrery")).env("CHROME", &chromium);
     })
 }
@@ -38,18 +42,24 @@ pub fn browser(report: &mut Report) -> Result<()> {
 /// Runs the smoke test in Chromium, Firefox and WebKit. The test skips those that aren't installed.
 pub fn engines(report: &mut Report) -> Result<()> {
     tools::web_drivers();
-    test_page(report, "tests/engines", |_| {})
+    test_page(report, "tests/engines", 1, |_| {})
 }
 
 /// Runs the tests in `dir` against `dist/`. They drive a cluster that runs in real time, so files
-/// with a failure run once more, and a test that passes then is reported as flaky.
-fn test_page(report: &mut Report, dir: &str, configure: impl Fn(&mut Command)) -> Result<()> {
+/// with a failure run once more, alone, and a test that passes then is reported as flaky.
+fn test_page(
+    report: &mut Report,
+    dir: &str,
+    concurrency: usize,
+    configure: impl Fn(&mut Command),
+) -> Result<()> {
     let server = Server::for_tests(false)?;
     let run = |report: &mut Report, mut node: Command| {
         configure(&mut node);
         report.run(node.env("ORRERY_URL", &server.url))
     };
-    let Err(error) = run(report, test_runner(&[dir])?) else { return Ok(()) };
+    let first = runner_for(test_files(&[dir])?, FILE_TIMEOUT, concurrency);
+    let Err(error) = run(report, first) else { return Ok(()) };
     let failures = report.totals.iter().filter_map(|line| line.strip_prefix(FAILURE_PREFIX));
     let failures: Vec<String> = failures.map(str::to_owned).collect();
     if failures.is_empty() || failures.len() > RETRIED_MAX {
@@ -61,7 +71,7 @@ fn test_page(report: &mut Report, dir: &str, configure: impl Fn(&mut Command)) -
     if !files.iter().all(|file| file.ends_with(TEST_SUFFIX)) {
         return Err(error);
     }
-    run(report, runner_for(files.into_iter().map(PathBuf::from), FILE_TIMEOUT))?;
+    run(report, runner_for(files.into_iter().map(PathBuf::from), FILE_TIMEOUT, 1))?;
     report.flaky = failures;
     Ok(())
 }
@@ -73,14 +83,19 @@ pub fn package(report: &mut Report) -> Result<()> {
     report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_PACKAGE", tarball))
 }
 
-/// Creates a `node --test` command for the tests in `dirs`. Files are listed explicitly, because
-/// Node 20 doesn't accept globs and later versions don't accept directories.
+/// Creates a `node --test` command for the tests in `dirs`.
 fn test_runner(dirs: &[&str]) -> Result<Command> {
     test_runner_with_timeout(dirs, FILE_TIMEOUT)
 }
 
 /// Like [`test_runner`], with another time limit for each file.
 pub fn test_runner_with_timeout(dirs: &[&str], timeout: Duration) -> Result<Command> {
+    Ok(runner_for(test_files(dirs)?, timeout, 1))
+}
+
+/// Installs the tests' packages and lists the test files in `dirs`. Node 20 doesn't accept globs,
+/// and later versions don't accept directories.
+fn test_files(dirs: &[&str]) -> Result<Vec<PathBuf>> {
     tools::node_packages()?;
     let mut files = Vec::new();
     for dir in dirs {
@@ -90,13 +105,16 @@ pub fn test_runner_with_timeout(dirs: &[&str], timeout: Duration) -> Result<Comm
     }
     files.retain(|path| path.to_string_lossy().ends_with(TEST_SUFFIX));
     files.sort();
-    Ok(runner_for(files, timeout))
+    Ok(files)
 }
 
-fn runner_for(files: impl IntoIterator<Item = PathBuf>, timeout: Duration) -> Command {
+fn runner_for(
+    files: impl IntoIterator<Item = PathBuf>,
+    timeout: Duration,
+    concurrency: usize,
+) -> Command {
     let mut node = process::command("node");
-    // One page keeps two cores busy, and running files in parallel makes input tests flaky.
-    node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]);
+    node.args(["--test", "--test-reporter=spec"]).arg(format!("--test-concurrency={concurrency}"));
     // A failed test can leave a server open, and a page can wait forever. Neither may hang the run.
     node.arg("--test-force-exit").arg(format!("--test-timeout={}", timeout.as_millis()));
     node.args(files);
