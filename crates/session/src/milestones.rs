@@ -138,12 +138,22 @@ fn steps(branch_state: &BranchState) -> impl Iterator<Item = Milestone> {
 
 /// Shortens `text` to a timeline label, cutting at a word boundary.
 pub fn short(text: &str) -> String {
-    let text = text.trim().trim_start_matches("kubectl ").trim_end_matches('.');
+    let text = text.trim().trim_end_matches('.');
+    let text = text.strip_prefix("kubectl ").map_or(text, without_leading_namespace);
     if text.chars().count() <= SHORT_MAX {
         return text.to_owned();
     }
     let cut: String = text.chars().take(SHORT_MAX).collect();
     cut.rsplit_once(' ').map_or(cut.as_str(), |(whole, _)| whole).to_owned()
+}
+
+/// Drops a namespace flag from the start of kubectl's arguments, so that the verb comes first.
+fn without_leading_namespace(arguments: &str) -> &str {
+    match arguments.split_once(' ') {
+        Some(("-n" | "--namespace", rest)) => rest.split_once(' ').map_or(arguments, |it| it.1),
+        Some((flag, rest)) if flag.starts_with("-n") || flag.starts_with("--namespace=") => rest,
+        _ => arguments,
+    }
 }
 
 /// Returns whether a write is background activity: a Lease, Node or Event update.
@@ -160,5 +170,12 @@ mod tests {
         assert_eq!(short("kubectl scale deployment web --replicas=4"), "scale deployment web");
         assert_eq!(short("node-2 lost power."), "node-2 lost power");
         assert_eq!(short("ä".repeat(80).as_str()).chars().count(), SHORT_MAX);
+    }
+
+    #[test]
+    fn a_kubectl_label_starts_with_the_verb() {
+        for flag in ["-n shop", "-nshop", "--namespace shop", "--namespace=shop"] {
+            assert_eq!(short(&format!("kubectl {flag} delete svc db")), "delete svc db");
+        }
     }
 }
