@@ -8,6 +8,8 @@ use crate::run::Run;
 
 /// Milliseconds of simulation between checks for new commands.
 pub(crate) const SLICE_MS: f64 = 8.0;
+/// The same in a large cluster, where the work after each slice visits every node.
+const LARGE_SLICE_MS: f64 = 40.0;
 /// Minimum milliseconds between time slices while the clock is running.
 const PAUSE_MS: f64 = 12.0;
 /// Maximum milliseconds to sleep while the cluster is idle. Any command wakes the host earlier.
@@ -110,10 +112,11 @@ impl Host {
 
 /// Runs events up to `due` for one time slice. Returns true if the slice ended first.
 fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> bool {
+    let slice_ms = if run.is_large() { LARGE_SLICE_MS } else { SLICE_MS };
     let mut count = 0;
     while run.step_before(due) {
         count += 1;
-        if count % EVENTS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
+        if count % EVENTS_PER_CLOCK_READ == 0 && clock() - begun >= slice_ms {
             return true;
         }
     }
