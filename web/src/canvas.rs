@@ -168,6 +168,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                             <p>{ row.empty.text() }</p>
                             if !row.first.is_empty() {
                                 <Run line={row.first} run={bus.run.clone()} />
+                            } else if let Some(help) = props.board.answer.help.first() {
+                                <Run line={help.line.clone()} run={bus.run.clone()} />
                             }
                         </div>
                     }

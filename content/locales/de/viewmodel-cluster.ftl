@@ -10,6 +10,7 @@ object-status-restarts = { $count ->
 object-status-image-not-found = ErrImagePull: { $image } wurde in der Registry nicht gefunden.
 object-status-image-denied = ErrImagePull: { $image } existiert nicht oder braucht Zugangsdaten.
 object-status-crash-loop = Der Container endet bei jedem Start mit Exit-Code { $code }.
+object-status-oom-killed = OOMKilled: Dem Container geht immer wieder der Speicher aus.
 object-status-stalled = hängt
 object-status-paused = pausiert
 object-status-rolling-out = Rollout läuft

@@ -37,7 +37,7 @@ problem-controller-manager = Kein Controller arbeitet: Verlorene Pods werden nic
 problem-cloud = Cloud-Ressourcen wie Load Balancer und Nodes werden weder erstellt noch aktualisiert.
 problem-kube-proxy = Die iptables-Regeln des Nodes folgen Änderungen an Services und Endpoints nicht mehr.
 problem-progress-deadline = Der Rollout kam innerhalb von progressDeadlineSeconds ({ $seconds } s) nicht voran.
-problem-scaled-to-zero = Der Selector passt zu den Pods von Deployment { $name }, das auf 0 skaliert ist.
+problem-scaled-to-zero = Der Selector passt zu den Pods von { $kind } { $name }, das auf 0 skaliert ist.
 problem-port-closed = Der targetPort des Service ist { $port }, aber seine Pods lauschen dort nicht.
 problem-probe-port-closed = Die Readiness-Probe prüft Port { $port }, aber Container { $name } lauscht auf { $actual }.
 problem-no-service = Der Backend-Service { $name } existiert nicht.
@@ -46,7 +46,10 @@ problem-no-class = Die IngressClass { $name } existiert nicht, daher bedient kei
 problem-unserved = Kein Ingress-Controller hat eine Adresse für diesen Ingress veröffentlicht. Prüfe, ob einer installiert ist und ob ingressClassName seine Klasse nennt.
 problem-policy = { $rules }. Blockierte Verbindungen laufen in einen Timeout.
 problem-policy-dns = { $rules }. Ohne Egress zum DNS können Pods keine Namen auflösen.
-problem-call-configured = Die Pods rufen { $address } auf, laut { $source }.
+problem-call-configured = { $source ->
+    [command] Der Befehl des Containers ruft { $address } auf.
+   *[other] Die Pods rufen { $address } auf, laut { $source }.
+}
 problem-call-observed = Die Pods senden Anfragen an { $address }.
 problem-call-no-service = Der Service { $name } existiert nicht.
 problem-call-no-port = Der Service { $name } hat diesen Port nicht.

@@ -10,6 +10,7 @@ object-status-restarts = { $count ->
 object-status-image-not-found = ErrImagePull: { $image } was not found in the registry.
 object-status-image-denied = ErrImagePull: { $image } doesn't exist or needs credentials.
 object-status-crash-loop = The container exits with code { $code } each time it starts.
+object-status-oom-killed = OOMKilled: the container keeps running out of memory.
 object-status-stalled = stalled
 object-status-paused = paused
 object-status-rolling-out = rolling out

@@ -37,7 +37,7 @@ problem-controller-manager = No controller reconciles: lost Pods aren't replaced
 problem-cloud = Cloud resources, such as load balancers and nodes, aren't created or updated.
 problem-kube-proxy = The node's iptables rules no longer follow changes to Services and endpoints.
 problem-progress-deadline = The rollout made no progress within progressDeadlineSeconds ({ $seconds } s).
-problem-scaled-to-zero = The selector matches the Pods of Deployment { $name }, which is scaled to 0.
+problem-scaled-to-zero = The selector matches the Pods of { $kind } { $name }, which is scaled to 0.
 problem-port-closed = The Service's targetPort is { $port }, but its Pods don't listen there.
 problem-probe-port-closed = The readiness probe checks port { $port }, but container { $name } listens on { $actual }.
 problem-no-service = The backend Service { $name } doesn't exist.
@@ -46,7 +46,10 @@ problem-no-class = IngressClass { $name } doesn't exist, so no controller serves
 problem-unserved = No Ingress controller has published an address for this Ingress. Check that one is installed and that ingressClassName names its class.
 problem-policy = { $rules }. Denied connections time out.
 problem-policy-dns = { $rules }. Without egress to DNS, Pods can't resolve names.
-problem-call-configured = Its Pods call { $address }, from { $source }.
+problem-call-configured = { $source ->
+    [command] Its container's command calls { $address }.
+   *[other] Its Pods call { $address }, from { $source }.
+}
 problem-call-observed = Its Pods send requests to { $address }.
 problem-call-no-service = Service { $name } doesn't exist.
 problem-call-no-port = Service { $name } has no such port.

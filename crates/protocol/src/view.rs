@@ -58,7 +58,8 @@ pub struct Row {
     pub asks: Message,
     /// The text shown when the diagram has nothing to draw.
     pub empty: Message,
-    /// A command that creates a first object for the diagram. May be empty.
+    /// A command that creates a first object for the diagram. If it's empty, the summary may suggest
+    /// one.
     pub first: &'static str,
 }
 
@@ -140,7 +141,7 @@ pub static ROWS: [Row; 21] = [
             msg!("view-autoscaler-question"),
             msg!("view-autoscaler-empty"),
         ],
-        "kubectl autoscale deployment web --min=2 --max=6 --cpu=50%",
+        "",
     ),
     row(
         View::Service,
@@ -152,7 +153,7 @@ pub static ROWS: [Row; 21] = [
         View::Ingress,
         ["ingress", "Service"],
         [msg!("view-ingress-title"), msg!("view-ingress-question"), msg!("view-ingress-empty")],
-        "kubectl create ingress web --class=nginx --rule=\"shop.example/*=web:80\"",
+        "",
     ),
     row(
         View::Reach,

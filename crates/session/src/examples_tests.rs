@@ -22,6 +22,7 @@ mod large_application;
 mod layout_stability;
 mod problems;
 mod resources;
+mod starters;
 mod summaries;
 mod symptoms;
 mod time_ranges;

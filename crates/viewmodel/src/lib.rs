@@ -30,6 +30,7 @@ mod status;
 mod story;
 mod trace;
 mod traffic;
+mod unexposed;
 mod views;
 #[cfg(test)]
 mod views_tests;

@@ -14,7 +14,6 @@ mod infrastructure;
 mod network;
 mod pods;
 mod scan;
-mod unexposed;
 mod workloads;
 
 use api::core::v1::Pod;

@@ -173,10 +173,12 @@ pub fn waiting_message(pod: &Pod) -> Option<String> {
                 t!("object-status-image-denied", image)
             }
         }
-        "CrashLoopBackOff" => {
-            let code = container.last_state.terminated.as_ref().map_or(0, |ended| ended.exit_code);
-            t!("object-status-crash-loop", code)
-        }
+        "CrashLoopBackOff" => match &container.last_state.terminated {
+            Some(ended) if ended.reason == "OOMKilled" => t!("object-status-oom-killed").into(),
+            ended => {
+                t!("object-status-crash-loop", code = ended.as_ref().map_or(0, |it| it.exit_code))
+            }
+        },
         _ => format!("{}.", waiting.message.trim_end_matches('.')),
     })
 }
@@ -254,6 +256,19 @@ mod tests {
     fn check(status: &str, word: &str, mark: StatusIcon) {
         let state = pod_state(&pod(status));
         assert_eq!((state.word.as_str(), state.mark), (word, mark));
+    }
+
+    #[test]
+    fn a_crash_loop_names_an_oom_kill_or_the_exit_code() {
+        let explain = |reason: &str| {
+            let waiting = r#"{"waiting":{"reason":"CrashLoopBackOff","message":"back-off"}}"#;
+            let ended = format!(r#"{{"terminated":{{"exitCode":137,"reason":"{reason}"}}}}"#);
+            let status =
+                format!(r#"{{"containerStatuses":[{{"state":{waiting},"lastState":{ended}}}]}}"#);
+            waiting_message(&pod(&status)).unwrap()
+        };
+        assert_eq!(explain("OOMKilled"), "OOMKilled: the container keeps running out of memory.");
+        assert_eq!(explain("Error"), "The container exits with code 137 each time it starts.");
     }
 
     #[test]

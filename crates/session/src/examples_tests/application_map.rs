@@ -92,6 +92,20 @@ fn a_broken_call_names_its_cause() {
 }
 
 #[test]
+fn a_deleted_service_without_known_callers_marks_its_workload() {
+    let mut page = library();
+    let create =
+        "kubectl create deployment hidden --image=nginx; kubectl expose deploy hidden --port=80";
+    check(&mut page, create, "");
+    page.until(page.at + Duration::secs(20));
+    check(&mut page, "kubectl delete service hidden", "");
+    assert!(page.answer().text.ends_with("1 problem"), "{}", page.answer().text);
+    assert_eq!(page.answer().why, "Deployment hidden: Service deleted.");
+    check(&mut page, "kubectl expose deployment hidden --name=renamed --port=80", "");
+    assert_eq!(page.answer().text, "6 workloads · 9 of 9 Pods ready");
+}
+
+#[test]
 fn network_policies_break_exactly_the_calls_that_they_deny() {
     let mut page = library();
     let from_portal = "ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]";

@@ -280,6 +280,17 @@ fn a_call_to_a_deleted_service() {
 }
 
 #[test]
+fn a_service_whose_stateful_set_is_scaled_to_zero() {
+    let set = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 0, \
+        selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, \
+        spec: {containers: [{name: db, image: redis}]}}}}";
+    check(
+        &[&apply(set), "kubectl create service clusterip db --tcp=6379"],
+        "No endpoints | Service db | …StatefulSet db, which is scaled to 0.…",
+    );
+}
+
+#[test]
 fn a_deleted_service_without_known_callers() {
     let mut page = check(
         &["kubectl delete service web"],

@@ -21,7 +21,8 @@ use i18n::t;
 use protocol::model::application::{MapItem, ProblemSource, Role, needs_tiles};
 use protocol::{Answer, Choice, Count, Item, Kind, Listing, Model, Overflow, StatusIcon, View};
 
-use super::{ADDON, Diagram, DiagramContext, marked};
+use super::bounded::is_system;
+use super::{Diagram, DiagramContext, marked};
 use crate::canvas::Canvas;
 use crate::item::plain;
 use crate::world::ChangedObject;
@@ -87,7 +88,8 @@ impl Diagram for Application {
         let includes = |namespace: &str| !is_system(namespace) || filter == Some(namespace);
         let workloads = workloads::all(cx.world, &self.pods, &includes);
         let references = self.references.of_all(cx.world, &workloads);
-        let graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
+        let mut graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
+        graph.mark_unexposed();
         let pulses = graph.pulses(self.drawn.replace(cx.now));
         let mut nodes = graph.finish();
         nodes.retain(|node| filter.is_none_or(|chosen| node.item.namespace == chosen));
@@ -107,11 +109,6 @@ impl Diagram for Application {
         canvas.replace(items(nodes));
         answer
     }
-}
-
-/// Returns whether a namespace holds cluster components or add-ons.
-fn is_system(namespace: &str) -> bool {
-    namespace.starts_with("kube-") || namespace == ADDON
 }
 
 fn namespace_key(name: &str) -> protocol::Key {

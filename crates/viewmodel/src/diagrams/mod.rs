@@ -26,6 +26,7 @@ mod race;
 mod rbac;
 mod service;
 pub(crate) mod service_health;
+mod starters;
 mod statefulset;
 mod storage;
 

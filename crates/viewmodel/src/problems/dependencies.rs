@@ -11,6 +11,7 @@ use super::scan::{Finding, FindingId, SETTLES_IN, Scan, Target, instant, name, s
 use crate::diagrams::{
     Dependencies, DiagramContext, MissingConfig, ServiceCall, describe_allowed, invalid_certificate,
 };
+use crate::unexposed::{self, Unexposed};
 
 /// The cost of one card or edge of the call graph, in visits.
 const GRAPH_VISITS: usize = 4;
@@ -41,7 +42,18 @@ pub fn scan(scan: &mut Scan<'_>, cx: &DiagramContext<'_>, dependencies: &Depende
             reported.add(scan, finding, Some((kind, key.clone())), workload, text);
         }
     }
-    super::unexposed::scan(scan, &|key| dependencies.calls.iter().any(|call| call.service == *key));
+    let has_callers = |key: &Key| dependencies.calls.iter().any(|call| call.service == *key);
+    for Unexposed { workload, service, since } in unexposed::find(scan.world, &has_callers) {
+        if scan.has_lasted(since, SETTLES_IN) {
+            let finding = Finding {
+                mark: StatusIcon::NotReady,
+                view: View::Application,
+                cause: Some(t!("problem-unexposed", name = name(&service))),
+                ..Finding::new(workload, "unexposed", t!("problem-service-deleted"), since)
+            };
+            scan.report(subject(workload), finding);
+        }
+    }
     for router in scan.each("Ingress").chain(scan.each("Gateway")) {
         let Some(cause) = invalid_certificate(cx, router) else { continue };
         let since = scan.written(router.meta());

@@ -1,6 +1,6 @@
 //! Finds Services that can't deliver traffic, and Ingresses and routes with missing backends.
 
-use api::apps::v1::Deployment;
+use api::apps::v1::{Deployment, StatefulSet};
 use api::core::v1::{Pod, Service};
 use api::meta::v1::ObjectMeta;
 use api::networking::v1::{Ingress, IngressServiceBackend};
@@ -24,7 +24,7 @@ pub fn scan(scan: &mut Scan<'_>) {
 }
 
 /// Returns whether a Pod has all the labels in a Service's selector.
-pub fn selects(service: &Service, meta: &ObjectMeta) -> bool {
+fn selects(service: &Service, meta: &ObjectMeta) -> bool {
     service.spec.selector.iter().all(|(key, value)| meta.labels.get(key.as_str()) == Some(value))
 }
 
@@ -75,14 +75,20 @@ fn service(scan: &mut Scan<'_>, object: &Object) {
     scan.report(subject(object), finding);
 }
 
-/// Explains a Service whose Deployment has no replicas.
+/// Explains a Service whose Deployment or StatefulSet has no replicas.
 fn scaled_to_zero(scan: &mut Scan<'_>, service: &Service) -> Option<String> {
-    scan.visits += scan.world.count("Deployment") / 8;
-    let mut all = scan.world.within::<Deployment>(&service.metadata.namespace);
-    let (key, _) = all.find(|(_, deployment)| {
-        deployment.spec.replicas == Some(0) && selects(service, &deployment.spec.template.metadata)
-    })?;
-    Some(t!("problem-scaled-to-zero", name = key.name))
+    let (world, namespace) = (scan.world, &service.metadata.namespace);
+    scan.visits += (world.count("Deployment") + world.count("StatefulSet")) / 8;
+    let deployments = world
+        .within::<Deployment>(namespace)
+        .map(|(key, it)| ("Deployment", key, it.spec.replicas, &it.spec.template));
+    let sets = world
+        .within::<StatefulSet>(namespace)
+        .map(|(key, it)| ("StatefulSet", key, it.spec.replicas, &it.spec.template));
+    let (kind, key, ..) = deployments
+        .chain(sets)
+        .find(|(.., replicas, pod)| *replicas == Some(0) && selects(service, &pod.metadata))?;
+    Some(t!("problem-scaled-to-zero", kind, name = key.name))
 }
 
 /// Returns the Pod behind one of a Service's ready endpoints.

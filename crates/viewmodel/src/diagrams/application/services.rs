@@ -16,6 +16,7 @@ use super::workloads;
 use crate::diagrams::Subject;
 use crate::diagrams::service_health::Problem;
 use crate::item::{fact, state};
+use crate::unexposed::{self, Unexposed};
 
 /// The number of endpoints examined for a Service that matches no Pod template.
 const ENDPOINTS_MAX: usize = 16;
@@ -50,6 +51,17 @@ impl<'a> Graph<'a> {
                 let (status, state) = self.health(key, service, &workloads);
                 let node = self.place(key, service, &workloads, state);
                 self.services.insert(key.clone(), Backend { service, node, workloads, status });
+            }
+        }
+    }
+
+    /// Marks the workloads whose Service was deleted, unless a broken call already shows that.
+    pub fn mark_unexposed(&mut self) {
+        let has_callers = |key: &Key| self.edges.iter().any(|it| it.service.as_ref() == Some(key));
+        for Unexposed { workload, .. } in unexposed::find(self.cx.world, &has_callers) {
+            let id = Subject { kind: workload.info().kind, key: Key::of(workload.meta()) };
+            if let Some(at) = self.node_of(&id) {
+                self.nodes[at].report(ProblemSource::Service, t!("problem-service-deleted").into());
             }
         }
     }

@@ -66,7 +66,7 @@ pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, of: usize) -> Diagram
     add(&mut items, (&who, below), moment(start.made, t!("pod-timeline-creates")));
     for lane in &lanes {
         let (wait, name) = lane.step;
-        let (who, does) = lane_labels(*wait);
+        let (who, does) = lane_labels(*wait, pod);
         let below = match wait {
             Wait::Kubelet => &pod.spec.node_name,
             Wait::Disk | Wait::Mount => claims(pod).next().unwrap_or(name),
@@ -162,7 +162,7 @@ fn lanes(start: &Start, now: Instant) -> Vec<Lane<'_>> {
 }
 
 /// Returns the heading and the activity label of a wait's lane.
-fn lane_labels(wait: Wait) -> (&'static str, &'static str) {
+fn lane_labels(wait: Wait, pod: &Pod) -> (&'static str, &'static str) {
     let (scheduler, container) = (t!("pod-timeline-scheduler"), t!("pod-timeline-lane-container"));
     let (gate, volume) = (t!("pod-timeline-lane-gate"), t!("pod-timeline-lane-volume"));
     let (image, probe) = (t!("pod-timeline-lane-image"), t!("pod-timeline-lane-probe"));
@@ -174,7 +174,7 @@ fn lane_labels(wait: Wait) -> (&'static str, &'static str) {
         Wait::Kubelet => ("kubelet", t!("pod-timeline-admitting")),
         Wait::Mount => (volume, t!("pod-timeline-mounting")),
         Wait::Image => (image, t!("pod-timeline-pulling")),
-        Wait::NoImage => (image, "ErrImagePull"),
+        Wait::NoImage => (image, image_error(pod)),
         Wait::Settings => (container, t!("pod-timeline-config-error")),
         Wait::Init => (t!("pod-timeline-lane-init"), t!("pod-timeline-init-running")),
         Wait::Container => (container, t!("pod-timeline-starting")),
@@ -183,6 +183,21 @@ fn lane_labels(wait: Wait) -> (&'static str, &'static str) {
         Wait::Readiness => (probe, t!("pod-timeline-not-ready-yet")),
         Wait::ReadyGate => (gate, t!("pod-timeline-gate-unmet")),
     }
+}
+
+/// Returns the status of a Pod whose image isn't available.
+fn image_error(pod: &Pod) -> &'static str {
+    let containers =
+        pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
+    let is_waiting_for = |reason: &&str| {
+        containers
+            .clone()
+            .any(|it| it.state.waiting.as_ref().is_some_and(|it| it.reason == *reason))
+    };
+    ["InvalidImageName", "ErrImageNeverPull"]
+        .into_iter()
+        .find(is_waiting_for)
+        .unwrap_or("ErrImagePull")
 }
 
 /// Returns what a Pod was waiting for, as the object of "waited for".

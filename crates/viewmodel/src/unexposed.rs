@@ -1,0 +1,59 @@
+//! Finds workloads that lost their Service, for the Problems list and the Application map.
+//!
+//! Many applications have their addresses built in, so no configuration shows who calls them.
+
+use api::Object;
+use api::apps::v1::{DaemonSet, Deployment, StatefulSet};
+use api::core::v1::Service;
+use api::meta::v1::ObjectMeta;
+use api::object::Key;
+use base::Instant;
+
+use crate::world::World;
+
+/// A workload that a deleted Service selected, and that no other Service selects.
+pub struct Unexposed<'a> {
+    pub workload: &'a Object,
+    pub service: Key,
+    /// When the Service was deleted.
+    pub since: Instant,
+}
+
+/// Returns the workloads that lost their Service. `has_callers` says whether a Service has known
+/// callers, which report its absence instead.
+pub fn find<'a>(world: &'a World, has_callers: &dyn Fn(&Key) -> bool) -> Vec<Unexposed<'a>> {
+    let mut found: Vec<Unexposed<'a>> = Vec::new();
+    for (service, since) in world.memory.deleted_services() {
+        let key = Key::of(&service.metadata);
+        if world.object("Service", &key).is_some() || has_callers(&key) {
+            continue;
+        }
+        let space = &key.namespace;
+        let deployments = world
+            .within::<Deployment>(space)
+            .map(|(key, it)| ("Deployment", key, &it.spec.template));
+        let sets = world
+            .within::<StatefulSet>(space)
+            .map(|(key, it)| ("StatefulSet", key, &it.spec.template));
+        let daemons =
+            world.within::<DaemonSet>(space).map(|(key, it)| ("DaemonSet", key, &it.spec.template));
+        for (kind, name, template) in deployments.chain(sets).chain(daemons) {
+            let pod = &template.metadata;
+            let is_lost = routes_to(service, pod)
+                && !world.within::<Service>(space).any(|(_, other)| routes_to(other, pod));
+            let Some(workload) = world.object(kind, name).filter(|_| is_lost) else { continue };
+            let meta = workload.meta();
+            let predates = meta.creation_timestamp.is_none_or(|time| time.instant() <= since);
+            let is_new = !found.iter().any(|other| std::ptr::eq(other.workload, workload));
+            if predates && is_new && meta.deletion_timestamp.is_none() {
+                found.push(Unexposed { workload, service: key.clone(), since });
+            }
+        }
+    }
+    found
+}
+
+fn routes_to(service: &Service, pod: &ObjectMeta) -> bool {
+    let selector = &service.spec.selector;
+    !selector.is_empty() && selector.iter().all(|(key, value)| pod.labels.get(key) == Some(value))
+}
