@@ -1,6 +1,7 @@
 //! Checks the Application map's view model against running clusters.
 
 use base::Duration;
+use diagram::{Size, layout, svg};
 use protocol::model::application::{CallStatus, Card, MapItem};
 use protocol::{Command, Item, Kind, Model, StatusIcon, Subscription, View};
 
@@ -101,6 +102,8 @@ fn a_deleted_service_without_known_callers_marks_its_workload() {
     check(&mut page, "kubectl delete service hidden", "");
     assert!(page.answer().text.ends_with("1 problem"), "{}", page.answer().text);
     assert_eq!(page.answer().why, "Deployment hidden: Service deleted.");
+    let scene = layout(page.view, &page.board, Size { w: 1_400.0, h: 900.0 });
+    assert!(svg(&scene, &Default::default(), "").contains(">Service deleted</text>"));
     check(&mut page, "kubectl expose deployment hidden --name=renamed --port=80", "");
     assert_eq!(page.answer().text, "6 workloads · 9 of 9 Pods ready");
 }

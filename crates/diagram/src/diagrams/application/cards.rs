@@ -89,7 +89,7 @@ impl<'a> CardView<'a> {
         let class = match problem.source {
             ProblemSource::Callee if is_compact => return None,
             // The band or the Pods' icons already say it.
-            ProblemSource::Service if !is_compact => return None,
+            ProblemSource::Service if !is_compact && !self.services.is_empty() => return None,
             ProblemSource::Object
                 if !is_compact && self.item.state.mark == StatusIcon::NotReady =>
             {
