@@ -100,7 +100,7 @@ fn a_deleted_service_without_known_callers_marks_its_workload() {
     check(&mut page, create, "");
     page.until(page.at + Duration::secs(20));
     check(&mut page, "kubectl delete service hidden", "");
-    assert!(page.answer().text.ends_with("1 problem"), "{}", page.answer().text);
+    assert!(page.answer().text.ends_with("1 with a problem"), "{}", page.answer().text);
     assert_eq!(page.answer().why, "Deployment hidden: Service deleted.");
     let scene = layout(page.view, &page.board, Size { w: 1_400.0, h: 900.0 });
     assert!(svg(&scene, &Default::default(), "").contains(">Service deleted</text>"));

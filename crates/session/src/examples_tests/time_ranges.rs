@@ -156,3 +156,16 @@ fn requests_are_counted_over_the_time_range() {
     page.choose(25, 55);
     page.says("… requests failed: the Pod stopped …");
 }
+
+#[test]
+fn an_invalid_image_name_is_not_shown_as_a_failed_pull() {
+    let mut page = super::problems::open("");
+    page.run("kubectl run bad --image=nginx:1:2").unwrap();
+    page.until(page.at + Duration::secs(10));
+    (page.view, page.board) = (View::Race, Default::default());
+    let pod = Subscription::new(View::Race, Some("pod/default/bad".into()));
+    page.send(Command::Subscribe(vec![pod]));
+    page.until(page.at + Duration::secs(1));
+    let lanes: Vec<&str> = page.board.items().map(|item| item.state.word.as_str()).collect();
+    assert!(lanes.iter().any(|lane| lane.starts_with("InvalidImageName: ")), "{lanes:?}");
+}
