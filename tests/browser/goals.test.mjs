@@ -25,6 +25,7 @@ test("pale outlines stand where the missing pods will appear, and go when they a
   await page.locator(".lesson button.run").first().click();
   await outlines.first().waitFor({ state: "detached", timeout: SOLVED_MS_MAX });
   const pods = page.locator('.stage .figure[data-key^="pod/"]');
+  await pods.nth(4).waitFor();
   assert.equal(await pods.count(), 5);
   assertQuiet(opened);
 });

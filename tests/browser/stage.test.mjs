@@ -53,7 +53,9 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   await page.getByLabel("Color by").selectOption({ label: "memory" });
   await page.locator(".cells.step1").click({ position: { x: 14, y: 14 } });
   await inspected(page, "control-plane");
-  await keys(page, "ArrowRight", "ArrowRight");
+  await keys(page, "ArrowRight");
+  await inspected(page, "node-1");
+  await keys(page, "ArrowRight");
   await stage(page, "All nodes").locator('[data-key="node/node-2"]').waitFor();
   await type(page, "kubectl create deployment shop --image=ngnix --replicas=30");
   await page.getByLabel("Group").selectOption({ label: "Pods by owner" });
