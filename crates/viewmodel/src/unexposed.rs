@@ -9,6 +9,7 @@ use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use base::Instant;
 
+use crate::diagrams::service_health::selects;
 use crate::world::World;
 
 /// A workload that a deleted Service selected, and that no other Service selects.
@@ -54,6 +55,5 @@ pub fn find<'a>(world: &'a World, has_callers: &dyn Fn(&Key) -> bool) -> Vec<Une
 }
 
 fn routes_to(service: &Service, pod: &ObjectMeta) -> bool {
-    let selector = &service.spec.selector;
-    !selector.is_empty() && selector.iter().all(|(key, value)| pod.labels.get(key) == Some(value))
+    !service.spec.selector.is_empty() && selects(service, pod)
 }

@@ -1,6 +1,7 @@
 //! Finds Services that can't deliver traffic, for the diagrams that list many Services.
 
 use api::core::v1::{Pod, Service};
+use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use i18n::t;
 use protocol::{Answer, State, StatusIcon};
@@ -80,4 +81,9 @@ impl Problem {
         };
         marked(StatusIcon::NotReady, text)
     }
+}
+
+/// Returns whether a Pod has all the labels in a Service's selector.
+pub fn selects(service: &Service, meta: &ObjectMeta) -> bool {
+    service.spec.selector.iter().all(|(key, value)| meta.labels.get(key.as_str()) == Some(value))
 }

@@ -1,4 +1,4 @@
-//! Suggests a command for an empty diagram whose first object has to refer to an existing one.
+//! Suggests commands for the empty Autoscaler and Ingress diagrams, using the cluster's own objects.
 
 use std::cmp::Reverse;
 
@@ -9,6 +9,7 @@ use i18n::t;
 use protocol::Answer;
 
 use super::bounded::is_system;
+use super::service_health::selects;
 use super::{DiagramContent, LOOKED_AT_MAX, help, in_namespace};
 use crate::world::World;
 
@@ -17,9 +18,7 @@ pub fn autoscaler(world: &World) -> DiagramContent {
     let entry = entry_point(world);
     let is_entry = |key: &Key, deployment: &Deployment| {
         entry.is_some_and(|(at, service)| {
-            let labels = &deployment.spec.template.metadata.labels;
-            let mut selector = service.spec.selector.iter();
-            at.namespace == key.namespace && selector.all(|(k, v)| labels.get(k) == Some(v))
+            at.namespace == key.namespace && selects(service, &deployment.spec.template.metadata)
         })
     };
     let all = world.all::<Deployment>().take(LOOKED_AT_MAX);

@@ -2,7 +2,6 @@
 
 use api::apps::v1::{Deployment, StatefulSet};
 use api::core::v1::{Pod, Service};
-use api::meta::v1::ObjectMeta;
 use api::networking::v1::{Ingress, IngressServiceBackend};
 use api::object::Key;
 use api::{Json, Object};
@@ -11,7 +10,7 @@ use i18n::t;
 use protocol::StatusIcon;
 
 use super::scan::{Finding, SETTLES_IN, Scan, Target, instant, name, subject};
-use crate::diagrams::service_health::Problem;
+use crate::diagrams::service_health::{Problem, selects};
 
 /// How long an Ingress controller may take to start and publish an address.
 const PUBLISHES_IN: Duration = Duration::secs(120);
@@ -21,11 +20,6 @@ pub fn scan(scan: &mut Scan<'_>) {
     scan.each("Service").for_each(|object| service(scan, object));
     scan.each("Ingress").for_each(|object| ingress(scan, object));
     scan.each("Gateway").chain(scan.each("HTTPRoute")).for_each(|object| route(scan, object));
-}
-
-/// Returns whether a Pod has all the labels in a Service's selector.
-fn selects(service: &Service, meta: &ObjectMeta) -> bool {
-    service.spec.selector.iter().all(|(key, value)| meta.labels.get(key.as_str()) == Some(value))
 }
 
 fn service(scan: &mut Scan<'_>, object: &Object) {
