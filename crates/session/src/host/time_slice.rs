@@ -8,7 +8,7 @@ use crate::run::Run;
 
 /// Milliseconds of simulation between checks for new commands.
 pub(crate) const SLICE_MS: f64 = 8.0;
-/// The same in a large cluster, where the work after each slice visits every node.
+/// Replaces [`SLICE_MS`] in a large cluster, where the work after each slice visits every node.
 const LARGE_SLICE_MS: f64 = 40.0;
 /// Minimum milliseconds between time slices while the clock is running.
 const PAUSE_MS: f64 = 12.0;
