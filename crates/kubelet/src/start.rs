@@ -20,7 +20,6 @@ use runtime::container::{Container, Settings};
 use runtime::image::Reference;
 use runtime::images::description::Description;
 use runtime::images::{ImageContext, memo};
-use runtime::process_table::FileTree;
 use runtime::program::Program;
 use runtime::rootfs;
 
@@ -404,7 +403,7 @@ fn resolve(
     {
         return Err(not_allowed(first));
     }
-    let resolved = memo::resolve(set, &command, &args, hostname, &FileTree(files));
+    let resolved = memo::resolve(set, &command, &args, hostname, files);
     assumed.extend(resolved.assumed);
     resolved.program
 }

@@ -137,7 +137,7 @@ impl ProcessTable {
 }
 
 /// Exposes a container's files to image programs as an [`images::Tree`].
-pub struct FileTree<'a, 'f>(pub &'a Files<'f>);
+pub(crate) struct FileTree<'a, 'f>(pub &'a Files<'f>);
 
 impl images::Tree for FileTree<'_, '_> {
     fn read(&self, path: &str) -> Option<Str> {

@@ -179,6 +179,9 @@ impl<'a> RootFs<'a> {
 
     /// Generates the content of a virtual file, such as those under `/proc` and `/sys`.
     fn proc(&self, path: &str) -> Option<String> {
+        if !is_generated(path) {
+            return None;
+        }
         // As on Linux, files outside the cgroup directory describe the node, not the container.
         let (cpu, memory) = self.set.node;
         let kib = memory / 1_024;
@@ -269,6 +272,13 @@ impl<'a> RootFs<'a> {
             }
         })
     }
+}
+
+/// Returns whether a file at this path would be generated from the container's state.
+pub(crate) fn is_generated(path: &str) -> bool {
+    path.starts_with("/proc/")
+        || path.starts_with("/sys/")
+        || matches!(path, "/etc/hostname" | "/etc/mtab")
 }
 
 const PROC: &str = "/etc/hostname /proc/1/cmdline /proc/1/status /proc/cpuinfo /proc/loadavg /proc/meminfo /proc/mounts \

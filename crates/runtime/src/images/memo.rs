@@ -2,17 +2,20 @@
 //!
 //! Resolving may parse configuration files, such as `nginx.conf`. A result is reused if the image,
 //! the command line, the environment and every file that was read are the same, so this affects
-//! only speed.
+//! only speed. Files that come from the image aren't read again.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use base::Str;
+use shell::files::{Files, Mount, User, clean};
 
 use super::{ImageContext, ProcessEnv, Tree};
 use crate::container::Settings;
+use crate::process_table::FileTree;
 use crate::program::Program;
+use crate::rootfs;
 use crate::shell::vm::Env;
 
 /// The maximum number of results that are kept.
@@ -37,8 +40,32 @@ struct Entry {
     command: Vec<Str>,
     args: Vec<Str>,
     env: Arc<Env>,
-    reads: Vec<Read>,
+    /// What decides which of the image's files a process sees.
+    view: (Vec<Mount>, User, Str),
+    /// The queries that only the image answered. They have the same result with the same `view`.
+    image_reads: Vec<Read>,
+    other_reads: Vec<Read>,
     resolved: Resolved,
+}
+
+impl Entry {
+    fn has_same_files(&self, set: &Settings, files: &Files<'_>) -> bool {
+        let (mounts, user, message_path) = &self.view;
+        let has_same_view = files.own.is_empty()
+            && (&mounts[..], user, message_path) == (files.mounts, files.user, &set.message_path);
+        let are_same = |reads: &[Read]| reads.iter().all(|read| read.is_same_in(&FileTree(files)));
+        are_same(&self.other_reads) && (has_same_view || are_same(&self.image_reads))
+    }
+}
+
+/// Returns whether the result of a query can't depend on a volume, the hostname or the time.
+fn is_image_path(path: &str, files: &Files<'_>) -> bool {
+    let path = clean(path);
+    // A path under `/run` may lead to a volume under `/var/run`.
+    files.own.is_empty()
+        && files.mounted(&path).is_none()
+        && !path.starts_with("/run/")
+        && !rootfs::is_generated(&path)
 }
 
 /// Like [`ImageContext::program`], but reuses the result for an identical container.
@@ -47,30 +74,34 @@ pub fn resolve(
     command: &[Str],
     args: &[Str],
     hostname: &str,
-    files: &dyn Tree,
+    files: &Files<'_>,
 ) -> Resolved {
     let is_same = |entry: &&Entry| {
         entry.context == set.image_context
             && (&entry.command[..], &entry.args[..], &entry.env) == (command, args, &set.env)
-            && entry.reads.iter().all(|read| read.is_same_in(files))
+            && entry.has_same_files(set, files)
     };
     let known = ENTRIES.with_borrow(|entries| Some(entries.iter().find(is_same)?.resolved.clone()));
     if let Some(resolved) = known {
         return resolved;
     }
 
-    let recorder = RecordingTree { files, reads: RefCell::default() };
+    let recorder = RecordingTree { files: &FileTree(files), reads: RefCell::default() };
     let process_env = ProcessEnv::new(&set.env, hostname, &recorder);
     let program = set.image_context.program(command, args, &process_env);
     let is_reusable = !process_env.has_read_hostname();
     let resolved = Resolved { program, assumed: process_env.into_assumptions() };
     if is_reusable {
+        let reads = recorder.reads.into_inner().into_iter();
+        let (image_reads, other_reads) = reads.partition(|read| is_image_path(read.path(), files));
         let entry = Entry {
             context: set.image_context.clone(),
             command: command.to_vec(),
             args: args.to_vec(),
             env: set.env.clone(),
-            reads: recorder.reads.into_inner(),
+            view: (files.mounts.to_vec(), files.user.clone(), set.message_path.clone()),
+            image_reads,
+            other_reads,
             resolved: resolved.clone(),
         };
         ENTRIES.with_borrow_mut(|entries| {
@@ -89,6 +120,11 @@ enum Read {
 }
 
 impl Read {
+    fn path(&self) -> &str {
+        let (Read::File(path, _) | Read::Directory(path, _) | Read::IsFromImage(path, _)) = self;
+        path
+    }
+
     fn is_same_in(&self, files: &dyn Tree) -> bool {
         match self {
             Read::File(path, text) => files.read(path) == *text,
@@ -148,5 +184,23 @@ mod tests {
         let reads = recorder.reads.into_inner();
         assert!(reads.iter().all(|read| read.is_same_in(&OneFile("a"))));
         assert!(!reads.iter().all(|read| read.is_same_in(&OneFile("b"))));
+    }
+
+    #[test]
+    fn mounted_and_generated_paths_are_not_image_paths() {
+        let (path, sub_path) = ("/etc/nginx/conf.d".into(), "".into());
+        let mounts = [Mount { path, volume: 0, sub_path, read_only: true, memory: false }];
+        let mut own = shell::files::Tree::default();
+        let files = Files { mounts: &mounts, ..Files::of(&mut own, base::Instant::START) };
+        assert!(is_image_path("/etc/nginx/nginx.conf", &files));
+        for path in [
+            "/etc/nginx/conf.d",
+            "/etc/nginx/./conf.d/default.conf",
+            "/run/secrets/token",
+            "/etc/hostname",
+            "/proc/uptime",
+        ] {
+            assert!(!is_image_path(path, &files), "{path}");
+        }
     }
 }
