@@ -3,6 +3,7 @@
 use crate::{End, KeyValue, Range};
 use base::Str;
 use base::text::compare;
+use std::cell::Cell;
 use std::sync::Arc;
 
 /// An index of all keys in bytewise order, each with its latest version and last record number.
@@ -13,6 +14,8 @@ use std::sync::Arc;
 pub(crate) struct Tree<V> {
     chunks: Vec<Slot<V>>,
     live: usize,
+    /// The chunk that the last lookup found. A write usually follows a read of the same key.
+    last_found: Cell<usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -59,7 +62,7 @@ const CHUNK_MIN: usize = 24;
 
 impl<V> Default for Tree<V> {
     fn default() -> Tree<V> {
-        Tree { chunks: Vec::new(), live: 0 }
+        Tree { chunks: Vec::new(), live: 0, last_found: Cell::new(0) }
     }
 }
 
@@ -197,7 +200,14 @@ impl<V: Clone> Tree<V> {
 
     /// Returns the index of the chunk that `key` belongs in.
     fn chunk_of(&self, key: &str) -> usize {
-        self.chunks.partition_point(|slot| compare(&slot.first, key).is_le()).saturating_sub(1)
+        let is_reached = |slot: &Slot<V>| compare(&slot.first, key).is_le();
+        let last = self.last_found.get();
+        if !self.chunks.get(last).is_some_and(is_reached)
+            || self.chunks.get(last + 1).is_some_and(is_reached)
+        {
+            self.last_found.set(self.chunks.partition_point(is_reached).saturating_sub(1));
+        }
+        self.last_found.get()
     }
 
     fn split_if_full(&mut self, number: usize) {

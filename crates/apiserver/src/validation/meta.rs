@@ -92,7 +92,7 @@ fn common(e: &mut Errors, object: &Object, at: &Path) {
     e.annotations(&at.child("annotations"), &meta.annotations);
     owners(e, &meta.owner_references, &at.child("ownerReferences"));
     finalizers(e, &meta.finalizers, &at.child("finalizers"));
-    if is_of_core(object) {
+    if !meta.finalizers.is_empty() && is_of_core(object) {
         for (i, finalizer) in meta.finalizers.iter().enumerate() {
             finalizer_name(e, finalizer, &at.child("finalizers").index(i));
         }

@@ -184,11 +184,17 @@ impl Plugin for PodTopologySpread {
         let counted =
             || nodes.iter().zip(scores.iter()).filter(|(id, _)| !ignored(id)).map(|(_, s)| *s);
         let (least, most) = (counted().min().unwrap_or(0), counted().max().unwrap_or(0));
+        let scaled = |score: i64| match most {
+            0 => SCORE_MAX,
+            _ => SCORE_MAX * (most + least - score) / most,
+        };
+        // Most nodes have the lowest score, and a division for each of them is slow.
+        let best = scaled(least);
         for (id, score) in nodes.iter().zip(scores.iter_mut()) {
-            *score = match most {
+            *score = match *score {
                 _ if ignored(id) => 0,
-                0 => SCORE_MAX,
-                _ => SCORE_MAX * (most + least - *score) / most,
+                score if score == least => best,
+                score => scaled(score),
             };
         }
     }

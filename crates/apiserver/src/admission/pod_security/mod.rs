@@ -92,13 +92,13 @@ pub(super) fn check_labels(old: Option<&Namespace>, new: &Namespace) -> Result<(
 
 /// Rejects Pods that violate the `enforce` level. Returns the warning for the `warn` level.
 pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<Option<String>, Refusal> {
+    let Some((metadata, spec)) = pod_of(object) else { return Ok(None) };
     let has_labels = |namespace: &&Namespace| {
         namespace.metadata.labels.keys().any(|key| key.starts_with(PREFIX))
     };
     let Some(namespace) = server.namespace(object.namespace()).filter(has_labels) else {
         return Ok(None);
     };
-    let Some((metadata, spec)) = pod_of(object) else { return Ok(None) };
     let (enforce, mut warn) = (Standard::of(namespace, "enforce"), Standard::of(namespace, "warn"));
     // Pod templates are never rejected, so by default they get a warning for the enforced level.
     if label(namespace, "warn").is_none() {
