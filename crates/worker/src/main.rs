@@ -1,5 +1,8 @@
 //! The web worker: connects a [`session::Host`] to the browser's messages, timers and clock.
 
+#[cfg(any(target_arch = "wasm32", test))]
+mod allocator;
+
 use std::cell::{Cell, RefCell};
 
 use protocol::{Command, Message};
@@ -21,7 +24,8 @@ thread_local! {
 
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+static ALLOCATOR: allocator::SizeClasses<talc::wasm::WasmDynamicTalc> =
+    allocator::SizeClasses::new(talc::wasm::new_wasm_dynamic_allocator());
 
 /// The handles and callbacks that schedule the next tick.
 struct Scheduler {
