@@ -160,12 +160,17 @@ impl Cycle<'_> {
         let total = self.cache.order.len();
         let wanted = sample_size(total, self.percentage);
         feasible.reserve(wanted);
+        let is_node_local = filters.wide.is_empty() && self.cache.nominees.is_empty();
         let mut looked_at = 0;
         let mut at = if total > 0 { cursor.next % total } else { 0 };
         while looked_at < total && feasible.len() < wanted {
             let id = self.cache.order[at];
             looked_at += 1;
             at = if at + 1 == total { 0 } else { at + 1 };
+            if is_node_local && self.memo.still_passes(self.cache, id) {
+                feasible.push(id);
+                continue;
+            }
             match self.rejection(pod, id, filters) {
                 0 => feasible.push(id),
                 at => diagnosis.nodes.push((id, at - 1)),
@@ -250,7 +255,7 @@ impl Cycle<'_> {
             reports.extend(nodes.iter().map(|id| self.blank(*id)));
         }
         let mut totals = vec![0; nodes.len()];
-        let mut scores = Vec::with_capacity(nodes.len());
+        let mut scores = vec![0; nodes.len()];
         let mut place = 0;
         for slot in self.profile.slots.iter().filter(|slot| slot.weight > 0) {
             let plugin = &slot.plugin;
@@ -259,13 +264,10 @@ impl Cycle<'_> {
             if !plugin.pre_score(pod, self.cache, nodes, &mut self.memo.state) {
                 continue;
             }
-            let (cache, memo) = (&*self.cache, &*self.memo);
-            scores.clear();
+            let memo = &*self.memo;
             match local {
-                Some(place) => scores.extend(nodes.iter().map(|id| memo.score(*id, place))),
-                None => {
-                    scores.extend(nodes.iter().map(|id| plugin.score(pod, cache, *id, &memo.state)))
-                }
+                Some(place) => memo.copy_scores(nodes, place, &mut scores),
+                None => plugin.score_all(pod, self.cache, nodes, &memo.state, &mut scores),
             }
             let raw = if self.report { scores.clone() } else { Vec::new() };
             plugin.normalize(nodes, &mut scores, &memo.state);

@@ -108,6 +108,14 @@ impl Memo {
         self.scores.resize(nodes, [0; LOCAL_MAX]);
     }
 
+    /// Whether a node passed the node-local filters, and hasn't changed since.
+    #[inline]
+    pub fn still_passes(&self, cache: &Cache, id: NodeId) -> bool {
+        let at = id as usize;
+        self.generations[at] == (cache.generations[at], self.state.images.version)
+            && self.verdicts[at] == 0
+    }
+
     /// Returns a node's first rejection by the active node-local `filters`, or 0 if it passes.
     pub fn first_rejection(
         &mut self,
@@ -156,10 +164,12 @@ impl Memo {
         at as u16 + 1
     }
 
-    /// Returns a feasible node's score from the plugin at this index in [`Profile::local_scorers`].
-    #[inline]
-    pub fn score(&self, id: NodeId, place: usize) -> i64 {
-        i64::from(self.scores[id as usize][place])
+    /// Copies the feasible nodes' scores from the plugin at this index in
+    /// [`Profile::local_scorers`].
+    pub fn copy_scores(&self, nodes: &[NodeId], place: usize, scores: &mut [i64]) {
+        for (id, score) in nodes.iter().zip(scores) {
+            *score = i64::from(self.scores[*id as usize][place]);
+        }
     }
 
     /// Clears all per-node results, for tests and for comparison with uncached evaluation.

@@ -34,6 +34,7 @@ impl Domains {
     }
 
     /// Returns the index of a node's domain.
+    #[inline]
     pub fn of(&self, id: NodeId) -> Option<usize> {
         self.of
             .get(id as usize)

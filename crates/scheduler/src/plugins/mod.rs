@@ -198,6 +198,20 @@ pub trait Plugin: Send + Sync {
         0
     }
 
+    /// Writes the [`score`](Plugin::score) of each node to `scores`, in one dynamic call.
+    fn score_all(
+        &self,
+        pod: &Incoming,
+        cache: &Cache,
+        nodes: &[NodeId],
+        state: &State,
+        scores: &mut [i64],
+    ) {
+        for (id, score) in nodes.iter().zip(scores) {
+            *score = self.score(pod, cache, *id, state);
+        }
+    }
+
     /// NormalizeScore: scales the scores of all feasible nodes to 0..=100.
     fn normalize(&self, _nodes: &[NodeId], _scores: &mut [i64], _state: &State) {}
 }
@@ -242,11 +256,10 @@ pub fn names_of(set: Plugins) -> impl Iterator<Item = &'static str> {
 /// Scales scores so that the largest becomes 100. `reverse` inverts them.
 pub fn normalize_by_max(scores: &mut [i64], reverse: bool) {
     let max = scores.iter().copied().max().unwrap_or(0);
+    if max == 0 {
+        return scores.fill(if reverse { SCORE_MAX } else { 0 });
+    }
     for score in scores {
-        if max == 0 {
-            *score = if reverse { SCORE_MAX } else { 0 };
-            continue;
-        }
         *score = *score * SCORE_MAX / max;
         if reverse {
             *score = SCORE_MAX - *score;

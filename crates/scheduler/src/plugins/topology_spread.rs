@@ -160,6 +160,7 @@ impl Plugin for PodTopologySpread {
         true
     }
 
+    #[inline]
     fn score(&self, _: &Incoming, _: &Cache, id: NodeId, state: &State) -> i64 {
         let Some(spread) = &state.spread else { return 0 };
         if spread.ignored.get(id as usize) == Some(&true) {
@@ -167,23 +168,29 @@ impl Plugin for PodTopologySpread {
         }
         let mut score = 0.0;
         for counter in &spread.soft {
-            let Some(count) = counter.tally.at(id) else { continue };
+            let Some(domain) = counter.tally.domains.of(id) else { continue };
             let count = if counter.per_node.is_empty() {
-                count
+                counter.tally.counts[domain]
             } else {
                 counter.per_node.get(id as usize).copied().unwrap_or(0)
             };
             score += count as f64 * counter.weight + (counter.constraint.max_skew - 1) as f64;
         }
-        score.round() as i64
+        // Rounds to the nearest integer, without the library call that `round` makes.
+        (score + 0.5_f64.copysign(score)) as i64
     }
 
     fn normalize(&self, nodes: &[NodeId], scores: &mut [i64], state: &State) {
         let Some(spread) = &state.spread else { return };
         let ignored = |id: &NodeId| spread.ignored.get(*id as usize) == Some(&true);
-        let counted =
-            || nodes.iter().zip(scores.iter()).filter(|(id, _)| !ignored(id)).map(|(_, s)| *s);
-        let (least, most) = (counted().min().unwrap_or(0), counted().max().unwrap_or(0));
+        let (mut least, mut most) = (i64::MAX, i64::MIN);
+        for (_, score) in nodes.iter().zip(scores.iter()).filter(|(id, _)| !ignored(id)) {
+            (least, most) = (least.min(*score), most.max(*score));
+        }
+        if least > most {
+            // Every node is ignored.
+            return scores.fill(0);
+        }
         let scaled = |score: i64| match most {
             0 => SCORE_MAX,
             _ => SCORE_MAX * (most + least - score) / most,
