@@ -112,7 +112,9 @@ impl ApiServer {
             self.services = pools;
             return Err(refusal);
         }
-        new.edit().meta_mut().resource_version = old.meta().resource_version.clone();
+        if new.meta().resource_version != old.meta().resource_version {
+            new.edit().meta_mut().resource_version = old.meta().resource_version.clone();
+        }
         if new == old && !outdated {
             return Ok(old);
         }
@@ -197,6 +199,10 @@ fn check_uid(
 /// Preserves server-controlled metadata that an update omits or may not change.
 fn keep_server_fields(old: &Object, new: &mut Object) {
     let old = old.meta();
+    // Metadata that stays shared with the stored object is quick to validate and compare.
+    if Arc::ptr_eq(old, new.meta()) && old.self_link.is_empty() {
+        return;
+    }
     let meta = new.edit().meta_mut();
     if meta.uid.is_empty() {
         meta.uid = old.uid.clone();

@@ -10,15 +10,13 @@ impl Machine {
     /// be the host's.
     pub fn taken(&self, uid: &str, index: usize, server: &Server) -> Option<(u16, Protocol)> {
         let sandbox = self.pod(uid)?;
-        let shared = self.pods().filter(|(other, pod)| {
-            other.as_str() == uid || sandbox.host_network && pod.host_network && pod.ready
-        });
-        let others = shared.flat_map(|(other, pod)| {
-            let slots = pod.slots.iter().enumerate();
-            slots.filter(move |(at, _)| other.as_str() != uid || *at != index)
-        });
-        let running =
-            others.filter_map(|(_, slot)| slot.current.as_deref().filter(|c| c.running()));
+        let own = sandbox.slots.iter().enumerate().filter(|(at, _)| *at != index);
+        let neighbors = sandbox.host_network.then(|| self.pods()).into_iter().flatten();
+        let on_host = neighbors
+            .filter(|(other, pod)| other.as_str() != uid && pod.host_network && pod.ready)
+            .flat_map(|(_, pod)| &pod.slots);
+        let others = own.map(|(_, slot)| slot).chain(on_host);
+        let running = others.filter_map(|slot| slot.current.as_deref().filter(|c| c.running()));
         let busy: Vec<&Server> = running.filter_map(|container| container.any_server()).collect();
         let mut wanted = server.ports.iter().copied();
         wanted.find(|(port, protocol)| busy.iter().any(|other| other.listens(*port, *protocol)))
