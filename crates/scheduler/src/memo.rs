@@ -108,12 +108,17 @@ impl Memo {
         self.scores.resize(nodes, [0; LOCAL_MAX]);
     }
 
+    /// Returns the node generation and image version that a cached result must have to be valid.
+    #[inline]
+    fn current_generation(&self, cache: &Cache, at: usize) -> (u64, u32) {
+        (cache.generations[at], self.state.images.version)
+    }
+
     /// Whether a node passed the node-local filters, and hasn't changed since.
     #[inline]
     pub fn still_passes(&self, cache: &Cache, id: NodeId) -> bool {
         let at = id as usize;
-        self.generations[at] == (cache.generations[at], self.state.images.version)
-            && self.verdicts[at] == 0
+        self.generations[at] == self.current_generation(cache, at) && self.verdicts[at] == 0
     }
 
     /// Returns a node's first rejection by the active node-local `filters`, or 0 if it passes.
@@ -126,7 +131,7 @@ impl Memo {
         id: NodeId,
     ) -> u16 {
         let at = id as usize;
-        let now = (cache.generations[at], self.state.images.version);
+        let now = self.current_generation(cache, at);
         let before = self.generations[at];
         if before == now {
             return self.verdicts[at];

@@ -79,6 +79,7 @@ impl Tally {
     }
 
     /// Returns the count for a node's domain, or `None` if it has no domain.
+    #[inline]
     pub fn at(&self, id: NodeId) -> Option<i64> {
         self.domains.of(id).map(|domain| self.counts[domain])
     }

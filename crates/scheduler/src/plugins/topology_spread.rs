@@ -168,9 +168,9 @@ impl Plugin for PodTopologySpread {
         }
         let mut score = 0.0;
         for counter in &spread.soft {
-            let Some(domain) = counter.tally.domains.of(id) else { continue };
+            let Some(count) = counter.tally.at(id) else { continue };
             let count = if counter.per_node.is_empty() {
-                counter.tally.counts[domain]
+                count
             } else {
                 counter.per_node.get(id as usize).copied().unwrap_or(0)
             };
