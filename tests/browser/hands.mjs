@@ -1,5 +1,7 @@
 // What people do with the page's own panels.
 
+import { WAIT_MS_MAX, advance, hasTestClock } from "./clock.mjs";
+
 /** Selects an object by its key. The outline is in the document also while it is not seen. */
 export const select = (page, key) => page.locator(`[role=treeitem][data-key="${key}"]`).dispatchEvent("click");
 
@@ -69,11 +71,13 @@ export async function place(page, second) {
 }
 
 /**
- * Waits until the simulated clock has advanced by `seconds`.
+ * Lets `seconds` of virtual time pass, on the test clock or in real time.
  * @param {import("playwright-core").Page} page
  * @param {number} seconds
  */
 export async function elapse(page, seconds) {
+  if (hasTestClock(page)) return advance(page, seconds);
+
   const reached = (due) =>
     document.querySelector("output.time").textContent.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) >= due;
   await page.waitForFunction(reached, (await clock(page)) + seconds);
@@ -109,7 +113,7 @@ export const storedRuns = (page) =>
  * @param {(run: Awaited<ReturnType<typeof storedRuns>>[number]) => unknown} accept
  */
 export async function storedRun(page, accept = () => true) {
-  for (const deadline = Date.now() + 60_000; ; await page.waitForTimeout(50)) {
+  for (const deadline = Date.now() + WAIT_MS_MAX; ; await page.waitForTimeout(50)) {
     const runs = await storedRuns(page);
     const found = runs.find(accept);
     if (found) return found;

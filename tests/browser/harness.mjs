@@ -10,6 +10,8 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { chromium } from "playwright-core";
+import { WAIT_MS_MAX, advanceUntil, installClock } from "./clock.mjs";
+import { SharedTab } from "./shared-tab.mjs";
 
 const FLAGS = [
   "--headless",
@@ -31,20 +33,27 @@ const FLAGS = [
 ];
 
 /** How long a cluster may take to come alive on a busy machine. */
-export const LIVE_MS_MAX = 60_000;
+export const LIVE_MS_MAX = WAIT_MS_MAX;
 
 const owned = [];
 let browser;
 let address;
 
-// A page that stays open keeps its cluster running and slows every later test, so close what each test opened.
+const sharedTab = new SharedTab();
+/** Detaches the current test from the shared tab. */
+let releaseSharedTab;
+
+// A page that stays open slows every later test, so close what each test opened. A subtest leaves its parent's pages alone.
 if (process.env.NODE_TEST_CONTEXT) {
   const { afterEach, beforeEach } = await import("node:test");
-  const shared = [];
-  beforeEach(() => void shared.push(browser?.contexts() ?? []));
-  afterEach(() => {
-    const keep = shared.pop();
-    return Promise.all((browser?.contexts() ?? []).filter((context) => !keep.includes(context)).map((context) => context.close()));
+  const scopes = [];
+  beforeEach(() => void scopes.push({ contexts: browser?.contexts() ?? [], hadSharedTab: sharedTab.isInUse }));
+  afterEach(async () => {
+    const { contexts, hadSharedTab } = scopes.pop();
+    if (!hadSharedTab && sharedTab.isInUse) await releaseSharedTab?.();
+
+    const keep = [...contexts, sharedTab.context];
+    await Promise.all((browser?.contexts() ?? []).filter((context) => !keep.includes(context)).map((context) => context.close()));
   });
 }
 
@@ -88,49 +97,86 @@ async function serveDist() {
 }
 
 /**
- * Opens the page in a fresh profile. `query` is what follows the address (`?embed=1`, `#lesson/…`).
+ * Creates an empty browser profile on the test clock, unless `realTime` is set. Other options go to Playwright.
+ *
+ * Decompressing the modules and filling the service worker's cache take half of a visit's CPU time. Tests skip both,
+ * unless they set `fullLoad`, which also implies `realTime`.
+ */
+export async function newProfile({ fullLoad = false, realTime = fullLoad, ...options } = {}) {
+  const context = await (await launch()).newContext({ serviceWorkers: fullLoad ? "allow" : "block", ...options });
+  context.setDefaultTimeout(WAIT_MS_MAX);
+  if (!fullLoad) await context.addCookies([{ name: "decompressed", value: "1", domain: "127.0.0.1", path: "/" }]);
+  if (!realTime) await installClock(context);
+  return context;
+}
+
+/**
+ * Opens the page with empty storage. `query` is what follows the address (`?embed=1`, `#lesson/…`).
  * Returns the Playwright page with `errors` (console errors, uncaught exceptions, failed loads) and `foreign`
  * (addresses asked for outside the page's own folder), both filled as the page runs.
  *
- * Decompressing the modules and filling the service worker's cache take half of a visit's CPU time. Tests skip both,
- * unless they set the option `fullLoad`.
+ * The page opens in the shared tab, unless that is in use or the options need a new profile. Set `fresh` to ask for one.
+ * The end of the test frees the tab, and `release()` does so earlier.
  */
 export async function open(query = "", options = {}) {
   const { width = 1366, height = 768, theme = "light", reducedMotion = "no-preference", offline = false } = options;
-  const { fullLoad = !process.env.NODE_TEST_CONTEXT } = options;
-  const isPalette = theme === "projector";
-  const context = await (await launch()).newContext({
-    viewport: { width, height },
-    colorScheme: isPalette ? "light" : theme,
-    reducedMotion,
-    offline,
-    serviceWorkers: fullLoad ? "allow" : "block",
-  });
-  context.setDefaultTimeout(LIVE_MS_MAX);
-  const page = await context.newPage();
-  // No browser asks for a projector: somebody has chosen it before.
-  if (isPalette) await page.addInitScript(() => localStorage.setItem("theme", "projector"));
-  if (options.init) await page.addInitScript(options.init);
+  const { fullLoad = !process.env.NODE_TEST_CONTEXT, realTime = fullLoad } = options;
   const base = options.url ? new URL(".", options.url).href : await baseUrl();
-  if (!fullLoad && base.startsWith("http")) await context.addCookies([{ name: "decompressed", value: "1", url: base }]);
-  const errors = [];
-  const foreign = [];
-  page.on("console", (message) => {
-    if (message.type() === "error") errors.push(`${message.text()} (${message.location().url})`);
-  });
-  if (options.listen) page.on("console", options.listen);
-  page.on("pageerror", (error) => errors.push(`uncaught: ${error.message}`));
-  page.on("requestfailed", (request) => {
-    // A reload cancels the downloads that are in progress.
-    if (request.failure()?.errorText !== "net::ERR_ABORTED") errors.push(`failed: ${request.url()}`);
-  });
-  context.on("request", (request) => {
-    const url = request.url();
-    if (!url.startsWith(base) && !/^(data|blob):/.test(url)) foreign.push(url);
-  });
+  const viewport = { width, height };
+  const media = { colorScheme: theme === "projector" ? "light" : theme, reducedMotion };
+
+  const isShared = !(options.fresh || options.url || fullLoad || realTime || offline || sharedTab.isInUse);
+  const createProfile = () => newProfile({ fullLoad, realTime, offline, viewport, ...media });
+  const page = isShared ? await sharedTab.acquire(base, createProfile) : await (await createProfile()).newPage();
+  const context = page.context();
+  if (isShared) await Promise.all([page.setViewportSize(viewport), page.emulateMedia(media)]);
+
+  const scripts = [];
+  // No browser asks for a projector: somebody has chosen it before.
+  if (theme === "projector") scripts.push(await page.addInitScript(() => localStorage.setItem("theme", "projector")));
+  if (options.init) scripts.push(await page.addInitScript(options.init));
+
+  const { errors, foreign, stop } = monitor(page, base, options.listen);
+  const release = async () => {
+    stop();
+    if (!isShared) return context.close();
+    if (!page.isClosed()) await Promise.all(scripts.map((script) => script.dispose()));
+    sharedTab.isInUse = false;
+  };
+  if (isShared) releaseSharedTab = release;
+
   await page.goto(options.url ?? base + query);
   await page.waitForFunction(() => document.body.querySelector(":scope > :not(noscript, script, #still)"));
-  return { page, context, errors, foreign };
+  return { page, context, errors, foreign, release };
+}
+
+/** Collects a page's errors and its requests outside `base`, until `stop` is called. `listen` gets every console message. */
+function monitor(page, base, listen) {
+  const errors = [];
+  const foreign = [];
+  const onConsole = (message) => {
+    const { url } = message.location();
+    // Chromium looks for an icon for the file that the shared tab shows between tests.
+    if (message.type() === "error" && !url.endsWith("/favicon.ico")) errors.push(`${message.text()} (${url})`);
+    listen?.(message);
+  };
+  const onError = (error) => errors.push(`uncaught: ${error.message}`);
+  const onFailure = (request) => {
+    // A reload cancels the downloads that are in progress.
+    if (request.failure()?.errorText !== "net::ERR_ABORTED") errors.push(`failed: ${request.url()}`);
+  };
+  const onRequest = (request) => {
+    const url = request.url();
+    if (!url.startsWith(base) && !/^(data|blob):/.test(url)) foreign.push(url);
+  };
+
+  page.on("console", onConsole).on("pageerror", onError).on("requestfailed", onFailure);
+  page.context().on("request", onRequest);
+  const stop = () => {
+    page.off("console", onConsole).off("pageerror", onError).off("requestfailed", onFailure);
+    page.context().off("request", onRequest);
+  };
+  return { errors, foreign, stop };
 }
 
 /** The page neither complained nor asked anybody but its own folder. */
@@ -150,16 +196,17 @@ export async function outline(page) {
   return nodes.filter((node) => node.role?.value === "treeitem" && !node.ignored).map((node) => node.name?.value ?? "");
 }
 
-/** Waits until `accept` holds for the outline, and returns it; fails with what the outline was instead. */
-export async function waitForOutline(page, what, accept, msMax = LIVE_MS_MAX) {
-  const deadline = Date.now() + msMax;
+/**
+ * Advances the clock until `accept` holds for the outline, and returns it. `options` are those of `advanceUntil`.
+ * It reads the labels from the DOM, which is much cheaper than the accessibility tree.
+ */
+export function waitForOutline(page, what, accept, options = {}) {
   let items = [];
-  for (;;) {
-    items = await outline(page);
-    if (accept(items)) return items;
-    if (Date.now() > deadline) assert.fail(`after ${msMax} ms not yet: ${what}. The outline:\n${items.join("\n")}`);
-    await page.waitForTimeout(50);
-  }
+  const check = async () => {
+    items = await page.evaluate(() => [...document.querySelectorAll("[role=treeitem]")].map((item) => item.ariaLabel));
+    return accept(items) && items;
+  };
+  return advanceUntil(page, check, { ...options, describe: () => `${what}. The outline:\n${items.join("\n")}` });
 }
 
 /** The pods of the sample that the page opens on. */
@@ -173,8 +220,8 @@ export const alive = (items) =>
 /** Opens the page and waits until its cluster is alive; `items` is the outline then. */
 export async function play(query = "", options = {}) {
   const opened = await open(query, options);
-  // Reading the accessibility tree is expensive, so wait for the Pods in the DOM first.
-  await opened.page.locator('[role=treeitem][data-key^="pod/default/web-"]').first().waitFor({ state: "attached" });
+  // Wait without advancing the clock, so that every test starts at the same virtual time. The loader's picture covers the page.
+  await opened.page.waitForFunction(() => document.querySelector('[role=treeitem][data-key^="pod/default/web-"]') && !document.querySelector("#still"));
   const items = await waitForOutline(opened.page, "three nodes Ready and three pods of web Running", alive);
   return { ...opened, items };
 }
@@ -196,11 +243,14 @@ export async function apply(page, yaml) {
   await press(page, "Apply");
 }
 
-/** The violations that axe finds, one line each. Evaluated through the debugger, which no policy binds. */
-export async function violations(page) {
+/** The violations that axe finds, with all its rules or only `rules`. Evaluated through the debugger, which no policy binds. */
+export async function violations(page, rules) {
   const { default: axe } = await import("axe-core");
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
+
+  // Describing and transferring the elements that pass would take longer than checking them.
+  const options = { resultTypes: ["violations"], selectors: false, ...(rules && { runOnly: rules }) };
+  const violations = await page.evaluate(async (options) => (await globalThis.axe.run(options)).violations, options);
   return violations.map(({ id, help, nodes }) => `${id}: ${help}\n  ${nodes.map((n) => n.html).join("\n  ")}`);
 }
 
