@@ -2,12 +2,16 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advance, advanceUntil } from "./clock.mjs";
 import { breakIt, diagram, keys, tabTo } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
 /** @typedef {import("playwright-core").Page} Page */
+
+/** Enough virtual time for new Pods to become ready. */
+const STARTUP_SECONDS = 60;
 
 /** @param {Page} page */
 const site = (page) => page.frameLocator(".browser-page");
@@ -33,9 +37,9 @@ async function visit(page, address) {
 test("the demo application takes an order, and its error page leads to Follow", async () => {
   const opened = await play();
   const { page } = opened;
-  await page.getByLabel("Speed").selectOption("4×");
   await press(page, "Browser");
   await press(page, "Deploy the demo application");
+  await advance(page, STARTUP_SECONDS);
   await site(page).getByText("Orders: 0").waitFor();
   await site(page).getByText("Order now").click();
   await site(page).getByText("Orders: 1").waitFor();
@@ -69,6 +73,7 @@ test("by keyboard alone: generate YAML, edit it in vim, apply it, expose it and 
   await page.keyboard.type(":%s/web:1.0/web:2.0/\n:wq\n");
   await run("kubectl apply -f cafe.yaml && kubectl expose deployment cafe --port=80 --target-port=8080");
   await page.locator(".terminal pre", { hasText: "service/cafe exposed" }).waitFor();
+  await advance(page, STARTUP_SECONDS);
   await tabTo(page, "Browser", { back: true });
   await keys(page, "Enter");
   await page.locator(".browser").waitFor();
@@ -92,6 +97,7 @@ test("HTML in a response stays inert", async () => {
     `<a target="_top" href="https://kubernetes.io/docs">Docs</a></body></html>`,
   ].join("");
   await type(page, `kubectl run site --image=hashicorp/http-echo --port=5678 --expose -- '-text=${html}'`);
+  await advance(page, STARTUP_SECONDS);
   await visit(page, "site:5678");
   const heading = site(page).getByRole("heading", { name: "Hello" });
   assert.equal(await heading.evaluate((h1) => getComputedStyle(h1).color), "rgb(1, 2, 3)");
@@ -154,21 +160,18 @@ test("the guide offers each of its four steps once", async () => {
 });
 
 test("a shared link lists its author's steps and replays them", async () => {
-  const { page } = await play();
+  const { page, release } = await play();
   await type(page, "kubectl scale deployment web --replicas=5");
   await page.locator(".typed .follow").waitFor();
   await breakIt(page, "Power off node-1");
   await press(page, "Share");
   await page.waitForFunction(() => document.querySelector("dialog .linkrow input")?.value.includes("#"));
   const link = await page.getByLabel("Link", { exact: true }).inputValue();
-  await page.close();
+  await release();
   const guest = (await open(new URL(link).hash)).page;
   await guest.locator(".link-steps li").first().waitFor();
   assert.match(await guest.locator(".link-steps ol").innerText(), /kubectl scale deployment web --replicas=5.*node-1/s);
-  await guest.evaluate(() => {
-    const note = () => (globalThis.rewound ||= !document.querySelector(".link-steps [aria-current]"));
-    new MutationObserver(note).observe(document.querySelector(".link-steps"), { attributes: true, subtree: true });
-  });
   await press(guest, "Replay the steps");
-  await guest.waitForFunction(() => globalThis.rewound && document.querySelector(".link-steps li:last-child[aria-current]"));
+  await guest.locator(".link-steps [aria-current]").waitFor({ state: "detached" });
+  await advanceUntil(guest, guest.locator(".link-steps li:last-child[aria-current]"), { stepSeconds: 0.5 });
 });

@@ -4,14 +4,14 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { advance, advanceUntil } from "./clock.mjs";
 import { keys, more, storedRun, tabTo, toStage } from "./hands.mjs";
 import { courseOrder, lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
-import { assertQuiet, baseUrl, close, launch, open, play, press, type, violations } from "./harness.mjs";
+import { assertQuiet, baseUrl, close, newProfile, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
 
-const SOLVED_MS_MAX = 60_000;
 const NAME = "<b>Anna</b> =1+1";
 
 /** Opens a class link and says a name. */
@@ -25,11 +25,17 @@ async function sitDown(link, name) {
 
 const code = (page) => page.locator("#hand-in");
 
+/** Advances the clock until the open step is done. `scope` is a page or a frame. */
+function solved(scope) {
+  const done = scope.getByText("Done.", { exact: true });
+  return advanceUntil(done.page(), done);
+}
+
 /** Solves the open step as its solution says. */
 async function solve(page) {
   await page.getByRole("button", { name: "Solution" }).click();
   await page.locator(".lesson .run").last().click();
-  await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+  await solved(page);
 }
 
 test("a pupil hands in by mouse, and the teacher sees who solved what", async () => {
@@ -38,7 +44,7 @@ test("a pupil hands in by mouse, and the teacher sees who solved what", async ()
   await press(pupil.page, "Submit");
   const handedIn = await code(pupil.page).inputValue();
   assertQuiet(pupil);
-  await pupil.context.close();
+  await pupil.release();
 
   const teacher = await play();
   const { page } = teacher;
@@ -64,25 +70,25 @@ test("a pupil hands in by mouse, and the teacher sees who solved what", async ()
 
 test("a reload takes no pass away", async () => {
   const { page } = await sitDown("#class/lesson/self-heal@4", "Eva");
-  page.setDefaultTimeout(60_000);
-  await page.getByLabel("Speed").selectOption("4×");
   for (const [heading, answer] of [["Take a pod away", /^The ReplicaSet contr/], ["Ask for more"], ["Take the guard away", /^The Deployment that/]]) {
     await page.getByRole("heading", { name: heading }).waitFor();
     await page.locator(".lesson .run").first().click();
+    await advance(page, 30);
     if (answer) await page.getByRole("button", { name: answer }).click();
     if (heading !== "Take the guard away") await press(page, "Next step");
   }
-  const solved = page.getByText("Solved in 3 commands. The shortest solution takes 3.");
-  await solved.waitFor();
+  const result = page.getByText("Solved in 3 commands. The shortest solution takes 3.");
+  await advanceUntil(page, result);
+  // The page has asked the worker for the run, and saves it when the answer arrives.
+  await advance(page, 0);
   await page.reload();
-  await solved.waitFor();
+  await result.waitFor();
   await press(page, "Submit");
   const handedIn = await code(page).inputValue();
   await more(page, "Teach a class");
   await page.getByLabel("Paste all submission codes here").fill(handedIn);
   await press(page, "Grade submissions");
   await page.getByText("1 of 1 completed the lesson.").waitFor();
-  await page.context().close();
 });
 
 test("a class link is made and a lesson begins by keyboard, and what is locked stays locked", async () => {
@@ -94,10 +100,10 @@ test("a class link is made and a lesson begins by keyboard, and what is locked s
   await tabTo(teacher.page, "Lesson");
   await keys(teacher.page, "End", "Tab", "Space", "Tab", "Space");
   const link = await teacher.page.locator("#class-link").inputValue();
-  assert.equal(new URL(link).hash, `#class/no-hints/no-solution/lesson/${courseOrder().at(-1)}`);
-  await teacher.context.close();
+  assert.equal(link, `${await baseUrl()}#class/no-hints/no-solution/lesson/${courseOrder().at(-1)}`);
+  await teacher.release();
 
-  const { page } = await open("", { url: link });
+  const { page } = await open(new URL(link).hash);
   await page.waitForFunction(() => document.activeElement?.id === "pupil");
   await page.keyboard.type("Ben\n");
   await page.getByText("Ben", { exact: true }).waitFor();
@@ -126,7 +132,7 @@ async function switchStudent(page, name) {
 }
 
 test("students who share a browser each resume their own work", async () => {
-  const { page, context } = await sitDown(LESSON, "Anna");
+  const { page } = await sitDown(LESSON, "Anna");
   await solve(page);
   await storedRun(page, ({ key }) => key === `${LESSON}\tname:Anna`);
   await switchStudent(page, "Ben");
@@ -134,8 +140,7 @@ test("students who share a browser each resume their own work", async () => {
   await page.reload();
   await assertUnsolved(page);
   await switchStudent(page, "Anna");
-  await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
-  await context.close();
+  await solved(page);
 });
 
 test("copy buttons work without navigator.clipboard, as on plain HTTP", async () => {
@@ -149,17 +154,17 @@ test("copy buttons work without navigator.clipboard, as on plain HTTP", async ()
   const opened = await play("", { init });
   const { page } = opened;
   await press(page, "Share");
+  await page.waitForFunction(() => document.querySelector("#share-link")?.value.includes("#"));
   const link = await page.locator("#share-link").inputValue();
   await page.getByRole("dialog").getByRole("button", { name: "Copy", exact: true }).click();
   await page.getByText("Copied", { exact: true }).waitFor();
   assert.equal(await page.evaluate(() => globalThis.copied), link);
   assertQuiet(opened);
-  await opened.context.close();
 });
 
 /** Creates a browser profile that serves the page as `orrery lesson scorm` packages it. */
 async function profile() {
-  const context = await (await launch()).newContext({ viewport: { width: 1366, height: 768 }, serviceWorkers: "block" });
+  const context = await newProfile({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
   const base = await baseUrl();
   const script = readFileSync(new URL("../../crates/orrery/src/lesson/scorm.js", import.meta.url), "utf8");
   await context.route(`${base}scorm.js`, (route) =>
@@ -212,10 +217,16 @@ async function launchLesson(context, record, storage = {}) {
 async function pass({ page, frame, exit }) {
   await solve(frame);
   await page.waitForFunction(() => data["cmi.core.lesson_status"] === "passed" && data["cmi.suspend_data"]);
+  await advance(page, 0);
   return exit();
 }
 
-const solved = (frame) => frame.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+let annasRecord;
+/** Returns the LMS record of a student who has passed in another profile. */
+async function passedRecord() {
+  annasRecord ??= (await pass(await launchLesson(await profile(), enrolled("1", "Anna")))).data;
+  return annasRecord;
+}
 
 /** The lesson is unsolved and the LMS has no credit for it. Exits the lesson. */
 async function assertFresh({ frame, exit }) {
@@ -237,13 +248,10 @@ test("the LMS gets the score, and the next student in the same profile starts fr
   // Only the ID tells these two students apart.
   await assertFresh(await launchLesson(context, enrolled("2", "Muster, Anna")));
   await solved((await launchLesson(context, data)).frame);
-  await context.close();
 });
 
 test("a student resumes from cmi.suspend_data on another computer", async () => {
-  const school = await profile();
-  const { data } = await pass(await launchLesson(school, enrolled("1", "Anna")));
-  await school.close();
+  const data = await passedRecord();
   const home = await profile();
   const { page, frame } = await launchLesson(home, data);
   await solved(frame);
@@ -255,13 +263,10 @@ test("a student resumes from cmi.suspend_data on another computer", async () => 
     return { fits, unchanged: data["cmi.suspend_data"] === before };
   });
   assert.deepEqual(result, { fits: false, unchanged: true });
-  await home.close();
 });
 
 test("work saved by the previous release goes only to the student who did it", async () => {
-  const first = await profile();
-  const { data } = await pass(await launchLesson(first, enrolled("1", "Anna")));
-  await first.close();
+  const data = await passedRecord();
   const run = `${LESSON}\n${data["cmi.suspend_data"].split(" ")[1]}`;
 
   const named = await profile();
@@ -278,7 +283,6 @@ test("work saved by the previous release goes only to the student who did it", a
   assert.equal(await ben.frame.getByRole("button", { name: "Submit" }).count(), 0);
   await press(ben.frame, "Back to my cluster");
   await assertFresh(ben);
-  await unnamed.close();
 });
 
 test("a talk goes from one named moment to the next, and one key leads back from anywhere", async () => {
@@ -286,8 +290,10 @@ test("a talk goes from one named moment to the next, and one key leads back from
   const told = page.locator("#told");
   await type(page, "kubectl scale deployment web --replicas=5");
   await page.locator(".typed .follow").waitFor();
+  await advance(page, 5);
   await type(page, "kubectl delete pod -l app=web --wait=false");
   await page.locator(".typed .follow").nth(1).waitFor();
+  await advance(page, 5);
   await press(page, "Present");
   await page.locator("#moments > summary").click();
   await press(page, "Bookmark every action");
@@ -307,7 +313,7 @@ test("a talk goes from one named moment to the next, and one key leads back from
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   // Another diagram, and time that passes there.
   await keys(page, "4", "Space");
-  await page.waitForFunction((at) => document.querySelector(".time").textContent !== at, there);
+  await advanceUntil(page, async () => (await page.locator(".time").textContent()) !== there);
   await page.locator("#return").waitFor();
   await keys(page, "Escape");
   await page.locator("#return").waitFor({ state: "detached" });

@@ -119,8 +119,10 @@ export async function newProfile({ fullLoad = false, realTime = fullLoad, ...opt
  * The end of the test frees the tab, and `release()` does so earlier.
  */
 export async function open(query = "", options = {}) {
-  const { width = 1366, height = 768, theme = "light", reducedMotion = "no-preference", offline = false } = options;
+  const { width = 1366, height = 768, theme = "light", offline = false } = options;
   const { fullLoad = !process.env.NODE_TEST_CONTEXT, realTime = fullLoad } = options;
+  // Animations follow the wall clock, and drawing them doubles the cost of a command.
+  const { reducedMotion = realTime ? "no-preference" : "reduce" } = options;
   const base = options.url ? new URL(".", options.url).href : await baseUrl();
   const viewport = { width, height };
   const media = { colorScheme: theme === "projector" ? "light" : theme, reducedMotion };
@@ -220,8 +222,10 @@ export const alive = (items) =>
 /** Opens the page and waits until its cluster is alive; `items` is the outline then. */
 export async function play(query = "", options = {}) {
   const opened = await open(query, options);
-  // Wait without advancing the clock, so that every test starts at the same virtual time. The loader's picture covers the page.
-  await opened.page.waitForFunction(() => document.querySelector('[role=treeitem][data-key^="pod/default/web-"]') && !document.querySelector("#still"));
+  // Wait without advancing the clock, so that every test starts at the same virtual time.
+  await opened.page.waitForFunction(() => document.querySelector('[role=treeitem][data-key^="pod/default/web-"]'));
+  // The rest of the page and its font arrive later, and would change the layout during the test.
+  await opened.page.waitForFunction(() => globalThis.orreryIsComplete() && document.fonts.size > 0 && !document.querySelector("#still"));
   const items = await waitForOutline(opened.page, "three nodes Ready and three pods of web Running", alive);
   return { ...opened, items };
 }

@@ -15,6 +15,56 @@ async function clearStorage() {
   }
 }
 
+/**
+ * Keeps the compiled wasm modules in the opener, by size, and hands them to later documents. That spares those the download,
+ * validation and compilation. A release's `.bin` files are still downloaded. Runs in the page.
+ */
+function reuseModules() {
+  // Frames and other origins load as usual.
+  if (!opener || !Object.keys(opener).includes("wasmCache")) return;
+  const { modules, sizes } = opener.wasmCache;
+  const { fetch } = globalThis;
+  const { compile } = WebAssembly;
+
+  globalThis.fetch = async (url, options) => {
+    if (!String(url).endsWith(".wasm")) return fetch(url, options);
+    const size = sizes[url];
+    if (!modules[size]) {
+      const response = await fetch(url, options);
+      sizes[url] = Number(response.headers.get("Content-Length"));
+      return response;
+    }
+
+    // The placeholder holds only the size. It reports the full length, because the loader waits for that many bytes.
+    const placeholder = Object.defineProperty(new Uint8Array(Uint32Array.of(size).buffer), "length", { value: size });
+    const start = (stream) => {
+      stream.enqueue(placeholder);
+      stream.close();
+    };
+    return new Response(new ReadableStream({ start }));
+  };
+
+  WebAssembly.compile = async (bytes) => {
+    const isPlaceholder = bytes.byteLength === Uint32Array.BYTES_PER_ELEMENT;
+    const size = isPlaceholder ? new Uint32Array(bytes)[0] : bytes.byteLength;
+    modules[size] ??= await compile(bytes);
+    return modules[size];
+  };
+}
+
+/** Opens a tab from an idle one, which shares its process and outlives its documents. */
+async function openTab(context, baseUrl) {
+  const opener = await context.newPage();
+  await opener.goto(baseUrl + IDLE_FILE);
+  const openPopup = () => {
+    globalThis.wasmCache = { modules: {}, sizes: {} };
+    open();
+  };
+  const [page] = await Promise.all([opener.waitForEvent("popup"), opener.evaluate(openPopup)]);
+  await page.addInitScript(reuseModules);
+  return page;
+}
+
 export class SharedTab {
   /** @type {import("playwright-core").Page | undefined} */
   #page;
@@ -35,7 +85,7 @@ export class SharedTab {
       await this.#reset(baseUrl);
     } else {
       await this.context?.close();
-      this.#page = await (await newProfile()).newPage();
+      this.#page = await openTab(await newProfile(), baseUrl);
     }
     return this.#page;
   }
@@ -43,7 +93,8 @@ export class SharedTab {
   async #reset(baseUrl) {
     const page = this.#page;
     const context = page.context();
-    const otherTabs = context.pages().filter((other) => other !== page);
+    const opener = await page.opener();
+    const otherTabs = context.pages().filter((other) => other !== page && other !== opener);
     await Promise.all(otherTabs.map((other) => other.close()));
     await Promise.all([page.unrouteAll(), context.unrouteAll(), context.clearPermissions(), context.setOffline(false)]);
 
