@@ -1,0 +1,9 @@
+apiVersion: orrery.dev/v1
+kind: Course
+metadata: {title: Kubernetes at Example Inc.}
+tracks:
+- title: First week
+  summary: Deploy and debug our services.
+  lessons:
+  - {builtin: pods}
+  - {url: lessons/checkout.yaml, title: Fix the checkout, minutes: 15, concepts: [Service]}
