@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::Protocol;
 
-use super::context::{Act, ProcessEnv, base_name, ends, wrappers};
+use super::context::{Act, ProcessEnv, base_name, ends};
 use super::fill::{Known, fill};
 use super::store::Store;
 use super::{file_server, settings};
@@ -38,8 +38,6 @@ pub struct Behavior {
     pub takes: Vec<(Str, Vec<Str>)>,
     /// The flags that set the address to listen on.
     pub binds: Vec<Str>,
-    /// If there are any, the program listens on loopback without one of these flags or the image's entrypoint.
-    pub exposed_by: Vec<Str>,
     /// The output of `--version`.
     pub version: Str,
     /// Whether the program reads its configuration again on SIGHUP.
@@ -79,6 +77,8 @@ pub struct Port {
 pub struct Line<'a> {
     /// The command line.
     pub words: &'a [String],
+    /// Whether the image's entrypoint script starts the program.
+    pub uses_entrypoint: bool,
     /// The image tag.
     pub tag: &'a str,
     /// The working directory.
@@ -187,13 +187,6 @@ impl Behavior {
                 || self.tags.iter().any(|start| tag.starts_with(start.as_str())))
             && (self.first.is_empty()
                 || first.is_some_and(|first| self.first.iter().any(|candidate| candidate == first)))
-    }
-
-    /// Returns whether a command line, including any entrypoint, leaves the program on loopback by default.
-    pub fn stays_local(&self, words: &[String]) -> bool {
-        let exposes =
-            |word: &String| self.exposed_by.iter().any(|flag| word.starts_with(flag.as_str()));
-        !self.exposed_by.is_empty() && wrappers(words) == 0 && !words.iter().any(exposes)
     }
 
     /// Instantiates the program for a command line.

@@ -319,7 +319,6 @@ fn startup_line(program: &mut Behavior, word: &str, text: &str) -> Option<()> {
         "logs" => server.logs = all,
         "inuse" => server.bind_error = text.into(),
         "binds" => program.binds = all,
-        "exposed" => program.exposed_by = all,
         "tags" => program.tags = all,
         "version" => program.version = text.into(),
         "reloads" => program.reloads = true,

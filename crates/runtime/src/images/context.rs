@@ -230,7 +230,18 @@ impl ImageContext {
         if self.client(name).is_some() || name == KUBECTL && self.has(name) {
             return Ok(Program::Script(quoted(&words), Vec::new()));
         }
-        match self.command(&words, Some(""), true, process_env) {
+
+        // `words` no longer includes the entrypoint script.
+        let uses_entrypoint =
+            command.is_empty() || command.iter().chain(args).any(|word| is_entrypoint(word));
+        let line = Line {
+            words: &words,
+            uses_entrypoint,
+            tag: &self.tag,
+            folder: &self.folder,
+            process_env,
+        };
+        match self.resolve(&line, Some(""), true) {
             Some(Act::Serves(server))
                 if self.is_unknown_program(name) && self.description.is_none() =>
             {
@@ -265,10 +276,19 @@ impl ImageContext {
         last: bool,
         process_env: &ProcessEnv<'_>,
     ) -> Option<Act> {
-        let (whole, words) = (words, &words[wrappers(words)..]);
+        let (prefix, words) = words.split_at(wrappers(words));
+        let uses_entrypoint = prefix.iter().any(|word| is_entrypoint(word));
+        let line =
+            Line { words, uses_entrypoint, tag: &self.tag, folder: &self.folder, process_env };
+        self.resolve(&line, input, last)
+    }
+
+    /// Like [`ImageContext::command`], for a command line without entrypoint wrappers.
+    fn resolve(&self, line: &Line<'_>, input: Option<&str>, last: bool) -> Option<Act> {
+        let Line { words, process_env, .. } = *line;
         let first = words.first()?;
         let name = base_name(first);
-        let line = Line { words, tag: &self.tag, folder: &self.folder, process_env };
+
         if let Some(client) = self.client(name) {
             let version = line.version(&client.version).filter(|_| !client.version.is_empty());
             return Some(version.unwrap_or_else(|| client.act(words, input, process_env)));
@@ -277,17 +297,12 @@ impl ImageContext {
             return self.command(&words[1..], input, true, process_env);
         }
         if let Some(behavior) = self.behavior(name, words.get(1)) {
-            let mut act = behavior.act(&line);
+            let mut act = behavior.act(line);
             // The owners of an unknown image's directories aren't known either.
             if let Act::Serves(server) = &mut act
                 && self.is_open
             {
                 server.writes.clear();
-            }
-            if let Act::Serves(server) = &mut act
-                && behavior.stays_local(whole)
-            {
-                server.loopback = server.ports.iter().map(|(port, _)| *port).collect();
             }
             if behavior.is_assumed {
                 process_env.assume(unknown::not_run(&self.container, words));
@@ -417,6 +432,10 @@ pub fn ends(millis: i64, prints: impl Into<Str>, code: i32) -> Act {
 /// Returns the last component of a path.
 pub fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or_default()
+}
+
+fn is_entrypoint(word: &str) -> bool {
+    base_name(word) == "docker-entrypoint.sh"
 }
 
 /// Counts the leading words that are entrypoint wrappers, such as `tini` or `docker-entrypoint.sh`.

@@ -15,6 +15,7 @@ pub mod fill;
 mod language;
 mod loopback;
 pub mod memo;
+mod mongod;
 mod nginx;
 mod settings;
 pub mod store;

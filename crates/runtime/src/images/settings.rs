@@ -18,6 +18,7 @@ pub fn read(server: &mut Server, format: &str, line: &Line<'_>) -> Result<(), St
         "redis" => redis(server, line),
         "mysql" => mysql(server, line),
         "coredns" => super::coredns::configure(server, line),
+        "mongod" => super::mongod::configure(server, line),
         "porter" => porter(server, line),
         _ => {}
     }

@@ -298,3 +298,77 @@ fn replicas_have_equal_image_contexts() {
     let image_context = || ImageContext::new(&image_registry, &pod.spec, 0);
     assert_eq!(image_context(), image_context());
 }
+
+/// Returns whether other Pods reach a server. `config` is mounted at `/etc/db.conf`.
+fn is_exposed(image: &str, command: &str, args: &str, config: &str) -> bool {
+    let command: Vec<&str> = command.split_whitespace().collect();
+    let args: Vec<&str> = args.split_whitespace().collect();
+    let spec = format!(
+        r#"{{"containers":[{{"name":"c","image":"{image}","command":{command:?},"args":{args:?},
+        "env":[{{"name":"POSTGRES_PASSWORD","value":"p"}},{{"name":"MYSQL_ROOT_PASSWORD","value":"p"}}]}}]}}"#
+    );
+
+    server(start(&spec, &[("/etc/db.conf", config)])).loopback.is_empty()
+}
+
+#[test]
+fn databases_accept_other_pods_by_default() {
+    for image in [
+        "mongo:7",
+        "bitnami/mongodb",
+        "weaveworksdemos/user-db",
+        "postgres",
+        "mysql",
+        "mariadb",
+        "redis",
+        "memcached",
+    ] {
+        assert!(is_exposed(image, "", "", ""), "{image}");
+    }
+}
+
+#[test]
+fn the_mongo_entrypoint_binds_all_addresses() {
+    assert!(is_exposed("mongo", "", "--auth", ""));
+    assert!(is_exposed("mongo", "", "mongod --replSet rs0", ""));
+    assert!(is_exposed("mongo", "docker-entrypoint.sh", "mongod", ""));
+    assert!(is_exposed("mongo", "/usr/local/bin/docker-entrypoint.sh", "--auth", ""));
+}
+
+#[test]
+fn mongod_alone_binds_loopback_since_3_6() {
+    assert!(!is_exposed("mongo", "mongod", "", ""));
+    assert!(!is_exposed("mongo", "tini -- mongod", "", ""));
+    assert!(!is_exposed("mongo:3.6", "mongod", "--auth", ""));
+    assert!(is_exposed("mongo:3.4", "mongod", "", ""));
+}
+
+#[test]
+fn bind_flags_override_the_default_address() {
+    assert!(is_exposed("mongo", "mongod", "--bind_ip_all", ""));
+    assert!(is_exposed("mongo", "mongod", "--bind_ip=localhost,db-0.db", ""));
+    assert!(!is_exposed("mongo", "", "--bind_ip 127.0.0.1", ""));
+    assert!(!is_exposed("postgres", "", "-c listen_addresses=localhost", ""));
+    assert!(!is_exposed("memcached", "", "-l 127.0.0.1", ""));
+}
+
+#[test]
+fn mongod_reads_its_address_from_the_configuration_file() {
+    let check = |command, config| is_exposed("mongo", command, "-f /etc/db.conf", config);
+
+    assert!(check("", "storage: {dbPath: /data/db}"));
+    assert!(!check("mongod", "storage: {dbPath: /data/db}"));
+    assert!(!check("", "net: {bindIp: '127.0.0.1, ::1'}"));
+    assert!(check("mongod", "net.bindIp: 0.0.0.0"));
+    assert!(check("mongod", "net: {bindIpAll: true}"));
+    assert!(check("mongod --bind_ip 0.0.0.0", "net: {bindIp: 127.0.0.1}"));
+    assert!(check("mongod", "bind_ip = 0.0.0.0"));
+}
+
+#[test]
+fn mongod_reads_its_port_from_the_configuration_file() {
+    let spec = r#"{"containers":[{"name":"c","image":"mongo","args":["--config=/etc/db.conf"]}]}"#;
+    let mongod = server(start(spec, &[("/etc/db.conf", "net: {port: 27018}")]));
+
+    assert_eq!(mongod.ports, [(27018, network::Protocol::Tcp)]);
+}
