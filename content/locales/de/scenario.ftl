@@ -137,6 +137,7 @@ grade-other-rejected = Eine weitere Abgabe unter diesem Namen wurde abgelehnt. {
 grade-edited-state = Die Abgabe wurde verändert: Ihre Befehle führen nicht zum angegebenen Zustand.
 grade-edited-step = Die Abgabe wurde verändert: Ihre Befehle erreichen den angegebenen Schritt nicht.
 grade-step-failed = Der Schritt ließ sich nicht mehr abschließen.
+grade-step-unfinished = Der Schritt war bei der Abgabe noch nicht abgeschlossen.
 grade-quiz-wrong = Die Frage wurde nicht richtig beantwortet.
 
 exam-score = Dein Ergebnis: { $percent } %

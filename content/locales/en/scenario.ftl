@@ -137,6 +137,7 @@ grade-other-rejected = Another submission under this name was rejected. { $why }
 grade-edited-state = The submission was edited: its commands don't produce the state it claims.
 grade-edited-step = The submission was edited: its commands don't reach the step it claims.
 grade-step-failed = The step could no longer be completed.
+grade-step-unfinished = The step wasn't complete when the student submitted.
 grade-quiz-wrong = The question wasn't answered correctly.
 
 exam-score = Your score: { $percent }%

@@ -1,9 +1,11 @@
 //! Classroom support without accounts or a server. Each student gets a variant of the lesson and
 //! submits a code that contains their whole run. The teacher grades the codes by replaying them.
 
+mod assessment;
 mod grade;
 mod mail;
 mod replay;
+mod retry;
 mod submission;
 mod table;
 

@@ -7,6 +7,7 @@ use base::{BTreeMap, Instant};
 use i18n::t;
 use protocol::{ClassReport, Graded, Locks, Stopped};
 
+use super::assessment::Assessment;
 use super::replay::{Plan, Replay, StartState};
 use super::submission::{DecodeError, HandIn};
 use super::table;
@@ -26,7 +27,7 @@ pub struct Grader {
     left: VecDeque<Result<HandIn, DecodeError>>,
     count: usize,
     seats: VecDeque<(Origin, StartState)>,
-    replay: Option<(Replay, Share)>,
+    current: Option<(Assessment, Share)>,
     done: Rows,
 }
 
@@ -55,7 +56,7 @@ impl Grader {
         let all = HandIn::read_all(text).into_iter();
         let left: VecDeque<_> = all.skip(first).step_by(of).collect();
         let (count, seats) = (left.len(), VecDeque::new());
-        Grader { version, left, count, seats, replay: None, done: Rows::default() }
+        Grader { version, left, count, seats, current: None, done: Rows::default() }
     }
 
     /// Returns the number of graded submissions and the total.
@@ -65,14 +66,14 @@ impl Grader {
 
     /// Does one unit of work. Returns false once all submissions are graded.
     pub fn work(&mut self) -> bool {
-        if let Some((replay, _)) = &mut self.replay {
-            let went = replay.work();
-            if went != Ok(true)
-                && let Some((replay, share)) = self.replay.take()
+        if let Some((assessment, _)) = &mut self.current {
+            let outcome = assessment.work();
+            if outcome != Ok(true)
+                && let Some((assessment, share)) = self.current.take()
             {
-                self.done.0.push(match went {
-                    Ok(_) => row(&replay, share, self.version),
-                    Err(why) => rejected(replay.submission.name, why),
+                self.done.0.push(match outcome {
+                    Ok(_) => row(&assessment, share, self.version),
+                    Err(why) => rejected(assessment.exact.submission.name, why),
                 });
             }
             return true;
@@ -116,8 +117,10 @@ impl Grader {
             }
             seat
         };
+
+        let is_same_version = is_made_with(&submission, self.version);
         let replay = Replay::new(submission, seat, plan).ok_or(t!("grade-no-lesson"))?;
-        self.replay = Some((replay, share));
+        self.current = Some((Assessment::new(replay, is_same_version), share));
         Ok(())
     }
 
@@ -235,45 +238,46 @@ fn rejected(name: String, why: String) -> Row {
     Row { graded, locks: Locks::default(), run: None }
 }
 
+/// Returns whether a submission is known to come from this version.
+fn is_made_with(submission: &HandIn, version: &str) -> bool {
+    submission.build == version && version != UNVERSIONED
+}
+
 /// Explains why a replay doesn't match its submission, or returns `None` if it does.
 ///
 /// The same commands can lead to a different state in another version, so a mismatch is evidence of
 /// editing only when both versions are known to be equal.
-fn mismatch(replay: &Replay, version: &str) -> Option<String> {
+fn mismatch(assessment: &Assessment, version: &str) -> Option<String> {
+    let replay = &assessment.exact;
     let edited = match replay.matches_trace() {
         Some(false) => t!("grade-edited-state"),
-        _ if replay.claims_later_step() => {
+        _ if replay.claims_later_step() || assessment.needed_more_time() => {
             t!("grade-edited-step")
         }
         _ => return None,
     };
-    let made_with = &replay.submission.build;
-    if made_with == version && made_with != UNVERSIONED {
+    if is_made_with(&replay.submission, version) {
         return Some(edited.into());
     }
-    let printable = made_with.chars().filter(char::is_ascii_graphic);
+
+    let printable = replay.submission.build.chars().filter(char::is_ascii_graphic);
     let made_with: String = printable.take(VERSION_CHARS_MAX).collect();
     Some(t!("grade-other-version", version = made_with))
 }
 
-fn row(replay: &Replay, share: Share, version: &str) -> Row {
-    let (session, submission) = (&replay.session, &replay.submission);
-    let steps = session.scenario().steps.len() as u32;
-    let missing = match session.missing().into_iter().next() {
-        _ if session.is_step_done() => String::new(),
-        _ if session.has_failed() => t!("grade-step-failed").into(),
-        Some(missing) => missing,
-        None => t!("grade-quiz-wrong").into(),
-    };
+fn row(assessment: &Assessment, share: Share, version: &str) -> Row {
+    let submission = &assessment.exact.submission;
+    let lesson = assessment.exact.session.scenario();
+
     let graded = Graded {
         name: submission.name.clone(),
-        lesson: session.scenario().title.to_string(),
-        steps,
-        done: session.at() as u32 + u32::from(session.is_step_done()),
-        missing,
+        lesson: lesson.title.to_string(),
+        steps: lesson.steps.len() as u32,
+        done: assessment.steps_done() as u32,
+        missing: assessment.missing(),
         deeds: share.log.lines().count() as u32,
-        took: replay.took().as_micros().max(0) as u64,
-        notes: mismatch(replay, version).into_iter().collect(),
+        took: assessment.took().as_micros().max(0) as u64,
+        notes: mismatch(assessment, version).into_iter().collect(),
         link: submission.link.clone(),
     };
     Row { graded, locks: submission.locks, run: Some(share) }

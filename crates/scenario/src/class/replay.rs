@@ -82,11 +82,14 @@ impl World for QuickWorld<'_> {
 }
 
 /// The commands and expected results decoded from a submission's link.
+#[derive(Clone)]
 pub struct Plan {
     pub log: VecDeque<Entry>,
     names: Names,
     /// The index of the step that was open at submission.
     step: usize,
+    /// Whether that step's checks had passed on the student's page, if the link says so.
+    was_checked: Option<bool>,
     opened: Instant,
     end: Instant,
     trace: Option<u64>,
@@ -102,6 +105,7 @@ impl Plan {
             names: Names::new(&share.log, &share.places),
             log: log.into(),
             step: step.min(lesson.steps.len().saturating_sub(1)),
+            was_checked: share.standing.as_ref().map(|standing| standing.checked),
             opened: share.opened.map_or(opens, |opened| Instant::START + opened),
             end: if share.moment.is_none() { end.max(opens) } else { end },
             trace: share.trace.filter(|_| share.moment.is_some()),
@@ -122,6 +126,7 @@ fn sentence(why: &ReplayError) -> String {
 }
 
 /// A replay in progress.
+#[derive(Clone)]
 pub struct Replay {
     pub submission: HandIn,
     pub session: Session,
@@ -161,6 +166,14 @@ impl Replay {
     /// Advances to the next command or evaluation. Returns true while there is more to do, and
     /// fails if the event limit is exceeded.
     pub fn work(&mut self) -> Result<bool, String> {
+        self.advance()?;
+        self.act();
+        Ok(!self.is_at_end())
+    }
+
+    /// Runs the cluster until a command or an evaluation is due. Fails if the event limit is
+    /// exceeded.
+    pub fn advance(&mut self) -> Result<(), String> {
         let due = [self.look_at, self.plan.begins(), self.plan.end, self.opens_last()];
         let until = due.into_iter().min().unwrap_or(self.plan.end).max(self.cluster.now());
         while self.cluster.step_before(until.min(self.look_at)) {
@@ -170,6 +183,11 @@ impl Replay {
             }
         }
         self.cluster.run_until(until.min(self.look_at));
+        Ok(())
+    }
+
+    /// Runs the commands and the evaluation that are due.
+    pub fn act(&mut self) {
         let now = self.cluster.now();
         while let Some(mut entry) = self.plan.log.pop_front_if(|entry| entry.at <= now) {
             // Other events at this instant run first, as they did on the page.
@@ -183,7 +201,61 @@ impl Replay {
         if now >= self.look_at || now == self.plan.opened || now >= self.plan.end {
             self.look();
         }
-        Ok(now < self.plan.end)
+    }
+
+    /// Returns whether any command is left.
+    pub fn has_commands(&self) -> bool {
+        !self.plan.log.is_empty()
+    }
+
+    /// Returns whether the time of the next command has come.
+    pub fn is_command_due(&self) -> bool {
+        self.plan.begins() <= self.cluster.now()
+    }
+
+    /// Returns whether the time of the submission has come.
+    pub fn is_at_end(&self) -> bool {
+        self.plan.end <= self.cluster.now()
+    }
+
+    /// Returns the number of simulator events so far.
+    pub fn events_done(&self) -> u64 {
+        self.cluster.events_done()
+    }
+
+    /// Adds a pause before each command, and lets the final step open as soon as the previous one
+    /// is complete. Commands of the same instant stay together.
+    pub fn relax_timing(&mut self, pause: Duration) {
+        let mut delay = Duration::ZERO;
+        for commands in self.plan.log.make_contiguous().chunk_by_mut(|a, b| a.at == b.at) {
+            delay = delay + pause;
+            commands.iter_mut().for_each(|entry| entry.at += delay);
+        }
+
+        self.plan.end += delay;
+        self.plan.opened = Instant::START;
+    }
+
+    /// Returns a copy that has no commands left, and ends after `wait` plus the open step's hold
+    /// time.
+    pub fn fork_without_input(&self, wait: Duration) -> Replay {
+        let now = self.cluster.now();
+        let checks = &self.session.scenario().steps[self.session.at()].checks;
+        let hold = checks.iter().map(|check| check.hold).max().unwrap_or_default();
+
+        let mut fork = Replay { look_at: now, gap: INTERVAL_MIN, ..self.clone() };
+        fork.plan.log.clear();
+        fork.plan.end = now + wait + hold;
+        fork
+    }
+
+    /// Takes over the state of a fork, and delays the rest of the run by the time that it ran.
+    pub fn continue_from(&mut self, mut fork: Replay) {
+        let delay = fork.cluster.now().since(self.cluster.now());
+        fork.plan.log = std::mem::take(&mut self.plan.log);
+        fork.plan.log.iter_mut().for_each(|entry| entry.at += delay);
+        fork.plan.end = self.plan.end + delay;
+        *self = fork;
     }
 
     /// Returns the time at which the final step opens, or the maximum time if that has passed.
@@ -255,6 +327,19 @@ impl Replay {
     pub fn took(&self) -> Duration {
         let begun = Instant::START + self.session.scenario().opens;
         self.done_at.unwrap_or(self.plan.end).since(begun).max(Duration::ZERO)
+    }
+
+    /// Returns the number of steps whose checks have passed, whatever the last quiz answer is.
+    pub fn steps_checked(&self) -> usize {
+        self.session.at() + usize::from(self.session.standing().checked)
+    }
+
+    /// Returns the number of steps whose checks may have passed on the student's page. Call it at
+    /// the end of the replay.
+    pub fn steps_claimed(&self) -> usize {
+        // Early releases didn't record it. If the replay matches, the page saw nothing more.
+        let was_checked = self.plan.was_checked.unwrap_or(self.matches_trace() != Some(true));
+        self.plan.step + usize::from(was_checked)
     }
 
     /// Returns whether the submission claims a later step than the replay reached.

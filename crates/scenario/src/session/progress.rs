@@ -6,7 +6,8 @@ use base::{Duration, Str};
 
 /// A learner's progress in the current step, saved so that it survives a page reload.
 ///
-/// Grading doesn't trust it, and derives progress from the commands instead.
+/// Grading doesn't trust it, and derives progress from the commands instead. It only decides
+/// whether a submission from another version gets more time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     /// The index of the step at which the learner started.

@@ -1,6 +1,8 @@
 //! Backward compatibility: files, logs, crash reports and share links written by earlier releases
 //! must still open. Fixtures in `tests/compat` are never rewritten. A new format gets new fixtures.
 
+mod submissions;
+
 use api::Kind as _;
 use api::apps::v1::Deployment;
 use base::{Duration, Instant, Str, lit};
