@@ -17,9 +17,9 @@ open-steps-completed =
     }
 open-imported =
     { $count ->
-        [one] 1 Objekt aus deinem Cluster importiert. Die Werte von Secrets sind leer.
-       *[other] { $count } Objekte aus deinem Cluster importiert. Die Werte von Secrets sind leer.
-    }
+        [one] 1 Objekt aus deinem Cluster importiert.
+       *[other] { $count } Objekte aus deinem Cluster importiert.
+    } Secret-Werte und alles, was nach Zugangsdaten aussieht, wurden durch Platzhalter ersetzt. Dabei kann etwas übersehen werden, prüfe es also vor dem Teilen.
 open-imported-with-skips = { open-imported } Übersprungen: { $skipped }.
 recovery-report-damaged = Der Lauf lässt sich nicht wiederherstellen, weil der Absturzbericht beschädigt ist.
 recovery-nothing-to-restore = Der Simulator ist beim Start abgestürzt, daher gibt es nichts wiederherzustellen.

@@ -17,9 +17,9 @@ open-steps-completed =
     }
 open-imported =
     { $count ->
-        [one] Imported 1 object from your cluster. Secret values are blank.
-       *[other] Imported { $count } objects from your cluster. Secret values are blank.
-    }
+        [one] Imported 1 object from your cluster.
+       *[other] Imported { $count } objects from your cluster.
+    } Secret values are blanked out, as is anything that looks like a credential. Some credentials may be missed, so check before you share.
 open-imported-with-skips = { open-imported } Skipped: { $skipped }.
 recovery-report-damaged = Can't restore the run because the crash report is damaged.
 recovery-nothing-to-restore = The simulator crashed during startup, so there is nothing to restore.

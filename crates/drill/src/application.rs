@@ -93,7 +93,8 @@ impl Application {
             }
             documents.push(parsed);
         }
-        let secrets = crate::redact::redact(&mut objects);
+        let mut contents: Vec<_> = objects.iter_mut().map(|object| &mut object.json).collect();
+        let secrets = scenario::redact::redact(&mut contents);
         for setting in images {
             let workloads = objects.iter_mut().filter(|object| object.path() == setting.workload);
             workloads.for_each(|workload| workload.describe(setting));

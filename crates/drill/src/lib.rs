@@ -21,7 +21,6 @@ pub mod formats;
 mod job;
 mod options;
 mod patch;
-mod redact;
 mod remedy;
 mod report;
 mod test;

@@ -68,7 +68,8 @@ fn prerequisites(app: &Application) -> Vec<Json> {
             let mut secret = object("Secret", text_at(reference, "name"));
             secret.entry("metadata").set("namespace", workload.namespace.clone());
             secret.set("type", "kubernetes.io/dockerconfigjson");
-            let credentials = crate::redact::pull_credentials(&app.objects);
+            let objects = app.objects.iter().map(|object| &object.json);
+            let credentials = scenario::redact::pull_credentials(objects);
             secret.entry("stringData").set(".dockerconfigjson", credentials);
             if !defines("Secret", text_at(reference, "name")) && !all.contains(&secret) {
                 all.push(secret);

@@ -1,8 +1,7 @@
 //! Converts the output of `kubectl get … -o yaml` from a real cluster into a scenario file.
 //!
 //! Cluster-specific data is removed: IP addresses, node names and objects that controllers will
-//! recreate. The values of Secrets, and of environment variables with secret-looking names, are
-//! redacted before the result is used anywhere.
+//! recreate. Credentials are [redacted](crate::redact) before the result is used anywhere.
 
 use api::json::Json;
 use base::BTreeSet;
@@ -10,19 +9,12 @@ use cluster::Cluster;
 use i18n::t;
 
 use crate::file::Scenario;
+use crate::redact::redact;
 
 /// Maximum number of objects to import.
 const OBJECTS_MAX: usize = 5_000;
-/// The placeholder for redacted values.
-const BLANKED: &str = "blanked";
-/// The placeholder in base64, for a Secret's `data`.
-const BLANKED_DATA: &str = "YmxhbmtlZA==";
-/// `{"auths":{}}` in base64, because an image pull Secret must hold a JSON object.
-const NO_REGISTRY: &str = "eyJhdXRocyI6e319";
 /// The IngressClass of the built-in Ingress controller.
 const INGRESS_CLASS: &str = "nginx";
-/// Substrings that mark an environment variable as secret.
-const SECRET_WORDS: [&str; 6] = ["PASSWORD", "PASSWD", "SECRET", "TOKEN", "CREDENTIAL", "_KEY"];
 
 /// Kinds that are skipped, because the cluster creates them itself or they depend on software that
 /// isn't simulated.
@@ -115,8 +107,8 @@ pub fn copy(text: &str) -> Result<ImportedCluster, String> {
     let (known, foreign): (Vec<Json>, Vec<Json>) = objects.into_iter().partition(is_known);
     let mut left_out: BTreeSet<String> =
         foreign.iter().map(|object| text_at(object, &["kind"]).to_owned()).collect();
-    let mut imported: Vec<Json> =
-        user_created(known).into_iter().map(redact).map(make_portable).collect();
+    let mut imported: Vec<Json> = user_created(known).into_iter().map(make_portable).collect();
+    redact(&mut imported.iter_mut().collect::<Vec<_>>());
     imported.splice(0..0, namespaces(&imported));
     // Drop the objects that the simulator rejects, so that the rest can still be opened.
     let file = file_of(&spec, &imported);
@@ -141,7 +133,7 @@ fn flatten(value: Json, objects: &mut Vec<Json>) {
     }
 }
 
-fn text_at<'a>(object: &'a Json, path: &[&str]) -> &'a str {
+pub(crate) fn text_at<'a>(object: &'a Json, path: &[&str]) -> &'a str {
     object.at(path).and_then(Json::as_str).unwrap_or_default()
 }
 
@@ -154,7 +146,7 @@ fn name_of(object: &Json) -> String {
     }
 }
 
-fn info_of(object: &Json) -> Option<&'static api::KindInfo> {
+pub(crate) fn info_of(object: &Json) -> Option<&'static api::KindInfo> {
     let (version, kind) = (text_at(object, &["apiVersion"]), text_at(object, &["kind"]));
     api::KINDS.iter().copied().find(|info| info.kind == kind && info.api_version() == version)
 }
@@ -191,52 +183,6 @@ fn is_user_created(object: &Json) -> bool {
         || machine_made
         || SKIPPED_KINDS.contains(&kind)
         || BUILT_IN_OBJECTS.contains(&(kind, name)))
-}
-
-/// Redacts Secret data and secret-looking environment variables.
-fn redact(mut object: Json) -> Json {
-    if text_at(&object, &["kind"]) == "Secret" {
-        for field in ["data", "stringData"] {
-            let Some(data) = object.get_mut(field).filter(|data| data.is_object()) else {
-                continue;
-            };
-            for (key, value) in data.fields_mut() {
-                *value = Json::str(match (field, &**key) {
-                    ("data", ".dockerconfigjson" | ".dockercfg") => NO_REGISTRY,
-                    ("data", _) => BLANKED_DATA,
-                    (_, ".dockerconfigjson" | ".dockercfg") => "{\"auths\":{}}",
-                    _ => BLANKED,
-                });
-            }
-        }
-        if let Some(meta) = object.get_mut("metadata") {
-            meta.remove("annotations");
-        }
-    }
-    redact_env_vars(&mut object);
-    object
-}
-
-fn redact_env_vars(value: &mut Json) {
-    match value {
-        Json::Array(items) => items.iter_mut().for_each(redact_env_vars),
-        Json::Object(fields) => {
-            for (key, inner) in fields {
-                if &**key == "env" {
-                    inner.as_array_mut().into_iter().flatten().for_each(redact_env_var);
-                }
-                redact_env_vars(inner);
-            }
-        }
-        _ => {}
-    }
-}
-
-fn redact_env_var(variable: &mut Json) {
-    let name = text_at(variable, &["name"]).to_ascii_uppercase();
-    if SECRET_WORDS.iter().any(|word| name.contains(word)) && variable.get("value").is_some() {
-        variable.set("value", Json::str(BLANKED));
-    }
 }
 
 /// Removes the status and the fields that tie an object to its original cluster.
@@ -461,6 +407,16 @@ mod tests {
             assert!(!copied.file.contains(word), "{word} is still there:\n{}", copied.file);
         }
         assert!(copied.file.contains("password"), "the keys stay");
+    }
+
+    #[test]
+    fn redacts_variables_and_urls() {
+        let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n  containers:\n  \
+            - {name: a, image: nginx, env: [{name: DB_PASS, value: hunter2}, \
+            {name: DATABASE_URL, value: 'postgres://app:s3cr3t@db/shop'}]}";
+        let file = copy(pod).unwrap().file;
+        assert!(file.contains("value: redacted1"), "{file}");
+        assert!(file.contains("postgres://app:redacted2@db/shop"), "{file}");
     }
 
     #[test]

@@ -23,6 +23,7 @@ mod names;
 mod outcome;
 mod read;
 mod record;
+pub mod redact;
 mod report;
 mod script;
 mod session;
