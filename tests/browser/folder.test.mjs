@@ -47,3 +47,28 @@ test("a dropped chart renders as its values change, installs from the terminal, 
   await page.locator(".rich").getByRole("button", { name: /\/$/ }).click();
   await output.getByText("BLUE").waitFor();
 });
+
+test("Share lists the link's files and Secrets, without the files that the chart ignores", async () => {
+  const opened = await play();
+  const { page } = opened;
+  const secret = "apiVersion: v1\nkind: Secret\nmetadata:\n  name: {{ .Release.Name }}-login\n";
+  await drop(page, { ...CHART, ".helmignore": ".env", ".env": "DB_PASS=hunter2", "templates/login.yaml": secret });
+  // The worker has the folder once it has rendered it.
+  await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("app-login").waitFor();
+
+  await press(page, "Terminal");
+  await type(page, "helm install app ./app");
+  await page.locator(".terminal").getByText("STATUS: deployed").waitFor();
+
+  await press(page, "Share");
+  const contents = page.getByRole("region", { name: "The recipient can read" });
+  await contents.getByText("+1 more").click();
+  await contents.getByText("app/values.yaml").waitFor();
+  assert.deepEqual(await contents.locator("code").allTextContents(), [
+    "app/.helmignore, app/Chart.yaml, app/templates/login.yaml",
+    "app/values.yaml",
+    "app-login",
+  ]);
+  assert.deepEqual(await violations(page), []);
+  assertQuiet(opened);
+});

@@ -154,6 +154,8 @@ pub struct ShareState {
     pub fragment: Option<Rc<str>>,
     /// The time and state checksum at which the link opens.
     pub moment: Option<Moment>,
+    /// The files and Secrets in the link.
+    pub contents: Rc<protocol::LinkContents>,
     /// Whether to copy the link as soon as it's ready.
     pub copies: bool,
     /// The diagram's items when the link was requested.

@@ -19,6 +19,7 @@ pub mod header;
 pub mod history;
 pub mod inspector;
 pub mod learn;
+pub mod link_contents;
 pub mod my_clusters;
 pub mod new_cluster;
 pub mod object_tree;

@@ -17,6 +17,7 @@ live-diff-more-items =
 
 folder-unreadable = { $name } lässt sich nicht öffnen: { $reason }.
 folder-empty = Es gibt keine Dateien zum Öffnen.
+folder-ignored = Wegen .gitignore oder .helmignore ausgelassen: { $paths }. Um eine solche Datei zu verwenden, nenne sie in einem Befehl. Geteilte Links enthalten sie dann.
 folder-rendered =
     { $count ->
         [one] 1 Objekt. Im Terminal: { $command }

@@ -19,6 +19,16 @@ web-share-name = Dein Name
 web-share-add = Hinzufügen
 web-share-creating = Link wird erstellt…
 web-share-link = Link
+web-share-contents = Der Empfänger kann alles lesen, was du eingegeben oder angewendet hast, darunter:
+web-share-files = { $count ->
+    [one] 1 Datei
+   *[other] { $count } Dateien
+}
+web-share-secrets = { $count ->
+    [one] 1 Secret
+   *[other] { $count } Secrets
+}
+web-share-more = +{ $count } weitere
 web-share-length = Länge des Links
 web-share-limit = von { $limit }: { $note }
 web-share-too-long = Die meisten Programme kürzen so lange Links. Speichere den Lauf als Datei und verschicke diese.

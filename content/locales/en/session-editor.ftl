@@ -17,6 +17,7 @@ live-diff-more-items =
 
 folder-unreadable = Can't open { $name }: { $reason }.
 folder-empty = There are no files to open.
+folder-ignored = Left out because of .gitignore or .helmignore: { $paths }. To use such a file, name it in a command. Share links will then contain it.
 folder-rendered =
     { $count ->
         [one] 1 object. In the terminal: { $command }

@@ -19,6 +19,16 @@ web-share-name = Your name
 web-share-add = Add
 web-share-creating = Creating the link…
 web-share-link = Link
+web-share-contents = The recipient can read everything that you typed or applied, including:
+web-share-files = { $count ->
+    [one] 1 file
+   *[other] { $count } files
+}
+web-share-secrets = { $count ->
+    [one] 1 Secret
+   *[other] { $count } Secrets
+}
+web-share-more = +{ $count } more
 web-share-length = Link length
 web-share-limit = of { $limit }: { $note }
 web-share-too-long = Most apps truncate a link this long. Save the run as a file and send that instead.

@@ -1,4 +1,4 @@
-//! The rules of a `.helmignore` file.
+//! The rules of a `.helmignore` or `.gitignore` file.
 
 use regex_lite::Regex;
 
@@ -15,31 +15,58 @@ struct Rule {
     has_path: bool,
 }
 
+impl Rule {
+    /// Returns `None` for a blank line, a comment or an invalid pattern.
+    fn parse(line: &str) -> Option<Rule> {
+        if line.is_empty() || line.starts_with('#') {
+            return None;
+        }
+
+        let glob = line.trim_start_matches('!').trim_end_matches('/');
+        Some(Rule {
+            glob: pattern::glob(glob.trim_start_matches('/')).ok()?,
+            is_negated: line.starts_with('!'),
+            only_folders: line.ends_with('/'),
+            has_path: glob.contains('/'),
+        })
+    }
+
+    fn matches(&self, path: &str, is_folder: bool) -> bool {
+        let name = path.rsplit('/').next().unwrap_or(path);
+        let applies = is_folder || !self.only_folders;
+        applies && self.glob.is_match(if self.has_path { path } else { name })
+    }
+}
+
 impl Ignore {
     /// Parses the text of a `.helmignore` file. Invalid patterns are skipped.
     pub fn parse(text: &str) -> Ignore {
         let lines = text.lines().chain(["templates/.?*"]).map(str::trim);
-        let rules = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
-        let rule = |line: &str| {
-            let glob = line.trim_start_matches('!').trim_end_matches('/');
-            Some(Rule {
-                glob: pattern::glob(glob.trim_start_matches('/')).ok()?,
-                is_negated: line.starts_with('!'),
-                only_folders: line.ends_with('/'),
-                has_path: glob.contains('/'),
-            })
-        };
-        Ignore(rules.filter_map(rule).collect())
+        Ignore(lines.filter_map(Rule::parse).collect())
     }
 
-    /// Returns whether a file or folder is ignored, regardless of the folders that contain it.
+    /// Parses patterns in Git's syntax, where `**/` also matches no folder at all.
+    pub fn parse_git(text: &str) -> Ignore {
+        let text = text.trim_start_matches('\u{feff}');
+        let rules = text.lines().map(str::trim).filter_map(|line| {
+            // A trailing slash limits the rule to folders, and isn't part of the glob.
+            let (glob, slash) = line.split_at(line.trim_end_matches('/').len());
+            Rule::parse(&(glob.replace("**/", "{**/,}") + slash))
+        });
+        Ignore(rules.collect())
+    }
+
+    /// Returns whether Helm ignores a file or folder, regardless of the folders that contain it.
+    /// In Helm, a negated rule ignores everything that it doesn't match.
     pub fn matches(&self, path: &str, is_folder: bool) -> bool {
-        let name = path.rsplit('/').next().unwrap_or(path);
-        self.0.iter().any(|rule| {
-            let applies = is_folder || !rule.only_folders;
-            let found = applies && rule.glob.is_match(if rule.has_path { path } else { name });
-            found != rule.is_negated
-        })
+        self.0.iter().any(|rule| rule.matches(path, is_folder) != rule.is_negated)
+    }
+
+    /// Returns whether the last matching rule ignores a file or folder, which is how Git decides.
+    /// Returns `None` if no rule matches.
+    pub fn last_match(&self, path: &str, is_folder: bool) -> Option<bool> {
+        let rule = self.0.iter().rfind(|rule| rule.matches(path, is_folder))?;
+        Some(!rule.is_negated)
     }
 
     /// Returns the files of a chart's folder that its `.helmignore` keeps.

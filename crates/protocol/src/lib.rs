@@ -57,7 +57,7 @@ pub use model::{Listing, Model, Overflow};
 pub use problems::{ClusterProblem, Impact, ProblemList};
 pub use resilience::{ResilienceCommand, ResilienceMessage};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
-pub use talk::{LinkCommand, Reply, Talk};
+pub use talk::{LinkCommand, LinkContents, Reply, Talk};
 pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};
 pub use time::{
     Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,

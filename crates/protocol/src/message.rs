@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Answer, ClassReport, EditorMessage, ExamSection, FollowState, Found, Grid, Inspection, Key,
-    LessonCard, LessonState, Micros, Op, Recording, Requests, Subscription, Talk, TerminalMessage,
-    TimeMessage, Trace, View,
+    LessonCard, LessonState, LinkContents, Micros, Op, Recording, Requests, Subscription, Talk,
+    TerminalMessage, TimeMessage, Trace, View,
 };
 
 /// How fast virtual time passes.
@@ -230,6 +230,8 @@ pub enum Message {
     Follow(Option<Box<FollowState>>),
     /// A message about history and branches.
     Time(TimeMessage),
+    /// The files and Secrets in the link of the [`Message::Share`] that follows.
+    LinkContents(LinkContents),
     /// A share link.
     Share {
         /// The fragment, with its `#`. Empty if the run is too long for a link.

@@ -30,6 +30,15 @@ pub enum LinkCommand {
     Close,
 }
 
+/// What a link or run file reveals besides the commands that were typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LinkContents {
+    /// The paths of its files, sorted.
+    pub files: Vec<String>,
+    /// The names of its Secrets, sorted.
+    pub secrets: Vec<String>,
+}
+
 /// A question from a link, with its answer if it has one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Talk {

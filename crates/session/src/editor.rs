@@ -45,7 +45,7 @@ impl Host {
             }
             Ask::OpenFolder(dropped) => folder::open(dropped),
             Ask::RenderFolder { folder, path } => {
-                self.drafts.folder = folder.into();
+                self.drafts.folder.update(folder);
                 self.drafts.folder.render(&path)
             }
             Ask::Templates => EditorReply::Templates(templates()),

@@ -15,6 +15,8 @@ mod classroom;
 #[cfg(test)]
 mod classroom_tests;
 mod comparison;
+#[cfg(test)]
+mod compat_tests;
 mod crash_record;
 #[cfg(test)]
 mod cron_job_tests;
@@ -39,6 +41,7 @@ mod host_tests;
 mod large_cluster_tests;
 #[cfg(test)]
 mod largest_scenario_tests;
+mod link_contents;
 mod milestones;
 mod opening;
 mod playback;

@@ -192,6 +192,7 @@ impl Host {
             }
         };
         let moment = Some(run.moment());
+        self.out.push(Message::LinkContents(crate::link_contents::list(&share, &run.cluster)));
         self.out.push(Message::Share { fragment: share.to_link().unwrap_or_default(), moment });
     }
 

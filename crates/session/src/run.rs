@@ -81,7 +81,7 @@ pub struct Run {
     /// A notice to show when the run opens.
     pub notice: Option<String>,
     pub(crate) feed: Feed,
-    origin: Origin,
+    pub(crate) origin: Origin,
 }
 
 /// Where a shell session's output goes.

@@ -66,6 +66,9 @@ impl CommandContext<'_> {
     pub(crate) fn terminal(&mut self, command: TerminalCommand) {
         match (input(&command), command) {
             (Some(input), TerminalCommand::Run { id, line }) => {
+                let notice = self.drafts.folder.ignored_notice(&line, &self.run.cluster);
+                self.out.extend(notice.map(|text| Message::Notice { text }));
+
                 for file in self.drafts.before(&line, &self.run.cluster) {
                     self.run.cluster.command(file);
                 }

@@ -168,6 +168,7 @@ impl Page {
                 }
                 self.story = story.map(|story| Rc::new(*story));
             }
+            Message::LinkContents(contents) => self.share.contents = Rc::new(contents),
             Message::Share { fragment, moment } => {
                 let fragment: Rc<str> = Rc::from(fragment);
                 self.link = Some(fragment.clone()).filter(|link| !link.is_empty());

@@ -15,6 +15,7 @@ use crate::display::{kind, moment};
 use crate::page::{Action, Bus, Dialog, ShareState};
 use crate::panel::dialogs::Copy;
 use crate::panel::learn::remedy;
+use crate::panel::link_contents::link_contents;
 
 /// The link length thresholds, each with a note on where such a link fits.
 const LENGTHS: [(usize, Message); 3] = [
@@ -180,7 +181,7 @@ struct LinkDetailsProps {
 #[component]
 fn LinkDetails(props: &LinkDetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let ShareState { fragment, moment, copies, .. } = &props.share;
+    let ShareState { fragment, moment, contents, copies, .. } = &props.share;
     let is_too_long = fragment.as_deref() == Some("");
     let link = fragment
         .as_ref()
@@ -196,6 +197,7 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
         return html! {
             <>
                 <p role="status">{ t!("web-notice-too-long") }</p>
+                { link_contents(contents) }
                 <p><button type="button" class="button primary" {onclick}>{ t!("web-share-save") }</button></p>
             </>
         };
@@ -226,6 +228,7 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
             if level == LENGTHS.len() {
                 <p>{ t!("web-share-too-long") }</p>
             }
+            { link_contents(contents) }
             <QrCodePanel link={link.clone()} />
             <ShareOptions link={link.clone()} view={props.view} board={props.share.board.clone()} />
             if let Some(Moment { trace, .. }) = moment {

@@ -14,6 +14,7 @@ use crate::canvas::save_text;
 use crate::display::minutes;
 use crate::page::{Bus, ShareState};
 use crate::panel::dialogs::Copy;
+use crate::panel::link_contents::link_contents;
 use crate::panel::share::{here, qr_code};
 use crate::panel::visit::Guest;
 use crate::select::Select;
@@ -294,6 +295,9 @@ fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
                     <input id="class-link" class="field" aria-label={t!("web-class-link")} readonly=true value={link.clone()} />
                     <Copy text={link.clone()} label={t!("web-copy")} />
                 </div>
+                if is_current {
+                    { link_contents(&props.share.contents) }
+                }
             </div>
             { qr_code(&link, t!("web-share-scan")) }
         </section>

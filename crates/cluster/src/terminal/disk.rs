@@ -24,6 +24,15 @@ impl Cluster {
         self.files.contains_key(name) || self.terminals.tree.contains_key(&join(HOME, name)[1..])
     }
 
+    /// Returns the absolute path that `path` stands for at the terminal's prompt.
+    pub fn terminal_path(&self, path: &str) -> String {
+        let directory = self.terminals.state.as_ref().map_or(HOME, |state| &state.cwd);
+        match path.strip_prefix('~') {
+            Some(rest) => join(HOME, &format!("./{rest}")),
+            None => join(directory, path),
+        }
+    }
+
     /// Adds a file to the terminal, replacing any that a command wrote under that name. A name such
     /// as `node-1:/etc/motd` is a file on a node.
     pub(crate) fn put_file(&mut self, name: &Str, text: &Str) {

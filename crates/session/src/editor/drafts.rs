@@ -22,7 +22,7 @@ pub(crate) struct Drafts {
     /// Files that are unchanged since before this cluster booted, so they belong to another one.
     inherited: BTreeMap<String, String>,
     /// The folder that was dropped on the page.
-    pub(super) folder: Folder,
+    pub(crate) folder: Folder,
 }
 
 impl Drafts {

@@ -2,11 +2,20 @@
 //!
 //! The entry points aren't inlined, so that the worker loads Helm only on first use.
 
+mod ignored;
+#[cfg(test)]
+mod ignored_tests;
+mod operands;
+
 use cluster::{Cluster, Command as Input};
 use helm::{Chart, Files, Options, Values, archive};
 use i18n::t;
 use protocol::{EditorReply, FolderFiles};
 
+use ignored::{Ignored, kustomization_inputs};
+
+/// How many ignored paths a notice names.
+const NOTICE_PATHS_MAX: usize = 5;
 const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// The folder that is open in the editor.
@@ -14,12 +23,14 @@ const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "K
 pub(crate) struct Folder {
     name: String,
     files: Files,
+    ignored: Ignored,
 }
 
 impl From<FolderFiles> for Folder {
-    fn from(FolderFiles { name, files }: FolderFiles) -> Folder {
-        let files = files.into_iter().map(|(path, text)| (path.into(), text.into()));
-        Folder { name, files: files.collect() }
+    fn from(dropped: FolderFiles) -> Folder {
+        let mut folder = Folder::default();
+        folder.update(dropped);
+        folder
     }
 }
 
@@ -36,7 +47,7 @@ pub(super) fn open(dropped: FolderFiles) -> EditorReply {
             Ok(files) => {
                 let stem = path.split('.').next().unwrap_or_default().into();
                 folder.name = Chart::load(&files).map_or(stem, |chart| chart.name().into());
-                folder.files = files;
+                folder.set_files(files);
             }
             Err(reason) => return failure(t!("folder-unreadable", name = path.as_str(), reason)),
         }
@@ -44,10 +55,19 @@ pub(super) fn open(dropped: FolderFiles) -> EditorReply {
     // The name is also the release's, and the folder's in the terminal.
     let name = folder.name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
     let name = name[..name.len().min(40)].trim_matches('-');
+
+    // Opening a file counts as naming it, so an ignored one comes last.
+    let allowed = folder.ignored.allowed(&folder.files, &[]);
     let rank = |path: &&base::Str| {
         let known = ["values.yaml", "Chart.yaml"].iter().chain(&KUSTOMIZATIONS);
         let rank = known.into_iter().position(|known| split(path).1 == *known);
-        (rank.is_none(), !is_yaml(path), path.matches('/').count(), rank)
+        (
+            !allowed.contains_key(*path),
+            rank.is_none(),
+            !is_yaml(path),
+            path.matches('/').count(),
+            rank,
+        )
     };
     let Some(first) = folder.files.keys().min_by_key(rank).map(ToString::to_string) else {
         return failure(t!("folder-empty").into());
@@ -72,12 +92,35 @@ fn is_yaml(path: &str) -> bool {
 }
 
 impl Folder {
+    /// Takes the editor's current version of the folder.
+    #[inline(never)]
+    pub(super) fn update(&mut self, FolderFiles { name, files }: FolderFiles) {
+        self.name = name;
+        self.set_files(files.into_iter().map(|(path, text)| (path.into(), text.into())).collect());
+    }
+
+    fn set_files(&mut self, files: Files) {
+        // Matching every path against every rule is too slow to repeat on each keystroke.
+        let mut ignore_files = files.iter().filter(|(path, _)| path.ends_with("ignore"));
+        let has_same_rules = ignore_files.all(|(path, text)| self.files.get(path) == Some(text));
+        if !has_same_rules || !files.keys().eq(self.files.keys()) {
+            self.ignored = Ignored::new(&files);
+        }
+
+        self.files = files;
+    }
+
     /// Renders the chart or kustomization that a file belongs to, or else the plain manifests.
     #[inline(never)]
     pub(super) fn render(&self, path: &str) -> EditorReply {
+        // Apply puts the result into the run, so it leaves out ignored files like a command that
+        // names the open file and its chart.
+        let chart = self.chart_of(path).unwrap_or_default().trim_end_matches('/');
+        let files = self.ignored.allowed(&self.files, &[path.into(), chart.into()]);
+
         let rendered = match (self.chart_of(path), self.kustomization_of(path)) {
             (Some(root), _) => {
-                self.render_chart(root, &path[root.len()..]).map_err(|error| helm::Error {
+                self.render_chart(&files, root, &path[root.len()..]).map_err(|error| helm::Error {
                     file: if error.file.is_empty() {
                         error.file
                     } else {
@@ -89,7 +132,7 @@ impl Folder {
             (_, Some(root)) => kubectl::kustomize(&self.files, &format!("./{root}"))
                 .map(|yaml| (yaml, format!("kubectl apply -k {}", self.in_terminal(root))))
                 .map_err(helm::Error::from),
-            _ => self.join_manifests(split(path).0),
+            _ => self.join_manifests(&files, split(path).0),
         };
         match rendered {
             Ok((yaml, command)) => {
@@ -125,8 +168,14 @@ impl Folder {
 
     /// Returns the manifests and the command that installs them. If the open file is another values
     /// file, such as `values-prod.yaml` or one in `ci/`, it overrides the defaults.
-    fn render_chart(&self, root: &str, open: &str) -> Result<(String, String), helm::Error> {
-        let (files, mut values) = (archive::below(&self.files, root), Values::default());
+    fn render_chart(
+        &self,
+        files: &Files,
+        root: &str,
+        open: &str,
+    ) -> Result<(String, String), helm::Error> {
+        let files = archive::below(files, root);
+        let mut values = Values::default();
         let chart = Chart::load(&files)?;
         let (name, folder) = (&self.name, self.in_terminal(root));
         let mut command = format!("helm upgrade --install {name} {folder}");
@@ -142,9 +191,9 @@ impl Folder {
         Ok((rendered.template_output(true), command))
     }
 
-    fn join_manifests(&self, root: &str) -> Result<(String, String), helm::Error> {
+    fn join_manifests(&self, files: &Files, root: &str) -> Result<(String, String), helm::Error> {
         let mut yaml = String::new();
-        for (path, text) in self.files.iter() {
+        for (path, text) in files.iter() {
             if split(path).0 == root && is_yaml(path) && text.contains("apiVersion") {
                 manifest::parse(text).map_err(|error| helm::Error {
                     message: error.in_file(path),
@@ -161,12 +210,56 @@ impl Folder {
     }
 
     /// Returns the files to write to the terminal before `line` runs: all of them when a command
-    /// first names the folder, and from then on those that were edited.
+    /// first names the folder, and from then on those that were edited. An ignored file is written
+    /// only for a command that names it.
     pub(super) fn before(&self, line: &str, cluster: &Cluster) -> Vec<Input> {
         if self.files.is_empty() {
             return Vec::new();
         }
-        let (prefix, mut written) = (format!("{}/", self.name), Files::new());
+
+        let written = self.written(cluster);
+        if written.is_empty() && !self.is_named_in(line) {
+            return Vec::new();
+        }
+
+        let allowed = self.allowed_for(line, cluster);
+        let changed = allowed.iter().filter(|(path, text)| written.get(*path) != Some(text));
+        changed
+            .map(|(path, text)| Input::File {
+                name: format!("{}/{path}", self.name).into(),
+                text: text.clone(),
+            })
+            .collect()
+    }
+
+    /// Says which files the terminal won't get, if `line` is the first command to name the folder.
+    pub(crate) fn ignored_notice(&self, line: &str, cluster: &Cluster) -> Option<String> {
+        if self.files.is_empty() || !self.is_named_in(line) || !self.written(cluster).is_empty() {
+            return None;
+        }
+
+        let allowed = self.allowed_for(line, cluster);
+        let left_out = self.files.keys().filter(|path| !allowed.contains_key(*path));
+        let mut paths: Vec<String> = left_out
+            .map(|path| format!("{}/{}", self.name, self.ignored.outermost(path)))
+            .collect();
+        paths.dedup();
+        if paths.len() > NOTICE_PATHS_MAX {
+            paths.truncate(NOTICE_PATHS_MAX);
+            paths.push("…".into());
+        }
+
+        (!paths.is_empty()).then(|| t!("folder-ignored", paths = paths.join(", ")))
+    }
+
+    fn is_named_in(&self, line: &str) -> bool {
+        line.split(|c: char| !c.is_alphanumeric() && c != '-').any(|word| word == self.name)
+    }
+
+    /// Returns the folder's files as the run last got them.
+    fn written(&self, cluster: &Cluster) -> Files {
+        let prefix = format!("{}/", self.name);
+        let mut written = Files::new();
         for entry in cluster.log().iter() {
             if let Input::File { name, text } = &entry.command
                 && let Some(path) = name.strip_prefix(&prefix)
@@ -174,16 +267,25 @@ impl Folder {
                 written.insert(path.into(), text.clone());
             }
         }
-        let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '-');
-        let is_used = !written.is_empty() || words.any(|word| word == self.name);
-        let changed =
-            self.files.iter().filter(|(path, text)| is_used && written.get(*path) != Some(text));
-        changed
-            .map(|(path, text)| Input::File {
-                name: format!("{prefix}{path}").into(),
-                text: text.clone(),
-            })
-            .collect()
+        written
+    }
+
+    /// Returns the files that aren't ignored, and those that `line` names.
+    #[inline(never)]
+    fn allowed_for(&self, line: &str, cluster: &Cluster) -> Files {
+        let root = cluster.terminal_path(&format!("~/{}", self.name)) + "/";
+        let mut named = Vec::new();
+        for operand in operands::operands(line, cluster) {
+            let absolute = operand.path + "/";
+            let Some(path) = absolute.strip_prefix(&root) else { continue };
+
+            if operand.is_kustomized {
+                named.extend(kustomization_inputs(&self.files, path));
+            } else {
+                named.push(path.trim_end_matches('/').to_owned());
+            }
+        }
+        self.ignored.allowed(&self.files, &named)
     }
 }
 
@@ -191,10 +293,10 @@ impl Folder {
 mod tests {
     use super::*;
 
-    const CHART: (&str, &str) = ("Chart.yaml", "name: shop\nversion: 1.0.0");
-    const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
+    pub(super) const CHART: (&str, &str) = ("Chart.yaml", "name: shop\nversion: 1.0.0");
+    pub(super) const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
 
-    fn dropped(files: &[(&str, &str)]) -> FolderFiles {
+    pub(super) fn dropped(files: &[(&str, &str)]) -> FolderFiles {
         let files = files.iter().map(|(path, text)| (path.to_string(), text.to_string()));
         FolderFiles { name: "shop".into(), files: files.collect() }
     }

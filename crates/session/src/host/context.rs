@@ -8,7 +8,7 @@ use scenario::{Share, ViewSpec};
 use crate::editor::Drafts;
 use crate::requests::RecentRequests;
 use crate::run::{OutputTarget, Run};
-use crate::{apply, faults, feed, terminal};
+use crate::{apply, faults, feed, link_contents, terminal};
 
 /// Converts a page command to a cluster input. Returns `None` for commands that aren't one.
 pub(crate) fn input(command: &Command) -> Option<Input> {
@@ -119,12 +119,15 @@ impl CommandContext<'_> {
     }
 
     pub(super) fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
-        let fragment = match from_start {
-            true => self.run.link_to_start(),
-            false => {
-                Share { view, ..self.run.share_at(&self.run.cluster) }.to_link().unwrap_or_default()
-            }
+        let (share, fragment) = if from_start {
+            (Share::new(self.run.origin.clone()), self.run.link_to_start())
+        } else {
+            let share = Share { view, ..self.run.share_at(&self.run.cluster) };
+            let fragment = share.to_link().unwrap_or_default();
+            (share, fragment)
         };
+
+        self.out.push(Message::LinkContents(link_contents::list(&share, &self.run.cluster)));
         let moment = (!from_start).then(|| self.run.moment());
         self.out.push(Message::Share { fragment, moment });
     }

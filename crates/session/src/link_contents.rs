@@ -1,0 +1,172 @@
+//! Lists the files and Secrets that a link reveals, so that the user can check them before sharing.
+
+use std::collections::BTreeSet;
+
+use api::Json;
+use api::wire::WatchSpec;
+use cluster::{Cluster, Command as Input, read_log};
+use protocol::LinkContents;
+use scenario::{Origin, Share, TimelineEvent};
+
+/// Types of the Secrets that Helm and the cluster create for themselves.
+const GENERATED_TYPES: [&str; 2] = ["helm.sh/release.v1", "kubernetes.io/service-account-token"];
+
+/// Lists what `share` contains. `cluster` is the result of replaying it, unless its log is empty.
+#[inline(never)]
+pub(crate) fn list(share: &Share, cluster: &Cluster) -> LinkContents {
+    let mut contents = Contents::default();
+
+    // A link has only the name of a built-in lesson.
+    if !matches!(share.origin, Origin::Lesson(_))
+        && let Ok(scenario) = share.scenario()
+    {
+        contents.add_manifests(&scenario.manifests);
+        for (name, text) in &scenario.files {
+            contents.add_file(name, text);
+        }
+        for event in &scenario.timeline {
+            match &event.what {
+                TimelineEvent::Apply(text) => contents.add_manifests(text),
+                TimelineEvent::Run(line) => contents.add_command(line),
+                TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => {}
+            }
+        }
+    }
+
+    // The log also has what was rejected, overwritten or deleted since.
+    let log = read_log(&share.log).unwrap_or_default();
+    for entry in &log {
+        match &entry.command {
+            Input::File { name, text } => contents.add_file(name, text),
+            Input::Terminal(line) => contents.add_command(line),
+            Input::Apply(text) | Input::Input { text, .. } | Input::Http { body: text, .. } => {
+                contents.add_manifests(text);
+            }
+            _ => {}
+        }
+    }
+    if !log.is_empty() {
+        contents.add_replayed_secrets(cluster);
+    }
+
+    LinkContents {
+        files: contents.files.into_iter().collect(),
+        secrets: contents.secrets.into_iter().collect(),
+    }
+}
+
+#[derive(Default)]
+struct Contents {
+    files: BTreeSet<String>,
+    secrets: BTreeSet<String>,
+}
+
+impl Contents {
+    fn add_file(&mut self, name: &str, text: &str) {
+        self.files.insert(name.to_owned());
+        self.add_manifests(text);
+    }
+
+    fn add_manifests(&mut self, text: &str) {
+        // Documents are parsed separately, so that an invalid one doesn't hide the others.
+        for text in text.split("\n---").filter(|text| text.contains("Secret")) {
+            for document in manifest::parse(text).unwrap_or_default() {
+                self.add_object(&document.value);
+            }
+        }
+    }
+
+    fn add_object(&mut self, object: &Json) {
+        for item in object.get("items").map_or(&[][..], Json::items) {
+            self.add_object(item);
+        }
+
+        let text = |path: &[&str]| object.at(path).and_then(Json::as_str).unwrap_or_default();
+        if text(&["kind"]) == "Secret" && !GENERATED_TYPES.contains(&text(&["type"])) {
+            self.add_secret(text(&["metadata", "name"]));
+        }
+    }
+
+    /// Adds the Secret of `kubectl create secret TYPE NAME`, which may have failed.
+    fn add_command(&mut self, line: &str) {
+        for arguments in line.split("create secret ").skip(1) {
+            self.add_secret(arguments.split_whitespace().nth(1).unwrap_or_default());
+        }
+    }
+
+    /// Adds the Secrets that only running the commands shows, such as those of a chart.
+    fn add_replayed_secrets(&mut self, cluster: &Cluster) {
+        let Some(kind) = api::KINDS.iter().copied().find(|info| info.kind == "Secret") else {
+            return;
+        };
+        let secrets = cluster.server().list(&WatchSpec::all(kind)).map(|list| list.items);
+        for secret in secrets.unwrap_or_default().iter() {
+            self.add_object(&secret.to_json());
+        }
+
+        // Rewinding shows deleted Secrets too.
+        for write in cluster.server().writes() {
+            if write.kind == kind
+                && write.verb == "delete"
+                && !write.key.name.starts_with("sh.helm.")
+            {
+                self.add_secret(&write.key.name);
+            }
+        }
+    }
+
+    /// Adds a name, unless it's a flag or has a variable or template action in it.
+    fn add_secret(&mut self, name: &str) {
+        let is_literal = name.chars().all(|c| c.is_alphanumeric() || "-._".contains(c));
+        if is_literal && name.starts_with(char::is_alphanumeric) {
+            self.secrets.insert(name.to_owned());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SECRET: &str = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n";
+
+    #[track_caller]
+    fn check(scenario: &str, inputs: &[Input], files: &[&str], secrets: &[&str]) {
+        let mut cluster = Cluster::new(cluster::Config::default());
+        for input in inputs {
+            cluster.command(input.clone());
+            cluster.run_for(base::Duration::secs(1));
+        }
+        let file =
+            format!("apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: a}}\n{scenario}");
+        let log = cluster::write_log(cluster.log()).into();
+
+        let contents = list(&Share { log, ..Share::new(Origin::File(file.into())) }, &cluster);
+        assert_eq!(contents.files, files);
+        assert_eq!(contents.secrets, secrets);
+    }
+
+    #[test]
+    fn an_ordinary_run_lists_nothing() {
+        check("", &[Input::Terminal("kubectl get secrets".into())], &[], &[]);
+    }
+
+    #[test]
+    fn lists_what_the_scenario_has() {
+        check(&format!("manifests: {SECRET:?}\nfiles: {{a.txt: a}}"), &[], &["a.txt"], &["db"]);
+    }
+
+    #[test]
+    fn lists_removed_files_and_rejected_secrets() {
+        let file = Input::File { name: "a.yaml".into(), text: SECRET.into() };
+        let line = "rm a.yaml; kubectl create secret generic api -n missing";
+        check("", &[file, Input::Terminal(line.into())], &["a.yaml"], &["api", "db"]);
+    }
+
+    #[test]
+    fn lists_secrets_that_commands_generate_even_after_deletion() {
+        let create = "for name in a b; do kubectl create secret generic $name; done";
+        let inputs = [create, "kubectl delete secret a"].map(|line| Input::Terminal(line.into()));
+        check("", &inputs, &[], &["a", "b"]);
+    }
+}
