@@ -1,0 +1,61 @@
+// What release 6a373d20 saved and only the page can read: browser storage, a progress code and a presentation link.
+
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { assertQuiet, close, open, press, type } from "./harness.mjs";
+
+after(close);
+
+const fixture = (name) => readFileSync(new URL(`../compat/6a373d20/${name}`, import.meta.url), "utf8");
+
+/** Fills the browser's storage before the page's scripts run. The page's connection queues behind the database upgrade. */
+function restore(saved) {
+  if (window !== top) return;
+
+  for (const area of ["localStorage", "sessionStorage"]) Object.assign(window[area], saved[area]);
+
+  const request = indexedDB.open(`orrery:${new URL(".", location.href).pathname}`, 1);
+  request.onupgradeneeded = () => {
+    request.result.createObjectStore("imported", { keyPath: "id" });
+    const runs = request.result.createObjectStore("runs", { keyPath: "id" });
+    for (const run of saved.runs) runs.put(run);
+  };
+  request.onsuccess = () => request.result.close();
+}
+
+test("stored runs, editor files and exam progress still open", async () => {
+  const saved = JSON.parse(fixture("storage.json"));
+  // Move the exam's start into the past, so that its time is up whatever today's date is.
+  saved.localStorage["orrery:exam"] = saved.localStorage["orrery:exam"].replace(/^v2 \d+/, "v2 1");
+  const opened = await open("", { fresh: true, init: `(${restore})(${JSON.stringify(saved)})` });
+  const { page } = opened;
+
+  // The page ends the exam by itself and switches to the results, so wait for that first.
+  await page.getByText("Your score: 42%").waitFor();
+  await press(page, "Play");
+
+  await type(page, "kubectl get configmap saved -o yaml");
+  await page.locator(".terminal pre", { hasText: "color: green" }).waitFor();
+
+  await press(page, "Editor");
+  await page.getByLabel("YAML", { exact: true }).focus();
+  await page.locator(".rich").getByText("not-applied-yet").waitFor();
+  await page.locator(".rich").getByRole("button", { name: /\/$/ }).click();
+  await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("RED").waitFor();
+  assertQuiet(opened);
+});
+
+test("a presentation link keeps its bookmark, and a progress code its incident", async () => {
+  const [, link] = /^presentation (.+)$/m.exec(fixture("links.txt"));
+  const { page } = await open(link);
+  await page.locator('.stage [data-key^="pod/default/web-"]').nth(4).waitFor();
+
+  await press(page, "Learn");
+  await page.getByLabel("Enter a progress code").fill(fixture("progress-code.txt").trim());
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: /^Incidents 1\// }).waitFor();
+
+  await press(page, "Present");
+  await page.keyboard.press("PageDown");
+  await page.locator("#told").getByText("Scale to five").waitFor();
+});
