@@ -1,5 +1,7 @@
 //! Tests the host through the page's protocol, with a fake wall clock.
 
+mod workload;
+
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -8,7 +10,7 @@ use base::Duration;
 use protocol::{
     Branch, Clock, Command, Compared, Fault, Inspection, Item, Kind, LessonState, LogLine, Look,
     Message, Moment, Op, Outcome, Problem, Requests, Speed, Start, Subscription, TerminalCommand,
-    TerminalMessage, TimeCommand, TimeMessage, Trace, View, Written,
+    TerminalMessage, TimeCommand, TimeMessage, Trace, UserAction, View, Written,
 };
 use scenario::{Fragment, Report, Scenario, Share, parse_fragment};
 
@@ -605,9 +607,47 @@ fn a_link_that_would_crash_the_simulator_is_rejected() {
 
 #[test]
 fn a_damaged_link_is_refused_with_a_reason_and_the_default_cluster_runs() {
-    let mut page = Page::open(Start::Share("#112.abcdefghijkl.AAAAAA".into()));
-    assert!(page.refused.contains("corrupted"), "{}", page.refused);
+    let mut author = running();
+    author.send(Command::Share { from_start: false });
+    let link = author.fragment;
+    let length = link.len() - "#".len();
+    let typo = if link[40..].starts_with('A') { 'B' } else { 'A' };
+
+    check_refused(
+        &link[..link.len() - 30],
+        &format!("truncated ({} of {length} characters)", length - 30),
+    );
+    check_refused(
+        &format!("{}{typo}{}", &link[..40], &link[41..]),
+        "corrupted (checksum mismatch)",
+    );
+    check_refused("#112.abcdefghijkl.AAAAAA", "corrupted");
+    check_refused("#lesson/self-heel", "did you mean self-heal");
+    check_refused("#1junk", "isn't an Orrery link");
+}
+
+fn check_refused(link: &str, reason: &str) {
+    let mut page = Page::open(Start::Share(link.into()));
+    assert!(page.refused.contains(reason), "{}", page.refused);
     page.until("the default cluster", Page::alive);
+}
+
+#[test]
+fn incidents_are_solved_by_the_action_that_their_solution_offers() {
+    for name in ["nobody-answers", "nothing-new-starts", "does-not-start", "vanished"] {
+        let mut page = Page::open(Start::Share(format!("#lesson/{name}")));
+        page.pass(100.0);
+        let lesson = page.lesson.clone().unwrap();
+        assert_eq!(lesson.card.title, *scenario::catalogue::lesson(name).unwrap().title);
+        assert!(!lesson.done, "{name} is solved from the start");
+
+        match &lesson.steps[0].solution[0].deed {
+            Some(UserAction::Run(command)) => page.run(command),
+            Some(UserAction::Fault(fault)) => page.send(Command::Fault(fault.clone())),
+            action => panic!("{name} offers {action:?}"),
+        }
+        page.until(name, |page| page.lesson.as_ref().unwrap().done);
+    }
 }
 
 #[test]
@@ -634,6 +674,20 @@ fn applying_a_lesson_file_opens_it_or_reports_its_errors() {
     assert!(page.lesson.is_none() && told == [(9, 1)], "{:?}", page.applied);
     page.send(Command::Apply { yaml: text.into() });
     assert_eq!(page.lesson.as_ref().map(|lesson| &*lesson.card.name), Some("self-heal"));
+}
+
+#[test]
+fn an_exam_from_an_earlier_release_keeps_its_solved_incidents() {
+    let mut exam = protocol::Exam::parse("1000 1200 1 1 60 vanished dark-node").unwrap();
+    exam.end(1_100);
+
+    let mut host = Host::default();
+    host.handle(Command::ScoreExam(exam.to_string()), &|| 0.0, &|| 0.0);
+    let Some(Message::ExamResults(sections)) = host.take().pop() else { panic!("no results") };
+
+    let text = "Incidents solved in an earlier version of Orrery: 1 of 1.";
+    let paragraph = protocol::Block::Paragraph(vec![protocol::Span::Text(text.into())]);
+    assert!(sections[0].body.contains(&paragraph), "{sections:?}");
 }
 
 #[test]

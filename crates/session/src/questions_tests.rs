@@ -1,7 +1,7 @@
 //! Tests of share links: questions and answers, saved runs, imports and recovery from bad links.
 
 use protocol::{
-    Command, Fault, LessonCommand, LinkCommand, Message, Start, Subscription, Talk,
+    Block, Command, Fault, LessonCommand, LinkCommand, Message, Start, Subscription, Talk,
     TerminalCommand, TimeCommand, View,
 };
 
@@ -123,6 +123,15 @@ fn a_later_step_opens_with_earlier_steps_completed() {
     assert!(!page.lesson.as_ref().unwrap().steps[2].done);
     page.send(Command::Share { from_start: true });
     assert_eq!(page.fragment, "#lesson/self-heal/3");
+}
+
+#[test]
+fn a_later_step_of_an_archived_lesson_opens_with_its_own_text() {
+    let mut page = Page::open(Start::Share("#lesson/self-heal@4/3".into()));
+    page.until("five Pods", |page| page.words(protocol::Kind::Pod, "web-") == ["Running"; 5]);
+
+    let step = page.lesson.unwrap().steps.pop().unwrap();
+    assert_eq!(step.text[0], Block::Heading("Take the guard away".into()));
 }
 
 #[test]
