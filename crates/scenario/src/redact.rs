@@ -10,10 +10,10 @@ mod tests;
 mod text;
 mod walk;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use api::Json;
+use base::{BTreeMap, BTreeSet};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
@@ -76,7 +76,7 @@ pub fn redact(objects: &mut [&mut Json]) -> Vec<String> {
         Walker { secret_names: &secret_names, visit }.resource(object);
     }
 
-    let mut credentials: Vec<String> = credentials.into_iter().collect();
+    let mut credentials: Vec<String> = credentials.iter().cloned().collect();
     base::sort::by(&mut credentials, |a, b| b.len().cmp(&a.len()).then(a.cmp(b)));
     credentials
 }

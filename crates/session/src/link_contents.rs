@@ -1,9 +1,8 @@
 //! Lists the files and Secrets that a link reveals, so that the user can check them before sharing.
 
-use std::collections::BTreeSet;
-
 use api::Json;
 use api::wire::WatchSpec;
+use base::BTreeSet;
 use cluster::{Cluster, Command as Input, read_log};
 use protocol::LinkContents;
 use scenario::{Origin, Share, TimelineEvent};

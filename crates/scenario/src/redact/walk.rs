@@ -1,9 +1,9 @@
 //! Visits the strings of an object that may hold credentials, and skips those that give it structure.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use api::Json;
+use base::BTreeSet;
 
 use super::{decode, names, text};
 use crate::import::{info_of, text_at};

@@ -1,8 +1,7 @@
 //! Decides which files of a dropped folder stay out of the run, and so out of its links.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use api::Json;
+use base::BTreeSet;
 use helm::{Files, Ignore};
 use shell::files::join;
 
@@ -58,11 +57,12 @@ fn ancestors(path: &str) -> impl Iterator<Item = &str> {
 /// Returns the files and folders that the ignore files with this name match.
 fn matches(files: &Files, ignore_file: &str) -> BTreeSet<String> {
     // Git's rules for `!` apply to both kinds, because Helm's would ignore nearly every file.
-    let rules: BTreeMap<&str, Ignore> = files
+    let mut rules: Vec<(&str, Ignore)> = files
         .iter()
         .filter(|(path, _)| split(path).1 == ignore_file)
         .map(|(path, text)| (split(path).0, Ignore::parse_git(text)))
         .collect();
+    base::sort::by_key(&mut rules, |(folder, _)| folder.len());
 
     let mut entries: BTreeSet<&str> = files.keys().flat_map(|path| ancestors(path)).collect();
     entries.retain(|entry| match split(entry).1 {

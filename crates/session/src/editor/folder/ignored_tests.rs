@@ -64,7 +64,7 @@ fn a_command_gets_only_the_ignored_files_that_it_names() {
         "cd shop && source .env",
         "echo \"$(cat shop/.env)\"",
         "kubectl create secret generic a --from-env-file=shop/.env",
-        "kubectl create secret generic a --from-file key=/root/shop/.env",
+        "kubectl create secret generic a --from-file key=./shop/.env",
         "kubectl exec -i a -- cat <shop/.env",
     ] {
         check(&PRIVATE, line, &["my values.yaml", "secrets/a", "secrets/b"]);
