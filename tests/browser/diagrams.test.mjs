@@ -1,11 +1,12 @@
-// Each diagram on the page, live from its own file of content/examples: it says what is wrong there, kubectl changes
-// what is drawn, and the command that it offers puts it right. All in one page, as a class would open file after file.
+// Checks each diagram's layout in the DOM, with real fonts, after the fix of its example in content/examples.
+// The `session` crate's `examples_tests` checks what the diagrams say and suggest.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { breakIt, more, settled } from "./hands.mjs";
-import { LIVE_MS_MAX, assertQuiet, close, play, type } from "./harness.mjs";
+import { assertQuiet, close, play, type } from "./harness.mjs";
 import { SIZES, faults } from "./layout.mjs";
 
 const NAMES = [
@@ -24,18 +25,9 @@ const BROKEN = {
   },
 };
 
-/** Runs before the page's scripts, and exposes the simulator's worker so that a test can seek to an exact time. */
-function exposeWorker() {
-  const { postMessage } = Worker.prototype;
-  Worker.prototype.postMessage = function (...values) {
-    globalThis.__worker = this;
-    return postMessage.apply(this, values);
-  };
-}
-
 let opened;
 before(async () => {
-  opened = await play("", { reducedMotion: "reduce", init: exposeWorker });
+  opened = await play("", { reducedMotion: "reduce" });
 });
 after(async () => {
   assertQuiet(opened);
@@ -55,40 +47,15 @@ function like(sentence) {
   return `^${plain.replace(/…/g, ".*").replace(/\d+/g, "\\d+")}$`;
 }
 
-/**
- * Speeds up the clock until the diagram says a sentence, then returns to 1×. Some sentences show for only a few seconds
- * around the time `after`, so the clock slows down near it. If a busy page still misses the sentence, this seeks back to
- * that time.
- */
-async function says(page, sentence, after = "") {
-  const reached = (state) => {
-    const { pattern, due } = state;
-    const speed = document.querySelector("#speed");
-    const pass = (label) => {
-      speed.value = [...speed.options].find((option) => option.label === label).value;
-      return speed.dispatchEvent(new Event("change", { bubbles: true }));
-    };
-    const said = document.querySelector(".stage .says p")?.textContent ?? "";
-    if (new RegExp(pattern).test(said)) return pass("1×");
-    const seconds = document.querySelector("output.time").textContent.split(":").reduce((all, part) => 60 * all + Number(part), 0);
-    // The clock may still show the previous cluster's time, so only a clock that was seen before `due` has passed it.
-    if (seconds < due) state.wasEarly = true;
-    if (state.wasEarly && seconds > due + 10 && !state.sought) {
-      state.sought = true;
-      globalThis.__worker.postMessage({ Time: { Go: { branch: null, at: due * 1e6 } } });
-    }
-    if (state.sought) return false;
-    const fitting = `${[64, 16].find((times) => due - seconds > 2.5 * times) ?? 4}×`;
-    if (speed.selectedOptions[0].label !== fitting) pass(fitting);
-    return false;
-  };
-  const [, minutes = 0, seconds = 0] = /^(?:(\d+)m)?(?:(\d+)s)?$/.exec(after);
-  const due = after ? 60 * minutes + Number(seconds) : Infinity;
-  await page.waitForFunction(reached, { pattern: like(sentence), due }, { polling: "raf", timeout: 2 * LIVE_MS_MAX }).catch(async () => {
-    const said = await page.locator(".stage .says p").textContent();
-    assert.fail(`it does not say ${JSON.stringify(sentence)}, but ${JSON.stringify(said)}`);
-  });
+/** Opens an example at the time when its problem shows. */
+async function openExample(page, { path, after, says }) {
+  const buffer = Buffer.from(`${readFileSync(path, "utf8")}\nopens: ${after}\n`);
+  await more(page, "New cluster");
+  await page.locator("input[type=file]").setInputFiles({ name: "example.yaml", mimeType: "text/yaml", buffer });
+  await summary(page, says).waitFor();
 }
+
+const summary = (page, sentence) => page.locator(".stage .says p", { hasText: new RegExp(like(sentence)) });
 
 /** The drawing itself; what travels lies above it. */
 const DRAWN = ".stage svg.drawing:not(.moves)";
@@ -120,18 +87,18 @@ async function help(page, line) {
 for (const name of NAMES) {
   test(name, async () => {
     const { page } = opened;
-    const { path, repair, ...told } = situation(name);
-    await more(page, "New cluster");
-    await page.locator("input[type=file]").setInputFiles(path);
-    await says(page, told.says, told.after);
+    const example = situation(name);
+    await openExample(page, example);
     await staysWhenClicked(page);
+
     const before = await drawn(page);
     const broken = BROKEN[name];
-    await (broken ? type(page, broken.line) : help(page, repair));
-    await page.waitForFunction(([at, old]) => document.querySelector(at).outerHTML !== old, [DRAWN, before]);
+    await (broken ? type(page, broken.line) : help(page, example.repair));
+    await advanceUntil(page, async () => (await drawn(page)) !== before);
     if (broken?.select) await page.locator(`.stage .figure[data-key="${broken.select}"]`).first().dispatchEvent("click");
     for (const words of broken?.mend ?? []) await breakIt(page, words);
-    await says(page, broken?.then ?? told.then);
+    await advanceUntil(page, summary(page, broken?.then ?? example.then), { secondsMax: 360 });
+
     for (const [width, height] of SIZES.toReversed()) {
       await page.setViewportSize({ width, height });
       await settled(page);

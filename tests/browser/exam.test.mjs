@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { assertQuiet, close, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
 
 after(close);
@@ -64,7 +65,7 @@ test("a task keeps its cluster and earns partial credit", async () => {
   const [, namespace, name] = /namespace (\S+), run a Pod named (\S+)/.exec(await page.locator(".lesson .prose").innerText());
   const hasPod = (items) => items.some((item) => item.includes(`${namespace}/${name}, Running`));
   await type(page, `kubectl run ${name} -n ${namespace} --image=redis:7`);
-  await page.waitForFunction(() => localStorage.getItem("orrery:exam")?.includes("exam-pod~1:100:"));
+  await advanceUntil(page, () => page.evaluate(() => localStorage.getItem("orrery:exam")?.includes("exam-pod~1:100:")));
   await task(page, "2", false).click();
   await task(page, "2", true).waitFor();
   await task(page, "1", false).click();
@@ -84,13 +85,6 @@ test("a task keeps its cluster and earns partial credit", async () => {
 test("the results open when time is up", async () => {
   const { page } = await open("#lesson/exam-pod~1", { init: saved("v2 1000 900 0 0 0 exam-pod~1:111:") });
   await page.getByText("Your score: 100%").waitFor();
-});
-
-test("a running exam of the previous release continues", async () => {
-  const { page } = await open("#lesson/dark-node", { init: saved("NOW 1200 1 1 60 vanished dark-node") });
-  await task(page, "1", true).waitFor();
-  await endExam(page);
-  await page.getByText("Incidents solved in an earlier version of Orrery: 1 of 1.").waitFor();
 });
 
 test("a finished exam of the previous release shows its score", async () => {

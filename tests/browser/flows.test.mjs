@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, keys, select, settled, tabTo, toStage } from "./hands.mjs";
+import { advance, advanceUntil } from "./clock.mjs";
+import { breakIt, clock, keys, select, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
-import { assertQuiet, close, play, press, type, waitForOutline, web } from "./harness.mjs";
+import { apply, assertQuiet, close, play, press, type, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -42,42 +43,23 @@ function inOrder(captions, words) {
 
 const REBORN = ["kubectl asks the API server to delete Pod web ·", "etcd stores it", "everything that watches Pods", "creates Pod web ·", "The scheduler", "is ready."];
 
-test("apply, by mouse", async () => {
-  const { page } = await play();
-  await press(page, "Editor");
-  await page.getByLabel("YAML", { exact: true }).fill(CONFIG);
-  await press(page, "Apply");
-  await page.getByText("configmap/settings created").waitFor();
-  await page.locator(".editor .follow").click();
-  await told(page).getByText("kubectl asks the API server to create ConfigMap settings.").waitFor();
-});
+const WAY = ["requests http://web/", "resolves web to ", "kube-proxy wrote iptables rules", "accepts the connection from", "200 OK"];
 
-test("apply, by keyboard", async () => {
-  const { page } = await play();
-  await keys(page, "/");
-  await tabTo(page, "Editor", { back: true });
-  await keys(page, "Enter");
-  await tabTo(page, "YAML");
-  await page.locator(".cm-content:focus").waitFor();
-  await keys(page, "ControlOrMeta+a");
-  await page.keyboard.insertText(CONFIG);
-  await keys(page, "ControlOrMeta+Enter");
-  await page.getByText("configmap/settings created").waitFor();
-});
+const off = (items) => items.includes("kube-scheduler, off");
+const on = (items) => items.includes("kube-scheduler, running");
+
+const MISSPELLED = `kubectl patch service web -p '{"spec":{"selector":{"app":"wbe"}}}'`;
 
 test("watch a change hop by hop, by mouse", async () => {
-  const opened = await play();
+  const opened = await play("", { reducedMotion: "no-preference" });
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
   await page.locator(".hello .run").click();
   await page.locator(".hold .ticket", { hasText: "delete web ·" }).waitFor();
-  // The clock may show the followed moment a frame after the diagram does. A running clock never reads the same twice.
-  const times = [await page.getByLabel("Cluster time").textContent()];
-  do {
-    await page.waitForTimeout(400);
-    times.push(await page.getByLabel("Cluster time").textContent());
-  } while (times.at(-1) !== times.at(-2) && times.length < 10);
-  assert.equal(times.at(-1), times.at(-2), `the clock holds: ${times}`);
+  await advance(page, 0);
+  const followedAt = await clock(page);
+  await advance(page, 2);
+  assert.equal(await clock(page), followedAt, "the clock holds");
   inOrder(await hops(page, () => page.locator("#next-hop").click()), REBORN);
   // The clock goes on at the speed that it had, and nothing was lost.
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
@@ -104,7 +86,8 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   await told(page).getByText("etcd stores it").waitFor();
   const place = () => page.locator(".hold .ticket").getAttribute("transform");
   const before = await place();
-  await page.waitForTimeout(300);
+  await advance(page, 0.3);
+  await settled(page);
   assert.equal(await place(), before, "the ticket stands");
   await keys(page, "PageUp");
   await told(page).getByText(first).waitFor();
@@ -116,106 +99,21 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   await told(page).waitFor({ state: "detached" });
 });
 
-const WAY = ["requests http://web/", "resolves web to ", "kube-proxy wrote iptables rules", "accepts the connection from", "200 OK"];
-
-test("trace a request, by mouse", async () => {
-  const { page } = await play();
-  await press(page, "Traffic");
-  await press(page, "Send");
-  await page.locator(".traffic .follow").click();
-  inOrder(await hops(page, () => page.locator("#next-hop").click()), WAY);
-});
-
-test("trace a request, by keyboard", async () => {
-  const { page } = await play();
-  await toStage(page);
-  await keys(page, "t");
-  await page.waitForFunction(() => document.activeElement?.value === "http://web/");
-  await keys(page, "Enter");
-  await page.locator(".traffic .follow").waitFor();
-  await tabTo(page, "Follow");
-  await keys(page, "Enter");
-  inOrder(await hops(page, () => keys(page, "PageDown")), WAY);
-});
-
-const off = (items) => items.includes("kube-scheduler, off");
-const on = (items) => items.includes("kube-scheduler, running");
-
-test("break a part and put it right, by mouse", async () => {
-  const { page } = await play();
-  await breakIt(page, "Unplug the scheduler");
-  await waitForOutline(page, "the scheduler is off", off);
-  await press(page, "Undo");
-  await waitForOutline(page, "the scheduler runs", on);
-});
-
-test("break a part and put it right, by keyboard", async () => {
-  const { page } = await play();
-  await toStage(page);
-  await keys(page, "b");
-  await page.waitForFunction(() => document.activeElement?.tagName === "SUMMARY");
-  await keys(page, "Enter");
-  await tabTo(page, "Unplug the scheduler");
-  await keys(page, "Enter");
-  await waitForOutline(page, "the scheduler is off", off);
-  await tabTo(page, "Undo");
-  await keys(page, "Enter");
-  await waitForOutline(page, "the scheduler runs", on);
-});
-
-const MISSPELLED = `kubectl patch service web -p '{"spec":{"selector":{"app":"wbe"}}}'`;
-
-test("ask why nobody answers, and mend it, by mouse", async () => {
-  const { page } = await play();
-  await type(page, MISSPELLED);
-  await page.locator('.figure[data-key="service/default/web"]').click();
-  await page.locator(".inspector .lead", { hasText: "no Pod matches the selector" }).waitFor();
-  await page.locator(".inspector .try .run").first().click();
-  await page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }).waitFor();
-});
-
-test("ask why nobody answers, and mend it, by keyboard", async () => {
-  const { page } = await play();
-  await toCommand(page);
-  await page.keyboard.type(`${MISSPELLED}\n`);
-  await page.getByText("service/web patched").waitFor();
-  await toStage(page);
-  const chosen = page.locator('[role=treeitem][data-key="service/default/web"][aria-selected=true]');
-  for (let left = 12; left > 0 && (await chosen.count()) === 0; left--) {
-    await keys(page, "ArrowDown");
-    await settled(page);
-  }
-  await page.getByRole("heading", { name: "web", exact: true }).waitFor();
-  await keys(page, "Enter");
-  await page.waitForFunction(() => document.activeElement?.id === "inspector");
-  await tabTo(page, /^kubectl /);
-  await keys(page, "Enter");
-  await page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }).waitFor();
-});
-
-test("share a link, by keyboard, and the focus comes back", async () => {
-  const { page } = await play();
-  await toStage(page);
-  await tabTo(page, "Share", { back: true });
-  await keys(page, "Enter");
-  await page.getByLabel("Link", { exact: true }).waitFor();
-  await tabTo(page, "Copy");
-  await keys(page, "Escape");
-  await page.waitForFunction(() => document.activeElement?.textContent === "Share");
-});
-
 test("present with a clicker: one sentence, its hops, a light, a code to scan", async () => {
   const { page } = await play("", { width: 1280, height: 720 });
   await type(page, "kubectl scale deployment web --replicas=5");
   await page.locator(".typed .follow").waitFor();
   await press(page, "Present");
-  await told(page).getByText("The cluster matches the desired state.").waitFor();
+  await advanceUntil(page, told(page).getByText("The cluster matches the desired state."));
   assert.equal(await page.locator(".rail, .inspector, .dock, .header").filter({ visible: true }).count(), 0);
+  await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
   await keys(page, "PageDown");
   await told(page).getByText("to scale Deployment web to 5 replicas").waitFor();
   await keys(page, "PageDown");
   await told(page).getByText("etcd stores it").waitFor();
+  // The bar slides away on a timer unless it has the focus or the pointer.
+  await page.getByRole("button", { name: "Spotlight" }).focus();
   await press(page, "Spotlight");
   await page.locator(".spot").waitFor();
   await press(page, "Spotlight");
@@ -225,7 +123,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
   assert.ok(height > 500, `${height} px`);
   await code.click();
   await keys(page, "Escape");
-  await told(page).getByText("The cluster matches the desired state.").waitFor();
+  await advanceUntil(page, told(page).getByText("The cluster matches the desired state."));
   await keys(page, "Escape");
   await page.locator(".header").waitFor();
 });
@@ -236,6 +134,8 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     await page.locator(".hello .run").click();
     for (let hop = 0; hop < 5; hop++) {
       await told(page).waitFor();
+      await advance(page, 0);
+      await transitionsEnded(page);
       assert.deepEqual(await faults(page), [], `hop ${hop}`);
       await page.locator("#next-hop").click();
     }
@@ -244,3 +144,113 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     await page.locator(".inspector .lead").waitFor();
   });
 }
+
+test("everyday tasks, by mouse", async (t) => {
+  const { page } = await play();
+
+  await t.test("trace a request, by mouse", async () => {
+    await press(page, "Traffic");
+    await press(page, "Send");
+    await page.locator(".traffic").getByText(/200 OK from web-/).first().waitFor();
+    await page.locator(".traffic .follow").click();
+    inOrder(await hops(page, () => page.locator("#next-hop").click()), WAY);
+  });
+
+  await t.test("break a part and put it right, by mouse", async () => {
+    await breakIt(page, "Unplug the scheduler");
+    await waitForOutline(page, "the scheduler is off", off);
+    await page.getByRole("status").filter({ hasText: "New Pods stay Pending" }).getByRole("button", { name: "Undo" }).click();
+    await waitForOutline(page, "the scheduler runs", on);
+  });
+
+  await t.test("ask why nobody answers, and mend it, by mouse", async () => {
+    await type(page, MISSPELLED);
+    await page.locator('.figure[data-key="service/default/web"]').click();
+    await page.locator(".inspector .lead", { hasText: "no Pod matches the selector" }).waitFor();
+    await page.locator(".inspector .try .run").first().click();
+    await advanceUntil(page, page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }));
+  });
+
+  await t.test("apply, by mouse", async () => {
+    await apply(page, CONFIG);
+    await page.getByText("configmap/settings created").waitFor();
+    await page.locator(".editor .follow").click();
+    await told(page).getByText("kubectl asks the API server to create ConfigMap settings.").waitFor();
+  });
+});
+
+test("everyday tasks, by keyboard", async (t) => {
+  const { page } = await play();
+
+  await t.test("ask why nobody answers, and mend it, by keyboard", async () => {
+    await toCommand(page);
+    await page.keyboard.type(`${MISSPELLED}\n`);
+    await page.getByText("service/web patched").waitFor();
+    await toStage(page);
+    const chosen = page.locator('[role=treeitem][data-key="service/default/web"][aria-selected=true]');
+    for (let left = 12; left > 0 && (await chosen.count()) === 0; left--) {
+      await keys(page, "ArrowDown");
+      await settled(page);
+    }
+    await page.getByRole("heading", { name: "web", exact: true }).waitFor();
+    await keys(page, "Enter");
+    await page.waitForFunction(() => document.activeElement?.id === "inspector");
+    await page.locator(".inspector .try .run").first().waitFor();
+    await tabTo(page, /^kubectl /);
+    await keys(page, "Enter");
+    await advanceUntil(page, page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }));
+  });
+
+  await t.test("trace a request, by keyboard", async () => {
+    // Give kube-proxy time to write the rules for the repaired Service.
+    await advance(page, 2);
+    await toStage(page);
+    await keys(page, "t");
+    await page.waitForFunction(() => document.activeElement?.value === "http://web/");
+    await keys(page, "Enter");
+    await page.locator(".traffic .follow").waitFor();
+    await tabTo(page, "Follow");
+    await keys(page, "Enter");
+    inOrder(await hops(page, () => keys(page, "PageDown")), WAY);
+    await page.waitForFunction(() => document.activeElement?.getAttribute("role") === "application");
+  });
+
+  await t.test("share a link, by keyboard, and the focus comes back", async () => {
+    await toStage(page);
+    await tabTo(page, "Share", { back: true });
+    await keys(page, "Enter");
+    await page.getByLabel("Link", { exact: true }).waitFor();
+    await tabTo(page, "Copy");
+    await keys(page, "Escape");
+    await page.waitForFunction(() => document.activeElement?.textContent === "Share");
+  });
+
+  await t.test("break a part and put it right, by keyboard", async () => {
+    await toStage(page);
+    await keys(page, "b");
+    await page.waitForFunction(() => document.activeElement?.tagName === "SUMMARY");
+    await keys(page, "Enter");
+    await page.getByRole("button", { name: "Unplug the scheduler" }).first().waitFor();
+    await tabTo(page, "Unplug the scheduler");
+    await keys(page, "Enter");
+    await waitForOutline(page, "the scheduler is off", off);
+    await tabTo(page, "Undo");
+    await keys(page, "Enter");
+    await waitForOutline(page, "the scheduler runs", on);
+  });
+
+  await t.test("apply, by keyboard", async () => {
+    await toStage(page);
+    await toCommand(page);
+    await tabTo(page, "Editor", { back: true });
+    await keys(page, "Enter");
+    // CodeMirror takes over the focus in a shadow root, where `tabTo` cannot read its label.
+    await tabTo(page, "Events");
+    await keys(page, "Tab");
+    await page.locator('.cm-content[aria-label="YAML"]:focus').waitFor();
+    await keys(page, "ControlOrMeta+a");
+    await page.keyboard.insertText(CONFIG);
+    await keys(page, "ControlOrMeta+Enter");
+    await page.getByText("configmap/settings created").waitFor();
+  });
+});

@@ -4,16 +4,16 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { autosaved, keys, storedRun, tabTo } from "./hands.mjs";
+import { advanceUntil } from "./clock.mjs";
+import { autosaved, keys, storedRun, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
 
 after(close);
 
-const SOLVED_MS_MAX = 60_000;
 const FIVE = "kubectl scale deployment web --replicas=5";
 
-const done = (page) => page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+const done = (page) => advanceUntil(page, page.getByText("Done.", { exact: true }));
 
 test("pale outlines stand where the missing pods will appear, and go when they are there", async () => {
   const opened = await open("#lesson/self-heal@4/2");
@@ -21,9 +21,10 @@ test("pale outlines stand where the missing pods will appear, and go when they a
   const outlines = page.locator(".stage .figure.wanted");
   await outlines.getByText("missing").nth(1).waitFor();
   assert.equal(await outlines.count(), 2);
+  await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
   await page.locator(".lesson button.run").first().click();
-  await outlines.first().waitFor({ state: "detached", timeout: SOLVED_MS_MAX });
+  await advanceUntil(page, async () => (await outlines.count()) === 0);
   const pods = page.locator('.stage .figure[data-key^="pod/"]');
   await pods.nth(4).waitFor();
   assert.equal(await pods.count(), 5);
@@ -36,7 +37,7 @@ test("the key tells only of goals that the stage draws", async () => {
   await key.waitFor({ state: "attached" });
   assert.equal(await key.isVisible(), false);
   await page.evaluate(() => void (location.hash = "#lesson/self-heal@4/2."));
-  await key.waitFor({ timeout: SOLVED_MS_MAX });
+  await key.waitFor();
 });
 
 test("what is wrong has a mark at its corner, and the lesson tells how short the way could be", async () => {
@@ -67,6 +68,7 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
   await page.getByRole("list", { name: "Your actions" }).getByText(FIVE).waitFor();
   await page.getByLabel("Step instructions").fill("Three are too few. Ask for **five**.");
   await page.getByLabel("Lesson title").fill("Ask for more");
+  await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
   await press(page, "Create lesson");
 
@@ -83,6 +85,7 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
   await page.locator(".lesson .prose").getByText("Many visitors come.").waitFor();
   await follows.waitFor();
   await page.locator(".stage .figure.wanted").first().waitFor();
+  await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
 
   const download = page.waitForEvent("download");
@@ -98,7 +101,6 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
 
 test("a recording is there after a reload, and so is the lesson that came of it", async () => {
   const { page } = await play();
-  page.setDefaultTimeout(SOLVED_MS_MAX);
   await press(page, "Learn");
   await press(page, "Record a lesson");
   await page.getByLabel("Step instructions").fill("Keep pods away.");
@@ -120,6 +122,7 @@ test("a lesson of two steps is recorded by keyboard", async () => {
   const { page } = await play();
   await tabTo(page, "Learn");
   await keys(page, "Enter");
+  await page.getByRole("button", { name: "Record a lesson" }).waitFor();
   await tabTo(page, "Record a lesson");
   await keys(page, "Enter");
   await page.waitForFunction(() => document.activeElement?.id === "step-text");

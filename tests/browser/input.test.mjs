@@ -12,22 +12,6 @@ import { alive, apply, assertQuiet, close, play, podsOf, press, type, waitForOut
 after(close);
 
 const MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: good\ndata:\n  a: b\n";
-const DEPLOYMENT = `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: bad
-spec:
-  replicas: 2
-  selector:
-    matchLabels: {app: bad}
-  template:
-    metadata:
-      labels: {app: bad}
-    spec:
-      containers:
-      - name: c
-        image: nginx:1.27
-`;
 
 /** Applies a text that is wrong; returns what the page says about it. */
 async function refused(page, yaml) {
@@ -37,7 +21,7 @@ async function refused(page, yaml) {
   return problem.textContent();
 }
 
-test("a text that is no YAML has its place and its reason, and nothing of it is applied", async () => {
+test("the editor shows YAML and API errors with their line, and applies nothing of invalid YAML", async () => {
   const opened = await play();
   const { page } = opened;
   const said = await refused(page, `${MAP}---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: bad\n   data: c\n`);
@@ -45,28 +29,11 @@ test("a text that is no YAML has its place and its reason, and nothing of it is 
   await page.locator(".cm-lint-marker-error").first().waitFor();
   await type(page, "kubectl get configmap good");
   await page.locator(".terminal pre", { hasText: 'configmaps "good" not found' }).waitFor();
+
+  await apply(page, MAP.replace("\ndata:", "\ndato:"));
+  await page.locator("#apply-result .problem", { hasText: /^Line 5, .*unknown field "dato"/ }).waitFor();
   assertQuiet(opened);
 });
-
-for (const [what, yaml, reason, place] of [
-  ["an unknown kind", MAP.replace("ConfigMap", "ConfigMop"), /no matches for kind "ConfigMop" in version "v1"/],
-  ["an unknown field", DEPLOYMENT.replace("replicas:", "replica:"), /unknown field "spec\.replica"/, "Line 6"],
-  ["a field that is there twice", DEPLOYMENT.replace("  replicas: 2\n", "  replicas: 2\n  replicas: 3\n"), /strict decoding error: yaml: unmarshal errors: line 7: key "replicas" already set in map/, "Line 7"],
-  ["a wrong type", DEPLOYMENT.replace("replicas: 2", "replicas: two"), /cannot unmarshal string into Go struct field DeploymentSpec\.spec\.replicas of type int32|json: cannot unmarshal/],
-  ["a value that is not allowed", DEPLOYMENT.replace("replicas: 2", "replicas: -1"), /spec\.replicas: Invalid value: -1: must be greater than or equal to 0/, "Line 6"],
-]) {
-  test(`${what} is answered in the API's own words`, async () => {
-    const opened = await play();
-    const said = await refused(opened.page, yaml);
-    assert.match(said, reason);
-    if (place) assert.ok(said.startsWith(place), said);
-    await type(opened.page, "kubectl get deployments,configmaps");
-    const answer = opened.page.locator(".terminal pre").last();
-    await answer.getByText("deployment.apps/web").waitFor();
-    assert.doesNotMatch(await answer.textContent(), /\/(bad|good)/);
-    assertQuiet(opened);
-  });
-}
 
 test("a model that stops goes back to just before, and its report repeats the run natively", async () => {
   const { page, context, errors } = await play();

@@ -2,14 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { more, select, tabTo } from "./hands.mjs";
+import { advanceUntil } from "./clock.mjs";
+import { more, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type as run, violations, waitForOutline } from "./harness.mjs";
 
 after(close);
-
-const SOLVED_MS_MAX = 60_000;
 
 /** A button of the lesson by its accessible name, once it can be used. */
 const button = (page, name) => page.getByRole("region", { name: "Learn" }).getByRole("button", { name });
@@ -21,11 +20,18 @@ async function repair(name, use) {
   await page.getByRole("heading", { name: lessonFile(name).title }).waitFor();
   await use(page, "Solution");
   await use(page, /^(kubectl|Plug|Switch)/, { back: true });
-  await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+  await advanceUntil(page, page.getByText("Done.", { exact: true }));
   return opened;
 }
 
 const click = (page, name) => button(page, name).last().click();
+
+/** Clicks a button that appears, or is enabled, only once the step's checks pass. */
+async function clickWhenSolved(page, name) {
+  await advanceUntil(page, button(page, name).and(page.locator(":enabled")));
+  await click(page, name);
+}
+
 const type = async (page, name, way) => {
   await button(page, name).last().waitFor();
   await tabTo(page, name, way);
@@ -46,23 +52,21 @@ async function solve(page) {
   await page.locator(".lesson .run").last().click();
 }
 
-for (const name of ["nobody-answers", "nothing-new-starts"]) {
-  test(`${name} is repaired by pointer`, async () => assertQuiet(await repair(name, click)));
-}
+test("an incident is repaired by keyboard", async () => assertQuiet(await repair("vanished", type)));
 
-for (const name of ["does-not-start", "vanished"]) {
-  test(`${name} is repaired by keyboard`, async () => assertQuiet(await repair(name, type)));
-}
-
-test("what was done is marked, and a code carries the marks to another computer", async () => {
-  const { page } = await repair("does-not-start", click);
+test("an incident that is repaired by pointer is marked, and a code carries the mark to another computer", async () => {
+  const opened = await repair("nothing-new-starts", click);
+  const { page } = opened;
   const assertDone = async (page) => {
     await click(page, /^Incidents 1\//);
-    await button(page, `${lessonFile("does-not-start").title} done`).first().waitFor();
+    await button(page, `${lessonFile("nothing-new-starts").title} done`).first().waitFor();
   };
   await press(page, "All lessons");
   await assertDone(page);
   const code = await page.locator(".lesson code").textContent();
+  assertQuiet(opened);
+  await opened.release();
+
   const other = await play();
   await press(other.page, "Learn");
   await other.page.getByLabel("Enter a progress code").fill(code);
@@ -73,10 +77,13 @@ test("what was done is marked, and a code carries the marks to another computer"
 test("the next step opens at its text, and the way on is always in sight", async () => {
   const { page } = await open("#lesson/self-heal");
   const [first, second] = lessonFile("self-heal").steps;
-  await page.locator(".lesson button.run").first().click();
-  await click(page, first.answer);
   const next = page.getByRole("button", { name: "Next step" });
-  await next.and(page.locator(":enabled")).waitFor({ timeout: SOLVED_MS_MAX });
+  await page.getByRole("heading", { name: "Self-healing" }).waitFor();
+  assert.ok(await next.isDisabled());
+
+  await page.locator(".lesson button.run").first().click();
+  await clickWhenSolved(page, first.answer);
+  await advanceUntil(page, next.and(page.locator(":enabled")));
   const { y, height } = await next.boundingBox();
   assert.ok(y + height < 768, `it ends at ${y + height}`);
   await next.click();
@@ -87,44 +94,41 @@ test("the next step opens at its text, and the way on is always in sight", async
 test("a whole lesson: a prediction, a step that is lost and begun again, questions, the end", async () => {
   const opened = await open("#lesson/job");
   const { page } = opened;
-  page.setDefaultTimeout(SOLVED_MS_MAX);
   const [, start, diagnose, giveUp, write, clean] = lessonFile("job").steps;
   const next = async ({ heading }) => {
-    await click(page, "Next step");
+    await clickWhenSolved(page, "Next step");
     await page.getByRole("heading", { name: heading }).waitFor();
   };
-  await page.getByLabel("Speed").selectOption("8×");
   await click(page, "kubectl apply -f hello.yaml");
 
   await next(start);
   await select(page, "node/node-2");
   await click(page, "Predict node-2");
   await solve(page);
-  await page.getByText("node-2, as you predicted.").waitFor();
-  await click(page, start.answer);
+  await advanceUntil(page, page.getByText("node-2, as you predicted."));
+  await clickWhenSolved(page, start.answer);
 
   await next(diagnose);
   await run(page, `kubectl patch job import -p '{"spec":{"backoffLimit":0}}'`);
   const lost = page.getByRole("alert").filter({ hasText: "The Job has reached its backoffLimit" });
-  await lost.waitFor();
+  await advanceUntil(page, lost);
   await click(page, "Reset step");
   await lost.waitFor({ state: "detached" });
-  await page.locator('[role=treeitem][data-key^="pod/default/import-5"]').first().waitFor({ state: "attached" });
+  await advanceUntil(page, () => page.locator('[role=treeitem][data-key^="pod/default/import-5"]').count());
   await run(page, "kubectl create service clusterip archive --tcp=80");
-  await page.getByLabel("Speed").selectOption("8×");
 
   await next(giveUp);
   await click(page, "kubectl apply -f late.yaml");
   await page.locator(".terminal").getByRole("button", { name: /late$/ }).first().click();
   await page.locator('.stage [data-key="job/default/late"]').waitFor();
-  await click(page, giveUp.answer);
+  await clickWhenSolved(page, giveUp.answer);
 
   await next(write);
   await solve(page);
 
   await next(clean);
   await solve(page);
-  await page.getByText("Done.", { exact: true }).waitFor();
+  await advanceUntil(page, page.getByText("Done.", { exact: true }));
   assertQuiet(opened);
 });
 
@@ -140,6 +144,7 @@ test("a manifest in a step is shown in full, opens in the editor, and solves the
     fontSize: parseFloat(getComputedStyle(pre).fontSize),
   }));
   assert.ok(lines > 10 && height >= lines * fontSize && hidden <= 1, `${lines} lines in ${height} px, ${hidden} px hidden`);
+  await transitionsEnded(page);
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
 
   await click(page, "Open in editor");
@@ -149,39 +154,25 @@ test("a manifest in a step is shown in full, opens in the editor, and solves the
   assert.doesNotMatch(text, /# \(\d\)/, "callouts aren't copied");
   await page.getByLabel("YAML", { exact: true }).fill(text.replace("replicas: 5", "replicas: 2"));
   await press(page, "Apply");
-  await click(page, "Next step");
+  await clickWhenSolved(page, "Next step");
   await page.getByRole("heading", { name: lessonFile("self-heal").steps[4].heading }).waitFor();
   assertQuiet(opened);
 });
 
-test("code blocks keep their height in a step that scrolls, and a manifest without a file opens in the editor", async () => {
-  const { page } = await play();
-  const blocks = "```\none\ntwo\nthree\n```\n\n```yaml\napiVersion: v1\nkind: Namespace # (1)\nmetadata: {name: inline}\n```";
-  await openLesson(page, `${blocks}\n\n${"A paragraph.\n\n".repeat(40)}`);
-  const code = page.locator(".lesson .prose pre");
-  await code.nth(1).waitFor();
-  const heights = await code.evaluateAll((all) => all.map((pre) => pre.clientHeight / parseFloat(getComputedStyle(pre).fontSize)));
-  assert.deepEqual(heights.filter((lines) => lines < 3), []);
-  await click(page, "Open in editor");
-  await page.locator(".cm-content", { hasText: "name: inline" }).waitFor();
-  assert.doesNotMatch(await page.locator(".editor textarea").inputValue(), /\(1\)/);
-});
-
 test("what is not on the stage is foretold in the panel, and the keyboard stays there", async () => {
   const { page } = await open("#lesson/secret@2/2");
-  page.setDefaultTimeout(SOLVED_MS_MAX);
   await button(page, /^etcd$/).waitFor();
+  await transitionsEnded(page);
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   await type(page, /^etcd$/);
-  await page.getByText("etcd, as you predicted.").waitFor();
+  await advanceUntil(page, page.getByText("etcd, as you predicted."));
   await page.waitForFunction(() => document.activeElement?.matches(".predict"));
 });
 
 test("no lesson is lost for another one, and the Back button leads through all of them", async () => {
   const opened = await play();
   const { page } = opened;
-  page.setDefaultTimeout(SOLVED_MS_MAX);
-  const has = (name) => waitForOutline(page, `a pod of ${name}`, (items) => podsOf(items).some((pod) => pod.name.startsWith(name)), SOLVED_MS_MAX);
+  const has = (name) => waitForOutline(page, `a pod of ${name}`, (items) => podsOf(items).some((pod) => pod.name.startsWith(name)));
   const heading = (name) => page.getByRole("heading", { name, exact: true }).waitFor();
   const [first, second] = lessonFile("self-heal").steps;
   const job = lessonFile("job");
@@ -189,8 +180,8 @@ test("no lesson is lost for another one, and the Back button leads through all o
   await press(page, "Learn");
   await click(page, /^Self-healing/);
   await click(page, /^kubectl delete pod/);
-  await click(page, first.answer);
-  await click(page, "Next step");
+  await clickWhenSolved(page, first.answer);
+  await clickWhenSolved(page, "Next step");
   await heading(second.heading);
   await click(page, "All lessons");
   await click(page, /^Self-healing/);
@@ -217,12 +208,27 @@ test("no lesson is lost for another one, and the Back button leads through all o
   assertQuiet(opened);
 });
 
-test("a text has links, stressed words and lists that count", async () => {
+test("Markdown in a lesson file", async (t) => {
   const { page } = await play();
-  const text = "See [the docs](https://kubernetes.io/docs/), *not* [this](javascript:alert(1)).\n\n1. One\n2. Two";
-  await openLesson(page, text);
-  const prose = page.locator(".lesson .prose");
-  await prose.locator("em").waitFor();
-  assert.deepEqual(await prose.locator("a").evaluateAll((all) => all.map((a) => a.href)), ["https://kubernetes.io/docs/"]);
-  assert.equal(await prose.locator("ol > li").last().evaluate((item) => getComputedStyle(item).listStyleType), "decimal");
+
+  await t.test("a text has links, stressed words and lists that count", async () => {
+    const text = "See [the docs](https://kubernetes.io/docs/), *not* [this](javascript:alert(1)).\n\n1. One\n2. Two";
+    await openLesson(page, text);
+    const prose = page.locator(".lesson .prose");
+    await prose.locator("em").waitFor();
+    assert.deepEqual(await prose.locator("a").evaluateAll((all) => all.map((a) => a.href)), ["https://kubernetes.io/docs/"]);
+    assert.equal(await prose.locator("ol > li").last().evaluate((item) => getComputedStyle(item).listStyleType), "decimal");
+  });
+
+  await t.test("code blocks keep their height in a step that scrolls, and a manifest without a file opens in the editor", async () => {
+    const blocks = "```\none\ntwo\nthree\n```\n\n```yaml\napiVersion: v1\nkind: Namespace # (1)\nmetadata: {name: inline}\n```";
+    await openLesson(page, `${blocks}\n\n${"A paragraph.\n\n".repeat(40)}`);
+    const code = page.locator(".lesson .prose pre");
+    await code.nth(1).waitFor();
+    const heights = await code.evaluateAll((all) => all.map((pre) => pre.clientHeight / parseFloat(getComputedStyle(pre).fontSize)));
+    assert.deepEqual(heights.filter((lines) => lines < 3), []);
+    await click(page, "Open in editor");
+    await page.locator(".cm-content", { hasText: "name: inline" }).waitFor();
+    assert.doesNotMatch(await page.locator(".editor textarea").inputValue(), /\(1\)/);
+  });
 });

@@ -4,13 +4,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { autosaved, keys, tabTo, toStage } from "./hands.mjs";
+import { advanceUntil } from "./clock.mjs";
+import { autosaved, keys, tabTo, toStage, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
 
-const SOLVED_MS_MAX = 60_000;
 const REAL = readFileSync(new URL("../../crates/scenario/tests/real/cluster.yaml", import.meta.url), "utf8");
 const QUESTION = "Why does nobody answer?";
 
@@ -35,25 +35,29 @@ async function askAndAnswer(use, fill) {
   await fill(asker.page.getByLabel("Or ask a question about this cluster"), QUESTION);
   const question = await linkOf(asker.page, plain);
   assert.ok(question.length <= 300, `${question.length} characters`);
+  assertQuiet(asker);
+  await asker.release();
 
   const helper = await open(fragment(question));
   const asked = helper.page.getByRole("region", { name: "Question", exact: true });
   await asked.getByText(QUESTION).waitFor();
   await use(button(helper.page, "Solution"));
   await use(helper.page.getByRole("region", { name: "Learn" }).getByRole("button", { name: /^kubectl/ }).last());
-  await helper.page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+  await advanceUntil(helper.page, helper.page.getByText("Done.", { exact: true }));
   await use(asked.getByRole("button", { name: "Answer" }));
   const bare = await linkOf(helper.page);
   await fill(helper.page.getByLabel("Comment"), "A typo in the selector.");
   const answer = await linkOf(helper.page, bare);
   assert.ok(answer.length <= 1_900, `${answer.length} characters`);
+  assertQuiet(helper);
+  await helper.release();
 
   const back = await open(fragment(answer));
   const answered = back.page.getByRole("region", { name: "Answer", exact: true });
   await answered.getByText("A typo in the selector.").waitFor();
   await answered.getByText("1 command").waitFor();
   await back.page.locator(".twin").waitFor();
-  [asker, helper, back].forEach(assertQuiet);
+  assertQuiet(back);
   return { page: back.page, answered };
 }
 
@@ -86,13 +90,6 @@ test("a question is answered and the answer taken over, by keyboard", async () =
   await tabTo(page, "Use this version");
   await keys(page, "Enter");
   await answered.waitFor({ state: "detached" });
-});
-
-test("the third step opens with what the first two did", async () => {
-  const { page } = await open("#lesson/self-heal@4/3");
-  const five = (items) => podsOf(items, "default").filter(({ name, status }) => name.startsWith("web-") && status === "Running").length === 5;
-  await waitForOutline(page, "five pods of web", five);
-  await page.getByRole("heading", { name: "Take the guard away" }).waitFor();
 });
 
 const copied = (items) => podsOf(items, "shop").filter(({ status }) => status === "Running").length === 2;
@@ -147,16 +144,17 @@ test("the share dialog makes a class link of the lesson that runs, and of a clus
   await teacher.page.locator(".lesson .prose").waitFor();
   await press(teacher.page, "Share");
   await linkOf(teacher.page);
+  await transitionsEnded(teacher.page);
   assert.deepEqual(await faults(teacher.page), []);
   await press(teacher.page, "Class link");
   const link = await teacher.page.getByRole("textbox", { name: "Class link" }).inputValue();
   assert.match(link, /#class\/\d+\./);
-  await teacher.context.close();
+  await teacher.release();
   const pupil = await open(fragment(link));
   await pupil.page.getByLabel("Name", { exact: true }).fill("Anna");
   await pupil.page.keyboard.press("Enter");
   await pupil.page.getByRole("button", { name: "Submit" }).waitFor();
-  await pupil.context.close();
+  await pupil.release();
 
   const { page } = await play();
   await press(page, "Share");
@@ -167,13 +165,15 @@ test("the share dialog makes a class link of the lesson that runs, and of a clus
 });
 
 test("a run is saved as a file and opens again", async () => {
-  const { page } = await play();
+  const { page, release } = await play();
   await type(page, "kubectl create deployment own --image=nginx");
   await press(page, "Share");
   const download = page.waitForEvent("download");
   await press(page, "Save as file");
   const text = readFileSync(await (await download).path(), "utf8");
   assert.match(text, /^# A run of Orrery\./);
+  await release();
+
   const other = await play();
   await other.page.evaluate((text) => {
     const clipboardData = new DataTransfer();

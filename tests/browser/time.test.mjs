@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { autosaved, clock, elapse, keys, place, select, tabTo, transitionsEnded } from "./hands.mjs";
+import { advance } from "./clock.mjs";
+import { autosaved, clock, keys, more, place, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
@@ -23,11 +24,11 @@ const pods = (page, count) => waitForOutline(page, `${count} pods of web`, (item
 /** A cluster that was given more pods a moment ago; returns when that was. */
 async function scaled(options, settleSeconds = 0) {
   const opened = await play("", options);
-  if (settleSeconds) await elapse(opened.page, settleSeconds);
+  if (settleSeconds) await advance(opened.page, settleSeconds);
   const at = await clock(opened.page);
   await type(opened.page, "kubectl scale deployment web --replicas=5");
   await pods(opened.page, 5);
-  await elapse(opened.page, 1.5);
+  await advance(opened.page, 1.5);
   return { ...opened, at };
 }
 
@@ -47,8 +48,10 @@ test("look back, ask there, act there and go on with the old branch, by mouse", 
   const stands = await clock(page);
   await type(page, "kubectl get deployment web");
   await page.locator(".terminal pre", { hasText: "3/3" }).waitFor();
+  await advance(page, 1);
   assert.equal(await clock(page), stands, "time stands");
   await page.locator(".terminal .elsewhere", { hasText: "--replicas=5" }).getByText("later", { exact: true }).waitFor();
+  await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
 
   await type(page, "kubectl scale deployment web --replicas=1");
@@ -70,11 +73,12 @@ test("walk, take back and do again, by keyboard", async () => {
   await page.locator("body").press("Escape");
   await tabTo(page, "Time");
   const now = await clock(page);
-  // As quickly as one can, a second at a time, to before the change; how long ago that is depends on the machine.
+  // As quickly as one can, a second at a time, to before the change.
   await keys(page, ...Array(Math.ceil(now - at) + 2).fill("ArrowLeft"));
   await bygone(page).getByText(/Viewing \d/).waitFor();
   await earlier(page, at);
   await pods(page, 3);
+  await advance(page, 5);
   assert.ok((await clock(page)) < at, "it stays there");
   const said = await slider(page).getAttribute("aria-valuetext");
   assert.match(said, /^\d+:\d\d/);
@@ -104,6 +108,7 @@ test("the events follow the slider, a filter acts on both, and those of one obje
   await page.getByRole("combobox", { name: /^Show/ }).selectOption({ label: "Selected object" });
   await page.waitForFunction((name) => [...document.querySelectorAll(".happened li")].every((row) => row.textContent.includes(name)), name);
   await slider(page).focus();
+  await advance(page, 0);
   const before = await clock(page);
   await keys(page, "Shift+O");
   await page.waitForFunction((before) => {
@@ -134,6 +139,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     // On a telephone there is room for one stage.
     const names = ["scale deployment web", "Original run"].slice(0, width < 768 ? 0 : 2);
     assert.deepEqual(await page.locator(".half").filter({ visible: true }).allTextContents(), names);
+    await transitionsEnded(page);
     assert.deepEqual([await faults(page), await violations(page)], [[], []]);
     await page.getByRole("button", { name: "Stop comparing" }).click();
     await page.locator(".twin").waitFor({ state: "detached" });
@@ -154,31 +160,39 @@ test("a reload finds the branch that runs", async () => {
   await pods(page, 2);
 });
 
-for (const [theme, width, height] of [["light", 1366, 768], ["dark", 1280, 720], ["projector", 1920, 1080], ["light", 390, 844]]) {
-  test(`the past is whole and axe finds nothing, ${theme} at ${width} by ${height}`, async () => {
-    const { page } = await scaled({ theme, width, height, reducedMotion: "reduce" });
-    await slider(page).focus();
-    await keys(page, "PageDown");
-    await bygone(page).getByText(/Viewing \d/).waitFor();
-    await transitionsEnded(page);
-    assert.deepEqual([await faults(page), await violations(page)], [[], []]);
-  });
-}
-
-test("a value in the terminal tells who wrote it", async () => {
+test("the past has no layout or axe errors in any theme", async () => {
   const { page } = await scaled();
-  await type(page, "kubectl get deployment web");
-  await page.locator(".terminal .value", { hasText: /^5$/ }).first().click();
-  await page.getByRole("list", { name: "Who set this value, and why" }).getByText("--replicas=5").waitFor();
+  await slider(page).focus();
+  await keys(page, "PageDown");
+  await bygone(page).getByText(/Viewing \d/).waitFor();
+  await advance(page, 0);
+
+  for (const [theme, width, height] of [["Light", 1366, 768], ["Dark", 1280, 720], ["Projector", 1920, 1080], ["Light", 390, 844]]) {
+    // The menu stays open after a theme is chosen.
+    await more(page, theme);
+    await page.locator("#more > summary").click();
+    await page.setViewportSize({ width, height });
+    await transitionsEnded(page);
+    assert.deepEqual([await faults(page), await violations(page)], [[], []], `${theme} at ${width} by ${height}`);
+  }
 });
 
-test("a drag along the times chooses a stretch, which opens as lanes", async () => {
+test("a recent change is explained", async (t) => {
   const { page, at } = await scaled();
-  const [from, to] = [await place(page, at - 2), await place(page, await clock(page))];
-  await page.mouse.move(from.x, from.y + 18);
-  await page.mouse.down();
-  await page.mouse.move(to.x, to.y + 18, { steps: 4 });
-  await page.mouse.up();
-  await press(page, "Show Pod timeline");
-  await page.getByRole("application", { name: /^Pod timeline diagram/ }).waitFor();
+
+  await t.test("a value in the terminal tells who wrote it", async () => {
+    await type(page, "kubectl get deployment web");
+    await page.locator(".terminal .value", { hasText: /^5$/ }).first().click();
+    await page.getByRole("list", { name: "Who set this value, and why" }).getByText("--replicas=5").waitFor();
+  });
+
+  await t.test("a drag along the times chooses a stretch, which opens as lanes", async () => {
+    const [from, to] = [await place(page, at - 2), await place(page, await clock(page))];
+    await page.mouse.move(from.x, from.y + 18);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y + 18, { steps: 4 });
+    await page.mouse.up();
+    await press(page, "Show Pod timeline");
+    await page.getByRole("application", { name: /^Pod timeline diagram/ }).waitFor();
+  });
 });
