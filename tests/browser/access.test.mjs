@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, diagram, elapse, more, select, settled } from "./hands.mjs";
-import { alive, apply, assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
+import { advance, advanceUntil } from "./clock.mjs";
+import { breakIt, diagram, keys, more, select, settled, transitionsEnded } from "./hands.mjs";
+import { alive, apply, assertQuiet, close, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -36,7 +37,7 @@ const SCREENS = [
   }],
   ["the faults", (page) => page.locator("#faults > summary").click()],
   ["something broken", async (page) => {
-    await page.keyboard.press("Escape");
+    await keys(page, "Escape");
     await breakIt(page, "Unplug the scheduler");
   }],
   ["a part of Kubernetes", (page) => select(page, "part/kube-scheduler")],
@@ -74,8 +75,8 @@ const SCREENS = [
     await waitForOutline(page, "the lesson's cluster", alive);
   }],
   ["a refused link", async (page) => {
-    await page.goto("about:blank");
-    await page.goto(`${page.orrery}#1junk`);
+    await page.evaluate(() => history.replaceState(null, "", "#1junk"));
+    await page.reload();
     await page.getByRole("alert").waitFor();
   }],
   ["a crash", async (page) => {
@@ -84,33 +85,45 @@ const SCREENS = [
     await page.getByRole("heading", { name: "The simulator crashed" }).waitFor();
   }],
   ["the same crash again", async (page) => {
-    await page.keyboard.press("Escape");
+    await keys(page, "Escape");
     await waitForOutline(page, "the cluster of before", alive);
     await type(page, "orrery crash");
     await page.getByRole("heading", { name: "The simulator crashed again" }).waitFor();
   }],
 ];
 
-for (const theme of ["light", "dark", "projector"]) {
-  test(`axe finds nothing on any screen in the ${theme} theme`, async (t) => {
-    const init = `localStorage.theme = "${theme}"`;
-    const { page } = await play("", { theme: theme === "dark" ? "dark" : "light", reducedMotion: "reduce", init });
-    page.orrery = page.url();
-    for (const [name, go] of SCREENS) {
-      await t.test(name, async () => {
-        await go(page);
-        assert.deepEqual(await violations(page), []);
-      });
-    }
-  });
+/** The axe rules that depend on colors or sizes. A theme changes nothing else. */
+const THEME_RULES = ["color-contrast", "link-in-text-block", "scrollable-region-focusable"];
+
+async function showTheme(page, theme) {
+  await page.evaluate((theme) => (document.documentElement.dataset.theme = theme), theme);
+  await transitionsEnded(page);
 }
 
-test("at 320 px nothing but the stage has to be scrolled sideways", async (t) => {
-  const { page } = await play("", { width: 320, height: 640 });
-  page.orrery = page.url();
+test("axe finds nothing on any screen in any theme", async (t) => {
+  const { page } = await play();
   for (const [name, go] of SCREENS) {
     await t.test(name, async () => {
       await go(page);
+      await advance(page, 0);
+
+      const found = { light: await violations(page) };
+      for (const theme of ["dark", "projector"]) {
+        await showTheme(page, theme);
+        found[theme] = await violations(page, THEME_RULES);
+      }
+      await showTheme(page, "light");
+      assert.deepEqual(found, { light: [], dark: [], projector: [] });
+    });
+  }
+});
+
+test("at 320 px nothing but the stage has to be scrolled sideways", async (t) => {
+  const { page } = await play("", { width: 320, height: 640 });
+  for (const [name, go] of SCREENS) {
+    await t.test(name, async () => {
+      await go(page);
+      await advance(page, 0);
       const wide = await page.evaluate(() => {
         const over = document.documentElement.scrollWidth - innerWidth;
         const inside = (element) => {
@@ -174,9 +187,6 @@ test("the tabulator goes through everything once, part by part, and one sees whe
 test("a pod is deleted, a text applied and a node switched off without a mouse", async () => {
   const opened = await play();
   const { page } = opened;
-  const key = async (...names) => {
-    for (const name of names) await page.keyboard.press(name);
-  };
   /** Tabs until the focused control has this name. */
   const tabTo = async (name, step = "Tab") => {
     for (let i = 0; i < 120; i++) {
@@ -188,36 +198,36 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   await page.keyboard.press("/");
   await page.waitForFunction(() => document.activeElement?.id === "command");
   await page.keyboard.type("kubectl create deployment typed --image=nginx:1.27");
-  await page.keyboard.press("Enter");
+  await keys(page, "Enter");
   const created = (items) => podsOf(items).some(({ name, status }) => name.startsWith("typed-") && status.startsWith("Running")) && web(items).length === 3;
   const rows = await waitForOutline(page, "a pod of typed", created);
 
   await tabTo("node-1, Ready", "Shift+Tab");
   const at = rows.findIndex((item) => item === "node-1, Ready");
   const pod = rows.findIndex((item) => item.startsWith("pod default/web-"));
-  await key(...Array(pod - at).fill("ArrowDown"));
+  await keys(page, ...Array(pod - at).fill("ArrowDown"));
   const chosen = await page.evaluate(() => document.activeElement.ariaLabel);
   assert.match(chosen, /^pod default\/web-/);
+  await advance(page, 0);
   await tabTo("Delete");
-  await page.keyboard.press("Enter");
+  await keys(page, "Enter");
   const name = /web-[^,]+/.exec(chosen)[0];
   await waitForOutline(page, `${name} is replaced`, (items) => alive(items) && !web(items).some((pod) => pod.name === name));
 
-  await tabTo("Editor", "Shift+Tab");
-  await page.keyboard.press("Enter");
+  await tabTo("Editor");
+  await keys(page, "Enter");
   await tabTo("YAML");
   await page.locator(".cm-focused").waitFor();
-  await key("Control+A");
+  await keys(page, "ControlOrMeta+A");
   await page.keyboard.insertText("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: typed\n");
-  await key("Control+Enter");
+  await keys(page, "ControlOrMeta+Enter");
   await page.getByText("configmap/typed created").waitFor();
 
-  await key("Escape");
+  await keys(page, "Escape");
   await tabTo("Break something", "Shift+Tab");
-  await key("Enter");
+  await keys(page, "Enter");
   await tabTo("Power off node-2");
-  await key("Enter");
-  await page.getByLabel("Speed").selectOption("64×");
+  await keys(page, "Enter");
   await waitForOutline(page, "node-2 is NotReady", (items) => items.some((item) => item.startsWith("node-2, NotReady")));
   assertQuiet(opened);
 });
@@ -225,14 +235,14 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
 test("a window keeps the keyboard, closes with Escape and gives the focus back", async () => {
   const { page } = await play();
   await page.getByRole("button", { name: /^Simulates Kubernetes/ }).focus();
-  await page.keyboard.press("Enter");
+  await keys(page, "Enter");
   const dialog = page.getByRole("dialog", { name: "What is simulated" });
   await dialog.waitFor();
   for (let i = 0; i < 8; i++) {
     await page.keyboard.press("Tab");
     assert.ok(await page.evaluate(() => document.activeElement === document.body || !!document.activeElement.closest("dialog")));
   }
-  await page.keyboard.press("Escape");
+  await keys(page, "Escape");
   await dialog.waitFor({ state: "detached" }).catch(() => dialog.waitFor({ state: "hidden" }));
   await page.waitForFunction(() => document.activeElement?.textContent.startsWith("Simulates Kubernetes"));
 });
@@ -267,7 +277,8 @@ test("less motion: nothing travels, and what happened is marked where it ended",
   });
   await type(page, "kubectl delete pod -l app=web --wait=false");
   await page.locator(".typed .follow").waitFor();
-  await elapse(page, 3);
+  await advanceUntil(page, () => page.evaluate(() => globalThis.__places.size > 0));
+  await page.waitForFunction(() => !document.querySelector(".travel > *"));
   const seen = await page.evaluate(() => {
     const places = globalThis.__places;
     const moving = [...document.querySelectorAll(".item")].filter((e) => parseFloat(getComputedStyle(e).transitionDuration) > 0);
@@ -284,13 +295,15 @@ test("what happens is told politely, at most once in a second and a half", async
   assert.equal(await log.getAttribute("aria-live"), "polite");
   await page.evaluate(() => {
     globalThis.__told = [];
-    const note = (changes) => {
-      const added = changes.reduce((sum, change) => sum + change.addedNodes.length, 0);
-      if (added > 0) globalThis.__told.push({ at: performance.now(), added });
-    };
-    new MutationObserver(note).observe(document.querySelector("[role=log]"), { childList: true });
+    // A MutationObserver would note the time only after the whole render, which can be much later on a busy machine.
+    const region = document.querySelector("[role=log]");
+    for (const method of ["appendChild", "insertBefore"]) {
+      region[method] = (node, next) => {
+        globalThis.__told.push(performance.now());
+        return Node.prototype[method].call(region, node, next);
+      };
+    }
   });
-  await page.getByLabel("Speed").selectOption("16×");
   // Each command follows an announcement immediately, so its own announcement has to be held back.
   for (const replicas of [12, 2, 8, 3]) {
     const before = await page.evaluate(() => globalThis.__told.length);
@@ -299,7 +312,6 @@ test("what happens is told politely, at most once in a second and a half", async
   }
   const told = await page.evaluate(() => globalThis.__told);
   assert.ok(told.length >= 2, "several messages were told");
-  assert.deepEqual(told.filter(({ added }) => added > 1), []);
-  const gaps = told.slice(1).map(({ at }, i) => at - told[i].at);
+  const gaps = told.slice(1).map((at, i) => at - told[i]);
   assert.ok(Math.min(...gaps) >= 1_500, `${gaps.map(Math.round)} ms between messages`);
 });

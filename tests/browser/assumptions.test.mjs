@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { assertQuiet, close, play, type, violations } from "./harness.mjs";
 
 after(close);
@@ -11,7 +12,7 @@ test("an unknown image is a note, not a problem, until the inspector describes i
   const { page } = opened;
   await type(page, "kubectl create deployment shop --image=example.com/shop:1 --port=8080");
   const note = page.locator(".problems .assumptions").getByRole("button", { name: "Deployment shop" });
-  await note.waitFor();
+  await advanceUntil(page, note);
   await page.getByRole("heading", { name: "No problems" }).waitFor();
 
   await note.click();
@@ -21,7 +22,7 @@ test("an unknown image is a note, not a problem, until the inspector describes i
   assert.deepEqual(await violations(page), []);
   await inspector.getByLabel("Image description").fill("shop: {listens: ['8080']}");
   await inspector.getByRole("button", { name: "Save description" }).click();
-  await assumption.waitFor({ state: "detached" });
+  await advanceUntil(page, async () => (await assumption.count()) === 0);
   assert.equal(await inspector.getByLabel("Image description").inputValue(), "shop: {listens: ['8080']}");
   assertQuiet(opened);
 });

@@ -79,8 +79,6 @@ test("a reload takes no pass away", async () => {
   }
   const result = page.getByText("Solved in 3 commands. The shortest solution takes 3.");
   await advanceUntil(page, result);
-  // The page has asked the worker for the run, and saves it when the answer arrives.
-  await advance(page, 0);
   await page.reload();
   await result.waitFor();
   await press(page, "Submit");

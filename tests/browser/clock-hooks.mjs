@@ -76,7 +76,20 @@ export function hookWorker() {
  * the page has drawn the result, to the number of inputs that the workers have received.
  */
 export function hookPage() {
+  // Yew postpones effects and further renders once a render has taken 16 ms by `Date.now()`, so a busy machine would see
+  // half-updated pages that a fast one never shows. Hold that clock still while synchronous code runs.
+  const { now } = Date;
+  let heldMs;
+  Date.now = () => {
+    if (heldMs === undefined) {
+      heldMs = now();
+      queueMicrotask(() => (heldMs = undefined));
+    }
+    return heldMs;
+  };
+
   const simulators = new Set();
+  let hasNewCommand = false;
 
   globalThis.Worker = class extends Worker {
     /** The arguments of the `postMessage` calls that wait for the hook. */
@@ -101,6 +114,9 @@ export function hookPage() {
     }
 
     postMessage(...args) {
+      const [{ testClock, Ack, Browser }] = args;
+      hasNewCommand ||= !testClock && !Ack && Browser !== "Refresh";
+
       if (this.#held) this.#held.push(args);
       else super.postMessage(...args);
     }
@@ -118,8 +134,12 @@ export function hookPage() {
   };
 
   globalThis.advanceTestClock = async (ms) => {
+    hasNewCommand = false;
     const inputs = await Promise.all([...simulators].map((worker) => worker.advance(ms)));
-    await new Promise(requestAnimationFrame);
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
+    // The page may have reacted with a command, for example to subscribe to a diagram or to save the run.
+    if (hasNewCommand) return globalThis.advanceTestClock(0);
     return inputs.reduce((sum, count) => sum + count, 0);
   };
 }

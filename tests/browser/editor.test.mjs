@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advance } from "./clock.mjs";
 import { assertQuiet, close, outline, play, press, type, web } from "./harness.mjs";
 
 after(close);
@@ -13,7 +14,7 @@ async function edit() {
   await opened.page.getByLabel("YAML", { exact: true }).click();
   const field = opened.page.locator(".cm-content");
   await field.waitFor();
-  await field.press("Control+a");
+  await field.press("ControlOrMeta+a");
   await field.press("Delete");
   return { ...opened, field, text: () => field.evaluate((dom) => [...dom.querySelectorAll(".cm-line")].map((l) => [...l.childNodes].filter((node) => !node.matches?.(".differs") && !node.querySelector?.(".differs")).map((node) => node.textContent).join("").trimEnd()).join("\n")) };
 }
@@ -30,8 +31,11 @@ const paste = (field, text) =>
 async function complete(page, typed) {
   const offered = page.locator(".cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled) [aria-selected]");
   await offered.getByText(typed, { exact: true }).waitFor();
-  // CodeMirror ignores Enter for 75 ms after the list opens, and nothing shows when that ends. A slow machine only waits longer.
-  await page.waitForTimeout(200);
+  // CodeMirror ignores Enter for 75 ms after the list opens, and measures that with `Date.now()`.
+  await page.evaluate(() => {
+    const { now } = Date;
+    Date.now = () => now() + 100;
+  });
   await page.keyboard.press("Enter");
 }
 
@@ -46,9 +50,9 @@ test("a template, a completion, a mark at a mistake, and the pod runs", async ()
   await page.getByText("did you mean image?").waitFor();
   assert.ok((await text()).includes('- name: "solo"'), await text());
 
-  await field.press("Control+a");
+  await field.press("ControlOrMeta+a");
   await paste(field, POD);
-  await field.press("Control+End");
+  await field.press("ControlOrMeta+End");
   await field.press("Enter");
   await page.keyboard.type("imagePullP");
   await complete(page, "imagePullP");
@@ -56,7 +60,7 @@ test("a template, a completion, a mark at a mistake, and the pod runs", async ()
   await page.keyboard.type("IfN");
   await complete(page, "IfN");
   assert.ok((await text()).endsWith("imagePullPolicy: IfNotPresent"), await text());
-  await page.keyboard.press("Control+Enter");
+  await page.keyboard.press("ControlOrMeta+Enter");
   await page.getByText("pod/solo created").waitFor();
   assertQuiet(opened);
 });
@@ -75,10 +79,11 @@ test("keys and pastes in the editor are the editor's, and the cluster stays", as
   const { page, context, field, text, items } = await edit();
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.evaluate((text) => navigator.clipboard.writeText(text), POD);
-  await field.press("Control+v");
+  await field.press("ControlOrMeta+v");
   await page.keyboard.type(" # a/b");
   assert.equal(await text(), `${POD} # a/b`);
-  await field.press("Control+z");
+  await field.press("ControlOrMeta+z");
+  await advance(page, 1);
   assert.deepEqual(web(await outline(page)), web(items));
   assert.equal(await page.locator(".toast").count(), 0);
 });
@@ -87,6 +92,7 @@ test("a manifest that is pasted onto the stage opens in the editor", async () =>
   const { page, items } = await play();
   await paste(page.locator("body"), POD);
   await page.locator(".cm-content", { hasText: "name: solo" }).waitFor();
+  await advance(page, 1);
   assert.deepEqual(web(await outline(page)), web(items));
 });
 

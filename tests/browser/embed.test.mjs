@@ -1,19 +1,18 @@
 // Figures in articles: pages of other sites, with the element that they load from here.
 
 import assert from "node:assert/strict";
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { needsRelease } from "./build.mjs";
+import { advanceUntil } from "./clock.mjs";
 import { settled } from "./hands.mjs";
-import { baseUrl, close, launch, play, press } from "./harness.mjs";
+import { baseUrl, close, newProfile, play, press } from "./harness.mjs";
 
-/** How long a figure may take to come alive on a busy machine. */
-const LIVE_MS_MAX = 60_000;
 const EXAMPLES = "web/embed/examples";
 const TYPES = { html: "text/html", js: "text/javascript", mjs: "text/javascript", css: "text/css", svg: "image/svg+xml", wasm: "application/wasm" };
-const isQuick = !(await readdir("dist")).some((name) => name.startsWith("worker_rest-"));
 const servers = [];
 
 after(async () => {
@@ -42,9 +41,19 @@ async function site({ pages = {}, folders = [], base, asked = [] }) {
   return `http://127.0.0.1:${server.address().port}/`;
 }
 
-/** Opens a page of it; `errors` lists what goes wrong there. */
-async function visit(address, options = {}) {
-  const context = await (await launch()).newContext({ viewport: { width: 1000, height: 700 }, ...options });
+/** Sets `isPaused` when a figure pauses its worker. The controls of a hidden frame may not be up to date. */
+function trackPause() {
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (message, transfer) {
+    if (["Pause", "Play"].includes(message.Clock)) globalThis.isPaused = message.Clock === "Pause";
+    postMessage.call(this, message, transfer);
+  };
+}
+
+/** Opens a page of it in real time, because a figure controls its own clock; `errors` lists what goes wrong there. */
+async function visit(address) {
+  const context = await newProfile({ viewport: { width: 1000, height: 700 }, realTime: true, reducedMotion: "reduce" });
+  await context.addInitScript(trackPause);
   const page = await context.newPage();
   const errors = [];
   page.on("pageerror", (error) => errors.push(error.message));
@@ -58,7 +67,7 @@ const article = (body, style = "") => `<!doctype html><html><head><meta charset=
 
 /** The frame of a figure once its cluster has taken the place of the picture. */
 async function live(page, selector = "orrery-cluster") {
-  await page.waitForFunction((selector) => document.querySelector(selector).live, selector, { timeout: LIVE_MS_MAX });
+  await page.waitForFunction((selector) => document.querySelector(selector).live, selector);
   const frame = await page.locator(`${selector} iframe`).elementHandle();
   return frame.contentFrame();
 }
@@ -76,16 +85,13 @@ async function scrollThrough() {
   }
 }
 
-/** Waits until the right ones of some clocks move within two seconds: a figure takes a moment to hear that it is seen. */
-async function comesTo(page, times, accept) {
-  let moved;
-  for (const deadline = Date.now() + LIVE_MS_MAX; Date.now() < deadline; ) {
-    const before = await times();
-    await page.waitForTimeout(2_000);
-    moved = (await times()).map((time, at) => time > before[at]);
-    if (accept(moved)) return;
-  }
-  assert.fail(`these clocks move: ${moved}`);
+/** Waits until a figure has paused its cluster. */
+const paused = (frame) => advanceUntil(frame.page(), () => frame.evaluate(() => globalThis.isPaused));
+
+/** Waits until a figure's clock has advanced by a second. */
+async function running(frame) {
+  const before = await timeOf(frame);
+  await advanceUntil(frame.page(), async () => (await timeOf(frame)) >= before + 1);
 }
 
 test("ten figures load the model once, run only while visible, and move nothing", async (t) => {
@@ -94,7 +100,7 @@ test("ten figures load the model once, run only while visible, and move nothing"
   const all = (does) => page.evaluate((does) => document.querySelectorAll("orrery-cluster").forEach((figure) => figure[does]("live", "")), does);
   const asked = [];
   const base = await site({ folders: ["dist"], asked });
-  const { page, context, errors } = await visit(await site({ pages: { "index.html": article(figures.join("")) }, base }));
+  const { page, errors } = await visit(await site({ pages: { "index.html": article(figures.join("")) }, base }));
   await page.evaluate(() => {
     globalThis.shift = 0;
     new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (globalThis.shift += value))).observe({ type: "layout-shift", buffered: true });
@@ -103,33 +109,36 @@ test("ten figures load the model once, run only while visible, and move nothing"
   await all("setAttribute");
   for (let at = 0; at < shows.length; at++) {
     await page.locator("orrery-cluster").nth(at).scrollIntoViewIfNeeded();
-    await page.waitForFunction((at) => document.querySelectorAll("orrery-cluster")[at].live, at, { timeout: LIVE_MS_MAX });
+    await page.waitForFunction((at) => document.querySelectorAll("orrery-cluster")[at].live, at);
   }
   const binaries = asked.filter((name) => /\.(wasm|bin)$/.test(name));
   t.diagnostic(`fetched ${binaries.join(", ")}`);
-  // Those of a quick build are so large that a browser does not keep them.
-  if (!isQuick) assert.deepEqual(binaries.toSorted(), [...new Set(binaries)].toSorted(), "each binary was fetched once");
+  await t.test("each binary is fetched once", needsRelease("modules that are small enough for the browser's cache"), () => {
+    assert.deepEqual(binaries.toSorted(), [...new Set(binaries)].toSorted());
+  });
   assert.ok(binaries.some((name) => name.startsWith("worker_bg-")));
 
   // Only those that are seen run.
-  const times = () => Promise.all(page.frames().slice(1).map(timeOf));
   await page.evaluate(() => scrollTo(0, 0));
-  await comesTo(page, times, (moved) => moved[0] && !moved.slice(3).includes(true));
+  const frames = page.frames().slice(1);
+  await running(frames[0]);
+  for (const frame of frames.slice(3)) await paused(frame);
 
   await page.evaluate(scrollThrough);
   assert.equal(await page.evaluate(() => globalThis.shift), 0, "nothing moved");
   assert.deepEqual(errors, []);
-  await context.close();
 });
 
-test("a figure is a picture with words until it is touched; then keys are its own until Escape", async () => {
+test("a figure is a picture with words until it is touched; then keys are its own until Escape", async (t) => {
   const body = `<orrery-cluster src="#lesson/service">Requests go to <b>ready</b> pods.</orrery-cluster>`;
   const address = await site({ pages: { "index.html": article(body) } });
-  const { page, context, errors } = await visit(address);
+  const { page, errors } = await visit(address);
   const button = page.getByRole("button", { name: "Run this figure: Requests go to ready pods." });
   await button.waitFor();
-  const image = page.getByRole("img", { name: "Requests go to ready pods." });
-  if (await image.count()) assert.ok(await image.evaluate((image) => image.decode().then(() => image.naturalWidth >= 600)));
+  await t.test("the picture is the lesson's still image", needsRelease("still images"), async () => {
+    const image = page.getByRole("img", { name: "Requests go to ready pods." });
+    assert.ok(await image.evaluate((image) => image.decode().then(() => image.naturalWidth >= 600)));
+  });
   await page.evaluate(() => {
     globalThis.keys = [];
     addEventListener("keydown", ({ key }) => globalThis.keys.push(key));
@@ -147,7 +156,6 @@ test("a figure is a picture with words until it is touched; then keys are its ow
   await page.keyboard.press("ArrowLeft");
   assert.deepEqual(await page.evaluate(() => globalThis.keys), ["ArrowRight", "ArrowLeft"]);
   assert.deepEqual(errors, []);
-  await context.close();
 });
 
 test("what Share gives for an article is a figure of this cluster, with the diagram that was open", async () => {
@@ -156,15 +164,14 @@ test("what Share gives for an article is a figure of this cluster, with the diag
   await press(own.page, "Share");
   await press(own.page, "Embed code");
   const code = await own.page.getByLabel(/^Paste this HTML into your page/).inputValue();
-  await own.context.close();
-  const { page, context, errors } = await visit(await site({ pages: { "index.html": `<!doctype html><title>An article</title>${code}` } }));
+  await own.release();
+  const { page, errors } = await visit(await site({ pages: { "index.html": `<!doctype html><title>An article</title>${code}` } }));
   await page.waitForFunction(() => document.querySelector("orrery-cluster > img").naturalWidth === 900);
   await page.getByRole("button", { name: /^Run this figure: How does a new revision roll out/ }).click();
   const frame = await live(page);
   assert.equal(await frame.locator(".embedded").getAttribute("data-view"), "deployment");
   assert.equal(await page.locator("orrery-cluster").evaluate((figure) => figure.offsetHeight), 420);
   assert.deepEqual(errors, []);
-  await context.close();
 });
 
 test("a figure has the palette and the height of its article, and opens the whole page at the same moment", async () => {
@@ -185,14 +192,13 @@ test("a figure has the palette and the height of its article, and opens the whol
   const opening = context.waitForEvent("page");
   await frame.getByRole("link", { name: "Open in Orrery" }).click();
   const full = await opening;
-  await full.getByText(`Opened at ${at}. Same state as the author's.`).waitFor({ timeout: LIVE_MS_MAX });
+  await full.getByText(`Opened at ${at}. Same state as the author's.`).waitFor();
   assert.match(await full.getByRole("application").getAttribute("aria-label"), /^Deployment diagram/);
-  await context.close();
 });
 
 test("an article runs commands, goes through time and hears the state; nonsense is refused with a reason", async () => {
   const address = await site({ pages: { "index.html": article(`<orrery-cluster show="service"></orrery-cluster>`) } });
-  const { page, context, errors } = await visit(address);
+  const { page, errors } = await visit(address);
   const figure = (does, ...values) => page.evaluate(([does, values]) => document.querySelector("orrery-cluster")[does](...values), [does, values]);
   const { text, code } = await figure("run", "kubectl get deployment web -o name");
   assert.deepEqual([text, code], ["deployment.apps/web\n", 0]);
@@ -212,7 +218,8 @@ test("an article runs commands, goes through time and hears the state; nonsense 
   await assert.rejects(figure("load", "#13.abc.x"), /Can't open this link/);
   await assert.rejects(figure("run", "x".repeat(5_000)), /line must be a string of at most 4000 characters/);
   await assert.rejects(figure("seek", -1), /at must be a number from 0 to 86400/);
-  // A page that speaks to the frame itself.
+  // A page that speaks to the frame itself. Messages arrive in order, so the echo of the last one follows all answers.
+  await (await live(page)).evaluate(() => addEventListener("message", ({ data }) => data === "end" && parent.postMessage(data, "*")));
   const answers = await page.evaluate(async () => {
     const { contentWindow } = document.querySelector("orrery-cluster").shadowRoot.querySelector("iframe");
     const heard = [];
@@ -222,10 +229,8 @@ test("an article runs commands, goes through time and hears the state; nonsense 
     const nonsense = ["hello", null, 7, [], { orrery: 2, do: "run" }, round, { orrery: 1, do: "constructor" }, { orrery: 1, do: "run", line: {} }];
     for (const message of nonsense) contentWindow.postMessage(message, "*");
     for (let i = 0; i < 1_000; i++) contentWindow.postMessage({ orrery: 1, do: "nothing" }, "*");
-    const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
-    for (let left = 600; left > 0 && !heard.some((text) => text.includes("ignores all further")); left--) await wait(100);
-    // Any answer after the last one would arrive now.
-    await wait(1_000);
+    contentWindow.postMessage("end", "*");
+    await new Promise((resolve) => addEventListener("message", ({ data }) => data === "end" && resolve()));
     return heard;
   });
   assert.equal(answers[0], "a message must be an object with orrery: 1");
@@ -235,43 +240,38 @@ test("an article runs commands, goes through time and hears the state; nonsense 
   assert.ok(answers.length <= 100, `${answers.length} refusals`);
   assert.match(answers.at(-1), /the figure ignores all further ones/);
   assert.deepEqual(errors, []);
-  await context.close();
 });
 
 test("the plain page: its button asks the cluster for more", async () => {
-  const { page, context, errors } = await visit(`${await site({ folders: [EXAMPLES] })}plain.html`);
+  const { page, errors } = await visit(`${await site({ folders: [EXAMPLES] })}plain.html`);
   await page.getByRole("button", { name: "Ask for five of them" }).click();
-  await page.locator("#told", { hasText: /5/ }).waitFor({ timeout: LIVE_MS_MAX });
+  await page.locator("#told", { hasText: /5/ }).waitFor();
   assert.deepEqual(errors, []);
-  await context.close();
 });
 
 test("on slides of Reveal a figure runs while its slide is shown, and leaves the arrows to the slides", async () => {
-  const { page, context, errors } = await visit(`${await site({ folders: [EXAMPLES, "node_modules"] })}reveal.html`);
+  const { page, errors } = await visit(`${await site({ folders: [EXAMPLES, "node_modules"] })}reveal.html`);
   await page.locator(".reveal.ready").waitFor();
   await settled(page);
   assert.equal(page.frames().length, 1, "it waits for its slide");
   await page.keyboard.press("ArrowRight");
   const frame = await live(page);
-  const times = async () => [await timeOf(frame)];
-  await comesTo(page, times, ([moved]) => moved);
+  await running(frame);
   await page.keyboard.press("ArrowRight");
   await page.getByRole("heading", { name: "The ReplicaSet controller" }).waitFor();
-  await comesTo(page, times, ([moved]) => !moved);
+  await paused(frame);
   assert.deepEqual(errors, []);
-  await context.close();
 });
 
 test("in a page that Eleventy makes of Markdown a figure is dark with the page", async () => {
   const { default: Eleventy } = await import("@11ty/eleventy");
   const out = await mkdtemp(join(tmpdir(), "eleventy-"));
   await new Eleventy(`${EXAMPLES}/eleventy`, out, { quietMode: true, configPath: false }).write();
-  const { page, context, errors } = await visit(await site({ folders: [out] }));
+  const { page, errors } = await visit(await site({ folders: [out] }));
   await page.locator("orrery-cluster").click();
   const frame = await live(page);
   assert.equal(await frame.evaluate(() => document.documentElement.dataset.theme), "dark");
   await frame.getByRole("heading", { name: /./ }).waitFor();
   assert.deepEqual(errors, []);
-  await context.close();
   await rm(out, { recursive: true });
 });

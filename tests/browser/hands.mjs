@@ -27,7 +27,11 @@ export async function diagram(page, name) {
 
 /** Presses keys one after the other, wherever the focus is. */
 export async function keys(page, ...names) {
-  for (const name of names) await page.keyboard.press(name);
+  for (const name of names) {
+    await page.keyboard.press(name);
+    // The page moves the focus in a timer, which the next key could overtake.
+    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve)));
+  }
 }
 
 /** Goes with Tab, or back, to what has this name; fails if the keyboard does not get there. */

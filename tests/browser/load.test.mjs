@@ -5,8 +5,9 @@ import { readFile, readdir } from "node:fs/promises";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { needsRelease } from "./build.mjs";
 import { elapse } from "./hands.mjs";
-import { LIVE_MS_MAX, alive, assertQuiet, baseUrl, close, launch, nodesOf, open, press, type, waitForOutline } from "./harness.mjs";
+import { alive, assertQuiet, baseUrl, close, newProfile, open, press, type, waitForOutline } from "./harness.mjs";
 
 after(close);
 
@@ -14,21 +15,21 @@ const built = await readdir("dist");
 
 test("loads below a sub-path without a console error or a request to anybody else", async () => {
   const opened = await open("", { fullLoad: true });
-  await opened.page.waitForLoadState("networkidle");
+  await waitForOutline(opened.page, "the cluster is live", alive);
+  // Filling the offline cache is the last thing that a visit does.
+  await opened.page.waitForFunction(() => navigator.serviceWorker.controller);
   assertQuiet(opened);
   assert.match(opened.page.url(), /\/sub\/path\/$/);
 });
 
 test("the policy of the page allows no inline script", async () => {
-  const opened = await open();
-  const policy = await opened.page.getAttribute('meta[http-equiv="Content-Security-Policy"]', "content");
-  assert.match(policy, /script-src 'self' 'wasm-unsafe-eval';/);
   const response = await fetch(await baseUrl());
+  assert.match(await response.text(), /<meta http-equiv="Content-Security-Policy" content="[^"]*script-src 'self' 'wasm-unsafe-eval';/);
   assert.match(response.headers.get("content-security-policy"), /script-src 'self' 'wasm-unsafe-eval';/);
 });
 
 test("every name but that of the page holds a hash, so that no page meets an old worker", async () => {
-  const { page } = await open();
+  const { page } = await open("", { fresh: true });
   const names = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   assert.ok(names.length > 5);
   for (const name of names.filter((name) => !name.endsWith("/sw.js"))) {
@@ -62,16 +63,19 @@ test("each file is fetched once, whatever the server says of caching, and the co
   const { page, context } = await open("", { url, fullLoad: true, listen: (message) => said.push(message.text()) });
   await page.evaluate(() => navigator.serviceWorker.ready);
   const binaries = asked.filter((name) => /\.(wasm|bin)$/.test(name));
-  assert.deepEqual(binaries.toSorted(), built.filter((name) => /\.(wasm|bin)$/.test(name)).toSorted());
+  const expected = built.filter((name) => /\.(wasm|bin)$/.test(name));
+  assert.deepEqual(new Set(binaries), new Set(expected));
+  await t.test("the offline cache repeats no download", needsRelease("modules that are small enough for the browser's cache"), () => {
+    assert.deepEqual(binaries.toSorted(), expected.toSorted());
+  });
   assert.deepEqual(said, []);
   await context.close();
 });
 
-// A quick build has both whole.
-const whole = !built.some((name) => name.includes("_rest-"));
+const SPLIT = needsRelease("split modules");
 
-test("the first halves are enough for a cluster that lives", { skip: whole }, async () => {
-  const context = await (await launch()).newContext();
+test("the first halves are enough for a cluster that lives", SPLIT, async () => {
+  const context = await newProfile({ fullLoad: true });
   await context.route(/_rest-/, (route) => route.abort());
   const page = await context.newPage();
   const errors = [];
@@ -85,8 +89,8 @@ test("the first halves are enough for a cluster that lives", { skip: whole }, as
   await context.close();
 });
 
-test("a panel waits for the page's second module, which is fetched until it arrives", { skip: whole }, async () => {
-  const context = await (await launch()).newContext();
+test("a panel waits for the page's second module, which is fetched until it arrives", SPLIT, async () => {
+  const context = await newProfile({ fullLoad: true });
   await context.route(/web_rest-/, (route) => route.abort());
   const page = await context.newPage();
   await page.goto(await baseUrl());
@@ -99,20 +103,20 @@ test("a panel waits for the page's second module, which is fetched until it arri
   await page.locator(".terminal pre", { hasText: "node/node-1" }).waitFor();
 });
 
-test("the worker fetches its second module itself if the background download fails", { skip: whole }, async () => {
-  const context = await (await launch()).newContext();
+test("the worker fetches its second module itself if the background download fails", SPLIT, async () => {
+  const context = await newProfile({ fullLoad: true });
   await context.route(/worker_rest-/, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue()));
   const page = await context.newPage();
   await page.goto(await baseUrl());
   await waitForOutline(page, "the cluster is live", alive);
   await type(page, "kubectl explain pods.spec.hostname");
-  await page.locator(".terminal pre", { hasText: "FIELD: hostname" }).waitFor({ timeout: LIVE_MS_MAX });
+  await page.locator(".terminal pre", { hasText: "FIELD: hostname" }).waitFor();
 });
 
-test("a module is fetched again if its download breaks off", { skip: whole }, async (t) => {
+test("a module is fetched again if its download breaks off", SPLIT, async (t) => {
   const halves = ["web_bg", "worker_bg", "worker_rest"];
   const { asked, url } = await serveForgetful(t, ...halves);
-  const { page, context } = await open("", { url });
+  const { page, context } = await open("", { url, realTime: true });
   await waitForOutline(page, "the cluster lives with the first halves", alive);
   await press(page, "Simulates Kubernetes v1.36");
   await page.locator("dialog[open]").waitFor();
@@ -127,7 +131,7 @@ test("a module is fetched again if its download breaks off", { skip: whole }, as
 const SLOW = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
 
 test("there is something to look at after one second on a slow network, with a true progress", async (t) => {
-  const context = await (await launch()).newContext();
+  const context = await newProfile({ fullLoad: true });
   const page = await context.newPage();
   const session = await context.newCDPSession(page);
   await session.send("Network.emulateNetworkConditions", SLOW);
@@ -149,23 +153,4 @@ test("there is something to look at after one second on a slow network, with a t
   t.diagnostic(`${bytes} bytes, ${Math.round(ms)} ms; first seen after ${Math.round(seen)} ms`);
   assert.ok(ms <= 1_000, `${bytes} bytes take ${ms} ms`);
   await context.close();
-});
-
-test("loads again with the network cut after the first visit", async () => {
-  const { page, context, errors } = await open("", { fullLoad: true });
-  const live = (items) => nodesOf(items).some((node) => node.status === "Ready");
-  await waitForOutline(page, "a node is Ready on the first visit", live);
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-    if (!navigator.serviceWorker.controller) {
-      await new Promise((resolve) => navigator.serviceWorker.addEventListener("controllerchange", resolve));
-    }
-  });
-  await context.setOffline(true);
-  await page.reload();
-  await page.waitForFunction(() => document.body.querySelector(":scope > :not(noscript, script, #still)"));
-  const build = await page.getAttribute('meta[name="orrery-build"]', "content");
-  assert.match(build, /^[0-9a-f]{16}$/);
-  await waitForOutline(page, "a node is Ready without a network", live);
-  assert.deepEqual(errors, []);
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { keys } from "./hands.mjs";
 import { apply, assertQuiet, close, play, press, type, violations } from "./harness.mjs";
 
@@ -15,13 +16,13 @@ const card = (page, key) => page.locator(`.stage .figure[data-key="${key}"]`);
 const diagram = (page, title) => page.getByRole("application", { name: new RegExp(`^${title} diagram`) });
 
 test("the map opens after an apply, and shows a broken call in the diagram, the table and the export", async () => {
-  const opened = await play("", { reducedMotion: "reduce" });
+  const opened = await play();
   const { page } = opened;
   await apply(page, LIBRARY);
   await diagram(page, "Application").waitFor();
   await type(page, "kubectl set env deployment/loans CATALOG_ADDR=catalog:81");
-  await card(page, "deployment/default/loans").getByText("Calls a wrong port").waitFor();
-  await page.locator(".says").getByText(/^7 workloads .* 1 call failing$/).waitFor();
+  await advanceUntil(page, card(page, "deployment/default/loans").getByText("Calls a wrong port"));
+  await advanceUntil(page, page.locator(".says").getByText(/^7 workloads .* 1 call failing$/));
   assert.deepEqual(await violations(page), []);
 
   await page.getByText("Legend", { exact: true }).click();
@@ -33,7 +34,7 @@ test("the map opens after an apply, and shows a broken call in the diagram, the 
 });
 
 test("the map is filtered by namespace, and a card is selected by keyboard and opened by double click", async () => {
-  const opened = await play("", { reducedMotion: "reduce" });
+  const opened = await play();
   const { page } = opened;
   await type(page, "kubectl create namespace shop; for n in a b; do kubectl -n shop create deployment $n --image=nginx; done");
   await card(page, "deployment/shop/b").waitFor();

@@ -9,7 +9,8 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { alive, close, launch, open, type, waitForOutline, web } from "./harness.mjs";
+import { autosaved } from "./hands.mjs";
+import { alive, close, newProfile, open, type, waitForOutline, web } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
@@ -17,7 +18,7 @@ after(close);
 const TYPES = { html: "text/html", js: "text/javascript", css: "text/css", wasm: "application/wasm", webmanifest: "application/manifest+json" };
 const buildOf = (page) => page.getAttribute('meta[name="orrery-build"]', "content");
 /** Waits until the browser has all files of the page, and answers from them. */
-const kept = (page) => page.waitForFunction(() => navigator.serviceWorker.controller, undefined, { timeout: 60_000 });
+const kept = (page) => page.waitForFunction(() => navigator.serviceWorker.controller);
 
 /** Serves dist/. `publish` puts another build in its place, which differs by nothing but its name. */
 async function serve() {
@@ -39,6 +40,7 @@ test("a new version is offered, and brings the visitor's cluster along", async (
   await type(page, "kubectl scale deployment web --replicas=5");
   const five = (items) => web(items).filter(({ status }) => status === "Running").length === 5;
   await waitForOutline(page, "five pods of web Running", five);
+  await autosaved(page, "--replicas=5");
   await kept(page);
   publish(await buildOf(page));
   await page.evaluate(() => navigator.serviceWorker.getRegistration().then((registration) => registration.update()));
@@ -51,10 +53,12 @@ test("a new version is offered, and brings the visitor's cluster along", async (
 
 test("with the network cut after the first visit a lesson opens", async () => {
   const { page, context, errors } = await open("", { fullLoad: true });
+  await waitForOutline(page, "the cluster lives on the first visit", alive);
   await kept(page);
   await context.setOffline(true);
   await page.reload();
   await waitForOutline(page, "the cluster lives without a network", alive);
+  assert.match(await buildOf(page), /^[0-9a-f]{16}$/);
   await page.evaluate(() => (location.hash = "#lesson/job"));
   await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
   // A browser asks for the icon by itself.
@@ -78,7 +82,7 @@ test("the page as one file goes live from a disk, and a lesson in it opens", asy
   const folder = await mkdtemp(join(tmpdir(), "stick-"));
   const file = join(folder, "orrery.html");
   await promisify(execFile)("node", ["web/tools/single-file.js", "dist", file]);
-  const page = await (await launch()).newPage();
+  const page = await (await newProfile({ fullLoad: true })).newPage();
   const [errors, asked] = [[], []];
   page.on("pageerror", (error) => errors.push(error.message));
   page.on("request", (request) => asked.push(request.url()));

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { apply, assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -10,11 +11,11 @@ test("a fault is listed with its cause, marked in the sidebar, and gone once it'
   const opened = await play();
   const { page } = opened;
   await type(page, "kubectl set image deployment/web *=ngnix:1.27");
+  await advanceUntil(page, page.locator(".says").getByText("Deployment web: ImagePullBackOff."), { stepSeconds: 2 });
   await press(page, "1 problem");
   const problem = page.locator(".problem-card");
   await problem.getByRole("heading", { name: "ImagePullBackOff" }).waitFor();
   await problem.getByText("The image ngnix:1.27 can't be pulled.").waitFor();
-  await page.locator(".says").getByText("Deployment web: ImagePullBackOff.").waitFor();
   assert.deepEqual(await page.locator(".rail button:has(.symbol)").allTextContents(), ["Deployment"]);
   assert.deepEqual(await violations(page), []);
 
@@ -27,7 +28,7 @@ test("a fault is listed with its cause, marked in the sidebar, and gone once it'
   await page.locator(".written").getByText(/^Confirmed: /).waitFor();
   await page.locator(".inspector .try .run").first().click();
   await press(page, "Problems");
-  await page.getByRole("heading", { name: "No problems" }).waitFor();
+  await advanceUntil(page, page.getByRole("heading", { name: "No problems" }));
   assertQuiet(opened);
 });
 
@@ -39,7 +40,7 @@ test("Resources filters, sorts and scrolls by keyboard, and renders only some ro
   await press(page, "Resources");
   await page.getByRole("button", { name: /^ConfigMap \d+$/ }).click();
   await page.locator(".resources").getByLabel("Labels").fill("odd");
-  await page.getByText("200 objects", { exact: true }).waitFor();
+  await advanceUntil(page, page.getByText("200 objects", { exact: true }));
   const grid = page.getByRole("grid", { name: "ConfigMap" });
   assert.ok((await grid.getByRole("row").count()) < 100);
 
@@ -52,7 +53,7 @@ test("Resources filters, sorts and scrolls by keyboard, and renders only some ro
 
   await page.locator(".resources").getByLabel("Labels").fill("odd in");
   await page.getByRole("alert").getByText("The label selector isn't valid").waitFor();
-  await page.keyboard.press("Control+k");
+  await page.keyboard.press("ControlOrMeta+k");
   await page.getByRole("combobox", { name: "Name, kind, label or status" }).fill("cm odd=1");
   await press(page, "List the ConfigMap matches in Resources");
   await page.getByText("100 objects", { exact: true }).waitFor();
@@ -60,11 +61,10 @@ test("Resources filters, sorts and scrolls by keyboard, and renders only some ro
 });
 
 test('"+N more" opens the table of what the diagram leaves out', async () => {
-  const opened = await play("", { reducedMotion: "reduce" });
+  const opened = await play();
   const { page } = opened;
   await type(page, "for n in $(seq 12); do kubectl create service externalname s$n --external-name=example.com; done");
-  await page.locator(".terminal pre", { hasText: "service/s12 created" }).waitFor();
-  await press(page, "Pause");
+  await advanceUntil(page, page.locator(".terminal pre", { hasText: "service/s12 created" }));
   await page.locator(".stage .figure", { hasText: /^\+\d+ more$/ }).last().click();
   await page.getByRole("grid", { name: "Service" }).getByText("s12", { exact: true }).waitFor({ state: "attached" });
   assertQuiet(opened);

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { after, test } from "node:test";
 import sirv from "sirv";
+import { advanceUntil } from "./clock.mjs";
 import { autosaved, more } from "./hands.mjs";
 import { alive, assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
@@ -138,7 +139,7 @@ test("a course from an address lists its lessons and keeps their progress", asyn
   await page.getByRole("button", { name: /^Open ours/ }).click();
   await page.getByText("Create a ConfigMap.").waitFor();
   await type(page, "kubectl create configmap a");
-  await page.getByText("Done.", { exact: true }).waitFor();
+  await advanceUntil(page, page.getByText("Done.", { exact: true }));
   await autosaved(page, "configmap a");
   await page.reload();
   await page.getByText("Your cluster is as you left it.").waitFor();

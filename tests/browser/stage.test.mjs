@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { advance, advanceUntil } from "./clock.mjs";
 import { autosaved, breakIt, keys, more, select } from "./hands.mjs";
 import { assertQuiet, close, nodesOf, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
@@ -11,17 +12,18 @@ after(close);
 
 const stage = (page, title) => page.getByRole("application", { name: new RegExp(`^${title} diagram`) });
 const inspected = (page, name) => page.locator(".inspector").getByRole("heading", { name, exact: true }).waitFor();
-const printed = (page, text) => page.locator(".terminal pre", { hasText: text }).first().waitFor();
+const printed = (page, text) => advanceUntil(page, page.locator(".terminal pre", { hasText: text }));
 
 /** Starts an empty cluster with these fields of the form. */
 async function cluster(page, fields) {
   await more(page, "New cluster");
   for (const [name, value] of Object.entries(fields)) await page.locator(`dialog [name=${name}]`).fill(value);
   await press(page, "Start empty");
+  await advance(page, 0);
 }
 
 async function find(page, words) {
-  await page.keyboard.press("Control+k");
+  await page.keyboard.press("ControlOrMeta+k");
   await page.locator(".find input:focus").waitFor();
   await page.keyboard.type(words);
   await page.keyboard.press("Enter");
@@ -49,7 +51,7 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   const { page } = opened;
   await cluster(page, { nodes: "200" });
   await press(page, "All nodes");
-  await page.locator(".says").getByText("201 nodes are ready.").waitFor();
+  await advanceUntil(page, page.locator(".says").getByText("201 nodes are ready."));
   await page.getByLabel("Color by").selectOption({ label: "memory" });
   await page.locator(".cells.step1").click({ position: { x: 14, y: 14 } });
   await inspected(page, "control-plane");
@@ -59,19 +61,18 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   await stage(page, "All nodes").locator('[data-key="node/node-2"]').waitFor();
   await type(page, "kubectl create deployment shop --image=ngnix --replicas=30");
   await page.getByLabel("Group").selectOption({ label: "Pods by owner" });
-  await page.locator(".says").getByText(/^30 of \d+ Pods are not ready, all in shop\.$/).waitFor();
+  await advanceUntil(page, page.locator(".says").getByText(/^30 of \d+ Pods are not ready, all in shop\.$/));
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   assertQuiet(opened);
 });
 
 test("a pod of a crowd is read and picked by pointer, and the gap beside it is its node", async () => {
-  const opened = await play();
+  const opened = await play("", { width: 1920, height: 1080 });
   const { page } = opened;
-  await page.setViewportSize({ width: 1920, height: 1080 });
   await cluster(page, { nodes: "16" });
   await type(page, "kubectl create deployment many --image=nginx:1.27 --replicas=300");
-  await page.locator(".says").getByText(/^3\d\d Running$/).waitFor();
-  await page.locator(".says").getByText("The cluster matches the desired state.").waitFor();
+  await advanceUntil(page, page.locator(".says").getByText(/^3\d\d Running$/));
+  await advanceUntil(page, page.locator(".says").getByText("The cluster matches the desired state."));
   const chips = stage(page, "Cluster").locator("g:not(:has(> .muted)) > .chips.s-ok").first();
   await chips.hover({ position: { x: 10, y: 6 } });
   const read = await chips.locator("title").textContent();
@@ -84,24 +85,24 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
 });
 
 test("a speed that is chosen as a new cluster starts does not stay in the list", async () => {
-  const opened = await play();
+  const opened = await play("", { realTime: true });
   const { page } = opened;
   await more(page, "New cluster");
   await page.getByRole("button", { name: "Start empty" }).evaluate(async (start) => {
     const speed = document.querySelector("#speed");
     // As a busy page does, it asks for the next frame only when the model has done both.
     const { postMessage } = Worker.prototype;
-    const ask = await new Promise((resolve) => {
+    await new Promise((resolve) => {
       Worker.prototype.postMessage = function (message) {
         if (!message.Ack) return postMessage.call(this, message);
         Worker.prototype.postMessage = postMessage;
-        resolve(() => this.postMessage(message));
+        this.addEventListener("message", ({ data }) => data.Ready && this.postMessage(message));
+        resolve();
       };
     });
     speed.value = "16×";
     speed.dispatchEvent(new Event("change", { bubbles: true }));
     start.click();
-    setTimeout(ask, 100);
   });
   await page.waitForFunction(() => document.querySelector("#speed").value === "1×");
   assertQuiet(opened);

@@ -5,8 +5,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { advance, advanceUntil } from "./clock.mjs";
 import { autosaved, more, storedRun, storedRuns } from "./hands.mjs";
-import { alive, assertQuiet, baseUrl, close, launch, LIVE_MS_MAX, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
+import { alive, assertQuiet, baseUrl, close, newProfile, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
@@ -44,7 +45,7 @@ async function download(page, click) {
 }
 
 test("each tab gets its own run back, and so does a duplicated tab", async () => {
-  const { page: a, context } = await play();
+  const { page: a, context } = await play("", { fresh: true });
   const b = await newTab(context);
   await mark(a, "a");
   await mark(b, "b");
@@ -63,7 +64,7 @@ test("each tab gets its own run back, and so does a duplicated tab", async () =>
 });
 
 test("My clusters names, reopens, downloads and deletes runs", async () => {
-  const opened = await play();
+  const opened = await play("", { fresh: true });
   const { page } = opened;
   await mark(page, "first");
   await more(page, "New cluster");
@@ -103,7 +104,7 @@ const BROKEN_STORAGE = {
 
 for (const [state, init] of Object.entries(BROKEN_STORAGE)) {
   test(`the page offers a file if IndexedDB is ${state}, and a reload still works`, async () => {
-    const opened = await play("", { init });
+    const opened = await play("", { fresh: true, init });
     const { page } = opened;
     await mark(page, "own");
     const notice = page.getByRole("alert").filter({ hasText: "can't be saved" });
@@ -116,7 +117,7 @@ for (const [state, init] of Object.entries(BROKEN_STORAGE)) {
 }
 
 test("a run that outgrows a link says so at once, in Share and after a reload", async () => {
-  const { page } = await play();
+  const { page } = await play("", { fresh: true });
   await more(page, "New cluster");
   await page.locator("[name=nodes]").fill("0");
   for (const box of await page.getByRole("dialog").getByRole("checkbox").all()) await box.uncheck();
@@ -124,10 +125,8 @@ test("a run that outgrows a link says so at once, in Share and after a reload", 
   await storedRun(page);
   await mark(page, "long");
   await autosaved(page, "mark-long");
-  await page.getByLabel("Speed").selectOption("max");
-  await page.getByRole("alert").getByText("too long for a link").waitFor();
+  await advanceUntil(page, page.getByRole("alert").getByText("too long for a link"), { stepSeconds: 3_600, secondsMax: 48 * 3_600 });
   await storedRun(page, ({ unsavedUntil }) => unsavedUntil);
-  await press(page, "Pause");
   await press(page, "Share");
   await page.getByRole("dialog").getByText("too long for a link").waitFor();
   await page.reload();
@@ -139,7 +138,7 @@ test("runs and settings that earlier releases stored are imported once", async (
   const [lesson, recording] = fixture("left.txt").trim().split("\n");
   const [replaced] = fixture("links.txt").split("\n");
   const stored = { theme: "dark", run: `\n${recording}`, "run-of-link": `#lesson/self-heal\n${lesson}`, "run-before": replaced };
-  const { page } = await open("", { init: `Object.assign(localStorage, ${JSON.stringify(stored)})` });
+  const { page } = await open("", { fresh: true, init: `Object.assign(localStorage, ${JSON.stringify(stored)})` });
   await page.getByLabel("Step instructions").waitFor({ state: "attached" });
   await type(page, "kubectl get configmap a -o name");
   await printed(page, "configmap/a");
@@ -160,8 +159,7 @@ test("runs and settings that earlier releases stored are imported once", async (
 });
 
 test("a lesson that can't be downloaded is reported, and opens on the next click", async () => {
-  const context = await (await launch()).newContext({ serviceWorkers: "block" });
-  context.setDefaultTimeout(LIVE_MS_MAX);
+  const context = await newProfile({ reducedMotion: "reduce" });
   const page = await newTab(context);
   await mark(page, "own");
   await context.route(/late-/, (route) => route.abort());
@@ -187,7 +185,7 @@ test("a lesson that can't be downloaded is reported, and opens on the next click
 });
 
 test("a command for a figure waits until its lesson has opened", async () => {
-  const page = await (await (await launch()).newContext()).newPage();
+  const page = await (await newProfile({ realTime: true })).newPage();
   const url = `${await baseUrl()}article.html`;
   const body = '<script type="module" src="embed/orrery.js"></script><orrery-cluster src="#lesson/self-heal"></orrery-cluster>';
   await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
@@ -203,11 +201,31 @@ test("a command for a figure waits until its lesson has opened", async () => {
 const LOSS_MS_MAX = 2_000;
 const KILLS = Number(process.env.ORRERY_KILLS ?? 3);
 
+const BEAT_MS = 100;
+
+/**
+ * Starts a stopwatch that leaves out the time in which a busy machine stalls the tab, its worker or IndexedDB. No autosave
+ * could make up for that. Each beat waits for all three, and counts as at most two beats.
+ */
+function startStopwatch(page) {
+  const stopwatch = { ms: 0, isRunning: true };
+  const run = async () => {
+    while (stopwatch.isRunning) {
+      const begun = Date.now();
+      await page.evaluate((ms) => new Promise((resolve) => setTimeout(resolve, ms)), BEAT_MS);
+      await advance(page, 0);
+      await storedRuns(page);
+      stopwatch.ms += Math.min(Date.now() - begun, 2 * BEAT_MS);
+    }
+  };
+  stopwatch.stopped = run();
+  return stopwatch;
+}
+
 test(`killing the tab at ${KILLS} random moments loses at most two seconds of work`, async (t) => {
   let seed = Number(process.env.ORRERY_SEED ?? 1);
   const random = () => (seed = (seed * 48_271) % 0x7fff_ffff) / 0x7fff_ffff;
-  const context = await (await launch()).newContext({ serviceWorkers: "block" });
-  context.setDefaultTimeout(LIVE_MS_MAX);
+  const context = await newProfile({ reducedMotion: "reduce" });
   /** The marks that must have survived. */
   const due = [];
   let [count, worstMs] = [0, 0];
@@ -226,12 +244,18 @@ test(`killing the tab at ${KILLS} random moments loses at most two seconds of wo
     // Commands follow each other without a pause, which must not postpone saving.
     const session = await context.newCDPSession(page);
     const times = [];
-    for (const end = Date.now() + LOSS_MS_MAX * (0.5 + 1.5 * random()); Date.now() < end; ) {
+    const stopwatch = startStopwatch(page);
+    const endMs = LOSS_MS_MAX * (0.5 + 1.5 * random());
+    while (stopwatch.ms < endMs) {
       await mark(page, ++count);
-      times.push([String(count), Date.now()]);
+      times.push([String(count), stopwatch.ms]);
     }
-    await page.waitForTimeout(500 * random());
-    confirmed = times.map(([name, at]) => ({ name, ageMs: Date.now() - at }));
+
+    const killMs = stopwatch.ms + 500 * random();
+    await advanceUntil(page, () => stopwatch.ms >= killMs, { secondsMax: 0 });
+    stopwatch.isRunning = false;
+    await stopwatch.stopped;
+    confirmed = times.map(([name, at]) => ({ name, ageMs: stopwatch.ms - at }));
     // A crash runs no `pagehide` handler, and never answers.
     session.send("Page.crash").catch(() => {});
     await page.waitForEvent("crash");

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { baseUrl, close, launch } from "./harness.mjs";
+import { baseUrl, close, newProfile } from "./harness.mjs";
 
 after(close);
 
@@ -19,7 +19,7 @@ const LIMITATIONS = {
 
 for (const [feature, remove] of Object.entries(LIMITATIONS)) {
   test(`a browser without ${feature} is told which versions work`, async () => {
-    const page = await (await launch()).newPage();
+    const page = await (await newProfile({ realTime: true })).newPage();
     /** @type {Error[]} */
     const errors = [];
     page.on("pageerror", (error) => errors.push(error));

@@ -4,7 +4,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, test } from "node:test";
-import { more } from "./hands.mjs";
+import { advance } from "./clock.mjs";
+import { more, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, open, play, press } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -34,9 +35,7 @@ const summary = (page) => page.locator(".says > p");
 test("the More menu switches the page and the worker to German and back", async () => {
   const opened = await play();
   const { page } = opened;
-  // A paused cluster sends nothing by itself, so a new summary shows that the worker sent it again.
-  await press(page, english["web-timeline-pause"]);
-  await page.getByText(english["web-timeline-paused"], { exact: true }).waitFor();
+  // The clock stands still, so a new summary shows that the worker sent it again.
   const before = await summary(page).innerText();
 
   await more(page, "Deutsch");
@@ -50,7 +49,6 @@ test("the More menu switches the page and the worker to German and back", async 
   await summary(page).filter({ hasText: before }).waitFor();
   assert.equal(await lang(page), "en");
   assertQuiet(opened);
-  await opened.context.close();
 });
 
 test("the language chosen in the lesson list survives a reload and reaches the editor", async () => {
@@ -65,7 +63,6 @@ test("the language chosen in the lesson list survives a reload and reaches the e
   await press(page, german["web-panel-editor"]);
   await page.locator(".editor textarea").focus();
   await button(page, german["web-editor-open"]).waitFor();
-  await opened.context.close();
 });
 
 test("a failed download shows a notice and leaves the page in English", async () => {
@@ -80,12 +77,13 @@ test("a failed download shows a notice and leaves the page in English", async ()
   assert.equal(await lang(page), "en");
   assert.equal(await page.evaluate(() => localStorage.getItem("orrery:language")), null);
   assertQuiet(opened);
-  await opened.context.close();
 });
 
 test("diagrams have German labels that stay in their boxes", async () => {
-  const opened = await open("", { reducedMotion: "reduce", init: inGerman });
+  const opened = await open("", { init: inGerman });
   const { page } = opened;
+  await page.waitForFunction(() => document.fonts.size > 0);
+  await advance(page, 0);
   const translations = new Set(Object.values(german));
   const onlyEnglish = new Set(Object.values(english).filter((text) => text.includes(" ") && !translations.has(text)));
   const speed = page.getByLabel(german["web-timeline-speed"], { exact: true });
@@ -95,14 +93,12 @@ test("diagrams have German labels that stay in their boxes", async () => {
     await more(page, german["web-new-cluster"]);
     await page.locator("input[type=file]").first().setInputFiles(new URL(`content/examples/${example}.yaml`, root).pathname);
     await page.waitForFunction((before) => document.querySelector(".stage [role=application]").ariaLabel !== before, before);
-    await speed.selectOption("64×");
-    await page.waitForFunction(() => !document.querySelector(".time").textContent.startsWith("0:"));
-    await speed.selectOption("1×");
+    await advance(page, 60);
+    await transitionsEnded(page);
     const labels = await page.locator(".stage .drawing text").allTextContents();
     assert.ok(labels.length > 0, example);
     assert.deepEqual(labels.filter((label) => onlyEnglish.has(label)), [], example);
     assert.deepEqual(await faults(page), [], example);
   }
   assertQuiet(opened);
-  await opened.context.close();
 });

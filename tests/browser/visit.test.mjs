@@ -2,25 +2,30 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advance, advanceUntil } from "./clock.mjs";
 import { keys, more, tabTo } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 
 after(close);
 
-const SOLVED_MS_MAX = 60_000;
+/** Submission codes by student. */
+const submissions = new Map();
 
 /** What somebody hands in who has solved a lesson. */
 async function handIn(name) {
-  const { page, context } = await open("#class/lesson/does-not-start");
+  if (submissions.has(name)) return submissions.get(name);
+
+  const { page, release } = await open("#class/lesson/does-not-start");
   await page.getByLabel("Name", { exact: true }).fill(name);
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Solution" }).click();
   await page.locator(".lesson .run").last().click();
-  await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+  await advanceUntil(page, page.getByText("Done.", { exact: true }));
   await press(page, "Submit");
   const code = await page.locator("#hand-in").inputValue();
-  await context.close();
+  await release();
+  submissions.set(name, code);
   return code;
 }
 
@@ -70,7 +75,7 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   // It goes on.
   const time = () => page.getByLabel("Cluster time").textContent();
   const then = await time();
-  await page.waitForFunction((then) => document.querySelector("output.time").textContent !== then, then);
+  await advanceUntil(page, async () => (await time()) !== then);
   await type(page, "kubectl create deployment later --image=nginx");
   await waitForOutline(page, "a later pod", has("later-"));
   assertQuiet(opened);
@@ -92,9 +97,11 @@ test("a reload while one looks at a pupil's cluster brings back the own one, and
   await type(page, "kubectl create deployment hers --image=nginx");
   await waitForOutline(page, "the Pod created in Anna's cluster", has("hers-"));
   // Nothing may be saved here. A timer of the page that is longer than the autosave delay fires after any save would start.
-  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 2_000)));
+  // Passing time triggers saves too.
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 500)));
+  await advance(page, 2);
   await page.reload();
-  await waitForOutline(page, "the own pod", has("own-"), SOLVED_MS_MAX);
+  await waitForOutline(page, "the own pod", has("own-"));
   await look();
   await tabTo(page, "Back to my cluster");
   await keys(page, "Enter");

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { breakIt, diagram, elapse, settled } from "./hands.mjs";
+import { advance } from "./clock.mjs";
+import { breakIt, diagram, settled } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -37,7 +38,6 @@ function terminalSize() {
 
 test("the sidebar lists every diagram and never shifts", async () => {
   const { page } = await play();
-  await page.waitForFunction(() => [...document.fonts].some(({ family }) => family.includes("Inter")));
   const places = () => page.locator(".rail button").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().bottom));
   const before = await places();
   assert.ok(before.length >= 20 && before.at(-1) <= (await box(page, ".timeline")).y, `${before}`);
@@ -51,7 +51,6 @@ test("the sidebar lists every diagram and never shifts", async () => {
 test("the workbench has a full terminal, and remembers resized and maximized panes", async () => {
   const opened = await play();
   const { page } = opened;
-  await press(page, "Pause");
   await press(page, "Open workbench");
   await type(page, "seq 40");
   await page.locator(".terminal pre", { hasText: "40" }).waitFor();
@@ -106,7 +105,7 @@ test("new and split terminals take the keyboard, and an incident opens with them
 });
 
 test("a lesson starts with a full Browser pane, which is a tab above the terminal in a narrow window", async () => {
-  const opened = await open("#lesson/service", { reducedMotion: "reduce" });
+  const opened = await open("#lesson/service");
   const { page } = opened;
   await page.locator(".stage .figure").first().waitFor();
   await page.locator("#dock-browser").waitFor();
@@ -131,11 +130,15 @@ test("a lesson starts with a full Browser pane, which is a tab above the termina
 });
 
 test("a notice expires, and rewinding removes its Undo button", async () => {
-  // Collects the page's long intervals, so that the test can fire them.
+  // Collects the page's long intervals, so that only the test fires them.
   const init = () => {
     const { setInterval } = globalThis;
     globalThis.__intervals = [];
-    globalThis.setInterval = (run, ms) => (ms >= 20_000 && globalThis.__intervals.push(run), setInterval(run, ms));
+    globalThis.setInterval = (run, ms) => {
+      if (ms < 20_000) return setInterval(run, ms);
+      globalThis.__intervals.push(run);
+      return 0;
+    };
   };
   const { page } = await play("", { init });
   const toast = page.locator(".toast");
@@ -148,15 +151,15 @@ test("a notice expires, and rewinding removes its Undo button", async () => {
   await breakIt(page, "Power off node-1");
   await toast.getByRole("button", { name: "Undo" }).waitFor();
   await page.getByRole("slider", { name: "Time" }).press("Home");
-  await toast.waitFor({ state: "detached", timeout: 30_000 });
+  await toast.waitFor({ state: "detached" });
 });
 
 test("the History tab lists the actions, and a time shows the cluster as it was", async () => {
-  const opened = await play("", { reducedMotion: "reduce" });
+  const opened = await play();
   const { page } = opened;
   await type(page, "kubectl scale deployment web --replicas=4");
   await page.locator(".terminal pre", { hasText: "scaled" }).waitFor();
-  await elapse(page, 1);
+  await advance(page, 1);
   await press(page, "History");
   await page.locator(".history li", { hasText: "scale deployment web" }).getByRole("button").click();
   await page.locator(".bygone").waitFor();
