@@ -32,9 +32,6 @@ const FLAGS = [
   ]}`,
 ];
 
-/** How long a cluster may take to come alive on a busy machine. */
-export const LIVE_MS_MAX = WAIT_MS_MAX;
-
 const owned = [];
 let browser;
 let address;

@@ -10,7 +10,11 @@ export const SIZES = [
 ];
 
 /** Everything wrong with the page as it stands, a line each. */
-export const faults = (page) => page.evaluate(look);
+export async function faults(page) {
+  // Until the page's font has arrived, text has the widths of whichever font this machine falls back to.
+  await page.waitForFunction(() => document.fonts.size > 0);
+  return page.evaluate(look);
+}
 
 function look() {
   const found = [];
