@@ -19,7 +19,7 @@ web-share-name = Dein Name
 web-share-add = Hinzufügen
 web-share-creating = Link wird erstellt…
 web-share-link = Link
-web-share-contents = Der Empfänger kann alles lesen, was du eingegeben oder angewendet hast, darunter:
+web-share-contents = Der Empfänger kann alles lesen, was du teilst, darunter:
 web-share-files = { $count ->
     [one] 1 Datei
    *[other] { $count } Dateien

@@ -19,7 +19,7 @@ web-share-name = Your name
 web-share-add = Add
 web-share-creating = Creating the link…
 web-share-link = Link
-web-share-contents = The recipient can read everything that you typed or applied, including:
+web-share-contents = The recipient can read everything that you share, including:
 web-share-files = { $count ->
     [one] 1 file
    *[other] { $count } files
