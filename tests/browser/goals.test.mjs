@@ -74,6 +74,8 @@ test("a lesson is recorded by mouse, follows the text in the editor, runs, and i
 
   await page.getByRole("heading", { name: "Ask for more" }).waitFor();
   await page.locator(".lesson .prose").getByText("Three are too few.").waitFor();
+  // CodeMirror loads on focus, which the new lesson and the editor both ask for.
+  await page.locator(".editor textarea").focus();
   await page.locator(".cm-content").waitFor();
   const text = await page.locator(".editor textarea").inputValue();
   assert.match(text, /^kind: Lesson$/m);
