@@ -159,7 +159,8 @@ function focused() {
   const style = getComputedStyle(element);
   const part = element.closest("header, .rail, .outline, .stage, .inspector, .dock, .timeline");
   return {
-    name: element.ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent.trim().slice(0, 40),
+    // CodeMirror replaces the plain field soon after that gets the focus, and lives in a shadow root.
+    name: (element.shadowRoot?.activeElement ?? element).ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent.trim().slice(0, 40),
     part: part?.className.split(" ")[0] || part?.tagName.toLowerCase(),
     seen: style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 2,
   };
