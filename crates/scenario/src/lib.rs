@@ -61,5 +61,5 @@ pub use short::short;
 pub use simulation::{History, Looking};
 pub use span::{format_span, parse_span};
 pub use terminal::RunningCommand;
-pub use validation::{Finding, Validation, Way, validate, way_to};
+pub use validation::{Finding, Validation, Way, validate, validate_first_variant, way_to};
 pub use world::{Answer, Ask, Change, ChangeKind, Query, World};

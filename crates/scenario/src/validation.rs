@@ -67,26 +67,50 @@ impl fmt::Display for Finding {
 
 /// Validates a lesson file. Fails if the file can't be parsed.
 pub fn validate(text: &str) -> Result<Validation, Invalid> {
+    validate_with(text, Coverage::FULL)
+}
+
+/// Like [`validate`], but only for the first variant at normal speed, which is several times faster.
+pub fn validate_first_variant(text: &str) -> Result<Validation, Invalid> {
+    validate_with(text, Coverage::FIRST_VARIANT)
+}
+
+/// How many ways of playing a lesson to test.
+#[derive(Clone, Copy)]
+struct Coverage {
+    variants_max: usize,
+    other_speeds: &'static [Speed],
+}
+
+impl Coverage {
+    const FULL: Self = Self { variants_max: usize::MAX, other_speeds: &[Speed::SLOW, Speed::FAST] };
+    const FIRST_VARIANT: Self = Self { variants_max: 1, other_speeds: &[] };
+}
+
+fn validate_with(text: &str, coverage: Coverage) -> Result<Validation, Invalid> {
     let lesson = Rc::new(Scenario::parse(text)?);
-    let variants = lesson.variant.sample(VARIANTS);
-    let count = |of: fn(&Step) -> usize| lesson.steps.iter().map(of).sum();
+    let mut variants = lesson.variant.sample(VARIANTS);
+    variants.truncate(coverage.variants_max);
+
     let mut findings: Vec<Finding> = lesson.steps.iter().flat_map(static_findings).collect();
-    findings.extend(check_symptom(text, &lesson)?);
+    findings.extend(check_symptom(text, &lesson, coverage)?);
     findings.extend(play(&lesson, Speed::NORMAL, true));
+
     // Only try other speeds and variants if the lesson works at normal speed.
     if findings.is_empty() {
-        findings
-            .extend([Speed::SLOW, Speed::FAST].into_iter().flat_map(|p| play(&lesson, p, false)));
+        for speed in coverage.other_speeds {
+            findings.extend(play(&lesson, *speed, false));
+        }
         for number in variants.iter().skip(1) {
-            let other = Rc::new(Scenario::parse_variant(text, *number)?);
-            let found = play(&other, Speed::NORMAL, true).into_iter();
-            let told = |flaw: Finding| Finding {
-                what: format!("in variant {number}, {}", flaw.what),
-                ..flaw
-            };
-            findings.extend(found.map(told));
+            let variant = Rc::new(Scenario::parse_variant(text, *number)?);
+            for finding in play(&variant, Speed::NORMAL, true) {
+                let what = format!("in variant {number}, {}", finding.what);
+                findings.push(Finding { what, ..finding });
+            }
         }
     }
+
+    let count = |of: fn(&Step) -> usize| lesson.steps.iter().map(of).sum();
     Ok(Validation {
         steps: lesson.steps.len(),
         hints: count(|step| step.hints.len()),
@@ -97,12 +121,18 @@ pub fn validate(text: &str) -> Result<Validation, Invalid> {
 }
 
 /// Reports the `symptom` checks that fail when the lesson opens, for each variant.
-fn check_symptom(text: &str, lesson: &Scenario) -> Result<Vec<Finding>, Invalid> {
+fn check_symptom(
+    text: &str,
+    lesson: &Scenario,
+    coverage: Coverage,
+) -> Result<Vec<Finding>, Invalid> {
     let mut findings = Vec::new();
     if lesson.symptom.is_empty() {
         return Ok(findings);
     }
-    let variants = lesson.variant.sample(SYMPTOM_VARIANTS);
+
+    let mut variants = lesson.variant.sample(SYMPTOM_VARIANTS);
+    variants.truncate(coverage.variants_max);
     for number in if variants.is_empty() { vec![0] } else { variants } {
         let variant = Rc::new(Scenario::parse_variant(text, number)?);
         // `play` reports a lesson that can't start.

@@ -250,7 +250,9 @@ fn judge(last: &Link, injected: u32, from_start: bool, cause: &str) -> Verdict {
 
 #[test]
 fn why_names_the_injected_fault() {
-    let seeds = std::env::var("INJECTIONS").map_or(2, |count| count.parse().expect("a number"));
+    let default_seeds = if std::env::var_os("ORRERY_FULL").is_some() { 2 } else { 1 };
+    let seeds =
+        std::env::var("INJECTIONS").map_or(default_seeds, |count| count.parse().expect("a number"));
     let only = std::env::var("FAULT").ok();
     assert!(KINDS.len() >= 30);
     let mut verdicts = Vec::new();

@@ -1,13 +1,17 @@
 //! Validates every built-in lesson, incident and exam task: the solutions work, and no step passes without
-//! action. `LESSON=WORD` limits this to lessons with that word in their name.
+//! action. `LESSON=WORD` limits this to lessons with that word in their name. That or `ORRERY_FULL=1`
+//! adds the other variants and clock speeds.
 
 use std::sync::Mutex;
 
-use scenario::{Step, TimelineEvent, catalog, validate};
+use scenario::{Step, TimelineEvent, catalog, validate, validate_first_variant};
 
 #[test]
 fn every_lesson_and_incident_is_valid() {
     let only = std::env::var("LESSON").unwrap_or_default();
+    let is_full = !only.is_empty() || std::env::var_os("ORRERY_FULL").is_some();
+    let validate = if is_full { validate } else { validate_first_variant };
+
     let names = catalog::names().chain(catalog::task_names()).filter(|name| name.contains(&only));
     let (left, findings) = (Mutex::new(names.collect::<Vec<_>>()), Mutex::new(Vec::new()));
     let work = || {

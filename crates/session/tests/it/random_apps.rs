@@ -207,7 +207,8 @@ fn check(seed: u64) -> Vec<String> {
 
 #[test]
 fn every_diagram_holds_any_application() {
-    let seeds = std::env::var("DIAGRAM_SEEDS").unwrap_or_else(|_| "0..12".into());
+    let default_seeds = if std::env::var_os("ORRERY_FULL").is_some() { "0..12" } else { "0..3" };
+    let seeds = std::env::var("DIAGRAM_SEEDS").unwrap_or_else(|_| default_seeds.into());
     let (from, to) = seeds.split_once("..").expect("DIAGRAM_SEEDS is a range, such as 0..100");
     let errors: Vec<String> =
         (from.parse().unwrap()..to.parse().unwrap()).flat_map(check).collect();
