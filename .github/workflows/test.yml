@@ -12,9 +12,6 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 120
-    env:
-      CARGO_INCREMENTAL: "0"
     steps:
       - uses: actions/checkout@v4
-      - run: cargo xtask test
-      - run: cargo xtask test --only trunk,package
+      - run: cargo xtask test --full

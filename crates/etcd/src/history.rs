@@ -65,7 +65,7 @@ impl<V: Clone> History<V> {
 
     /// Discards the oldest record.
     pub fn forget_oldest(&mut self) {
-        debug_assert!(self.oldest < self.next);
+        assert!(self.oldest < self.next);
         self.oldest += 1;
         if self.oldest - self.first == BLOCK {
             self.blocks.pop_front();

@@ -20,7 +20,7 @@ use lexopt::prelude::*;
 
 use crate::{process, tools};
 
-pub use binaries::headless;
+pub use binaries::{headless, selftest};
 
 /// Lets the page load only its own files, and fetch those that the user opens from an address.
 /// Nothing inline is allowed except style attributes.
@@ -38,7 +38,7 @@ type Files = BTreeMap<String, Vec<u8>>;
 /// The build mode, which trades build time for download size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// For trying Orrery from a fresh clone: the shortest first build.
+    /// For trying and testing Orrery from a fresh clone: the shortest first build.
     Play,
     /// For development: incremental, so that rebuilds are quick.
     Quick,
@@ -63,6 +63,14 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
 pub fn page(mode: Mode) -> Result<()> {
     let files = assemble(mode, None)?;
     write_dir(&files, &process::root().join("dist"))
+}
+
+/// Returns whether `dist/` holds a release build, the only kind that is split into modules.
+pub fn dist_is_release() -> Result<bool> {
+    let entries = std::fs::read_dir(process::root().join("dist"))
+        .context("dist/ is missing; build it with `cargo xtask test --only play`")?;
+    let mut names = entries.flatten().map(|entry| entry.file_name());
+    Ok(names.any(|name| name.to_string_lossy().starts_with("worker_rest-")))
 }
 
 /// Completes the site in Trunk's staging directory, which holds the compiled page.

@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Result, bail};
 use lexopt::prelude::*;
 
-use crate::process;
+use crate::{native, process};
 
 /// Each crate with the example that runs its cases. An example takes a directory and `--show N`,
 /// and prints `name passed/total` for each file that it recognizes.
@@ -38,10 +38,10 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
 pub fn check(dir: &Path, show: &str) -> Result<()> {
     let examples: Vec<_> =
         PACKAGES.iter().map(|(_, example)| format!("--example={example}")).collect();
-    process::build_native(&examples.iter().map(String::as_str).collect::<Vec<_>>())?;
+    native::build(&examples.iter().map(String::as_str).collect::<Vec<_>>())?;
     let mut failed = Vec::new();
     for (package, example) in PACKAGES {
-        let mut cases = process::command(&process::native_binary(&format!("examples/{example}")));
+        let mut cases = process::command(&native::binary(&format!("examples/{example}")));
         if process::run(cases.arg(dir).args(["--show", show])).is_err() {
             failed.push(*package);
         }

@@ -13,7 +13,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, bail, ensure};
 use lexopt::prelude::*;
 
-use crate::process;
+use crate::{native, process};
 
 /// The share of cases that must match.
 const PERCENT_MIN: usize = 98;
@@ -32,8 +32,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let Some(folder) = folder else { bail!("missing DIR, a folder that contains charts") };
     let orrery = match orrery {
         Some(file) => file,
-        None => process::build_native(&["--bin", "orrery"])
-            .map(|()| process::native_binary("orrery"))?,
+        None => native::build(&["--bin", "orrery"]).map(|()| native::binary("orrery"))?,
     };
     let reference = Reference { helm, cache };
     let (mut equal, mut different, mut rejected, mut seconds) = (0, 0, 0, [0.0; 2]);

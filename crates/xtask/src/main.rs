@@ -8,6 +8,7 @@ mod codegen;
 mod fuzz;
 mod golden;
 mod lint;
+mod native;
 mod package;
 mod pages;
 mod play;
@@ -61,8 +62,8 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "test",
-        options: "[--quick] [--only STEP,…] [--skip STEP,…] [--fail-fast]",
-        about: "run what CI runs: fmt tidy lint workflows deny clippy native cases clients wasm build size browser",
+        options: "[--quick | --full] [--only STEP,…] [--skip STEP,…] [--fail-fast]",
+        about: "run the linters and the native and browser tests (--full: also the release checks and long sweeps)",
         run: test::run,
     },
     Command {
@@ -152,8 +153,14 @@ const COMMANDS: &[Command] = &[
 ];
 
 fn main() -> ExitCode {
-    match dispatch(lexopt::Parser::from_env()) {
-        Ok(()) => ExitCode::SUCCESS,
+    let args: Vec<_> = std::env::args_os().skip(1).collect();
+    let result = match args.split_first() {
+        Some((first, rest)) if native::is_compiler(first) => native::wrap_compiler(first, rest),
+        _ => dispatch(lexopt::Parser::from_args(args)).map(|()| ExitCode::SUCCESS),
+    };
+
+    match result {
+        Ok(code) => code,
         Err(error) => {
             let causes: Vec<String> = error.chain().map(ToString::to_string).collect();
             eprintln!("error: {}", causes.join(": "));

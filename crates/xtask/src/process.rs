@@ -39,18 +39,6 @@ pub fn cargo<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Command {
     command
 }
 
-/// Builds native targets such as `--bin=orrery`. Selecting the whole workspace gives dependencies
-/// the same features as the tests have, so nothing is compiled twice.
-pub fn build_native(targets: &[&str]) -> Result<()> {
-    // An example is always selected, because that also turns on the dev-dependencies' features.
-    run(cargo(["build", "--quiet", "--locked", "--workspace", "--example=cases"]).args(targets))
-}
-
-/// Returns the path of a binary that [`build_native`] built.
-pub fn native_binary(name: &str) -> PathBuf {
-    target_dir().join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))
-}
-
 /// Runs a command with inherited output, and fails if it exits unsuccessfully.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| format!("starting {}", words(command)))?;

@@ -24,7 +24,7 @@ const WASM_BINDGEN: Tool = Tool {
     binary: "wasm-bindgen",
     version: "0.2.130",
     on_conda_forge: false,
-    flags: &[],
+    flags: &["--bin=wasm-bindgen"],
 };
 
 const CARGO_DENY: Tool = Tool {
@@ -54,13 +54,6 @@ pub fn for_page() -> Result<()> {
     node()
 }
 
-/// Installs the tools for running wasm tests in Node.
-pub fn for_wasm_tests() -> Result<()> {
-    wasm_target()?;
-    node()?;
-    install(&WASM_BINDGEN)
-}
-
 /// Installs cargo-deny, which checks licenses, bans and sources.
 pub fn cargo_deny() -> Result<()> {
     install(&CARGO_DENY)
@@ -68,7 +61,8 @@ pub fn cargo_deny() -> Result<()> {
 
 /// Installs Trunk and the wasm-bindgen CLI that it calls.
 pub fn for_trunk() -> Result<()> {
-    for_wasm_tests()?;
+    for_page()?;
+    install(&WASM_BINDGEN)?;
     install(&TRUNK)
 }
 

@@ -4,7 +4,6 @@
 //! must be equal except for empty values (`null`, `{}`, `[]` and `""`): we omit what the API server
 //! omits, while `k8s-openapi` writes its input plus all required fields. It rejects a Service
 //! condition without `lastTransitionTime`, so that field is never removed.
-#![cfg(not(target_arch = "wasm32"))]
 
 use api::{Decode, Json, KINDS, Object};
 use k8s_openapi::api::{apps::v1::Deployment, core::v1::Pod, core::v1::Service};

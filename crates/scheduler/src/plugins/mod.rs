@@ -134,7 +134,7 @@ impl State {
         if let Some(affinity) = &mut self.affinity {
             affinity.follow(cache);
         }
-        debug_assert_eq!(end, cache.moves_end());
+        assert_eq!(end, cache.moves_end());
     }
 }
 

@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 
 use super::{Files, Mode, order, split};
-use crate::{process, tools};
+use crate::{native, process, tools};
 
 /// Compiler flags for quick builds, which use the `dev` profile to share macros and build scripts
 /// with native builds. Unoptimized wasm takes longer to bind and load than light optimization
@@ -36,24 +36,13 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     println!("compiling for the browser: {}", names.join(", "));
     let tool = compile(mode, names)?;
 
-    let (compiled, bound) = output_dirs(mode);
-    let wasm = |name: &&str| compiled.join(format!("{name}.wasm"));
-    let is_stale =
-        |name: &&&str| !process::is_newer(&bound.join(format!("{name}.js")), &wasm(name));
-    let stale: Vec<_> = names.iter().filter(is_stale).map(wasm).collect();
-    if !stale.is_empty() {
-        process::run(process::command(&tool).arg("bindgen").arg(&bound).args(stale))?;
+    let mut files = bind(mode, names, &tool)?;
+    if let Some(dir) = prebuilt {
+        files.extend(read_bindings(dir, "web")?);
     }
 
-    let mut files = Files::new();
-    for (name, dir) in [("web", prebuilt.unwrap_or(&bound)), ("worker", &bound)] {
-        for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
-            let content =
-                std::fs::read(dir.join(&file)).with_context(|| format!("reading {file}"))?;
-            files.insert(file, content);
-        }
-    }
     if mode == Mode::Release {
+        let (compiled, _) = output_dirs(mode);
         shrink(&mut files, &compiled, &split::Splitter::new(&tool))?;
     }
     Ok(files)
@@ -63,11 +52,46 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
 /// compiled in.
 pub fn headless(mode: Mode) -> Result<Files> {
     process::run(cargo_for_wasm(mode).arg("--package=headless"))?;
+    bind(mode, &["headless"], &wasm_split()?)
+}
+
+/// Returns `selftest.js` and `selftest_bg.wasm`, which is linked from the same libraries as the
+/// worker.
+pub fn selftest(mode: Mode) -> Result<Files> {
+    tools::for_page()?;
+    let tool = compile(mode, &["selftest"])?;
+    bind(mode, &["selftest"], &tool)
+}
+
+/// Generates the JavaScript bindings that are out of date, and returns those of all named binaries.
+fn bind(mode: Mode, names: &[&str], tool: &Path) -> Result<Files> {
     let (compiled, bound) = output_dirs(mode);
-    let mut bindgen = process::command(&wasm_split(mode)?);
-    process::run(bindgen.arg("bindgen").arg(&bound).arg(compiled.join("headless.wasm")))?;
-    let read = |name: &str| Ok((name.to_owned(), std::fs::read(bound.join(name))?));
-    ["headless.js", "headless_bg.wasm"].into_iter().map(read).collect()
+    let mut stale = Vec::new();
+    for name in names {
+        let wasm = compiled.join(format!("{name}.wasm"));
+        if !process::is_newer(&bound.join(format!("{name}.js")), &wasm) {
+            stale.push(wasm);
+        }
+    }
+
+    if !stale.is_empty() {
+        process::run(process::command(tool).arg("bindgen").arg(&bound).args(stale))?;
+    }
+
+    let mut files = Files::new();
+    for name in names {
+        files.extend(read_bindings(&bound, name)?);
+    }
+    Ok(files)
+}
+
+fn read_bindings(dir: &Path, name: &str) -> Result<Files> {
+    let mut files = Files::new();
+    for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
+        let content = std::fs::read(dir.join(&file)).with_context(|| format!("reading {file}"))?;
+        files.insert(file, content);
+    }
+    Ok(files)
 }
 
 fn cargo_for_wasm(mode: Mode) -> Command {
@@ -94,27 +118,24 @@ fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
 /// Compiles the binaries while the tools for the later steps install. Returns `wasm-split`.
 fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
     let mut cargo = cargo_for_wasm(mode);
-    // Both packages are always selected, so that their dependencies get the same features each time.
-    cargo.args(["--package=web", "--package=worker", "--features=worker/external-assets"]);
+    // All three packages are always selected, so that their dependencies get the same features each time.
+    cargo.args(["--package=web", "--package=worker", "--package=selftest"]);
+    cargo.arg("--features=worker/external-assets");
     cargo.args(names.iter().map(|name| format!("--bin={name}")));
     std::thread::scope(|scope| {
-        let (tool, packages) =
-            (scope.spawn(|| wasm_split(mode)), scope.spawn(tools::node_packages));
+        let tool = scope.spawn(wasm_split);
+        let packages = scope.spawn(tools::node_packages);
         process::run(&mut cargo)?;
         packages.join().expect("installing npm packages panicked")?;
         tool.join().expect("building wasm-split panicked")
     })
 }
 
-/// Builds `wasm-split` and returns its path. It has a separate target directory, so that it can
-/// build in parallel with the page without waiting for Cargo's lock.
-fn wasm_split(mode: Mode) -> Result<PathBuf> {
-    let (profile, profile_dir) =
-        if mode == Mode::Play { ("play", "play") } else { ("dev", "debug") };
-    let dir = process::target_dir().join("wasm-split");
-    let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "wasm-split"]);
-    process::run(cargo.args(["--profile", profile, "--target-dir"]).arg(&dir))?;
-    Ok(dir.join(profile_dir).join(format!("wasm-split{}", std::env::consts::EXE_SUFFIX)))
+/// Builds `wasm-split` and returns its path. Cargo locks each profile separately, so this can run in
+/// parallel with a play or release build.
+fn wasm_split() -> Result<PathBuf> {
+    process::run(&mut native::cargo(["build", "--quiet", "--locked", "--package=wasm-split"]))?;
+    Ok(native::binary("wasm-split"))
 }
 
 /// Optimizes, splits and compresses both binaries. `linked` is the directory with the linker's output.

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use serde_json::json;
 
 use super::{Files, Mode, replace_once};
-use crate::process;
+use crate::{native, process};
 
 /// Returns the iframe's script with its styles inlined.
 pub fn frame() -> Result<Vec<u8>> {
@@ -21,8 +21,8 @@ pub fn for_articles(mode: Mode) -> Result<Files> {
     let stills = process::target_dir().join("stills");
     if mode == Mode::Release {
         println!("rendering the still images for embedded figures");
-        process::build_native(&["--example=stills"])?;
-        process::run(process::command(&process::native_binary("examples/stills")).arg(&stills))?;
+        native::build(&["--example=stills"])?;
+        process::run(process::command(&native::binary("examples/stills")).arg(&stills))?;
     }
     let mut files = Files::new();
     let list = std::fs::read_to_string(stills.join("list.txt")).unwrap_or_default();

@@ -1,21 +1,18 @@
 //! The test steps that use Node's test runner.
 
-use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::Result;
 
-use super::Report;
+use super::{Options, Report};
 use crate::server::Server;
-use crate::{process, tools};
+use crate::{build, native, process, tools};
 
 /// Precedes `FILE:LINE:COLUMN` in the list of failures that Node prints.
 pub const FAILURE_PREFIX: &str = "test at ";
-/// With more failures than this, the page is broken, and a second attempt would only waste time.
-const RETRIED_MAX: usize = 5;
-/// The time limit of each test file. The slowest one takes about three minutes.
+/// The time limit of each test file.
 const FILE_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// The most test files that run at once, each with its own Chromium.
 const BROWSERS_MAX: usize = 4;
@@ -23,62 +20,57 @@ const TEST_SUFFIX: &str = ".test.mjs";
 
 /// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
 pub fn clients(report: &mut Report) -> Result<()> {
-    process::build_native(&["--bin=orrery"])?;
+    native::build(&["--bin=orrery"])?;
     let mut node = test_runner(&["tests/clients", "tests/tools"])?;
-    report.run(node.env("ORRERY", process::native_binary("orrery")))
+    report.run(node.env("ORRERY", native::binary("orrery")))
+}
+
+/// Runs the tests of the `selftest` crate on wasm32.
+pub fn wasm(options: &Options, report: &mut Report) -> Result<()> {
+    let mut files = build::selftest(options.wasm_mode())?;
+    files.insert("package.json".to_owned(), br#"{"type": "module"}"#.to_vec());
+    files.insert("assets.txt".to_owned(), assets::bundle().into_bytes());
+    files.extend(assets::later().map(|(name, text)| (name.to_owned(), text.into())));
+
+    let dir = process::target_dir().join("selftest");
+    build::write_dir(&files, &dir)?;
+    report.run(test_runner(&["tests/wasm"])?.env("ORRERY_SELFTEST", dir))
 }
 
 /// Tests the page in `dist/` in Chromium.
 pub fn browser(report: &mut Report) -> Result<()> {
-    process::build_native(&["--bin=orrery"])?;
-    let chromium = tools::chromium()?;
-    // A test often waits for its cluster, so one file per core keeps the cores busy.
+    native::build(&["--bin=orrery"])?;
     let concurrency = std::thread::available_parallelism()?.get().min(BROWSERS_MAX);
-    test_page(report, "tests/browser", concurrency, |node| {
-        node.env("ORRERY", process::native_binary("orrery")).env("CHROME", &chromium);
-    })
+    let mut node = runner_for(test_files(&["tests/browser"])?, FILE_TIMEOUT, concurrency);
+    node.env("ORRERY", native::binary("orrery")).env("CHROME", tools::chromium()?);
+
+    if build::dist_is_release()? {
+        node.env("ORRERY_PAGE", "release");
+    } else {
+        node.env("ORRERY_PAGE", "play");
+        report
+            .skipped
+            .push("the browser tests that need the release build (use --full)".to_owned());
+    }
+
+    test_page(report, node)
 }
 
 /// Runs the smoke test in Chromium, Firefox and WebKit. The test skips those that aren't installed.
 pub fn engines(report: &mut Report) -> Result<()> {
     tools::web_drivers();
-    test_page(report, "tests/engines", 1, |_| {})
+    test_page(report, test_runner(&["tests/engines"])?)
 }
 
-/// Runs the tests in `dir` against `dist/`. They drive a cluster that runs in real time, so files
-/// with a failure run once more, alone, and a test that passes then is reported as flaky.
-fn test_page(
-    report: &mut Report,
-    dir: &str,
-    concurrency: usize,
-    configure: impl Fn(&mut Command),
-) -> Result<()> {
+/// Serves `dist/` while a test runner runs.
+fn test_page(report: &mut Report, mut node: Command) -> Result<()> {
     let server = Server::for_tests(false)?;
-    let run = |report: &mut Report, mut node: Command| {
-        configure(&mut node);
-        report.run(node.env("ORRERY_URL", &server.url))
-    };
-    let first = runner_for(test_files(&[dir])?, FILE_TIMEOUT, concurrency);
-    let Err(error) = run(report, first) else { return Ok(()) };
-    let failures = report.totals.iter().filter_map(|line| line.strip_prefix(FAILURE_PREFIX));
-    let failures: Vec<String> = failures.map(str::to_owned).collect();
-    if failures.is_empty() || failures.len() > RETRIED_MAX {
-        return Err(error);
-    }
-    let files = failures.iter().filter_map(|place| place.rsplitn(3, ':').last());
-    // A failure in a shared module names that module, so its test file is unknown.
-    let files: BTreeSet<&str> = files.collect();
-    if !files.iter().all(|file| file.ends_with(TEST_SUFFIX)) {
-        return Err(error);
-    }
-    run(report, runner_for(files.into_iter().map(PathBuf::from), FILE_TIMEOUT, 1))?;
-    report.flaky = failures;
-    Ok(())
+    report.run(node.env("ORRERY_URL", &server.url))
 }
 
 /// Packs the npm package, installs it outside the checkout, and builds the example sites with it.
 pub fn package(report: &mut Report) -> Result<()> {
-    let tarball = crate::package::npm(crate::build::Mode::Release)?;
+    let tarball = crate::package::npm(build::Mode::Release)?;
     let mut node = test_runner(&["tests/package"])?;
     report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_PACKAGE", tarball))
 }

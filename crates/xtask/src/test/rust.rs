@@ -1,39 +1,74 @@
-//! The test steps that run Rust tests, natively and on wasm.
+//! The test steps that run native Rust tests.
 
-use anyhow::{Result, ensure};
+use std::process::Command;
 
-use super::Report;
-use crate::{cases, process, tidy, tools};
+use anyhow::Result;
 
-/// Filters for the tests that take a minute or more, which `--quick` skips.
-const SLOW_TESTS: &[&str] = &["every_lesson_and_incident_is_valid", "restarts::", "real_kubectl::"];
+use super::{Options, Report, Suite};
+use crate::{cases, native, process, tidy};
+
+/// Filters for the slow tests that `--quick` skips.
+const SLOW_TESTS: &[&str] = &["every_lesson_and_incident_is_valid", "real_kubectl::"];
+
+/// Filters for the sweeps that have no short form, and run only with `--full`.
+const LONG_SWEEPS: &[&str] = &["restarts::"];
 
 /// Runs the native tests of the whole workspace, with cargo-nextest if it is installed.
+pub fn native(options: &Options, report: &mut Report) -> Result<()> {
+    let runner: &[&str] = match process::find(&["cargo-nextest"]) {
+        Some(_) => &["nextest", "run", "--no-fail-fast"],
+        None => &["test", "--tests", "--no-fail-fast"],
+    };
+
+    let mut workspace = cargo(options.suite, runner);
+    workspace.args(native::WORKSPACE).arg("--").args(filters(options.suite, report));
+    if options.suite == Suite::Full {
+        workspace.env("ORRERY_FULL", "1");
+    } else {
+        report.skipped.push("all but a sample of each sweep (use --full)".to_owned());
+    }
+
+    let results = [
+        report.run(&mut workspace),
+        report.run(native::cargo(runner).arg("--package=wasm-split")),
+        doctests(report),
+    ];
+    results.into_iter().collect()
+}
+
+/// Creates a `cargo` command. `--quick` is for use after each edit, so it compiles incrementally.
+pub fn cargo(suite: Suite, args: &[&str]) -> Command {
+    match suite {
+        Suite::Quick => native::incremental_cargo(args),
+        Suite::Default | Suite::Full => native::cargo(args),
+    }
+}
+
+/// Returns the arguments that select tests, and reports the tests that they skip.
 ///
 /// Tests that need something outside the repository are marked as ignored, so that a plain `cargo
 /// test` reports them as skipped. They are included here when their requirement is met.
-pub fn native(report: &mut Report) -> Result<()> {
-    let mut filters = vec!["--include-ignored"];
-    let mut skip = |filter: &'static str, reason: &str| {
-        filters.extend(["--skip", filter]);
-        report.skipped.push(format!("{filter} ({reason})"));
-    };
+fn filters(suite: Suite, report: &mut Report) -> Vec<&'static str> {
+    let mut skipped = Vec::new();
     if !process::root().join(cases::DIR).is_dir() {
-        skip("real_cluster::", "no recordings in ../shared");
+        skipped.push(("real_cluster::", "no recordings of a real cluster"));
     }
     if process::find(&["kubectl"]).is_none() {
-        skip("real_kubectl::", "no kubectl on PATH");
+        skipped.push(("real_kubectl::", "no kubectl on PATH"));
     }
-    if report.quick {
-        SLOW_TESTS.iter().for_each(|filter| skip(filter, "--quick"));
+    if suite == Suite::Quick {
+        skipped.extend(SLOW_TESTS.iter().map(|filter| (*filter, "--quick")));
     }
-    let runner: &[&str] = match process::find(&["cargo-nextest"]) {
-        Some(_) => &["nextest", "run", "--status-level=slow"],
-        None => &["test", "--tests"],
-    };
-    let mut cargo = process::cargo(runner);
-    let result = report.run(cargo.args(["--workspace", "--no-fail-fast", "--"]).args(filters));
-    result.and(doctests(report))
+    if suite != Suite::Full {
+        skipped.extend(LONG_SWEEPS.iter().map(|filter| (*filter, "use --full")));
+    }
+
+    let mut args = vec!["--include-ignored"];
+    for (filter, reason) in skipped {
+        args.extend(["--skip", filter]);
+        report.skipped.push(format!("{filter} ({reason})"));
+    }
+    args
 }
 
 /// Runs the doctests of the crates that have any. Starting rustdoc for every crate takes a minute.
@@ -75,19 +110,6 @@ pub fn recorded_cases(report: &mut Report) -> Result<()> {
         return Ok(());
     }
     cases::check(&dir, "0")
-}
-
-/// Runs every `tests/wasm.rs` in Node.
-pub fn wasm(report: &mut Report) -> Result<()> {
-    tools::for_wasm_tests()?;
-    let files = tidy::tracked_files()?;
-    let crates = files
-        .iter()
-        .filter_map(|path| path.strip_prefix("crates/")?.strip_suffix("/tests/wasm.rs"));
-    let packages: Vec<_> = crates.map(|name| format!("--package={name}")).collect();
-    ensure!(!packages.is_empty(), "no crate has a tests/wasm.rs");
-    let mut cargo = process::cargo(["test", "--target", tools::WASM_TARGET, "--test", "wasm"]);
-    report.run(cargo.arg("--no-fail-fast").args(packages))
 }
 
 #[cfg(test)]

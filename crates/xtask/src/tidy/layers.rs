@@ -51,6 +51,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("session", 8),
     ("worker", 9),
     ("headless", 9),
+    ("selftest", 9),
     ("orrery", 8),
     ("web", 8),
     ("xtask", 8),

@@ -143,7 +143,7 @@ pub(super) fn ingress(args: &Args, name: &str) -> Result<Json> {
     if !rules.is_empty() {
         put(&mut made, "spec.rules", Json::Array(rules));
     }
-    debug_assert!(made.has("spec"));
+    assert!(made.has("spec"));
     Ok(made)
 }
 
