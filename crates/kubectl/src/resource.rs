@@ -5,6 +5,8 @@
 //! Known deviations:
 //! - Names come from the built-in table of kinds and from CRDs, not from discovery.
 
+use std::sync::OnceLock;
+
 use api::{KINDS, KindInfo};
 use base::Str;
 
@@ -61,18 +63,19 @@ const HIDDEN: &[&str] = &["Scale", "Eviction", "TokenRequest"];
 
 /// Returns the preferred version of each top-level kind, in discovery order.
 pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
-    let preferred = |kind: &KindInfo| {
-        KINDS
-            .iter()
-            .filter(|k| (k.group, k.kind) == (kind.group, kind.kind))
-            .map(|k| k.version)
-            .max()
-            == Some(kind.version)
-    };
-    KINDS
-        .iter()
-        .filter(move |kind| !HIDDEN.contains(&kind.kind) && preferred(kind))
-        .map(|kind| Kind(kind))
+    // Finding them takes quadratic time, and nearly every command needs them.
+    static PREFERRED: OnceLock<Vec<Kind>> = OnceLock::new();
+    let preferred = PREFERRED.get_or_init(|| {
+        let visible = KINDS.iter().copied().filter(|kind| !HIDDEN.contains(&kind.kind));
+        visible.filter(|kind| is_preferred_version(kind)).map(Kind).collect()
+    });
+    preferred.iter().copied()
+}
+
+fn is_preferred_version(kind: &KindInfo) -> bool {
+    let versions =
+        KINDS.iter().filter(|other| other.group == kind.group && other.kind == kind.kind);
+    versions.map(|other| other.version).max() == Some(kind.version)
 }
 
 /// Resolves a built-in resource name such as `po`, `Pod`, `deployments.apps` or

@@ -1,5 +1,7 @@
 //! jq's built-in functions: those of `jaq-core` and `jaq-std`, plus the ones that depend on the value type.
 
+use std::sync::OnceLock;
+
 use api::Json;
 use jaq_core::box_iter::box_once;
 use jaq_core::data::JustLut;
@@ -19,6 +21,12 @@ const OMITTED: &str = "del delpaths from_entries with_entries join type nan infi
 
 /// Returns the built-in functions that are written in jq.
 pub(super) fn definitions<'s>() -> Vec<Def<&'s str>> {
+    // Parsing them takes longer than most programs run, and lesson checks call jq repeatedly.
+    static DEFINITIONS: OnceLock<Vec<Def>> = OnceLock::new();
+    DEFINITIONS.get_or_init(parse_definitions).clone()
+}
+
+fn parse_definitions() -> Vec<Def> {
     let kept = |def: &Def<&str>| {
         !def.name.starts_with('@') && !OMITTED.split(' ').any(|name| name == def.name)
     };
