@@ -1,0 +1,1 @@
+//! Runs the JavaScript guest natively, on wasmi.
