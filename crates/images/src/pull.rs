@@ -13,6 +13,13 @@ pub enum Repository<'a> {
     Unknown,
     /// It matches the catalog entry with this name, possibly as a mirror.
     BuiltIn(&'a str, &'a Tags),
+    /// The user builds its images.
+    Own {
+        /// Whether the tag or digest was pushed.
+        has_tag: bool,
+        /// Whether a pull needs credentials.
+        is_private: bool,
+    },
     /// A scenario describes it.
     Described {
         /// The tags that exist.
@@ -40,6 +47,7 @@ pub fn refusal(
     let is_not_in_library = || is_official && !names::has("official", short);
 
     let (is_denied, has_tag) = match repository {
+        Repository::Own { has_tag, is_private } => (is_private && secrets != Some(true), has_tag),
         Repository::Described { tags, is_private } => {
             (is_private && secrets != Some(true), tags.has(&reference.tag))
         }
@@ -74,7 +82,8 @@ fn failure(reference: &Reference) -> String {
     format!("failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\"")
 }
 
-fn denial(reference: &Reference) -> String {
+/// Returns containerd's message for a pull without access.
+pub fn denial(reference: &Reference) -> String {
     let failure = failure(reference);
     let Reference { registry, repository, tag, .. } = reference;
     match registry.as_str() {

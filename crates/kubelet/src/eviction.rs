@@ -184,7 +184,10 @@ impl Kubelet {
         let sandbox = self.machine.pod(uid).filter(|_| worker.stage == Stage::Syncing)?;
         let running = sandbox.slots.iter().enumerate().filter_map(|(index, slot)| {
             let container = slot.current.as_deref().filter(|container| container.running())?;
-            let disk = if container.files.is_empty() { 0 } else { size(&container.files) as i64 };
+            // The writable layer starts with the files of a built image, which aren't the container's.
+            let built = container.set.image_context.image.built.as_ref();
+            let image_bytes = built.map_or(0, |built| size(&built.files));
+            let disk = size(&container.files).saturating_sub(image_bytes) as i64;
             Some((index, container.memory_used(), disk + container.log.size() as i64))
         });
         let containers = running.collect();

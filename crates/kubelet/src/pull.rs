@@ -19,7 +19,6 @@ use crate::refs::{Known, Name};
 use crate::worker::{Backoff, Job};
 use runtime::image::{Reference, hex};
 use runtime::images::fill::{self, fill};
-use runtime::machine::StoredImage;
 
 /// Returns a Pod's `imagePullSecrets`.
 pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {
@@ -148,7 +147,7 @@ impl Kubelet {
         };
 
         self.credentials(uid, &reference.registry, true);
-        let present = self.machine.images.contains_key(&reference.full());
+        let present = self.has_image(&reference);
         let must_pull = match policy.as_str() {
             "Always" => true,
             "Never" => false,
@@ -217,8 +216,9 @@ impl Kubelet {
             base::intern(&format!("Pulling image \"{image}\"")),
         );
 
-        let catalog_image = self.machine.image_registry.find(reference).clone();
-        let (_, duration) = self.machine.image_registry.pull(&catalog_image);
+        let registry = &self.machine.image_registry;
+        let (_, duration) = registry
+            .pull(registry.pushed.get(reference).unwrap_or_else(|| registry.find(reference)));
         let has_access = self.credentials(uid, &reference.registry, false);
         let refused = self.machine.image_registry.refusal(&image, reference, has_access).is_some();
         let duration = match (refused, present) {
@@ -268,11 +268,12 @@ impl Kubelet {
             return self.start_next(uid);
         }
 
-        let catalog_image = self.machine.image_registry.find(&reference).clone();
-        let (size, _) = self.machine.image_registry.pull(&catalog_image);
+        let pushed = self.machine.image_registry.pushed.get(&reference).cloned();
+        let stored = self.unpack_image(&reference, pushed.as_ref());
+        let size = stored.size;
         self.agent.pulls.remove(&reference.full());
-        let stored = StoredImage { id: reference.id(), size, since: self.now };
-        if self.machine.images.insert(reference.full(), stored).is_none() {
+
+        if self.machine.images.insert(reference.full(), stored).is_none() || pushed.is_some() {
             self.images_changed();
         }
 

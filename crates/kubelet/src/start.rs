@@ -138,6 +138,11 @@ impl Kubelet {
 
         match run_as_user {
             Some(0) => Err(format!("container's runAsUser breaks non-root policy {subject}")),
+            None if let Some(name) = image.built.as_ref().and_then(|built| built.user_name()) => {
+                Err(format!(
+                    "container has runAsNonRoot and image has non-numeric user ({name}), cannot verify user is non-root {subject}"
+                ))
+            }
             None if image.user == 0 && (image.states_user || !is_open) => {
                 Err(format!("container has runAsNonRoot and image will run as root {subject}"))
             }
@@ -161,10 +166,16 @@ impl Kubelet {
         let spec = worker.spec(index);
         let image_context = ImageContext::described(&self.machine.image_registry, pod, index);
         for (name, value) in image_context.env() {
+            // These two already have the runtime's defaults, which a Dockerfile overrides.
+            let is_default = matches!(name.as_str(), "PATH" | "HOME")
+                && spec.env.iter().all(|variable| variable.name != name);
+            if is_default && image_context.image.built.is_some() {
+                env.remove(&name);
+            }
             env.entry(name).or_insert(value);
         }
 
-        let user = user(pod, spec, image_context.image.user);
+        let user = user(pod, spec, &image_context.image);
         let command = command_of(spec, &image_context, &env);
         let args = expand_all(&spec.args, &env);
         let title = image_context.image.command_line(&command, &args).join(" ");
@@ -469,10 +480,11 @@ fn exited(command: &[Str], status: i32) -> String {
 }
 
 /// Resolves the user and groups that a container's processes run as.
-fn user(pod: &Pod, spec: &api::core::v1::Container, image_user: u32) -> User {
+fn user(pod: &Pod, spec: &api::core::v1::Container, image: &runtime::Image) -> User {
     // An image whose user is unknown runs as root, unless the manifest says that it doesn't.
     let image_user =
-        if image_user == 0 && forbids_root(pod, spec) { ASSUMED_USER } else { image_user };
+        if image.user == 0 && forbids_root(pod, spec) { ASSUMED_USER } else { image.user };
+    let image_group = image.built.as_ref().map_or(image_user, |built| built.group);
 
     let container_context = spec.security_context.as_deref();
     let pod_context = pod.spec.security_context.as_deref();
@@ -484,7 +496,7 @@ fn user(pod: &Pod, spec: &api::core::v1::Container, image_user: u32) -> User {
 
     User {
         uid: run_as_user.map_or(image_user, |uid| uid as u32),
-        gid: group.map_or(if run_as_user.is_none() { image_user } else { 0 }, |gid| gid as u32),
+        gid: group.map_or(if run_as_user.is_none() { image_group } else { 0 }, |gid| gid as u32),
         groups: groups.map(|gid| *gid as u32).collect(),
     }
 }

@@ -57,6 +57,8 @@ pub struct Container {
     pub set: Arc<Settings>,
     /// The writable layer: files that differ from the image.
     pub files: Tree,
+    /// Whether the writable layer outlives the container, as for a step of an image build.
+    pub keeps_files: bool,
     /// Resident memory in bytes.
     pub memory: i64,
     /// The CPU time spent on requests and scripts, excluding idle usage.
@@ -149,8 +151,9 @@ impl Container {
             cause: None,
             log: Log::default(),
             memory: set.image_context.image.memory,
+            files: set.image_context.image.built_files(),
+            keeps_files: false,
             set: Arc::new(set),
-            files: Tree::new(),
             cpu: None,
             calls_others: false,
             has_skipped_program: false,
@@ -475,6 +478,10 @@ impl Container {
 
     /// Sends SIGTERM. Any delayed shutdown is scheduled through `wake`.
     pub fn terminate(&mut self, host: &mut Host<'_>) {
+        if self.set.script_without_signals().is_some() {
+            return;
+        }
+
         let term = match &self.process {
             Process::Server(server) => server.term,
             Process::Task(..) => Term::Ends(143, Duration::millis(5)),
@@ -523,7 +530,9 @@ impl Container {
         self.exit = Some(Exit { at: now, code, reason: reason.into(), message });
         self.process = Process::Gone;
         (self.due, self.wake, self.process_table) = (None, None, None);
-        self.files = Tree::new();
+        if !self.keeps_files {
+            self.files = Tree::new();
+        }
     }
 
     /// Returns the container's server if it has started listening.

@@ -64,6 +64,9 @@ pub(crate) fn judge(
         (_, None) if is_below(["/proc/", "/sys/"]) => Basis::Fact,
         (FileError::NotFound, None) if has_skipped_program => unwritten,
         (FileError::NotFound, None) if is_runtime_path(path) => Basis::Fact,
+        (FileError::NotFound, None) if settings.image_context.image.has_assumed_files() => {
+            unwritten
+        }
         (_, None) if is_open => {
             Basis::Guess(base::lit!("files of its image, which the simulator doesn't know"))
         }

@@ -1,6 +1,8 @@
 //! The images that a cluster can pull: those of the catalog, those of its scenario and unknown ones.
 
 mod build;
+mod built;
+pub mod pushed;
 
 use std::sync::Arc;
 
@@ -17,6 +19,8 @@ use super::images::catalog::catalog;
 use super::images::description::Description;
 use super::images::{base_name, is_command, wrappers};
 use super::program::Program;
+pub use built::{Built, Layer};
+use pushed::{Pushed, manifest_name};
 
 /// The user ID of a container that must not run as root, if its image's user is unknown.
 pub const ASSUMED_USER: u32 = 65_532;
@@ -85,6 +89,8 @@ pub struct Image {
     pub memory: i64,
     /// The CPU time that an unknown program takes to start, such as for a JVM.
     pub startup_cpu: Duration,
+    /// What a build has added, if the image comes from the user's machine.
+    pub built: Option<Arc<Built>>,
 }
 
 impl Image {
@@ -119,6 +125,7 @@ impl Image {
             installs: Vec::new(),
             memory: 12 << 20,
             startup_cpu: Duration::ZERO,
+            built: None,
         };
         image.set_size(50_000_000);
         image
@@ -196,6 +203,10 @@ pub struct ImageRegistry {
     other: Arc<Image>,
     /// A fixed duration and size for every pull, used when comparing with recorded runs.
     uniform: Option<(Duration, i64)>,
+    /// The user's own repositories.
+    pub pushed: Arc<Pushed>,
+    /// The built images that this node has, by [`manifest_name`]. Their tags may have moved since.
+    stored: BTreeMap<Str, Arc<Image>>,
 }
 
 impl Default for ImageRegistry {
@@ -204,6 +215,8 @@ impl Default for ImageRegistry {
             images: BTreeMap::new(),
             other: Arc::new(Image { memory: 8 << 20, ..Image::open() }),
             uniform: None,
+            pushed: Arc::default(),
+            stored: BTreeMap::new(),
         }
     }
 }
@@ -249,8 +262,30 @@ impl ImageRegistry {
     /// Looks up an image, falling back to the unknown image. Mirrors under another registry or
     /// organization match too.
     pub fn find(&self, reference: &Reference) -> &Arc<Image> {
+        if let Some(image) = self.stored(reference) {
+            return image;
+        }
+
         let known = self.added(reference).or_else(|| catalog().find(&reference.repository));
         Image::for_tag(known.unwrap_or(&self.other), &reference.tag)
+    }
+
+    /// Returns the built image that this node has under a name.
+    pub fn stored(&self, reference: &Reference) -> Option<&Arc<Image>> {
+        if self.stored.is_empty() {
+            return None;
+        }
+        self.stored.get(&manifest_name(reference))
+    }
+
+    /// Sets the built image that this node has under a name.
+    pub fn store(&mut self, reference: &Reference, image: Option<&Arc<Image>>) {
+        for name in [reference.full(), manifest_name(reference)] {
+            match image {
+                Some(image) => self.stored.insert(name, image.clone()),
+                None => self.stored.remove(&name),
+            };
+        }
     }
 
     /// Returns the fallback for unknown images.
@@ -292,7 +327,26 @@ impl ImageRegistry {
         reference: &Reference,
         secrets: Option<bool>,
     ) -> Option<(PullError, String)> {
+        let is_private = self.pushed.is_private(reference);
+        let is_pushed = self.pushed.get(reference).is_some();
+        let is_published =
+            |image: &Image| image.name == reference.short() || image.name.contains('/');
+
         let repository = match (self.added(reference), catalog().find(&reference.repository)) {
+            (added, _) if is_pushed => Repository::Own {
+                has_tag: true,
+                is_private: is_private || added.is_some_and(|image| image.is_private),
+            },
+            (None, known)
+                if self.pushed.owns(reference)
+                    && !known.is_some_and(|image| is_published(image)) =>
+            {
+                // Docker Hub answers for a repository that doesn't exist as for a private one.
+                if reference.registry == "docker.io" && !self.pushed.has_repository(reference) {
+                    return Some((PullError::Denied, images::pull::denial(reference)));
+                }
+                Repository::Own { has_tag: false, is_private }
+            }
             (Some(image), _) => {
                 Repository::Described { tags: &image.tags, is_private: image.is_private }
             }

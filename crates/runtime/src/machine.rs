@@ -418,10 +418,11 @@ impl Machine {
         let sandbox = self.pods.get_mut(uid)?;
         exchange(&mut self.disks, sandbox);
         let current = sandbox.slots.iter().filter_map(|slot| slot.current.as_deref());
-        let mut layer = { current }
-            .find(|container| std::ptr::eq(&*container.set, set))
-            .map(|container| container.files.clone())
-            .unwrap_or_default();
+        let mut layer =
+            { current }.find(|container| std::ptr::eq(&*container.set, set)).map_or_else(
+                || set.image_context.image.built_files(),
+                |container| container.files.clone(),
+            );
         let rootfs = RootFs::new(set, &sandbox.hostname, now, "");
         let mut files = Files {
             own: &mut layer,

@@ -82,6 +82,12 @@ impl Settings {
         if is_strict(&self.image_context) { usual } else { usual.min(SHELL_MEMORY) }
     }
 
+    /// Returns [`crate::Image::script_without_signals`], unless the container runs another command.
+    pub fn script_without_signals(&self) -> Option<&Str> {
+        let script = self.image_context.image.script_without_signals()?;
+        self.title.split_once("sh -c ")?.1.starts_with(script.as_str()).then_some(script)
+    }
+
     /// Returns whether the command line starts with a program that isn't known.
     pub fn names_unknown_program(&self) -> bool {
         let program = self.title.split(' ').next().unwrap_or_default();

@@ -228,7 +228,8 @@ impl Image {
         self.open = !contents.is_complete.unwrap_or(implies_complete || !self.open);
     }
 
-    fn has_placeholder(&self) -> bool {
+    /// Returns whether the real entrypoint is unknown.
+    pub fn has_placeholder(&self) -> bool {
         self.entrypoint == [PLACEHOLDER]
     }
 }

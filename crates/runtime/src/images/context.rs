@@ -101,6 +101,11 @@ impl<'a> ProcessEnv<'a> {
         self.cause.set(Some(Detail::File { path: shell::files::clean(path).into(), error }));
     }
 
+    /// Notes what makes the program fail.
+    pub(super) fn fail(&self, cause: Detail) {
+        self.cause.set(Some(cause));
+    }
+
     /// Like [`ProcessEnv::take_cause`], but keeps the cause.
     pub(super) fn cause(&self) -> Option<Detail> {
         let cause = self.cause.take();
@@ -215,7 +220,10 @@ impl ImageContext {
         let (image, short, tag) = match Reference::parse(&spec.image) {
             Ok(reference) => {
                 let image = image_registry.find(&reference).clone();
-                (image, Str::from(reference.short()), reference.tag)
+                match image.built.clone().filter(|built| !built.base_name.is_empty()) {
+                    Some(built) => (image, built.base_name.clone(), built.base_tag.clone()),
+                    None => (image, Str::from(reference.short()), reference.tag),
+                }
             }
             Err(_) => (image_registry.unknown(), spec.image.clone(), Str::new()),
         };
@@ -270,6 +278,10 @@ impl ImageContext {
                 _ => program.clone(),
             });
         }
+        if let Some(program) = self.built_program(command, args, process_env) {
+            return program;
+        }
+
         let words = image.command_line(command, args);
         let name = words.first().map_or("", |word| base_name(word));
         // No shell splits the command, so the spaces are part of the file name.
@@ -399,7 +411,11 @@ impl ImageContext {
             }
             return Some(self.allow_for_scripts(act, words, last, process_env));
         }
-        let image_file = if first.contains('/') { process_env.files.read(first) } else { None };
+        let image_file = match self.built_file(first, process_env.env) {
+            Some((path, _)) => process_env.files.read(&path),
+            None if first.contains('/') => process_env.files.read(first),
+            None => None,
+        };
         if let Some(text) = image_file.as_ref().filter(|text| text.starts_with("#!")) {
             let head = text.lines().next().unwrap_or_default();
             if !head.contains("env ") && head.contains("/bash") && !self.has_shell("bash") {
@@ -445,7 +461,7 @@ impl ImageContext {
     }
 
     /// Returns whether the image has the named shell.
-    fn has_shell(&self, name: &str) -> bool {
+    pub(super) fn has_shell(&self, name: &str) -> bool {
         self.is_open || self.image.shell && self.has_tool(name)
     }
 
@@ -495,7 +511,7 @@ impl ImageContext {
 }
 
 /// The ELF magic number, which marks a file as a binary.
-const BINARY: &str = "\u{7f}ELF";
+pub(super) const BINARY: &str = "\u{7f}ELF";
 
 /// Creates a task with the given run time, output and exit code.
 pub fn ends(millis: i64, prints: impl Into<Str>, code: i32) -> ProgramAction {

@@ -4,6 +4,7 @@
 //! others. Containers use both through [`ImageContext`].
 
 pub mod behavior;
+mod built_programs;
 pub mod catalog;
 pub mod client;
 mod configured_ports;

@@ -141,6 +141,7 @@ pub fn server(
         let option = words.iter().find_map(|word| word.strip_prefix("--port="));
         let named = option.or(process_env.env.get("PORT").map(Str::as_str));
         let port = named.and_then(|port| port.parse().ok());
+        let port = port.or_else(|| image_context.image.built.as_ref()?.tcp_ports().next());
         let port = port.or_else(|| language::port(source.as_ref()?));
         server.ports.extend(port.map(|port| (port, Protocol::Tcp)));
     }

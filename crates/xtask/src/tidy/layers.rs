@@ -45,6 +45,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("kubelet", 4),
     ("kube-proxy", 4),
     ("addons", 4),
+    ("docker", 4),
     ("terminal", 4),
     ("cluster", 5),
     ("diagnosis", 6),

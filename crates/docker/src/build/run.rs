@@ -1,0 +1,240 @@
+//! `RUN`: a command in an ordinary container, on a machine whose clock runs ahead of the cluster's.
+
+use std::sync::Arc;
+
+use base::{Duration, Instant, Str};
+use network::{Call, Outcome, Reply, SocketAddr, To, Trace};
+use runtime::{Image, LogOptions, Machine};
+use shell::Env;
+use shell::files::Tree;
+
+use super::source::{self, Source, empty_directory, relative, single_file};
+use super::{Builder, IMAGE_BYTES_MAX, State, copy, metadata, users};
+use crate::dockerfile::Instruction;
+use crate::dockerfile::words::Scope;
+use crate::launch::{Launch, take_assumptions, with_files};
+use crate::store::{built, built_mut};
+use crate::{Result, containers};
+
+const DURATION_MAX: Duration = Duration::mins(10);
+/// How often the commands of one build may be resumed.
+const WAKEUPS_MAX: usize = 1_000;
+/// The number of output lines that are shown.
+const LINES_MAX: usize = 200;
+/// Where a here-document with a `#!` line is mounted.
+const SCRIPT_PATH: &str = "/dev/pipes/script";
+/// Administration tools that base images have, and that the simulator's descriptions leave out.
+const SYSTEM_TOOLS: &str = "apt-key apt-mark apt-cache dpkg dpkg-reconfigure debconf-set-selections locale-gen localedef \
+    update-alternatives yum dnf microdnf rpm zypper passwd deluser delgroup userdel groupdel chgrp ldd gpg perl";
+
+/// A command with its inputs.
+pub struct Run {
+    command: Vec<Str>,
+    variables: Env,
+    /// The contents of each mount point.
+    mounts: Vec<(String, Tree)>,
+    /// The variables and the hashes of the mounts, without secrets, which don't affect the cache.
+    inputs: String,
+}
+
+impl Run {
+    /// Returns all that the result depends on, apart from the instruction's text.
+    pub fn fingerprint(&self) -> String {
+        self.inputs.clone()
+    }
+}
+
+impl Builder<'_, '_> {
+    pub(super) fn prepare_run(
+        &mut self,
+        instruction: &Instruction,
+        scope: Scope,
+        state: &State,
+    ) -> Result<Run> {
+        let mut mounts = Vec::new();
+        let mut script = instruction.arguments.clone();
+        match &instruction.heredocs[..] {
+            [heredoc] if crate::dockerfile::words::split(&script, '\\').len() == 1 => {
+                script.clone_from(&heredoc.body)
+            }
+            heredocs => {
+                script.extend(heredocs.iter().map(|it| format!("\n{}{}", it.body, it.name)))
+            }
+        }
+        let inputs = format!("{script} {:?}", state.arguments);
+        if script.starts_with("#!") {
+            mounts.push((SCRIPT_PATH.into(), single_file(&script, 0o755)));
+            script = SCRIPT_PATH.into();
+        }
+
+        let command =
+            instruction.exec_form().unwrap_or_else(|| metadata::in_shell(&state.image, &script));
+        let mut run = Run { command, variables: scope.variables.clone(), mounts, inputs };
+        for mount in instruction.flags("mount") {
+            self.add_mount(&scope.expand(mount)?, state, &mut run)?;
+        }
+        Ok(run)
+    }
+
+    fn add_mount(&mut self, mount: &str, state: &State, run: &mut Run) -> Result<()> {
+        let option = |names: &[&str]| crate::cli::flags::field(mount, names);
+        let mut target = option(&["target", "dst", "destination"]).map(String::from);
+
+        let contents = match option(&["type"]).unwrap_or("bind") {
+            "cache" | "tmpfs" => empty_directory(0o777),
+            "ssh" => return Ok(()),
+            "bind" => {
+                let path = relative(option(&["source", "src"]).unwrap_or_default());
+                let tree = self.read_bound(&path, option(&["from"]), state)?;
+                run.inputs += &format!(" {}", source::fingerprint(&tree));
+                tree
+            }
+            "secret" => {
+                let id = option(&["id"])
+                    .or(option(&["target"]).map(runtime::images::base_name))
+                    .unwrap_or_default();
+                let Some(secret) = self.options.secrets.get(id) else {
+                    let is_required = option(&["required"]) == Some("true");
+                    return if is_required {
+                        Err(format!("secret {id}: not found"))
+                    } else {
+                        Ok(())
+                    };
+                };
+                run.variables
+                    .extend(option(&["env"]).map(|name| (Str::from(name), secret.clone())));
+                target.get_or_insert(format!("/run/secrets/{id}"));
+                single_file(secret, 0o444)
+            }
+            other => return Err(format!("unsupported mount type \"{other}\"")),
+        };
+
+        run.mounts.push((target.ok_or(format!("--mount={mount} needs a target"))?, contents));
+        Ok(())
+    }
+
+    fn read_bound(&mut self, path: &str, from: Option<&str>, state: &State) -> Result<Tree> {
+        let tree = match from {
+            None => self.context.read(path)?,
+            Some(name) => {
+                let mut image = Image::clone(&self.resolve(name, state.index)?.image);
+                let tree = with_files(&mut image, |files| Source::whole(files).read(path))?;
+                let is_assumed = tree.is_empty() && (image.open || image.has_assumed_files());
+                if is_assumed { empty_directory(0o755) } else { tree }
+            }
+        };
+        if tree.is_empty() { Err(copy::not_found(path)) } else { Ok(tree) }
+    }
+
+    /// Runs the command and keeps its files. Returns its output.
+    pub(super) fn run(&mut self, run: &Run, image: &mut Image) -> Result<String> {
+        let id = base::lit!("build");
+        let mut machine = containers::machine(Arc::default(), self.store.executed);
+        machine.free = IMAGE_BYTES_MAX * 2;
+        let process = format!("process {:?}", run.command.join(" "));
+        let failed = |why: String| format!("{process} did not complete successfully: {why}");
+
+        launch(run, image).start(&mut machine, &id, self.now).map_err(failed)?;
+        let end = self.wait(&mut machine);
+        self.report.duration = self.report.duration + (end - self.now);
+
+        let assumptions = take_assumptions(&mut machine);
+        self.report.notes.extend(assumptions.iter().map(|note| {
+            let note = note.replace(" in container build", "").replace(" of container build", "");
+            note.replace(" and changes nothing", "")
+                .replace("Container build", "RUN")
+                .replace("Pods can't", "Builds can't")
+        }));
+
+        let container = machine.container(&id, 0).expect("the container has started");
+        let mut output =
+            container.log.text(&LogOptions { tail: Some(LINES_MAX), ..LogOptions::default() });
+        if !output.is_empty() && !output.ends_with('\n') {
+            output.push('\n');
+        }
+        let why = match container.exit.as_ref().map(|exit| exit.code) {
+            Some(0) => {
+                built_mut(image).files = container.files.clone();
+                built_mut(image).has_assumed_files |= container.has_skipped_program || container.has_read_invented_file;
+                return Ok(output);
+            }
+            Some(code) => format!("exit code: {code}"),
+            None => "it was still running at Orrery's time limit. RUN must end: start a server with CMD instead".into(),
+        };
+        self.report.failed_output = output;
+        Err(failed(why))
+    }
+
+    /// Runs a machine until its container exits or reaches a limit. Returns the time then.
+    fn wait(&mut self, machine: &mut Machine) -> Instant {
+        let mut now = self.now;
+        while machine.ended.is_empty() && self.report.wakeups < WAKEUPS_MAX {
+            self.report.wakeups += 1;
+            if let Some((id, call)) = machine.outgoing.pop() {
+                machine.called(id, &self.send(&call), now);
+            } else if !machine.tool_calls.is_empty() {
+                containers::refuse_tool_calls(machine, now);
+            } else if let Some(next) =
+                machine.next_wake().filter(|at| *at <= self.now + DURATION_MAX)
+            {
+                now = next.max(now);
+                machine.advance(now);
+            } else {
+                break;
+            }
+        }
+        now
+    }
+
+    /// Answers a call from the simulated internet. A build doesn't reach the cluster.
+    fn send(&self, call: &Call) -> Trace {
+        let ip = match &call.to {
+            To::Name(name) => self.internet.resolve(name),
+            To::Ip(ip) => Some(*ip),
+            To::Resolver => None,
+        };
+        let address = SocketAddr::new(ip.unwrap_or(containers::GATEWAY), call.port);
+        let outcome = match self.internet.serve(address, call.protocol, &call.payload) {
+            Reply::Respond { response, .. } => Outcome::Answered(response),
+            _ => Outcome::Refused(address),
+        };
+        let place =
+            network::Place { node: Str::new(), pod: None, at: address, protocol: call.protocol };
+        Trace {
+            hops: Vec::new(),
+            outcome,
+            latency: Duration::ZERO,
+            place: Some(place),
+            reused: false,
+        }
+    }
+}
+
+fn launch(run: &Run, image: &Image) -> Launch {
+    // A description is about the image's main program, and would make every guess a failure.
+    let mut image = Image { description: None, program: None, ..image.clone() };
+    users::add_commands(&mut image);
+    if !matches!(built(&image).base_name.as_str(), "busybox" | "") {
+        image.commands.extend(SYSTEM_TOOLS.split(' ').map(Str::from));
+    }
+
+    let mut launch = Launch::new(&Arc::new(image), "the image", "build");
+    launch.hostname = "buildkitsandbox".into();
+    launch.settings.image_context.runs_to_completion = true;
+    launch.settings.memory = 512 << 20;
+    launch.command.clone_from(&run.command);
+    if let [.., option, script] = &mut launch.command[..]
+        && option == "-c"
+    {
+        // The runtime would take a script's last command for the container's main program.
+        *script = format!("{script}\nexit").into();
+    }
+
+    for (name, value) in &run.variables {
+        launch.set_variable(name, value);
+    }
+    for (path, contents) in &run.mounts {
+        launch.mount(path, contents, "", false);
+    }
+    launch
+}

@@ -1,0 +1,170 @@
+//! `docker build`.
+
+use base::Str;
+use runtime::Reference;
+use shell::files::Tree;
+use shell::{Env, Files};
+
+use super::flags::field;
+use super::{Args, Command, format, registry};
+use crate::build::source::{Ignore, Source};
+use crate::build::{Builder, Options, Report};
+use crate::store::{self, built};
+use crate::{Result, dockerfile};
+
+pub const FLAGS: &str = "t,tag= f,file= build-arg= target= label= secret= no-cache q,quiet progress= push load pull rm \
+    force-rm layers ~platform= ~network= ~cache-from= ~cache-to= ~provenance= ~sbom= ~builder= ~ssh= ~format=";
+
+pub fn build(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
+    solve(command, args).map_err(|why| format!("ERROR: failed to build: {why}"))
+}
+
+fn solve(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
+    let tags: Vec<Reference> =
+        args.all("tag").into_iter().map(store::reference).collect::<Result<_>>()?;
+    let context = args.operands[0].as_str();
+    let path = dockerfile_path(command, args);
+    if path == "-" && command.awaits_stdin() {
+        return Ok(());
+    }
+    if path != "-" && command.call.may_assume_build && !exists(command, &path) {
+        return assume(command, &tags, &path);
+    }
+    if context.contains("://") {
+        return Err("a URL as the build context is not simulated; use `git clone` first".into());
+    }
+    if context != "-" && !command.call.files.is_dir(&command.path(context)) {
+        return Err(format!("unable to prepare context: path \"{context}\" not found"));
+    }
+
+    let text = match path.as_str() {
+        "-" => Str::from(command.call.ask.stdin.unwrap_or_default()),
+        path => command.read(path).map_err(|why| format!("failed to read dockerfile: {why}"))?,
+    };
+    let dockerfile = dockerfile::parse(&text)?;
+    let ignore = ignore_rules(command, context, &path)?;
+    let options = options(command, args)?;
+
+    let mut nothing = Tree::new();
+    let no_files = Files::of(&mut nothing, command.call.now);
+    let source = match context {
+        "-" => Source::whole(&no_files),
+        _ => Source { root: command.path(context), files: command.call.files, ignore },
+    };
+    let mut builder = Builder {
+        store: command.store,
+        dockerfile: &dockerfile,
+        context: source,
+        internet: command.call.internet,
+        options,
+        now: command.call.now,
+        report: Report::default(),
+        globals: Env::new(),
+        stages: Vec::new(),
+    };
+    let result = builder.build();
+    let mut report = builder.report;
+
+    if let Ok(image) = &result {
+        command.store.tag(image, &tags)?;
+        report.progress +=
+            &format!(" => exporting to image\n => => writing image sha256:{}\n", built(image).id);
+        report.progress.extend(tags.iter().map(|tag| format!(" => => naming to {}\n", tag.full())));
+        if args.is("quiet") {
+            report.progress.clear();
+            command.print(&format!("sha256:{}", built(image).id));
+        }
+    }
+    print_report(command, &report, &path);
+
+    let image = result.map_err(|why| format!("failed to solve: {why}"))?;
+    for tag in tags.iter().filter(|_| args.is("push")) {
+        let progress = registry::upload(command, &image, tag)?;
+        command.err += &progress;
+    }
+    Ok(())
+}
+
+fn exists(command: &Command<'_, '_>, path: &str) -> bool {
+    command.call.files.node(&command.path(path)).is_some()
+}
+
+fn dockerfile_path(command: &Command<'_, '_>, args: &Args) -> String {
+    let context = args.operands[0].trim_end_matches('/');
+    let in_context = |name: &str| format!("{context}/{name}").trim_start_matches("./").to_owned();
+    let is_docker = command.call.ask.words[0] == "docker";
+
+    let candidates = match args.text("file") {
+        _ if context == "-" => vec!["-".into()],
+        Some(file) if is_docker => vec![file.into()],
+        Some(file) => vec![file.into(), in_context(file)],
+        None if is_docker => vec![in_context("Dockerfile"), in_context("dockerfile")],
+        None => vec![in_context("Dockerfile"), in_context("Containerfile")],
+    };
+    candidates.iter().find(|path| exists(command, path)).unwrap_or(&candidates[0]).clone()
+}
+
+/// Takes the command's word for images whose sources are only on the user's real machine.
+fn assume(command: &mut Command<'_, '_>, tags: &[Reference], path: &str) -> Result<()> {
+    command.note(&format!("{path} doesn't exist here, so Orrery builds nothing and assumes that the image exists and works."));
+    for tag in tags {
+        command.store.tags.remove(&tag.full());
+        command.store.tagged.push(tag.full());
+        command.print(&format!("Successfully tagged {}", store::familiar(&tag.full())));
+    }
+    Ok(())
+}
+
+fn ignore_rules(command: &Command<'_, '_>, context: &str, dockerfile: &str) -> Result<Ignore> {
+    let candidates = [
+        format!("{dockerfile}.dockerignore"),
+        format!("{context}/.dockerignore"),
+        format!("{context}/.containerignore"),
+    ];
+    match candidates.iter().find(|path| exists(command, path)) {
+        Some(path) => Ignore::parse(&dockerfile::decode(&command.read(path)?)?),
+        None => Ok(Ignore::default()),
+    }
+}
+
+fn options(command: &Command<'_, '_>, args: &Args) -> Result<Options> {
+    let mut secrets = Env::new();
+    for secret in args.all("secret") {
+        let id = field(secret, &["id"]).ok_or("--secret needs an id")?;
+        let value = match field(secret, &["src", "source"]) {
+            Some(path) => command.read(path)?,
+            None => command.variable(field(secret, &["env"]).unwrap_or(id)).unwrap_or_default(),
+        };
+        secrets.insert(id.into(), value);
+    }
+
+    let label = |text: &str| if text.contains('=') { text.into() } else { format!("{text}=") };
+    Ok(Options {
+        arguments: command.assignments(&args.all("build-arg")),
+        secrets,
+        target: args.text("target").map(String::from),
+        labels: args.all("label").into_iter().map(label).collect(),
+        uses_cache: !args.is("no-cache"),
+        is_verbose: args.text("progress") == Some("plain") || command.call.ask.words[0] == "podman",
+        logins: registry::logins(command),
+    })
+}
+
+fn print_report(command: &mut Command<'_, '_>, report: &Report, path: &str) {
+    command.duration = report.duration;
+    if !report.progress.is_empty() {
+        command.err +=
+            &format!("[+] Building {:.1}s\n{}", report.duration.as_secs_f64(), report.progress);
+    }
+    command.err += &report.failed_output;
+    command.err.extend(report.warnings.iter().map(|warning| format!("WARN: {warning}\n")));
+    report.notes.iter().for_each(|note| command.note(note));
+
+    if let Some((line, text)) = &report.failed {
+        let rule = "-".repeat(20);
+        command.err += &format!(
+            "{path}:{line}\n{rule}\n{line:4} | >>> {}\n{rule}\n",
+            format::truncate(text, 200)
+        );
+    }
+}
