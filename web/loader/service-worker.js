@@ -5,9 +5,28 @@
 // says of caching.
 const BUILD = "BUILD_ID";
 const FILES = ["FILES"];
+// The files for Node.js programs are large, so they're stored only for visitors who run one.
+const NODEJS_FILES = ["NODEJS_FILES"];
 const PREFIX = `orrery ${registration.scope} `;
 const CACHE = PREFIX + BUILD;
 const NETWORK_WAIT_MS = 3000;
+
+const isNodejsIndex = (url) => url.includes("/nodejs.index.");
+
+async function storeNodejsFiles() {
+  const cache = await caches.open(CACHE);
+  if (await cache.match(NODEJS_FILES[0])) return;
+  await cache.addAll(NODEJS_FILES.map((name) => new Request(name, { cache: "force-cache" })));
+}
+
+// A program may have run with the previous build, or before this worker took control of the page.
+async function hasUsedNodejs() {
+  for (const name of await caches.keys()) {
+    const requests = name.startsWith(PREFIX) ? await (await caches.open(name)).keys() : [];
+    if (requests.some(({ url }) => isNodejsIndex(url))) return true;
+  }
+  return (await fetch(NODEJS_FILES.find(isNodejsIndex), { cache: "only-if-cached", mode: "same-origin" })).ok;
+}
 
 addEventListener("install", (event) => {
   const files = FILES.map((name) => new Request(name, { cache: "force-cache" }));
@@ -15,6 +34,7 @@ addEventListener("install", (event) => {
     // The newest is the last one.
     await caches.delete(CACHE);
     await (await caches.open(CACHE)).addAll(["./", ...files]);
+    await hasUsedNodejs().then((hasUsed) => hasUsed && storeNodejsFiles()).catch(() => {});
   };
   event.waitUntil(keep());
 });
@@ -45,6 +65,7 @@ async function orStored(fetching, stored) {
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
+  if (isNodejsIndex(request.url)) event.waitUntil(storeNodejsFiles().catch(() => {}));
   if (request.mode === "navigate") {
     const page = async () => (await caches.open(CACHE)).match("./");
     event.respondWith(orStored(fetch(request), page));

@@ -17,6 +17,7 @@ pub fn read_data_with(reader: Function) -> Result<(), String> {
     READER.set(Some(reader));
     assets::fetch_with(read);
     lessons::fetch_with(read);
+    guest_web::install(&guest_web::WebEngine { read });
 
     assets::provide(&read("startup.txt").ok_or("the package's data folder is missing")?)
 }

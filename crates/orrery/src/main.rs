@@ -75,6 +75,8 @@ fn main() -> ExitCode {
 }
 
 fn run_command() -> ExitCode {
+    guest_native::install();
+
     let result = match Cli::parse().command {
         Command::Serve(args) => serve::main(*args),
         Command::Run(args) => run::main(args),

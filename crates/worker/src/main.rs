@@ -49,6 +49,7 @@ fn main() {
     }
     lessons::fetch_with(|name| fetch_asset(name, false));
     assets::fetch_with(|name| fetch_asset(name, true));
+    guest_web::install(&guest_web::WebEngine { read: |name| fetch_asset(name, true) });
     let Ok(channel) = MessageChannel::new() else { return };
     let (wake, echo) = (channel.port1(), channel.port2());
     let onwake = Closure::new(|event: MessageEvent| {

@@ -7,6 +7,7 @@ mod binaries;
 mod editor;
 mod figures;
 mod head;
+pub mod nodejs;
 mod order;
 pub mod single_file;
 mod site;
@@ -104,7 +105,8 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let font = |name: &str| std::fs::read(root.join(FONT_PACKAGE).join(name)).context(FONT_PACKAGE);
     files.insert("inter.woff2".to_owned(), font("files/inter-latin-wght-normal.woff2")?);
     files.extend(translations()?);
-    let late = late_data();
+    let nodejs_files = nodejs::files()?;
+    let late = late_data(&nodejs_files);
     let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
     let build_id = site::finish(&mut files, page, &startup_data(), &late, pack)?;
     files.extend(figures::for_articles(mode)?);
@@ -122,8 +124,10 @@ fn startup_data() -> String {
 }
 
 /// Returns the name and text of each file that the worker loads on first use.
-fn late_data() -> Vec<(&'static str, &'static str)> {
-    lessons::all().iter().copied().chain(assets::later()).collect()
+fn late_data(nodejs_files: &[(String, String)]) -> Vec<site::Late<'_>> {
+    let mut files: Vec<_> = lessons::all().iter().copied().chain(assets::later()).collect();
+    files.extend(nodejs_files.iter().map(|(name, text)| (name.as_str(), text.as_str())));
+    files
 }
 
 /// Returns one concatenated catalog per language, except English, which is compiled in.

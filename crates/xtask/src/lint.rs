@@ -2,11 +2,12 @@
 
 use anyhow::{Result, ensure};
 
-use crate::{process, tidy, tools};
+use crate::{build, process, tidy, tools};
 
 /// Runs ESLint on every checked file, and the TypeScript compiler on those that aren't tests.
 pub fn check() -> Result<()> {
     tools::node_packages()?;
+    build::nodejs::install_packages()?;
     process::run(process::command("eslint").arg("--max-warnings=0"))?;
 
     let root = process::root();

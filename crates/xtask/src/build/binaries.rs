@@ -63,7 +63,7 @@ pub fn for_node(mode: Mode, name: &str) -> Result<Files> {
     let mut files = bind(mode, &[name], &tool)?;
 
     files.insert("data/startup.txt".to_owned(), super::startup_data().into_bytes());
-    for (name, text) in super::late_data() {
+    for (name, text) in super::late_data(&super::nodejs::files()?) {
         files.insert(format!("data/{name}"), text.into());
     }
     Ok(files)

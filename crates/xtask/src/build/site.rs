@@ -3,7 +3,8 @@
 //! - Every script is a file, so the Content-Security-Policy needs no exception for inline scripts.
 //! - Every name except `index.html` and `sw.js` has a content hash, so a page never loads a stale
 //!   worker.
-//! - A service worker caches every file except archived lessons, so a reload works offline.
+//! - A service worker caches every file except archived lessons, so a reload works offline. It
+//!   adds the files for Node.js programs once one of them is used.
 //! - Every URL is relative, so the site works under any path.
 
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use super::{CONTENT_SECURITY_POLICY, Files, content_hash, head, replace_once};
+use super::{CONTENT_SECURITY_POLICY, Files, content_hash, head, nodejs, replace_once};
 
 const START: &str = include_str!("../../../../web/loader/start.js");
 const WORKER: &str = include_str!("../../../../web/loader/worker.js");
@@ -102,10 +103,14 @@ pub fn finish(
     )?;
     check_self_contained(files, &page)?;
     // Only old links need an archived lesson (`NAME@1.yaml`), so the service worker doesn't download those.
-    let precached: Vec<_> = files.keys().filter(|name| !name.contains('@')).collect();
+    let (on_first_use, mut precached): (Vec<_>, Vec<_>) =
+        files.keys().partition(|name| name.contains(&format!("/{}", nodejs::PREFIX)));
+    precached.retain(|name| !name.contains('@'));
+    let on_first_use = serde_json::to_string(&on_first_use)?;
     let names = serde_json::to_string(&precached)?;
     let service_worker = replace_once(SERVICE_WORKER, "\"BUILD_ID\"", &format!("\"{build_id}\""))?;
     let service_worker = replace_once(&service_worker, "[\"FILES\"]", &names)?;
+    let service_worker = replace_once(&service_worker, "[\"NODEJS_FILES\"]", &on_first_use)?;
     files.insert("sw.js".to_owned(), service_worker.into_bytes());
     files.insert("index.html".to_owned(), page.into_bytes());
     Ok(build_id)

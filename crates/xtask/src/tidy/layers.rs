@@ -55,6 +55,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("drill", 7),
     ("course", 7),
     ("wasm-split", 9),
+    ("guest-web", 9),
     ("session", 9),
     ("worker", 10),
     ("headless", 10),
