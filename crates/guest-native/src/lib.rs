@@ -109,7 +109,8 @@ impl Instance for WasmiInstance {
             let answer = imports.as_mut().map_or(0, |handler| handler(self, import, args));
 
             let answer_count = suspended.host_func().ty(&self.store).results().len();
-            progress = suspended.resume(&mut self.store, &[Val::I32(answer)][..answer_count], results);
+            progress =
+                suspended.resume(&mut self.store, &[Val::I32(answer)][..answer_count], results);
         }
 
         Ok(results.first().and_then(Val::i32).unwrap_or(0))

@@ -16,7 +16,8 @@ use wasm_bindgen::{JsCast, JsValue};
 extern "C" {
     type Function;
     #[wasm_bindgen(method, catch, js_name = call)]
-    fn call_export(this: &Function, _: i32, a: i32, b: i32, c: i32, d: i32) -> Result<i32, JsValue>;
+    fn call_export(this: &Function, _: i32, a: i32, b: i32, c: i32, d: i32)
+    -> Result<i32, JsValue>;
     #[wasm_bindgen(method, js_name = call)]
     fn call_handler(this: &Function) -> i32;
 
@@ -104,7 +105,10 @@ impl WebInstance {
         Ok(WebInstance {
             memory: export("memory")?.unchecked_into(),
             view: RefCell::new(Uint8Array::new_with_length(0)),
-            functions: Export::ALL.iter().map(|(_, name)| export(name)).collect::<Result<_, _>>()?,
+            functions: Export::ALL
+                .iter()
+                .map(|(_, name)| export(name))
+                .collect::<Result<_, _>>()?,
             globals: Global::ALL.iter().map(|(_, name)| export(name)).collect::<Result<_, _>>()?,
         })
     }

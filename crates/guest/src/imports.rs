@@ -74,11 +74,12 @@ impl QuickJs<'_, '_> {
         let constructor = if handled == 0 { Export::NewFalse } else { Export::NewTrue };
         let is_handled = self.call(constructor, &[])?;
 
-        let result = match self.invoke(self.context.handles.rejection, &[promise, reason, is_handled]) {
-            // The call fails if the stack is full, and QuickJS doesn't expect an exception here.
-            Err(Error::Exception) => self.call(Export::TakeException, &[])?,
-            result => result?,
-        };
+        let result =
+            match self.invoke(self.context.handles.rejection, &[promise, reason, is_handled]) {
+                // The call fails if the stack is full, and QuickJS doesn't expect an exception here.
+                Err(Error::Exception) => self.call(Export::TakeException, &[])?,
+                result => result?,
+            };
         self.free(result)?;
         Ok(0)
     }

@@ -129,7 +129,8 @@ impl Process {
             js.context.stopped.take().unwrap_or(Turn { fuel, stop: None })
         });
 
-        let turn = result.unwrap_or_else(|error| Turn { fuel: 0, stop: Some(Stop::Fault(error.0)) });
+        let turn =
+            result.unwrap_or_else(|error| Turn { fuel: 0, stop: Some(Stop::Fault(error.0)) });
         if turn.stop.is_some() {
             self.memory = None;
             self.memory_bytes = 0;

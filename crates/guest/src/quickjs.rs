@@ -169,7 +169,8 @@ impl QuickJs<'_, '_> {
     pub fn evaluate(&mut self, source: &[u8], name: &str, is_module: bool) -> Result<Value, Error> {
         let code = self.allocate(source)?;
         let name = self.allocate(name.as_bytes())?;
-        let result = self.enter(Export::Eval, &[code, source.len() as i32, name, is_module.into()])?;
+        let result =
+            self.enter(Export::Eval, &[code, source.len() as i32, name, is_module.into()])?;
 
         self.call(Export::Free, &[code])?;
         self.call(Export::Free, &[name])?;
