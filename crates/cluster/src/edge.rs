@@ -336,7 +336,10 @@ impl Cluster {
                     self.reconnect(pid);
                 }
             }
-            Fault::Unplug(ComponentKind::ApiServer, _) => self.server_running = false,
+            Fault::Unplug(ComponentKind::ApiServer, _) => {
+                self.server_running = false;
+                self.reset_api_connections();
+            }
             Fault::Plug(ComponentKind::ApiServer, _) => self.server_running = true,
             Fault::Unplug(ComponentKind::KubeProxy, node) if !node.is_empty() => {
                 self.with_proxy(|proxy| proxy.stop(node, now));

@@ -5,11 +5,12 @@ use apiserver::{Needs, Probed};
 use base::{Duration, Instant};
 use client::{CloudReply, CloudRequest};
 use client::{Input, Outbox};
-use network::{Journey, Trace};
+use network::{Call, Journey, Segment, Trace};
 
 use crate::command::TIMELINE;
 use crate::process::{Body, Pid};
 use crate::quorum::Waits;
+use crate::traffic::{Client, ExchangeEvent, ExchangeId, Socket};
 use crate::{Cluster, ComponentKind, boot};
 
 /// A scheduled simulation event.
@@ -24,9 +25,15 @@ pub(crate) enum Event {
     /// A component's timer fires.
     Wake { pid: Pid, epoch: u32 },
     /// A network call starts, or reaches its next server.
-    Call { from: Pid, epoch: u32, id: u64, journey: Box<Journey> },
+    Call { client: Client, journey: Box<Journey> },
     /// The result of a network call reaches the caller.
-    Called { to: Pid, epoch: u32, id: u64, result: Box<Trace> },
+    Called { client: Client, trace: Box<Trace> },
+    /// A request that waits for a pending reply, or receives chunks, makes progress.
+    Exchange(ExchangeId, Box<ExchangeEvent>),
+    /// A segment reaches a container.
+    Segment(Socket, Box<Segment>),
+    /// A container's watch may be due for a bookmark or its timeout.
+    PodWatch(ExchangeId),
     /// A request reaches the cloud provider.
     Cloud { from: Pid, epoch: u32, id: u64, request: Box<CloudRequest> },
     /// A cloud provider response reaches the component that made the request.
@@ -100,15 +107,17 @@ impl Cluster {
             Event::Reply { to, epoch, id, reply } => self.input(to, epoch, Input::Reply(id, reply)),
             Event::Deliver { to, epoch } => self.deliver(to, epoch),
             Event::Wake { pid, epoch } => {
-                if self.processes[pid].epoch == epoch {
+                // Guest code keeps its timer across a restart of the kubelet.
+                if self.processes[pid].epoch == epoch || self.hosts_code(pid) {
                     self.processes[pid].wake = None;
                 }
                 self.input(pid, epoch, Input::Wake);
             }
-            Event::Call { from, epoch, id, journey } => self.advance_call(from, epoch, id, journey),
-            Event::Called { to, epoch, id, result } => {
-                self.input(to, epoch, Input::Called(id, result));
-            }
+            Event::Call { client, journey } => self.advance_call(client, journey),
+            Event::Called { client, trace } => self.called(client, trace),
+            Event::Exchange(id, event) => self.advance_exchange(id, *event),
+            Event::Segment(socket, segment) => self.deliver_segment(socket, &segment),
+            Event::PodWatch(exchange) => self.tick_pod_watch(exchange),
             Event::Cloud { from, epoch, id, request } => {
                 self.ask_cloud(from, epoch, id, *request);
             }
@@ -207,7 +216,7 @@ impl Cluster {
         let now = self.now;
         let process = &mut self.processes[pid];
         if process.epoch != epoch || !process.running {
-            return;
+            return self.input_without_kubelet(pid, &input);
         }
 
         if let Body::Kubelet(kubelet) = &mut process.body {
@@ -232,10 +241,7 @@ impl Cluster {
             }
         }
 
-        for (id, call) in out.calls {
-            let journey = Box::new(Journey::new(call, now));
-            self.queue.schedule(now, Event::Call { from: pid, epoch, id, journey });
-        }
+        self.schedule_calls(pid, out.calls);
 
         for (id, request) in out.cloud {
             let delay = self.cloud.as_mut().map_or(Duration::ZERO, |cloud| cloud.call_delay());
@@ -254,6 +260,17 @@ impl Cluster {
             return self.exit(pid);
         }
         self.set_wake(pid);
+    }
+
+    /// Starts a process's network calls, and sends the segments of its containers.
+    pub(crate) fn schedule_calls(&mut self, pid: Pid, calls: Vec<(u64, Call)>) {
+        let epoch = self.processes[pid].epoch;
+        for (id, call) in calls {
+            let client = Client::Process { pid, epoch, id };
+            let journey = Box::new(Journey::new(call, self.now));
+            self.queue.schedule(self.now, Event::Call { client, journey });
+        }
+        self.collect_segments(pid);
     }
 
     fn set_wake(&mut self, pid: Pid) {
@@ -284,6 +301,7 @@ impl Cluster {
             match self.routes.get(&watch).copied() {
                 Some(Route::Process(pid, watch_index)) => self.post(pid, watch_index, event),
                 Some(Route::Outside) => self.outside.entry(watch).or_default().push(event),
+                Some(Route::Pod(exchange)) => self.send_watch_event(exchange, &event),
                 None => {}
             }
         }
@@ -492,6 +510,9 @@ impl Cluster {
             self.server.unwatch(watch);
         }
 
+        if self.hosts_code(pid) {
+            self.wake_at(pid, Some(self.now));
+        }
         self.report_health(component);
     }
 
@@ -522,4 +543,6 @@ pub(crate) enum Route {
     Process(Pid, usize),
     /// An external client, which polls for the events.
     Outside,
+    /// Guest code, which gets the events as the chunks of a response.
+    Pod(ExchangeId),
 }

@@ -8,6 +8,7 @@ mod boot;
 mod cloud;
 pub mod command;
 pub mod config;
+mod containers;
 mod control_plane;
 mod disks;
 pub mod download;
@@ -53,7 +54,7 @@ pub use streams::{StreamId, refused_late};
 pub use terminal::{
     Asked, Checkout, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, FileUse, TerminalOutput,
 };
-pub use traffic::{Tally, trace_text};
+pub use traffic::{RequestId, Tally, trace_text};
 
 use engine::{Event, Route};
 
@@ -107,6 +108,10 @@ pub struct Cluster {
     streams: BTreeMap<WatchId, apiserver::http::Stream>,
     /// The open streams to containers.
     opened: streams::Opened,
+    /// The requests that wait for a pending reply or receive chunks.
+    exchanges: traffic::Exchanges,
+    polled: traffic::PolledRequests,
+    pod_watches: traffic::PodWatches,
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
     fabric: Fabric,

@@ -2,32 +2,37 @@
 //! server.
 
 mod batch;
+mod clients;
 mod dry_run;
+mod exchanges;
 mod hosts;
 mod ingress_hosts;
 mod ingress_pods;
+mod pod_api;
 mod resolver;
 mod system_pods;
 mod trace;
 
 use api::Kind as _;
 use api::core::v1::Pod;
-use base::{BTreeMap, Duration, Rng, Str};
+use base::{BTreeMap, Rng, Str};
 use kube_proxy::Proxy;
 use kubelet::{LifecycleEvent, PodEvent};
-use network::journey::Step;
 use network::tables::Ruleset;
 use network::{
-    Call, Fabric, HttpRequest, HttpResponse, IpAddr, Journey, NodeState, NodeTables, Origin,
-    Payload, Place, Tables, Trace, WithHostPorts, World,
+    Call, Fabric, HttpRequest, IpAddr, NodeState, NodeTables, Origin, Payload, Place, Tables,
+    Trace, WithHostPorts, World,
 };
 
-use crate::engine::Event;
+use crate::Cluster;
 use crate::faults::ComponentKind;
 use crate::process::{Body, Pid, Process};
-use crate::{Cluster, HttpAnswer};
 
 pub use batch::Tally;
+pub use clients::RequestId;
+pub(crate) use clients::{Client, PolledRequests};
+pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Exchanges, Socket};
+pub(crate) use pod_api::PodWatches;
 pub(crate) use resolver::HOSTS_FILE;
 pub(crate) use system_pods::SystemPod;
 pub use trace::text as trace_text;
@@ -39,37 +44,10 @@ const FAILED_MAX: usize = 2_048;
 /// The maximum number of Pod lifecycle events buffered. Probe results are kept only while the
 /// buffer is less than half full.
 const MOMENTS_MAX: usize = 1_024;
-/// The API server's processing time per request.
-const API_WORK: Duration = Duration::millis(2);
-/// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
-/// script that retries in a loop would stop the clock.
-const INSTANT_CALL: Duration = Duration::millis(10);
 /// The default IP address of external clients.
 pub(crate) const EXTERNAL_CLIENT_IP: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
 
 impl Cluster {
-    /// Sends a request and runs it to completion, without advancing the cluster's clock.
-    pub fn request(&mut self, call: &Call) -> Trace {
-        let mut journey = Journey::new(call.clone(), self.now);
-        loop {
-            if let Step::Ends(trace) = self.step_journey(&mut journey) {
-                return *trace;
-            }
-        }
-    }
-
-    /// Advances a request by one step, handling any call to the API server inline.
-    fn step_journey(&mut self, journey: &mut Journey) -> Step {
-        loop {
-            let step = self.with_world(|world| journey.go(world));
-            let Step::Asks(request) = step else { return step };
-            match self.server_running {
-                true => journey.answered(API_WORK, self.ask_api(&request)),
-                false => journey.unanswered(),
-            }
-        }
-    }
-
     fn with_world<R>(&mut self, act: impl FnOnce(&mut World<'_>) -> R) -> R {
         let now = self.now;
         self.with_hosts(|site, tables, rng| {
@@ -134,36 +112,11 @@ impl Cluster {
         self.rng = rng;
 
         for pid in rescheduled {
-            if self.processes[pid].running {
+            if self.processes[pid].running || self.hosts_code(pid) {
                 self.wake_at(pid, Some(self.now));
             }
         }
         result
-    }
-
-    /// Handles an API request from the cluster network. Requests without credentials are anonymous.
-    fn ask_api(&mut self, request: &HttpRequest) -> HttpResponse {
-        if !request.tls {
-            return HttpResponse::new(400, "Client sent an HTTP request to an HTTPS server.\n");
-        }
-
-        let mut api_request = apiserver::http::HttpRequest::new(&request.method, &request.path)
-            .body(request.body.as_bytes());
-        api_request.headers.clone_from(&request.headers);
-
-        let text = |bytes: &[u8]| Str::from(String::from_utf8_lossy(bytes));
-        match self.http_unlogged(&api_request) {
-            HttpAnswer::Response(response) => HttpResponse {
-                status: response.code,
-                body: text(&response.body),
-                headers: response.headers,
-            },
-            // In-cluster watches get the initial events, and then the stream ends.
-            HttpAnswer::Watch(watch) => {
-                self.close_external_watch(watch.id);
-                HttpResponse::new(200, text(&watch.first))
-            }
-        }
     }
 
     /// Resolves a request source: `namespace/pod`, a node name, an IP address, or an empty string
@@ -204,34 +157,6 @@ impl Cluster {
     fn pod_named(&self, name: &str) -> Option<api::Object> {
         let (namespace, name) = name.split_once('/').unwrap_or(("default", name));
         self.server.get(Pod::INFO, namespace, name)
-    }
-
-    /// Advances a process's network call and schedules its next step.
-    pub(crate) fn advance_call(
-        &mut self,
-        from: Pid,
-        epoch: u32,
-        id: u64,
-        mut journey: Box<Journey>,
-    ) {
-        match self.step_journey(&mut journey) {
-            Step::Ends(trace) => {
-                self.record_request(&trace, journey.caller());
-                if let Some(uid) = journey.host_pod() {
-                    self.record_host_request(&trace, journey.caller(), uid);
-                }
-
-                let mut at = self.now.max(journey.began() + trace.latency);
-                if at == journey.began() && matches!(journey.caller(), Origin::Pod(_)) {
-                    at += INSTANT_CALL;
-                }
-                self.queue.schedule(at, Event::Called { to: from, epoch, id, result: trace });
-            }
-            Step::Arrives(at) => {
-                self.queue.schedule(at, Event::Call { from, epoch, id, journey });
-            }
-            Step::Asks(_) => unreachable!("API requests are handled in step_journey"),
-        }
     }
 
     /// Records a request and the calls to dependencies that it caused, for the traffic

@@ -5,11 +5,11 @@ mod resolver;
 
 use api::object::Key;
 use base::{Duration, Instant, Str};
-use network::{IpAddr, Payload, Place, Reply, ResolvConf};
+use network::{IpAddr, Payload, Place, Reply, ResolvConf, Segment};
 
 use crate::kubelet::Kubelet;
 use runtime::machine::PodEvent;
-use runtime::{PodIpChange, Requests, Server};
+use runtime::{Machine, PodIpChange, Requests, Server};
 
 /// A response this slow could make a probe time out.
 const SLOW: Duration = Duration::secs(1);
@@ -52,6 +52,17 @@ impl Kubelet {
     ) {
         self.machine.advance(now);
         self.machine.answer_batch(requests, now, take);
+    }
+
+    /// Drains the segments that the node's containers have sent.
+    pub fn take_segments(&mut self) -> Vec<(u64, Segment)> {
+        self.machine.sockets.take_sent()
+    }
+
+    /// Runs the containers up to `now` and returns their runtime, which works without the kubelet.
+    pub fn containers_at(&mut self, now: Instant) -> &mut Machine {
+        self.machine.advance(now);
+        &mut self.machine
     }
 
     /// Returns the namespace, name and IP address of each Pod with a running sandbox.

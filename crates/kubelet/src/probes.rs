@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - A probe whose result cannot change is suspended until something changes, so those requests are
-//!   missing from the server's access log.
+//!   missing from the server's access log. The probes of a Pod that runs guest code never are.
 
 mod requests;
 
@@ -350,7 +350,8 @@ impl Kubelet {
         let worker = &self.agent.workers[uid];
         let Some(probe) = probe_spec(worker.spec(index), kind) else { return true };
         let Some(target) = self.machine.container(uid, index) else { return false };
-        if self.probe_call(uid, worker.spec(index), probe).is_some() {
+        if self.machine.runs_code(uid) || self.probe_call(uid, worker.spec(index), probe).is_some()
+        {
             return false;
         }
 

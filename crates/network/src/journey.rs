@@ -4,8 +4,10 @@
 //! The cluster advances a request in virtual time, so that the server handles it at its arrival
 //! time.
 
+mod dependencies;
 mod lookup;
 mod routing;
+mod waiting;
 
 use base::{Duration, Instant, Str};
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -16,8 +18,11 @@ use crate::evaluate::{Entry, Verdict, evaluate};
 use crate::packet::{HttpRequest, HttpResponse, Packet, Payload, Protocol};
 use crate::request::{Call, Origin, Reply, Retry, To, Trust, World};
 use crate::resolver::{DnsReply, ResolvConf};
-use crate::trace::{Hop, HopKind, NoAddress, Outcome, Place, Response, Trace};
-use crate::upstream::{self, Upstream};
+use crate::trace::{Hop, HopKind, NoAddress, Outcome, Place, Response, Trace, Transfer};
+use crate::upstream;
+use dependencies::Dependencies;
+
+pub use waiting::Wait;
 
 /// The maximum number of times that a packet passes through a node's iptables rules.
 const PASSAGES_MAX: usize = 4;
@@ -61,6 +66,13 @@ pub struct Journey {
     proxy: Option<Box<Proxy>>,
     /// The proxies that see the response, outermost first.
     relays: Vec<Relay>,
+    /// The client's [`Call::streams`].
+    streams: bool,
+    /// The server's calls to its dependencies, while one of them waits for a reply.
+    dependencies: Option<Box<Dependencies>>,
+    /// How long the server's pending reply took, until that is added to `spent`.
+    waited: Option<Duration>,
+    transfer: Transfer,
 }
 
 /// A proxy that waits for the response to a request.
@@ -89,6 +101,16 @@ pub enum Step {
     Arrives(Instant),
     /// The request is for the API server. Pass its response to [`Journey::answered`] and continue.
     Asks(HttpRequest),
+    /// The server replies later. Pass its reply to [`Journey::resume`], or call [`Journey::skip`],
+    /// and continue.
+    Waits {
+        /// The server's node.
+        node: Str,
+        /// The server's end of the connection.
+        socket: u64,
+        /// The terms of the wait.
+        wait: Wait,
+    },
     /// The request is complete. The client sees the outcome after the trace's latency.
     Ends(Box<Trace>),
 }
@@ -119,6 +141,7 @@ impl Journey {
         Journey {
             caller: call.from.clone(),
             host_pod: call.host_pod.clone(),
+            streams: call.streams,
             call,
             began: now,
             spent: Duration::ZERO,
@@ -132,6 +155,9 @@ impl Journey {
             depth: 0,
             proxy: None,
             relays: Vec::new(),
+            dependencies: None,
+            waited: None,
+            transfer: Transfer::Complete,
         }
     }
 
@@ -174,6 +200,10 @@ impl Journey {
     }
 
     fn advance(&mut self, world: &mut World<'_>) -> Step {
+        if let Some(dependencies) = self.dependencies.take() {
+            return self.call_dependencies(world, *dependencies);
+        }
+
         match self.arrival.take() {
             Some(arrival) => self.arrive(world, arrival),
             None => match self.leave(world) {
@@ -196,6 +226,7 @@ impl Journey {
             match self.go(world) {
                 Step::Arrives(_) => {}
                 Step::Asks(_) => self.unanswered(),
+                Step::Waits { .. } => self.skip(),
                 Step::Ends(trace) => return *trace,
             }
         }
@@ -309,6 +340,9 @@ impl Journey {
                 }
             }
         };
+        if let Reply::Pending(socket) = reply {
+            return self.begin_wait(world, arrival, socket);
+        }
         if matches!(reply, Reply::NotListening) && self.call.over.take().is_some() {
             // The server closed the connection when it exited, so the client reconnects.
             (self.reused, self.first, self.hops) = (false, None, Vec::new());
@@ -326,6 +360,9 @@ impl Journey {
         if self.spent >= self.call.timeout {
             return self.end(Outcome::ConnectTimeout(to));
         }
+
+        let waited = self.waited.take();
+        self.spent = self.spent + waited.unwrap_or_default();
         let outcome = match reply {
             Reply::Respond { after, response } => {
                 let talks = !matches!(self.call.payload, Payload::Connect);
@@ -337,6 +374,8 @@ impl Journey {
             }
             Reply::NotListening | Reply::Lost => Outcome::Refused(to),
             Reply::Reset => Outcome::Reset(to),
+            Reply::Pending(_) => unreachable!("a pending reply begins a wait"),
+            Reply::Hang if waited.is_some() => Outcome::AnswerTimeout(to),
             Reply::Hang => {
                 self.wait_for_timeout(PROXY_READ_TIMEOUT);
                 Outcome::AnswerTimeout(to)
@@ -352,9 +391,7 @@ impl Journey {
             Reply::Calls { .. } if self.depth >= upstream::DEPTH_MAX => gateway(508),
             Reply::Calls { after, calls, responder } => {
                 self.spent = self.spent + after + round_trip;
-                let outcomes: Vec<Outcome> =
-                    calls.into_iter().map(|call| self.call_upstream(world, &place, call)).collect();
-                Outcome::Answered(Response::Http(responder.respond(&outcomes)))
+                return self.call_dependencies(world, Dependencies::new(place, calls, responder));
             }
         };
         self.retry_or_end(world, outcome)
@@ -380,29 +417,6 @@ impl Journey {
         self.end(outcome)
     }
 
-    /// Runs the request of the server at `from` to one of its dependencies, and records it as a hop.
-    fn call_upstream(&mut self, world: &mut World<'_>, from: &Place, call: Upstream) -> Outcome {
-        let Upstream { to, port, payload } = call;
-        let address = match &to {
-            To::Name(name) => format!("{name}:{port}"),
-            To::Ip(ip) => SocketAddr::new(*ip, port).to_string(),
-            To::Resolver => String::new(),
-        };
-        // Each level waits less than its caller, so that it can report its own dependency's timeout.
-        let timeout = upstream::TIMEOUT - Duration::millis(500) * i64::from(self.depth);
-        let detail = self.call.detail;
-        let host_pod = world.site.host_pod(from);
-        let call =
-            Call { host_pod, timeout, detail, ..Call::new(from.origin(), to, port, payload) };
-        let journey = Journey { depth: self.depth + 1, ..Journey::new(call, world.now) };
-        let trace = journey.finish(world);
-        let (took, outcome) = (trace.latency, trace.outcome.clone());
-        self.spent = self.spent + took;
-        let (from, to, trace) = (from.clone(), address.into(), trace.into());
-        self.hop(took, HopKind::Upstream { from, to, trace });
-        outcome
-    }
-
     /// Performs the TLS handshake. Returns an outcome if it ends the request, such as when
     /// verification fails.
     fn tls_handshake(&mut self, world: &mut World<'_>, arrival: &Arrival) -> Option<Outcome> {
@@ -410,6 +424,11 @@ impl Journey {
         if !request.tls || self.proxies > 0 || self.reused {
             return None;
         }
+        if world.site.lacks_tls(&arrival.place) {
+            self.transfer = Transfer::NotTls;
+            return Some(Outcome::Reset(arrival.to));
+        }
+
         let named = match &self.call.to {
             To::Name(name) if name.parse::<IpAddr>().is_err() => name.as_str(),
             _ => "",
@@ -420,7 +439,12 @@ impl Journey {
         let host = if greeted.is_empty() { address.as_str() } else { greeted };
         let certificate_error = match self.call.trust {
             Trust::AnyCertificate => None,
-            trust => certificate.fault(host, world.now, trust == Trust::Given),
+            Trust::Public => certificate.fault(host, world.now, false),
+            Trust::Given => {
+                let bundle = self.call.authorities.as_ref();
+                let trusts = bundle.is_none_or(|pem| world.site.is_issued_by(&arrival.place, pem));
+                certificate.fault(host, world.now, trusts)
+            }
         };
         let outcome = certificate_error.is_some().then_some(Outcome::Reset(arrival.to));
         self.hop(Duration::ZERO, HopKind::TlsHandshake { certificate, certificate_error });
@@ -469,6 +493,8 @@ impl Journey {
         let outcome = match outcome {
             Outcome::Answered(_) => outcome,
             _ if !self.behind_http_proxy => outcome,
+            // The proxy has passed the head on, so it is too late for an error page.
+            _ if matches!(self.transfer, Transfer::Partial(_)) => outcome,
             Outcome::ConnectTimeout(_) | Outcome::AnswerTimeout(_) => gateway(504),
             _ => gateway(502),
         };
@@ -477,7 +503,12 @@ impl Journey {
             (Outcome::Answered(_), Some(first)) if late => Outcome::AnswerTimeout(first),
             (outcome, _) => outcome,
         };
+        let transfer = match std::mem::take(&mut self.transfer) {
+            Transfer::Open if late => Transfer::Complete,
+            transfer => transfer,
+        };
         Step::Ends(Box::new(Trace {
+            transfer,
             hops: std::mem::take(&mut self.hops),
             outcome,
             latency: self.spent.min(self.call.timeout),

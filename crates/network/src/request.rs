@@ -80,6 +80,10 @@ pub struct Call {
     pub server_name: Option<Str>,
     /// The certificates that the client accepts for TLS.
     pub trust: Trust,
+    /// The CA certificates of [`Trust::Given`], as PEM. Without them, any issuer is accepted.
+    pub authorities: Option<Str>,
+    /// Whether the client takes a chunked response as it arrives. `timeout` then limits only its head.
+    pub streams: bool,
 }
 
 impl Call {
@@ -99,6 +103,8 @@ impl Call {
             resolver: None,
             server_name: None,
             trust: Trust::AnyCertificate,
+            authorities: None,
+            streams: false,
         }
     }
 }
@@ -155,6 +161,26 @@ pub trait Environment {
         None
     }
 
+    /// Returns whether the server at `place` is known to have no TLS.
+    fn lacks_tls(&self, place: &Place) -> bool {
+        let _ = place;
+        false
+    }
+
+    /// Returns whether one of the CAs in a PEM bundle vouches for the certificate of the server at
+    /// `place`.
+    fn is_issued_by(&self, place: &Place, authorities: &str) -> bool {
+        let _ = (place, authorities);
+        true
+    }
+
+    /// Returns how long the proxy at `place` waits for the response to a client's request, if that is
+    /// configured.
+    fn read_timeout(&self, place: &Place, request: &HttpRequest) -> Option<Duration> {
+        let _ = (place, request);
+        None
+    }
+
     /// Returns the address that the proxy at `place` tries next for a client's request, if any.
     fn next_upstream(
         &self,
@@ -188,6 +214,8 @@ pub enum Reply {
         /// The response.
         response: Response,
     },
+    /// The process replies later, with [`crate::Segment`]s on this socket of its node.
+    Pending(u64),
     /// Nothing listens on the port.
     NotListening,
     /// The process accepts the connection but never responds.

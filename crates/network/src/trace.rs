@@ -25,6 +25,24 @@ pub struct Trace {
     pub place: Option<Place>,
     /// Whether the request reused an open connection.
     pub reused: bool,
+    /// How much of the response the outcome covers.
+    pub transfer: Transfer,
+}
+
+/// How much of a response a [`Trace`] covers. Only guest code and API watches leave one incomplete.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Transfer {
+    /// The outcome is all there is.
+    #[default]
+    Complete,
+    /// The outcome is the head, and [`crate::Segment`]s follow. See [`crate::Call::streams`].
+    Open,
+    /// The request timed out or was reset after this much of the response.
+    Partial(Box<HttpResponse>),
+    /// The request reached a handler, whose reply is unknown. The outcome counts it as connected.
+    NotAwaited,
+    /// The client began a TLS handshake with a server that has no TLS. The outcome is a reset.
+    NotTls,
 }
 
 /// Extracts the `namespace/name` of each NetworkPolicy from a hop's text, such as `egress policies
@@ -212,6 +230,18 @@ pub enum Response {
 }
 
 impl Trace {
+    /// Creates the trace of a request that never entered the cluster network.
+    pub fn local(outcome: Outcome) -> Trace {
+        Trace {
+            hops: Vec::new(),
+            outcome,
+            latency: Duration::ZERO,
+            place: None,
+            reused: false,
+            transfer: Transfer::Complete,
+        }
+    }
+
     /// Returns the HTTP response, if there is one.
     pub fn http(&self) -> Option<&HttpResponse> {
         match &self.outcome {

@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - Dependencies are called one after another, over new connections, and all of them see the time
-//!   at which the original request arrived.
+//!   at which the original request arrived, unless one of them replies later.
 
 use std::fmt::Debug;
 

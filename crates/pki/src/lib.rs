@@ -114,6 +114,19 @@ impl Certificate {
             && (self.is_cluster_signed && other.is_cluster_signed || self.signature == sealed)
     }
 
+    /// Parses all certificates in PEM text, skipping malformed ones.
+    pub fn all_of_pem(text: &[u8]) -> Vec<Certificate> {
+        pem(text, CERTIFICATE).iter().filter_map(|der| Certificate::read(der)).collect()
+    }
+
+    /// Returns whether a server's chain, leaf first, leads to one of the trusted certificates.
+    pub fn is_chain_trusted(chain: &[Certificate], trusted: &[Certificate]) -> bool {
+        let signed_links = chain.windows(2).take_while(|pair| pair[0].is_by(&pair[1])).count();
+        chain.iter().take(signed_links + 1).any(|certificate| {
+            trusted.iter().any(|root| certificate == root || certificate.is_by(root))
+        })
+    }
+
     /// Parses the first certificate in PEM text.
     pub fn of_pem(text: &[u8]) -> Option<Certificate> {
         Certificate::read(pem(text, CERTIFICATE).first()?)

@@ -2,6 +2,7 @@
 
 mod assumed;
 mod exec;
+mod handlers;
 mod reload;
 mod requirements;
 mod sandbox;
@@ -27,6 +28,7 @@ use super::program::Program;
 use super::rootfs::{RootFs, at};
 use super::server::Turns;
 use super::server::{Server, Term};
+use super::sockets::Sockets;
 use super::streams::Streams;
 
 pub use exec::ExecIo;
@@ -114,6 +116,8 @@ pub struct Host<'a> {
     pub calls: &'a mut Vec<(u64, Call)>,
     /// The ID of the next network call.
     pub next_call: &'a mut u64,
+    /// The sockets for pending replies and chunks.
+    pub sockets: &'a mut Sockets,
     /// The output streams of `exec` sessions.
     pub streams: &'a mut Streams,
     /// Free bytes on the node's disk.

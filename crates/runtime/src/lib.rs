@@ -26,6 +26,7 @@ pub mod program;
 pub mod rootfs;
 pub mod server;
 pub mod shell;
+pub mod sockets;
 pub mod spec;
 pub mod stand_in;
 pub mod startup;

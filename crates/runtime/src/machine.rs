@@ -6,12 +6,13 @@ mod log_files;
 mod ports;
 mod sandboxes;
 mod serve;
+mod sockets;
 
 use std::sync::Arc;
 
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str, UidMap};
-use network::{Call, Cidr, IpAddr, PodPool, Protocol, To, Trace};
+use network::{Call, Cidr, IpAddr, PodPool, Protocol, To, Trace, Transfer};
 
 use shell::Env;
 use shell::files::{Files, Tree};
@@ -22,6 +23,7 @@ use super::node_tools::ContainerCall;
 use super::program::Program;
 use super::rootfs::RootFs;
 use super::server::Server;
+use super::sockets::Sockets;
 use super::streams::Streams;
 use super::tokens::Issuer;
 use crate::probe::Probed;
@@ -104,6 +106,10 @@ pub struct Machine {
     next_call: u64,
     /// The queue of outgoing network calls.
     pub outgoing: Vec<(u64, Call)>,
+    /// The sockets for pending replies and chunks.
+    pub sockets: Sockets,
+    /// Whether any container has run guest code. Other nodes skip the work that only it needs.
+    has_run_code: bool,
     /// The containers' calls to the node's tools. Drained by the cluster.
     pub tool_calls: Vec<ContainerCall>,
     /// The Pod UID and time of each container exit. Drained by the kubelet.
@@ -166,6 +172,8 @@ impl Machine {
             calls: HashMap::default(),
             next_call: 1,
             outgoing: Vec::new(),
+            sockets: Sockets::default(),
+            has_run_code: false,
             tool_calls: Vec::new(),
             ended: Vec::new(),
             assumed: Vec::new(),
@@ -472,6 +480,10 @@ impl Machine {
     /// Delivers the result of a container's network call. Returns `false` if the call ID is
     /// unknown.
     pub fn called(&mut self, id: u64, trace: &Trace, now: Instant) -> bool {
+        if trace.transfer == Transfer::Open {
+            self.open_client_socket(id);
+        }
+
         let Some((uid, index, container)) = self.calls.remove(&id) else { return false };
         if self.container(&uid, index).is_some_and(|c| c.id == container) {
             self.with(&uid, index, now, None, |container, host| container.called(id, trace, host));
@@ -539,6 +551,7 @@ impl Machine {
         let (before, ran) = (container.wake, container.exit.is_none());
         let listened = container.any_server().is_some();
         let first_call = self.next_call;
+        let first_segment = self.sockets.sent.len();
         let mut assumed = Vec::new();
         let mut host = Host {
             assumed: &mut assumed,
@@ -551,6 +564,7 @@ impl Machine {
             ip: sandbox.ip,
             calls: &mut self.outgoing,
             next_call: &mut self.next_call,
+            sockets: &mut self.sockets,
             streams: &mut self.streams,
             free: self.free,
             taken: &taken,
@@ -584,11 +598,17 @@ impl Machine {
             });
         }
         let closed = listened && container.any_server().is_none();
-        if ran && container.exit.is_some() {
+        self.has_run_code |= container.runs_code();
+        let has_exited = ran && container.exit.is_some();
+        if has_exited {
             self.ended.push((uid.clone(), now));
             self.streams.end_all(&container.id);
         }
         exchange(&mut self.disks, sandbox);
+        self.track_sockets(uid, index, first_segment);
+        if has_exited {
+            self.reset_sockets(uid, index);
+        }
         if closed {
             self.record_event(uid, now, LifecycleEvent::Closed);
         }

@@ -1,7 +1,7 @@
 //! Reads the ingress-nginx annotations of an Ingress.
 
 use api::meta::v1::ObjectMeta;
-use base::Str;
+use base::{Duration, Str};
 
 const PREFIX: &str = "nginx.ingress.kubernetes.io/";
 /// The annotations that have an effect, without their prefix.
@@ -64,6 +64,12 @@ impl Annotations<'_> {
             Some(0) => u64::MAX,
             size => size.unwrap_or(BODY_BYTES_MAX),
         }
+    }
+
+    /// Returns how long to wait for a response. It applies only to backends whose code runs.
+    pub fn read_timeout(self) -> Option<Duration> {
+        let seconds = self.number("proxy-read-timeout").filter(|seconds| *seconds > 0)?;
+        Some(Duration::secs(seconds as i64))
     }
 
     /// Returns the retry policy.

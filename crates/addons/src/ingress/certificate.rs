@@ -36,8 +36,13 @@ pub fn wildcard(domain: &str, now: Instant) -> Certificate {
 /// The certificate in a Secret that holds one with its key, as clients see it.
 pub fn of_secret(secret: &Secret) -> Option<Certificate> {
     let data = |name: &str| secret.data.get(name).map(|data| &data.0[..]).unwrap_or_default();
-    let chain = pem(data("tls.crt"), CERTIFICATE);
-    let leaf = Read::read(chain.first()?).filter(|_| !data("tls.key").is_empty())?;
+    of_pem(data("tls.crt")).filter(|_| !data("tls.key").is_empty())
+}
+
+/// The certificate at the start of a PEM chain, as clients see it.
+pub fn of_pem(text: &[u8]) -> Option<Certificate> {
+    let chain = pem(text, CERTIFICATE);
+    let leaf = Read::read(chain.first()?)?;
     let others = chain[1..].iter().filter_map(|der| Read::read(der)).map(|issuer| seen(&issuer));
     Some(Certificate { chain: others.collect(), ..seen(&leaf) })
 }

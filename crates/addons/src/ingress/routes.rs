@@ -66,6 +66,8 @@ pub struct Route {
     pub auth: Option<BasicAuth>,
     /// The size limit of a request body.
     pub body_bytes_max: u64,
+    /// How long to wait for the reply of guest code, if not the default.
+    pub read_timeout: Option<base::Duration>,
     /// The retry policy.
     pub next_upstream: NextUpstream,
     /// The canary Ingress for the same host and path.
@@ -291,6 +293,7 @@ fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
         source_ranges: ranges.collect(),
         auth: BasicAuth::new(annotations),
         body_bytes_max: annotations.body_bytes_max(),
+        read_timeout: annotations.read_timeout(),
         next_upstream: annotations.next_upstream(),
         canary: None,
         ingress: Key::of(meta),

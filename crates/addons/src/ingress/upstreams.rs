@@ -33,6 +33,11 @@ impl IngressController {
         (is_allowed && retry.attempts < policy.tries).then_some(*next)
     }
 
+    /// Returns the `proxy-read-timeout` of the Ingress that a request matches.
+    pub fn read_timeout(&self, request: &HttpRequest) -> Option<base::Duration> {
+        self.routes.find(request.hostname(), request.bare_path())?.read_timeout
+    }
+
     /// Chooses between a route's backend and its canary. A canary without endpoints gets nothing.
     pub(super) fn backend_for<'a>(
         &mut self,

@@ -89,6 +89,7 @@ impl Cluster {
         self.quorum = Quorum::of(&self.config).map(Box::new);
         self.cloud = boot::cloud_of(&self.config).map(Box::new);
         self.opened.disconnect();
+        self.drop_exchanges();
 
         self.processes.clear();
         self.retired.clear();

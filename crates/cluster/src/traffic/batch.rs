@@ -117,8 +117,9 @@ impl<'a> Batch<'a> {
         let reach = reach.filter(|reach| !reach.masquerade && !reach.endpoints.is_empty())?;
         let endpoint = |at: SocketAddr| {
             let (home, pod) = (fabric.pod_at(at.ip())?.node.clone(), all_hosts.pod(at.ip())?);
-            let plain =
-                fabric.links.open(&node, &home) && !all_hosts.system_pods.contains_key(&at.ip());
+            let plain = fabric.links.open(&node, &home)
+                && !all_hosts.system_pods.contains_key(&at.ip())
+                && all_hosts.handler(&home, at, call.protocol).is_none();
             plain.then(|| Endpoint {
                 at,
                 delay: fabric.delay(&node, &home),
@@ -173,7 +174,7 @@ impl<'a> Batch<'a> {
                     self.tally.add(took < *timeout, took.min(*timeout));
                 }
                 Reply::NotListening | Reply::Reset => self.tally.add(false, round_trip),
-                Reply::Hang | Reply::Lost => self.tally.add(false, *timeout),
+                Reply::Hang | Reply::Lost | Reply::Pending(_) => self.tally.add(false, *timeout),
                 Reply::Forward { to, port, payload, .. } => {
                     self.passed_on.push(Call::new(Origin::Pod(at.ip()), to, port, payload));
                 }

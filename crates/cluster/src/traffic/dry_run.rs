@@ -1,7 +1,7 @@
 //! Dry-run requests, which take the same path as real ones but have no side effects.
 //!
 //! They run against copies of the servers, iptables state and API server, so logs, counters and the
-//! random number generator are unaffected.
+//! random number generator are unaffected. They connect to guest code, but don't run it.
 
 use addons::Addon;
 use api::core::v1::Secret;
@@ -12,7 +12,7 @@ use network::journey::Step;
 use network::{Call, Certificate, Journey, Trace, World};
 
 use super::hosts::{Hosts, Kubelets};
-use super::{API_WORK, Powered, first_kubelet};
+use super::{Client, Powered, first_kubelet};
 use crate::Cluster;
 use crate::process::Body;
 
@@ -102,10 +102,11 @@ impl Cluster {
         loop {
             match journey.go(world) {
                 Step::Arrives(_) => {}
-                Step::Asks(request) if self.server_running => {
-                    journey.answered(API_WORK, self.clone().ask_api(&request));
+                Step::Asks(request) => {
+                    let response = self.clone().ask_api(Client::Immediate, &mut journey, &request);
+                    assert!(response.is_ready(), "this client never waits");
                 }
-                Step::Asks(_) => journey.unanswered(),
+                Step::Waits { .. } => journey.skip(),
                 Step::Ends(trace) => return *trace,
             }
         }

@@ -15,8 +15,9 @@ use kube_proxy::Proxy;
 use network::dns::{self, Question};
 use network::{
     Call, Certificate, DnsReply, Environment, Fabric, IpAddr, Origin, Outside, Payload, Place,
-    Reply, ResolvConf, Response,
+    Protocol, Reply, ResolvConf, Response, SocketAddr,
 };
+use runtime::sockets::Handler;
 
 use crate::process::{Body, Pid, Process};
 
@@ -73,7 +74,7 @@ pub(super) struct Hosts<'a> {
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
-    /// The kubelets whose wake-up time changed while they handled requests.
+    /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,
 }
 
@@ -132,6 +133,15 @@ impl Hosts<'_> {
         self.kubelets.get(self.nodes.get(node)? - self.first)
     }
 
+    /// Returns the guest code that listens on an address of a node.
+    pub fn handler(&self, node: &str, at: SocketAddr, protocol: Protocol) -> Option<Handler> {
+        self.kubelet(node)?.runtime().handler_at(at, protocol)
+    }
+
+    fn handler_at(&self, place: &Place) -> Option<Handler> {
+        self.handler(&place.node, place.at, place.protocol)
+    }
+
     /// Calls `act` with a node's kubelet, syncing disks before and after.
     pub fn at_node<R>(
         &mut self,
@@ -144,7 +154,7 @@ impl Hosts<'_> {
         kubelet.share_disks(&mut self.disks);
         let result = act(kubelet);
         kubelet.share_disks(&mut self.disks);
-        if kubelet.next_wake() != wake {
+        if kubelet.next_wake() != wake || kubelet.runtime().has_output_of_code() {
             self.rescheduled.push(pid);
         }
         Some(result)
@@ -279,6 +289,13 @@ impl Environment for Hosts<'_> {
             };
         }
 
+        if matches!(self.kubelets, Kubelets::Copies(..))
+            && let Some(handler) = self.handler_at(place)
+        {
+            let is_local = client.is_loopback() || client == place.at.ip();
+            return dry_run_reply(&handler, is_local, payload);
+        }
+
         let ask = |all_hosts: &mut Self, place: &Place, payload: &Payload| {
             let reply =
                 all_hosts.at_node(&place.node, |node| node.answer(now, place, client, payload));
@@ -322,6 +339,10 @@ impl Environment for Hosts<'_> {
         controller.next_upstream(request, retry)
     }
 
+    fn read_timeout(&self, place: &Place, request: &network::HttpRequest) -> Option<Duration> {
+        self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))?.read_timeout(request)
+    }
+
     fn is_api_server(&self, place: &Place) -> bool {
         place.at.port() == API_PORT && ADDRESS.parse() == Ok(place.at.ip())
     }
@@ -358,6 +379,22 @@ impl Environment for Hosts<'_> {
         self.policies.as_deref_mut().map_or(Ok(None), |policies| policies.admits(&connection))
     }
 
+    fn lacks_tls(&self, place: &Place) -> bool {
+        self.handler_at(place).is_some_and(|handler| handler.certificate.is_none())
+    }
+
+    fn is_issued_by(&self, place: &Place, authorities: &str) -> bool {
+        let trusted = pki::Certificate::all_of_pem(authorities.as_bytes());
+        if self.is_api_server(place) {
+            return trusted.iter().any(|root| root.is_cluster_signed && root.is_authority);
+        }
+
+        // Only guest code presents a certificate with a signature to check.
+        let chain = self.handler_at(place).and_then(|handler| handler.certificate);
+        let chain = pki::Certificate::all_of_pem(chain.unwrap_or_default().as_bytes());
+        chain.is_empty() || pki::Certificate::is_chain_trusted(&chain, &trusted)
+    }
+
     fn certificate(&mut self, place: &Place, server_name: &str) -> Option<Arc<Certificate>> {
         if self.is_api_server(place) {
             let service = self.server.options().service_range.api_server();
@@ -373,11 +410,26 @@ impl Environment for Hosts<'_> {
         {
             return Some(controller.certificate(server_name).clone());
         }
+        if let Some(handler) = self.handler_at(place) {
+            let chain = handler.certificate?;
+            return addons::ingress::certificate::of_pem(chain.as_bytes()).map(Arc::new);
+        }
         // The simulator doesn't know whether a Pod's server uses TLS, so guess from the port.
         let speaks = matches!(place.at.port(), 443 | 6443 | 8443 | 9443 | 10250);
         let name =
             if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
         speaks.then(|| Arc::new(self_signed_certificate(name.into(), self.now)))
+    }
+}
+
+/// Returns as much of a handler's reply as is known without running it.
+fn dry_run_reply(handler: &Handler, is_local_client: bool, payload: &Payload) -> Reply {
+    match payload {
+        _ if handler.is_loopback && !is_local_client => Reply::NotListening,
+        _ if handler.has_tls_mismatch(payload) => Reply::Reset,
+        Payload::Connect => Reply::Respond { after: Duration::ZERO, response: Response::Connected },
+        // A dry run never waits, so it needs no socket.
+        _ => Reply::Pending(0),
     }
 }
 

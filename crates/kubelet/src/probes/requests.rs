@@ -10,15 +10,15 @@ use api::evidence::ProbeFailure;
 use api::int_or_string::IntOrString;
 use base::{Duration, Str};
 use network::{
-    Call, HttpRequest, IpAddr, Origin, Outcome, Payload, Protocol, Reply, Response, To, Trace,
-    authority,
+    Call, HttpRequest, IpAddr, Origin, Outcome, Payload, Protocol, Reply, Response, Segment,
+    SocketAddr, To, Trace, Transfer, authority,
 };
 
 use super::{ProbeError, ProbeResult};
 use crate::kubelet::Kubelet;
 
 impl Kubelet {
-    /// Sends a probe over the network if it depends on another host. Returns whether it did.
+    /// Sends a probe over the network if its result has to be awaited. Returns whether it did.
     pub(super) fn remote_probe(
         &mut self,
         uid: &Str,
@@ -35,7 +35,8 @@ impl Kubelet {
         true
     }
 
-    /// Builds the network call for a probe that sets `host`, or that the Pod passes on to another server.
+    /// Builds the network call for a probe that sets `host`, that the Pod passes on to another
+    /// server, or that guest code answers.
     pub(super) fn probe_call(&self, uid: &Str, spec: &Container, probe: &Probe) -> Option<Call> {
         self.remote_call(spec, probe).or_else(|| {
             let http = probe.http_get.as_deref()?;
@@ -44,7 +45,9 @@ impl Kubelet {
             let port = port_number(&http.port, spec)?;
             let path = format!("/{}", http.path.split('?').next()?.trim_start_matches('/'));
             let mut containers = pod.slots.iter().filter_map(|slot| slot.current.as_deref());
-            containers.any(|container| container.relays(port, &path, self.now)).then_some(())?;
+            let is_awaited = self.machine.handler_at((ip, port).into(), Protocol::Tcp).is_some()
+                || containers.any(|container| container.relays(port, &path, self.now));
+            is_awaited.then_some(())?;
 
             let payload = Payload::Http(request(http, &authority(ip, port)));
             let call = Call::new(Origin::Node(self.config.name.clone()), To::Ip(ip), port, payload);
@@ -93,9 +96,36 @@ impl Kubelet {
         let result = match &trace.outcome {
             Outcome::Answered(Response::Http(response)) => check_status_code(response.status),
             Outcome::Answered(_) => Ok(()),
-            other => Err(ProbeError::other(other.error().unwrap_or_default())),
+            other => Err(self
+                .handler_error(uid, index, probe_index, trace)
+                .unwrap_or_else(|| ProbeError::other(other.error().unwrap_or_default()))),
         };
         self.probed(uid, index, probe_index, result);
+    }
+
+    /// Words the failure of an HTTP probe that guest code should have answered.
+    fn handler_error(
+        &self,
+        uid: &Str,
+        index: usize,
+        probe_index: usize,
+        trace: &Trace,
+    ) -> Option<ProbeError> {
+        let worker = &self.agent.workers[uid];
+        let kind = worker.containers[index].probes[probe_index].kind;
+        let http = super::probe_spec(worker.spec(index), kind)?.http_get.as_deref()?;
+        if !http.host.is_empty() || !self.machine.runs_code(uid) {
+            return None;
+        }
+
+        let (address, failure) = match trace.outcome {
+            Outcome::Reset(at) if trace.transfer == Transfer::NotTls => (at, HttpFailure::NotTls),
+            Outcome::Reset(at) => (at, HttpFailure::Closed),
+            Outcome::Refused(at) => (at, HttpFailure::Refused),
+            Outcome::AnswerTimeout(at) => (at, HttpFailure::Slow),
+            _ => return None,
+        };
+        Some(failure.error(http, address))
     }
 
     /// Runs an HTTP, TCP or gRPC probe against the Pod's own IP address.
@@ -157,7 +187,7 @@ impl Kubelet {
         Ok(Duration::ZERO)
     }
 
-    /// Sends a probe's HTTP request, and words a failure like Go's HTTP client.
+    /// Sends a probe's HTTP request to a server that replies at once.
     fn run_http_probe(
         &mut self,
         ip: IpAddr,
@@ -166,37 +196,26 @@ impl Kubelet {
         timeout: Duration,
     ) -> ProbeResult {
         let port = port_number(&http.port, spec).unwrap_or(0);
-        let scheme = if http.scheme == "HTTPS" { "https" } else { "http" };
-        let path = if http.path.starts_with('/') {
-            http.path.to_string()
-        } else {
-            format!("/{}", http.path)
-        };
-        let url = format!("Get \"{scheme}://{}{path}\"", authority(ip, port));
+        let error = |failure: HttpFailure| failure.error(http, SocketAddr::new(ip, port));
 
         let pod = self.machine.uid_at(ip).and_then(|uid| self.machine.pod(uid));
         let mut containers =
             pod.iter().flat_map(|pod| &pod.slots).filter_map(|slot| slot.current.as_deref());
-        if scheme == "https" && containers.any(|container| container.lacks_tls(port, self.now)) {
-            let message = format!("{url}: http: server gave HTTP response to HTTPS client");
-            return Err((Duration::ZERO, ProbeError::other(message)));
+        if http.scheme == "HTTPS" && containers.any(|container| container.lacks_tls(port, self.now))
+        {
+            return Err((Duration::ZERO, error(HttpFailure::NotTls)));
         }
 
         let payload = Payload::Http(request(http, &authority(ip, port)));
-        let slow = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
         match self.send_probe(ip, port, &payload, timeout) {
             ProbeResponse::Answer(Response::Http(response), elapsed) => {
                 check_status_code(response.status).map(|()| elapsed).map_err(|why| (elapsed, why))
             }
             ProbeResponse::Answer(_, elapsed) | ProbeResponse::Reset(elapsed) => {
-                Err((elapsed, ProbeError::other(format!("{url}: EOF"))))
+                Err((elapsed, error(HttpFailure::Closed)))
             }
-            ProbeResponse::Refused => {
-                let address = authority(ip, port);
-                let message = format!("{url}: dial tcp {address}: connect: connection refused");
-                Err((Duration::ZERO, ProbeError::refused(port, message)))
-            }
-            ProbeResponse::Slow => Err((timeout, ProbeError::other(format!("{url}: {slow}")))),
+            ProbeResponse::Refused => Err((Duration::ZERO, error(HttpFailure::Refused))),
+            ProbeResponse::Slow => Err((timeout, error(HttpFailure::Slow))),
         }
     }
 
@@ -217,6 +236,12 @@ impl Kubelet {
             }
             Reply::Respond { .. } | Reply::Calls { .. } | Reply::Hang => ProbeResponse::Slow,
             Reply::Reset | Reply::Forward { .. } => ProbeResponse::Reset(Duration::ZERO),
+            Reply::Pending(socket) => {
+                // HTTP probes of guest code go over the network, so this one needs no reply.
+                self.machine.received(socket, &Segment::End, self.now);
+                self.machine.received(socket, &Segment::Reset, self.now);
+                ProbeResponse::Answer(Response::Connected, Duration::ZERO)
+            }
             Reply::NotListening | Reply::Lost => ProbeResponse::Refused,
         }
     }
@@ -227,6 +252,37 @@ enum ProbeResponse {
     Reset(Duration),
     Refused,
     Slow,
+}
+
+/// Why an HTTP probe got no response.
+#[derive(Clone, Copy)]
+enum HttpFailure {
+    NotTls,
+    Closed,
+    Refused,
+    Slow,
+}
+
+impl HttpFailure {
+    /// Words the failure like Go's HTTP client.
+    fn error(self, http: &HTTPGetAction, address: SocketAddr) -> ProbeError {
+        let scheme = if http.scheme == "HTTPS" { "https" } else { "http" };
+        let path = http.path.strip_prefix('/').unwrap_or(&http.path);
+        let action = format!("Get \"{scheme}://{address}/{path}\"");
+
+        let cause = match self {
+            HttpFailure::NotTls => "http: server gave HTTP response to HTTPS client",
+            HttpFailure::Closed => "EOF",
+            HttpFailure::Slow => {
+                "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+            }
+            HttpFailure::Refused => {
+                let message = format!("{action}: dial tcp {address}: connect: connection refused");
+                return ProbeError::refused(address.port(), message);
+            }
+        };
+        ProbeError::other(format!("{action}: {cause}"))
+    }
 }
 
 fn check_status_code(status: u16) -> Result<(), ProbeError> {

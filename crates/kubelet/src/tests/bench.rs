@@ -232,8 +232,7 @@ impl Bench {
             for (id, call) in out.calls {
                 let outcome = (self.network)(&call);
                 let latency = Duration::millis(3);
-                let trace =
-                    Trace { hops: Vec::new(), outcome, latency, place: None, reused: false };
+                let trace = Trace { latency, ..Trace::local(outcome) };
                 self.send(latency, Input::Called(id, Box::new(trace)));
             }
         }

@@ -75,6 +75,7 @@ impl Machine {
         let Some(sandbox) = self.pods.remove(uid) else { return };
         self.unmounted |= sandbox.disks.iter().any(|disk| !disk.is_empty());
         for (index, slot) in sandbox.slots.iter().enumerate() {
+            self.reset_sockets(uid, index);
             if let Some(at) = slot.current.as_ref().and_then(|c| c.wake) {
                 self.timers.remove(&(at, uid.into(), index));
             }

@@ -33,6 +33,17 @@ impl Machine {
         })
     }
 
+    /// Returns the UIDs of the Pods that share an address, or `None` if it isn't on this node.
+    pub(super) fn pods_at(&self, ip: IpAddr) -> Option<Vec<Str>> {
+        match self.by_ip.get(&ip) {
+            Some(uid) => Some(vec![uid.clone()]),
+            None if ip == self.node_ip || ip.is_loopback() => {
+                Some(self.host_pods.iter().cloned().collect())
+            }
+            None => None,
+        }
+    }
+
     /// Delivers a batch of identical requests, passing each reply to `take`.
     pub fn answer_batch(
         &mut self,
@@ -40,14 +51,13 @@ impl Machine {
         now: Instant,
         take: &mut dyn FnMut(Reply),
     ) {
-        let ip = requests.at.ip();
-        let uids: Vec<Str> = match self.by_ip.get(&ip) {
-            Some(uid) => vec![uid.clone()],
-            None if ip == self.node_ip || ip.is_loopback() => {
-                self.host_pods.iter().cloned().collect()
-            }
-            None => return (0..requests.count).for_each(|_| take(Reply::Lost)),
+        let Some(uids) = self.pods_at(requests.at.ip()) else {
+            return (0..requests.count).for_each(|_| take(Reply::Lost));
         };
+        let handler = self.handler_at(requests.at, requests.protocol);
+        if handler.is_some_and(|handler| handler.has_tls_mismatch(requests.payload)) {
+            return (0..requests.count).for_each(|_| take(Reply::Reset));
+        }
 
         // A stand-in that accepts any port gets only the requests that no other server is for.
         let binds = |container: &Container| container.binds(requests.at.port(), requests.protocol);

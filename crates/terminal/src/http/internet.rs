@@ -1,6 +1,6 @@
 //! Answers the requests of `curl` and `wget` to public hosts with real downloads.
 
-use base::{Duration, Str};
+use base::Str;
 use kubectl::DownloadError;
 use kubectl::cx::Cx;
 use kubectl::failure::{Failure, Result};
@@ -46,5 +46,5 @@ fn is_plain_get(call: &Call) -> bool {
 
 fn trace(status: u16, body: Str) -> Trace {
     let outcome = Outcome::Answered(Response::Http(HttpResponse::new(status, body)));
-    Trace { hops: Vec::new(), outcome, latency: Duration::ZERO, place: None, reused: false }
+    Trace::local(outcome)
 }

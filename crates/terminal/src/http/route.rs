@@ -4,7 +4,7 @@
 //! - If a host is unreachable from outside, the request is retried from a Pod in the namespace,
 //!   with a notice. This makes cluster DNS names and IP addresses usable.
 
-use base::{BTreeMap, Duration, Str};
+use base::{BTreeMap, Str};
 use kubectl::cx::Cx;
 use kubectl::json_ext::JsonExt;
 use kubectl::resource;
@@ -79,9 +79,9 @@ impl Router {
             }
             (None, Payload::Http(request)) => {
                 let credentials = forward.credentials.clone();
-                local_trace(Outcome::Answered(send_through_proxy(cx, request, &credentials)))
+                Trace::local(Outcome::Answered(send_through_proxy(cx, request, &credentials)))
             }
-            (None, _) => local_trace(Outcome::Answered(Response::Connected)),
+            (None, _) => Trace::local(Outcome::Answered(Response::Connected)),
         }
     }
 
@@ -131,10 +131,5 @@ fn send_through_proxy(
 }
 
 fn refused(port: u16) -> Trace {
-    local_trace(Outcome::Refused((Ipv4Addr::LOCALHOST, port).into()))
-}
-
-/// Returns the trace of a request that never entered the cluster network.
-fn local_trace(outcome: Outcome) -> Trace {
-    Trace { hops: Vec::new(), outcome, latency: Duration::ZERO, place: None, reused: false }
+    Trace::local(Outcome::Refused((Ipv4Addr::LOCALHOST, port).into()))
 }

@@ -222,6 +222,7 @@ impl Server for World {
             _ => (respond(200, format!("{url} asked from {from:?}\n")), 0),
         };
         Some(Trace {
+            transfer: network::Transfer::Complete,
             hops: Vec::new(),
             outcome,
             latency: base::Duration::secs(seconds),

@@ -1,0 +1,184 @@
+//! Drives a request to its end, and hands the result to whoever sent it.
+
+use base::{BTreeMap, Duration, Instant};
+use network::journey::Step;
+use network::{Call, Journey, Origin, Outcome, Trace};
+
+use super::exchanges::{Server, Side, Socket};
+use crate::Cluster;
+use crate::engine::Event;
+use crate::process::Pid;
+
+/// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
+/// script that retries in a loop would stop the clock.
+const INSTANT_CALL: Duration = Duration::millis(10);
+
+/// The sender of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Client {
+    /// A component, or a container through its node's kubelet.
+    Process { pid: Pid, epoch: u32, id: u64 },
+    /// A caller of [`Cluster::begin_request`].
+    Polling(RequestId),
+    /// A caller that can't wait for a pending reply.
+    Immediate,
+}
+
+impl Client {
+    /// Returns the socket on which the client can receive chunks.
+    pub(super) fn socket(self) -> Option<Socket> {
+        match self {
+            Client::Process { pid, id, .. } => Some(Socket { pid, id }),
+            _ => None,
+        }
+    }
+}
+
+/// Identifies a request that waits for a handler. See [`Cluster::begin_request`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RequestId(u64);
+
+/// The requests of polling clients, each with its trace once it has ended.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct PolledRequests {
+    traces: BTreeMap<RequestId, Option<Box<Trace>>>,
+    last: u64,
+}
+
+impl PolledRequests {
+    /// Resets the waiting requests, for when the whole cluster is replaced.
+    pub fn disconnect(&mut self) {
+        let reset = Outcome::Reset((network::Ipv4Addr::UNSPECIFIED, 0).into());
+        for trace in self.traces.values_mut() {
+            trace.get_or_insert_with(|| Box::new(Trace::local(reset.clone())));
+        }
+    }
+}
+
+/// The state of a request after one step.
+pub(super) enum Progress {
+    /// It reaches a server at this time.
+    Arrives(Instant),
+    /// An exchange has taken it over.
+    Waiting,
+    Ended(Box<Trace>),
+}
+
+impl Cluster {
+    /// Sends a request and runs it to completion, without advancing the cluster's clock. The reply of
+    /// guest code is [not awaited](network::Transfer::NotAwaited).
+    pub fn request(&mut self, call: &Call) -> Trace {
+        self.send_request(Client::Immediate, call).expect("this client never waits")
+    }
+
+    /// Like [`Cluster::request`], but returns `Err` with an ID if the reply takes time. Pass that to
+    /// [`Cluster::take_response`] as the cluster runs, or to [`Cluster::cancel_request`].
+    pub fn begin_request(&mut self, call: &Call) -> Result<Trace, RequestId> {
+        self.polled.last += 1;
+        let id = RequestId(self.polled.last);
+        self.send_request(Client::Polling(id), call).ok_or_else(|| {
+            self.polled.traces.insert(id, None);
+            id
+        })
+    }
+
+    /// Removes the trace of a request, if it has ended.
+    pub fn take_response(&mut self, id: RequestId) -> Option<Trace> {
+        let trace = self.polled.traces.get_mut(&id)?.take()?;
+        self.polled.traces.remove(&id);
+        Some(*trace)
+    }
+
+    /// Aborts a request, and discards its trace.
+    pub fn cancel_request(&mut self, id: RequestId) {
+        self.polled.traces.remove(&id);
+        self.reset_exchanges(Side::Client, &|client, _| client == Client::Polling(id));
+    }
+
+    /// Runs a request without advancing the clock. Returns `None` if it has to wait, in which case
+    /// the client gets the trace later.
+    pub(crate) fn send_request(&mut self, client: Client, call: &Call) -> Option<Trace> {
+        let mut journey = Journey::new(call.clone(), self.now);
+        loop {
+            match self.step_journey(client, &mut journey) {
+                Progress::Arrives(_) => {}
+                Progress::Waiting => return None,
+                Progress::Ended(trace) => return Some(*trace),
+            }
+        }
+    }
+
+    /// Advances a request in virtual time, and schedules its next step.
+    pub(crate) fn advance_call(&mut self, client: Client, mut journey: Box<Journey>) {
+        match self.step_journey(client, &mut journey) {
+            Progress::Arrives(at) => {
+                self.queue.schedule(at, Event::Call { client, journey });
+            }
+            Progress::Waiting => {}
+            Progress::Ended(trace) => {
+                self.deliver_trace(client, &journey, trace);
+            }
+        }
+    }
+
+    /// Advances a request by one step, handling any call to the API server inline.
+    pub(super) fn step_journey(&mut self, client: Client, journey: &mut Journey) -> Progress {
+        loop {
+            match self.with_world(|world| journey.go(world)) {
+                Step::Arrives(at) => return Progress::Arrives(at),
+                Step::Ends(trace) => return Progress::Ended(trace),
+                Step::Asks(request) => {
+                    if self.ask_api(client, journey, &request).is_pending() {
+                        return Progress::Waiting;
+                    }
+                }
+                Step::Waits { node, socket, wait } => {
+                    let server = Server::Handler(Socket { pid: self.nodes[&node], id: socket });
+                    if client != Client::Immediate {
+                        self.open_exchange(client, server, journey.clone(), wait);
+                        return Progress::Waiting;
+                    }
+                    self.hang_up(server, wait.delay);
+                    journey.skip();
+                }
+            }
+        }
+    }
+
+    /// Sends a request's result back to its client, and returns when it arrives.
+    pub(super) fn deliver_trace(
+        &mut self,
+        client: Client,
+        journey: &Journey,
+        trace: Box<Trace>,
+    ) -> Instant {
+        if matches!(client, Client::Process { .. }) {
+            self.record_request(&trace, journey.caller());
+            if let Some(uid) = journey.host_pod() {
+                self.record_host_request(&trace, journey.caller(), uid);
+            }
+        }
+
+        let mut at = self.now.max(journey.began() + trace.latency);
+        if at == journey.began() && matches!(journey.caller(), Origin::Pod(_)) {
+            at += INSTANT_CALL;
+        }
+        self.queue.schedule(at, Event::Called { client, trace });
+        at
+    }
+
+    /// Hands a request's result to its client.
+    pub(crate) fn called(&mut self, client: Client, trace: Box<Trace>) {
+        match client {
+            Client::Process { pid, epoch, id } => {
+                self.input(pid, epoch, client::Input::Called(id, trace));
+            }
+            Client::Polling(id) => {
+                if let Some(slot) = self.polled.traces.get_mut(&id) {
+                    *slot = Some(trace);
+                }
+            }
+            Client::Immediate => {}
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! Serves the Kubernetes API to clients on the cluster network, with watches that stream.
+//!
+//! Known deviations:
+//! - Only guest code gets a watch's later events. For curl and wget, it ends after the initial ones.
+//! - A followed log ends after the existing lines, and connections aren't upgraded for `exec`.
+
+use std::task::Poll;
+
+use api::wire::WatchEvent;
+use apiserver::http::Stream;
+use base::{BTreeMap, Duration, Instant, Str, lit};
+use network::{HttpRequest, HttpResponse, Journey, Response, Segment};
+
+use super::clients::Client;
+use super::exchanges::{ExchangeId, Server, Side};
+use crate::engine::{Event, Route};
+use crate::{Cluster, HttpAnswer, HttpWatch};
+
+/// The API server's processing time per request.
+const API_WORK: Duration = Duration::millis(2);
+/// How long a watch without `timeoutSeconds` lasts. Upstream picks between 30 and 60 minutes.
+const WATCH_TIMEOUT: Duration = Duration::secs(45 * 60);
+/// The interval at which a watch is checked for a due bookmark.
+const BOOKMARK_CHECK: Duration = Duration::secs(60);
+
+/// The watches that guest code has open, by their exchanges.
+pub(crate) type PodWatches = BTreeMap<ExchangeId, PodWatch>;
+
+/// A watch that streams to a container.
+#[derive(Clone, Debug)]
+pub(crate) struct PodWatch {
+    stream: Stream,
+    ends: Instant,
+}
+
+impl Cluster {
+    /// Handles a request that has reached the API server. Unless that is pending, the journey has its
+    /// response. Requests without credentials are anonymous.
+    pub(super) fn ask_api(
+        &mut self,
+        client: Client,
+        journey: &mut Journey,
+        request: &HttpRequest,
+    ) -> Poll<()> {
+        if !self.server_running {
+            journey.unanswered();
+            return Poll::Ready(());
+        }
+        if !request.tls {
+            let text = "Client sent an HTTP request to an HTTPS server.\n";
+            journey.answered(API_WORK, HttpResponse::new(400, text));
+            return Poll::Ready(());
+        }
+
+        let wait = journey.wait();
+        let mut api_request = apiserver::http::HttpRequest::new(&request.method, &request.path)
+            .body(request.body.as_bytes());
+        api_request.headers.clone_from(&request.headers);
+
+        let response = match self.http_unlogged(&api_request) {
+            HttpAnswer::Response(response) => network_response(response),
+            HttpAnswer::Watch(watch) if wait.streams && client.socket().is_some() => {
+                let exchange = self.open_exchange(client, Server::Api, journey.clone(), wait);
+                self.open_pod_watch(exchange, watch);
+                return Poll::Pending;
+            }
+            HttpAnswer::Watch(watch) => {
+                self.close_external_watch(watch.id);
+                HttpResponse::new(200, text(&watch.first))
+            }
+        };
+        journey.answered(API_WORK, response);
+        Poll::Ready(())
+    }
+
+    /// Redirects a new watch to an exchange, and sends the events that it already has.
+    fn open_pod_watch(&mut self, exchange: ExchangeId, watch: HttpWatch) {
+        let stream = self.streams.remove(&watch.id).expect("the watch was just opened");
+        let ends = self.now + stream.timeout.unwrap_or(WATCH_TIMEOUT);
+        self.routes.insert(watch.id, Route::Pod(exchange));
+        self.pod_watches.insert(exchange, PodWatch { stream, ends });
+
+        let headers = vec![
+            (lit!("Content-Type"), watch.content_type),
+            (lit!("Transfer-Encoding"), lit!("chunked")),
+        ];
+        let head = HttpResponse { status: 200, headers, body: Str::new() };
+        self.send_segment(exchange, Side::Server, Segment::Head(Response::Http(head)));
+        for line in watch.first.split_inclusive(|byte| *byte == b'\n') {
+            self.send_segment(exchange, Side::Server, Segment::Data(text(line)));
+        }
+        for event in self.outside.remove(&watch.id).unwrap_or_default() {
+            self.send_watch_event(exchange, &event);
+        }
+        self.tick_pod_watch(exchange);
+    }
+
+    /// Sends one event of a watch as a chunk.
+    pub(crate) fn send_watch_event(&mut self, exchange: ExchangeId, event: &WatchEvent) {
+        let Some(watch) = self.pod_watches.get(&exchange) else { return };
+        let line = self.server.frame(self.now, &watch.stream, event);
+        self.send_segment(exchange, Side::Server, Segment::Data(text(&line)));
+    }
+
+    /// Sends a watch's bookmark if one is due, and ends the watch at its timeout.
+    pub(crate) fn tick_pod_watch(&mut self, exchange: ExchangeId) {
+        let Some(watch) = self.pod_watches.get_mut(&exchange) else { return };
+        let ends = watch.ends;
+        if let Some(bookmark) = self.server.bookmark(self.now, &mut watch.stream) {
+            self.send_segment(exchange, Side::Server, Segment::Data(text(&bookmark)));
+        }
+
+        if self.now < ends {
+            self.queue.schedule(ends.min(self.now + BOOKMARK_CHECK), Event::PodWatch(exchange));
+        } else {
+            self.close_pod_watch(exchange);
+            self.send_segment(exchange, Side::Server, Segment::End);
+        }
+    }
+
+    /// Closes an exchange's watch, if it has one.
+    pub(super) fn close_pod_watch(&mut self, exchange: ExchangeId) {
+        if let Some(watch) = self.pod_watches.remove(&exchange) {
+            self.close_external_watch(watch.stream.id);
+        }
+    }
+
+    /// Resets the connections to the API server, which has stopped.
+    pub(crate) fn reset_api_connections(&mut self) {
+        self.reset_exchanges(Side::Server, &|_, server| matches!(server, Server::Api));
+    }
+}
+
+fn network_response(response: apiserver::http::Response) -> HttpResponse {
+    HttpResponse { status: response.code, body: text(&response.body), headers: response.headers }
+}
+
+fn text(bytes: &[u8]) -> Str {
+    String::from_utf8_lossy(bytes).into()
+}
