@@ -19,6 +19,7 @@ course-check-ignored = Das Terminal ignoriert diesen Befehl, weil die Vervollst�
 course-check-no-shell = Der Befehl gehört in eine Shell, die nicht geöffnet ist.
 course-check-timeout = Der Befehl lief nach { $seconds } Sekunden immer noch.
 course-check-exit-code = Der Befehl endete mit Exit-Code { $code }.
+course-check-missing-image = Das Image oder der Container stammt von einem früheren Befehl, der nicht ausgeführt wurde.
 course-check-missing-file = Der Kurs enthält { $name } nicht, und kein früherer Schritt hat die Datei angelegt.
 course-check-context-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung ist deshalb zum Kontext { $name } zurückgewechselt.
 course-check-cluster-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung hat deshalb Cluster und Dateien auf den Stand seines letzten Starts zurückgesetzt.

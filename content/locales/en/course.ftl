@@ -19,6 +19,7 @@ course-check-ignored = The terminal ignores this command, because completion is 
 course-check-no-shell = The command belongs in a shell that isn't open.
 course-check-timeout = The command was still running after { $seconds } seconds.
 course-check-exit-code = The command exited with code { $code }.
+course-check-missing-image = The image or container comes from an earlier command that wasn't run.
 course-check-missing-file = The course doesn't have { $name }, and no earlier step created it.
 course-check-context-restored = kubectl couldn't use the cluster after the previous chapter, so the check switched back to the context { $name }.
 course-check-cluster-restored = kubectl couldn't use the cluster after the previous chapter, so the check reset the cluster and the files to when it was last started.

@@ -53,6 +53,8 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         off: BTreeMap::new(),
         retired: Vec::new(),
         image_registry: Arc::new(image_registry(&config)),
+        docker: None,
+        docker_wake: None,
         cloud: cloud_of(&config).map(Box::new),
         cloud_wake: None,
         routes: HashMap::default(),

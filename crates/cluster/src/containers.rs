@@ -36,6 +36,9 @@ impl Cluster {
 
     /// Calls `act` with the runtime of a node that hosts code, and sends what its containers wrote.
     fn run_containers(&mut self, pid: Pid, act: &dyn Fn(&mut Machine)) {
+        if pid == crate::local_engine::PID {
+            return self.run_local_containers(act);
+        }
         if !self.hosts_code(pid) {
             return;
         }

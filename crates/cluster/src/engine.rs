@@ -52,6 +52,8 @@ pub(crate) enum Event {
     PodKubectl(Box<crate::node::PodKubectl>),
     /// Terminal sessions resume.
     Session(usize),
+    /// The containers of `docker run` are due.
+    LocalContainers,
     /// metrics-server scrapes all kubelets.
     Measure,
     /// The API server removes expired objects.
@@ -136,6 +138,10 @@ impl Cluster {
             Event::Tool { pid, call } => self.answer_tool_call(pid, &call),
             Event::Measure => self.measure(),
             Event::Session(number) => self.advance_session(number),
+            Event::LocalContainers => {
+                self.docker_wake = None;
+                self.run_local_containers(&|_| {});
+            }
             Event::ServerTick => self.tick_server(),
             Event::Members => self.advance_members(),
             Event::Replace(config) => self.replace_cluster(*config),

@@ -16,6 +16,7 @@ mod edge;
 mod engine;
 mod evidence;
 pub mod faults;
+mod local_engine;
 mod metrics;
 mod node;
 mod outcomes;
@@ -101,6 +102,9 @@ pub struct Cluster {
     /// The process slots of terminated nodes, for reuse by new nodes.
     retired: Vec<Pid>,
     image_registry: std::sync::Arc<runtime::ImageRegistry>,
+    /// The container engine on the user's machine, once a command has used it.
+    docker: Option<Shared<docker::Engine>>,
+    docker_wake: Option<(Instant, sim::Ticket)>,
     cloud: Option<Box<Cloud>>,
     cloud_wake: Option<(Instant, sim::Ticket)>,
     routes: HashMap<WatchId, Route>,

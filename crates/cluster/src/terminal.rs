@@ -259,7 +259,11 @@ impl Cluster {
         for output in &mut printed {
             let Terminals { lines, processes, .. } = &self.terminals;
             output.reads = lines.get(output.session).is_some_and(|line| line.reads)
-                || processes.is_at_prompt(output.session as u32).is_some();
+                || processes.is_at_prompt(output.session as u32).is_some()
+                || self
+                    .docker
+                    .as_ref()
+                    .is_some_and(|engine| engine.containers.reads(output.session as u32));
         }
         printed
     }

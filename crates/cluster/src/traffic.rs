@@ -68,6 +68,7 @@ impl Cluster {
         let mut memories = std::mem::take(&mut self.memories);
         let mut rng = std::mem::replace(&mut self.rng, Rng::new(0));
         let disks = std::mem::take(&mut self.disks);
+        let docker = self.docker.take();
 
         let first = first_kubelet(&processes);
         let (control, kubelets) = processes.split_at_mut(first);
@@ -99,20 +100,24 @@ impl Cluster {
             policies,
             ingress,
             disks,
+            docker,
             rescheduled: Vec::new(),
         };
         let tables = memories.with_proxy(proxy, self.now);
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
-        let hosts::Hosts { disks, rescheduled, .. } = all_hosts;
+        let hosts::Hosts { disks, docker, rescheduled, .. } = all_hosts;
+        self.docker = docker;
         self.disks = disks;
         self.processes = processes;
         self.memories = memories;
         self.rng = rng;
 
         for pid in rescheduled {
-            if self.processes[pid].running || self.hosts_code(pid) {
+            if pid == crate::local_engine::PID {
+                self.wake_local_containers(self.now);
+            } else if self.processes[pid].running || self.hosts_code(pid) {
                 self.wake_at(pid, Some(self.now));
             }
         }
@@ -188,7 +193,10 @@ impl Cluster {
         let from = match from {
             Origin::Outside(_) => None,
             Origin::Pod(ip) => {
-                let Some(site) = self.fabric.pod_at(*ip) else { return };
+                let site = self.fabric.pod_at(*ip);
+                let Some(site) = site.filter(|site| site.node != crate::local_engine::NODE) else {
+                    return;
+                };
                 Some((site.namespace.clone(), site.name.clone()))
             }
             Origin::Node(_) => return,

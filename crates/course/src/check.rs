@@ -213,7 +213,32 @@ impl Check {
             detail = t!("course-check-missing-file", name);
         }
 
+        if result == CommandResult::Failed && self.lacks_image_or_container(&detail) {
+            result = CommandResult::NotRun;
+            detail = t!("course-check-missing-image").into();
+        }
+
         self.output = outcome.output;
         CommandReport { command, result, detail }
+    }
+
+    /// Returns whether an error of Docker follows from an earlier command that the check couldn't run.
+    fn lacks_image_or_container(&self, error: &str) -> bool {
+        let signs = [
+            "No such image",
+            "No such container",
+            "No such object",
+            "does not exist locally",
+            "pull access denied for",
+        ];
+        let mut earlier = self.reports.iter().flat_map(|report| &report.commands);
+        signs.iter().any(|sign| error.contains(sign))
+            && earlier.any(|report| {
+                matches!(report.result, CommandResult::NotRun | CommandResult::NeedsRealCluster)
+                    && matches!(
+                        commands::words(&report.command)[..],
+                        ["docker" | "podman" | "docker-compose", ..]
+                    )
+            })
     }
 }

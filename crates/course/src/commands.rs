@@ -14,7 +14,7 @@ pub(crate) use transcript::{is_output, strip_prompt};
 use crate::files::{file_name, is_among, is_yaml};
 
 /// Programs that courses often use, besides those that the terminal has or has a hint for.
-const OTHER_PROGRAMS: &str = "oc kustomize docker-compose kops ibmcloud vagrant skaffold tilt velero \
+const OTHER_PROGRAMS: &str = "oc kustomize docker podman docker-compose kops ibmcloud vagrant skaffold tilt velero \
     etcdctl kubeseal ssh-keygen openssl tar unzip exit hostname printenv whoami id ps ping nslookup \
     dig nc telnet ab hey httping http psql mysql redis-cli mongosh open tree less diff bash sh";
 const EDITORS: &str = "vi vim nvim nano pico emacs code notepad gedit";
@@ -127,7 +127,15 @@ pub fn interaction(command: &str) -> Option<Interaction> {
         || is_kubectl && has("-w --watch --watch-only --watch=true attach")
         || has("logs tail journalctl") && has("-f --follow --follow=true")
         || has("ping") && !words.iter().any(|word| word.starts_with("-c"));
-    let is_tunnel = is_kubectl && has("port-forward proxy")
+    // The flags that detach may be combined, as in `-dp`.
+    let is_detached = has("--detach")
+        || words
+            .iter()
+            .any(|word| word.starts_with('-') && !word.starts_with("--") && word.contains('d'));
+    let is_local_server =
+        is_among(program, "docker podman") && has("run") && has("-p -P --publish") && !is_detached;
+    let is_tunnel = is_local_server
+        || is_kubectl && has("port-forward proxy")
         || program == "minikube" && has("tunnel service dashboard");
 
     if has_placeholder(command) {
@@ -157,7 +165,7 @@ pub(crate) fn opens_shell(command: &str) -> bool {
         ["gcloud", "compute", "ssh", ..] => {
             !words.iter().any(|word| *word == "--" || word.starts_with("--command"))
         }
-        ["kubectl" | "k" | "docker", ..] => is_attached && runs_shell && !has_script,
+        ["kubectl" | "k" | "docker" | "podman", ..] => is_attached && runs_shell && !has_script,
         _ => false,
     }
 }

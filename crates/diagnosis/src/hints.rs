@@ -28,6 +28,11 @@ pub(crate) fn hint(cluster: &Cluster, finding: &Finding) -> Option<String> {
     let namespace = &finding.place.key.namespace;
 
     match &finding.cause {
+        Cause::ImagePull { image, error }
+            if let Some(hint) = crate::built_images::pull_hint(cluster, finding, image, *error) =>
+        {
+            Some(hint)
+        }
         Cause::ImagePull { .. } if blames(finding, "imagePullSecrets") => {
             let secret = missing_pull_secret(cluster, finding.place.get(cluster)?.get()?)?;
             let missing = t!("why-pod-image-no-secret", name = secret.key.name);

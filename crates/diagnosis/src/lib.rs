@@ -8,6 +8,7 @@
 //! A rule never parses a message. Where the evidence names no deciding input, the cause is unknown.
 
 pub mod addresses;
+mod built_images;
 mod cause;
 mod chain;
 pub mod commands;

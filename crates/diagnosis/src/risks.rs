@@ -22,7 +22,7 @@ use crate::revision::Outdated;
 use crate::rules::containers::ContainerRef;
 use crate::rules::services::{pod_labels, selects};
 use crate::rules::{autoscalers, command_lines, storage, workloads};
-use crate::{Cause, FieldRef, Finding, Severity, chain, findings};
+use crate::{Cause, FieldRef, Finding, Severity, built_images, chain, findings};
 
 /// A Job's container that has run for less is just doing its work.
 const JOB_RUNS_FOR: Duration = Duration::secs(30);
@@ -34,9 +34,14 @@ pub fn findings_and_risks(cluster: &Cluster, place: &FieldRef) -> Vec<Finding> {
     let mut found = findings(cluster, place);
     let is_explained =
         found.iter().any(|it| matches!(it.severity(), Severity::Failure | Severity::Hold));
-    let object = place.get(cluster).filter(|_| place.path.is_empty() && !is_explained);
+    let object = place.get(cluster).filter(|_| place.path.is_empty());
 
-    let risks = object.and_then(|object| of(cluster, &object)).unwrap_or_default();
+    // An outdated image also explains why a failure goes on after the user has fixed it.
+    let outdated = object.as_ref().and_then(|object| built_images::outdated(cluster, object));
+    let risks = outdated
+        .map(alone)
+        .or_else(|| of(cluster, &object.filter(|_| !is_explained)?))
+        .unwrap_or_default();
     let risks = chain::extend(cluster, risks, vec![place.clone()]);
     found.extend(risks.into_iter().map(|finding| Finding { is_latent: true, ..finding }));
     found
@@ -68,7 +73,7 @@ fn of(cluster: &Cluster, object: &Object) -> Option<Vec<Finding>> {
 }
 
 /// Creates the finding that a field of an object is a risk, for the reason in `sentence`.
-fn risk(
+pub(crate) fn risk(
     cluster: &Cluster,
     object: &Object,
     field: &str,
@@ -108,11 +113,12 @@ fn of_workload(cluster: &Cluster, object: &Object) -> Option<Vec<Finding>> {
 
 fn of_pod(cluster: &Cluster, object: &Object) -> Option<Vec<Finding>> {
     let pod = object.get::<Pod>()?;
+    let shell_form = || built_images::shell_form(cluster, object, pod).map(alone);
     if let Some(deadline) = pod.metadata.deletion_timestamp {
         let seconds = deadline.instant().since(cluster.now()).as_secs();
         let sentence = t!("risk-terminating", seconds);
         let field = "spec.terminationGracePeriodSeconds";
-        return Some(alone(risk(cluster, object, field, "Terminating", sentence)));
+        return shell_form().or(Some(alone(risk(cluster, object, field, "Terminating", sentence))));
     }
     if let Some(finding) = command_line(cluster, object, pod) {
         return Some(alone(finding));
@@ -129,6 +135,7 @@ fn of_pod(cluster: &Cluster, object: &Object) -> Option<Vec<Finding>> {
         .map(alone)
         .or_else(|| calls::from_pod(cluster, object))
         .or_else(|| endless_job(cluster, object, pod).map(alone))
+        .or_else(shell_form)
 }
 
 fn command_line(cluster: &Cluster, object: &Object, pod: &Pod) -> Option<Finding> {

@@ -59,6 +59,10 @@ impl Kubelet {
         let lacks_secret =
             secrets.iter().any(|name| matches!(self.agent.refs.get(name), Some(Known::Missing)));
 
+        let pushed = &self.machine.image_registry.pushed;
+        let is_private = runtime::Reference::parse(&worker.spec(index).image)
+            .is_ok_and(|image| pushed.is_private(&image));
+
         let field = if error == PullError::NeverPull { "imagePullPolicy" } else { "image" };
         let Some(evidence) = self.decided(uid, Some(index), Topic::Start, outcome, field) else {
             return;
@@ -68,7 +72,7 @@ impl Kubelet {
 
         let secrets = evidence.own("spec.imagePullSecrets");
         match error {
-            PullError::Denied if lacks_secret => _ = evidence.input(secrets),
+            PullError::Denied if lacks_secret || is_private => _ = evidence.input(secrets),
             PullError::Denied | PullError::NoSuchTag => _ = evidence.suspect(secrets),
             PullError::InvalidName | PullError::NeverPull => {}
         }

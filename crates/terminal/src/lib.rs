@@ -52,7 +52,7 @@ pub fn knows(name: &str) -> bool {
 }
 
 /// Returns whether this crate handles a command that the shell doesn't know. This includes a bare
-/// `get`, and unavailable tools such as `docker`.
+/// `get`, and unavailable tools such as `kubeadm`.
 pub fn answers(name: &str) -> bool {
     knows(name) || commands::exists(name) || unavailable::knows(name)
 }
@@ -71,7 +71,7 @@ pub fn reads_input(words: &[String]) -> bool {
 pub fn complete(line: &str, now: Instant, server: &mut dyn Server, home: &Home) -> Completion {
     kubectl::complete(line, now, server, home, |words| match words {
         [] => {
-            let programs = "kubectl helm curl cat grep ls watch help clear jq".split(' ');
+            let programs = "kubectl helm docker curl cat grep ls watch help clear jq".split(' ');
             Some(programs.map(|name| (name.into(), String::new())).collect())
         }
         ["helm"] => Some(helm::subcommands()),
@@ -87,6 +87,7 @@ fn help(cx: &mut Cx<'_>) -> Result<Outcome> {
          \x20 helm COMMAND      install and manage Helm charts\n\
          \x20 curl URL          send an HTTP request from outside the cluster, or from a Pod for cluster-internal hosts\n\
          \x20 git clone URL     get the files of a GitHub repository or an archive\n\
+         \x20 docker COMMAND    build, push and run images (also `podman`)\n\
          \x20 minikube COMMAND  create and use a local cluster (also `kind` and `k3d`)\n\
          \x20 clear             clear the screen\n\
          \x20 cat, ls, grep, awk, sed, sort, jq, yq, openssl, watch, for, while, $( ), | and > as in any shell\n\n",

@@ -82,6 +82,8 @@ impl Cluster {
         }
         self.server_wake = None;
         self.cloud_wake = None;
+        self.docker_wake = None;
+        self.wake_local_containers(self.now);
     }
 
     fn reset_state(&mut self) {
@@ -103,6 +105,7 @@ impl Cluster {
 
         self.user_keys = Default::default();
         self.fabric = Default::default();
+        self.connect_local_containers();
         self.memories = Default::default();
         self.scraper = None;
     }

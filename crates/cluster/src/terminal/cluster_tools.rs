@@ -5,7 +5,8 @@
 //!   empty when the newer one is deleted.
 //! - A cluster has one control plane node, and always runs Orrery's Kubernetes version and network.
 //! - Commands that don't create or delete anything also work on a cluster of another platform.
-//! - Images aren't built or read. Loading one makes the nodes assume that they have it.
+//! - Loading an image that wasn't built in the run makes the nodes assume that they have it.
+//! - `minikube docker-env` and `minikube image build` use the terminal's engine, and copy new tags to the nodes.
 
 mod docker;
 mod images;
@@ -70,7 +71,7 @@ impl Cluster {
     ) -> Option<ProgramAction> {
         let tool = TOOLS.into_iter().find(|tool| tool.name == program);
         let tool = tool.filter(|_| self.has_cluster_tool(program));
-        if tool.is_none() && program != "docker" {
+        if tool.is_none() && !matches!(program, "docker" | "podman") {
             return None;
         }
 
@@ -78,7 +79,7 @@ impl Cluster {
         let mut call = Invocation { cluster: self, ask, files, tool: name, notes: String::new() };
         let result = match tool {
             Some(tool) => dispatch(tool, &mut call),
-            None => docker::run(&mut call)?,
+            None => docker::run(&mut call),
         };
         Some(result.unwrap_or_else(|failure| {
             // The flag parser's second line refers to kubectl's help.

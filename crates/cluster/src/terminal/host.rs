@@ -33,7 +33,7 @@ impl Host for Shells<'_> {
     }
 
     fn knows(&self, name: &str) -> bool {
-        matches!(name, "watch" | "ssh" | "scp")
+        matches!(name, "watch" | "ssh" | "scp" | "docker" | "podman")
             || node_tools::NAMES.contains(&name)
             || self.cluster.has_cluster_tool(name)
             || editor::knows(name)
@@ -105,10 +105,12 @@ impl Host for Shells<'_> {
     }
 
     fn input(&mut self, id: u64, text: &str) {
+        self.cluster.with_docker_sessions(&|containers, now| containers.input(id, text, now));
         self.typed.push((id, text.into()));
     }
 
     fn end(&mut self, id: u64) {
+        self.cluster.with_docker_sessions(&|containers, now| containers.interrupt(id, now));
         self.ended.push(id);
     }
 }

@@ -5,9 +5,9 @@ use network::journey::Step;
 use network::{Call, Journey, Origin, Outcome, Trace};
 
 use super::exchanges::{Server, Side, Socket};
-use crate::Cluster;
 use crate::engine::Event;
 use crate::process::Pid;
+use crate::{Cluster, local_engine};
 
 /// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
 /// script that retries in a loop would stop the clock.
@@ -133,7 +133,12 @@ impl Cluster {
                     }
                 }
                 Step::Waits { node, socket, wait } => {
-                    let server = Server::Handler(Socket { pid: self.nodes[&node], id: socket });
+                    let pid = if node == local_engine::NODE {
+                        local_engine::PID
+                    } else {
+                        self.nodes[&node]
+                    };
+                    let server = Server::Handler(Socket { pid, id: socket });
                     if client != Client::Immediate {
                         self.open_exchange(client, server, journey.clone(), wait);
                         return Progress::Waiting;
@@ -170,6 +175,10 @@ impl Cluster {
     /// Hands a request's result to its client.
     pub(crate) fn called(&mut self, client: Client, trace: Box<Trace>) {
         match client {
+            Client::Process { pid: local_engine::PID, id, .. } => {
+                let now = self.now;
+                self.run_local_containers(&|machine| _ = machine.called(id, &trace, now));
+            }
             Client::Process { pid, epoch, id } => {
                 self.input(pid, epoch, client::Input::Called(id, trace));
             }

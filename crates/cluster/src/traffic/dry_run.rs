@@ -75,6 +75,7 @@ impl Cluster {
             policies: policies.as_mut(),
             ingress: ingress.as_deref_mut(),
             disks: self.disks.clone(),
+            docker: self.docker.clone(),
             rescheduled: Vec::new(),
         };
         let mut memories = ConntrackState::default();

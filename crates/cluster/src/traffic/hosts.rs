@@ -19,6 +19,7 @@ use network::{
 };
 use runtime::sockets::Handler;
 
+use crate::local_engine;
 use crate::process::{Body, Pid, Process};
 
 /// The CPU time that CoreDNS spends on a query.
@@ -74,6 +75,7 @@ pub(super) struct Hosts<'a> {
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
+    pub docker: Option<base::Shared<docker::Engine>>,
     /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,
 }
@@ -135,7 +137,43 @@ impl Hosts<'_> {
 
     /// Returns the guest code that listens on an address of a node.
     pub fn handler(&self, node: &str, at: SocketAddr, protocol: Protocol) -> Option<Handler> {
+        if node == local_engine::NODE {
+            return self.docker.as_ref()?.containers.machine.handler_at(at, protocol);
+        }
         self.kubelet(node)?.runtime().handler_at(at, protocol)
+    }
+
+    /// Answers a request between a local container and another one or a Pod, which it can't reach.
+    fn answer_locally(
+        &mut self,
+        place: &Place,
+        client: IpAddr,
+        payload: &Payload,
+    ) -> Option<Reply> {
+        self.docker.as_ref()?;
+        let is_from_local = local_engine::is_local(self.fabric, client);
+        if place.node != local_engine::NODE {
+            return (is_from_local && place.pod.is_some()).then_some(Reply::Lost);
+        }
+        if !is_from_local && !client.is_loopback() {
+            return Some(Reply::Lost);
+        }
+        if matches!(self.kubelets, Kubelets::Copies(..))
+            && let Some(handler) = self.handler_at(place)
+        {
+            return Some(dry_run_reply(&handler, client.is_loopback(), payload));
+        }
+
+        self.rescheduled.push(local_engine::PID);
+        let machine = &mut self.docker.as_mut()?.containers.machine;
+        Some(machine.answer(
+            place.at.ip(),
+            place.at.port(),
+            place.protocol,
+            client,
+            payload,
+            self.view.now,
+        ))
     }
 
     fn handler_at(&self, place: &Place) -> Option<Handler> {
@@ -202,6 +240,12 @@ impl Environment for Hosts<'_> {
             return Some(vec![IpAddr::V4(network::Ipv4Addr::LOCALHOST)]);
         }
         match call.from {
+            Origin::Pod(ip)
+                if let Some(engine) = &self.docker
+                    && local_engine::is_local(self.fabric, ip) =>
+            {
+                Some(vec![engine.containers.address(name).or_else(|| self.outside.resolve(name))?])
+            }
             Origin::Pod(_) | Origin::Node(_) => {
                 let (kubelet, uid) = self.sender(call)?;
                 kubelet.known_hosts(uid, name)
@@ -261,6 +305,9 @@ impl Environment for Hosts<'_> {
         }
         if place.node.is_empty() {
             return self.outside.serve(place.at, place.protocol, payload);
+        }
+        if let Some(reply) = self.answer_locally(place, client, payload) {
+            return reply;
         }
         if self.off.contains_key(&place.node) {
             return Reply::Lost;

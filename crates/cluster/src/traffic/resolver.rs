@@ -116,6 +116,11 @@ impl Cluster {
             return forwarded;
         }
 
+        if let Some(engine) = &self.docker
+            && let Some((ip, port)) = engine.containers.published(call.port)
+        {
+            return redirect(Call { from: Origin::Pod(docker::GATEWAY), port, ..call }, ip);
+        }
         if let Some((ip, port)) = self.published_port(call.port) {
             return redirect(Call { port, ..call }, ip);
         }

@@ -83,7 +83,7 @@ fn loaded_and_built_images_need_no_pull() {
     terminal.succeeds("kubectl delete pod mine --force && minikube image rm mine:1", "");
     terminal.fails(RUN_LOCAL_IMAGE, "timed out");
 
-    terminal.fails("docker build -t mine:1 .", "not available");
+    terminal.fails("docker build -t mine:1 .", "failed to read dockerfile");
     terminal.succeeds("eval $(minikube docker-env) && docker build -t mine:1 .", "assumes");
     terminal.succeeds("kubectl wait --for=condition=Ready pod/mine --timeout=2m", "condition met");
 }
@@ -174,5 +174,5 @@ fn docker_lists_the_nodes() {
     let mut terminal = Terminal::on("kind", 1);
     terminal.prints("docker ps --format '{{.Names}}'", "kind-control-plane kind-worker");
     terminal.succeeds("docker ps | grep kind-worker", "kindest/node");
-    terminal.fails("docker ps --size", "simulated only with");
+    terminal.fails("docker ps --size", "not simulated");
 }

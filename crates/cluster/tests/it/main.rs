@@ -4,6 +4,8 @@ mod cloud;
 mod cluster_tools;
 mod components;
 mod custom_kinds;
+mod docker;
+mod dockerfiles;
 mod election;
 mod etcd;
 mod evidence;

@@ -6,7 +6,13 @@ use crate::commands;
 use crate::files::{file_name, is_among, is_yaml, stem};
 
 /// Returns the missing file. If the course has it in another folder, the command is a real mistake.
-pub(super) fn find<'a>(command: &'a str, error: &str, paths: &[String]) -> Option<&'a str> {
+pub(super) fn find<'a>(command: &'a str, error: &'a str, paths: &[String]) -> Option<&'a str> {
+    if let Some(name) = of_build(error) {
+        let is_provided =
+            paths.iter().flat_map(|path| path.split('/')).any(|part| part == file_name(name));
+        return (!is_provided).then_some(name);
+    }
+
     let words = commands::words(command);
     if words.iter().any(|word| is_among(word, "exec cp run debug ssh")) && words[0] != "cp" {
         // The error may be about a file in a container.
@@ -35,4 +41,13 @@ pub(super) fn find<'a>(command: &'a str, error: &str, paths: &[String]) -> Optio
             || is_yaml(path) && is_yaml(wanted) && stem(path) == stem(wanted)
     };
     (!paths.iter().any(is_meant)).then_some(name)
+}
+
+/// Returns the Dockerfile, the context or the source that an image build lacks.
+fn of_build(error: &str) -> Option<&str> {
+    let reason = error.strip_prefix("ERROR: failed to build: ")?;
+    match reason.strip_prefix("failed to read dockerfile: open ") {
+        Some(rest) => rest.split(':').next(),
+        None => Some(reason.strip_suffix(" not found")?.split('"').nth(1)?.trim_matches('/')),
+    }
 }

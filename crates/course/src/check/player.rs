@@ -25,7 +25,7 @@ const READING_TIME: Duration = Duration::secs(3);
 const SETTLE_MAX: Duration = Duration::secs(75);
 const OUTPUT_BYTES_MAX: usize = 256 << 10;
 /// Programs that run on the student's machine, even while a shell in a container is open.
-const LOCAL_PROGRAMS: &str = "kubectl k helm minikube kind k3d docker git";
+const LOCAL_PROGRAMS: &str = "kubectl k helm minikube kind k3d docker podman git";
 /// Prints the last exit code after [`STATUS_MARKER`]. The quotes keep an echo of the input from matching.
 const STATUS_COMMAND: &str = "echo orrery-'status'=$?";
 const STATUS_MARKER: &str = "orrery-status=";

@@ -69,6 +69,14 @@ pub(super) fn judge(command: &str, outcome: &Outcome) -> (CommandResult, String)
         return (CommandResult::NotRun, t!("course-check-placeholder").into());
     }
 
+    // A container without a published port may be a server too, which the student interrupts.
+    if matches!(words[..], ["docker" | "podman", "run", ..])
+        && !matches!(outcome.end, End::Exited(_))
+        && first_error(&lines).is_none()
+    {
+        return (CommandResult::Ran, String::new());
+    }
+
     match find(&MISSING_FEATURE).filter(|line| !is_typo(line)) {
         Some(line) => (CommandResult::NeedsRealCluster, shorten(line)),
         None if downloads(&words) || find(&MISSING_REPOSITORY).is_some() => {

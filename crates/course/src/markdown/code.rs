@@ -144,7 +144,7 @@ fn is_unmistakable(line: &str) -> bool {
     match words[..] {
         ["kubectl" | "k" | "helm" | "cat" | "curl", ..] => true,
         // These also start lines of output, such as `minikube version: v1.36.0`.
-        ["minikube" | "kind" | "k3d" | "docker" | "git", verb, ..] => {
+        ["minikube" | "kind" | "k3d" | "docker" | "podman" | "git", verb, ..] => {
             commands::is_command(line) && verb.chars().all(|c| c.is_ascii_lowercase() || c == '-')
         }
         _ => commands::is_command(line) && words.iter().any(is_syntax),

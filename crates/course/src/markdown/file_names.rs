@@ -87,8 +87,9 @@ fn names(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     });
 
     words.filter(|word| {
-        (has_extension(word, &EXTENSIONS) || file_name(word) == "Dockerfile")
-            && (!word.starts_with(['.', '/']) || *word == ".env")
+        (has_extension(word, &EXTENSIONS)
+            || is_among(file_name(word), "Dockerfile Containerfile .dockerignore"))
+            && (!word.starts_with(['.', '/']) || is_among(word, ".env .dockerignore"))
             && !word.contains("..")
             && word.chars().all(|c| c.is_alphanumeric() || "-_./".contains(c))
     })

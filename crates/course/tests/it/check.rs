@@ -165,3 +165,21 @@ fn a_lost_cluster_is_restored_with_its_platform_and_reported() {
     assert!(reports[1].assumptions[0].contains("context kind-kind"), "{reports:#?}");
     assert!(reports[2].assumptions[0].contains("reset the cluster"), "{reports:#?}");
 }
+
+#[test]
+fn images_are_built_and_run_unless_the_course_lacks_their_sources() {
+    check(&[
+        ("docker push example.com/web:1", Failed),
+        ("docker build -t example.com/web:1 .", NotRun),
+        ("docker push example.com/web:1", NotRun),
+        ("echo FROM nginx > Dockerfile", Ran),
+        ("docker build -t example.com/web:1 .", Ran),
+        ("podman push example.com/web:1", Ran),
+        ("docker run -p 8080:80 example.com/web:1", Ran),
+        ("curl localhost:8080", Ran),
+        ("docker run -it alpine sh", Ran),
+        ("cat /etc/alpine-release", Ran),
+        ("exit", Ran),
+        ("docker compose up", NeedsRealCluster),
+    ]);
+}

@@ -86,6 +86,11 @@ impl Case<'_> {
                 )
             }
 
+            Cause::ImagePull { image, .. }
+                if crate::built_images::is_unpushed(self.cluster, image) =>
+            {
+                fix(t!("why-image-push"), format!("docker push {}", quoted(image)))
+            }
             Cause::ImagePull { image, error } => return self.other_images(image, *error),
             Cause::Missing { object, key } => return Some(self.supply(object, key.as_ref())),
             Cause::RunsAsRoot => {

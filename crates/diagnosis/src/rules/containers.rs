@@ -269,7 +269,8 @@ impl<'a> ContainerRef<'a> {
                 // A pull Secret that doesn't exist is a likelier mistake than the image's name.
                 let secrets = finding.inputs.iter().position(|it| it.path.has("imagePullSecrets"));
                 if let Some(index) = secrets
-                    && missing_pull_secret(cluster, self.pod).is_some()
+                    && (missing_pull_secret(cluster, self.pod).is_some()
+                        || crate::built_images::is_private(cluster, &self.spec.image))
                 {
                     finding.inputs.swap(0, index);
                 }

@@ -1,5 +1,6 @@
 //! Breaks a running application, and checks the explanation, the deciding field and the offered fix.
 
+mod built_images;
 mod containers;
 mod network;
 mod objects;

@@ -16,7 +16,10 @@ use crate::launch::{Launch, take_assumptions, with_files};
 use crate::store::{built, built_mut};
 use crate::{Result, containers};
 
+/// How long a command may run on its own clock.
 const DURATION_MAX: Duration = Duration::mins(10);
+/// How long the user waits for a command at most. A build prints nothing meanwhile.
+const WAIT_MAX: Duration = Duration::secs(10);
 /// How often the commands of one build may be resumed.
 const WAKEUPS_MAX: usize = 1_000;
 /// The number of output lines that are shown.
@@ -136,7 +139,7 @@ impl Builder<'_, '_> {
 
         launch(run, image).start(&mut machine, &id, self.now).map_err(failed)?;
         let end = self.wait(&mut machine);
-        self.report.duration = self.report.duration + (end - self.now);
+        self.report.duration = self.report.duration + (end - self.now).min(WAIT_MAX);
 
         let assumptions = take_assumptions(&mut machine);
         self.report.notes.extend(assumptions.iter().map(|note| {
@@ -206,6 +209,7 @@ impl Builder<'_, '_> {
             latency: Duration::ZERO,
             place: Some(place),
             reused: false,
+            transfer: network::Transfer::Complete,
         }
     }
 }

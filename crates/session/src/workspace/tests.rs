@@ -434,3 +434,28 @@ fn apply_explains_a_mistake_at_the_line_to_fix() {
         page.send(Command::Apply { yaml: POD.into() });
     }
 }
+
+#[test]
+fn a_build_gets_drafts_and_folders_but_no_file_that_it_ignores() {
+    let mut page = scenario();
+    for (name, text) in [
+        ("Dockerfile", "FROM busybox\nCOPY . /app\n"),
+        (".dockerignore", "key.txt"),
+        ("main.js", "typed"),
+        ("key.txt", "hunter2"),
+    ] {
+        page.file(FileCommand::Add { name: name.into(), text: text.into() });
+    }
+    page.prints("docker build -t drafts .");
+    assert_eq!(page.prints("docker run drafts cat /app/main.js"), "typed");
+    assert!(!page.has_logged("hunter2"));
+
+    page.drop_folder(&[
+        ("Dockerfile", "FROM busybox\nCOPY src /app\n"),
+        ("src/a", "opened "),
+        ("src/b", ""),
+    ]);
+    page.writes("app/src/b", "edited");
+    page.prints("docker build -t folder app");
+    assert_eq!(page.reloaded().prints("docker run folder cat /app/a /app/b"), "opened edited");
+}

@@ -1,78 +1,100 @@
-//! The `docker` commands that reach a local cluster: `ps` and `exec` for nodes that are containers, and
-//! `build` with a daemon whose images the nodes share.
+//! Runs `docker` and `podman` in the terminal, where a local cluster's nodes are containers too and
+//! may share the engine's images.
 
 use api::Kind as _;
 use api::core::v1::Node;
-use api::time::Time;
 use base::words::shell_quote;
+use base::{Duration, Str};
+use docker::{NodeContainer, Output};
 use kubectl::failure::{Result, fail};
-use kubectl::json_ext::JsonExt;
+use runtime::Reference;
 use shell::ProgramAction;
 
 use super::Invocation;
+use crate::Cluster;
+use crate::terminal::Shells;
 
 /// The variable by which `minikube docker-env` marks a shell.
 pub(super) const ACTIVE_DAEMON: &str = "MINIKUBE_ACTIVE_DOCKERD";
+/// How long the engine takes to respond to a command that waits. A loop of them must let time pass.
+const LATENCY: Duration = Duration::millis(20);
 
-/// Runs `docker`, or returns `None` for a command that needs the real one.
-pub(super) fn run(call: &mut Invocation<'_, '_>) -> Option<Result<ProgramAction>> {
-    let words: Vec<&str> = call.ask.words[1..].iter().map(String::as_str).collect();
-    match &words[..] {
-        ["exec", args @ ..] | ["container", "exec", args @ ..] => exec(call, args).map(Ok),
-        ["build", args @ ..] | ["image" | "buildx", "build", args @ ..] => build(call, args),
-        ["ps", args @ ..] | ["container", "ls" | "list" | "ps", args @ ..] => list(call, args),
-        _ => None,
+pub(super) fn run(call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
+    let words = &call.ask.words[1..];
+    let texts: Vec<&str> = words.iter().map(String::as_str).collect();
+    match texts.strip_prefix(&["container"]).unwrap_or(&texts) {
+        ["exec", args @ ..] if let Some(action) = exec_on_node(call, args) => return Ok(action),
+        ["ps" | "ls", ..] if call.files.root.is_some() => {
+            return fail(
+                "a node's containers are not simulated in Docker; list them with `crictl ps`",
+            );
+        }
+        _ => {}
     }
+
+    let is_shared =
+        call.cluster.config.platform.is("docker-desktop") || call.variable(ACTIVE_DAEMON).is_some();
+    let nodes = if is_shared { call.nodes() } else { Vec::new() };
+    Ok(run_engine(call, words, &nodes))
 }
 
-fn list(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<Result<ProgramAction>> {
+/// Runs a command of the engine, and puts the images that it tags on `nodes`.
+pub(super) fn run_engine(
+    call: &mut Invocation<'_, '_>,
+    words: &[String],
+    nodes: &[Str],
+) -> ProgramAction {
+    let now = call.cluster.now;
+    let mut engine = call.cluster.take_local_engine();
+    let action = engine.run(docker::Invocation {
+        words,
+        ask: call.ask,
+        nodes: node_containers(call),
+        files: call.files,
+        now,
+        internet: &call.cluster.config.outside,
+        may_assume_build: !nodes.is_empty(),
+    });
+
+    call.cluster.publish_images(&mut engine);
+    for name in engine.take_tagged() {
+        if let Ok(reference) = Reference::parse(&name) {
+            call.load_image(&reference, engine.tags().get(&name), nodes);
+        }
+    }
+    if let Some(terminal) = call.ask.process.terminal.filter(|it| engine.containers.reads(*it)) {
+        // The page learns from the next output that the line reads input.
+        call.cluster.print(terminal as usize, "", None);
+    }
+
+    call.cluster.docker = Some(engine);
+    call.cluster.connect_local_containers();
+    call.cluster.wake_local_containers(now + LATENCY);
+    action
+}
+
+fn node_containers(call: &Invocation<'_, '_>) -> Vec<NodeContainer> {
     let platform = &call.cluster.config.platform;
-    let tool = super::TOOLS.iter().find(|tool| platform.is(tool.name))?;
-    // A node's own daemon would list the containers of Pods instead.
-    if call.variable(ACTIVE_DAEMON).is_some() || call.files.root.is_some() {
-        return None;
-    }
+    let (image, command) =
+        match super::TOOLS.iter().map(|tool| tool.name).find(|name| platform.is(name)) {
+            Some("kind") => ("kindest/node", "/usr/local/bin/entrypoint /sbin/init"),
+            Some("k3d") => ("rancher/k3s", "/bin/k3d-entrypoint.sh"),
+            Some(_) if call.variable(ACTIVE_DAEMON).is_none() => {
+                ("gcr.io/k8s-minikube/kicbase", "/usr/local/bin/entrypoint /sbin/init")
+            }
+            _ => return Vec::new(),
+        };
 
-    let (has_stopped, has_only_names) = match args {
-        [] => (false, false),
-        ["-a" | "--all"] => (true, false),
-        ["--format", "{{.Names}}"] | ["--format={{.Names}}"] => (false, true),
-        _ => return Some(fail("ps is simulated only with --all or --format '{{.Names}}'")),
+    let container = |name: Str| {
+        let node = call.cluster.server.get(Node::INFO, "", &name);
+        let registered = node.and_then(|node| node.meta().creation_timestamp);
+        let created = registered.map_or(call.cluster.now, |time| time.instant());
+        NodeContainer { is_running: call.cluster.has_power(&name), name, image, command, created }
     };
-    let mut nodes = call.nodes();
-    nodes.retain(|node| has_stopped || call.cluster.has_power(node));
-    if has_only_names {
-        return Some(call.print(nodes.iter().map(|node| format!("{node}\n")).collect::<String>()));
-    }
-
-    let (image, command) = match tool.name {
-        "kind" => ("kindest/node", "/usr/local/bin/entr…"),
-        "k3d" => ("rancher/k3s", "/bin/k3d-entrypoint…"),
-        _ => ("gcr.io/k8s-minikube/kicbase", "/usr/local/bin/entr…"),
-    };
-    let mut rows = String::from("CONTAINER ID\tIMAGE\tCOMMAND\tCREATED\tSTATUS\tNAMES\n");
-    for node in &nodes {
-        let hash = base::fnv::fnv32a(node.as_bytes());
-        let id = format!("{hash:08x}{:04x}", base::fnv::fnv32a(&hash.to_le_bytes()) >> 16);
-        let created = created(call, node).unwrap_or_default();
-        let status = if call.cluster.has_power(node) { "Up" } else { "Exited" };
-        rows += &format!("{id}\t{image}\t\"{command}\"\t{created}\t{status}\t{node}\n");
-    }
-    Some(call.print_table(&rows))
+    call.nodes().into_iter().map(container).collect()
 }
 
-/// Returns how long ago a node registered, in Docker's words.
-fn created(call: &Invocation<'_, '_>, node: &str) -> Option<String> {
-    let object = call.cluster.server.get(Node::INFO, "", node)?.to_json();
-    let time = Time::parse(object.text("metadata.creationTimestamp")).ok()?;
-    Some(match (call.cluster.now - time.instant()).as_secs() {
-        seconds @ ..120 => format!("{seconds} seconds ago"),
-        seconds @ 120..7_200 => format!("{} minutes ago", seconds / 60),
-        seconds => format!("{} hours ago", seconds / 3_600),
-    })
-}
-
-fn exec(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<ProgramAction> {
+fn exec_on_node(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<ProgramAction> {
     let platform = &call.cluster.config.platform;
     super::TOOLS.iter().find(|tool| platform.is(tool.name))?;
 
@@ -87,18 +109,33 @@ fn exec(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<ProgramAction> {
     Some(call.ssh(&node, &command))
 }
 
-fn build(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<Result<ProgramAction>> {
-    let is_shared = call.cluster.config.platform.is("docker-desktop");
-    if !is_shared && call.variable(ACTIVE_DAEMON).is_none() {
-        return None;
+impl Cluster {
+    /// Passes the output of waiting commands to their shells.
+    pub(crate) fn print_docker_output(&mut self, outputs: &[Output]) {
+        if outputs.is_empty() {
+            return;
+        }
+
+        let mut terminals = std::mem::take(&mut self.terminals);
+        terminals.with(&mut Shells::new(self), |processes, world| {
+            for Output { ask, out, err, status } in outputs {
+                processes.answer(*ask, "", err, None, world);
+                processes.answer(*ask, out, "", *status, world);
+            }
+        });
+        self.terminals = terminals;
+        self.advance_session(0);
     }
 
-    let separate = args.windows(2).filter(|pair| matches!(pair[0], "-t" | "--tag"));
-    let joined =
-        args.iter().filter_map(|word| word.strip_prefix("--tag=").or(word.strip_prefix("-t=")));
-    let tags: Vec<&str> = separate.map(|pair| pair[1]).chain(joined).collect();
-
-    let nodes = call.nodes();
-    let text: String = tags.iter().map(|tag| format!("Successfully tagged {tag}\n")).collect();
-    Some(call.load_images(&tags, &nodes).and_then(|()| call.print(text)))
+    /// Calls `act` with the local containers if a command waits for one of them.
+    pub(in crate::terminal) fn with_docker_sessions(
+        &mut self,
+        act: &dyn Fn(&mut docker::Containers, base::Instant),
+    ) {
+        if let Some(engine) = self.docker.as_mut().filter(|engine| engine.containers.has_sessions())
+        {
+            act(&mut engine.containers, self.now);
+            self.wake_local_containers(self.now);
+        }
+    }
 }

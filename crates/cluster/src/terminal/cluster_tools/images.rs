@@ -1,49 +1,73 @@
-//! Loads the user's images into the nodes. Orrery can't see them, so it takes the command's word.
+//! Loads the user's images into the nodes. One that wasn't built in the run is assumed to exist.
+
+use std::sync::Arc;
 
 use base::Str;
 use kubectl::failure::{Result, fail};
-use runtime::image::Reference;
+use runtime::{Image, Reference};
 
 use super::Invocation;
 
 impl Invocation<'_, '_> {
-    /// Puts images on these nodes.
-    pub(super) fn load_images(&mut self, names: &[impl AsRef<str>], nodes: &[Str]) -> Result<()> {
-        let references = parse(names)?;
-        self.note("Orrery can't read or build your images, and assumes that they exist and work");
+    /// Puts images, or the archives of `docker save`, on these nodes.
+    pub(super) fn load_images(&mut self, names: &[String], nodes: &[Str]) -> Result<()> {
+        for name in require_some(names)? {
+            if [".tar", ".tar.gz", ".tgz"].iter().any(|suffix| name.ends_with(suffix)) {
+                self.load_archive(name, nodes)?;
+                continue;
+            }
 
-        let now = self.cluster.now;
-        for node in nodes {
-            self.cluster.change_kubelet(node, |kubelet| {
-                references.iter().for_each(|reference| kubelet.load_image(reference, now));
-            });
+            let image = self.cluster.local_image(name);
+            if image.is_none() {
+                self.note(&format!("{name} wasn't built in this terminal, so Orrery assumes that it exists and works"));
+            }
+            self.load_image(&parse(name)?, image.as_ref(), nodes);
         }
         Ok(())
     }
 
+    fn load_archive(&mut self, path: &str, nodes: &[Str]) -> Result<()> {
+        let contents = self.files.load(&shell::files::join(&self.ask.process.cwd, path));
+        let contents = contents.or_else(|why| fail(format!("open {path}: {why}")))?;
+
+        let engine = self.cluster.take_local_engine();
+        for (image, names) in
+            self.cluster.docker.insert(engine).read_archive(&contents).or_else(fail)?
+        {
+            names.iter().for_each(|name| self.load_image(name, Some(&image), nodes));
+        }
+        Ok(())
+    }
+
+    pub(super) fn load_image(
+        &mut self,
+        name: &Reference,
+        image: Option<&Arc<Image>>,
+        nodes: &[Str],
+    ) {
+        let now = self.cluster.now;
+        for node in nodes {
+            self.cluster.change_kubelet(node, |kubelet| kubelet.load_image(name, image, now));
+        }
+    }
+
     /// Removes images from all nodes.
     pub(super) fn remove_images(&mut self, names: &[String]) -> Result<()> {
-        let references = parse(names)?;
         let now = self.cluster.now;
-        for node in self.nodes() {
-            self.cluster.change_kubelet(&node, |kubelet| {
-                references.iter().for_each(|reference| kubelet.remove_image(reference, now));
-            });
+        for name in require_some(names)? {
+            let reference = parse(name)?;
+            for node in self.nodes() {
+                self.cluster.change_kubelet(&node, |kubelet| kubelet.remove_image(&reference, now));
+            }
         }
         Ok(())
     }
 }
 
-fn parse(names: &[impl AsRef<str>]) -> Result<Vec<Reference>> {
-    if names.is_empty() {
-        return fail("specify an image, such as my-app:1.0");
-    }
+fn require_some(names: &[String]) -> Result<&[String]> {
+    if names.is_empty() { fail("specify an image, such as my-app:1.0") } else { Ok(names) }
+}
 
-    let parse_name = |name: &str| {
-        if [".tar", ".tar.gz", ".tgz"].iter().any(|suffix| name.ends_with(suffix)) {
-            return fail(format!("Orrery can't read the archive {name}; give the image's name"));
-        }
-        Reference::parse(name).or_else(|why| fail(format!("invalid image \"{name}\": {why}")))
-    };
-    names.iter().map(|name| parse_name(name.as_ref())).collect()
+fn parse(name: &str) -> Result<Reference> {
+    Reference::parse(name).or_else(|why| fail(format!("invalid image \"{name}\": {why}")))
 }

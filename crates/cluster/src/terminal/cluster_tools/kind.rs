@@ -25,7 +25,11 @@ pub(super) const TOOL: Tool = Tool {
         Subcommand { words: "get nodes", flags: &[NAME], run: list_nodes },
         Subcommand { words: "get kubeconfig", flags: &[NAME], run: print_kubeconfig },
         Subcommand { words: "export kubeconfig", flags: &[NAME, KUBECONFIG], run: export },
-        Subcommand { words: "load docker-image", flags: &[NAME, text("nodes")], run: load_images },
+        Subcommand {
+            words: "load docker-image|load image-archive",
+            flags: &[NAME, text("nodes")],
+            run: load_images,
+        },
         Subcommand { words: "version|--version", flags: &[], run: |call, _| call.print(VERSION) },
     ],
 };

@@ -54,7 +54,8 @@ const VERSION: &str = "minikube version: v1.38.0 (simulated by Orrery)\n";
 const NODE_FLAGS: &[Flag] = &[text("node").short('n')];
 const DOCKER_ENV_FLAGS: &[Flag] = &[switch("unset").short('u'), text("shell")];
 const LOAD_FLAGS: &[Flag] = &[switch("overwrite"), switch("daemon"), switch("remote")];
-const BUILD_FLAGS: &[Flag] = &[text("tag").short('t'), text("file").short('f'), switch("all")];
+const BUILD_FLAGS: &[Flag] =
+    &[text("tag").short('t'), text("file").short('f'), text("build-opt"), switch("all")];
 const START_FLAGS: &[Flag] = &[
     text("nodes").short('n'),
     text("addons"),
@@ -244,8 +245,14 @@ fn load_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramActi
 fn build_image(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     let nodes = if args.is("all") { call.nodes() } else { vec![node(call, args, None)?] };
-    call.load_images(&args.all("tag"), &nodes)?;
-    call.print("")
+
+    let mut words = vec!["build".to_owned()];
+    for flag in ["tag", "file"] {
+        words.extend(args.all(flag).iter().map(|value| format!("--{flag}={value}")));
+    }
+    words.extend(args.all("build-opt").iter().map(|option| format!("--{option}")));
+    words.extend(args.words.iter().cloned());
+    Ok(super::docker::run_engine(call, &words, &nodes))
 }
 
 fn remove_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {

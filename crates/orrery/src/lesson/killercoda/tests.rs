@@ -80,11 +80,11 @@ fn imports_a_valid_lesson_and_lists_the_rest() {
 
 #[test]
 fn a_failed_setup_and_missing_programs_are_listed() {
-    let files = [("setup.sh", "set -e\ndocker ps\n"), ("one.sh", "frobnicate || true\n")];
+    let files = [("setup.sh", "set -e\nnerdctl ps\n"), ("one.sh", "frobnicate || true\n")];
     let skipped = import(&Files(&files)).unwrap().skipped.join("\n");
     assert!(skipped.contains("the rest of the setup, which exits with"), "{skipped}");
     assert!(skipped.contains("frobnicate: command not found"), "{skipped}");
-    assert!(skipped.contains("\ndocker is not available in this terminal"), "{skipped}");
+    assert!(skipped.contains("\nnerdctl is not available in this terminal"), "{skipped}");
 }
 
 #[test]
