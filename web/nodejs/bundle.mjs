@@ -1,9 +1,147 @@
 // @ts-check
+// Bundles the Node.js API and the supported packages into the scripts that the guest evaluates.
+//
+// The output decides how much fuel a program uses, so it must not depend on the machine or the path of the checkout.
+
+import { join } from "node:path";
+import { build } from "esbuild";
+import { OWN_BUILTINS, PACKAGES, PUBLISHED_BUILTINS, REPLACEMENTS } from "./catalog.mjs";
+import { findFolder, installed, licenses, readJson, ROOT, transitiveDependencies } from "./installed.mjs";
+
+/** @type {Record<string, string>} The functions and objects that each module of Node.js 20 exports. */
+const NODE_EXPORTS = readJson("node-exports.json");
+
+/** @param {string[]} parts */
+const fileName = (...parts) => `${parts.join("-").replace("@", "").replaceAll("/", "-")}.js`;
+
+const releases = PACKAGES.map(({ name, folder = name, subpaths = [], ...settings }) => {
+  const version = settings.version ?? installed[`node_modules/${folder}`].version;
+  const major = version.split(".")[0];
+  /** @type {Record<string, string>} */
+  const files = { ".": fileName("npm", name, major) };
+  for (const subpath of subpaths) files[`./${subpath}`] = fileName("npm", name, major, subpath);
+  return { ...settings, name, folder, version, major, files };
+});
+
 /** @returns {Promise<Map<string, string>>} The built files, by name. */
 export async function bundles() {
-  const core = `globalThis.__preload = globalThis.__dispatch = globalThis.__rejection = () => {};
-globalThis.__settle = () => false;
-globalThis.__resolveModule = (base, specifier) => specifier;
-globalThis.__loadModule = (name) => { throw new Error("Cannot find module " + name); };`;
-  return new Map([["core.js", core], ["packages.json", "{}"], ["licenses.txt", ""]]);
+  const jobs = [bundle("core.js", 'import "./src/core/main.js";')];
+  for (const name of OWN_BUILTINS) jobs.push(bundle(fileName("node", name), `export { default } from "./src/builtins/${name}.js";`));
+  for (const [name, source] of Object.entries(PUBLISHED_BUILTINS)) jobs.push(bundle(fileName("node", name), `exports.default = require("npm:${source}");`));
+  for (const { folder, entry, files, omit } of releases) {
+    for (const [subpath, file] of Object.entries(files)) {
+      jobs.push(bundle(file, `module.exports = require("${entry ?? `npm:${folder}${subpath.slice(1)}`}");`, omit));
+    }
+  }
+  const outputs = await Promise.all(jobs);
+
+  return new Map(outputs.map(({ file, text }) => [file, text]))
+    .set("mime-db.js", dataBundle(mediaTypes()))
+    .set("dependents.js", dataBundle(dependents()))
+    .set("packages.json", JSON.stringify(byPackage(({ name, version, major }) => ({ version, preload: `${name}@${major}` }))))
+    .set("licenses.txt", licenses(outputs.flatMap(({ inputs }) => inputs)));
+}
+
+/**
+ * Builds one file. Except for core.js, it evaluates to a CommonJS module function.
+ * @param {string} file @param {string} contents The source of the entry point. @param {string[]} omit
+ */
+async function bundle(file, contents, omit = []) {
+  const { outputFiles, metafile } = await build({
+    stdin: { contents, resolveDir: ROOT },
+    absWorkingDir: ROOT,
+    preserveSymlinks: true,
+    bundle: true,
+    write: false,
+    metafile: true,
+    platform: "node",
+    format: "cjs",
+    target: "es2023",
+    // Identifiers stay, because programs print the names of classes and functions.
+    minifyWhitespace: true,
+    minifySyntax: true,
+    legalComments: "none",
+    logLevel: "error",
+    define: { __dirname: '"/node_modules"', __filename: JSON.stringify(`/node_modules/${file}`) },
+    plugins: [{ name: "link", setup: (plugin) => link(plugin, omit) }],
+  });
+
+  const body = (file.startsWith("npm-") ? "" : '"use strict";') + outputFiles[0].text;
+  const text = file === "core.js" ? `(function(){${body}})()` : `(function(module,exports,require){${body}})`;
+  return { file, text, inputs: Object.keys(metafile.inputs) };
+}
+
+/**
+ * Decides which imports are bundled, and which are left to `requireFromBundle` in src/core/bundles.js.
+ * @param {import("esbuild").PluginBuild} plugin @param {string[]} omit
+ */
+function link(plugin, omit) {
+  /** @param {string} path */
+  const external = (path) => ({ path, external: true });
+
+  plugin.onResolve({ filter: /\/core\/index\.js$/ }, ({ path, resolveDir }) =>
+    join(resolveDir, path) === join(ROOT, "src/core/index.js") ? external("node:internal/core") : undefined);
+  plugin.onResolve({ filter: /^generated:/ }, ({ path }) => ({ path, namespace: "generated" }));
+  plugin.onLoad({ filter: /./, namespace: "generated" }, () => ({ contents: JSON.stringify(tables()), loader: "json" }));
+
+  plugin.onResolve({ filter: /^npm:/ }, ({ path, kind }) => {
+    // A relative path avoids both the built-in module of the same name and the package's list of exports.
+    const name = path.slice("npm:".length);
+    const specifier = name in NODE_EXPORTS || name.endsWith(".js") ? `./node_modules/${name}` : name;
+    return plugin.resolve(specifier, { kind, resolveDir: ROOT, pluginData: "resolved" });
+  });
+
+  plugin.onResolve({ filter: /^[^.]/ }, ({ path, resolveDir, pluginData }) => {
+    if (pluginData) return undefined;
+    const name = REPLACEMENTS[path] ?? path.replace(/\/$/, "");
+    if (name.startsWith("./")) return { path: join(ROOT, name) };
+    if (name.startsWith("node:") || name in NODE_EXPORTS) return external(name);
+    if (omit.includes(name)) return external(`omitted:${name}`);
+    if (name === "mime-db") return external("bundle:mime-db.js");
+
+    // An optional dependency that the lock file lacks must not be found in a parent directory.
+    const folder = findFolder(name.split("/", name.startsWith("@") ? 2 : 1).join("/"), resolveDir);
+    if (!folder) return external(`missing:${name}`);
+
+    const shared = releases.find((release) => release.name === name && release.major === installed[folder].version.split(".")[0]);
+    return shared && external(`bundle:${shared.files["."]}`);
+  });
+}
+
+/** @param {(release: (typeof releases)[number]) => object} describe */
+function byPackage(describe) {
+  /** @type {Record<string, object[]>} */
+  const table = {};
+  for (const release of releases) (table[release.name] ??= []).push(describe(release));
+  return table;
+}
+
+/** The tables with which core.js finds the other files. */
+function tables() {
+  const names = [...OWN_BUILTINS, ...Object.keys(PUBLISHED_BUILTINS)];
+  return {
+    builtins: { exports: NODE_EXPORTS, files: Object.fromEntries(names.map((name) => [name, fileName("node", name)])) },
+    packages: byPackage(({ version, files, builtins, readsClock }) => ({ version, files, builtins, readsClock })),
+  };
+}
+
+/** For each package, the supported releases that install it, and in which version. */
+function dependents() {
+  /** @type {Record<string, string[][]>} */
+  const table = {};
+  for (const release of releases) {
+    for (const [name, version] of transitiveDependencies(release.folder)) (table[name] ??= []).push([release.name, release.version, version]);
+  }
+  return table;
+}
+
+/** mime-db without the types that no lookup of an extension or a charset can return, which are most of them. */
+function mediaTypes() {
+  const types = Object.entries(readJson("node_modules/mime-db/db.json"));
+  return Object.fromEntries(types.filter(([, type]) => type.extensions || type.charset));
+}
+
+/** @param {unknown} value */
+function dataBundle(value) {
+  return `(function(module){module.exports=JSON.parse(${JSON.stringify(JSON.stringify(value))})})`;
 }

@@ -1,0 +1,11 @@
+// @ts-check
+// The `async_hooks` module. The engine has no promise hooks, so there's no AsyncLocalStorage, and no context to restore.
+
+class AsyncResource {
+  /** @param {Function} callback @param {unknown} receiver @param {unknown[]} args */
+  runInAsyncScope(callback, receiver, ...args) {
+    return callback.apply(receiver, args);
+  }
+}
+
+export default { AsyncResource };

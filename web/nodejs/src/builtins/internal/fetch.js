@@ -1,0 +1,62 @@
+// @ts-check
+// `fetch`, on top of the `http` module. Node.js's own implementation, undici, needs WebAssembly and raw sockets.
+
+import { builtin } from "../../core/index.js";
+import { Headers } from "./fetch/headers.js";
+import { Request, Response } from "./fetch/messages.js";
+
+const REDIRECT_STATUSES = [301, 302, 303, 307, 308];
+const REDIRECTS_MAX = 20;
+const DEFAULT_HEADERS = { accept: "*/*", "accept-language": "*", "sec-fetch-mode": "cors", "user-agent": "node" };
+
+/** @param {unknown} cause */
+const fetchFailed = (cause) => new TypeError("fetch failed", { cause });
+
+/** @param {unknown} input @param {Record<string, any>} [init] */
+async function fetch(input, init) {
+  const request = new Request(input, init);
+  let url = request._location;
+  let body = await request._consume();
+
+  for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+    const message = await send(url, request, body);
+    const { statusCode: status, statusMessage: statusText, rawHeaders } = message;
+    if (!REDIRECT_STATUSES.includes(status) || !message.headers.location || request.redirect === "manual") {
+      const response = new Response(message, { status, statusText });
+      for (let index = 0; index < rawHeaders.length; index += 2) response.headers.append(rawHeaders[index], rawHeaders[index + 1]);
+      return Object.assign(response, { url: url.href.split("#")[0], redirected: redirects > 0, type: "basic" });
+    }
+
+    message.resume();
+    if (request.redirect === "error") throw fetchFailed(new Error("unexpected redirect"));
+    const target = new URL(message.headers.location, url);
+    if (target.origin !== url.origin) request.headers.delete("authorization");
+    url = target;
+    if (status === 303 ? request.method !== "HEAD" : status < 303 && request.method === "POST") {
+      request.method = "GET";
+      request.headers.delete("content-type");
+      request.headers.delete("content-length");
+      body = Buffer.alloc(0);
+    }
+  }
+  throw fetchFailed(new Error("redirect count exceeded"));
+}
+
+/** @param {URL} url @param {Request} request @param {Buffer} body @returns {Promise<any>} */
+function send(url, { method, headers, signal }, body) {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    if (url.protocol !== "http:" && url.protocol !== "https:") throw fetchFailed(new Error("unknown scheme"));
+
+    const options = { method, headers: { ...DEFAULT_HEADERS, ...Object.fromEntries(headers) } };
+    const outgoing = builtin(url.protocol.slice(0, -1)).request(url, options, resolve);
+    outgoing.on("error", (/** @type {Error} */ error) => reject(signal?.aborted ? signal.reason : fetchFailed(error)));
+
+    const abort = () => (outgoing.res ?? outgoing).destroy(signal?.reason);
+    signal?.addEventListener("abort", abort);
+    outgoing.on("close", () => signal?.removeEventListener("abort", abort));
+    outgoing.end(body);
+  });
+}
+
+export default { fetch, Headers, Request, Response };

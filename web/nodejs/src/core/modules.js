@@ -1,0 +1,261 @@
+// @ts-check
+// Loads a program's CommonJS, JSON and ES modules.
+//
+// Known deviations:
+// - A CommonJS module that an ES module imports runs during linking, before any ES module of that graph.
+// - `import` can name every property of a CommonJS module, not only those that Node.js finds in its source.
+
+import { builtins } from "generated:tables";
+import { builtin, defineLazy, isBuiltin, loadBundle } from "./bundles.js";
+import { codedError, invalidType } from "./errors.js";
+import { awaitMain } from "./exit.js";
+import { evaluate, startup } from "./host.js";
+import { limit } from "./limits.js";
+import { isPath, packageScope, readJson, readSource, resolve, searchPaths } from "./resolve.js";
+import { sources } from "./stack.js";
+
+const COMMONJS_PREFIX = "(function (exports, require, module, __filename, __dirname) {";
+const MODULE_SYNTAX = /(^|[;}])\s*(import\s*[\w{*"']|export\s*[\w{*])|\bimport\.meta\b|\bawait\b/m;
+/** How generated ES modules reach `bridge`. */
+const BRIDGE = 'globalThis[Symbol.for("orrery.modules")]';
+
+/** @type {Record<string, Module>} */
+const cache = Object.create(null);
+/** @type {Module | undefined} */
+let mainModule;
+
+/** @param {string} filename A path, or a name such as `[eval]`. */
+function directoryOf(filename) {
+  return filename.startsWith("/") ? filename.slice(0, filename.lastIndexOf("/")) || "/" : startup.cwd;
+}
+
+export class Module {
+  static Module = Module;
+  static _cache = cache;
+  static isBuiltin = isBuiltin;
+  static builtinModules = Object.keys(builtins.exports).filter(isBuiltin);
+
+  /** @param {string | URL} filename */
+  static createRequire(filename) {
+    const name = String(filename);
+    return makeRequire(new Module(name.startsWith("file://") ? decodeURIComponent(name.slice(7)) : name, null));
+  }
+
+  /** @type {Map<string, string>} */
+  #resolved = new Map();
+
+  /** @param {string} filename @param {Module | null} parent */
+  constructor(filename, parent) {
+    this.id = filename;
+    this.path = directoryOf(filename);
+    /** @type {any} */
+    this.exports = {};
+    this.filename = filename;
+    this.loaded = false;
+    /** @type {Module[]} */
+    this.children = [];
+    this.parent = parent;
+  }
+
+  get paths() { return searchPaths(this.path); }
+
+  /** @param {string} specifier */
+  require(specifier) {
+    return load(this._resolve(specifier), this);
+  }
+
+  /** @param {string} specifier */
+  _resolve(specifier) {
+    if (typeof specifier !== "string") throw invalidType("id", "string", specifier);
+    const id = this.#resolved.get(specifier) ?? resolve(specifier, this.path, "require");
+    if (!id) throw notFound(specifier, this);
+    this.#resolved.set(specifier, id);
+    return id;
+  }
+}
+
+/** @param {string} specifier @param {Module | null} parent */
+function notFound(specifier, parent) {
+  const requireStack = [];
+  for (let module = parent; module; module = module.parent) requireStack.push(module.filename);
+
+  const trace = parent ? ["\nRequire stack:", ...requireStack].join("\n- ") : "";
+  const error = Object.assign(new Error(`Cannot find module '${specifier}'${trace}`), { code: "MODULE_NOT_FOUND", requireStack });
+  return Object.defineProperty(error, "path", { value: specifier, writable: true });
+}
+
+/** @param {Module} module */
+function makeRequire(module) {
+  /** @param {string} specifier */
+  const require = (specifier) => module.require(specifier);
+  /** @param {string} specifier */
+  const resolve = (specifier) => (isBuiltin(specifier) ? specifier : module._resolve(specifier));
+  return Object.assign(require, { resolve, cache, main: mainModule, extensions: {} });
+}
+
+/** @param {string} filename @param {string} prefix @param {string} text */
+function withPrefix(filename, prefix, text) {
+  sources.set(filename, { text, prefixLength: prefix.length });
+  return prefix + (text.startsWith("#!") ? `//${text.slice(2)}` : text);
+}
+
+/**
+ * Compiles a CommonJS or JSON file into a function. Returns undefined for an ES module.
+ * @param {string} filename
+ * @returns {Function | undefined}
+ */
+function compile(filename) {
+  if (filename.endsWith(".json")) return (/** @type {any[]} */ ...[, , module]) => (module.exports = readJson(filename));
+  if (filename.endsWith(".node")) throw limit("native addons");
+  if (/\.[cm]?ts$/.test(filename)) throw limit("TypeScript");
+  if (filename.endsWith(".mjs")) return undefined;
+
+  const type = filename.endsWith(".cjs") ? "commonjs" : packageScope(directoryOf(filename))?.manifest.type;
+  return type === "module" ? undefined : compileCommonJs(filename, readSource(filename), type);
+}
+
+/** @param {string} filename @param {string} text @param {string | undefined} type Without a type, the syntax decides. */
+function compileCommonJs(filename, text, type) {
+  try {
+    return evaluate(`${withPrefix(filename, COMMONJS_PREFIX, text)}\n})`, filename, false);
+  } catch (error) {
+    if (!type && MODULE_SYNTAX.test(text)) return undefined;
+    throw error;
+  }
+}
+
+/** @param {string} id A result of `resolve`. @param {Module | null} parent */
+function load(id, parent) {
+  if (id.startsWith("node:")) return builtin(id);
+  if (id.startsWith("bundle:")) return loadBundle(id.slice(7));
+  if (cache[id]) return cache[id].exports;
+
+  const factory = compile(id);
+  return factory ? instantiate(new Module(id, parent), factory) : requireEsModule(id);
+}
+
+/** @param {Module} module @param {Function} factory */
+function instantiate(module, factory) {
+  cache[module.filename] = module;
+  module.parent?.children.push(module);
+  try {
+    factory.call(module.exports, module.exports, makeRequire(module), module, module.filename, module.path);
+    module.loaded = true;
+  } finally {
+    if (!module.loaded) delete cache[module.filename];
+  }
+  return module.exports;
+}
+
+/** @param {string} filename */
+function requireEsModule(filename) {
+  const id = JSON.stringify(filename);
+  evaluate(`import * as namespace from ${id}; ${BRIDGE}.namespaces.set(${id}, namespace);`, "[require]", true);
+  if (bridge.namespaces.has(filename)) return bridge.namespaces.get(filename);
+  throw codedError("ERR_REQUIRE_ASYNC_MODULE", `${filename} failed to load, or uses top-level await. Use import() instead.`);
+}
+
+/** @param {string} id */
+const toUrl = (id) => (id.startsWith("/") ? `file://${encodeURI(id)}` : id);
+
+const bridge = {
+  load,
+  namespaces: new Map(),
+  /** @param {object} meta @param {string} filename */
+  initMeta(meta, filename) {
+    const dirname = directoryOf(filename);
+    /** @param {string} specifier */
+    const resolve = (specifier) => toUrl(resolveImport(filename, specifier));
+    Object.assign(meta, { dirname, filename, resolve, url: toUrl(builtin("path").resolve(dirname, filename)) });
+  },
+};
+Object.defineProperty(globalThis, Symbol.for("orrery.modules"), { value: bridge });
+
+/** @param {string} importer @param {string} specifier */
+export function resolveImport(importer, specifier) {
+  const directory = directoryOf(importer);
+  const id = resolve(specifier, directory, "import");
+  if (id) return id;
+
+  const subject = isPath(specifier) ? `module '${builtin("path").resolve(directory, specifier)}'` : `package '${specifier}'`;
+  const error = codedError("ERR_MODULE_NOT_FOUND", `Cannot find ${subject} imported from ${importer}`);
+  throw Object.defineProperty(error, "path", { value: specifier, writable: true });
+}
+
+/** @param {string} filename @param {string} text */
+function esModuleSource(filename, text) {
+  return withPrefix(filename, `${BRIDGE}.initMeta(import.meta, ${JSON.stringify(filename)});`, text);
+}
+
+/**
+ * Returns the source of an ES module, or of a facade that exports the properties of any other module.
+ * @param {string} id
+ */
+export function loadImport(id) {
+  if (id.startsWith("/") && !cache[id]) {
+    const factory = compile(id);
+    if (!factory) return esModuleSource(id, readSource(id));
+    instantiate(new Module(id, null), factory);
+  }
+
+  const exports = Object(load(id, null));
+  const isFile = id.startsWith("/");
+  const properties = isFile ? Object.keys(exports) : Object.getOwnPropertyNames(exports);
+  const names = id.endsWith(".json") ? [] : properties.filter((name) => !["default", "arguments", "caller"].includes(name));
+  const bindings = names.map((name) => JSON.stringify(name)).map((name, index) => `const _${index} = all[${name}]; export { _${index} as ${name} };`);
+  return `const all = ${BRIDGE}.load(${JSON.stringify(id)}, null); export default all; ${bindings.join("")}`;
+}
+
+/** @param {string} specifier Resolved as if the main module required it. */
+export function requireFromProgram(specifier) {
+  return (mainModule ?? new Module(startup.main ?? "[eval]", null)).require(specifier);
+}
+
+/** Runs the program of the start event. */
+export function runMain() {
+  for (const specifier of startup.requires ?? []) new Module("[preload]", null).require(specifier);
+  if (!startup.main) return runEval(startup.eval ?? "");
+
+  const filename = resolve(startup.main, startup.cwd, "require");
+  if (!filename) throw notFound(startup.main, null);
+  const factory = compile(filename);
+  if (!factory) return runEsModule(filename, readSource(filename));
+  if (startup.check) return;
+
+  mainModule = new Module(filename, null);
+  mainModule.id = ".";
+  Object.assign(process, { mainModule });
+  instantiate(mainModule, factory);
+}
+
+/** @param {string} filename @param {string} text */
+function runEsModule(filename, text) {
+  if (startup.check) return checkEsModule(filename, text);
+  // As in Node.js, the module runs in a promise job, so its own jobs precede its ticks.
+  awaitMain(Promise.resolve().then(() => evaluate(esModuleSource(filename, text), filename, true)));
+}
+
+/** @param {string} filename @param {string} text */
+function checkEsModule(filename, text) {
+  // An import that can't be resolved stops the engine after parsing, before any code runs.
+  try {
+    evaluate(withPrefix(filename, 'import "node:";', text), filename, true);
+  } catch (error) {
+    if (error instanceof SyntaxError) throw error;
+  }
+}
+
+/** @param {string} text */
+function runEval(text) {
+  const filename = "[eval]";
+  for (const name of Module.builtinModules) {
+    if (name !== "module" && (name === "crypto" || !(name in globalThis))) defineLazy(globalThis, name, () => builtin(name));
+  }
+  if (startup.inputType === "module" || !compileCommonJs(filename, text, startup.inputType)) return runEsModule(filename, text);
+  if (startup.check) return;
+
+  const module = new Module(filename, null);
+  Object.assign(globalThis, { module, exports: module.exports, require: makeRequire(module), __filename: filename, __dirname: "." });
+  const result = evaluate(withPrefix(filename, "", text), filename, false);
+  if (startup.print) console.log(result);
+}
