@@ -11,6 +11,15 @@ import { findFolder, installed, licenses, readJson, ROOT, transitiveDependencies
 /** @type {Record<string, string>} The functions and objects that each module of Node.js 20 exports. */
 const NODE_EXPORTS = readJson("node-exports.json");
 
+/** @type {Record<string, Record<string, string>>} Expressions that are replaced in one file. */
+const DEFINITIONS = {
+  // event-target-shim would look for the globals that it's about to provide.
+  "node-internal-abort.js": { global: "undefined", globalThis: "undefined" },
+  // On Linux, prom-client reads parts of /proc that aren't simulated.
+  "npm-prom-client-11.js": { "process.platform": '"other"' },
+  "npm-prom-client-15.js": { "process.platform": '"other"' },
+};
+
 /** @param {string[]} parts */
 const fileName = (...parts) => `${parts.join("-").replace("@", "").replaceAll("/", "-")}.js`;
 
@@ -62,7 +71,7 @@ async function bundle(file, contents, omit = []) {
     minifySyntax: true,
     legalComments: "none",
     logLevel: "error",
-    define: { __dirname: '"/node_modules"', __filename: JSON.stringify(`/node_modules/${file}`) },
+    define: { __dirname: '"/node_modules"', __filename: JSON.stringify(`/node_modules/${file}`), ...DEFINITIONS[file] },
     plugins: [{ name: "link", setup: (plugin) => link(plugin, omit) }],
   });
 
@@ -91,8 +100,8 @@ function link(plugin, omit) {
     return plugin.resolve(specifier, { kind, resolveDir: ROOT, pluginData: "resolved" });
   });
 
-  plugin.onResolve({ filter: /^[^.]/ }, ({ path, resolveDir, pluginData }) => {
-    if (pluginData) return undefined;
+  plugin.onResolve({ filter: /^[^.]|^\.\/metrics\// }, ({ path, resolveDir, pluginData }) => {
+    if (pluginData || (path.startsWith(".") && !REPLACEMENTS[path])) return undefined;
     const name = REPLACEMENTS[path] ?? path.replace(/\/$/, "");
     if (name.startsWith("./")) return { path: join(ROOT, name) };
     if (name.startsWith("node:") || name in NODE_EXPORTS) return external(name);

@@ -65,9 +65,10 @@ export const PACKAGES = [
   { name: "prom-client", folder: "prom-client11", readsClock: true },
   { name: "prom-client", readsClock: true },
   { name: "pug" },
+  { name: "qs" },
   { name: "redis", folder: "redis3" },
   { name: "redis", folder: "redis4", version: "4.7.1" },
-  { name: "redis", folder: "@redis/client" },
+  { name: "redis", folder: "@redis/client", entry: "./src/replacements/redis.cjs" },
   { name: "request", omit: ["har-validator", "http-signature", "aws4", "aws-sign2", "psl"] },
   { name: "serve-favicon" },
   { name: "uuid", folder: "uuid3", subpaths: ["v1", "v4"] },
@@ -81,6 +82,10 @@ export const REPLACEMENTS = {
   "iconv-lite": "./src/replacements/iconv-lite.js",
   "safe-buffer": "node:buffer",
   "safer-buffer": "node:buffer",
+  "side-channel": "./src/replacements/side-channel.cjs",
   tr46: "./src/replacements/tr46.js",
   "whatwg-url": "node:internal/url",
 };
+for (const metric of ["eventLoopLag", "gc", "heapSpacesSizeAndUsed", "processMaxFileDescriptors"]) {
+  REPLACEMENTS[`./metrics/${metric}`] = "./src/replacements/absent-metric.cjs";
+}

@@ -45,7 +45,8 @@ export default {
   machine: () => "x86_64",
   endianness: () => "LE",
   release: () => read("/proc/version").split(" ")[2],
-  homedir: () => process.env.HOME ?? userInfo().homedir,
+  // Pug asks while it is preloaded, before there is a user.
+  homedir: () => (startup.env ? (process.env.HOME ?? userInfo().homedir) : "/"),
   tmpdir: () => process.env.TMPDIR ?? "/tmp",
   uptime: () => parseFloat(read("/proc/uptime")),
   loadavg: () => read("/proc/loadavg").split(" ", 3).map(Number),

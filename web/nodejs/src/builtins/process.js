@@ -51,7 +51,8 @@ const process = Object.assign(new EventEmitter(), {
   abort: () => call({ op: "exit", code: 134 }),
   /** @param {string} name */
   getBuiltinModule: (name) => (builtin("module").isBuiltin(name) ? builtin(name) : undefined),
-  // Metrics libraries test for this function, and work without it.
+  // Libraries test for these functions, and work without them.
+  binding: undefined,
   getActiveResourcesInfo: undefined,
 
   umask(mask = umask) {

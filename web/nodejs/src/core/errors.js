@@ -46,9 +46,10 @@ const TLS_ERRORS = {
 
 /** @type {Record<string, string>} The codes with which the runtime enforces its own limits. */
 const LIMITS = {
-  EMSGSIZE: "messages larger than 1 MiB",
-  EFBIG: "files larger than 1 MiB",
-  EMFILE: "this many open connections",
+  EMSGSIZE: "writes of more than 1 MiB",
+  EFBIG: "writes of more than 1 MiB",
+  EMFILE: "more than 256 connections in a process",
+  EDQUOT: "more than 32 MiB of files",
 };
 
 /**

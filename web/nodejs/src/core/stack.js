@@ -16,7 +16,7 @@ class CallSite {
   constructor(site) {
     const file = site.getFileName();
     const source = sources.get(file ?? "");
-    this.file = source || !file ? file : `node:internal/${file}`;
+    this.file = file;
     this.name = site.getFunctionName();
     this.line = site.getLineNumber();
     this.column = Math.max(1, Number(site.getColumnNumber()) - (source && this.line === 1 ? source.prefixLength : 0));
@@ -53,7 +53,7 @@ function prepareStackTrace(error, engineSites) {
   const sites = engineSites.slice(constructorIndex + 1).map((site) => new CallSite(site));
   if (Error.prepareStackTrace) return Error.prepareStackTrace(error, /** @type {any} */ (sites));
 
-  const shown = sites.filter((site) => site.file && site.file !== "node:internal/core.js");
+  const shown = sites.filter((site) => site.file && site.file !== "node:internal/core");
   const frames = shown.length > 0 ? shown : sites.slice(0, 1);
   return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
 }
@@ -62,6 +62,15 @@ export function installStackTraces() {
   // The engine keeps this hook, while programs get an ordinary property that the hook reads.
   Error.prepareStackTrace = prepareStackTrace;
   Object.defineProperty(Error, "prepareStackTrace", { value: undefined, writable: true, configurable: true });
+
+  // After a stack overflow, there was no room to call the hook.
+  const engineStack = Object.getOwnPropertyDescriptor(Error.prototype, "stack")?.get;
+  Object.defineProperty(Error.prototype, "stack", {
+    get() {
+      const stack = engineStack?.call(this);
+      return stack === null ? `${this}\n    at <anonymous>` : stack;
+    },
+  });
 }
 
 /**

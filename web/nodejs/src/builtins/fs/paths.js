@@ -27,6 +27,8 @@ export const fileError = (code, syscall, path) => systemError(code, syscall, { p
  */
 export function callOnPath(syscall, path, request) {
   const result = path === "" ? { error: "ENOENT" } : call({ ...request, path: absolute(path) });
+  // Opening a directory succeeds, and reading it fails.
+  if (result.error === "EISDIR" && request.op === "readFile") throw systemError("EISDIR", "read", { path: undefined });
   if (result.error) throw fileError(result.error, syscall, path);
   return result;
 }

@@ -1,0 +1,10 @@
+console.group("outer");
+console.info("a\nb");
+console.count();
+console.count();
+console.groupEnd();
+console.error("not on stdout");
+console.table([{ name: "web", ready: true }, { name: "database", restarts: 3 }]);
+console.dir({ a: { b: { c: { d: 1 } } } }, { depth: null });
+process.stdout.write("no newline, ");
+process.stdout.write(Buffer.from("then ✓\n"));

@@ -1,0 +1,3 @@
+process.on("exit", (code) => console.log("exit event", code));
+setTimeout(() => process.env.MISSING.trim(), 1);
+setTimeout(() => console.log("never"), 500);

@@ -1,0 +1,2 @@
+// npm install express@4
+require("./support/express-app.cjs");

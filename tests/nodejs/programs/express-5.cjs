@@ -1,0 +1,2 @@
+// npm install express@5
+require("./support/express-app.cjs");

@@ -1,0 +1,2 @@
+exports.seen = { ...require("../modules-commonjs.cjs") };
+exports.isMain = require.main === module;
