@@ -1,0 +1,45 @@
+// @ts-check
+// Chooses a file's syntax by its name.
+import { yaml } from "@codemirror/lang-yaml";
+import { HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
+import { dockerFile } from "@codemirror/legacy-modes/mode/dockerfile";
+import { javascript, json } from "@codemirror/legacy-modes/mode/javascript";
+import { tags } from "@lezer/highlight";
+import { colours } from "./look.js";
+
+const codeColors = syntaxHighlighting(
+  HighlightStyle.define([
+    { tag: tags.keyword, color: "var(--act)" },
+    { tag: [tags.string, tags.regexp], color: "var(--ok-ink)" },
+    { tag: [tags.number, tags.atom, tags.bool], color: "var(--warn-ink)" },
+    { tag: [tags.comment, tags.meta], color: "var(--quiet)" },
+  ]),
+);
+
+/** The files of an application, which are never manifests. */
+const SOURCES = [
+  { pattern: /(^|\/|\.)(docker|container)ignore$/, syntax: [] },
+  { pattern: /\.[cm]?js$/i, syntax: StreamLanguage.define(javascript) },
+  { pattern: /(^|\/)package(-lock)?\.json$/, syntax: StreamLanguage.define(json) },
+  { pattern: /(^|\/|\.)(docker|container)file([.-][^/]*)?$/i, syntax: StreamLanguage.define(dockerFile) },
+];
+
+export const yamlSyntax = [yaml(), colours];
+
+/** @param {string} path */
+const sourceOf = (path) => (/\.ya?ml$/i.test(path) ? undefined : SOURCES.find(({ pattern }) => pattern.test(path)));
+
+/**
+ * Returns whether a file belongs to an application, so that it can't be applied.
+ * @param {string} path
+ */
+export const isSource = (path) => sourceOf(path) !== undefined;
+
+/**
+ * Returns the highlighting and indentation for a file.
+ * @param {string} path
+ */
+export function syntaxOf(path) {
+  const source = sourceOf(path);
+  return source ? [source.syntax, codeColors] : yamlSyntax;
+}
