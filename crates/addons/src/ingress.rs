@@ -358,6 +358,9 @@ impl IngressController {
             if has_cache && name.ends_with(cache::SNIPPET) {
                 return cache::ASSUMPTION.to_string();
             }
+            if name.ends_with("/proxy-read-timeout") {
+                return format!("The annotation {name} applies only to backends that run Node.js code.");
+            }
             format!(
                 "The annotation {name} has no effect in the simulator. Requests are routed as if it \
                  weren't set, so test it on a real cluster."

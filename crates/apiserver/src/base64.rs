@@ -1,4 +1,4 @@
-//! Unpadded URL-safe base64, as used in tokens.
+//! Base64, as used in tokens and JSON.
 
 use base64::Engine as _;
 use base64::alphabet::URL_SAFE;
@@ -16,4 +16,9 @@ pub fn encode_url(bytes: &[u8]) -> String {
 /// Decodes unpadded URL-safe base64.
 pub fn decode_url(text: &str) -> Option<Vec<u8>> {
     RAW_URL.decode(text.trim_end_matches('=')).ok()
+}
+
+/// Decodes padded standard base64, as Go does for a byte slice in JSON.
+pub fn decode(text: &str) -> Option<Vec<u8>> {
+    base64::engine::general_purpose::STANDARD.decode(text.replace(['\r', '\n'], "")).ok()
 }

@@ -18,6 +18,8 @@ pub struct HttpRequest {
     pub body: Vec<u8>,
     /// The number of the user command that sent this request, recorded in the ledger.
     pub command: u32,
+    /// The author and trigger to record instead of the command, for a request from guest code.
+    pub cause: Option<api::wire::Cause>,
     /// What the connection proves about the client.
     pub transport: Transport,
 }

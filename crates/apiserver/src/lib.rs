@@ -54,7 +54,7 @@ use api::wire::{
 use base::{BTreeMap, BTreeSet, Instant, Rng, Str};
 use etcd::{Etcd, Retention};
 
-pub use admission::dynamic::{WebhookCall, WebhookCalls};
+pub use admission::dynamic::{WebhookCall, WebhookCalls, WebhookResult};
 pub use assumptions::Assumption;
 pub use components::Probed;
 use errors::Refusal;
@@ -83,6 +83,8 @@ pub struct ApiServer {
     /// The admission policies and webhooks.
     pub(crate) dynamic: admission::dynamic::Config,
     pub(crate) webhook_calls: WebhookCalls,
+    /// The RNG for the UIDs of AdmissionReviews.
+    pub(crate) review_rng: Rng,
     pub(crate) assumptions: assumptions::Assumptions,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
@@ -228,6 +230,7 @@ impl ApiServer {
             services: Arc::new(alloc::Pools::new(options.service_range)),
             dynamic: admission::dynamic::Config::default(),
             webhook_calls: WebhookCalls::default(),
+            review_rng: Rng::stream(seed, "kube-apiserver/reviews"),
             assumptions: Default::default(),
             definitions: BTreeMap::new(),
             definition_changes: 0,

@@ -115,6 +115,7 @@ impl Cluster {
         };
         let trace = self.request(&call);
         match probe.path {
+            Some(_) if trace.transfer == network::Transfer::NotAwaited => true,
             Some(_) => trace.http().is_some_and(|answer| answer.status == 200),
             None => trace.connected(),
         }

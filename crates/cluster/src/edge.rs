@@ -7,7 +7,9 @@ use base::{Instant, Str, lit};
 use runtime::LogOptions;
 
 use crate::engine::Route;
-use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid};
+use crate::parked::{ApiRequest, ParkedId, Recipient};
+use crate::webhooks::Admission;
+use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId};
 
 /// The result of an HTTP request to the API server.
 #[derive(Debug)]
@@ -36,7 +38,7 @@ const NODES_WAIT_MAX: base::Duration = base::Duration::secs(30);
 
 impl Cluster {
     /// Handles an external HTTP request, recording writes in the input log. Advances virtual time
-    /// if the request has to wait for etcd; [`Cluster::ask_http`] leaves that to the caller.
+    /// if the request has to wait for etcd or guest code; [`Cluster::ask_http`] leaves that to the caller.
     pub fn http(&mut self, request: HttpRequest) -> HttpAnswer {
         let mut answer = self.ask_http(request);
         loop {
@@ -52,17 +54,28 @@ impl Cluster {
     }
 
     /// Handles a request without logging it or waiting for etcd.
-    pub(crate) fn http_unlogged(&mut self, request: &HttpRequest) -> HttpAnswer {
+    pub(crate) fn http_unlogged(&mut self, request: &HttpRequest) -> Result<HttpAnswer, ParkedId> {
         match self.refused_by_store(request) {
-            Some(response) => HttpAnswer::Response(response),
+            Some(response) => Ok(HttpAnswer::Response(response)),
             None => self.http_now(request),
         }
     }
 
-    /// Passes a request directly to the API server.
-    pub(crate) fn http_now(&mut self, request: &HttpRequest) -> HttpAnswer {
+    /// Passes a request directly to the API server, and parks it if it waits for guest code.
+    pub(crate) fn http_now(&mut self, request: &HttpRequest) -> Result<HttpAnswer, ParkedId> {
+        let mut admission = self.begin_admission();
+        let answer = self.submit_http(&mut admission, request);
+        answer.ok_or_else(|| self.park(ApiRequest::Http(Box::new(request.clone())), admission))
+    }
+
+    /// Submits an HTTP request. Returns `None` if it waits for guest code.
+    pub(crate) fn submit_http(
+        &mut self,
+        admission: &mut Admission,
+        request: &HttpRequest,
+    ) -> Option<HttpAnswer> {
         let now = self.now;
-        match self.with_webhooks(&mut |server| server.http(now, request)).0 {
+        Some(match self.with_webhooks(admission, &mut |server| server.http(now, request))? {
             apiserver::http::HttpAnswer::Response(response) => {
                 self.pump();
                 HttpAnswer::Response(response)
@@ -71,10 +84,37 @@ impl Cluster {
                 HttpAnswer::Watch(self.open_watch(stream))
             }
             apiserver::http::HttpAnswer::Kubelet(forward) if forward.what == "proxy" => {
-                HttpAnswer::Response(self.proxied(request, &forward))
+                HttpAnswer::Response(self.proxied(admission.id, request, &forward)?)
             }
             apiserver::http::HttpAnswer::Kubelet(forward) => {
                 HttpAnswer::Response(self.ask_kubelet(request, &forward))
+            }
+        })
+    }
+
+    /// Returns the response for a client that can't read a watch.
+    pub(crate) fn without_watch(&mut self, answer: HttpAnswer) -> Response {
+        match answer {
+            HttpAnswer::Response(response) => response,
+            HttpAnswer::Watch(watch) => {
+                self.close_external_watch(watch.id);
+                Response { code: 500, headers: Vec::new(), body: Vec::new() }
+            }
+        }
+    }
+
+    /// Opens a watch for kubectl. The error is the response that it gets instead.
+    pub(crate) fn open_kubectl_watch(
+        &mut self,
+        request: &HttpRequest,
+    ) -> Result<WatchId, kubectl::Response> {
+        match self.http_now(request) {
+            Ok(HttpAnswer::Watch(watch)) => Ok(watch.id),
+            Ok(HttpAnswer::Response(response)) => Err(crate::journal::kubectl_response(response)),
+            Err(parked) => {
+                // Only a `proxy` path makes a GET request wait, and that can't be watched.
+                self.cancel_parked(parked);
+                Err(kubectl::Response { code: 400, ..kubectl::Response::default() })
             }
         }
     }
@@ -211,28 +251,39 @@ impl Cluster {
         nodes.iter().filter(|object| object.get::<Node>().is_some_and(ready)).count()
     }
 
-    /// Sends a GET request, or opens a connection for `tcp://`, from a Pod (`namespace/name`), a
-    /// node or outside the cluster.
-    pub fn curl(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
+    /// Builds a GET request, or a connection for `tcp://`, from a Pod (`namespace/name`), a node or
+    /// outside the cluster.
+    pub fn call_for(&self, from: &str, url: &str) -> Result<network::Call, String> {
         let call = crate::traffic::call_of(url)
             .ok_or_else(|| format!("{url} is not a valid http, https, tcp or udp URL"))?;
-        let call = self
-            .call_from(from, call)
-            .ok_or_else(|| format!("no node or Pod with an IP address matches {from}"))?;
-        Ok(self.request(&call))
+        self.call_from(from, call)
+            .ok_or_else(|| format!("no node or Pod with an IP address matches {from}"))
     }
 
-    /// Like [`Cluster::curl`], but records the request in the input log, because it advances the
-    /// network's random number generator.
+    /// Sends the request of [`Cluster::call_for`]. The clock advances only while guest code works on
+    /// the reply.
+    pub fn curl(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
+        let call = self.call_for(from, url)?;
+        Ok(self.begin_request(&call).unwrap_or_else(|id| self.await_response(id)))
+    }
+
+    /// Like [`Cluster::curl`], but records the request in the input log, and never advances the
+    /// clock. A pending reply is the one that the request will get if no other input comes first.
     pub fn ask(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
         self.note(Command::Request { from: from.into(), url: url.into() });
-        self.run_request(from, url)
+        Ok(self.run_request(from, url)?.unwrap_or_else(|id| self.forecast_response(id)))
     }
 
-    fn run_request(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
-        let trace = self.curl(from, url);
-        self.outcomes.end_request(self.commands, trace.as_ref().ok());
-        trace
+    fn run_request(
+        &mut self,
+        from: &str,
+        url: &str,
+    ) -> Result<Result<network::Trace, RequestId>, String> {
+        let command = self.commands;
+        let call =
+            self.call_for(from, url).inspect_err(|_| self.outcomes.end_request(command, None))?;
+        let sent = self.begin_unattended_request(&call, Some(command));
+        Ok(sent.inspect(|trace| self.outcomes.end_request(command, Some(trace))))
     }
 
     /// Records a command in the input log and runs it.
@@ -287,8 +338,10 @@ impl Cluster {
                 let _ = self.run_request(from, url);
             }
             Command::Open { path, who } => {
-                // Rejected requests were never logged, so there is no error to handle.
-                let _ = self.begin_stream(&HttpRequest::local("POST", path).identified(who));
+                let request = HttpRequest::local("POST", path).identified(who);
+                if let Err(parked) = self.begin_stream(&request) {
+                    self.set_recipient(parked, Recipient::Nobody);
+                }
             }
             Command::Feed { stream, channel, text } => {
                 self.write_stream(*stream, *channel, &runtime::bytes::bytes(text));
@@ -303,7 +356,9 @@ impl Cluster {
                 request.command = self.commands;
 
                 if let Ok(request) = self.begin_http(request, false) {
-                    self.http_unlogged(&request);
+                    if let Err(parked) = self.http_unlogged(&request) {
+                        self.set_recipient(parked, Recipient::Nobody);
+                    }
                     self.pump();
                 }
             }

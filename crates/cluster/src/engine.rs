@@ -8,9 +8,11 @@ use client::{Input, Outbox};
 use network::{Call, Journey, Segment, Trace};
 
 use crate::command::TIMELINE;
+use crate::parked::ApiRequest;
 use crate::process::{Body, Pid};
 use crate::quorum::Waits;
 use crate::traffic::{Client, ExchangeEvent, ExchangeId, Socket};
+use crate::webhooks::Admission;
 use crate::{Cluster, ComponentKind, boot};
 
 /// A scheduled simulation event.
@@ -167,15 +169,31 @@ impl Cluster {
 
     /// Executes a component's API request and sends the response.
     pub(crate) fn execute_request(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
-        let now = self.now;
-        let (reply, waited) = match self.server.has_webhooks() {
-            true => self.with_webhooks(&mut |server| server.handle(now, request.clone())),
-            false => (self.server.handle(now, request), Duration::ZERO),
+        let (reply, waited) = if self.server.has_webhooks() {
+            let mut admission = self.begin_admission();
+            let Some(reply) = self.submit_typed(&mut admission, &request) else {
+                let request = Box::new(request);
+                self.park(ApiRequest::Typed { from, epoch, id, request }, admission);
+                return;
+            };
+            (reply, admission.latency)
+        } else {
+            (self.server.handle(self.now, request), Duration::ZERO)
         };
 
         // The request's watch events are scheduled before its response.
         self.pump();
         self.reply_after(waited, from, epoch, id, reply);
+    }
+
+    /// Submits a component's request. Returns `None` if it waits for guest code.
+    pub(crate) fn submit_typed(
+        &mut self,
+        admission: &mut Admission,
+        request: &Request,
+    ) -> Option<Reply> {
+        let now = self.now;
+        self.with_webhooks(admission, &mut |server| server.handle(now, request.clone()))
     }
 
     /// Lets the API server remove expired objects, or retries later if etcd is unavailable.

@@ -16,9 +16,11 @@ mod edge;
 mod engine;
 mod evidence;
 pub mod faults;
+mod journal;
 mod metrics;
 mod node;
 mod outcomes;
+mod parked;
 mod platform;
 pub mod process;
 mod proxy;
@@ -112,6 +114,12 @@ pub struct Cluster {
     exchanges: traffic::Exchanges,
     polled: traffic::PolledRequests,
     pod_watches: traffic::PodWatches,
+    /// The API requests that wait for guest code.
+    parked: parked::ParkedRequests,
+    /// What the guest code at each address has recently read from the API server.
+    observed: BTreeMap<network::IpAddr, traffic::Observations>,
+    /// Whether any container has run guest code. Until then, no request has to wait for it.
+    has_run_code: bool,
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
     fabric: Fabric,

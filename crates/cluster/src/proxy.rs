@@ -8,8 +8,10 @@
 
 use apiserver::bootstrap::ADDRESS;
 use apiserver::http::{Forward, HttpRequest, Response};
-use network::{Call, HttpResponse, Origin, Payload, To};
+use network::{Call, HttpResponse, Origin, Payload, To, Trace};
 
+use crate::parked::ParkedId;
+use crate::traffic::Client;
 use crate::{Body, Cluster};
 
 /// The kubelet's HTTPS port.
@@ -20,18 +22,18 @@ const UNFORWARDED_HEADERS: [&str; 7] =
     ["host", "connection", "content-length", "transfer-encoding", "upgrade", "te", "authorization"];
 
 impl Cluster {
-    /// Forwards an authorized `proxy` request to its target.
-    pub fn proxied(&mut self, request: &HttpRequest, forward: &Forward) -> Response {
+    /// Forwards an authorized `proxy` request to its target. Returns `None` if it waits for guest
+    /// code, in which case it must be parked as `id`.
+    pub(crate) fn proxied(
+        &mut self,
+        id: ParkedId,
+        request: &HttpRequest,
+        forward: &Forward,
+    ) -> Option<Response> {
         let url = forward.query.iter().find(|(key, _)| key == "url").map(|(_, url)| url.as_str());
         let url = url.unwrap_or_default();
-        let refuse = |why: &str| {
-            let text = format!("error trying to reach service: {why}");
-            let status = api::wire::failure(503, "ServiceUnavailable", text);
-            apiserver::http::refusal(request, &status)
-        };
-
         let Some(mut call) = crate::traffic::call_of(url) else {
-            return refuse(&format!("invalid address {url}"));
+            return Some(unreachable(request, &format!("invalid address {url}")));
         };
         call.from = match forward.node.as_str() {
             "" => Origin::Outside(ADDRESS.parse().expect("an address")),
@@ -48,21 +50,14 @@ impl Cluster {
             outgoing.tls = url.starts_with("https:");
             outgoing.headers =
                 request.headers.iter().filter(|(name, _)| is_forwarded(name)).cloned().collect();
-            outgoing.body = String::from_utf8_lossy(&request.body).into_owned().into();
+            outgoing.body = runtime::bytes::text(&request.body).into();
         }
 
-        let response = self.kubelet_response(&forward.node, &call).map(Ok).unwrap_or_else(|| {
-            let trace = self.request(&call);
-            trace.http().cloned().ok_or_else(|| trace.outcome.error())
-        });
-        match response {
-            Ok(response) => Response {
-                code: response.status,
-                headers: response.headers,
-                body: response.body.as_bytes().to_vec(),
-            },
-            Err(why) => refuse(why.as_deref().unwrap_or("EOF")),
+        if let Some(response) = self.kubelet_response(&forward.node, &call) {
+            return Some(api_response(&response));
         }
+        let trace = self.send_request(Client::Proxy(id), &call)?;
+        Some(response_of(request, &trace))
     }
 
     /// Returns the kubelet's response if the call targets the node's kubelet and it is reachable.
@@ -77,4 +72,26 @@ impl Cluster {
         let is_reachable = targets_kubelet && process.running && !process.link.is_partitioned();
         is_reachable.then(|| kubelet.handle_http_get(self.now, request.bare_path()))
     }
+}
+
+/// Returns the response to a `proxy` request, given the trace of the call to its target.
+pub(crate) fn response_of(request: &HttpRequest, trace: &Trace) -> Response {
+    match trace.http() {
+        Some(response) => api_response(response),
+        None => {
+            unreachable(request, crate::webhooks::client_error(trace).as_deref().unwrap_or("EOF"))
+        }
+    }
+}
+
+/// Converts a response from the cluster network, whose chunks have been joined.
+pub(crate) fn api_response(response: &HttpResponse) -> Response {
+    let mut headers = response.headers.clone();
+    headers.retain(|(name, _)| !name.eq_ignore_ascii_case("transfer-encoding"));
+    Response { code: response.status, headers, body: runtime::bytes::bytes(&response.body) }
+}
+
+fn unreachable(request: &HttpRequest, why: &str) -> Response {
+    let message = format!("error trying to reach service: {why}");
+    apiserver::http::refusal(request, &api::wire::failure(503, "ServiceUnavailable", message))
 }

@@ -18,8 +18,9 @@ use base::{BTreeMap, Duration, Instant, lit};
 use etcd::members::{MemberState, Members, NoAnswer};
 use sim::Ticket;
 
-use crate::edge::{HttpAnswer, plain, refused};
+use crate::edge::{HttpAnswer, refused};
 use crate::engine::Event;
+use crate::parked::{ParkedId, Recipient};
 use crate::process::Pid;
 use crate::{Cluster, ComponentKind, Config, Fault};
 
@@ -44,7 +45,7 @@ pub(crate) enum Waits {
     Command(u64),
 }
 
-/// An external request that is waiting for etcd. Poll it with [`Cluster::answer_later`].
+/// An external request that is waiting for etcd or guest code. Poll it with [`Cluster::answer_later`].
 #[derive(Debug)]
 pub struct Later(Pending);
 
@@ -54,6 +55,8 @@ enum Pending {
     Write(u64),
     /// A read. It has no side effects, so it is simply retried.
     Read { request: Box<HttpRequest>, until: Instant },
+    /// A request that waits for guest code.
+    Parked(ParkedId),
 }
 
 /// The API server's request timeout.
@@ -80,23 +83,24 @@ impl Cluster {
     }
 
     /// Handles an external HTTP request. Returns `Err` with a handle if the request has to wait for
-    /// etcd.
+    /// etcd or guest code.
     pub fn ask_http(&mut self, mut request: HttpRequest) -> Result<HttpAnswer, Later> {
         if !self.server_running {
             return Ok(HttpAnswer::Response(refused()));
         }
-        if !matches!(request.method.as_str(), "GET" | "HEAD") {
+        let is_read = matches!(request.method.as_str(), "GET" | "HEAD");
+        if !is_read {
             request.command = self.note(crate::edge::logged(&request));
         }
 
-        match self.begin_http(request, true) {
-            Ok(request) => {
-                let answer = self.http_unlogged(&request);
-                self.pump();
-                Ok(answer)
-            }
-            Err(later) => Err(later),
+        let request = self.begin_http(request, true)?;
+        let answer = self.http_unlogged(&request);
+        self.pump();
+        if is_read && answer.is_err() {
+            // The request was proxied to guest code, whose state it may change.
+            self.note(crate::edge::logged(&request));
         }
+        answer.map_err(|id| Later(Pending::Parked(id)))
     }
 
     /// Polls a waiting request. Returns `Err` with the handle if it is still waiting.
@@ -109,7 +113,11 @@ impl Cluster {
                 answer.map(HttpAnswer::Response).ok_or(Later(Pending::Write(number)))
             }
             Pending::Read { request, until } if self.store_answers() || self.now >= until => {
-                Ok(self.http_unlogged(&request))
+                self.http_unlogged(&request).map_err(|id| Later(Pending::Parked(id)))
+            }
+            Pending::Parked(id) => {
+                let response = self.take_parked_result(id).and_then(Result::err);
+                response.map(HttpAnswer::Response).ok_or(Later(Pending::Parked(id)))
             }
             read => Err(Later(read)),
         }
@@ -198,9 +206,13 @@ impl Cluster {
                     Err(why) => self.reply(from, epoch, id, Err(status(why))),
                 },
                 Some(Waits::Http { request, has_client }) => {
-                    let response = self.end_http(&request, etcd_result);
-                    if has_client {
-                        self.keep_answer(number, response);
+                    match self.end_http(&request, etcd_result) {
+                        Ok(response) if has_client => self.keep_answer(number, response),
+                        Ok(_) => {}
+                        Err(id) if has_client => {
+                            self.set_recipient(id, Recipient::EtcdWrite(number))
+                        }
+                        Err(id) => self.set_recipient(id, Recipient::Nobody),
                     }
                 }
                 Some(Waits::Command(id)) => self.resume_command(id, etcd_result),
@@ -211,24 +223,23 @@ impl Cluster {
         self.set_members_wake();
     }
 
-    fn end_http(&mut self, request: &HttpRequest, etcd_result: Result<(), NoAnswer>) -> Response {
-        match etcd_result {
+    fn end_http(
+        &mut self,
+        request: &HttpRequest,
+        etcd_result: Result<(), NoAnswer>,
+    ) -> Result<Response, ParkedId> {
+        Ok(match etcd_result {
             Ok(()) if !self.server_running => refused(),
-            Ok(()) => match self.http_now(request) {
-                HttpAnswer::Response(response) => {
-                    self.pump();
-                    response
-                }
-                HttpAnswer::Watch(watch) => {
-                    self.close_external_watch(watch.id);
-                    plain(400, "a watch must use the GET method".into())
-                }
-            },
+            Ok(()) => {
+                let answer = self.http_now(request)?;
+                self.pump();
+                self.without_watch(answer)
+            }
             Err(why) => no_answer(request, Needs::Write, why),
-        }
+        })
     }
 
-    fn keep_answer(&mut self, number: u64, response: Response) {
+    pub(crate) fn keep_answer(&mut self, number: u64, response: Response) {
         if let Some(quorum) = &mut self.quorum {
             quorum.answers.insert(number, response);
             if quorum.answers.len() > ANSWERS_MAX {

@@ -9,7 +9,9 @@ use client::{Input, Outbox};
 use runtime::bytes;
 
 use crate::edge::{plain, refused};
+use crate::parked::{ApiRequest, ParkedId, ParkedResult};
 use crate::process::Pid;
+use crate::webhooks::Admission;
 use crate::{Body, Cluster, Command};
 
 /// Identifies an exec or attach session, a port-forward connection, or a followed log.
@@ -54,12 +56,22 @@ impl Cluster {
     ///
     /// The query is the one kubectl sends: `command=…&container=…&stdin=true&tty=true`, or
     /// `port=80` (one connection per stream). The error is the response to send instead of
-    /// upgrading the connection.
+    /// upgrading the connection. The clock advances while a webhook's code reviews the request.
     pub fn open_stream(&mut self, request: &HttpRequest) -> Result<StreamId, Response> {
-        let id = self.begin_stream(request)?;
-        let path = format!("{}?{}", request.path, request.query).into();
-        self.note(Command::Open { path, who: request.identity().into() });
-        Ok(id)
+        let begun = self.begin_stream(request);
+        if !matches!(begun, Ok(Err(_))) {
+            let path = format!("{}?{}", request.path, request.query).into();
+            self.note(Command::Open { path, who: request.identity().into() });
+        }
+
+        begun.unwrap_or_else(|parked| {
+            loop {
+                if let Some(result) = self.take_parked_result(parked) {
+                    return result;
+                }
+                self.run_until(self.next_event().expect("a webhook call has a timeout"));
+            }
+        })
     }
 
     /// Writes client data to a stream. Channel 0 is stdin or connection data, 4 is a terminal
@@ -97,17 +109,35 @@ impl Cluster {
         open.into_iter().for_each(|id| drop(self.take_stream(id)));
     }
 
-    /// Opens a stream without logging it.
-    pub(crate) fn begin_stream(&mut self, request: &HttpRequest) -> Result<StreamId, Response> {
+    /// Opens a stream without logging it, or parks the request if it waits for guest code.
+    pub(crate) fn begin_stream(&mut self, request: &HttpRequest) -> Result<ParkedResult, ParkedId> {
         if !self.server_running {
-            return Err(refused());
+            return Ok(Err(refused()));
         }
         if let Some(response) = self.refused_by_store(request) {
-            return Err(response);
+            return Ok(Err(response));
         }
 
+        let mut admission = self.begin_admission();
+        let result = self.submit_stream(&mut admission, request);
+        result.ok_or_else(|| self.park(ApiRequest::Stream(Box::new(request.clone())), admission))
+    }
+
+    /// Submits a request for a stream. Returns `None` if it waits for guest code.
+    pub(crate) fn submit_stream(
+        &mut self,
+        admission: &mut Admission,
+        request: &HttpRequest,
+    ) -> Option<ParkedResult> {
         let now = self.now;
-        let forward = match self.with_webhooks(&mut |server| server.http(now, request)).0 {
+        let answer = self.with_webhooks(admission, &mut |server| server.http(now, request))?;
+        Some(self.connect_stream(answer))
+    }
+
+    /// Opens the stream at the kubelet, if the API server has admitted it.
+    fn connect_stream(&mut self, answer: HttpAnswer) -> Result<StreamId, Response> {
+        let now = self.now;
+        let forward = match answer {
             HttpAnswer::Kubelet(forward) => forward,
             HttpAnswer::Response(response) => return Err(response),
             HttpAnswer::Watch(stream) => {

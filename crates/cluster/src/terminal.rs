@@ -302,6 +302,13 @@ impl Cluster {
         self.advance_session(0);
     }
 
+    /// Resumes the commands that wait for guest code, now that a reply has arrived.
+    pub(crate) fn resume_waiting_commands(&mut self) {
+        if self.terminals.running.values().any(|running| running.journal.is_waiting()) {
+            self.advance_session(0);
+        }
+    }
+
     /// Retries a command's current step now that etcd has a result for it.
     pub(crate) fn resume_command(&mut self, id: u64, answer: Result<(), NoAnswer>) {
         let now = self.now;
@@ -363,6 +370,10 @@ impl Cluster {
         if let Some(ticket) = all.wake.take() {
             self.queue.cancel(ticket);
         }
+        for running in all.running.values_mut() {
+            running.journal.poll(self);
+        }
+
         let (now, mut begun) = (self.now, 0);
         let shells = loop {
             let mut host = Shells::new(self);

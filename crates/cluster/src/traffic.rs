@@ -2,6 +2,7 @@
 //! server.
 
 mod batch;
+mod causes;
 mod clients;
 mod dry_run;
 mod exchanges;
@@ -29,9 +30,10 @@ use crate::faults::ComponentKind;
 use crate::process::{Body, Pid, Process};
 
 pub use batch::Tally;
+pub(crate) use causes::Observations;
 pub use clients::RequestId;
 pub(crate) use clients::{Client, PolledRequests};
-pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Exchanges, Socket};
+pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Exchanges, Side, Socket};
 pub(crate) use pod_api::PodWatches;
 pub(crate) use resolver::HOSTS_FILE;
 pub(crate) use system_pods::SystemPod;

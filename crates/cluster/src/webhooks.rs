@@ -4,59 +4,109 @@
 //!
 //! Known deviations:
 //! - Without a control plane node, calls start on a node that runs no Pod of the webhook, if there is one.
-//! - `caBundle` isn't checked, and any HTTP response counts as a valid one.
-//! - A slow webhook delays only the responses to cluster components, and not the write itself.
+//! - If a webhook's program doesn't run, `caBundle` isn't checked, any HTTP response counts as a valid
+//!   one, and a slow response delays only the replies to cluster components.
+//! - A conversion webhook gets no ConversionReview.
 
 use api::Kind as _;
 use api::core::v1::{Pod, Service};
 use api::wire::WatchSpec;
-use apiserver::{ApiServer, WebhookCall, WebhookCalls};
-use base::{Duration, Str, lit};
-use network::{Origin, Outcome, Payload, To};
+use apiserver::{ApiServer, WebhookCall, WebhookCalls, WebhookResult};
+use base::{BTreeMap, Duration, Str, lit};
+use network::{CertificateError, Origin, Outcome, Payload, To, Trace, Transfer, Trust};
 
 use crate::Cluster;
+use crate::parked::ParkedId;
+use crate::traffic::Client;
 
-impl Cluster {
-    /// Submits a request until the API server has the results of all webhook calls that it needs.
-    /// Returns the response, and the time that those calls took.
-    pub(crate) fn with_webhooks<R>(
-        &mut self,
-        submit: &mut dyn FnMut(&mut ApiServer) -> R,
-    ) -> (R, Duration) {
-        let mut finished = Vec::new();
-        let mut waited = Duration::ZERO;
-        loop {
-            *self.server.webhook_calls() = WebhookCalls { finished, wanted: Vec::new() };
-            let response = submit(&mut self.server);
-            let calls = std::mem::take(self.server.webhook_calls());
-            if calls.wanted.is_empty() {
-                return (response, waited);
-            }
+/// The progress of one API request through its webhooks.
+#[derive(Clone, Debug)]
+pub(crate) struct Admission {
+    /// The ID that the request has if it is parked.
+    pub id: ParkedId,
+    calls: WebhookCalls,
+    /// The calls that wait for guest code.
+    waiting: BTreeMap<usize, WebhookCall>,
+    /// The time that the calls to described webhooks would have taken.
+    pub latency: Duration,
+}
 
-            finished = calls.finished;
+impl Admission {
+    pub fn new(id: ParkedId) -> Admission {
+        let calls = WebhookCalls::default();
+        Admission { id, calls, waiting: BTreeMap::new(), latency: Duration::ZERO }
+    }
 
-            // The calls of one round count as concurrent.
-            let mut slowest = Duration::ZERO;
-            for call in calls.wanted {
-                let (error, latency) = self.call_webhook(&call);
-                slowest = slowest.max(latency);
-                finished.push((call, error));
-            }
-            waited = waited + slowest;
+    /// Records the result of a call that waited.
+    pub fn finish_call(&mut self, number: usize, trace: &Trace) {
+        if let Some(call) = self.waiting.remove(&number) {
+            let result = result_of(&call, trace);
+            self.calls.finished.push((call, result));
         }
     }
 
-    /// Returns the call's error, if any, and its latency.
-    fn call_webhook(&mut self, webhook: &WebhookCall) -> (Option<String>, Duration) {
-        let Some(mut call) = crate::traffic::call_of(&webhook.url) else {
-            return (Some("invalid URL".into()), Duration::ZERO);
-        };
+    pub fn is_waiting(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+}
 
-        if let To::Ip(ip) = call.to
-            && ip.is_loopback()
+impl Cluster {
+    /// Submits a request until the API server has the results of all webhook calls that it needs.
+    /// Returns `None` if one of them waits for guest code, in which case the request must be parked.
+    pub(crate) fn with_webhooks<R>(
+        &mut self,
+        admission: &mut Admission,
+        submit: &mut dyn FnMut(&mut ApiServer) -> R,
+    ) -> Option<R> {
+        admission.calls.sends_reviews = self.has_run_code;
+        while !admission.is_waiting() {
+            std::mem::swap(self.server.webhook_calls(), &mut admission.calls);
+            let response = submit(&mut self.server);
+            admission.calls = std::mem::take(self.server.webhook_calls());
+            if admission.calls.wanted.is_empty() {
+                return Some(response);
+            }
+            self.call_webhooks(admission);
+        }
+        None
+    }
+
+    /// Makes the calls that a request is waiting for, concurrently.
+    fn call_webhooks(&mut self, admission: &mut Admission) {
+        let mut slowest = Duration::ZERO;
+        for (number, webhook) in std::mem::take(&mut admission.calls.wanted).into_iter().enumerate()
         {
+            let call = match self.call_to_webhook(&webhook) {
+                Ok(call) => call,
+                Err(why) => {
+                    admission.calls.finished.push((webhook, WebhookResult::Failed(why)));
+                    continue;
+                }
+            };
+
+            let client = match webhook.body {
+                Some(_) => Client::Webhook { request: admission.id, number },
+                None => Client::Immediate,
+            };
+            admission.waiting.insert(number, webhook);
+            if let Some(trace) = self.send_request(client, &call) {
+                slowest = slowest.max(trace.latency);
+                admission.finish_call(number, &trace);
+            }
+        }
+        admission.latency = admission.latency + slowest;
+    }
+
+    /// Builds the network call to a webhook. The error is that of Go's HTTP client.
+    fn call_to_webhook(&self, webhook: &WebhookCall) -> Result<network::Call, String> {
+        let mut call = crate::traffic::call_of(&webhook.url).ok_or("invalid URL")?;
+        match &call.to {
             // No webhook runs on the API server's own host.
-            return (Outcome::Refused((ip, call.port).into()).error(), Duration::ZERO);
+            To::Ip(ip) if ip.is_loopback() => {
+                return Err(Outcome::Refused((*ip, call.port).into()).to_string());
+            }
+            To::Name(name) => call.server_name = Some(name.clone()),
+            _ => {}
         }
 
         let service = webhook.service.as_ref().and_then(|service| service.get::<Service>());
@@ -66,20 +116,30 @@ impl Cluster {
                 .parse()
                 .map_or_else(|_| To::Name(spec.external_name.clone()), To::Ip);
         }
-        if let Payload::Http(request) = &mut call.payload {
-            request.method = lit!("POST");
-        }
         call.from = self.webhook_client(service);
         call.timeout = webhook.timeout;
         call.detail = false;
+        if webhook.ca_bundle.is_some() {
+            call.trust = Trust::Given;
+            call.authorities.clone_from(&webhook.ca_bundle);
+        }
 
-        let trace = self.request(&call);
-        let error = trace.outcome.error();
-        let is_late = trace.latency >= webhook.timeout;
-        (
-            if is_late { Some("context deadline exceeded".into()) } else { error },
-            trace.latency.min(webhook.timeout),
-        )
+        if let Payload::Http(request) = &mut call.payload {
+            request.method = lit!("POST");
+            if let Some(review) = &webhook.body {
+                request.body = review.clone();
+                request.headers = vec![
+                    (lit!("User-Agent"), lit!("kube-apiserver-admission")),
+                    (lit!("Content-Length"), review.len().to_string().into()),
+                    (lit!("Accept"), lit!("application/json, */*")),
+                    (lit!("Content-Type"), lit!("application/json")),
+                ];
+            } else if self.has_run_code {
+                // A request without a review could crash a correct handler.
+                call.payload = Payload::Connect;
+            }
+        }
+        Ok(call)
     }
 
     /// Picks the host that acts as the API server's. A Pod's own node would be exempt from
@@ -107,5 +167,51 @@ impl Cluster {
             Some(node) => Origin::Node(node.clone()),
             None => Origin::Outside(apiserver::bootstrap::ADDRESS.parse().expect("an address")),
         }
+    }
+}
+
+/// Interprets the trace of a webhook call.
+fn result_of(call: &WebhookCall, trace: &Trace) -> WebhookResult {
+    if trace.latency >= call.timeout {
+        return WebhookResult::Failed("context deadline exceeded".into());
+    }
+    match (client_error(trace), trace.http()) {
+        (Some(why), _) => WebhookResult::Failed(why),
+        (None, Some(response)) if trace.has_waited() => {
+            WebhookResult::Response(crate::proxy::api_response(response))
+        }
+        (None, _) => WebhookResult::Reachable,
+    }
+}
+
+/// Returns the error that Go's HTTP client reports for a request, if it failed.
+pub(crate) fn client_error(trace: &Trace) -> Option<String> {
+    if let Some((certificate, Some(error))) = trace.certificate() {
+        let why = match error {
+            CertificateError::SelfSigned | CertificateError::UnknownIssuer => {
+                "signed by unknown authority".into()
+            }
+            CertificateError::NotYet | CertificateError::Expired => {
+                "has expired or is not yet valid".into()
+            }
+            CertificateError::WrongName(host) if !certificate.names.is_empty() => {
+                let names: Vec<&str> = certificate.names.iter().map(Str::as_str).collect();
+                format!("is valid for {}, not {host}", names.join(", "))
+            }
+            CertificateError::WrongName(host) if certificate.subject.contains(host.as_str()) => {
+                "relies on legacy Common Name field, use SANs instead".into()
+            }
+            CertificateError::WrongName(host) => {
+                format!("is not valid for any names, but wanted to match {host}")
+            }
+        };
+        return Some(format!("tls: failed to verify certificate: x509: certificate {why}"));
+    }
+
+    match (&trace.outcome, &trace.transfer) {
+        (_, Transfer::NotTls) => Some("http: server gave HTTP response to HTTPS client".into()),
+        (Outcome::Reset(_), Transfer::Awaited) => Some("EOF".into()),
+        (Outcome::Reset(_), Transfer::Partial(_)) => Some("unexpected EOF".into()),
+        (outcome, _) => outcome.error(),
     }
 }

@@ -76,6 +76,8 @@ pub(crate) struct Port {
     last: bool,
 }
 
+/// How long a forwarded request waits for a handler.
+const FORWARDED_REPLY_TIMEOUT: base::Duration = base::Duration::secs(300);
 /// The maximum number of open sessions per node.
 const SESSIONS_MAX: usize = 1_000;
 /// The maximum number of input messages buffered before a command starts.
@@ -426,7 +428,8 @@ impl Kubelet {
         let id = self.machine.call_number();
         let Some(Session::Port(port)) = self.sessions.get_mut(&session_id) else { return };
         port.waits = Some(matches!(&payload, Payload::Http(request) if request.method == "HEAD"));
-        let call = Call::new(Origin::Pod(port.ip), To::Ip(port.ip), port.port, payload);
+        let mut call = Call::new(Origin::Pod(port.ip), To::Ip(port.ip), port.port, payload);
+        call.reply_timeout = Some(FORWARDED_REPLY_TIMEOUT);
         self.agent.port_calls.insert(id, session_id);
         self.machine.outgoing.push((id, call));
     }
@@ -438,7 +441,12 @@ impl Kubelet {
 
         match &trace.outcome {
             Outcome::Answered(Response::Http(response)) => {
-                port.out.push_str(&net::raw(response, is_head));
+                // The chunks have been joined, so the client gets a `Content-Length` instead.
+                let mut response = response.clone();
+                response
+                    .headers
+                    .retain(|(name, _)| !name.eq_ignore_ascii_case("transfer-encoding"));
+                port.out.push_str(&net::raw(&response, is_head));
                 if port.last {
                     port.ended = Some(ended(0));
                 }

@@ -477,6 +477,7 @@ impl Journey {
         let call = Call {
             host_pod: world.site.host_pod(&place),
             timeout: self.call.timeout,
+            reply_timeout: self.call.reply_timeout,
             detail: self.call.detail,
             ..Call::new(place.origin(), to, port, payload)
         };
@@ -504,7 +505,7 @@ impl Journey {
             (outcome, _) => outcome,
         };
         let transfer = match std::mem::take(&mut self.transfer) {
-            Transfer::Open if late => Transfer::Complete,
+            Transfer::Open if late => Transfer::Awaited,
             transfer => transfer,
         };
         Step::Ends(Box::new(Trace {

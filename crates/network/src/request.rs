@@ -70,6 +70,8 @@ pub struct Call {
     pub questions: Vec<Question>,
     /// The client's timeout.
     pub timeout: Duration,
+    /// The timeout that replaces `timeout` once a server has accepted the request to reply later.
+    pub reply_timeout: Option<Duration>,
     /// An open connection to reuse. A new one is opened if this is `None` or its server is gone.
     pub over: Option<Arc<Connection>>,
     /// Whether to record the evaluated iptables rules in the trace.
@@ -98,6 +100,7 @@ impl Call {
             payload,
             questions: Vec::new(),
             timeout: Duration::secs(30),
+            reply_timeout: None,
             over: None,
             detail: true,
             resolver: None,

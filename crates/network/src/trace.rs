@@ -35,6 +35,8 @@ pub enum Transfer {
     /// The outcome is all there is.
     #[default]
     Complete,
+    /// The outcome is all there is, and its latency has passed while the request waited for it.
+    Awaited,
     /// The outcome is the head, and [`crate::Segment`]s follow. See [`crate::Call::streams`].
     Open,
     /// The request timed out or was reset after this much of the response.
@@ -267,6 +269,11 @@ impl Trace {
             }
             _ => None,
         })
+    }
+
+    /// Returns whether the request has waited for a pending reply.
+    pub fn has_waited(&self) -> bool {
+        matches!(self.transfer, Transfer::Awaited | Transfer::Open | Transfer::Partial(_))
     }
 
     /// Returns whether the peer accepted the connection.

@@ -178,7 +178,7 @@ pub fn http(text: &str) -> Option<Payload> {
 pub fn raw(response: &network::HttpResponse, head_only: bool) -> String {
     let mut out = format!("HTTP/1.1 {} {}\r\n", response.status, response.reason());
     response.headers.iter().for_each(|(name, value)| out += &format!("{name}: {value}\r\n"));
-    if response.header("Content-Length").is_none() {
+    if response.header("Content-Length").or(response.header("Transfer-Encoding")).is_none() {
         out += &format!("Content-Length: {}\r\n", shell::bytes::len(&response.body));
     }
     out += "\r\n";

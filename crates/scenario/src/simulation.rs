@@ -240,11 +240,17 @@ impl World for CheckContext<'_> {
             name => Some(Str::from(name)),
         };
         let Some(sender) = sender else { return Vec::new() };
-        (0..times)
-            .map(|_| match ask.host {
-                "" => copy.curl(&sender, ask.url),
-                _ => request_with_host(&mut copy, &sender, ask),
-            })
+        let call = match ask.host {
+            "" => copy.call_for(&sender, ask.url),
+            _ => call_with_host(&copy, &sender, ask),
+        };
+
+        // Send all requests before waiting for any, so that they all meet the cluster as it is now.
+        let begun: Vec<_> =
+            (0..times).map(|_| call.clone().map(|call| copy.begin_request(&call))).collect();
+        begun
+            .into_iter()
+            .map(|begun| begun.map(|sent| sent.unwrap_or_else(|id| copy.await_response(id))))
             .map(|sent| sent.map_or_else(problem, |trace| answer(&trace)))
             .collect()
     }
@@ -307,8 +313,8 @@ impl World for CheckContext<'_> {
     }
 }
 
-/// Sends a request with a custom Host header, like `curl --header Host:…`.
-fn request_with_host(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Result<Trace, String> {
+/// Builds a request with a custom Host header, like `curl --header Host:…`.
+fn call_with_host(cluster: &Cluster, sender: &str, ask: Ask<'_>) -> Result<Call, String> {
     let url = base::Url::parse(ask.url);
     if url.scheme != Some("http") || url.path.is_empty() {
         return Err(t!("check-bad-url").into());
@@ -316,7 +322,7 @@ fn request_with_host(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Resul
 
     let from = cluster.origin(sender).ok_or(t!("check-no-client"))?;
     let get = Payload::Http(HttpRequest::get(ask.host, url.request_target()));
-    Ok(cluster.request(&Call::new(from, To::Name(url.host.into()), 80, get)))
+    Ok(Call::new(from, To::Name(url.host.into()), 80, get))
 }
 
 /// Returns the objects of a kind that have the query's namespace and name.

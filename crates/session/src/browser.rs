@@ -2,7 +2,8 @@
 //!
 //! Opening a URL sends a real request, which the input log records so that replays repeat it.
 //! Auto-reload, style sheets and requests in the past are dry runs: they take the same path, but
-//! change nothing and aren't logged.
+//! change nothing and aren't logged. A reply from guest code is read from a fork that runs ahead, so
+//! a page also loads while the clock is paused.
 
 mod client;
 mod error_page;
@@ -154,7 +155,7 @@ fn show(page: &mut WebPage, response: &HttpResponse, cluster: &Cluster, route: &
     page.is_html = declared && body.contains('<') && !body.trim_start().starts_with(['{', '[']);
     let links = style_links(&body).filter_map(|href| route.url.join(href));
     for url in links.filter(|url| url.host == route.url.host).take(STYLES_MAX) {
-        let trace = cluster.preview(sender(&route.from), &url.to_string(), 0);
+        let trace = cluster.preview_response(sender(&route.from), &url.to_string(), 0);
         let sheet = trace.as_ref().and_then(Trace::http).filter(|sheet| sheet.status == 200);
         page.styles.extend(sheet.map(|sheet| limited(&sheet.body)));
     }

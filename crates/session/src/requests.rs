@@ -84,7 +84,7 @@ impl CommandContext<'_> {
 
     /// Like [`CommandContext::request`], but as a dry run. Only the latest one is kept for Follow.
     pub(crate) fn preview(&mut self, from: &Key, url: &str, attempt: u32) -> Option<(u32, Trace)> {
-        let trace = self.run.cluster.preview(sender(from), url, attempt)?;
+        let trace = self.run.cluster.preview_response(sender(from), url, attempt)?;
         self.requests.preview = Some(self.story(self.run.cluster.now(), from, url, &trace));
         Some((PREVIEW_ID, trace))
     }

@@ -1,7 +1,9 @@
 //! Runs the `curl` and `wget` of [`runtime::net`] in the terminal, which is outside the cluster.
 //!
 //! Known deviations:
-//! - A request takes virtual time only if it times out, which it does after 30 seconds at the latest.
+//! - Unless guest code answers it, a request takes virtual time only if it times out, which it does
+//!   after 30 seconds at the latest.
+//! - A chunked response is printed when it ends.
 //! - A command requests at most [`URLS_MAX`] URLs.
 //! - A public host is really contacted, but only with a plain GET request. The response has no
 //!   headers, and redirects are always followed.
@@ -84,7 +86,7 @@ impl Follow for Transfer {
                 trace.outcome,
                 network::Outcome::ConnectTimeout(_) | network::Outcome::AnswerTimeout(_)
             );
-            if is_new && times_out {
+            if is_new && times_out && !trace.has_waited() {
                 self.due = cx.now + trace.latency;
                 self.pending = Some(trace);
                 continue;
@@ -97,14 +99,17 @@ impl Follow for Transfer {
             let result = report(cx, &output);
 
             // Only time that has passed counts toward the interval of `--rate`.
-            if !times_out {
+            if !times_out && !trace.has_waited() {
                 trace.latency = Duration::ZERO;
             }
             let Some((delay, call)) = self.client.next(&trace) else {
                 return result.map(|()| Pause::Over);
             };
             self.call = call;
-            if delay > PAUSE_MIN {
+            // After a wait, `cx.now` is in the past, so the next request needs a new step.
+            if trace.has_waited() {
+                self.due = cx.now + trace.latency + delay.max(PAUSE_MIN);
+            } else if delay > PAUSE_MIN {
                 self.due = cx.now + delay;
             }
         }
@@ -135,7 +140,8 @@ impl Transfer {
 
     /// Returns the call to send. As in the Traffic tab, `tcp://` and `udp://` only test a port.
     fn call_for(&self, url: &str) -> Result<Call> {
-        let call = Call { timeout: TIMEOUT, ..self.call.clone() };
+        let reply_timeout = self.call.reply_timeout.or(Some(self.call.timeout));
+        let call = Call { timeout: TIMEOUT, reply_timeout, ..self.call.clone() };
         match base::Url::parse(url).scheme.unwrap_or_default() {
             "http" | "https" => Ok(call),
             "tcp" | "telnet" => Ok(Call { payload: Payload::Connect, ..call }),

@@ -51,6 +51,11 @@ fn node_of(world: &World, write: &Write) -> Option<Str> {
     .filter(|node| !node.is_empty())
 }
 
+/// Returns the name of the Pod if an actor is guest code. Such an actor is also the Pod's item key.
+pub fn pod_name(actor: &str) -> Option<&str> {
+    Some(actor.strip_prefix("pod/")?.split_once('/')?.1)
+}
+
 /// Returns the key of the item that made a write.
 pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
     let actor = write.actor.as_str();
@@ -60,6 +65,7 @@ pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
         "kube-scheduler" | "default-scheduler" => component_key("kube-scheduler", ""),
         "cloud-controller-manager" => component_key("cloud-controller-manager", ""),
         "kube-apiserver" | "apiserver" | "" => return None,
+        _ if pod_name(actor).is_some() => actor.into(),
         _ if actor.starts_with("kubectl") => "client/kubectl".into(),
         _ if actor.ends_with("-controller") || actor == "kube-controller-manager" => {
             component_key("kube-controller-manager", "")

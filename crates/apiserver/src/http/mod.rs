@@ -248,8 +248,9 @@ impl ApiServer {
         self.authorize(user, &Action { verb, path, ..Action::default() })
     }
 
-    pub(crate) fn cause_of_person(request: &HttpRequest, manager: &str) -> Cause {
-        Cause { actor: manager.into(), trigger: Trigger::Command(request.command) }
+    pub(crate) fn cause_of_request(request: &HttpRequest, manager: &str) -> Cause {
+        let trigger = Trigger::Command(request.command);
+        request.cause.clone().unwrap_or_else(|| Cause { actor: manager.into(), trigger })
     }
 }
 

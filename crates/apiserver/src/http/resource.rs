@@ -248,7 +248,7 @@ fn write_of(
         subresource,
         managed_as: subresource,
         dry_run,
-        cause: ApiServer::cause_of_person(request, manager),
+        cause: ApiServer::cause_of_request(request, manager),
         is_http: true,
         strictness: body::strictness(request, query)?,
         ..Write::internal(now, "", manager.into())

@@ -96,11 +96,21 @@ impl ApiServer {
         row: &'static Row,
         object: &mut Object,
     ) -> Result<(), Refusal> {
-        let uid = self.rng.uuid();
+        // A request that is submitted again keeps the UID and name that its webhooks have seen.
+        let is_reviewed = write.is_request && self.webhook_calls.sends_reviews;
+        let reviewed = self.webhook_calls.created.clone().filter(|_| is_reviewed);
+        let (uid, reviewed_name) = reviewed.unzip();
+        let uid = uid.unwrap_or_else(|| self.rng.uuid().into());
         if object.name().is_empty() && !object.meta().generate_name.is_empty() {
-            let (name, is_unused) = self.generate_name(row, object);
+            let (name, is_unused) = match reviewed_name {
+                Some(name) => (name, false),
+                None => self.generate_name(row, object),
+            };
             object.edit().meta_mut().name = name;
             write.generated = is_unused;
+        }
+        if is_reviewed {
+            self.webhook_calls.created = Some((uid.clone(), object.name().clone()));
         }
 
         {
@@ -110,7 +120,7 @@ impl ApiServer {
             meta.self_link = Str::new();
             meta.generation = i64::from(row.generation);
         }
-        storage::stamp_created(object, uid.into(), write.now);
+        storage::stamp_created(object, uid, write.now);
 
         let has_status = object_fields::part(object, "status").is_some();
         if has_status && row.resets_status {

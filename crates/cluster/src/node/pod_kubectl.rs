@@ -13,8 +13,8 @@ use runtime::node_tools::{ContainerCall, KUBECTL, SERVICE_ACCOUNT, ToolOutput};
 use shell::files::{Kind, Node, join};
 
 use crate::Cluster;
-use crate::edge::HttpAnswer;
 use crate::engine::Event;
+use crate::journal::{Journal, Journaled, kubectl_response};
 
 /// The minimum interval between the steps of a command that waits.
 const STEP_MIN: Duration = Duration::millis(100);
@@ -38,6 +38,7 @@ struct Client {
     unreachable: Option<String>,
     /// The watches that were opened, numbered by their position.
     watches: Vec<Option<WatchId>>,
+    journal: Journal,
 }
 
 impl Client {
@@ -55,7 +56,12 @@ impl Cluster {
         let stdin = Some(tool.stdin.clone().unwrap_or_default());
         let session =
             Session::start(kubectl::Call { words, stdin, env, ..kubectl::Call::default() });
-        let mut client = Client { call: call.clone(), unreachable: None, watches: Vec::new() };
+        let mut client = Client {
+            call: call.clone(),
+            unreachable: None,
+            watches: Vec::new(),
+            journal: Journal::default(),
+        };
         let home =
             Home::in_namespace(client.credential("namespace").map_or("default", Str::as_str));
         let took = self.connect_to_api(&node, &mut client);
@@ -81,17 +87,47 @@ impl Cluster {
         trace.latency
     }
 
+    /// Attempts a command's current step. Returns `None` while that waits for guest code.
+    fn step_pod_kubectl(
+        &mut self,
+        session: &mut Session,
+        home: &mut Home,
+        client: &mut Client,
+    ) -> Option<kubectl::Progress> {
+        client.journal.poll(self);
+        if client.journal.is_waiting() {
+            return None;
+        }
+
+        let step_began = client.journal.begin(self);
+        let before = step_began.map(|_| (session.clone(), home.clone()));
+        let now = step_began.unwrap_or(self.now);
+        let progress = session.advance(now, &mut Connection { cluster: self, client }, home);
+        if let Some(before) = before.filter(|_| client.journal.is_waiting()) {
+            (*session, *home) = before;
+            return None;
+        }
+
+        client.journal.end(self);
+        Some(progress)
+    }
+
     /// Runs one step of a command, and delivers its output to the container.
     pub(crate) fn advance_pod_kubectl(&mut self, mut command: Box<PodKubectl>) {
         let PodKubectl { node, session, home, client } = &mut *command;
         let is_wanted = self.kubelet(node).is_some_and(|kubelet| kubelet.awaits_tool(&client.call));
         let now = self.now;
-        let server = &mut Connection { cluster: self, client };
         let progress = if is_wanted {
-            session.advance(now, server, home)
+            self.step_pod_kubectl(session, home, client)
         } else {
-            session.interrupt(now, server, home)
+            client.journal.end(self);
+            Some(session.interrupt(now, &mut Connection { cluster: self, client }, home))
         };
+        let Some(progress) = progress else {
+            self.queue.schedule(now + STEP_MIN, Event::PodKubectl(command));
+            return;
+        };
+
         let text = |wanted: u8| -> String {
             let chunks = progress.printed.iter().filter(|(stream, _)| *stream == wanted);
             chunks.map(|(_, text)| text.as_str()).collect()
@@ -121,7 +157,8 @@ struct Connection<'a> {
 }
 
 impl Connection<'_> {
-    /// Builds a request with the Pod's token. Fails with no response if the server can't be reached.
+    /// Builds a request with the Pod's token. Fails with no response if the server can't be reached,
+    /// and with its error if etcd has no leader.
     fn request(
         &self,
         method: &str,
@@ -136,14 +173,8 @@ impl Connection<'_> {
             request = request.header(name, value);
         }
         // A token from `--token` comes first, and wins.
-        Ok(request.header("Authorization", &format!("Bearer {}", token.trim())))
-    }
-
-    fn send(&mut self, request: &HttpRequest) -> Result<WatchId, Response> {
-        match self.cluster.http_unlogged(request) {
-            HttpAnswer::Watch(watch) => Ok(watch.id),
-            HttpAnswer::Response(response) => Err(converted(response)),
-        }
+        let request = request.header("Authorization", &format!("Bearer {}", token.trim()));
+        self.cluster.refused_by_store(&request).map(kubectl_response).map_or(Ok(request), Err)
     }
 
     fn path(&self, path: &str) -> String {
@@ -151,55 +182,67 @@ impl Connection<'_> {
     }
 }
 
-fn converted(response: apiserver::http::Response) -> Response {
-    Response { code: response.code, headers: response.headers, body: response.body }
+impl Journaled for Connection<'_> {
+    fn journal(&mut self) -> &mut Journal {
+        &mut self.client.journal
+    }
+
+    fn cluster(&mut self) -> &mut Cluster {
+        self.cluster
+    }
 }
 
 impl kubectl::Server for Connection<'_> {
     fn http(&mut self, method: &str, path: &str, headers: Headers<'_>, body: &[u8]) -> Response {
-        match self.request(method, path, headers).and_then(|request| self.send(&request.body(body)))
-        {
-            Ok(watch) => {
-                self.cluster.close_external_watch(watch);
-                Response { code: 500, ..Response::default() }
-            }
+        match self.request(method, path, headers) {
+            Ok(request) => self.request_once(&request.body(body)),
             Err(response) => response,
         }
     }
 
     fn watch(&mut self, path: &str, headers: Headers<'_>) -> Result<u64, Response> {
         let request = self.request("GET", path, headers)?;
-        let watch = self.send(&request)?;
-        self.client.watches.push(Some(watch));
-        Ok(self.client.watches.len() as u64 - 1)
+        let opened = self.once(["watch", path], &mut |context| {
+            Some(context.cluster.open_kubectl_watch(&request).map(|watch| {
+                context.client.watches.push(Some(watch));
+                context.client.watches.len() as u64 - 1
+            }))
+        });
+        opened.unwrap_or_else(|| Err(Response::default()))
     }
 
     fn poll_watch(&mut self, id: u64) -> Vec<Vec<u8>> {
         let watch = self.client.watches.get(id as usize).copied().flatten();
-        watch.map(|watch| self.cluster.take_lines(watch)).unwrap_or_default()
+        self.once(["poll", "watch"], &mut |context| {
+            watch.map(|watch| context.cluster.take_lines(watch)).unwrap_or_default()
+        })
     }
 
     fn close_watch(&mut self, id: u64) {
-        if let Some(watch) = self.client.watches.get_mut(id as usize).and_then(Option::take) {
+        if !self.client.journal.is_waiting()
+            && let Some(watch) = self.client.watches.get_mut(id as usize).and_then(Option::take)
+        {
             self.cluster.close_external_watch(watch);
         }
     }
 
     fn open(&mut self, path: &str, headers: Headers<'_>) -> Result<u32, Response> {
         let request = self.request("POST", path, headers)?;
-        self.cluster.begin_stream(&request).map_err(converted)
+        self.open_once(&request).ok_or_else(Response::default)?.map_err(kubectl_response)
     }
 
     fn feed(&mut self, stream: u32, channel: u8, bytes: &[u8]) {
-        self.cluster.write_stream(stream, channel, bytes);
+        self.once(["feed", "stream"], &mut |context| {
+            context.cluster.write_stream(stream, channel, bytes)
+        });
     }
 
     fn take(&mut self, stream: u32) -> Vec<(u8, Vec<u8>)> {
-        self.cluster.take_stream(stream)
+        self.once(["take", "stream"], &mut |context| context.cluster.take_stream(stream))
     }
 
     fn close(&mut self, stream: u32) {
-        self.cluster.end_stream(stream);
+        self.once(["close", "stream"], &mut |context| context.cluster.end_stream(stream));
     }
 
     fn file(&mut self, path: &str) -> Option<String> {

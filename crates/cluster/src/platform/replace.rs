@@ -90,6 +90,8 @@ impl Cluster {
         self.cloud = boot::cloud_of(&self.config).map(Box::new);
         self.opened.disconnect();
         self.drop_exchanges();
+        self.drop_parked();
+        self.observed.clear();
 
         self.processes.clear();
         self.retired.clear();

@@ -1,6 +1,7 @@
 //! Runs the terminal's kubectl commands step by step, and passes their output to the shells that wait for them.
 
 use super::*;
+use crate::journal::Journal;
 
 /// A running kubectl command.
 #[derive(Clone)]
@@ -18,12 +19,13 @@ pub(super) struct Running {
     pub watches: context::Watches,
     /// The etcd result for the command's current step.
     pub etcd_result: EtcdResult,
+    pub journal: Journal,
 }
 
 impl Running {
-    /// Returns when to resume the command, or `None` while it waits for etcd.
+    /// Returns when to resume the command, or `None` while it waits for etcd or guest code.
     pub fn due(&self) -> Option<Instant> {
-        (self.etcd_result != EtcdResult::Asked).then_some(self.next)
+        (self.etcd_result != EtcdResult::Asked && !self.journal.is_waiting()).then_some(self.next)
     }
 }
 
@@ -72,6 +74,7 @@ impl Terminals {
             next,
             watches,
             etcd_result,
+            journal: Journal::default(),
         };
         self.running.insert(self.started, running);
     }
@@ -83,22 +86,37 @@ impl Terminals {
         let mut home =
             if running.asked.is_some() { std::mem::take(&mut self.home) } else { Home::default() };
         let now = cluster.now;
-        let Running { line, directory, watches, etcd_result, session, .. } = &mut running;
-        let before = cluster.may_wait().then(|| (session.clone(), home.clone(), watches.opened()));
+        let Running { line, directory, watches, etcd_result, session, journal, .. } = &mut running;
+        let step_began = journal.begin(cluster);
+        let may_wait = cluster.may_wait() || step_began.is_some();
+        let before = may_wait.then(|| (session.clone(), home.clone(), watches.opened()));
+        let step_began = step_began.unwrap_or(now);
         let (progress, waits) =
             self.with_context(cluster, *line, directory, watches, *etcd_result, |context| {
-                (session.advance(now, context, &mut home), context.waits)
+                context.journal = std::mem::take(journal);
+                let progress = session.advance(step_began, context, &mut home);
+                *journal = std::mem::take(&mut context.journal);
+                (progress, context.waits)
             });
-        if let (Some(needs), Some((session, home, opened))) = (waits, before) {
+
+        // A step that has to wait is rolled back, and runs again later.
+        let is_waiting = waits.is_some() || running.journal.is_waiting();
+        if let Some((session, home, opened)) = before.filter(|_| is_waiting) {
             if running.asked.is_some() {
                 self.home = home;
             }
-            running.watches.close_from(opened, cluster);
-            (running.session, running.etcd_result) = (session, EtcdResult::Asked);
-            cluster.wait_for_members(needs, Waits::Command(id));
+            running.session = session;
+            if let Some(needs) = waits {
+                running.journal.end(cluster);
+                running.watches.close_from(opened, cluster);
+                running.etcd_result = EtcdResult::Asked;
+                cluster.wait_for_members(needs, Waits::Command(id));
+            }
             self.running.insert(id, running);
             return;
         }
+
+        running.journal.end(cluster);
         running.etcd_result = EtcdResult::Not;
         if running.asked.is_some() {
             self.home = home;
@@ -168,6 +186,7 @@ impl Terminals {
     /// Interrupts a command that its shell no longer waits for.
     pub(super) fn end(&mut self, id: u64, cluster: &mut Cluster) {
         let Some(mut running) = self.running.remove(&id) else { return };
+        running.journal.end(cluster);
         let (now, mut home) = (cluster.now, std::mem::take(&mut self.home));
         let Running { line, directory, watches, session, .. } = &mut running;
         // Cleanup requests cannot wait for etcd.
@@ -232,6 +251,7 @@ impl Terminals {
             watches,
             etcd_result,
             waits: None,
+            journal: Journal::default(),
         });
         cluster.store_node_files(&volumes);
         result

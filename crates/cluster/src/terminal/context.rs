@@ -5,7 +5,7 @@ use kubectl::{Headers, Response};
 use shell::files::{NOT_DOWNLOADED, WITHHELD};
 
 use super::*;
-use crate::edge::HttpAnswer;
+use crate::journal::{Awaited, Journal, Journaled, kubectl_response};
 use crate::quorum::no_answer;
 use crate::streams::refused_late;
 use crate::traffic::HOSTS_FILE;
@@ -20,6 +20,13 @@ pub(super) struct Watches {
 impl Watches {
     /// Returns the number of watches opened so far.
     pub fn opened(&self) -> u64 {
+        self.opened
+    }
+
+    /// Adds a watch, and returns the command's ID for it.
+    fn add(&mut self, watch: WatchId) -> u64 {
+        self.opened += 1;
+        self.open.insert(self.opened, watch);
         self.opened
     }
 
@@ -53,6 +60,8 @@ pub(super) struct KubectlContext<'a, 'b> {
     pub etcd_result: EtcdResult,
     /// Set if the current step has to wait for etcd, in which case it is rolled back.
     pub waits: Option<Needs>,
+    /// What the current step has done, in case it has to wait for guest code.
+    pub journal: Journal,
 }
 
 /// The etcd result for one step of a command.
@@ -80,13 +89,13 @@ impl KubectlContext<'_, '_> {
     /// Returns a substitute response if the request cannot run because etcd is unavailable or has
     /// not responded yet.
     fn withheld(&mut self, request: &HttpRequest) -> Option<Response> {
-        if self.waits.is_some() {
+        if self.waits.is_some() || self.journal.is_waiting() {
             return Some(Response::default());
         }
         let needs = self.cluster.must_wait(|| Needs::of_http(request))?;
         match self.etcd_result {
             EtcdResult::Yes => None,
-            EtcdResult::No(why) => Some(answer(no_answer(request, needs, why))),
+            EtcdResult::No(why) => Some(kubectl_response(no_answer(request, needs, why))),
             EtcdResult::Not | EtcdResult::Asked => {
                 self.waits = Some(needs);
                 Some(Response::default())
@@ -120,8 +129,14 @@ impl KubectlContext<'_, '_> {
     }
 }
 
-fn answer(response: apiserver::http::Response) -> Response {
-    Response { code: response.code, headers: response.headers, body: response.body }
+impl Journaled for KubectlContext<'_, '_> {
+    fn journal(&mut self) -> &mut Journal {
+        &mut self.journal
+    }
+
+    fn cluster(&mut self) -> &mut Cluster {
+        self.cluster
+    }
 }
 
 impl kubectl::Server for KubectlContext<'_, '_> {
@@ -133,16 +148,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         if let Some(response) = self.withheld(&request) {
             return response;
         }
-        match self.cluster.http_now(&request) {
-            HttpAnswer::Response(response) => {
-                self.cluster.pump();
-                answer(response)
-            }
-            HttpAnswer::Watch(watch) => {
-                self.cluster.close_external_watch(watch.id);
-                Response { code: 500, ..Response::default() }
-            }
-        }
+        self.request_once(&request)
     }
 
     fn watch(&mut self, path: &str, headers: Headers<'_>) -> Result<u64, Response> {
@@ -150,23 +156,28 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         if let Some(response) = self.withheld(&request) {
             return Err(response);
         }
-        match self.cluster.http_now(&request) {
-            HttpAnswer::Watch(watch) => {
-                self.watches.opened += 1;
-                self.watches.open.insert(self.watches.opened, watch.id);
-                Ok(self.watches.opened)
-            }
-            HttpAnswer::Response(response) => Err(answer(response)),
-        }
+        let opened = self.once(["watch", path], &mut |context| {
+            Some(
+                context
+                    .cluster
+                    .open_kubectl_watch(&request)
+                    .map(|watch| context.watches.add(watch)),
+            )
+        });
+        opened.unwrap_or_else(|| Err(Response::default()))
     }
 
     fn poll_watch(&mut self, id: u64) -> Vec<Vec<u8>> {
         let watch = self.watches.open.get(&id).copied();
-        watch.map(|watch| self.cluster.take_lines(watch)).unwrap_or_default()
+        self.once(["poll", "watch"], &mut |context| {
+            watch.map(|watch| context.cluster.take_lines(watch)).unwrap_or_default()
+        })
     }
 
     fn close_watch(&mut self, id: u64) {
-        if let Some(watch) = self.watches.open.remove(&id) {
+        if !self.journal.is_waiting()
+            && let Some(watch) = self.watches.open.remove(&id)
+        {
             self.cluster.close_external_watch(watch);
         }
     }
@@ -176,23 +187,25 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         if let Some(response) = self.withheld(&request) {
             return Err(response);
         }
-        self.cluster.begin_stream(&request).map_err(|refusal| {
+        self.open_once(&request).ok_or_else(Response::default)?.map_err(|refusal| {
             let late = refused_late(&refusal);
-            let refusal = answer(refusal);
+            let refusal = kubectl_response(refusal);
             Response { body: late.unwrap_or_else(|| refusal.body.clone()), ..refusal }
         })
     }
 
     fn feed(&mut self, stream: u32, channel: u8, bytes: &[u8]) {
-        self.cluster.write_stream(stream, channel, bytes);
+        self.once(["feed", "stream"], &mut |context| {
+            context.cluster.write_stream(stream, channel, bytes)
+        });
     }
 
     fn take(&mut self, stream: u32) -> Vec<(u8, Vec<u8>)> {
-        self.cluster.take_stream(stream)
+        self.once(["take", "stream"], &mut |context| context.cluster.take_stream(stream))
     }
 
     fn close(&mut self, stream: u32) {
-        self.cluster.end_stream(stream);
+        self.once(["close", "stream"], &mut |context| context.cluster.end_stream(stream));
     }
 
     fn is_on_node(&self) -> bool {
@@ -216,17 +229,21 @@ impl kubectl::Server for KubectlContext<'_, '_> {
     }
 
     fn file(&mut self, path: &str) -> Option<String> {
-        let contents = self.with_files(path, |files, path| files.load(path));
-        if let Err(why @ (WITHHELD | NOT_DOWNLOADED)) = contents {
-            // The caller can only report that the file is missing.
-            self.cluster.print(self.line, &format!("{path}: {why}\n"), None);
-        }
-        contents.ok().map(|text| text.to_string())
+        self.once(["read", path], &mut |context| {
+            let contents = context.with_files(path, |files, path| files.load(path));
+            if let Err(why @ (WITHHELD | NOT_DOWNLOADED)) = contents {
+                // The caller can only report that the file is missing.
+                context.cluster.print(context.line, &format!("{path}: {why}\n"), None);
+            }
+            contents.ok().map(|text| text.to_string())
+        })
     }
 
     fn entry(&mut self, path: &str) -> Option<Node> {
         let path = join(self.folder, path);
-        let node = self.files.link(&path).filter(|node| self.files.open(node).is_ok());
+        let node = self.once(["stat", &path], &mut |context| {
+            context.files.link(&path).filter(|node| context.files.open(node).is_ok())
+        });
         node.or_else(|| kubectl::Server::file(self, &path).map(Node::file))
     }
 
@@ -234,20 +251,28 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         if self.waits.is_some() {
             return Ok(());
         }
-        self.with_files(path, |files, path| files.write(path, text, false)).map_err(String::from)
+        let error = self.once(["write", path], &mut |context| {
+            context
+                .with_files(path, |files, path| files.write(path, text, false))
+                .err()
+                .map(String::from)
+        });
+        error.map_or(Ok(()), Err)
     }
 
     fn remove(&mut self, path: &str) {
         if self.waits.is_none() {
             // A file that is already gone needs no removal.
-            let _ = self.files.remove(&join(self.folder, path));
+            self.once(["remove", path], &mut |context| {
+                let _ = context.files.remove(&join(context.folder, path));
+            });
         }
     }
 
     fn make_folder(&mut self, path: &str) {
         let path = join(self.folder, path);
         let ends = path.match_indices('/').skip(1).map(|(end, _)| end).chain([path.len()]);
-        for end in ends.filter(|_| self.waits.is_none()) {
+        for end in ends.filter(|_| self.waits.is_none() && !self.journal.is_waiting()) {
             // Ignore errors here. They are reported when the file is written.
             let _ = self.files.make(&path[..end], shell::files::Kind::Dir, 0o755);
         }
@@ -263,15 +288,29 @@ impl kubectl::Server for KubectlContext<'_, '_> {
 
     fn send(&mut self, from: &str, url: &str, call: network::Call) -> Option<network::Trace> {
         let call = match from {
-            "" => self.cluster.call_from_shell(call, &self.files),
-            pod => self.cluster.call_from(pod, call)?,
+            "" => Some(self.cluster.call_from_shell(call, &self.files)),
+            pod => self.cluster.call_from(pod, call),
+        };
+        let sent = self.awaitable(["send", url], &mut |context| {
+            let begun = call.as_ref().map(|call| context.cluster.begin_request(call));
+            begun.transpose().map_err(Awaited::Network)
+        });
+        let Some(trace) = sent else {
+            // This attempt is discarded, and a trace that has waited makes curl end it.
+            let trace =
+                network::Trace::local(network::Outcome::Answered(network::Response::Connected));
+            return Some(network::Trace { transfer: network::Transfer::Awaited, ..trace });
         };
 
-        let at = self.cluster.now;
-        let trace = self.cluster.request(&call);
-        self.cluster.record_request(&trace, &call.from);
-        let asked = Asked { at, from: from.into(), url: url.into(), trace: trace.clone() };
-        self.cluster.note_asked(self.line, asked);
+        let trace = trace?;
+        self.once(["record", url], &mut |context| {
+            if let Some(call) = &call {
+                context.cluster.record_request(&trace, &call.from);
+            }
+            let at = context.cluster.now;
+            let asked = Asked { at, from: from.into(), url: url.into(), trace: trace.clone() };
+            context.cluster.note_asked(context.line, asked);
+        });
         Some(trace)
     }
 }

@@ -44,7 +44,8 @@ impl Cluster {
             ToolStart::Reads => ProgramAction::Reads,
             ToolStart::Calls(call, tool) => {
                 let call = self.call_from_shell(network::Call::clone(&call), files);
-                let trace = self.request(&call);
+                let sent = self.begin_unattended_request(&call, None);
+                let trace = sent.unwrap_or_else(|id| self.forecast_response(id));
                 self.record_request(&trace, &call.from);
                 let (out, err, status) = tool.finish(&trace, files);
                 ProgramAction::Ends(trace.latency, out, err, status)

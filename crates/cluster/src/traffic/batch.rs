@@ -2,8 +2,8 @@
 //!
 //! The node's iptables rules are evaluated once to find the endpoints. Each request then picks an
 //! endpoint, gets a conntrack entry, is checked against egress and ingress NetworkPolicies, and is
-//! served, logged and charged CPU by the Pod's server. With session affinity, SNAT, TLS or packet
-//! loss, each request is a full [`network::Journey`] instead. Servers don't call their dependencies on
+//! served, logged and charged CPU by the Pod's server. With session affinity, SNAT, TLS, guest code or
+//! packet loss, each request is a full [`network::Journey`] instead. Servers don't call their dependencies on
 //! the fast path.
 
 use addons::policy::{Connection, End};
@@ -20,6 +20,8 @@ use crate::Cluster;
 
 /// The maximum number of concurrent connections.
 const OPEN_MAX: u32 = 4_096;
+/// The maximum number of requests that wait for guest code at one time.
+const WAITING_MAX: usize = 50;
 
 /// The results of a batch of requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -67,7 +69,8 @@ struct Endpoint {
 }
 
 impl Cluster {
-    /// Sends `count` simultaneous copies of a request from a Pod to a cluster address.
+    /// Sends `count` simultaneous copies of a request from a Pod to a cluster address. The clock
+    /// advances only while guest code works on the replies.
     pub fn request_many(&mut self, call: &Call, count: u32) -> Tally {
         let now = self.now;
         let sent = self.with_hosts(|all_hosts, tables, rng| {
@@ -83,9 +86,13 @@ impl Cluster {
         });
         let unsent = if sent.is_some() { 0 } else { count as usize };
         let (mut tally, passed_on) = sent.unwrap_or_default();
-        for call in std::iter::repeat_n(call, unsent).chain(&passed_on) {
-            let trace = self.request(call);
-            tally.add(trace.outcome.error().is_none(), trace.latency);
+        let calls: Vec<&Call> = std::iter::repeat_n(call, unsent).chain(&passed_on).collect();
+        for group in calls.chunks(WAITING_MAX) {
+            let begun: Vec<_> = group.iter().map(|call| self.begin_request(call)).collect();
+            for request in begun {
+                let trace = request.unwrap_or_else(|id| self.await_response(id));
+                tally.add(trace.outcome.error().is_none(), trace.latency);
+            }
         }
         tally
     }

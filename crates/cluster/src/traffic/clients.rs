@@ -7,6 +7,7 @@ use network::{Call, Journey, Origin, Outcome, Trace};
 use super::exchanges::{Server, Side, Socket};
 use crate::Cluster;
 use crate::engine::Event;
+use crate::parked::ParkedId;
 use crate::process::Pid;
 
 /// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
@@ -18,8 +19,12 @@ const INSTANT_CALL: Duration = Duration::millis(10);
 pub(crate) enum Client {
     /// A component, or a container through its node's kubelet.
     Process { pid: Pid, epoch: u32, id: u64 },
-    /// A caller of [`Cluster::begin_request`].
-    Polling(RequestId),
+    /// A caller that asks for the trace by its ID, with the logged command whose outcome it is.
+    Polling { id: RequestId, command: Option<u32> },
+    /// The API server, with one of a parked request's webhook calls.
+    Webhook { request: ParkedId, number: usize },
+    /// The API server, with a parked `proxy` request.
+    Proxy(ParkedId),
     /// A caller that can't wait for a pending reply.
     Immediate,
 }
@@ -74,12 +79,38 @@ impl Cluster {
     /// Like [`Cluster::request`], but returns `Err` with an ID if the reply takes time. Pass that to
     /// [`Cluster::take_response`] as the cluster runs, or to [`Cluster::cancel_request`].
     pub fn begin_request(&mut self, call: &Call) -> Result<Trace, RequestId> {
+        self.begin_unattended_request(call, None).inspect_err(|id| {
+            self.polled.traces.insert(*id, None);
+        })
+    }
+
+    /// Like [`Cluster::begin_request`], but the trace of a request that waits isn't kept.
+    pub(crate) fn begin_unattended_request(
+        &mut self,
+        call: &Call,
+        command: Option<u32>,
+    ) -> Result<Trace, RequestId> {
         self.polled.last += 1;
         let id = RequestId(self.polled.last);
-        self.send_request(Client::Polling(id), call).ok_or_else(|| {
-            self.polled.traces.insert(id, None);
-            id
-        })
+        self.send_request(Client::Polling { id, command }, call).ok_or(id)
+    }
+
+    /// Runs the cluster until a request of [`Cluster::begin_request`] has ended, and removes its trace.
+    pub fn await_response(&mut self, id: RequestId) -> Trace {
+        assert!(self.polled.traces.contains_key(&id), "the request was taken or canceled");
+        loop {
+            if let Some(trace) = self.take_response(id) {
+                return trace;
+            }
+            self.run_until(self.next_event().expect("a waiting request has a timeout"));
+        }
+    }
+
+    /// Returns the trace that a waiting request will have if no input comes first, by running a fork.
+    pub(crate) fn forecast_response(&self, id: RequestId) -> Trace {
+        let mut fork = self.clone();
+        fork.polled.traces.insert(id, None);
+        fork.await_response(id)
     }
 
     /// Removes the trace of a request, if it has ended.
@@ -92,7 +123,9 @@ impl Cluster {
     /// Aborts a request, and discards its trace.
     pub fn cancel_request(&mut self, id: RequestId) {
         self.polled.traces.remove(&id);
-        self.reset_exchanges(Side::Client, &|client, _| client == Client::Polling(id));
+        self.reset_exchanges(Side::Client, &|client, _| {
+            client == Client::Polling { id, command: None }
+        });
     }
 
     /// Runs a request without advancing the clock. Returns `None` if it has to wait, in which case
@@ -173,11 +206,17 @@ impl Cluster {
             Client::Process { pid, epoch, id } => {
                 self.input(pid, epoch, client::Input::Called(id, trace));
             }
-            Client::Polling(id) => {
+            Client::Polling { id, command } => {
+                if let Some(command) = command {
+                    self.outcomes.end_request(command, Some(&trace));
+                }
                 if let Some(slot) = self.polled.traces.get_mut(&id) {
                     *slot = Some(trace);
+                    self.resume_waiting_commands();
                 }
             }
+            Client::Webhook { request, number } => self.webhook_responded(request, number, &trace),
+            Client::Proxy(request) => self.proxy_target_responded(request, &trace),
             Client::Immediate => {}
         }
     }

@@ -9,7 +9,7 @@ use api::{Key, Kind as _};
 use base::{BTreeMap, Rng};
 use kube_proxy::ConntrackState;
 use network::journey::Step;
-use network::{Call, Certificate, Journey, Trace, World};
+use network::{Call, Certificate, Journey, Trace, Transfer, World};
 
 use super::hosts::{Hosts, Kubelets};
 use super::{Client, Powered, first_kubelet};
@@ -39,6 +39,23 @@ impl Cluster {
     pub fn preview(&self, from: &str, url: &str, attempt: u32) -> Option<Trace> {
         let call = self.call_from(from, super::call_of(url)?)?;
         self.dry_run(&[call], Some(true), attempt).pop()
+    }
+
+    /// Like [`Cluster::preview`], but runs a fork if the response has to come from guest code.
+    pub fn preview_response(&self, from: &str, url: &str, attempt: u32) -> Option<Trace> {
+        let trace = self.preview(from, url, attempt)?;
+        if trace.transfer != Transfer::NotAwaited {
+            return Some(trace);
+        }
+
+        let mut fork = self.clone();
+        fork.with_hosts(|hosts, _, rng| {
+            *rng = Rng::new(SEED + u64::from(attempt));
+            if let Some(controller) = &mut hosts.ingress {
+                controller.skip_turns(attempt as usize);
+            }
+        });
+        fork.curl(from, url).ok()
     }
 
     /// With `egress` set to `None`, no NetworkPolicy applies.

@@ -11,7 +11,7 @@
 
 use base::{BTreeMap, Duration, Instant};
 use network::journey::Wait;
-use network::{Journey, Reply, ResponseBuffer, Segment, Transfer};
+use network::{Journey, Origin, Reply, ResponseBuffer, Segment, Transfer};
 
 use super::clients::{Client, Progress};
 use crate::Cluster;
@@ -22,6 +22,9 @@ use crate::process::{Body, Pid};
 const EXCHANGES_MAX: usize = 10_000;
 /// The maximum number of segments that wait for a partition to end. More reset the connection.
 const HELD_MAX: usize = 10_000;
+/// The minimum interval between a script's requests to guest code. Each one runs the handler, so a
+/// load generator's loop would otherwise slow the simulation to a crawl.
+const SCRIPT_INTERVAL_MIN: Duration = Duration::millis(20);
 /// The interval between attempts to cross a partition.
 const RESEND_AFTER: Duration = Duration::secs(1);
 
@@ -133,6 +136,7 @@ impl Cluster {
     /// Sends the segments that a node's containers have written.
     pub(crate) fn collect_segments(&mut self, pid: Pid) {
         let Body::Kubelet(kubelet) = &mut self.processes[pid].body else { return };
+        self.has_run_code |= kubelet.runtime().has_run_code();
         for (id, segment) in kubelet.take_segments() {
             if let Some(&(exchange, side)) = self.exchanges.sockets.get(&Socket { pid, id }) {
                 self.send_segment(exchange, side, segment);
@@ -272,15 +276,23 @@ impl Cluster {
 
     /// Closes an exchange, and lets its request go on with a reply if it is still waiting.
     fn complete_exchange(&mut self, id: ExchangeId, reply: Reply) {
-        let Some(Exchange { client, request: Some(request), .. }) = self.close_exchange(id) else {
+        let Some(Exchange { client, wait, request: Some(request), .. }) = self.close_exchange(id)
+        else {
             return;
         };
         let WaitingRequest { mut journey, since, timeout, mut response } = *request;
         self.queue.cancel(timeout);
 
-        let transfer = response.take().map(Box::new).map_or(Transfer::Complete, Transfer::Partial);
+        let transfer = response.take().map(Box::new).map_or(Transfer::Awaited, Transfer::Partial);
         journey.resume(self.now - since, reply, transfer);
-        self.advance_call(client, Box::new(journey));
+
+        let is_from_script = client.socket().is_some()
+            && !wait.streams
+            && matches!(journey.caller(), Origin::Pod(_));
+        let earliest =
+            if is_from_script { journey.began() + SCRIPT_INTERVAL_MIN } else { self.now };
+        let journey = Box::new(journey);
+        self.queue.schedule(earliest.max(self.now), Event::Call { client, journey });
     }
 
     fn close_exchange(&mut self, id: ExchangeId) -> Option<Exchange> {

@@ -9,11 +9,12 @@ use std::task::Poll;
 use api::wire::WatchEvent;
 use apiserver::http::Stream;
 use base::{BTreeMap, Duration, Instant, Str, lit};
-use network::{HttpRequest, HttpResponse, Journey, Response, Segment};
+use network::{HttpRequest, HttpResponse, IpAddr, Journey, Response, Segment};
 
 use super::clients::Client;
 use super::exchanges::{ExchangeId, Server, Side};
 use crate::engine::{Event, Route};
+use crate::parked::Recipient;
 use crate::{Cluster, HttpAnswer, HttpWatch};
 
 /// The API server's processing time per request.
@@ -31,6 +32,8 @@ pub(crate) type PodWatches = BTreeMap<ExchangeId, PodWatch>;
 pub(crate) struct PodWatch {
     stream: Stream,
     ends: Instant,
+    /// The address of the watching Pod.
+    reader: IpAddr,
 }
 
 impl Cluster {
@@ -57,14 +60,36 @@ impl Cluster {
             .body(request.body.as_bytes());
         api_request.headers.clone_from(&request.headers);
 
+        // Only guest code streams.
+        let author = self.author_of(journey).filter(|_| wait.streams && client.socket().is_some());
+        let is_read = request.method == "GET";
+        if let Some(author) = author.as_ref().filter(|_| !is_read) {
+            api_request.cause = Some(self.infer_cause(author, request));
+        }
+
         let response = match self.http_unlogged(&api_request) {
-            HttpAnswer::Response(response) => network_response(response),
-            HttpAnswer::Watch(watch) if wait.streams && client.socket().is_some() => {
+            Err(parked) if client == Client::Immediate => {
+                self.set_recipient(parked, Recipient::Nobody);
+                journey.skip();
+                return Poll::Ready(());
+            }
+            Err(parked) => {
                 let exchange = self.open_exchange(client, Server::Api, journey.clone(), wait);
-                self.open_pod_watch(exchange, watch);
+                self.set_recipient(parked, Recipient::Exchange(exchange));
                 return Poll::Pending;
             }
-            HttpAnswer::Watch(watch) => {
+            Ok(HttpAnswer::Response(response)) => {
+                if let Some(author) = author.filter(|_| is_read) {
+                    self.observe(author.ip, &response.body);
+                }
+                network_response(response)
+            }
+            Ok(HttpAnswer::Watch(watch)) if let Some(author) = &author => {
+                let exchange = self.open_exchange(client, Server::Api, journey.clone(), wait);
+                self.open_pod_watch(exchange, author.ip, watch);
+                return Poll::Pending;
+            }
+            Ok(HttpAnswer::Watch(watch)) => {
                 self.close_external_watch(watch.id);
                 HttpResponse::new(200, text(&watch.first))
             }
@@ -73,12 +98,22 @@ impl Cluster {
         Poll::Ready(())
     }
 
+    /// Sends the response to a request that was parked.
+    pub(crate) fn send_api_response(
+        &mut self,
+        exchange: ExchangeId,
+        response: apiserver::http::Response,
+    ) {
+        let response = Response::Http(network_response(response));
+        self.send_segment(exchange, Side::Server, Segment::Response(response));
+    }
+
     /// Redirects a new watch to an exchange, and sends the events that it already has.
-    fn open_pod_watch(&mut self, exchange: ExchangeId, watch: HttpWatch) {
+    fn open_pod_watch(&mut self, exchange: ExchangeId, reader: IpAddr, watch: HttpWatch) {
         let stream = self.streams.remove(&watch.id).expect("the watch was just opened");
         let ends = self.now + stream.timeout.unwrap_or(WATCH_TIMEOUT);
         self.routes.insert(watch.id, Route::Pod(exchange));
-        self.pod_watches.insert(exchange, PodWatch { stream, ends });
+        self.pod_watches.insert(exchange, PodWatch { stream, ends, reader });
 
         let headers = vec![
             (lit!("Content-Type"), watch.content_type),
@@ -87,6 +122,7 @@ impl Cluster {
         let head = HttpResponse { status: 200, headers, body: Str::new() };
         self.send_segment(exchange, Side::Server, Segment::Head(Response::Http(head)));
         for line in watch.first.split_inclusive(|byte| *byte == b'\n') {
+            self.observe(reader, line);
             self.send_segment(exchange, Side::Server, Segment::Data(text(line)));
         }
         for event in self.outside.remove(&watch.id).unwrap_or_default() {
@@ -99,6 +135,7 @@ impl Cluster {
     pub(crate) fn send_watch_event(&mut self, exchange: ExchangeId, event: &WatchEvent) {
         let Some(watch) = self.pod_watches.get(&exchange) else { return };
         let line = self.server.frame(self.now, &watch.stream, event);
+        self.observe(watch.reader, &line);
         self.send_segment(exchange, Side::Server, Segment::Data(text(&line)));
     }
 

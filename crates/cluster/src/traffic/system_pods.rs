@@ -68,6 +68,7 @@ impl Cluster {
     /// Unregisters a Pod that released its IP address.
     pub(super) fn pod_removed(&mut self, ip: IpAddr) {
         self.fabric.remove_pod(ip);
+        self.observed.remove(&ip);
         let was = self.system_pods.remove(&ip);
         if was == Some(SystemPod::Dns) {
             self.with_dns(|dns| dns.pod_removed(ip));

@@ -41,6 +41,7 @@ impl Journey {
                     Step::Asks(_) => journey.unanswered(),
                     Step::Ends(trace) => break trace,
                     Step::Waits { node, socket, mut wait } => {
+                        self.use_reply_timeout();
                         wait.timeout = wait.timeout.min(self.time_left());
                         progress.waiting = Some(Box::new(journey));
                         self.dependencies = Some(Box::new(progress));

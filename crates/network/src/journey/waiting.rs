@@ -40,9 +40,10 @@ impl Journey {
     /// Supplies the reply that took `waited` to arrive. [`Reply::Hang`] means that the wait timed out.
     pub fn resume(&mut self, waited: Duration, reply: Reply, transfer: Transfer) {
         if let Some(dependency) = self.dependencies.as_mut().and_then(|all| all.waiting.as_mut()) {
-            if transfer == Transfer::NotAwaited {
-                self.transfer = Transfer::NotAwaited;
-            }
+            self.transfer = match transfer {
+                Transfer::NotAwaited => Transfer::NotAwaited,
+                _ => Transfer::Awaited,
+            };
             dependency.resume(waited, reply, transfer);
         } else if let Some(arrival) = &mut self.arrival {
             arrival.answered = Some(reply);
@@ -60,6 +61,7 @@ impl Journey {
     pub(super) fn begin_wait(&mut self, world: &World<'_>, arrival: Arrival, socket: u64) -> Step {
         let node = arrival.place.node.clone();
         self.arrival = Some(arrival);
+        self.use_reply_timeout();
 
         let mut wait = self.wait();
         if let Some(proxy) = &self.proxy {
@@ -67,6 +69,10 @@ impl Journey {
             wait.timeout = wait.timeout.min(configured.unwrap_or(PROXY_READ_TIMEOUT));
         }
         Step::Waits { node, socket, wait }
+    }
+
+    pub(super) fn use_reply_timeout(&mut self) {
+        self.call.timeout = self.call.reply_timeout.unwrap_or(self.call.timeout);
     }
 
     pub(super) fn time_left(&self) -> Duration {

@@ -309,6 +309,7 @@ impl Curl {
         let payload = request(&url, method, headers.cloned().collect(), &body);
         let wait_seconds = self.limits.shortest().unwrap_or(f64::MAX).min(300.0);
         let mut made = call(self.from?, &url.host, url.port, payload, wait_seconds);
+        made.reply_timeout = Some(self.limits.reply_timeout());
         if url.tls {
             made.trust = self.trust;
         }

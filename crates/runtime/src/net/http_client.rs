@@ -6,6 +6,9 @@ use super::curl::Curl;
 use super::wget::Wget;
 use super::*;
 
+/// The longest that a client waits for a handler.
+const REPLY_SECONDS_MAX: f64 = 300.0;
+
 /// A running curl or wget, which does no I/O.
 ///
 /// The host sends each [`Call`], passes its trace to [`Self::finish`], and then asks [`Self::next`]
@@ -180,6 +183,12 @@ impl TimeLimits {
     /// Parses a limit. Zero means none.
     pub fn parse(seconds: &str) -> Option<f64> {
         seconds.parse().ok().filter(|seconds| *seconds > 0.0)
+    }
+
+    /// Returns how long to wait for a handler, which the connect timeout doesn't limit.
+    pub fn reply_timeout(self) -> Duration {
+        let seconds = self.total.unwrap_or(REPLY_SECONDS_MAX).min(REPLY_SECONDS_MAX);
+        Duration::micros((seconds * 1e6) as i64)
     }
 
     pub fn shortest(self) -> Option<f64> {

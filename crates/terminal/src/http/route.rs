@@ -38,6 +38,7 @@ impl Router {
         // Nodes are reachable from outside, and every address is from a node, so such failures are final.
         let outside = self.send_from(cx, OUTSIDE, url, call.clone());
         if matches!(outside.outcome, Outcome::Answered(_) | Outcome::Reset(_))
+            || outside.has_waited()
             || address.is_some() && cx.server.is_on_node()
             || is_node(cx, &address.map_or_else(|| host.clone(), |address| address.to_string()))
         {

@@ -305,7 +305,9 @@ fn endpoint_counts(world: &World, service: &Key) -> (usize, usize) {
 
 /// Returns an error summary if the probe request got no HTTP response.
 fn no_response(entry_point: &Option<To>, trace: Option<&Trace>) -> Option<Answer> {
-    trace.filter(|trace| trace.http().is_none())?;
+    trace.filter(|trace| {
+        trace.http().is_none() && trace.transfer != network::Transfer::NotAwaited
+    })?;
     let text = t!("ingress-view-no-controller", address = address(entry_point));
     Some(marked(StatusIcon::Failed, text))
 }

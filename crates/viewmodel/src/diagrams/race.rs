@@ -104,6 +104,7 @@ fn seconds(time: Duration) -> String {
 /// Returns an actor's name as the heading and subheading of a lane.
 fn writer(actor: &str) -> (String, &'static str) {
     match (actor, actor.strip_suffix("-controller")) {
+        _ if let Some(name) = crate::write_markers::pod_name(actor) => (name.into(), "Pod"),
         (_, Some(name)) => (plain_kind(name), t!("pod-timeline-controller")),
         ("default-scheduler" | "kube-scheduler", _) => (t!("pod-timeline-scheduler").into(), ""),
         ("generic-garbage-collector", _) => (t!("pod-timeline-garbage-collector").into(), ""),

@@ -195,6 +195,7 @@ pub fn who(actor: &str) -> String {
         "default-scheduler" | "kube-scheduler" => t!("actor-scheduler").into(),
         "kubelet" => t!("actor-kubelet").into(),
         "generic-garbage-collector" => t!("actor-garbage-collector").into(),
+        _ if let Some(name) = crate::write_markers::pod_name(actor) => format!("Pod {name}"),
         _ if actor.starts_with("kubectl") => "kubectl".into(),
         _ => match actor.strip_suffix("-controller") {
             Some(name) => t!("actor-controller", kind = plain_kind(name)),

@@ -75,6 +75,9 @@ pub(super) struct Webhook {
     pub owner: Object,
     pub matcher: Matcher,
     pub client: Json,
+    pub is_mutating: bool,
+    /// Whether the webhook prefers `admission.k8s.io/v1beta1` to `v1`.
+    pub prefers_beta: bool,
     pub timeout_seconds: i64,
     pub fails_closed: bool,
     pub reinvokes: bool,
@@ -223,7 +226,11 @@ impl Binding {
 impl Webhook {
     fn new(json: &Json, owner: &Object, is_mutating: bool) -> Webhook {
         let name = text(json, "name");
+        let mut versions = items(json, "admissionReviewVersions").iter().filter_map(Json::as_str);
+        let version = versions.find(|version| matches!(*version, "v1" | "v1beta1"));
         Webhook {
+            is_mutating,
+            prefers_beta: version == Some("v1beta1"),
             name: name.into(),
             owner: owner.clone(),
             matcher: Matcher::new(json, "rules"),

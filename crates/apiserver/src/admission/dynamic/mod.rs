@@ -12,6 +12,7 @@ mod evaluation;
 mod matching;
 mod mutating;
 mod params;
+mod review;
 mod type_checking;
 mod validating;
 mod webhook;
@@ -27,7 +28,7 @@ use crate::{ApiServer, Write};
 
 pub(crate) use attributes::{Attributes, Operation};
 pub(crate) use config::Config;
-pub use webhook_client::{WebhookCall, WebhookCalls};
+pub use webhook_client::{WebhookCall, WebhookCalls, WebhookResult};
 
 /// The mutating policies and webhooks that have run, each with the object as it left it.
 type Invocations = Vec<([Str; 2], Option<Object>)>;

@@ -3,23 +3,29 @@
 //! Upstream: `staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go` and
 //! `staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go`.
 //!
-//! A webhook is called over the simulated network, but its server's program isn't run. If the server
-//! responds, the verdict comes from [`webhook_rules`], or else is assumed to be "allowed".
+//! A webhook is called over the simulated network. Its verdict comes from its [`webhook_rules`], or
+//! else from its code's [`review`]. If its program doesn't run, the verdict is assumed to be "allowed".
 
 use api::KindInfo;
 use api::evidence::Input;
 use api::wire::failure;
+use base::Str;
 
-use super::config::Webhook;
+use super::config::{Logic, Webhook, text};
 use super::evaluation::{Failure, Scope};
-use super::{Attributes, Invocations, is_due, webhook_rules};
+use super::review::Rejection;
+use super::webhook_client::ReviewResponse;
+use super::{Attributes, Invocations, Operation, is_due, review, webhook_rules};
 use crate::errors::{self, Refusal};
 use crate::{ApiServer, Write};
+
+/// The prefix of the annotations that ask cert-manager to fill in `caBundle`.
+const CA_INJECTION: &str = "cert-manager.io/inject-";
 
 /// Calls the mutating webhooks one after another, so that each sees the changes before it.
 pub(super) fn mutate(
     server: &mut ApiServer,
-    write: &Write,
+    write: &mut Write,
     request: &mut Attributes,
     earlier: Option<&Invocations>,
     invoked: &mut Invocations,
@@ -31,7 +37,7 @@ pub(super) fn mutate(
         if is_due(earlier, &key, webhook.reinvokes, request)
             && let Some(version) = webhook.matches(server, request)?
         {
-            webhook.call(server, write, version, request)?;
+            webhook.call(server, write, version, request, earlier.is_some())?;
             invoked.push((key, request.object.clone()));
         }
     }
@@ -41,7 +47,7 @@ pub(super) fn mutate(
 /// Calls the validating webhooks in parallel, and returns the first rejection.
 pub(super) fn validate(
     server: &mut ApiServer,
-    write: &Write,
+    write: &mut Write,
     request: &Attributes,
 ) -> Result<(), Refusal> {
     let configurations = server.dynamic.validating.webhooks.clone();
@@ -52,7 +58,7 @@ pub(super) fn validate(
 
     let mut result = Ok(());
     for (webhook, version) in matched {
-        result = result.and(webhook.call(server, write, version, &mut request.clone()));
+        result = result.and(webhook.call(server, write, version, &mut request.clone(), false));
     }
     result
 }
@@ -74,61 +80,120 @@ impl Webhook {
         }
     }
 
+    /// Calls the webhook, and applies its verdict or its `failurePolicy`.
     fn call(
         &self,
         server: &mut ApiServer,
-        write: &Write,
+        write: &mut Write,
         version: &'static KindInfo,
         request: &mut Attributes,
+        is_reinvocation: bool,
     ) -> Result<(), Refusal> {
         let name = &self.name;
         let original = request.object.clone();
-        let outcome =
-            match (server.call_webhook(name, &self.client, self.timeout_seconds), &self.logic) {
-                (Err(why), _) => Err(Failure::error(why)),
-                (Ok(()), None) => {
-                    server.assume(write, &self.owner, webhook_rules::assumption(name).into());
-                    Ok(())
+        let verdict = match (self.send(server, version, request, is_reinvocation), &self.logic) {
+            (Err(rejection), _) => Err(rejection),
+            (Ok(_), Some(logic)) => self.apply_rules(server, logic, version, request),
+            (Ok(Some(response)), None) => {
+                if self.has_injected_ca() {
+                    let message = format!(
+                        "The simulator doesn't run cert-manager's CA injector, and assumes that the API server \
+                         trusts the certificate of webhook {name}. Set caBundle to have it verified."
+                    );
+                    server.assume(write, &self.owner, message.into());
                 }
-                (Ok(()), Some(logic)) => {
-                    let scope = Scope { server, version, params: None };
-                    let mutate =
-                        |mutation| scope.mutate(request, logic, mutation).map_err(Failure::error);
-                    let mutated = logic.mutations.iter().try_for_each(mutate);
-                    mutated.and_then(|()| {
-                        scope.validate(request, logic).into_iter().next().map_or(Ok(()), Err)
-                    })
-                }
-            };
+                review::apply(self, &response, version, request, &mut write.warnings)
+            }
+            (Ok(None), None) => {
+                server.assume(write, &self.owner, webhook_rules::assumption(name).into());
+                Ok(())
+            }
+        };
 
-        if let Err(is_error) = outcome.as_ref().map_err(|failure| failure.is_error)
-            && (self.fails_closed || !is_error)
-        {
-            let field = if is_error { "failurePolicy" } else { "rules" };
-            server
-                .refuse_for(Input::of(self.owner.resource(), &format!("webhooks[{name}].{field}")));
-        }
-
-        match outcome {
+        let blame = |server: &mut ApiServer, field: &str| {
+            let path = format!("webhooks[{name}].{field}");
+            server.refuse_for(Input::of(self.owner.resource(), &path));
+        };
+        match verdict {
             Ok(()) => Ok(()),
             // A call that hasn't been made yet must not be ignored: the request has to fail, so
             // that the host makes the call and submits it again.
-            Err(Failure { is_error: true, .. })
+            Err(Rejection::CallFailed(_))
                 if !self.fails_closed && !server.webhook_calls.is_waiting() =>
             {
                 request.object = original;
                 Ok(())
             }
-            Err(Failure { is_error: true, message, .. }) => Err(errors::internal(&format!(
-                "failed calling webhook \"{name}\": failed to call webhook: {message}"
-            ))),
-            Err(Failure { message, reason, .. }) => {
+            Err(Rejection::CallFailed(why)) => {
+                blame(server, "failurePolicy");
+                Err(errors::internal(&format!("failed calling webhook \"{name}\": {why}")))
+            }
+            Err(Rejection::Refused(status)) => {
+                blame(server, "rules");
+                Err(status)
+            }
+        }
+    }
+
+    /// Returns the response of the webhook's code, or `None` if its server is only reachable.
+    fn send(
+        &self,
+        server: &mut ApiServer,
+        version: &'static KindInfo,
+        request: &Attributes,
+        is_reinvocation: bool,
+    ) -> Result<Option<ReviewResponse>, Rejection> {
+        let call = server.webhook_call(&self.name, &self.client, self.timeout_seconds);
+        let mut call = call.map_err(|why| Rejection::of_call(&why))?;
+
+        if server.webhook_calls.sends_reviews {
+            // As upstream, an update is reviewed again if another write got in first.
+            let subject = request.old.as_ref().map_or("", |old| match request.operation {
+                Operation::Update => &old.meta().resource_version,
+                _ => &old.meta().uid,
+            });
+            let owner = &self.owner.meta().uid;
+            let operation = request.operation.name();
+            call.occasion = format!("{owner} {operation} {subject} {is_reinvocation}");
+            call.ca_bundle = self.ca_bundle();
+        }
+
+        let review = |uid: &str| Some(review::request(self, uid, version, request));
+        server.call_webhook(call, &review).map_err(|why| Rejection::of_call(&why))
+    }
+
+    /// Returns the CA certificates to verify the server with, unless it isn't verified.
+    fn ca_bundle(&self) -> Option<Str> {
+        let bundle = crate::base64::decode(text(&self.client, "caBundle")).unwrap_or_default();
+        let is_verified = self.logic.is_none() && !self.has_injected_ca();
+        is_verified.then(|| String::from_utf8_lossy(&bundle).into())
+    }
+
+    fn has_injected_ca(&self) -> bool {
+        let mut annotations = self.owner.meta().annotations.iter();
+        text(&self.client, "caBundle").is_empty()
+            && annotations.any(|(name, _)| name.starts_with(CA_INJECTION))
+    }
+
+    /// Applies the rules that describe the webhook.
+    fn apply_rules(
+        &self,
+        server: &ApiServer,
+        logic: &Logic,
+        version: &'static KindInfo,
+        request: &mut Attributes,
+    ) -> Result<(), Rejection> {
+        let scope = Scope { server, version, params: None };
+        for mutation in &logic.mutations {
+            scope.mutate(request, logic, mutation).map_err(|why| Rejection::of_call(&why))?;
+        }
+
+        match scope.validate(request, logic).first() {
+            None => Ok(()),
+            Some(Failure { is_error: true, message, .. }) => Err(Rejection::of_call(message)),
+            Some(Failure { message, reason, .. }) => {
                 let code = if reason == "Forbidden" { 403 } else { 400 };
-                Err(failure(
-                    code,
-                    &reason,
-                    format!("admission webhook \"{name}\" denied the request: {message}"),
-                ))
+                Err(Rejection::Refused(failure(code, reason, review::denial(self, message))))
             }
         }
     }

@@ -19,7 +19,7 @@ use crate::{ApiServer, Write};
 const CONVERSION_TIMEOUT: i64 = 30;
 
 /// An HTTPS request from the API server to a webhook.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default)]
 pub struct WebhookCall {
     /// The webhook's name.
     pub webhook: Str,
@@ -29,15 +29,54 @@ pub struct WebhookCall {
     pub service: Option<Object>,
     /// How long the API server waits for a response.
     pub timeout: Duration,
+    /// The AdmissionReview, if the host [sends them](WebhookCalls::sends_reviews).
+    pub body: Option<Str>,
+    /// The CA certificates to verify the server with, as PEM, or `None` to accept any server.
+    pub ca_bundle: Option<Str>,
+    /// The UID of the AdmissionReview.
+    pub(super) uid: Str,
+    /// Tells apart the calls that one request makes to the same webhook.
+    pub(super) occasion: String,
+}
+
+/// The result of a [`WebhookCall`].
+#[derive(Clone, Debug)]
+pub enum WebhookResult {
+    /// A server responded whose program the simulator doesn't run.
+    Reachable,
+    /// The webhook's code responded.
+    Response(crate::http::Response),
+    /// The call failed, with this error of Go's HTTP client.
+    Failed(String),
 }
 
 /// The webhook calls of one API request.
 #[derive(Clone, Debug, Default)]
 pub struct WebhookCalls {
-    /// The calls that were made, each with its transport error.
-    pub finished: Vec<(WebhookCall, Option<String>)>,
+    /// The calls that were made, each with its result.
+    pub finished: Vec<(WebhookCall, WebhookResult)>,
     /// The calls that the request is waiting for, which run in parallel.
     pub wanted: Vec<WebhookCall>,
+    /// Whether calls carry an AdmissionReview. Only a cluster that runs guest code needs them.
+    pub sends_reviews: bool,
+    /// The UID and name that an earlier submission gave to the new object.
+    pub(crate) created: Option<(Str, Str)>,
+}
+
+impl WebhookCall {
+    fn is_same(&self, other: &WebhookCall) -> bool {
+        self.webhook == other.webhook && self.url == other.url && self.occasion == other.occasion
+    }
+
+    fn error(&self, why: &str) -> String {
+        format!("Post \"{}\": {why}", self.url)
+    }
+}
+
+/// The response of a webhook's code, and the UID of the review that it was sent.
+pub(super) struct ReviewResponse {
+    pub uid: Str,
+    pub response: crate::http::Response,
 }
 
 impl WebhookCalls {
@@ -60,13 +99,13 @@ impl ApiServer {
         &mut self.webhook_calls
     }
 
-    /// Returns whether a webhook's server responds, or the error of Go's HTTP client.
-    pub(super) fn call_webhook(
-        &mut self,
+    /// Prepares a call to the server in a `clientConfig`. The error is that of Go's HTTP client.
+    pub(super) fn webhook_call(
+        &self,
         name: &Str,
         client: &Json,
         timeout_seconds: i64,
-    ) -> Result<(), String> {
+    ) -> Result<WebhookCall, String> {
         let reference = client.get("service");
         let port = reference.and_then(|service| service.get("port")?.as_i64()).unwrap_or(443);
         let base = reference.map_or(text(client, "url").into(), |service| {
@@ -79,24 +118,39 @@ impl ApiServer {
         });
         let url = format!("{base}?timeout={timeout_seconds}s");
 
-        let failed = |why: &str| format!("Post \"{url}\": {why}");
-        let service = reference
-            .map(|service| self.resolve_service(service, port))
-            .transpose()
-            .map_err(|why| failed(&why))?;
         let timeout = Duration::secs(timeout_seconds);
-        let call = WebhookCall { webhook: name.clone(), url: url.clone(), service, timeout };
+        let call = WebhookCall { webhook: name.clone(), url, timeout, ..WebhookCall::default() };
+        let service = reference.map(|service| self.resolve_service(service, port)).transpose();
+        Ok(WebhookCall { service: service.map_err(|why| call.error(&why))?, ..call })
+    }
 
+    /// Returns the response to a call, or `None` if the server is only known to be reachable. A call
+    /// that hasn't been made yet fails, and is handed to the host with the review for a new UID.
+    pub(super) fn call_webhook(
+        &mut self,
+        mut call: WebhookCall,
+        review: &dyn Fn(&str) -> Option<Json>,
+    ) -> Result<Option<ReviewResponse>, String> {
         let calls = &mut self.webhook_calls;
-        match calls.finished.iter().find(|(known, _)| *known == call) {
-            Some((_, error)) => error.as_deref().map_or(Ok(()), |why| Err(failed(why))),
-            None => {
-                if !calls.wanted.contains(&call) {
-                    calls.wanted.push(call);
+        if let Some((sent, result)) = calls.finished.iter().find(|(sent, _)| sent.is_same(&call)) {
+            return match result {
+                WebhookResult::Reachable => Ok(None),
+                WebhookResult::Response(response) => {
+                    Ok(Some(ReviewResponse { uid: sent.uid.clone(), response: response.clone() }))
                 }
-                Err(failed("connect: network is unreachable"))
-            }
+                WebhookResult::Failed(why) => Err(call.error(why)),
+            };
         }
+
+        let error = call.error("connect: network is unreachable");
+        if !calls.wanted.iter().any(|wanted| wanted.is_same(&call)) {
+            if calls.sends_reviews {
+                call.uid = self.review_rng.uuid().into();
+                call.body = review(&call.uid).map(|review| review.to_string().into());
+            }
+            calls.wanted.push(call);
+        }
+        Err(error)
     }
 
     fn resolve_service(&self, reference: &Json, port: i64) -> Result<Object, String> {
@@ -135,7 +189,8 @@ impl ApiServer {
         let json = definition.to_json();
         let client =
             json.at(&["spec", "conversion", "webhook", "clientConfig"]).unwrap_or(&Json::Null);
-        self.call_webhook(&name, client, CONVERSION_TIMEOUT).map_err(|why| {
+        let call = self.webhook_call(&name, client, CONVERSION_TIMEOUT);
+        call.and_then(|call| self.call_webhook(call, &|_| None)).map_err(|why| {
             failure(
                 500,
                 "",

@@ -1,5 +1,6 @@
 //! Prints and saves the responses that curl receives.
 
+use network::Transfer;
 use pki::openssl::date;
 
 use super::*;
@@ -11,6 +12,9 @@ impl Curl {
         let is_redirected = self.redirect_target(trace).is_some();
         let mut error = self.error(trace, is_redirected);
         let mut out = match &trace.outcome {
+            _ if let (Transfer::Partial(response), None) = (&trace.transfer, &self.file) => {
+                if self.include_headers { raw(response, false) } else { response.body.to_string() }
+            }
             _ if error.is_some() && !self.keeps_body => String::new(),
             Outcome::Answered(Response::Http(response)) if self.include_headers => {
                 raw(response, self.headers_only || is_redirected)
@@ -58,6 +62,11 @@ impl Curl {
     fn error(&self, trace: &Trace, is_redirected: bool) -> Option<(i32, String)> {
         let HttpUrl { host, port, .. } = &self.url;
         let millis = trace.latency.as_millis();
+        let received = match &trace.transfer {
+            Transfer::Partial(response) => shell::bytes::len(&response.body),
+            _ => 0,
+        };
+
         Some(match &trace.outcome {
             Outcome::Answered(Response::Http(response)) if self.fail && response.status >= 400 => {
                 (22, format!("The requested URL returned error: {}", response.status))
@@ -72,8 +81,17 @@ impl Curl {
                 let cause = "Could not connect to server";
                 (7, format!("Failed to connect to {host} port {port} after {millis} ms: {cause}"))
             }
-            Outcome::Reset(_) => match trace.certificate() {
-                Some((_, Some(error))) => error.of_curl(),
+            Outcome::Reset(_) => match (trace.certificate(), &trace.transfer) {
+                (Some((_, Some(error))), _) => error.of_curl(),
+                (_, Transfer::NotTls) => (
+                    35,
+                    "TLS connect error: error:0A00010B:SSL routines::wrong version number".into(),
+                ),
+                (_, Transfer::Partial(_)) => {
+                    (18, "transfer closed with outstanding read data remaining".into())
+                }
+                // The server had read the request, so its kernel closed the connection normally.
+                (_, Transfer::Awaited) => (52, "Empty reply from server".into()),
                 _ => (56, "Recv failure: Connection reset by peer".into()),
             },
             Outcome::ConnectTimeout(_) => {
@@ -81,7 +99,9 @@ impl Curl {
             }
             Outcome::AnswerTimeout(_) => (
                 28,
-                format!("Operation timed out after {millis} milliseconds with 0 bytes received"),
+                format!(
+                    "Operation timed out after {millis} milliseconds with {received} bytes received"
+                ),
             ),
         })
     }

@@ -78,6 +78,16 @@ fn last(trace: &Trace) -> Option<(&Place, bool)> {
 /// Interprets the trace of a probe request, and suggests fixes if it failed.
 pub fn probe_result(cx: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> ProbeResult {
     let Some(http) = trace.http() else {
+        if trace.transfer == network::Transfer::NotAwaited {
+            let word = trace.outcome.to_string();
+            return ProbeResult {
+                mark: StatusIcon::Ready,
+                word,
+                why: String::new(),
+                help: Vec::new(),
+            };
+        }
+
         let (word, why) = (trace.outcome.to_string(), t!("ingress-view-controller-down").into());
         return ProbeResult { mark: StatusIcon::Failed, word, why, help: Vec::new() };
     };
