@@ -101,6 +101,7 @@ impl Cluster {
         let containers = &mut engine.containers;
         act(&mut containers.machine);
         containers.advance(now);
+        self.has_run_code |= containers.machine.has_run_code();
 
         for (id, call) in std::mem::take(&mut containers.machine.outgoing) {
             let client = Client::Process { pid: PID, epoch: 0, id };

@@ -264,6 +264,11 @@ impl Copy {
                 format!("--chmod={mode} is invalid or not simulated; use an octal mode such as 755")
             })?,
         };
+
+        // A file that the base image has in the same form stays the base's, and adds nothing to the layer.
+        if files.link(&path).as_ref() == Some(&node) {
+            return Ok(());
+        }
         files.put(&path, node).map_err(|why| format!("{path}: {why}"))
     }
 }

@@ -203,14 +203,7 @@ impl Builder<'_, '_> {
         };
         let place =
             network::Place { node: Str::new(), pod: None, at: address, protocol: call.protocol };
-        Trace {
-            hops: Vec::new(),
-            outcome,
-            latency: Duration::ZERO,
-            place: Some(place),
-            reused: false,
-            transfer: network::Transfer::Complete,
-        }
+        Trace { place: Some(place), ..Trace::local(outcome) }
     }
 }
 
