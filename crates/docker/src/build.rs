@@ -59,8 +59,9 @@ pub struct Report {
     pub failed: Option<(usize, String)>,
     /// The output of the command that failed.
     pub failed_output: String,
-    /// How often the commands were resumed, which bounds the real time of a build.
+    /// How often the commands were resumed, and their CPU time. These bound the real time of a build.
     wakeups: usize,
+    cpu: Duration,
 }
 
 /// A build in progress.
@@ -201,9 +202,7 @@ impl Builder<'_, '_> {
         }
 
         let image = if name == "scratch" {
-            let mut image = Image::scratch();
-            store::start_history(&mut image, name);
-            Arc::new(image)
+            crate::base_image::scratch()
         } else if let Ok(image) = self.store.find(name) {
             image
         } else {

@@ -73,6 +73,7 @@ const SUBCOMMANDS: &[Subcommand] = &[
     subcommand("image prune", "", "a,all f,force", images::prune),
     subcommand("builder prune|buildx prune", "", "a,all f,force", images::prune_cache),
     subcommand("system prune", "", "a,all f,force", images::prune_all),
+    subcommand("network create|volume create", "NAME", "~d,driver=", containers::declare),
     subcommand("version|info|--version|-v", "", "", version),
 ];
 

@@ -8,7 +8,9 @@
 //! - Every registry exists, accepts any login, and is reachable from the nodes.
 //! - All containers share one network, in which they find each other by name.
 //! - A bind mount is a copy, and a container's stderr is merged into its stdout.
+//! - Ctrl-C kills the container of `run` or the process of `exec`, instead of sending SIGINT.
 
+mod base_image;
 mod build;
 mod cli;
 mod containers;

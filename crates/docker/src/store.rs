@@ -3,13 +3,12 @@
 use std::sync::Arc;
 
 use api::evidence::PullError;
-use base::{BTreeMap, Duration, Instant, Str};
+use base::{BTreeMap, Str};
+use runtime::image::Built;
 use runtime::image::pushed::{Pushed, manifest_name, repository_name};
-use runtime::image::{Built, Layer, hex};
-use runtime::{Image, ImageRegistry, Reference, rootfs};
+use runtime::{Image, ImageRegistry, Reference};
 
-use crate::build::users;
-use crate::{Result, launch};
+use crate::{Result, base_image};
 
 /// The most tags, the most local images, and the most digests and tags in the registries.
 pub const ENTRIES_MAX: usize = 500;
@@ -154,92 +153,7 @@ impl Store {
                 .pushed
                 .get(reference)
                 .cloned()
-                .unwrap_or_else(|| self.described(reference))),
+                .unwrap_or_else(|| base_image::described(&self.registry, reference))),
         }
     }
-
-    /// Returns the described or assumed image with this name, as the start of a build.
-    pub fn described(&self, reference: &Reference) -> Arc<Image> {
-        let distroless = reference.repository.strip_prefix("distroless/");
-        let node = distroless.and_then(|name| name.strip_prefix("nodejs"));
-        let name = match node.and_then(|rest| rest.split('-').next()) {
-            Some("") => "node".into(),
-            Some(version) => format!("node:{version}").into(),
-            None => reference.full(),
-        };
-
-        // The name and the tag select these, and an image that is built on it has its own.
-        let context = launch::context(&self.registry, &name);
-        let mut image = Image {
-            base: Some(rootfs::system_of(&context)),
-            env: context.env().collect(),
-            open: context.is_open,
-            variants: Vec::new(),
-            ..Image::clone(&context.image)
-        };
-        if let Some(variant) = distroless {
-            make_distroless(&mut image, variant, &reference.tag);
-        }
-
-        start_history(&mut image, &reference.full());
-        let ports =
-            image.programs.iter().filter(|program| program.names.contains(&image.main().into()));
-        let ports = ports.take(1).flat_map(|program| &program.ports);
-        let ports = ports.map(|port| format!("{}/{}", port.number, port.protocol.lower()).into());
-        built_mut(&mut image).exposed_ports = ports.collect();
-        if !image.name.is_empty() {
-            built_mut(&mut image).base_name = context.name;
-            built_mut(&mut image).base_tag = context.tag;
-        }
-
-        match image.name.as_str() {
-            _ if distroless.is_some() => users::add(&mut image, "nonroot", NONROOT),
-            "node" => users::add(&mut image, "node", 1_000),
-            "nginx" | "nginxinc/nginx-unprivileged" => users::add(&mut image, "nginx", 101),
-            _ => {}
-        }
-        Arc::new(image)
-    }
-}
-
-/// The ID of the `nonroot` user in distroless images.
-const NONROOT: u32 = 65_532;
-
-/// Reduces an image to one of Google's distroless images, which have a runtime but no shell.
-fn make_distroless(image: &mut Image, variant: &str, tag: &str) {
-    let (entrypoint, megabytes): (&[&str], i64) = match variant {
-        _ if variant.starts_with("nodejs") => (&["node"], 50),
-        _ if variant.starts_with("java") => (&["/usr/bin/java", "-jar"], 80),
-        _ if variant.starts_with("python") => (&["/usr/bin/python3"], 20),
-        _ => (&[], 2),
-    };
-    image.entrypoint = entrypoint.iter().copied().map(Str::from).collect();
-    image.cmd.clear();
-    image.size = megabytes * 1_000_000;
-    image.language = !entrypoint.is_empty();
-    image.open = false;
-    image.shell = tag.contains("debug");
-    image.user = if tag.contains("nonroot") { NONROOT } else { 0 };
-}
-
-/// Gives a base image its build data.
-pub fn start_history(image: &mut Image, name: &str) {
-    if image.env.iter().all(|(name, _)| name != "PATH") {
-        let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-        image.env.insert(0, ("PATH".into(), path.into()));
-    }
-
-    let layer = Layer {
-        id: hex(name).into(),
-        created: Instant::START - Duration::mins(21 * 24 * 60),
-        created_by: format!("FROM {}", familiar(name)).into(),
-        bytes: image.size as u64,
-    };
-    image.built = Some(Arc::new(Built {
-        id: layer.id.clone(),
-        user: if image.user == 0 { Str::new() } else { image.user.to_string().into() },
-        group: image.user,
-        history: vec![layer],
-        ..Built::default()
-    }));
 }

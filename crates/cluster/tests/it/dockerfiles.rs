@@ -157,11 +157,30 @@ fn mistakes_and_limits_name_their_cause() {
         ("FROM alpine\nRUN apt-get update", "exit code: 127"),
         ("FROM alpine\nUSER nobody\nRUN touch /f", "Permission denied"),
         ("FROM alpine\nUSER app\nRUN true", "unable to find user app"),
+        ("FROM alpine\nRUN true &&", "exit code: 2"),
+        ("FROM alpine\nRUN chmod +x /usr/local/bin/typo", "No such file"),
+        ("FROM alpine\nRUN while :; do :; done", "time limit"),
         ("FROM scratch\nRUN true", "/bin/sh: no such file"),
         ("FROM alpine\nRUN while :; do sleep 5; done", "time limit"),
         ("FROM alpine\nRUN dd if=/dev/zero of=f bs=1M count=40", "at most 32 MiB"),
         (&doubling, "limit of 256 KiB"),
     ] {
         with(dockerfile).fails("docker build app", error);
+    }
+}
+
+#[test]
+fn a_system_file_that_the_simulator_lacks_is_no_mistake() {
+    check(
+        "FROM httpd\nRUN mkdir /usr/src/app && touch /var/run/pid\nCOPY a.txt htdocs\nCMD cat /usr/local/apache2/htdocs/a.txt",
+        "a",
+    );
+    for command in [
+        "apk add tzdata && cp /usr/share/zoneinfo/UTC /etc/localtime",
+        "sed -i s/a/b/ /etc/apk/repositories",
+        "apk add nginx && echo a >> /etc/nginx/nginx.conf",
+    ] {
+        with(&format!("FROM alpine\nRUN {command}"))
+            .succeeds("docker build app", "which the real one may have");
     }
 }

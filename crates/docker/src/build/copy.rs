@@ -11,6 +11,7 @@ use super::source::{self, Ignore, Source, empty_directory, has_wildcard, relativ
 use super::users::{self, Owner};
 use super::{Builder, IMAGE_BYTES_MAX, State};
 use crate::Result;
+use crate::base_image::is_system_path;
 use crate::dockerfile::Instruction;
 use crate::dockerfile::words::Scope;
 use crate::launch::with_files;
@@ -19,9 +20,6 @@ use crate::store::built_mut;
 /// The usual names of directories that a build tool creates.
 const OUTPUT_DIRECTORIES: &str = "dist build out output public publish target static browser standalone \
     node_modules site-packages vendor venv .venv .local .next .output _site install wheels lib bin certs zoneinfo";
-/// The directories in which a base image has more than the simulator knows.
-const SYSTEM_DIRECTORIES: [&str; 8] =
-    ["bin", "etc", "lib", "opt", "sbin", "usr/bin", "usr/l", "usr/share"];
 
 /// The files of one instruction, and where they go.
 #[derive(Default)]
@@ -114,20 +112,29 @@ impl Builder<'_, '_> {
             if keyword == "ADD" {
                 tree = unpack(&tree).map_err(|why| format!("{path}: {why}"))?.unwrap_or(tree);
             }
-            for node in tree.values_mut() {
+            for (rest, node) in tree.iter_mut() {
                 (node.uid, node.gid) = (0, 0);
-                // Opened folders and the editor don't know modes.
-                if node.mode == 0o644
-                    && node
-                        .text()
-                        .is_some_and(|text| text.starts_with("#!") || text.starts_with("\x7fELF"))
-                {
-                    node.mode = 0o755;
-                }
+                self.guess_mode(base_name(if rest.is_empty() { &path } else { rest }), node);
             }
             copy.sources.push((path, tree));
         }
         Ok(())
+    }
+
+    /// Makes a script or binary executable, because opened folders and the editor don't know modes.
+    fn guess_mode(&mut self, name: &str, node: &mut Node) {
+        let is_program =
+            node.text().is_some_and(|text| text.starts_with("#!") || text.starts_with("\x7fELF"));
+        if node.mode != 0o644 || !is_program {
+            return;
+        }
+        node.mode = 0o755;
+
+        let mentions =
+            |word: &str| self.dockerfile.instructions.iter().any(|it| it.text.contains(word));
+        if mentions(name) && !mentions("chmod") {
+            self.report.notes.push(format!("The simulator assumes that {name} is executable. On a real machine, it needs chmod +x."));
+        }
     }
 
     fn read_from_image(&mut self, image: &Image, pattern: &str, copy: &mut Copy) -> Result<()> {
@@ -136,7 +143,8 @@ impl Builder<'_, '_> {
         let path = relative(pattern);
         let is_uncertain = image.open
             || image.has_assumed_files()
-            || SYSTEM_DIRECTORIES.iter().any(|start| path.starts_with(start));
+            || is_system_path(&format!("/{path}"))
+            || path.starts_with("usr/local/bin");
 
         if selected.is_empty() && is_uncertain {
             self.report.notes.push(format!("The simulator assumes that /{path} exists in the stage or image that it's copied from, and adds a placeholder."));

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use api::evidence::{Detail, FileError};
 use base::{Duration, Instant, Str};
 use network::{Call, Outcome, Reply, SocketAddr, To, Trace};
 use runtime::{Image, LogOptions, Machine};
@@ -10,6 +11,7 @@ use shell::files::Tree;
 
 use super::source::{self, Source, empty_directory, relative, single_file};
 use super::{Builder, IMAGE_BYTES_MAX, State, copy, metadata, users};
+use crate::base_image::is_system_path;
 use crate::dockerfile::Instruction;
 use crate::dockerfile::words::Scope;
 use crate::launch::{Launch, take_assumptions, with_files};
@@ -21,7 +23,9 @@ const DURATION_MAX: Duration = Duration::mins(10);
 /// How long the user waits for a command at most. A build prints nothing meanwhile.
 const WAIT_MAX: Duration = Duration::secs(10);
 /// How often the commands of one build may be resumed.
-const WAKEUPS_MAX: usize = 1_000;
+const WAKEUPS_MAX: usize = 400;
+/// How much CPU time they may use together.
+const CPU_MAX: Duration = Duration::secs(10);
 /// The number of output lines that are shown.
 const LINES_MAX: usize = 200;
 /// Where a here-document with a `#!` line is mounted.
@@ -72,6 +76,9 @@ impl Builder<'_, '_> {
 
         let command =
             instruction.exec_form().unwrap_or_else(|| metadata::in_shell(&state.image, &script));
+        if command.is_empty() {
+            return Err("RUN requires at least one argument".into());
+        }
         let mut run = Run { command, variables: scope.variables.clone(), mounts, inputs };
         for mount in instruction.flags("mount") {
             self.add_mount(&scope.expand(mount)?, state, &mut run)?;
@@ -138,11 +145,12 @@ impl Builder<'_, '_> {
         let failed = |why: String| format!("{process} did not complete successfully: {why}");
 
         launch(run, image).start(&mut machine, &id, self.now).map_err(failed)?;
-        let end = self.wait(&mut machine);
+        let end = self.wait(&mut machine, &id);
         self.report.duration = self.report.duration + (end - self.now).min(WAIT_MAX);
 
         let assumptions = take_assumptions(&mut machine);
         self.report.notes.extend(assumptions.iter().map(|note| {
+            let note = note.replace("the program of container build", &run.command[0]);
             let note = note.replace(" in container build", "").replace(" of container build", "");
             note.replace(" and changes nothing", "")
                 .replace("Container build", "RUN")
@@ -155,10 +163,14 @@ impl Builder<'_, '_> {
         if !output.is_empty() && !output.ends_with('\n') {
             output.push('\n');
         }
-        let why = match container.exit.as_ref().map(|exit| exit.code) {
-            Some(0) => {
+        let unknown_file = unknown_system_file(container);
+        if let Some(path) = unknown_file {
+            self.report.notes.push(format!("The simulator's image lacks {path}, which the real one may have. It skips the rest of that RUN, and assumes that it succeeds."));
+        }
+
+        let why = match container.exit.as_ref().map(|exit| exit.code) { Some(code) if code == 0 || unknown_file.is_some() => {
                 built_mut(image).files = container.files.clone();
-                built_mut(image).has_assumed_files |= container.has_skipped_program || container.has_read_invented_file;
+                built_mut(image).has_assumed_files |= container.has_skipped_program || container.has_read_invented_file || unknown_file.is_some();
                 return Ok(output);
             }
             Some(code) => format!("exit code: {code}"),
@@ -169,9 +181,15 @@ impl Builder<'_, '_> {
     }
 
     /// Runs a machine until its container exits or reaches a limit. Returns the time then.
-    fn wait(&mut self, machine: &mut Machine) -> Instant {
+    fn wait(&mut self, machine: &mut Machine, id: &str) -> Instant {
+        let earlier_cpu = self.report.cpu;
         let mut now = self.now;
-        while machine.ended.is_empty() && self.report.wakeups < WAKEUPS_MAX {
+        while machine.ended.is_empty()
+            && self.report.wakeups < WAKEUPS_MAX
+            && self.report.cpu < CPU_MAX
+        {
+            self.report.cpu = earlier_cpu
+                + machine.container(id, 0).map_or(Duration::ZERO, |container| container.used(now));
             self.report.wakeups += 1;
             if let Some((id, call)) = machine.outgoing.pop() {
                 machine.called(id, &self.send(&call), now);
@@ -207,6 +225,15 @@ impl Builder<'_, '_> {
     }
 }
 
+/// Returns the missing file that a command failed on, if the base image or a package may have it.
+fn unknown_system_file(container: &runtime::Container) -> Option<&Str> {
+    container.exit.as_ref().filter(|exit| exit.code != 0)?;
+    match container.cause.as_deref()? {
+        Detail::File { path, error: FileError::NotFound } if is_system_path(path) => Some(path),
+        _ => None,
+    }
+}
+
 fn launch(run: &Run, image: &Image) -> Launch {
     // A description is about the image's main program, and would make every guess a failure.
     let mut image = Image { description: None, program: None, ..image.clone() };
@@ -222,6 +249,7 @@ fn launch(run: &Run, image: &Image) -> Launch {
     launch.command.clone_from(&run.command);
     if let [.., option, script] = &mut launch.command[..]
         && option == "-c"
+        && shell::compile(script).is_ok()
     {
         // The runtime would take a script's last command for the container's main program.
         *script = format!("{script}\nexit").into();

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use base::{Duration, Str};
+use base::Str;
 use runtime::log::Mark;
 use runtime::{ExecIo, Image};
 use shell::Env;
@@ -25,8 +25,6 @@ pub const EXEC_FLAGS: &str =
 
 /// The first port that is chosen for `-P`, or for `-p` without a host port.
 const EPHEMERAL_PORT: u16 = 32_768;
-/// How long `run -d` takes, during which most servers start.
-const START_TIME: Duration = Duration::secs(1);
 
 fn daemon_error(why: String) -> String {
     format!("docker: Error response from daemon: {why}")
@@ -48,8 +46,10 @@ pub fn run(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
     }
 
     if args.is("detach") {
-        command.duration = START_TIME;
-        command.print(&id);
+        // The ID follows the progress of a pull, and most servers start within a second.
+        let script = shell::compile("printf %s \"$1\" >&2; sleep 1; echo $2")?;
+        command.action =
+            Some(shell::ProgramAction::Runs(script, vec![command.err.as_str().into(), id]));
     } else {
         command.attach(&id, SessionKind::Run(Mark::default()), args.is("interactive"));
     }
