@@ -131,3 +131,24 @@ test("random edits, commands and reloads in two tabs of one run lose nothing", a
   await edit(first);
   for (const { expected } of [first, second]) await stored(page, expected);
 });
+
+test("a Dockerfile and a script are highlighted, have no Apply, and build", async () => {
+  const opened = await open("#lesson/configmap", { height: 650 });
+  const { page } = opened;
+  const sources = [
+    { name: "Dockerfile", text: "FROM busybox\nCOPY main.js /\n", keyword: "COPY" },
+    { name: "main.js", text: "const answer = 42;\n", keyword: "const" },
+  ];
+  for (const { name, text, keyword } of sources) {
+    await type(page, `nano ${name}`);
+    await front(page, name);
+    const source = page.getByRole("textbox", { name, exact: true });
+    await source.fill(text);
+    await source.locator("span", { hasText: new RegExp(`^${keyword}$`) }).waitFor();
+    assert.equal(await page.getByRole("button", { name: "Apply", exact: true }).count(), 0);
+  }
+
+  await type(page, "docker build -t app . && docker run app cat main.js");
+  await advanceUntil(page, () => page.locator(".terminal pre", { hasText: "answer = 42" }).count());
+  await assertQuiet(opened);
+});

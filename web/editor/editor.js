@@ -11,6 +11,7 @@ import { basics, commonKeys, manifestSupport } from "./extensions.js";
 import { Rendering } from "./folder.js";
 import { decode, isArchive, isBinary, readFolder } from "./folder-files.js";
 import { Header } from "./header.js";
+import { isSource, syntaxOf } from "./languages.js";
 import { showApplied } from "./mistakes.js";
 import { asking, offsetOf } from "./model.js";
 import { Programs } from "./programs.js";
@@ -141,7 +142,7 @@ export class Editor {
     for (const part of [this.header, this.banner, this.tree, this.rendering, this.programs]) part.draw();
 
     const problems = JSON.stringify(state.problems);
-    if (problems !== this.problems && !file.folder) showApplied(this.view, state.problems);
+    if (problems !== this.problems && !file.folder && !isSource(file.path)) showApplied(this.view, state.problems);
     this.problems = problems;
 
     if (this.takesFocus && file.path) {
@@ -192,11 +193,12 @@ export class Editor {
   /** @param {string} doc */
   createState(doc) {
     const { path, folder } = this.file;
-    const label = () => ({ "aria-label": folder ? path : "YAML", "aria-description": this.message("web-editor-keys"), tabindex: "0" });
+    const label = () => ({ "aria-label": folder || isSource(path) ? path : "YAML", "aria-description": this.message("web-editor-keys"), tabindex: "0" });
     const extensions = [
       keySlot.of([]),
       lockSlot.of([]),
       basics,
+      syntaxOf(path),
       manifestSupport(path, this.ask),
       keymap.of([
         { key: "Mod-Enter", run: () => (void this.apply(), true) },
@@ -224,7 +226,7 @@ export class Editor {
   /** Applies the file in front, or what its folder renders. `kubectl edit` applies its own file. */
   async apply() {
     const { path, text, folder } = this.file;
-    if (!path) return;
+    if (!path || isSource(path)) return;
     if (this.programs.editsObject && this.programs.isAwaited) return this.programs.finish();
 
     const yaml = folder ? (await this.rendering.render()).yaml : text;

@@ -2,13 +2,13 @@
 // The CodeMirror extensions that every file gets, and those for Kubernetes manifests.
 import { autocompletion } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
-import { yaml } from "@codemirror/lang-yaml";
 import { bracketMatching, foldGutter, foldKeymap, indentOnInput, indentUnit } from "@codemirror/language";
 import { lintKeymap } from "@codemirror/lint";
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
-import { colours, look } from "./look.js";
+import { isSource } from "./languages.js";
+import { look } from "./look.js";
 import { checking, explanations } from "./mistakes.js";
 import { comparing, completing, explaining } from "./model.js";
 
@@ -28,8 +28,6 @@ export const basics = [
   indentUnit.of("  "),
   bracketMatching(),
   search({ top: true }),
-  yaml(),
-  colours,
   look,
   explanations,
   EditorState.tabSize.of(2),
@@ -43,7 +41,7 @@ export const commonKeys = keymap.of([...lintKeymap, ...searchKeymap, ...foldKeym
  * @param {Ask} ask
  */
 export function manifestSupport(path, ask) {
-  if (!/\.(ya?ml|json)$/i.test(path) || TOOL_FILE.test(path)) return [];
+  if (!/\.(ya?ml|json)$/i.test(path) || TOOL_FILE.test(path) || isSource(path)) return [];
 
   return [
     autocompletion({ override: [completing(ask)], activateOnCompletion: () => true, defaultKeymap: false }),

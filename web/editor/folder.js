@@ -5,6 +5,7 @@ import { EditorView } from "@codemirror/view";
 import { changeTo } from "./document.js";
 import { button, make } from "./dom.js";
 import { basics, commonKeys } from "./extensions.js";
+import { isSource, yamlSyntax } from "./languages.js";
 
 const RENDER_AFTER_MS = 200;
 
@@ -28,16 +29,17 @@ export class Rendering {
   draw() {
     const { editor } = this;
     const { path, folder } = editor.file;
-    this.dom.hidden = this.status.hidden = !folder;
+    const isHidden = !folder || isSource(path);
+    this.dom.hidden = this.status.hidden = isHidden;
     clearTimeout(this.timer);
-    if (!folder) {
+    if (isHidden) {
       this.view?.destroy();
       this.view = undefined;
       return;
     }
 
     const label = EditorView.contentAttributes.of(() => ({ "aria-label": editor.message("editor-rendered"), tabindex: "0" }));
-    this.view ??= new EditorView({ root: editor.root, parent: this.dom, extensions: [basics, commonKeys, EditorState.readOnly.of(true), label] });
+    this.view ??= new EditorView({ root: editor.root, parent: this.dom, extensions: [basics, yamlSyntax, commonKeys, EditorState.readOnly.of(true), label] });
     this.timer = setTimeout(() => this.render(), RENDER_AFTER_MS);
 
     if (this.target?.path === path) {

@@ -2,6 +2,7 @@
 // The editor's header: the open files as tabs, Apply and the file menu.
 import { button, make } from "./dom.js";
 import { isBinary } from "./folder-files.js";
+import { isSource } from "./languages.js";
 
 const SHORTCUT = /Mac|iP/.test(navigator.platform) ? "⌘↩" : "Ctrl+Enter";
 const MENU_WIDTH = 230;
@@ -27,6 +28,7 @@ export class Header {
   draw() {
     const { editor } = this;
     const { file, state, programs } = editor;
+    this.apply.hidden = isSource(file.path);
     this.exit.hidden = !programs.isAwaited || programs.usesVim || programs.editsObject;
 
     const tabs = state.files.tabs.length > 0 ? state.files.tabs : [{ path: file.path || editor.message("web-loading"), is_edited: false }];
