@@ -64,6 +64,10 @@ tracks:
     controller-manager: 4
     cloud-controller-manager: 6
     digitalocean: 23
+- track: build
+  lessons:
+    containerize: 43
+    new-version: 44
 incidents:
   does-not-start: {id: 23, track: fundamentals, level: 1}
   nobody-answers: {id: 11, track: fundamentals, level: 1}

@@ -77,3 +77,7 @@ tasks:
 - {name: exam-helm-upgrade, domain: architecture, weight: 5, review: helm}
 - {name: exam-etcd-snapshot, domain: architecture, weight: 6, review: etcd}
 - {name: exam-static-pod, domain: architecture, weight: 5, review: kubelet}
+- {name: exam-build-image, domain: design, weight: 6, review: containerize}
+- {name: exam-modify-image, domain: design, weight: 6, review: containerize}
+- {name: exam-multi-stage, domain: design, weight: 7, review: containerize}
+- {name: exam-private-image, domain: configuration, weight: 6, review: new-version}

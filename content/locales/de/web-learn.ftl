@@ -61,6 +61,7 @@ web-course-track = { $track ->
     [security] Sicherheit
     [scheduling] Scheduling und Nodes
     [architecture] Architektur
+    [build] Bauen und erweitern
    *[other] { $track }
 }
 web-course-track-summary = { $track ->
@@ -71,6 +72,7 @@ web-course-track-summary = { $track ->
     [security] Lege fest, was Benutzer und Pods dürfen.
     [scheduling] Bestimme, wo Pods laufen, und warte Nodes.
     [architecture] Sieh, was jede Komponente des Clusters tut.
+    [build] Führe eigenen Code aus: Anwendungen, Controller und Webhooks.
    *[other] Weitere Lektionen.
 }
 web-course-daily = Incident des Tages

@@ -58,6 +58,7 @@ web-course-track = { $track ->
     [security] Security
     [scheduling] Scheduling and nodes
     [architecture] Architecture
+    [build] Build and extend
    *[other] { $track }
 }
 web-course-track-summary = { $track ->
@@ -68,6 +69,7 @@ web-course-track-summary = { $track ->
     [security] Control what users and Pods may do.
     [scheduling] Decide where Pods run, and maintain nodes.
     [architecture] See what each cluster component does.
+    [build] Run your own code: applications, controllers and webhooks.
    *[other] More lessons.
 }
 web-course-daily = Incident of the day

@@ -183,6 +183,7 @@ fn track_icon(track: &str) -> &'static str {
         "security" => icon::SHIELD,
         "scheduling" => icon::NODE,
         "architecture" => icon::COMPONENT,
+        "build" => icon::APPLICATION,
         _ => icon::FILE,
     }
 }
