@@ -150,5 +150,5 @@ test("a Dockerfile and a script are highlighted, have no Apply, and build", asyn
 
   await type(page, "docker build -t app . && docker run app cat main.js");
   await advanceUntil(page, () => page.locator(".terminal pre", { hasText: "answer = 42" }).count());
-  await assertQuiet(opened);
+  assertQuiet(opened);
 });
