@@ -63,6 +63,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         polled: Default::default(),
         pod_watches: Default::default(),
         disks: BTreeMap::new(),
+        quota: Default::default(),
         fabric: Fabric::default(),
         memories: Default::default(),
         rng: Rng::stream(seed, "network"),

@@ -42,6 +42,7 @@ impl Cluster {
         let process = &mut self.processes[pid];
         let Body::Kubelet(kubelet) = &mut process.body else { return };
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
         let machine = kubelet.containers_at(self.now);
         act(machine);
 

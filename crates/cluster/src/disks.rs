@@ -1,4 +1,4 @@
-//! Syncs cluster-wide state with kubelets: disk contents and ServiceAccount UIDs.
+//! Syncs cluster-wide state with kubelets: disk contents, the limits on guest code and ServiceAccount UIDs.
 
 use api::Kind as _;
 use api::core::v1::{PersistentVolume, ServiceAccount};
@@ -41,5 +41,6 @@ impl Cluster {
             }
         }
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
     }
 }

@@ -388,6 +388,7 @@ impl Cluster {
         self.stop(pid);
         self.off.insert(node.clone(), ());
         self.with_kubelet(pid, |kubelet| kubelet.power_off());
+        self.sync_disks(pid);
         self.network_changed(pid);
     }
 

@@ -221,6 +221,7 @@ impl Cluster {
 
         if let Body::Kubelet(kubelet) = &mut process.body {
             kubelet.share_disks(&mut self.disks);
+            kubelet.share_quota(&mut self.quota);
         }
         let out = process.handle(now, input);
         self.schedule_output(pid, out);

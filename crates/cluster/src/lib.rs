@@ -114,6 +114,8 @@ pub struct Cluster {
     pod_watches: traffic::PodWatches,
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
+    /// What the containers' guest code has used of its limits.
+    quota: runtime::nodejs::Quota,
     fabric: Fabric,
     memories: ConntrackState,
     rng: Rng,

@@ -207,6 +207,16 @@ impl Cluster {
         self.has_lenient_tools = true;
     }
 
+    /// Makes containers guess what their JavaScript does, as earlier releases did, so that an old submission keeps its grade.
+    pub fn guess_code(&mut self) {
+        self.quota.guesses_code = true;
+    }
+
+    /// Returns the real resources that guest code holds in containers.
+    pub fn code_usage(&self) -> runtime::nodejs::Usage {
+        self.quota.usage()
+    }
+
     /// Returns the number of sessions opened so far, which is also the next session's number.
     pub fn sessions(&self) -> usize {
         self.terminals.lines.len()

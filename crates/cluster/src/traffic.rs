@@ -68,6 +68,7 @@ impl Cluster {
         let mut memories = std::mem::take(&mut self.memories);
         let mut rng = std::mem::replace(&mut self.rng, Rng::new(0));
         let disks = std::mem::take(&mut self.disks);
+        let quota = std::mem::take(&mut self.quota);
 
         let first = first_kubelet(&processes);
         let (control, kubelets) = processes.split_at_mut(first);
@@ -98,6 +99,7 @@ impl Cluster {
             dns,
             policies,
             ingress,
+            quota,
             disks,
             rescheduled: Vec::new(),
         };
@@ -105,8 +107,9 @@ impl Cluster {
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
-        let hosts::Hosts { disks, rescheduled, .. } = all_hosts;
+        let hosts::Hosts { disks, quota, rescheduled, .. } = all_hosts;
         self.disks = disks;
+        self.quota = quota;
         self.processes = processes;
         self.memories = memories;
         self.rng = rng;

@@ -20,6 +20,9 @@ const REPLACED_BYTES_MAX: usize = 400_000;
 /// The writes that an object typically takes to reach its steady state.
 const WRITES_PER_OBJECT: usize = 3;
 
+/// A busy Node.js process changes about a third of its memory between two checkpoints.
+const GUEST_CHANGE_DIVISOR: usize = 3;
+
 /// The size of one write's cause in the API server's ledger.
 const CAUSE_BYTES: usize = 150;
 
@@ -32,6 +35,7 @@ pub(crate) fn of(cluster: &Cluster) -> usize {
         + churn.saturating_mul(REPLACED_BYTES_PER_WRITE).min(REPLACED_BYTES_MAX)
         + cluster.tracked_connections() * CONNECTION_BYTES
         + of_logs(cluster)
+        + cluster.code_usage().memory as usize / GUEST_CHANGE_DIVISOR
 }
 
 /// Estimates the part that depends only on the number of processes and objects, in constant time.

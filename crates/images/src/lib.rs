@@ -24,5 +24,6 @@ pub use condition::Condition;
 pub use description::{Contents, Description, RequiredEnv, ScenarioImage};
 pub use program::{DataDir, Database, Listener, Program, Sigterm, StaticFiles, Unmatched};
 pub use read::Error;
+pub use read::is_javascript;
 pub use reference::{Reference, hex};
 pub use route::{Call, Response, Route, Trigger};

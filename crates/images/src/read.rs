@@ -177,11 +177,18 @@ pub(crate) fn template(value: &Value<'_>) -> Result<Str> {
 pub(crate) fn script(value: &Value<'_>) -> Result<Str> {
     let script = text(value)?;
     if !value.is_built_in
+        && !is_javascript(&script)
         && let Err(why) = shell::compile(&script)
     {
         return value.fail(&format!("must be a shell script: {why}"));
     }
     Ok(script)
+}
+
+/// Returns whether a script's `#!` line names Node.js.
+pub fn is_javascript(script: &str) -> bool {
+    let line = script.lines().next().and_then(|line| line.strip_prefix("#!"));
+    line.is_some_and(|line| line.split([' ', '/']).any(|word| word == "node"))
 }
 
 pub(crate) fn absolute_path(value: &Value<'_>) -> Result<Str> {

@@ -159,7 +159,8 @@ impl Kubelet {
         let worker = &self.agent.workers[uid];
         let pod = &worker.pod;
         let spec = worker.spec(index);
-        let image_context = ImageContext::described(&self.machine.image_registry, pod, index);
+        let mut image_context = ImageContext::described(&self.machine.image_registry, pod, index);
+        image_context.guesses_code = self.machine.quota.guesses_code;
         for (name, value) in image_context.env() {
             env.entry(name).or_insert(value);
         }

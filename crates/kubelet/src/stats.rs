@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - A process uses 1 millicore when idle, plus the cost of its requests and loops. Memory usage is
-//!   a constant of its image.
+//!   a constant of its image, except for Node.js programs.
 
 use api::usage::Usage;
 use base::{Duration, Instant, Str};
@@ -58,6 +58,11 @@ impl Kubelet {
     /// Charges CPU time to the Pod with this IP address, for work that a cluster add-on does in its name.
     pub fn charge_cpu(&mut self, ip: network::IpAddr, cost: Duration) {
         self.machine.charge_cpu(ip, cost);
+    }
+
+    /// Syncs the node's limits on guest code with the cluster's. Call this before and after running anything on the node.
+    pub fn share_quota(&mut self, cluster: &mut runtime::nodejs::Quota) {
+        self.machine.quota.sync(cluster);
     }
 
     /// Returns the system's memory usage in bytes.

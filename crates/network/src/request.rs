@@ -139,6 +139,12 @@ pub trait Environment {
     /// Delivers a request from `client` to the process at `place`, and returns its reply.
     fn answer(&mut self, place: &Place, client: IpAddr, payload: &Payload, now: Instant) -> Reply;
 
+    /// Returns whether a program on the external client's own machine listens on a TCP port.
+    fn listens_locally(&self, port: u16) -> bool {
+        let _ = port;
+        false
+    }
+
     /// Returns whether the API server listens on `place`. The caller handles such requests: see
     /// [`Step::Asks`].
     fn is_api_server(&self, place: &Place) -> bool {

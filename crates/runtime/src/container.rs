@@ -23,6 +23,7 @@ use super::guesses::is_strict;
 use super::log::Log;
 use super::net::Tool;
 use super::node_tools::{ContainerCall, ToolOutput};
+use super::nodejs::{Programs, Quota, Resources};
 use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall, ending};
 use super::program::Program;
 use super::rootfs::{RootFs, at};
@@ -118,6 +119,8 @@ pub struct Host<'a> {
     pub next_call: &'a mut u64,
     /// The sockets for pending replies and chunks.
     pub sockets: &'a mut Sockets,
+    /// The limits on guest code. Its usage leaves out this container.
+    pub quota: &'a mut Quota,
     /// The output streams of `exec` sessions.
     pub streams: &'a mut Streams,
     /// Free bytes on the node's disk.
@@ -266,7 +269,17 @@ impl Container {
         };
         let tmpfs_before = files.tmpfs_used();
         let mut signals = Vec::new();
-        let ProcessTable { processes, calls, planned, servers, tool_calls, .. } =
+        let mut launches = Vec::new();
+        let code_server = process_table.programs.as_deref().and_then(Programs::server);
+        let code_ports = code_server.map(|server| server.ports.clone()).unwrap_or_default();
+        let mut other_ports = Vec::new();
+        if process_table.programs.is_some() {
+            let servers = known_server
+                .into_iter()
+                .chain(process_table.servers.iter().map(|serving| &*serving.server));
+            other_ports.extend(servers.flat_map(|server| &server.ports).chain(host.taken));
+        }
+        let ProcessTable { processes, programs, calls, planned, servers, tool_calls, .. } =
             &mut *process_table;
         let due: Vec<(u32, i32)> = servers
             .iter()
@@ -295,6 +308,8 @@ impl Container {
             tool_calls,
             servers,
             signals: &mut signals,
+            launches: &mut launches,
+            code_ports: &code_ports,
             main_ports: known_server.map_or(&[], |server| &server.ports),
             taken: host.taken,
         };
@@ -307,6 +322,17 @@ impl Container {
             processes.stop(pid, code, &mut world);
         }
         act(processes, &mut world);
+        if let Some(programs) = programs {
+            let mut resources = Resources {
+                ip: host.ip.unwrap_or(network::Ipv4Addr::LOCALHOST.into()),
+                taken: &other_ports,
+                cpu: self.cpu.get_or_insert_default(),
+                cpu_share,
+                memory: set.memory - usage::beside_code(self.memory, &self.process, &set),
+                quota: host.quota,
+            };
+            programs.run(processes, &mut world, &mut resources);
+        }
         let (idle, before) = (CpuAccount::default(), processes.busy);
         let cpu = self.cpu.as_deref().unwrap_or(&idle);
         processes.throttled = cpu.computed(now, shell::REST, cpu_share);
@@ -324,7 +350,8 @@ impl Container {
         servers.retain(|serving| processes.stays(serving.pid));
         let (full, ended) = (processes.full, processes.take_ended());
         let full = full || process_table.server_memory() > set.memory;
-        if tmpfs_growth > 0 && self.memory > set.memory {
+        let report = self.settle_programs(&mut process_table, launches, host);
+        if report.is_out_of_memory || tmpfs_growth > 0 && self.memory > set.memory {
             return self.end(now, 137, "OOMKilled");
         }
         for (pid, signal) in signals {
@@ -343,7 +370,11 @@ impl Container {
                 && let Some(status) = self.script_ended(&end, &mut process_table, host)
             {
                 self.cause = end.cause.map(Box::new);
-                return self.end(now, status, "");
+                self.end(now, status, "");
+                if let Some(exit) = self.exit.as_mut().filter(|_| status != 0) {
+                    exit.error = report.error;
+                }
+                return;
             }
         }
         if full {
@@ -355,7 +386,9 @@ impl Container {
             self.wake = self.due;
             return;
         }
-        self.wake = self.due.into_iter().chain(process_table.next()).min();
+        let code_wake =
+            process_table.programs.as_ref().and_then(|programs| programs.next_wake(now));
+        self.wake = self.due.into_iter().chain(process_table.next()).chain(code_wake).min();
         self.process_table = Some(process_table);
     }
 
@@ -367,6 +400,7 @@ impl Container {
         };
         let servers = main_server
             .into_iter()
+            .chain(process_table.programs.as_deref().and_then(Programs::server))
             .chain(process_table.servers.iter().map(|serving| &*serving.server));
         let mut lines = String::new();
         for server in servers {
@@ -401,6 +435,10 @@ impl Container {
 
     /// Delivers the result of a network call to the process that made it.
     pub fn called(&mut self, id: u64, trace: &Trace, host: &mut Host<'_>) {
+        if self.programs_mut().is_some_and(|programs| programs.called(id, trace)) {
+            return self.step(host, &mut |_, _| {});
+        }
+
         let Some((ask, mut tool)) =
             self.process_table.as_mut().and_then(|process_table| process_table.called(id))
         else {
@@ -524,7 +562,7 @@ impl Container {
         let path = self.set.message_path.trim_start_matches('/');
         let message =
             self.files.get(path).and_then(|node| node.text().cloned()).unwrap_or_default();
-        self.exit = Some(Exit { at: now, code, reason: reason.into(), message });
+        self.exit = Some(Exit { at: now, code, reason: reason.into(), message, error: None });
         self.process = Process::Gone;
         (self.due, self.wake, self.process_table) = (None, None, None);
         self.files = Tree::new();
@@ -543,7 +581,10 @@ impl Container {
     pub fn any_server(&self) -> Option<&Server> {
         match &self.process {
             Process::Server(server) => Some(server),
-            _ => self.process_table.as_ref()?.servers.first().map(|serving| &*serving.server),
+            _ => match self.process_table.as_ref()?.servers.first() {
+                Some(serving) => Some(&serving.server),
+                None => self.programs()?.server(),
+            },
         }
     }
 
@@ -552,7 +593,11 @@ impl Container {
         match &mut self.process {
             Process::Server(server) => Some(Arc::make_mut(server)),
             _ => {
-                self.process_table.as_mut()?.servers.first_mut().map(|serving| &mut *serving.server)
+                let table = self.process_table.as_mut()?;
+                match table.servers.first_mut() {
+                    Some(serving) => Some(&mut serving.server),
+                    None => table.programs.as_mut()?.server_mut(),
+                }
             }
         }
     }

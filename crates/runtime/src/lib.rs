@@ -8,6 +8,7 @@
 //! - A script, probe or hook that fails because of a guess is assumed to work (`container::assumed`).
 //! - A server's memory usage is a constant of its image. Scripts use the memory held by their
 //!   variables and pipes.
+//! - Only shell scripts and Node.js programs ([`nodejs`]) really run.
 
 pub mod components;
 pub mod container;
@@ -20,6 +21,7 @@ pub mod machine;
 pub mod net;
 pub mod node_files;
 pub mod node_tools;
+pub mod nodejs;
 pub mod probe;
 pub mod process_table;
 pub mod program;

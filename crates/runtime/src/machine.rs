@@ -20,6 +20,7 @@ use shell::files::{Files, Tree};
 use super::container::{Container, ExecIo, Host, Sandbox, Settings, Slot};
 use super::image::ImageRegistry;
 use super::node_tools::ContainerCall;
+use super::nodejs::Quota;
 use super::program::Program;
 use super::rootfs::RootFs;
 use super::server::Server;
@@ -108,6 +109,8 @@ pub struct Machine {
     pub outgoing: Vec<(u64, Call)>,
     /// The sockets for pending replies and chunks.
     pub sockets: Sockets,
+    /// The node's copy of the cluster's limits on guest code.
+    pub quota: Quota,
     /// Whether any container has run guest code. Other nodes skip the work that only it needs.
     has_run_code: bool,
     /// The containers' calls to the node's tools. Drained by the cluster.
@@ -173,6 +176,7 @@ impl Machine {
             next_call: 1,
             outgoing: Vec::new(),
             sockets: Sockets::default(),
+            quota: Quota::default(),
             has_run_code: false,
             tool_calls: Vec::new(),
             ended: Vec::new(),
@@ -310,7 +314,7 @@ impl Machine {
             sandbox.slots.resize_with(index + 1, Slot::default);
         }
         let slot = &mut sandbox.slots[index];
-        if let Some(old) = slot.current.take()
+        if let Some(old) = slot.current.take().inspect(|old| self.quota.release(old.code_usage()))
             && let Some(exit) = old.exit
         {
             let past = super::container::PreviousInstance {
@@ -565,11 +569,14 @@ impl Machine {
             calls: &mut self.outgoing,
             next_call: &mut self.next_call,
             sockets: &mut self.sockets,
+            quota: &mut self.quota,
             streams: &mut self.streams,
             free: self.free,
             taken: &taken,
         };
+        host.quota.release(container.code_usage());
         let result = act(container, &mut host);
+        host.quota.claim(container.code_usage());
         self.assumed.extend(assumed.into_iter().map(|message| (uid.clone(), message)));
         if before != container.wake
             && let Some(at) = before

@@ -28,6 +28,7 @@ use super::server::Server;
 pub use http_client::{ClientFiles, HttpClient, Invocation, Output};
 use lookup::Form;
 pub(super) use nc::{answer, received_text};
+pub(crate) use output::called;
 
 /// A network tool that is waiting for the result of a call.
 #[derive(Clone, Debug)]
@@ -101,7 +102,7 @@ pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> To
 }
 
 /// Applies manual edits of `/etc/hosts` and `/etc/resolv.conf` to a call.
-fn apply_resolver_edits(call: &mut Call, files: &Files<'_>) {
+pub(crate) fn apply_resolver_edits(call: &mut Call, files: &Files<'_>) {
     let changed = |path: &str| {
         let node = files.node(path).filter(|node| node.time.0 != 0)?;
         node.text().cloned()

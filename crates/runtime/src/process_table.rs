@@ -1,6 +1,8 @@
 //! A container's process table, and the shell's interface to image programs, servers and the
 //! network.
 
+mod nodejs;
+
 use api::evidence::{Detail, FileError};
 use base::{Duration, Instant, Str};
 use network::{Call, IpAddr, Origin, Protocol};
@@ -13,6 +15,7 @@ use super::images::{self, ImageContext, ProcessEnv};
 use super::log::Log;
 use super::net::{self, Tool};
 use super::node_tools::{self, ContainerCall, ToolCall};
+use super::nodejs::{Launch, Programs};
 use super::rootfs::System;
 use super::server::{DefaultResponse, Server, Term};
 use super::streams::Streams;
@@ -27,6 +30,8 @@ pub struct ProcessTable {
     pub processes: Processes,
     /// The processes that run servers.
     pub servers: Vec<RunningServer>,
+    /// The Node.js processes, while there are any.
+    pub programs: Option<Box<Programs>>,
     /// In-flight network calls: call ID, ID of the waiting command, and the tool that made the
     /// call.
     pub calls: Vec<(u64, u64, Tool)>,
@@ -106,10 +111,14 @@ pub struct ContainerHost<'a> {
     pub planned: &'a mut Vec<ScheduledCall>,
     /// New calls to the node's tools.
     pub tool_calls: &'a mut Vec<ContainerCall>,
+    /// The Node.js processes to start.
+    pub launches: &'a mut Vec<Launch>,
     /// Signals to deliver to servers, by PID.
     pub signals: &'a mut Vec<(u32, Str)>,
     /// The ports of the container's main process, if they are more than a guess.
     pub main_ports: &'a [(u16, Protocol)],
+    /// The ports of its Node.js processes.
+    pub code_ports: &'a [(u16, Protocol)],
     /// Ports that other containers in the Pod listen on.
     pub taken: &'a [(u16, Protocol)],
 }
@@ -186,7 +195,10 @@ impl ContainerHost<'_> {
 
         let used = |port: &&(u16, Protocol)| {
             let bound_here = self.servers.iter().any(|serving| serving.server.ports.contains(port));
-            bound_here || self.main_ports.contains(port) || self.taken.contains(port)
+            bound_here
+                || self.main_ports.contains(port)
+                || self.code_ports.contains(port)
+                || self.taken.contains(port)
         };
         if let Some((port, _)) = server.ports.iter().find(used) {
             self.basis = Some(Basis::Fact);
@@ -371,14 +383,19 @@ impl shell::Host for ContainerHost<'_> {
             None if ask.open || ask.piped => None,
             None => Some(""),
         };
-        let tree = FileTree(files);
-        let process_env = ProcessEnv::new(&env, self.hostname, &tree);
+
         // Only the main script's last command can start the container's server; `exec` commands
         // cannot.
         let last = ask.last && ask.process.terminal == Some(0);
         let folder = ask.process.cwd.trim_end_matches('/').into();
         let is_open = self.image_context.is_open || may_be_installed(name, files);
         let here = ImageContext { folder, is_open, ..self.image_context.clone() };
+        if let Some(action) = self.start_nodejs(ask, &here, last, files) {
+            return Some(action);
+        }
+
+        let tree = FileTree(files);
+        let process_env = ProcessEnv::new(&env, self.hostname, &tree);
         let act = here.command(ask.words, input, last, &process_env)?;
         files.set_failure(process_env.take_cause());
         self.note_guesses(name, process_env);
@@ -392,7 +409,11 @@ impl shell::Host for ContainerHost<'_> {
             }
             images::ProgramAction::Runs(script, args) => ProgramAction::Runs(script, args),
             images::ProgramAction::Ends { takes, prints, code } => {
-                ProgramAction::Ends(takes, prints.to_string(), String::new(), code)
+                // The simulator's own note must not end up in a pipe or a variable.
+                let note =
+                    prints.split_inclusive('\n').next().filter(|line| line.starts_with("orrery: "));
+                let (note, output) = prints.split_at(note.map_or(0, str::len));
+                ProgramAction::Ends(takes, output.into(), note.into(), code)
             }
             images::ProgramAction::Fails(why) => {
                 ProgramAction::Ends(Duration::millis(20), String::new(), why + "\n", 1)

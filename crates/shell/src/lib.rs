@@ -38,4 +38,7 @@ pub use guess::Basis;
 pub use parse::{Script, command, compile};
 pub use process::{Env, Handle, Process};
 pub use terminal::Terminal;
-pub use vm::{Ask, Ended, Host, Processes, ProgramAction, REST, Start, State, World};
+pub use vm::{
+    Ask, Ended, Host, Processes, ProgramAction, ProgramInfo, ProgramSignal, REST, Start, State,
+    World, number as signal_number, signal_name,
+};

@@ -178,6 +178,10 @@ pub(crate) struct Running {
     pub ended: bool,
     /// Whether the host needs the whole input first.
     pub gathers: bool,
+    /// Whether the host has answered with [`crate::ProgramAction::Spawns`].
+    pub is_program: bool,
+    /// Whether that program has received a Ctrl-C.
+    pub is_interrupted: bool,
     /// The command's PID, assigned when it first blocks.
     pub pid: u32,
     /// The root directory for the command's child process, if it differs.

@@ -7,6 +7,7 @@
 
 mod memory;
 mod pipes;
+mod programs;
 mod signals;
 mod world;
 
@@ -22,8 +23,8 @@ use crate::process::{Env, Flags, Handle, Process, Until, Variable, Wait};
 use crate::terminal::{Key, Terminal};
 
 pub(crate) use memory::LARGE;
-pub use signals::number;
-pub(crate) use signals::signal_name;
+pub use programs::{ProgramInfo, ProgramSignal};
+pub use signals::{number, signal_name};
 pub use world::{Ask, Host, ProgramAction, World};
 
 /// The parameters for starting a process.
@@ -92,6 +93,7 @@ pub struct Processes {
     pub(crate) last: u32,
     pub(crate) asked: u64,
     ended: Vec<Ended>,
+    program_signals: Vec<ProgramSignal>,
     /// Extra work done in this run, charged on top of the instruction count.
     pub(crate) work: usize,
     /// Whether the processes ran out of memory.
@@ -467,6 +469,7 @@ impl Processes {
                 && process.lives()
         });
         if let Some(Wait::Host(command)) = front.map(|process| process.wait.clone())
+            && front.and_then(Process::program_id).is_none()
             && !text.contains('\x03')
         {
             return world.host.input(command, text);

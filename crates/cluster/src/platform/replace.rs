@@ -92,6 +92,7 @@ impl Cluster {
         self.drop_exchanges();
 
         self.processes.clear();
+        self.quota.release(self.quota.usage());
         self.retired.clear();
         self.nodes.clear();
         self.off.clear();

@@ -75,6 +75,7 @@ impl Cluster {
             policies: policies.as_mut(),
             ingress: ingress.as_deref_mut(),
             disks: self.disks.clone(),
+            quota: self.quota.clone(),
             rescheduled: Vec::new(),
         };
         let mut memories = ConntrackState::default();

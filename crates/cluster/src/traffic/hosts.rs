@@ -74,6 +74,7 @@ pub(super) struct Hosts<'a> {
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
+    pub quota: runtime::nodejs::Quota,
     /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,
 }
@@ -152,8 +153,10 @@ impl Hosts<'_> {
         let kubelet = self.kubelets.get_mut(pid - self.first)?;
         let wake = kubelet.next_wake();
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
         let result = act(kubelet);
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
         if kubelet.next_wake() != wake || kubelet.runtime().has_output_of_code() {
             self.rescheduled.push(pid);
         }

@@ -34,6 +34,12 @@ impl Journey {
                 let client = if to.ip().is_loopback() { to.ip() } else { node_address };
                 (name.clone(), client, Entry::Local)
             }
+            Origin::Outside(_)
+                if to.ip().is_loopback() && world.site.listens_locally(to.port()) =>
+            {
+                let place = Place { node: Str::new(), pod: None, at: to, protocol };
+                return Ok(arrival(place, to.ip(), delay));
+            }
             Origin::Outside(ip) => {
                 let mut client = *ip;
                 let (node, step) = self.enter(world, &mut to, &mut client)?;
@@ -95,7 +101,7 @@ impl Journey {
         client: &mut IpAddr,
     ) -> Result<(Str, Duration), Failure> {
         let fabric = world.fabric;
-        // The client's own machine has no servers.
+        // The client's own machine has no server on this port.
         if to.ip().is_loopback() {
             return Err(Failure::Refused);
         }

@@ -157,7 +157,8 @@ impl Container {
 
     /// Returns whether a program that isn't run might listen on more ports by now.
     fn has_unknown_ports(&self, now: Instant) -> bool {
-        let is_starting = self.any_server().is_some() && self.server(now).is_none();
+        let is_starting =
+            self.any_server().is_some() && !self.runs_code() && self.server(now).is_none();
         self.has_skipped_program && !is_starting
     }
 }

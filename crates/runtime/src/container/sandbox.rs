@@ -72,4 +72,6 @@ pub struct Exit {
     pub reason: Str,
     /// The termination message, or an empty string.
     pub message: Str,
+    /// The error that ended a Node.js program.
+    pub error: Option<Arc<crate::nodejs::UncaughtError>>,
 }

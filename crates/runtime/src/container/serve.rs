@@ -38,6 +38,10 @@ impl Container {
         host: &mut Host<'_>,
         take: &mut dyn FnMut(Reply),
     ) -> bool {
+        if self.answer_with_code(requests, host, take) {
+            return true;
+        }
+
         let Some(server) = self.listener(requests, host.now) else { return false };
         let is_local = requests.client.is_loopback() || Some(requests.client) == host.ip;
         if server.loopback.iter().any(|port| [0, requests.at.port()].contains(port)) && !is_local
@@ -143,7 +147,8 @@ impl Container {
 
     fn servers(&self) -> impl Iterator<Item = &Server> {
         let others = self.process_table.iter().flat_map(|table| &table.servers);
-        self.any_server().into_iter().chain(others.map(|entry| &*entry.server))
+        let code = self.programs().and_then(|programs| programs.server());
+        self.any_server().into_iter().chain(others.map(|entry| &*entry.server)).chain(code)
     }
 
     /// Returns whether the container listens on a port, and certainly without TLS.

@@ -2,7 +2,7 @@
 
 use base::{Duration, Instant};
 
-use super::Container;
+use super::{Container, Process, Settings};
 use crate::cpu::share;
 
 impl Container {
@@ -54,6 +54,19 @@ impl Container {
     /// Returns the current memory usage in bytes, including script variables and pipes.
     pub fn memory_used(&self) -> i64 {
         let Some(table) = &self.process_table else { return self.memory };
-        self.memory.max(table.server_memory()) + table.processes.memory() as i64
+        let described = self.memory.max(table.server_memory());
+        let with_code = self.programs().map_or(0, |programs| {
+            beside_code(described, &self.process, &self.set) + programs.memory()
+        });
+        described.max(with_code) + table.processes.memory() as i64
+    }
+}
+
+/// Returns how much of a container's `memory` is used in addition to that of its Node.js processes.
+/// The figure for a script is an allowance for its commands, so those take its place.
+pub(super) fn beside_code(memory: i64, main: &Process, settings: &Settings) -> i64 {
+    match main {
+        Process::Script => (memory - settings.script_memory()).max(0),
+        _ => memory,
     }
 }

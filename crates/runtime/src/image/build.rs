@@ -17,6 +17,9 @@ use crate::images::description::Description as ProgramDescription;
 use crate::program::Program;
 use crate::server::{DefaultResponse, Server};
 
+/// Where an image has the `script` of its description, if that is JavaScript.
+const SCRIPT_PATH: &str = "/usr/src/app/index.js";
+
 /// Adds one level of a description to an image.
 type Layer = fn(&mut Image, &Description);
 
@@ -105,6 +108,11 @@ impl Image {
         let (differences, named): (Vec<_>, Vec<_>) =
             contents.programs.iter().partition(|program| program.names.is_empty());
         let mut added: Vec<Behavior> = named.into_iter().map(Behavior::new).collect();
+        if let Some(source) = main.script.take_if(|script| images::is_javascript(script)) {
+            self.add_javascript(source);
+            // The program opens its own ports.
+            main.listens = None;
+        }
         if let Some(script) = main.script.take() {
             if !states_command {
                 self.entrypoint = vec![PLACEHOLDER.into()];
@@ -137,6 +145,17 @@ impl Image {
             let earlier = self.description.as_deref();
             self.description = Some(Arc::new(ProgramDescription::on_top_of(earlier, layer)));
         }
+    }
+
+    /// Makes a Node.js program the entrypoint.
+    fn add_javascript(&mut self, source: Str) {
+        self.add_files(&Contents {
+            files: vec![(SCRIPT_PATH.into(), source)],
+            ..Contents::default()
+        });
+        self.entrypoint = vec![base::lit!("node"), SCRIPT_PATH.into()];
+        self.cmd.clear();
+        self.commands.push(base::lit!("node"));
     }
 
     fn add_common(&mut self, description: &Description) {

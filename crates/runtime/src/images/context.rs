@@ -169,6 +169,8 @@ pub struct ImageContext {
     pub is_operator_image: bool,
     /// Whether the image may have any file or program, beyond those that are known.
     pub is_open: bool,
+    /// See [`crate::nodejs::Quota::guesses_code`].
+    pub guesses_code: bool,
     /// The container's name.
     pub container: Str,
     /// How many of `ports` the container declares. The others follow them.
@@ -182,6 +184,7 @@ impl PartialEq for ImageContext {
         Arc::ptr_eq(&self.image, &other.image)
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
             && self.config_mounts == other.config_mounts
+            && self.guesses_code == other.guesses_code
             && self.sibling_ports == other.sibling_ports
             && (&self.ports, self.runs_to_completion, self.alone)
                 == (&other.ports, other.runs_to_completion, other.alone)
@@ -226,6 +229,7 @@ impl ImageContext {
         let is_repackaged = short.split('/').any(|part| catalog().has_word("repackagers", part));
         ImageContext {
             is_open: image.open || is_repackaged,
+            guesses_code: false,
             folder: image.folder_of(spec),
             image,
             name: short.rsplit('/').next().unwrap_or_default().into(),
@@ -295,6 +299,15 @@ impl ImageContext {
             || self.entrypoint_command(&words, process_env.files).is_some()
         {
             return Ok(Program::Script(quoted(&words), Vec::new()));
+        }
+
+        let typed = if command.is_empty() {
+            [&image.entrypoint[..], if args.is_empty() { &image.cmd } else { args }]
+        } else {
+            [command, args]
+        };
+        if let Some(program) = self.nodejs_program(&words, &typed, process_env.files) {
+            return Ok(program);
         }
 
         // `words` no longer includes the entrypoint script.

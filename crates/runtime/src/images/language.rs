@@ -1,7 +1,8 @@
-//! Approximates interpreted programs, given as one-liners or as mounted source files.
+//! Approximates the interpreted programs that don't run, given as one-liners or as mounted source files.
 //!
 //! Known deviations:
-//! - Source code is not executed. Its port, response and output are guessed from its literals.
+//! - A program's port, response, output and exit code are guessed from its plain literals.
+//! - JavaScript gets here only if it's described, or for an old submission (`guesses_code`).
 
 use base::Str;
 
@@ -49,10 +50,16 @@ pub fn act(
     }
     process_env.assume(format!(
         "The simulator doesn't run {name} code, and guesses its output and exit code in container {} from \
-         its literals. A shell script does run.",
+         its literals. Shell scripts and Node.js programs do run.",
         image_context.container
     ));
-    Some(ends(200, printed(text), code(text)))
+    let note = match image_context.guesses_code {
+        true => String::new(),
+        false => format!(
+            "orrery: {name} code isn't run. The output shows only the plain text that it prints.\n"
+        ),
+    };
+    Some(ends(200, note + &printed(text, image_context), code(text)))
 }
 
 /// Returns the program of a one-liner, which follows `-c`, `-r`, `--eval` or a group of options such as `-wle`.
@@ -92,20 +99,37 @@ fn code(text: &str) -> i32 {
     rest.and_then(|code| code.trim().parse().ok()).unwrap_or(0)
 }
 
-/// Returns the string literal that follows one of `words`.
-fn quoted_after<'t>(text: &'t str, words: &[&str]) -> Option<&'t str> {
+/// Returns the string literal that follows one of `words`, if it's the whole value. With `is_lenient`,
+/// it may be part of an expression.
+fn quoted_after<'t>(text: &'t str, words: &[&str], is_lenient: bool) -> Option<&'t str> {
     let after = |word: &&str| text.find(word).map(|at| &text[at + word.len()..]);
-    let rest = words.iter().find_map(after)?.trim_start_matches(['(', ' ', 'b', 'f']);
-    let quote = rest.chars().next().filter(|c| matches!(c, '"' | '\'' | '`'))?;
-    rest[1..].split(quote).next()
+    let value = words.iter().find_map(after)?;
+    let quoted = value.trim_start_matches(['(', ' ', 'b', 'f']);
+    let quote = quoted.chars().next().filter(|c| matches!(c, '"' | '\'' | '`'))?;
+    let (literal, rest) = quoted[1..].split_once(quote).unwrap_or((&quoted[1..], "?"));
+
+    let is_format = value[..value.len() - quoted.len()].contains('f') && literal.contains('{');
+    let is_interpolated = is_format || literal.contains('$') || literal.contains("#{");
+    let rest = rest.trim_start_matches(", flush=True").trim_start_matches(' ');
+    let is_whole = rest.is_empty() || rest.starts_with([')', ';', '\r', '\n']);
+    (is_lenient || is_whole && !is_interpolated).then_some(literal)
 }
 
-/// Guesses a program's output from the string literals in its print calls.
-fn printed(text: &str) -> String {
+/// Guesses a program's output from the print statements that have no condition and a plain literal.
+fn printed(text: &str, image_context: &ImageContext) -> String {
     const WORDS: &[&str] =
         &["print(", "console.log(", "Println(", "println(", "puts ", "echo ", "print ", "say "];
-    let lines = text.split(['\n', ';']).filter_map(|line| quoted_after(line, WORDS));
-    lines.map(|text| format!("{text}\n")).collect()
+    if image_context.guesses_code {
+        let literals = text.split(['\n', ';']).filter_map(|line| quoted_after(line, WORDS, true));
+        return literals.map(|literal| format!("{literal}\n")).collect();
+    }
+
+    let top_level = text.lines().filter(|line| !line.starts_with([' ', '\t']));
+    let statements = top_level.flat_map(|line| line.split(';')).map(str::trim);
+    let prints =
+        statements.filter(|statement| WORDS.iter().any(|word| statement.starts_with(word)));
+    let literals = prints.filter_map(|statement| quoted_after(statement, WORDS, false));
+    literals.map(|literal| literal.trim_end_matches("\\n").replace("\\n", "\n") + "\n").collect()
 }
 
 /// Returns the one-liner or mounted source file that a command line runs, if any.
@@ -145,7 +169,7 @@ pub fn prints(
     words: &[String],
     process_env: &ProcessEnv<'_>,
 ) -> Option<String> {
-    source(image_context, words, process_env).map(|text| printed(&text))
+    source(image_context, words, process_env).map(|text| printed(&text, image_context))
 }
 
 /// Guesses the listening port from source code.
@@ -160,7 +184,7 @@ pub fn port(source: &str) -> Option<u16> {
 }
 
 /// Guesses the HTTP response body from source code: the first string literal that it sends.
-pub fn answer(source: &str) -> Option<String> {
+pub fn answer(source: &str, image_context: &ImageContext) -> Option<String> {
     const WORDS: &[&str] = &[
         ".end(",
         ".send(",
@@ -170,5 +194,5 @@ pub fn answer(source: &str) -> Option<String> {
         "Fprintln(w, ",
         "return ",
     ];
-    quoted_after(source, WORDS).map(|text| text.replace("\\n", "\n"))
+    quoted_after(source, WORDS, image_context.guesses_code).map(|text| text.replace("\\n", "\n"))
 }

@@ -19,6 +19,7 @@ mod loopback;
 pub mod memo;
 mod mongod;
 pub(crate) mod nginx;
+mod nodejs;
 mod own_programs;
 mod ports;
 mod repackaged;

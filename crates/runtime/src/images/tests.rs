@@ -255,15 +255,18 @@ fn arguments_of_an_unknown_image_are_its_own_or_a_command() {
 
 #[test]
 fn interpreted_programs_are_inferred_from_source() {
-    let spec = r#"{"containers":[{"name":"c","image":"node:22","workingDir":"/app","command":["npm","start"]}]}"#;
-    let package = r#"{"scripts": {"start": "node server.js"}}"#;
-    let source = r#"require("http").createServer((q, a) => a.end("hi")).listen(4000)"#;
-    let web = server(start(spec, &[("/app/package.json", package), ("/app/server.js", source)]));
+    let spec = r#"{"containers":[{"name":"c","image":"python:3.13","workingDir":"/app","command":["python","app.py"]}]}"#;
+    let source = "def home():\n    return 'hi'\napp.run(host='0.0.0.0', port=4000)";
+    let web = server(start(spec, &[("/app/app.py", source)]));
     assert_eq!(ask(&web, 4000, "/"), "200 hi");
     let job = r#"{"restartPolicy":"Never","containers":[{"name":"c","image":"python:3.13","command":["python","/s/job.py"]}]}"#;
-    let Ok(Program::Task { prints, code: 0, .. }) =
-        start(job, &[("/s/job.py", "print(\"worked\")")])
-    else {
+    let Ok(Program::Task { prints, code: 0, .. }) = start(
+        job,
+        &[(
+            "/s/job.py",
+            "print('worked')\nprint(f'{1}')\nprint('sum', 2)\nprint('a' * 2)\nif 0:\n  print('no')",
+        )],
+    ) else {
         panic!("no task")
     };
     assert_eq!(prints, "orrery: the program of python isn't run.\nworked\n");

@@ -147,7 +147,7 @@ pub fn server(
     let is_described = image_context.description.is_some();
     server.any_port = server.ports.is_empty() && (image_context.alone || !is_described);
     server.sibling_ports.clone_from(&image_context.sibling_ports);
-    if let Some(text) = source.as_ref().and_then(|source| language::answer(source)) {
+    if let Some(text) = source.as_ref().and_then(|source| language::answer(source, image_context)) {
         let answer = Answer::Text(200, text.into());
         server.rows = Arc::new([Row::new(base::lit!("*"), answer)]);
     }

@@ -76,6 +76,9 @@ impl Machine {
         self.unmounted |= sandbox.disks.iter().any(|disk| !disk.is_empty());
         for (index, slot) in sandbox.slots.iter().enumerate() {
             self.reset_sockets(uid, index);
+            if let Some(container) = &slot.current {
+                self.quota.release(container.code_usage());
+            }
             if let Some(at) = slot.current.as_ref().and_then(|c| c.wake) {
                 self.timers.remove(&(at, uid.into(), index));
             }

@@ -107,7 +107,7 @@ impl Tool {
 }
 
 /// Returns the address that the client connected to, before any Service DNAT.
-pub(super) fn called(trace: &Trace) -> Option<SocketAddr> {
+pub(crate) fn called(trace: &Trace) -> Option<SocketAddr> {
     // Skip the hops of the DNS lookup.
     let names = trace.hops.iter().position(|hop| matches!(hop.what, HopKind::Resolve { .. }));
     let first = trace.hops.iter().skip(names.unwrap_or(0)).find_map(|hop| match &hop.what {

@@ -70,13 +70,16 @@ impl Processes {
     }
 
     /// Sends a signal to a process, or to a command that a shell is waiting for.
-    pub(super) fn deliver(&mut self, pid: u32, signal: &str, world: &mut World<'_>) -> bool {
+    pub fn deliver(&mut self, pid: u32, signal: &str, world: &mut World<'_>) -> bool {
         let runs = |running: &Running| running.pid == pid;
         let place =
             self.list.iter().position(|p| p.lives() && p.running.as_deref().is_some_and(runs));
         let Some(at) = place.filter(|at| !self.list[*at].is_alone()) else {
             return self.signal(pid, signal, false, world);
         };
+        if signal != "KILL" && self.signal_program(at, signal, false) {
+            return true;
+        }
         if signal != "0" {
             match self.list[at].wait {
                 Wait::Host(id) => world.host.end(id),

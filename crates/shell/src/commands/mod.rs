@@ -515,7 +515,8 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
             cx.running.later = Some((out, err, status));
             Step::Again(after)
         }
-        ProgramAction::Waits => {
+        action @ (ProgramAction::Waits | ProgramAction::Spawns) => {
+            cx.running.is_program = matches!(action, ProgramAction::Spawns);
             cx.process.wait = Wait::Host(*asked);
             Step::RunsForever
         }
@@ -638,7 +639,7 @@ impl Process {
     }
 
     /// Returns whether the current command is the script's last.
-    fn is_last(&self) -> bool {
+    pub(crate) fn is_last(&self) -> bool {
         use crate::parse::Code;
         let rest = self.script.code.get(self.pc..).unwrap_or_default();
         self.frames.is_empty()

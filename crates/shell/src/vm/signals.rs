@@ -9,6 +9,13 @@ impl Processes {
         let Some(at) = self.list.iter().position(|p| p.pid == pid && p.lives()) else {
             return false;
         };
+        if signal != "KILL"
+            && self.list[at].is_replaced()
+            && self.signal_program(at, signal, pid == 1)
+        {
+            return true;
+        }
+
         let process = &mut self.list[at];
         if matches!(signal, "TERM" | "INT" | "QUIT" | "KILL") {
             // However the process exits now, it was asked to.
@@ -34,6 +41,10 @@ impl Processes {
 
     /// Handles Ctrl-C: ends the foreground command, and makes an interactive shell prompt again.
     pub(super) fn interrupt(&mut self, id: u32, world: &mut World<'_>) {
+        if self.interrupt_program(id) {
+            return;
+        }
+
         let reader = self.reader(id).map(|at| self.list[at].pid);
         for at in (0..self.list.len()).rev() {
             let process = &self.list[at];
@@ -90,7 +101,7 @@ pub fn number(signal: &str) -> i32 {
 }
 
 /// Normalizes a signal given as `TERM`, `SIGTERM` or `15` to its short name.
-pub(crate) fn signal_name(text: &str) -> Option<Str> {
+pub fn signal_name(text: &str) -> Option<Str> {
     let text = text.to_uppercase();
     let name = text.strip_prefix("SIG").unwrap_or(&text);
     if matches!(name, "0" | "EXIT" | "ERR") {

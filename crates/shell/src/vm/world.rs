@@ -107,6 +107,8 @@ pub enum ProgramAction {
     Ends(Duration, String, String, i32),
     /// Runs until the host reports its exit through [`Processes::answer`].
     Waits,
+    /// Like [`ProgramAction::Waits`], for a program that reads stdin as it arrives and handles signals.
+    Spawns,
     /// Needs the whole of stdin first.
     Reads,
     /// Runs this script with these arguments.

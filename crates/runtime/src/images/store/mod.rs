@@ -11,6 +11,7 @@ mod guestbook;
 mod mongodb;
 mod redis;
 mod replica;
+pub(crate) mod resp;
 mod sql;
 mod tables;
 #[cfg(test)]

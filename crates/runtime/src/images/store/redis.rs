@@ -1,12 +1,12 @@
 //! Simulates Redis: strings, lists, sets and hashes, with expiration.
 //!
 //! Known deviations:
-//! - There are no scripts, streams, transactions or subscriptions. Blocking commands return
-//!   immediately.
+//! - There are no scripts, streams or subscriptions. Blocking commands return immediately.
+//! - A transaction must arrive in one message, and keys expire at whole seconds.
 
 use base::{BTreeMap, Str};
 
-use super::{BYTES_MAX, Question, Store, WORD, escape, unescape};
+use super::{BYTES_MAX, Question, Store, WORD, escape, resp, unescape};
 use crate::server::RequestContext;
 use crate::shell::text::fits;
 
@@ -27,8 +27,13 @@ enum Reply {
     Text(Option<String>),
     Number(i64),
     List(Vec<String>),
+    /// A list in which missing values are null.
+    Values(Vec<Option<String>>),
     Error(String),
 }
+
+/// The size of the replies to one message above which its other commands fail.
+const REPLY_BYTES_MAX: usize = 1 << 20;
 
 const WRONG: &str = "WRONGTYPE Operation against a key holding the wrong kind of value";
 
@@ -38,10 +43,7 @@ pub fn answer(
     text: &str,
     at: &mut RequestContext<'_>,
 ) -> Result<String, (Str, u16)> {
-    let wire = question.is_none();
-    let question = question.unwrap_or(Question { text: text.into(), ..Question::default() });
-    let path = format!("{}/dump.rdb", store.folder);
-    let now = at.now.unix_seconds();
+    let Some(question) = question else { return answer_wire(store, text, at) };
     let mut out = String::new();
     for line in question.text.lines().filter(|line| !line.trim().is_empty()) {
         let words = if question.apart {
@@ -49,45 +51,109 @@ pub fn answer(
         } else {
             split(line)
         };
-        let Some(name) = words.first().map(|word| word.to_lowercase()) else { continue };
-        let is_local =
-            matches!(name.as_str(), "ping" | "config" | "info" | "role" | "auth" | "echo");
-        let leader = store.setting("replicaof").chain(store.setting("slaveof")).next();
-        if let Some((host, port)) = leader.and_then(|leader| leader.split_once(' '))
-            && !is_local
-        {
-            return Err((host.into(), port.trim().parse().unwrap_or(6379)));
-        }
-        let locked =
-            store.setting("requirepass").any(|word| !word.is_empty() && word != question.password);
-        let reply = if locked && name != "auth" {
-            Reply::Error("NOAUTH Authentication required.".into())
-        } else {
-            let mut keys = read(&at.files.read(&path).unwrap_or_default(), now);
-            let before = keys.len();
-            let mut changed = false;
-            let reply =
-                run(store, &name, &words[1..], &mut keys, &mut changed, at, leader.is_some());
-            if changed || keys.len() != before {
-                let text = write(&keys);
-                if text.len() > BYTES_MAX {
-                    let why = "OOM command not allowed when used memory > 'maxmemory'.";
-                    Reply::Error(why.into())
-                } else {
-                    match at.files.write(&path, &text, false) {
-                        Ok(()) => reply,
-                        Err(why) => {
-                            Reply::Error(format!("MISCONF Errors writing to the disk: {why}"))
-                        }
-                    }
-                }
-            } else {
-                reply
-            }
-        };
-        out += &if wire { reply.wire() } else { reply.show(question.pretty) };
+        out += &execute(store, &words, &question.password, at)?.show(question.pretty);
     }
     Ok(out)
+}
+
+/// Answers commands in RESP, or inline ones as they are typed into `nc`.
+fn answer_wire(
+    store: &Store,
+    text: &str,
+    at: &mut RequestContext<'_>,
+) -> Result<String, (Str, u16)> {
+    let bytes = base::bytes::bytes(text);
+    let mut rest = &bytes[..];
+    let mut commands: Vec<_> = std::iter::from_fn(|| resp::take_command(&mut rest)).collect();
+    commands.extend(base::bytes::text(rest).lines().map(split));
+
+    let mut out = String::new();
+    let mut password = "";
+    let mut transaction: Option<Vec<String>> = None;
+    let mut reply_bytes = 0;
+    for words in commands.iter().filter(|words| !words.is_empty()) {
+        let name = words[0].to_lowercase();
+        if name == "auth" {
+            password = words.last().map_or("", String::as_str);
+        }
+        if let Some(replies) = transaction.take_if(|_| name == "exec") {
+            out += &format!("*{}\r\n{}", replies.len(), replies.concat());
+            continue;
+        }
+
+        let reply = match name.as_str() {
+            _ if reply_bytes > REPLY_BYTES_MAX => {
+                Reply::Error("ERR the simulator answers at most 1 MiB at once".into())
+            }
+            "auth" if is_locked(store, password) => {
+                Reply::Error("WRONGPASS invalid username-password pair or user is disabled.".into())
+            }
+            _ => execute(store, words, password, at)?,
+        };
+        let reply = match (name.as_str(), &reply) {
+            ("scan", Reply::List(_)) => format!("*2\r\n$1\r\n0\r\n{}", reply.wire()),
+            ("blpop" | "brpop", Reply::Text(Some(item))) => {
+                Reply::List(vec![words[1].clone(), item.clone()]).wire()
+            }
+            _ => reply.wire(),
+        };
+        reply_bytes += reply.len();
+
+        match &mut transaction {
+            Some(replies) => {
+                replies.push(reply);
+                out += "+QUEUED\r\n";
+            }
+            None => {
+                out += &reply;
+                transaction = (name == "multi").then(Vec::new);
+            }
+        }
+    }
+    Ok(out)
+}
+
+fn is_locked(store: &Store, password: &str) -> bool {
+    store.setting("requirepass").any(|word| !word.is_empty() && word != password)
+}
+
+/// Runs one command on the stored keys. A replica fails with the address of its primary.
+fn execute(
+    store: &Store,
+    words: &[String],
+    password: &str,
+    at: &mut RequestContext<'_>,
+) -> Result<Reply, (Str, u16)> {
+    let name = words.first().map(|word| word.to_lowercase()).unwrap_or_default();
+    let is_local = matches!(name.as_str(), "ping" | "config" | "info" | "role" | "auth" | "echo");
+    let leader = store.setting("replicaof").chain(store.setting("slaveof")).next();
+    if let Some((host, port)) = leader.and_then(|leader| leader.split_once(' '))
+        && !is_local
+    {
+        return Err((host.into(), port.trim().parse().unwrap_or(6379)));
+    }
+    if is_locked(store, password) && name != "auth" {
+        return Ok(Reply::Error("NOAUTH Authentication required.".into()));
+    }
+
+    let path = format!("{}/dump.rdb", store.folder);
+    let mut keys = read(&at.files.read(&path).unwrap_or_default(), at.now.unix_seconds());
+    let before = keys.len();
+    let mut changed = false;
+    let args = words.get(1..).unwrap_or_default();
+    let reply = run(store, &name, args, &mut keys, &mut changed, at, leader.is_some());
+    if !changed && keys.len() == before {
+        return Ok(reply);
+    }
+
+    let text = write(&keys);
+    if text.len() > BYTES_MAX {
+        return Ok(Reply::Error("OOM command not allowed when used memory > 'maxmemory'.".into()));
+    }
+    Ok(match at.files.write(&path, &text, false) {
+        Ok(()) => reply,
+        Err(why) => Reply::Error(format!("MISCONF Errors writing to the disk: {why}")),
+    })
 }
 
 fn read(text: &str, now: i64) -> Keys {
@@ -152,9 +218,17 @@ fn run(
     let number = |n: usize| arg(n).parse::<i64>().ok();
     let few = || Reply::Error(format!("ERR wrong number of arguments for '{name}' command"));
     match name {
+        "mget" | "hmget" if args.len() > 1_000 => {
+            return Reply::Error("ERR the simulator reads at most 1,000 keys at once".into());
+        }
         "ping" => return arg_or(args, "PONG"),
         "echo" => return Reply::Text(Some(arg(0).into())),
-        "auth" | "select" | "save" | "client" | "multi" | "wait" | "replicaof" | "slaveof" => {
+        "setex" if let [key, seconds, value] = args => {
+            let args = [key.clone(), value.clone(), "ex".into(), seconds.clone()];
+            return run(store, "set", &args, keys, changed, at, follows);
+        }
+        "quit" | "auth" | "select" | "save" | "client" | "multi" | "wait" | "replicaof"
+        | "slaveof" => {
             return Reply::Status("OK");
         }
         "bgsave" => return Reply::Status("Background saving started"),
@@ -178,7 +252,11 @@ fn run(
         "config" if arg(0).eq_ignore_ascii_case("get") => return config(store, arg(1)),
         "config" => return Reply::Status("OK"),
         "keys" | "scan" => {
-            let pattern = if name == "keys" { arg(0) } else { "*" };
+            let pattern = match args.iter().position(|arg| arg.eq_ignore_ascii_case("match")) {
+                _ if name == "keys" => arg(0),
+                Some(index) => arg(index + 1),
+                None => "*",
+            };
             return Reply::List(keys.keys().filter(|key| fits(pattern, key)).cloned().collect());
         }
         "exists" | "del" | "unlink" => {
@@ -190,7 +268,7 @@ fn run(
         }
         "mget" => {
             let value = |key| keys.get(key).and_then(|v: &Value| v.items.first()).cloned();
-            return Reply::List(args.iter().map(|key| value(key).unwrap_or_default()).collect());
+            return Reply::Values(args.iter().map(value).collect());
         }
         "mset" => {
             for pair in args.chunks_exact(2) {
@@ -230,7 +308,7 @@ fn run(
             let (Some(value), Some(time)) = (keys.get_mut(&key), number(1)) else {
                 return Reply::Number(0);
             };
-            value.until = now + time;
+            value.until = now.saturating_add(time);
             *changed = true;
             return Reply::Number(1);
         }
@@ -281,7 +359,7 @@ fn shape(name: &str) -> Option<(char, usize)> {
         "set" | "setnx" | "getset" | "append" | "incrby" | "decrby" => ('s', 2),
         "lpop" | "rpop" | "blpop" | "brpop" | "llen" => ('l', 1),
         "lpush" | "rpush" | "lindex" | "rpoplpush" => ('l', 2),
-        "lrange" | "lrem" => ('l', 3),
+        "lrange" | "lrem" | "ltrim" => ('l', 3),
         "smembers" | "scard" | "spop" => ('t', 1),
         "sadd" | "srem" | "sismember" => ('t', 2),
         "hgetall" | "hkeys" | "hvals" | "hlen" => ('h', 1),
@@ -329,9 +407,13 @@ fn text(name: &str, args: &[String], value: &mut Value, now: i64) -> Done {
             if option("nx").is_some() && old.is_some() || option("xx").is_some() && old.is_none() {
                 return Ok(Reply::Text(None));
             }
-            let time = option("ex").and_then(|at| args.get(at + 1)?.parse::<i64>().ok());
-            *value =
-                Value { kind: 's', until: time.map_or(0, |time| now + time), items: vec![new] };
+            let number = |name| args.get(option(name)? + 1)?.parse::<i64>().ok();
+            let time = number("ex").or_else(|| Some(number("px")?.saturating_add(999) / 1_000));
+            *value = Value {
+                kind: 's',
+                until: time.map_or(0, |time| now.saturating_add(time)),
+                items: vec![new],
+            };
             Reply::Status("OK")
         }
         _ => {
@@ -373,6 +455,10 @@ fn list(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
         "lindex" => {
             let at = place(&args[0], items.len());
             Reply::Text(usize::try_from(at).ok().and_then(|at| items.get(at)).cloned())
+        }
+        "ltrim" => {
+            *items = part(items, &args[0], &args[1]);
+            Reply::Status("OK")
         }
         "lrem" => {
             let before = items.len();
@@ -435,7 +521,7 @@ fn pairs(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
             Reply::Number(sum)
         }
         "hget" | "zscore" => Reply::Text(value(items, &args[0])),
-        "hmget" => Reply::List(args.iter().map(|k| value(items, k).unwrap_or_default()).collect()),
+        "hmget" => Reply::Values(args.iter().map(|key| value(items, key)).collect()),
         "hexists" => Reply::Number(i64::from(find(items, &args[0]).is_some())),
         "hdel" | "zrem" => {
             for key in args {
@@ -520,6 +606,10 @@ impl Reply {
             }
             Reply::List(items) if items.is_empty() => "\n".into(),
             Reply::List(items) => items.iter().map(|item| format!("{item}\n")).collect(),
+            Reply::Values(items) => {
+                Reply::List(items.iter().cloned().map(Option::unwrap_or_default).collect())
+                    .show(pretty)
+            }
             Reply::Error(why) if pretty => format!("(error) {why}\n"),
             Reply::Error(why) => format!("{why}\n\n"),
         }
@@ -527,7 +617,7 @@ impl Reply {
 
     /// Encodes the reply in the RESP wire format.
     fn wire(&self) -> String {
-        let bulk = |text: &str| format!("${}\r\n{text}\r\n", text.len());
+        let bulk = |text: &str| format!("${}\r\n{text}\r\n", base::bytes::len(text));
         match self {
             Reply::Status(text) => format!("+{text}\r\n"),
             Reply::Text(None) => "$-1\r\n".into(),
@@ -536,7 +626,11 @@ impl Reply {
             Reply::List(items) => {
                 format!("*{}\r\n", items.len()) + &items.iter().map(|i| bulk(i)).collect::<String>()
             }
-            Reply::Error(why) => format!("-{why}\r\n"),
+            Reply::Values(items) => {
+                let values = items.iter().map(|item| Reply::Text(item.clone()).wire());
+                format!("*{}\r\n", items.len()) + &values.collect::<String>()
+            }
+            Reply::Error(why) => format!("-{}\r\n", why.replace(['\r', '\n'], " ")),
         }
     }
 }

@@ -1,0 +1,58 @@
+//! Starts `node`, `npm` and `yarn` for a container's shell.
+
+use api::evidence::{Detail, FileError};
+use base::Duration;
+use shell::{Ask, Basis, Files, ProgramAction};
+
+use super::{ContainerHost, FileTree};
+use crate::images::{ImageContext, ProcessEnv, wrappers};
+use crate::{guesses, nodejs};
+
+impl ContainerHost<'_> {
+    /// Starts a command if it runs on the simulator's Node.js. `context` has the command's working directory.
+    pub(super) fn start_nodejs(
+        &mut self,
+        ask: &Ask<'_>,
+        context: &ImageContext,
+        is_main: bool,
+        files: &mut Files<'_>,
+    ) -> Option<ProgramAction> {
+        let (prefix, words) = ask.words.split_at(wrappers(ask.words));
+        let tree = FileTree(files);
+        if files.root.is_some() || !context.runs_nodejs(words, is_main, &tree) {
+            return None;
+        }
+
+        // A program that the simulator didn't run may have written the script, or installed packages.
+        let may_exist = |path: String| {
+            let failure = Detail::File { path: path.into(), error: FileError::NotFound };
+            matches!(
+                guesses::judge(&failure, self.set, *self.has_skipped_program, files),
+                Some(Basis::Guess(_))
+            )
+        };
+        if context.missing_script(words, &tree).is_some_and(may_exist) {
+            return None;
+        }
+
+        let mut installation = context
+            .nodejs_installation(prefix, &ProcessEnv::new(&self.set.env, self.hostname, &tree));
+        installation.has_unknown_files |= may_exist(format!("{}/node_modules", context.folder));
+        installation.is_exec = ask.process.terminal != Some(0);
+
+        let is_watched = installation.is_exec || ask.open;
+        match nodejs::begin(&Ask { words, ..*ask }, installation, files, self.launches) {
+            Ok(action) => Some(action),
+            Err(feature) if is_watched => Some(ProgramAction::Ends(
+                Duration::ZERO,
+                String::new(),
+                nodejs::unsupported(&feature),
+                1,
+            )),
+            Err(feature) => {
+                self.log.print(self.now, &nodejs::unsupported(&feature));
+                None
+            }
+        }
+    }
+}
