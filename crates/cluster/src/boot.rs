@@ -64,6 +64,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         pod_watches: Default::default(),
         disks: BTreeMap::new(),
         quota: Default::default(),
+        local_programs: None,
         fabric: Fabric::default(),
         memories: Default::default(),
         rng: Rng::stream(seed, "network"),

@@ -11,6 +11,10 @@ use crate::traffic::Socket;
 impl Cluster {
     /// Delivers a segment to the container that owns a socket.
     pub(crate) fn deliver_segment(&mut self, socket: Socket, segment: &Segment) {
+        if socket.pid == crate::terminal::TERMINAL_PID {
+            return self.deliver_to_terminal(&|programs| programs.received(socket.id, segment));
+        }
+
         let now = self.now;
         self.run_containers(socket.pid, &|machine| machine.received(socket.id, segment, now));
     }

@@ -116,6 +116,8 @@ pub struct Cluster {
     disks: runtime::Disks,
     /// What the containers' guest code has used of its limits.
     quota: runtime::nodejs::Quota,
+    /// The terminal's Node.js processes, once it has had any.
+    local_programs: Option<Box<terminal::LocalPrograms>>,
     fabric: Fabric,
     memories: ConntrackState,
     rng: Rng,

@@ -29,6 +29,7 @@ mod downloads;
 mod editor;
 mod host;
 mod kubeconfig;
+mod nodejs;
 mod ssh;
 mod tools;
 mod trial;
@@ -41,6 +42,7 @@ use downloads::{Downloads, ResourceRecorder};
 pub(crate) use editor::Pagers;
 pub use editor::{EDITOR_CLOSED, EDITOR_OPENED, EditRequest};
 use host::Shells;
+pub(crate) use nodejs::{LocalPrograms, TERMINAL_PID};
 pub(crate) use ssh::NodeMounts;
 pub use trial::FileUse;
 use trial::WatchedFile;
@@ -228,6 +230,11 @@ impl Cluster {
             return self.advance_session(number);
         }
 
+        if self.interrupt_nodejs(number) {
+            self.print(number, "^C\n", None);
+            return self.advance_session(number);
+        }
+
         // An interactive shell, such as that of `ssh`, ends only if it is at its prompt.
         if self.terminals.processes.is_at_prompt(number as u32) == Some(false) {
             return self.type_into(number, "\x03");
@@ -374,6 +381,7 @@ impl Cluster {
             self.queue.cancel(ticket);
         }
         let (now, mut begun) = (self.now, 0);
+        all.run_programs(self);
         let shells = loop {
             let mut host = Shells::new(self);
             let next = all.with(&mut host, |processes, world| processes.run(world));
@@ -418,10 +426,12 @@ impl Cluster {
         self.node_mounts.release(&all.processes);
         let commands = all.running.values().filter_map(Running::due).min();
         let editors = all.editors.iter().filter_map(|editor| editor.expires);
-        if let Some(next) = editors.chain(shells).chain(commands).min() {
-            all.wake = Some(self.queue.schedule(next.max(now + SOON), Event::Session(0)));
+        let next = editors.chain(shells).chain(commands).min().map(|next| next.max(now + SOON));
+        if let Some(next) = next.into_iter().chain(all.settle_programs(self)).min() {
+            all.wake = Some(self.queue.schedule(next, Event::Session(0)));
         }
         self.terminals = all;
+        self.send_local_traffic();
     }
 }
 

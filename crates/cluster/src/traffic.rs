@@ -69,6 +69,7 @@ impl Cluster {
         let mut rng = std::mem::replace(&mut self.rng, Rng::new(0));
         let disks = std::mem::take(&mut self.disks);
         let quota = std::mem::take(&mut self.quota);
+        let local_programs = self.local_programs.take();
 
         let first = first_kubelet(&processes);
         let (control, kubelets) = processes.split_at_mut(first);
@@ -100,6 +101,7 @@ impl Cluster {
             policies,
             ingress,
             quota,
+            local_programs,
             disks,
             rescheduled: Vec::new(),
         };
@@ -107,9 +109,10 @@ impl Cluster {
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
-        let hosts::Hosts { disks, quota, rescheduled, .. } = all_hosts;
+        let hosts::Hosts { disks, quota, local_programs, rescheduled, .. } = all_hosts;
         self.disks = disks;
         self.quota = quota;
+        self.local_programs = local_programs;
         self.processes = processes;
         self.memories = memories;
         self.rng = rng;

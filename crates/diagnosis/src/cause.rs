@@ -47,6 +47,8 @@ pub enum Cause {
     OomKilled { limit: Option<Quantity> },
     /// The container exited, and is restarted if `restarts`.
     Exited { code: i32, restarts: bool },
+    /// The container's Node.js program ended with an error that it didn't catch.
+    UncaughtError(runtime::nodejs::UncaughtError),
     /// The container exited, and this other container of the Pod has the port that it needs.
     PortInUse { port: u16, container: Str },
     /// The container runs kubectl and exited, and its Pod has no ServiceAccount token.

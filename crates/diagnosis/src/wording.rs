@@ -132,6 +132,10 @@ pub(crate) fn headline(cause: &Cause, place: &FieldRef, name: &str) -> String {
         Cause::Probe { kind: ProbeKind::Liveness, .. } => t!("why-pod-liveness", name),
         Cause::Probe { kind: ProbeKind::Startup, .. } => t!("why-pod-startup", name),
         Cause::PortInUse { port, container } => t!("why-pod-port-in-use", name, port, container),
+        Cause::UncaughtError(error) => match &error.location {
+            Some(location) => t!("why-pod-uncaught-at", name, location, error = error.summary),
+            None => t!("why-pod-uncaught", name, error = error.summary),
+        },
         Cause::NoToken => t!("why-pod-no-token", name),
         Cause::ReadinessGate(condition) => t!("finding-readiness-gate", condition),
 

@@ -263,7 +263,9 @@ impl Kubelet {
             let log = self.logs(&pod.metadata.namespace, &pod.metadata.name, &spec.name, &options);
             let line: String = log.unwrap_or_default().trim().chars().take(LINE_MAX).collect();
             let mut message = format!("Container {} exited with code {}", spec.name, exit.code);
-            if !line.is_empty() {
+            if let Some(error) = &exit.error {
+                message = format!("{message} after an uncaught {}", error.summary);
+            } else if !line.is_empty() {
                 message = format!("{message} after logging: {line}");
             }
 
@@ -275,6 +277,12 @@ impl Kubelet {
             };
             let field = match detail {
                 _ if is_oom => Some("resources.limits.memory"),
+                // The command line has started the program, so it isn't what is wrong.
+                Detail::Exit(_)
+                    if exit.error.as_ref().is_some_and(|error| error.location.is_some()) =>
+                {
+                    None
+                }
                 _ if !spec.args.is_empty() => Some("args"),
                 _ if !spec.command.is_empty() => Some("command"),
                 // The image's own program failed, and nothing says why.

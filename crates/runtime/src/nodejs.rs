@@ -162,6 +162,14 @@ impl Programs {
         self.processes.iter_mut().any(|process| process.sockets.received(socket, segment))
     }
 
+    /// Returns whether any process has a handler for a signal, such as `INT`.
+    pub fn handles(&self, signal: &str) -> bool {
+        self.processes
+            .iter()
+            .flat_map(|process| &process.handled_signals)
+            .any(|name| name == signal)
+    }
+
     /// Describes the server on a TCP port.
     pub fn handler(&self, port: u16) -> Option<Handler> {
         let listener = self.listeners().find(|listener| listener.port == port)?;

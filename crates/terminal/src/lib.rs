@@ -87,6 +87,7 @@ fn help(cx: &mut Cx<'_>) -> Result<Outcome> {
          \x20 helm COMMAND      install and manage Helm charts\n\
          \x20 curl URL          send an HTTP request from outside the cluster, or from a Pod for cluster-internal hosts\n\
          \x20 git clone URL     get the files of a GitHub repository or an archive\n\
+         \x20 node FILE         run a Node.js program (also `npm` and `yarn`)\n\
          \x20 minikube COMMAND  create and use a local cluster (also `kind` and `k3d`)\n\
          \x20 clear             clear the screen\n\
          \x20 cat, ls, grep, awk, sed, sort, jq, yq, openssl, watch, for, while, $( ), | and > as in any shell\n\n",

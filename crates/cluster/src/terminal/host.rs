@@ -37,6 +37,7 @@ impl Host for Shells<'_> {
             || node_tools::NAMES.contains(&name)
             || self.cluster.has_cluster_tool(name)
             || editor::knows(name)
+            || runtime::nodejs::knows(name)
             || terminal::knows(name)
     }
 
@@ -67,6 +68,9 @@ impl Host for Shells<'_> {
                 return Some(self.cluster.run_node_tool_in_shell(ask, files));
             }
             _ => {}
+        }
+        if let Some(action) = self.cluster.start_nodejs(program, ask, files) {
+            return Some(action);
         }
         if !terminal::answers(name) {
             return None;

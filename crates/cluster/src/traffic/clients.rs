@@ -8,6 +8,7 @@ use super::exchanges::{Server, Side, Socket};
 use crate::Cluster;
 use crate::engine::Event;
 use crate::process::Pid;
+use crate::terminal::TERMINAL_PID;
 
 /// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
 /// script that retries in a loop would stop the clock.
@@ -133,7 +134,14 @@ impl Cluster {
                     }
                 }
                 Step::Waits { node, socket, wait } => {
-                    let server = Server::Handler(Socket { pid: self.nodes[&node], id: socket });
+                    let pid = if node.is_empty() {
+                        // The terminal's process has only queued the request.
+                        self.queue.schedule(self.now, Event::Session(0));
+                        TERMINAL_PID
+                    } else {
+                        self.nodes[&node]
+                    };
+                    let server = Server::Handler(Socket { pid, id: socket });
                     if client != Client::Immediate {
                         self.open_exchange(client, server, journey.clone(), wait);
                         return Progress::Waiting;
@@ -170,6 +178,9 @@ impl Cluster {
     /// Hands a request's result to its client.
     pub(crate) fn called(&mut self, client: Client, trace: Box<Trace>) {
         match client {
+            Client::Process { pid: TERMINAL_PID, id, .. } => {
+                self.deliver_to_terminal(&|programs| programs.called(id, &trace))
+            }
             Client::Process { pid, epoch, id } => {
                 self.input(pid, epoch, client::Input::Called(id, trace));
             }

@@ -76,6 +76,7 @@ impl Cluster {
             ingress: ingress.as_deref_mut(),
             disks: self.disks.clone(),
             quota: self.quota.clone(),
+            local_programs: self.local_programs.clone(),
             rescheduled: Vec::new(),
         };
         let mut memories = ConntrackState::default();

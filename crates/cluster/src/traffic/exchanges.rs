@@ -133,7 +133,13 @@ impl Cluster {
     /// Sends the segments that a node's containers have written.
     pub(crate) fn collect_segments(&mut self, pid: Pid) {
         let Body::Kubelet(kubelet) = &mut self.processes[pid].body else { return };
-        for (id, segment) in kubelet.take_segments() {
+        let segments = kubelet.take_segments();
+        self.send_segments(pid, segments);
+    }
+
+    /// Sends segments, each from the socket with its ID.
+    pub(crate) fn send_segments(&mut self, pid: Pid, segments: Vec<(u64, Segment)>) {
+        for (id, segment) in segments {
             if let Some(&(exchange, side)) = self.exchanges.sockets.get(&Socket { pid, id }) {
                 self.send_segment(exchange, side, segment);
             }

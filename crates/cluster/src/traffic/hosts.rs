@@ -75,6 +75,7 @@ pub(super) struct Hosts<'a> {
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
     pub quota: runtime::nodejs::Quota,
+    pub local_programs: Option<Box<crate::terminal::LocalPrograms>>,
     /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,
 }
@@ -140,6 +141,9 @@ impl Hosts<'_> {
     }
 
     fn handler_at(&self, place: &Place) -> Option<Handler> {
+        if is_terminal(place) {
+            return self.local_programs.as_ref()?.programs.handler(place.at.port());
+        }
         self.handler(&place.node, place.at, place.protocol)
     }
 
@@ -262,6 +266,9 @@ impl Environment for Hosts<'_> {
         if self.is_api_server(place) {
             return Reply::Respond { after: Duration::ZERO, response: Response::Connected };
         }
+        if let Some(local) = self.local_programs.as_mut().filter(|_| is_terminal(place)) {
+            return local.answer(place, client, payload);
+        }
         if place.node.is_empty() {
             return self.outside.serve(place.at, place.protocol, payload);
         }
@@ -346,6 +353,10 @@ impl Environment for Hosts<'_> {
         self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))?.read_timeout(request)
     }
 
+    fn listens_locally(&self, port: u16) -> bool {
+        self.local_programs.as_ref().is_some_and(|local| local.programs.handler(port).is_some())
+    }
+
     fn is_api_server(&self, place: &Place) -> bool {
         place.at.port() == API_PORT && ADDRESS.parse() == Ok(place.at.ip())
     }
@@ -423,6 +434,11 @@ impl Environment for Hosts<'_> {
             if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
         speaks.then(|| Arc::new(self_signed_certificate(name.into(), self.now)))
     }
+}
+
+/// Returns whether a place is the `localhost` of the user's machine.
+fn is_terminal(place: &Place) -> bool {
+    place.node.is_empty() && place.at.ip().is_loopback()
 }
 
 /// Returns as much of a handler's reply as is known without running it.

@@ -108,6 +108,10 @@ impl Cluster {
     }
 
     fn call_to_localhost(&self, call: Call) -> Call {
+        if self.has_local_server(call.port) {
+            return redirect(call, LOOPBACK);
+        }
+
         let forwarded = self.forwarded_port(call.port).and_then(|(pod, port)| {
             let inside = Call { to: To::Name(lit!("localhost")), port, ..call.clone() };
             self.call_from(&pod.to_string(), inside)

@@ -158,9 +158,26 @@ impl<'a> ContainerRef<'a> {
 
     /// Returns the runtime's record of the container's latest run.
     pub fn process<'c>(&self, cluster: &'c Cluster) -> Option<&'c runtime::Container> {
+        self.slot(cluster)?.current.as_deref()
+    }
+
+    fn slot<'c>(&self, cluster: &'c Cluster) -> Option<&'c runtime::Slot> {
         // The runtime counts the init containers first.
         let offset = if self.is_init { 0 } else { self.pod.spec.init_containers.len() };
-        kubelet_runtime(cluster, self.pod)?.container(&self.pod.metadata.uid, offset + self.index)
+        kubelet_runtime(cluster, self.pod)?
+            .pod(&self.pod.metadata.uid)?
+            .slots
+            .get(offset + self.index)
+    }
+
+    /// Returns the error that ended the container's latest finished run.
+    fn uncaught_error<'c>(
+        &self,
+        cluster: &'c Cluster,
+    ) -> Option<&'c runtime::nodejs::UncaughtError> {
+        let slot = self.slot(cluster)?;
+        let current = slot.current.as_ref().and_then(|container| container.exit.as_ref());
+        current.or(slot.previous.as_ref().map(|previous| &previous.exit))?.error.as_deref()
     }
 
     /// Returns the container's server, while it runs.
@@ -223,7 +240,7 @@ impl<'a> ContainerRef<'a> {
             Cause::Probe { failure: ProbeFailure::Refused(_), open_port, .. } => {
                 open_port.is_none()
             }
-            Cause::Probe { .. } | Cause::Exited { .. } => true,
+            Cause::Probe { .. } | Cause::Exited { .. } | Cause::UncaughtError(_) => true,
             _ => false,
         };
         match requests::last_failed(cluster, object, finding.at).filter(|_| may_depend) {
@@ -312,6 +329,9 @@ impl<'a> ContainerRef<'a> {
             }
             Detail::Exit(code) => match self.taken_port(cluster).filter(|_| code != 0) {
                 Some(cause) => finding.superseded().because(&self.field("")).caused_by(cause),
+                None if let Some(error) = self.uncaught_error(cluster) => {
+                    finding.caused_by(Cause::UncaughtError(error.clone()))
+                }
                 None => finding.caused_by(self.exited(code)),
             },
             Detail::Probe { kind, failure } => finding.caused_by(Cause::Probe {

@@ -223,8 +223,12 @@ impl Replay {
     }
 
     /// Accepts the commands that earlier releases accepted, although the real tools don't.
-    pub fn relax_tools(&mut self) {
+    /// With `guesses_code`, so are the programs that they didn't run.
+    pub fn relax_tools(&mut self, guesses_code: bool) {
         self.cluster.make_tools_lenient();
+        if guesses_code {
+            self.cluster.guess_code();
+        }
     }
 
     /// Adds a pause before each command, and lets the final step open as soon as the previous one

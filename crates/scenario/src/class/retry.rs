@@ -9,10 +9,11 @@ use base::Duration;
 use super::replay::Replay;
 
 /// The extra time of each retry. The smallest comes first, because some steps need quick action.
-pub const ALLOWANCES: [Allowance; 3] = [
-    Allowance { pause: Duration::ZERO, wait: Duration::secs(30) },
-    Allowance { pause: Duration::secs(5), wait: Duration::secs(30) },
-    Allowance { pause: Duration::secs(30), wait: WAIT_MAX },
+pub const ALLOWANCES: [Allowance; 4] = [
+    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), guesses_code: false },
+    Allowance { pause: Duration::secs(5), wait: Duration::secs(30), guesses_code: false },
+    Allowance { pause: Duration::secs(30), wait: WAIT_MAX, guesses_code: false },
+    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), guesses_code: true },
 ];
 
 /// The longest wait. A fix that now just misses a restart takes effect after the kubelet's backoff,
@@ -31,6 +32,8 @@ pub struct Allowance {
     pause: Duration,
     /// How long a command waits for the open step's checks to become true.
     wait: Duration,
+    /// Whether programs are guessed, as in the releases that couldn't run them.
+    guesses_code: bool,
 }
 
 /// A replay with extra time.
@@ -47,7 +50,7 @@ impl Retry {
     /// Takes a replay that hasn't run yet. Only the first `steps_claimed` steps are waited for.
     pub fn new(mut replay: Replay, allowance: Allowance, steps_claimed: usize) -> Retry {
         replay.relax_timing(allowance.pause);
-        replay.relax_tools();
+        replay.relax_tools(allowance.guesses_code);
         Retry { replay, fork: None, wait: allowance.wait, wait_events: 0, steps_claimed }
     }
 
