@@ -276,7 +276,11 @@ impl Cluster {
         for output in &mut printed {
             let Terminals { lines, processes, .. } = &self.terminals;
             output.reads = lines.get(output.session).is_some_and(|line| line.reads)
-                || processes.is_at_prompt(output.session as u32).is_some();
+                || processes.is_at_prompt(output.session as u32).is_some()
+                || self
+                    .docker
+                    .as_ref()
+                    .is_some_and(|engine| engine.containers.reads(output.session as u32));
         }
         printed
     }
@@ -317,6 +321,13 @@ impl Cluster {
     pub(crate) fn resume_sessions(&mut self) {
         self.terminals.wake = None;
         self.advance_session(0);
+    }
+
+    /// Resumes the commands that wait for guest code, now that a reply has arrived.
+    pub(crate) fn resume_waiting_commands(&mut self) {
+        if self.terminals.running.values().any(|running| running.journal.is_waiting()) {
+            self.advance_session(0);
+        }
     }
 
     /// Retries a command's current step now that etcd has a result for it.
@@ -380,6 +391,10 @@ impl Cluster {
         if let Some(ticket) = all.wake.take() {
             self.queue.cancel(ticket);
         }
+        for running in all.running.values_mut() {
+            running.journal.poll(self);
+        }
+
         let (now, mut begun) = (self.now, 0);
         all.run_programs(self);
         let shells = loop {

@@ -69,6 +69,7 @@ impl Cluster {
         let installation = Installation { has_init: true, ..Installation::default() };
         let action = nodejs::begin(ask, installation, files, &mut launches);
         for launch in launches {
+            self.has_run_code = true;
             self.local_programs.get_or_insert_default().programs.launch(launch, self.now);
         }
         Some(action.unwrap_or_else(|feature| failed(nodejs::unsupported(&feature), 1)))
