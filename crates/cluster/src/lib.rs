@@ -126,6 +126,10 @@ pub struct Cluster {
     has_run_code: bool,
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
+    /// What the containers' guest code has used of its limits.
+    quota: runtime::nodejs::Quota,
+    /// The terminal's Node.js processes, once it has had any.
+    local_programs: Option<Box<terminal::LocalPrograms>>,
     fabric: Fabric,
     memories: ConntrackState,
     rng: Rng,

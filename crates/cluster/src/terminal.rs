@@ -29,6 +29,7 @@ mod downloads;
 mod editor;
 mod host;
 mod kubeconfig;
+mod nodejs;
 mod ssh;
 mod tools;
 mod trial;
@@ -41,6 +42,7 @@ use downloads::{Downloads, ResourceRecorder};
 pub(crate) use editor::Pagers;
 pub use editor::{EDITOR_CLOSED, EDITOR_OPENED, EditRequest};
 use host::Shells;
+pub(crate) use nodejs::{LocalPrograms, TERMINAL_PID};
 pub(crate) use ssh::NodeMounts;
 pub use trial::FileUse;
 use trial::WatchedFile;
@@ -207,6 +209,16 @@ impl Cluster {
         self.has_lenient_tools = true;
     }
 
+    /// Makes containers guess what their JavaScript does, as earlier releases did, so that an old submission keeps its grade.
+    pub fn guess_code(&mut self) {
+        self.quota.guesses_code = true;
+    }
+
+    /// Returns the real resources that guest code holds in containers.
+    pub fn code_usage(&self) -> runtime::nodejs::Usage {
+        self.quota.usage()
+    }
+
     /// Returns the number of sessions opened so far, which is also the next session's number.
     pub fn sessions(&self) -> usize {
         self.terminals.lines.len()
@@ -215,6 +227,11 @@ impl Cluster {
     /// Interrupts a session, like Ctrl-C.
     pub(crate) fn interrupt(&mut self, number: usize) {
         if self.terminals.forward_interrupt(number, self.now) {
+            return self.advance_session(number);
+        }
+
+        if self.interrupt_nodejs(number) {
+            self.print(number, "^C\n", None);
             return self.advance_session(number);
         }
 
@@ -379,6 +396,7 @@ impl Cluster {
         }
 
         let (now, mut begun) = (self.now, 0);
+        all.run_programs(self);
         let shells = loop {
             let mut host = Shells::new(self);
             let next = all.with(&mut host, |processes, world| processes.run(world));
@@ -423,10 +441,12 @@ impl Cluster {
         self.node_mounts.release(&all.processes);
         let commands = all.running.values().filter_map(Running::due).min();
         let editors = all.editors.iter().filter_map(|editor| editor.expires);
-        if let Some(next) = editors.chain(shells).chain(commands).min() {
-            all.wake = Some(self.queue.schedule(next.max(now + SOON), Event::Session(0)));
+        let next = editors.chain(shells).chain(commands).min().map(|next| next.max(now + SOON));
+        if let Some(next) = next.into_iter().chain(all.settle_programs(self)).min() {
+            all.wake = Some(self.queue.schedule(next, Event::Session(0)));
         }
         self.terminals = all;
+        self.send_local_traffic();
     }
 }
 

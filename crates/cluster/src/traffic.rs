@@ -70,6 +70,8 @@ impl Cluster {
         let mut memories = std::mem::take(&mut self.memories);
         let mut rng = std::mem::replace(&mut self.rng, Rng::new(0));
         let disks = std::mem::take(&mut self.disks);
+        let quota = std::mem::take(&mut self.quota);
+        let local_programs = self.local_programs.take();
         let docker = self.docker.take();
 
         let first = first_kubelet(&processes);
@@ -101,6 +103,8 @@ impl Cluster {
             dns,
             policies,
             ingress,
+            quota,
+            local_programs,
             disks,
             docker,
             rescheduled: Vec::new(),
@@ -109,9 +113,11 @@ impl Cluster {
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
-        let hosts::Hosts { disks, docker, rescheduled, .. } = all_hosts;
+        let hosts::Hosts { disks, quota, local_programs, docker, rescheduled, .. } = all_hosts;
         self.docker = docker;
         self.disks = disks;
+        self.quota = quota;
+        self.local_programs = local_programs;
         self.processes = processes;
         self.memories = memories;
         self.rng = rng;

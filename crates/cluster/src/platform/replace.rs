@@ -96,6 +96,7 @@ impl Cluster {
         self.observed.clear();
 
         self.processes.clear();
+        self.quota.release(self.quota.usage());
         self.retired.clear();
         self.nodes.clear();
         self.off.clear();
