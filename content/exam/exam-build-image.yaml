@@ -30,13 +30,16 @@ steps:
     - Leave a container of the image running on this machine. Name it `preview`, and publish its port 80 on port 8080.
   checks:
   - text: The registry has the image, built for release {version}
+    why: The tag wasn't pushed, or its image has another release.
     script: |
       test "$(docker run --pull=always -w /usr/share/nginx/html registry.example.com/{app}:{version} cat index.html release.txt 2>/dev/null | xargs)" = '<h1>{app}</h1> {version}'
   - text: '{app}.tar has that image and its name'
+    why: The archive is missing, lacks the name or has another build.
     script: |
       docker load -i ~/{app}.tar | grep -qxF 'Loaded image: registry.example.com/{app}:{version}' &&
       test "$(docker run -w /usr/share/nginx/html registry.example.com/{app}:{version} cat index.html release.txt | xargs)" = '<h1>{app}</h1> {version}'
   - text: The container preview runs that image, and responds on port 8080
+    why: No running container of that name has this image and this port.
     script: |
       docker port preview 80 | grep -q ':8080$' && curl -sf localhost:8080 | grep -q {app} &&
       test "$(docker run "$(docker inspect preview | jq -r '.[0].Image')" cat /usr/share/nginx/html/release.txt)" = {version}

@@ -36,6 +36,7 @@ steps:
     - Run both replicas of the Deployment on the new image.
   checks:
   - text: The pushed image with the tag 2 runs the program as {uid}, on the queue orders
+    why: The tag wasn't pushed, or its program logs another user or queue.
     script: |
       docker logs "$(docker run -d --pull=always registry.example.com/{app}:2)" | grep -qx 'user {uid} reads the queue orders'
   - text: Two replicas with the tag 2 are ready
@@ -50,8 +51,10 @@ steps:
             - {image: 'registry.example.com/{app}:2'}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   - text: The Pods run as {uid}, on the queue orders
+    why: Their log shows another user or queue.
     script: kubectl logs -n default deployment/{app} | grep -qx 'user {uid} reads the queue orders'
   - text: The image with the tag 1 is unchanged
+    why: Another build was pushed with that tag.
     script: |
       docker logs "$(docker run -d --pull=always registry.example.com/{app}:1)" | grep -qx 'user 0 reads the queue test'
     keep: true

@@ -36,15 +36,18 @@ steps:
     - Push the result as `registry.example.com/{app}:slim`.
   checks:
   - text: The Dockerfile has several stages, and builds the page
+    why: The Dockerfile has one stage, or doesn't render pages.txt.
     script: |
       test "$(grep -ci '^ *FROM ' ~/docs/Dockerfile)" -ge 2 && echo Changed >> ~/docs/pages.txt &&
       docker run "$(docker build -q ~/docs)" cat /usr/share/nginx/html/index.html | grep -q '<p>Changed</p>'
   - text: The pushed image is based on nginx:1.27-alpine, and serves the page
+    why: The tag wasn't pushed, or its image has another base or page.
     script: |
       docker run -d --pull=always -p 49999:80 registry.example.com/{app}:slim >/dev/null 2>&1 &&
       docker history registry.example.com/{app}:slim | grep -q 'FROM nginx:1.27-alpine ' &&
       test "$(curl -s localhost:49999 | xargs)" = '<h1>{app}</h1> <p>Installation</p> <p>Upgrades</p>'
   - text: The layers of the pushed image add only the page
+    why: The tag wasn't pushed, or docker history shows a layer with other files.
     script: |
       docker pull -q registry.example.com/{app}:slim >/dev/null &&
       page=$(docker run registry.example.com/{app}:slim cat /usr/share/nginx/html/index.html | wc -c) &&

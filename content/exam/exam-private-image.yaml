@@ -25,12 +25,14 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The Secret registry has those credentials for the registry
+    why: The Secret is missing, or has another type, server, user or password.
     script: |
       kubectl get secret registry -n {team} -o json |
         jq -r 'select(.type == "kubernetes.io/dockerconfigjson").data[".dockerconfigjson"]' | base64 -d |
         jq -r '.auths | to_entries[] | select(.key | test("^(https?://)?registry.example.com(/|$)")).value | .auth // (.username + ":" + .password | @base64)' |
         grep -qx "$(printf deploy:blue-heron | base64)"
   - text: New Pods of the Deployment get that Secret
+    why: Neither the Pod template nor its ServiceAccount lists it.
     script: |
       kubectl get deployment {app} -n {team} -o json |
         jq '.spec.template | .apiVersion = "v1" | .kind = "Pod" | .metadata.name = "new-pod"' |

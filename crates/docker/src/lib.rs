@@ -57,6 +57,8 @@ pub struct Invocation<'a, 'f> {
     pub nodes: Vec<NodeContainer>,
     /// Whether a build without a Dockerfile is assumed to give a working image.
     pub may_assume_build: bool,
+    /// Whether every build is only assumed, as in the releases without a builder.
+    pub assumes_every_build: bool,
 }
 
 impl Engine {

@@ -520,10 +520,6 @@ impl Container {
 
     /// Sends SIGTERM. Any delayed shutdown is scheduled through `wake`.
     pub fn terminate(&mut self, host: &mut Host<'_>) {
-        if self.set.script_without_signals().is_some() {
-            return;
-        }
-
         let term = match &self.process {
             Process::Server(server) => server.term,
             Process::Task(..) => Term::Ends(143, Duration::millis(5)),

@@ -159,7 +159,7 @@ fn what_is_not_simulated_is_refused_and_changes_nothing() {
     terminal.fails(&KIND_CLUSTER.replace("worker", "control-plane"), "exactly one");
     terminal.fails(&KIND_CLUSTER.replace("disk: ssd", "a/b/c: d"), "invalid node label");
     terminal.fails("k3d cluster create -p 80:80@agent:0", "matches no node");
-    terminal.fails("k3d image import app.tar", "archive");
+    terminal.fails("k3d image import app.tar", "No such file");
     terminal.has_nodes("node-1");
 }
 

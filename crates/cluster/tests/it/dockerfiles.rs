@@ -184,3 +184,15 @@ fn a_system_file_that_the_simulator_lacks_is_no_mistake() {
             .succeeds("docker build app", "which the real one may have");
     }
 }
+
+#[test]
+fn a_node_image_has_what_npm_installed() {
+    guest_native::install();
+    let sources = "FROM node:22-slim\nWORKDIR /app\nRUN echo 'console.log(typeof require(\"morgan\"), process.pid == 1)' > main.js\n";
+    check(&format!("{sources}RUN npm install morgan\nCMD [\"main.js\"]"), "function true");
+    check(&format!("{sources}RUN npm install morgan\nCMD node main.js"), "function false");
+
+    with(&format!("{sources}RUN npm install")).fails("docker build app", "ENOENT");
+    with(&format!("{sources}RUN node main.js"))
+        .fails("docker build app", "Cannot find module 'morgan'");
+}

@@ -27,7 +27,8 @@ fn solve(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
     if path == "-" && command.awaits_stdin() {
         return Ok(());
     }
-    if path != "-" && command.call.may_assume_build && !exists(command, &path) {
+    let is_missing = path != "-" && !exists(command, &path);
+    if command.call.assumes_every_build || command.call.may_assume_build && is_missing {
         return assume(command, &tags, &path);
     }
     if context.contains("://") {
@@ -106,7 +107,7 @@ fn dockerfile_path(command: &Command<'_, '_>, args: &Args) -> String {
 
 /// Takes the command's word for images whose sources are only on the user's real machine.
 fn assume(command: &mut Command<'_, '_>, tags: &[Reference], path: &str) -> Result<()> {
-    command.note(&format!("{path} doesn't exist here, so Orrery builds nothing and assumes that the image exists and works."));
+    command.note(&format!("Orrery can't read {path}, so it builds nothing and assumes that the image exists and works."));
     for tag in tags {
         command.store.tags.remove(&tag.full());
         command.store.tagged.push(tag.full());

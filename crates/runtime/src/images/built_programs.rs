@@ -49,6 +49,27 @@ impl ImageContext {
         }
         let Some(first) = words.first() else { return Some(Err("no command specified".into())) };
 
+        // With a command after it, the shell stays PID 1 instead of replacing itself.
+        if let Some(script) = image.script_without_signals()
+            && image.shell
+            && words.get(2).is_some_and(|word| word == script.as_str())
+        {
+            let words: Vec<String> =
+                words.iter().map(|word| base::words::shell_quote(word)).collect();
+            return Some(
+                shell::compile(&format!("{}\nexit", words.join(" ")))
+                    .map(|script| Program::Script(script, Vec::new())),
+            );
+        }
+
+        // The entrypoint of the `node` image runs anything that isn't a command with Node.js.
+        let has_node_entrypoint = image.name == "node" && entrypoint == ["docker-entrypoint.sh"];
+        if has_node_entrypoint
+            && [".js", ".mjs", ".cjs"].iter().any(|ending| first.ends_with(ending))
+        {
+            return Some(self.program(&["node".into()], args, process_env));
+        }
+
         let Some((path, node)) = self.built_file(first, process_env.env) else {
             let may_exist = self.is_open
                 || built.has_assumed_files

@@ -104,6 +104,10 @@ impl ImageContext {
     }
 
     fn states_command(&self) -> bool {
-        !self.image.commands.is_empty()
+        match &self.image.built {
+            // A build lists the programs that it has added, and knows their files too.
+            Some(built) if self.description.is_none() => built.has_assumed_files,
+            _ => !self.image.commands.is_empty(),
+        }
     }
 }
