@@ -4,7 +4,7 @@
 // The output decides how much fuel a program uses, so it must not depend on the machine or the path of the checkout.
 
 import { join } from "node:path";
-import { build } from "esbuild";
+import { build, transform } from "esbuild";
 import { OWN_BUILTINS, PACKAGES, PUBLISHED_BUILTINS, REPLACEMENTS } from "./catalog.mjs";
 import { findFolder, installed, licenses, readJson, ROOT, transitiveDependencies } from "./installed.mjs";
 
@@ -19,6 +19,9 @@ const DEFINITIONS = {
   "npm-prom-client-11.js": { "process.platform": '"other"' },
   "npm-prom-client-15.js": { "process.platform": '"other"' },
 };
+
+/** Large files whose identifiers are shortened. In the others, programs may print the names of classes and functions. */
+const RENAMED_FILES = /^(npm-(body-parser|handlebars|jade|lodash|pug|qs)-|node-(stream|internal-hashes)\.js)/;
 
 /** @param {string[]} parts */
 const fileName = (...parts) => `${parts.join("-").replace("@", "").replaceAll("/", "-")}.js`;
@@ -66,7 +69,6 @@ async function bundle(file, contents, omit = []) {
     platform: "node",
     format: "cjs",
     target: "es2023",
-    // Identifiers stay, because programs print the names of classes and functions.
     minifyWhitespace: true,
     minifySyntax: true,
     legalComments: "none",
@@ -75,9 +77,20 @@ async function bundle(file, contents, omit = []) {
     plugins: [{ name: "link", setup: (plugin) => link(plugin, omit) }],
   });
 
-  const body = (file.startsWith("npm-") ? "" : '"use strict";') + outputFiles[0].text;
+  const body = (file.startsWith("npm-") ? "" : '"use strict";') + (await shrink(file, outputFiles[0].text));
   const text = file === "core.js" ? `(function(){${body}})()` : `(function(module,exports,require){${body}})`;
   return { file, text, inputs: Object.keys(metafile.inputs) };
+}
+
+/**
+ * Saves memory in each process. QuickJS keeps a copy of the source of every function, including its nested functions.
+ * @param {string} file @param {string} code
+ */
+async function shrink(file, code) {
+  // esbuild's helper would keep each module's function after it has run.
+  const released = code.replace("((mod={exports:{}}).exports,mod),mod.exports", "((mod={exports:{}}).exports,mod),cb=0,mod.exports");
+  if (!RENAMED_FILES.test(file)) return released;
+  return (await transform(released, { minify: true, format: "cjs", target: "es2023" })).code;
 }
 
 /**

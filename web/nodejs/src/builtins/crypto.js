@@ -2,9 +2,11 @@
 // The hashes and random values of the `crypto` module. The random values follow from the run's seed, and aren't secret.
 
 import { Transform } from "node:stream";
-import { builtin, codedError, defer, invalidType, limit, randomUint32, unsupported } from "../core/index.js";
+import { builtin, call, codedError, defer, invalidType, limit, randomUint32, systemError, toWire, unsupported } from "../core/index.js";
 
 const ALGORITHMS = ["md5", "ripemd160", "sha1", "sha224", "sha256", "sha384", "sha512"];
+/** The runtime computes these, because Express hashes every response for its ETag. */
+const HOST_ALGORITHMS = ["md5", "sha1", "sha256"];
 
 /** @param {unknown} data @param {BufferEncoding} [encoding] */
 function toBytes(data, encoding) {
@@ -84,7 +86,13 @@ for (const name of ["_readableState", "_writableState"]) {
 /** @param {string} name */
 function createHash(name) {
   const algorithm = algorithmNamed(name);
-  return new Hash((data) => hashes()[algorithm](data));
+  if (!HOST_ALGORITHMS.includes(algorithm)) return new Hash((data) => hashes()[algorithm](data));
+
+  return new Hash((data) => {
+    const { hex, error } = call(toWire({ op: "digest", algorithm }, data));
+    if (error) throw systemError(error, "digest");
+    return /** @type {any} */ (Uint8Array).fromHex(hex);
+  });
 }
 
 /** @param {string} name @param {unknown} key */

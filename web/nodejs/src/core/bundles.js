@@ -5,9 +5,13 @@ import { builtins } from "generated:tables";
 import { evaluateBundle } from "./host.js";
 import { addPlaceholders, unsupported } from "./limits.js";
 
+/** @typedef {{exports: any, variables: Set<string>}} Instance */
+
 /** @type {Map<string, Function>} */
-const factories = new Map();
-/** @type {Map<string, {exports: any}>} */
+const compiled = new Map();
+/** @type {Instance[]} */
+const loading = [];
+/** @type {Map<string, Instance>} */
 const instances = new Map();
 /** @type {Map<string, any>} */
 const loadedBuiltins = new Map();
@@ -58,27 +62,35 @@ export function builtin(specifier) {
   return exports;
 }
 
-/** @param {string} file */
+/** @param {string} file A bundle to parse now, and to run at its first use. */
 export function compileBundle(file) {
-  const factory = factories.get(file) ?? evaluateBundle(file);
-  factories.set(file, factory);
-  return factory;
+  compiled.set(file, evaluateBundle(file));
 }
 
 /** @param {string} file */
 export function loadBundle(file) {
-  let module = instances.get(file);
-  if (module) return module.exports;
+  const module = instances.get(file) ?? instantiate(file);
+  module.variables.forEach(noteVariable);
+  return module.exports;
+}
 
-  module = { exports: {} };
+/** @param {string} file */
+function instantiate(file) {
+  const module = { exports: {}, variables: new Set() };
+  const factory = compiled.get(file) ?? evaluateBundle(file);
+  compiled.delete(file);
+
   instances.set(file, module);
+  loading.push(module);
   try {
-    compileBundle(file)(module, module.exports, requireFromBundle);
+    factory(module, module.exports, requireFromBundle);
   } catch (error) {
     instances.delete(file);
     throw error;
+  } finally {
+    loading.pop();
   }
-  return module.exports;
+  return module;
 }
 
 /** @param {string} specifier */
@@ -92,10 +104,18 @@ function requireFromBundle(specifier) {
 }
 requireFromBundle.extensions = {};
 
-/** Makes preloaded packages initialize again at their next use. They stay compiled. */
-export function resetPackages() {
-  for (const file of instances.keys()) {
-    if (file.startsWith("npm-")) instances.delete(file);
+/** @param {string} name An environment variable on which the bundle that is loading depends. */
+export function noteVariable(name) {
+  loading.at(-1)?.variables.add(name);
+}
+
+/**
+ * Forgets the preloaded packages that would have initialized differently, such as Express if DEBUG is set.
+ * @param {Record<string, string>} environment
+ */
+export function resetPackages(environment) {
+  for (const [file, { variables }] of instances) {
+    if (file.startsWith("npm-") && [...variables].some((name) => name in environment)) instances.delete(file);
   }
 }
 

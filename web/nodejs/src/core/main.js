@@ -1,7 +1,7 @@
 // @ts-check
 // The entry point of core.js: prepares the template that processes are copied from, and defines the engine's hooks.
 
-import { builtin, compileBundle, links, loadBundle, resetPackages } from "./bundles.js";
+import { builtin, compileBundle, links, loadBundle, noteVariable, resetPackages } from "./bundles.js";
 import { exit, trackRejection } from "./exit.js";
 import { installGlobals } from "./globals.js";
 import { startup } from "./host.js";
@@ -18,16 +18,13 @@ const PRELOADED_BUILTINS = ["console", "path", "fs", "os", "http"];
 
 const { parse } = JSON;
 
-/** @type {Set<string | symbol>} The environment variables that packages read while they were preloaded. */
-const variablesRead = new Set();
-
 /** @param {string} specifier `NAME@MAJOR`, from packages.json. */
 function preload(specifier) {
   const [name, version] = specifier.split(/(?!^)@/);
   const release = nearestRelease(name, version);
   release.builtins?.forEach(builtin);
 
-  process.env = new Proxy({}, { get: (_target, name) => void variablesRead.add(name) });
+  process.env = new Proxy({}, { get: (_target, name) => noteVariable(String(name)) });
   if (release.readsClock) compileBundle(release.files["."]);
   else loadBundle(release.files["."]);
 }
@@ -39,8 +36,7 @@ function handle(event) {
       Object.assign(startup, event, { time: Date.now() });
       seedRandom(event.seed);
       builtin("process")._start();
-      // With DEBUG set, for example, Express initializes differently than it did in the template.
-      if (Object.keys(event.env).some((name) => variablesRead.has(name))) resetPackages();
+      resetPackages(event.env);
       return runMain();
     case "timer":
       return;

@@ -1,5 +1,5 @@
 // @ts-check
-// The hash functions behind `crypto`, which load at the first digest.
+// The hash functions of `crypto` that the runtime doesn't compute.
 
 import { hmac } from "npm:@noble/hashes/hmac.js";
 import { md5, ripemd160, sha1 } from "npm:@noble/hashes/legacy.js";
