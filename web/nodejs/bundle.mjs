@@ -1,10 +1,12 @@
 // @ts-check
-// Bundles the Node.js API and the supported packages into the scripts that the guest evaluates.
+// Bundles the Node.js API and the supported packages into the files that the guest evaluates.
 //
 // The output decides how much fuel a program uses, so it must not depend on the machine or the path of the checkout.
 
-import { join } from "node:path";
-import { build, transform } from "esbuild";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { build } from "esbuild";
+import { CompileFlags, EvalFlags, QuickJS } from "quickjs-wasi";
 import { OWN_BUILTINS, PACKAGES, PUBLISHED_BUILTINS, REPLACEMENTS } from "./catalog.mjs";
 import { findFolder, installed, licenses, readJson, ROOT, transitiveDependencies } from "./installed.mjs";
 
@@ -14,17 +16,14 @@ const NODE_EXPORTS = readJson("node-exports.json");
 /** @type {Record<string, Record<string, string>>} Expressions that are replaced in one file. */
 const DEFINITIONS = {
   // event-target-shim would look for the globals that it's about to provide.
-  "node-internal-abort.js": { global: "undefined", globalThis: "undefined" },
+  "node-internal-abort.qjs": { global: "undefined", globalThis: "undefined" },
   // On Linux, prom-client reads parts of /proc that aren't simulated.
-  "npm-prom-client-11.js": { "process.platform": '"other"' },
-  "npm-prom-client-15.js": { "process.platform": '"other"' },
+  "npm-prom-client-11.qjs": { "process.platform": '"other"' },
+  "npm-prom-client-15.qjs": { "process.platform": '"other"' },
 };
 
-/** Large files whose identifiers are shortened. In the others, programs may print the names of classes and functions. */
-const RENAMED_FILES = /^(npm-(body-parser|handlebars|jade|lodash|pug|qs)-|node-(stream|internal-hashes)\.js)/;
-
 /** @param {string[]} parts */
-const fileName = (...parts) => `${parts.join("-").replace("@", "").replaceAll("/", "-")}.js`;
+const fileName = (...parts) => `${parts.join("-").replace("@", "").replaceAll("/", "-")}.qjs`;
 
 const releases = PACKAGES.map(({ name, folder = name, subpaths = [], ...settings }) => {
   const version = settings.version ?? installed[`node_modules/${folder}`].version;
@@ -35,7 +34,7 @@ const releases = PACKAGES.map(({ name, folder = name, subpaths = [], ...settings
   return { ...settings, name, folder, version, major, files };
 });
 
-/** @returns {Promise<Map<string, string>>} The built files, by name. */
+/** @returns {Promise<Map<string, string | Uint8Array>>} The built files, by name. */
 export async function bundles() {
   const jobs = [bundle("core.js", 'import "./src/core/main.js";')];
   for (const name of OWN_BUILTINS) jobs.push(bundle(fileName("node", name), `export { default } from "./src/builtins/${name}.js";`));
@@ -47,9 +46,8 @@ export async function bundles() {
   }
   const outputs = await Promise.all(jobs);
 
-  return new Map(outputs.map(({ file, text }) => [file, text]))
-    .set("mime-db.js", dataBundle(mediaTypes()))
-    .set("dependents.js", dataBundle(dependents()))
+  const files = await compile([...outputs, dataBundle("mime-db.qjs", mediaTypes()), dataBundle("dependents.qjs", dependents())]);
+  return files
     .set("packages.json", JSON.stringify(byPackage(({ name, version, major }) => ({ version, preload: `${name}@${major}` }))))
     .set("licenses.txt", licenses(outputs.flatMap(({ inputs }) => inputs)));
 }
@@ -69,6 +67,7 @@ async function bundle(file, contents, omit = []) {
     platform: "node",
     format: "cjs",
     target: "es2023",
+    // Identifiers stay, because programs print the names of classes and functions.
     minifyWhitespace: true,
     minifySyntax: true,
     legalComments: "none",
@@ -77,20 +76,26 @@ async function bundle(file, contents, omit = []) {
     plugins: [{ name: "link", setup: (plugin) => link(plugin, omit) }],
   });
 
-  const body = (file.startsWith("npm-") ? "" : '"use strict";') + (await shrink(file, outputFiles[0].text));
+  const body = (file.startsWith("npm-") ? "" : '"use strict";') + outputFiles[0].text;
   const text = file === "core.js" ? `(function(){${body}})()` : `(function(module,exports,require){${body}})`;
   return { file, text, inputs: Object.keys(metafile.inputs) };
 }
 
 /**
- * Saves memory in each process. QuickJS keeps a copy of the source of every function, including its nested functions.
- * @param {string} file @param {string} code
+ * Compiles scripts to QuickJS bytecode without their source, which loads faster and takes about half the memory.
+ * @param {{file: string, text: string}[]} scripts
  */
-async function shrink(file, code) {
-  // esbuild's helper would keep each module's function after it has run.
-  const released = code.replace("((mod={exports:{}}).exports,mod),mod.exports", "((mod={exports:{}}).exports,mod),cb=0,mod.exports");
-  if (!RENAMED_FILES.test(file)) return released;
-  return (await transform(released, { minify: true, format: "cjs", target: "es2023" })).code;
+async function compile(scripts) {
+  const engine = await QuickJS.create({ wasm: readFileSync(join(ROOT, "node_modules/quickjs-wasi/quickjs.wasm")) });
+
+  /** @type {Map<string, string | Uint8Array>} */
+  const files = new Map();
+  for (const { file, text } of scripts) {
+    const name = `node:internal/${basename(file, ".qjs")}`;
+    files.set(file, file === "core.js" ? text : engine.compile(text, name, EvalFlags.TYPE_GLOBAL, CompileFlags.STRIP_SOURCE | CompileFlags.STRIP_DEBUG));
+  }
+  engine.dispose();
+  return files;
 }
 
 /**
@@ -119,7 +124,7 @@ function link(plugin, omit) {
     if (name.startsWith("./")) return { path: join(ROOT, name) };
     if (name.startsWith("node:") || name in NODE_EXPORTS) return external(name);
     if (omit.includes(name)) return external(`omitted:${name}`);
-    if (name === "mime-db") return external("bundle:mime-db.js");
+    if (name === "mime-db") return external("bundle:mime-db.qjs");
 
     // An optional dependency that the lock file lacks must not be found in a parent directory.
     const folder = findFolder(name.split("/", name.startsWith("@") ? 2 : 1).join("/"), resolveDir);
@@ -163,7 +168,7 @@ function mediaTypes() {
   return Object.fromEntries(types.filter(([, type]) => type.extensions || type.charset));
 }
 
-/** @param {unknown} value */
-function dataBundle(value) {
-  return `(function(module){module.exports=JSON.parse(${JSON.stringify(JSON.stringify(value))})})`;
+/** @param {string} file @param {unknown} value */
+function dataBundle(file, value) {
+  return { file, text: `(function(module){module.exports=JSON.parse(${JSON.stringify(JSON.stringify(value))})})` };
 }

@@ -90,6 +90,7 @@ symbols! {
         Free = "wasm_free",
         StringLength = "strlen",
         Eval = "qjs_eval",
+        EvalBytecode = "qjs_eval_bytecode",
         Call = "qjs_call",
         RunJob = "qjs_execute_pending_job",
         IsJobPending = "qjs_is_job_pending",

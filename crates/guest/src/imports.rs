@@ -144,23 +144,22 @@ fn evaluate(js: &mut QuickJs<'_, '_>, args: &[Value]) -> Result<Value, Error> {
     js.evaluate(source.as_bytes(), &filename, is_module)
 }
 
-/// `__bundle(name)` evaluates one of our files as a script.
+/// `__bundle(name)` evaluates one of our compiled scripts.
 fn load_bundle(js: &mut QuickJs<'_, '_>, args: &[Value]) -> Result<Value, Error> {
     let name = js.string(args[0])?;
-    let source = match crate::file(&name) {
-        Ok(source) => source,
+    let bytecode = match crate::file(&name) {
+        Ok(bytecode) => bytecode,
         Err(error) => return js.throw(&error.0),
     };
-    let filename = format!("node:internal/{name}");
     if js.context.bundles.iter().any(|loaded| *loaded == name) {
-        return js.evaluate(&source, &filename, false);
+        return js.evaluate_bytecode(&bytecode);
     }
 
-    // The first load is free, because parsing a large package would use up an event's budget.
+    // The first load is free, as it is for a package that the template has loaded.
     js.context.bundles.push(name.into());
     let fuel = js.instance.get(Global::Fuel);
     js.instance.set(Global::Fuel, BUNDLE_FUEL);
-    let result = js.evaluate(&source, &filename, false);
+    let result = js.evaluate_bytecode(&bytecode);
 
     if !matches!(result, Err(Error::Trap)) {
         js.instance.set(Global::Fuel, fuel);

@@ -177,6 +177,15 @@ impl QuickJs<'_, '_> {
         self.check(result)
     }
 
+    /// Evaluates a script that the build has compiled.
+    pub fn evaluate_bytecode(&mut self, bytecode: &[u8]) -> Result<Value, Error> {
+        let address = self.allocate(bytecode)?;
+        let result = self.enter(Export::EvalBytecode, &[address, bytecode.len() as i32])?;
+
+        self.call(Export::Free, &[address])?;
+        self.check(result)
+    }
+
     fn check(&mut self, result: Value) -> Result<Value, Error> {
         if self.call(Export::IsException, &[result])? == 0 {
             return Ok(result);

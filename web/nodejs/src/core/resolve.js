@@ -131,7 +131,7 @@ function findPackage(specifier, directory, mode) {
   }
 
   // npm hoists dependencies, so a program that installs Express can also require body-parser.
-  const dependents = loadBundle("dependents.js");
+  const dependents = loadBundle("dependents.qjs");
   for (const [dependent, dependentVersion, version] of Object.hasOwn(dependents, name) ? dependents[name] : []) {
     const installed = folders.map((folder) => readManifest(`${folder}/${dependent}`)).find((manifest) => manifest?.orrery);
     if (installed && nearestRelease(dependent, installed.version).version === dependentVersion) return findBundle(name, version, subpath);
