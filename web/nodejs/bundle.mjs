@@ -4,7 +4,7 @@
 // The output decides how much fuel a program uses, so it must not depend on the machine or the path of the checkout.
 
 import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { build } from "esbuild";
 import { CompileFlags, EvalFlags, QuickJS } from "quickjs-wasi";
 import { OWN_BUILTINS, PACKAGES, PUBLISHED_BUILTINS, REPLACEMENTS } from "./catalog.mjs";
@@ -82,7 +82,7 @@ async function bundle(file, contents, omit = []) {
 }
 
 /**
- * Compiles scripts to QuickJS bytecode without their source, which loads faster and takes about half the memory.
+ * Compiles scripts to QuickJS bytecode without source or line numbers, which loads faster and takes about half the memory.
  * @param {{file: string, text: string}[]} scripts
  */
 async function compile(scripts) {
@@ -91,8 +91,7 @@ async function compile(scripts) {
   /** @type {Map<string, string | Uint8Array>} */
   const files = new Map();
   for (const { file, text } of scripts) {
-    const name = `node:internal/${basename(file, ".qjs")}`;
-    files.set(file, file === "core.js" ? text : engine.compile(text, name, EvalFlags.TYPE_GLOBAL, CompileFlags.STRIP_SOURCE | CompileFlags.STRIP_DEBUG));
+    files.set(file, file === "core.js" ? text : engine.compile(text, file, EvalFlags.TYPE_GLOBAL, CompileFlags.STRIP_SOURCE | CompileFlags.STRIP_DEBUG));
   }
   engine.dispose();
   return files;

@@ -42,7 +42,9 @@ const fs = {
 /** @param {Function} operation */
 function withCallback(operation) {
   return (/** @type {any[]} */ ...args) => {
-    if (operation === contents.close && args.length === 1) args.push(() => {});
+    // Before Node.js 10, every callback was optional.
+    const isOptional = operation === contents.close || parseInt(process.versions.node) < 10;
+    if (isOptional && typeof args.at(-1) !== "function") args.push((/** @type {unknown} */ error) => { if (error) throw error; });
     const callback = args.pop();
     if (typeof callback !== "function") throw invalidType("cb", "function", callback);
 

@@ -6,6 +6,12 @@ import { builtin, invalidType, nextTick } from "../core/index.js";
 import { TextDecoder, TextEncoder } from "./util/text-codecs.js";
 import { legacyChecks, types } from "./util/types.js";
 
+// Only the engine could look into an iterator without consuming it, and `inspect` would show it as empty.
+for (const iterator of [new Map().keys(), new Set().keys()]) {
+  const prototype = Object.getPrototypeOf(iterator);
+  prototype[inspect.custom] = () => `[${prototype[Symbol.toStringTag]}] { <items unknown> }`;
+}
+
 /** @param {any} original */
 function promisify(original) {
   if (typeof original !== "function") throw invalidType("original", "function", original);

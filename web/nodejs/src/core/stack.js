@@ -53,12 +53,15 @@ function prepareStackTrace(error, engineSites) {
   const sites = engineSites.slice(constructorIndex + 1).map((site) => new CallSite(site));
   if (Error.prepareStackTrace) return Error.prepareStackTrace(error, /** @type {any} */ (sites));
 
-  const shown = sites.filter((site) => site.file && site.file !== "node:internal/core");
-  const frames = shown.length > 0 ? shown : sites.slice(0, 1);
+  const shown = sites.filter((site) => sources.has(site.file ?? ""));
+  const frames = shown.length > 0 ? shown : ["node:internal"];
   return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
 }
 
 export function installStackTraces() {
+  // Frames of built-in modules and packages count toward the limit, but aren't shown.
+  Error.stackTraceLimit = 20;
+
   // The engine keeps this hook, while programs get an ordinary property that the hook reads.
   Error.prepareStackTrace = prepareStackTrace;
   Object.defineProperty(Error, "prepareStackTrace", { value: undefined, writable: true, configurable: true });
