@@ -82,6 +82,8 @@ impl Cluster {
         }
         self.server_wake = None;
         self.cloud_wake = None;
+        self.docker_wake = None;
+        self.wake_local_containers(self.now);
     }
 
     fn reset_state(&mut self) {
@@ -90,6 +92,8 @@ impl Cluster {
         self.cloud = boot::cloud_of(&self.config).map(Box::new);
         self.opened.disconnect();
         self.drop_exchanges();
+        self.drop_parked();
+        self.observed.clear();
 
         self.processes.clear();
         self.retired.clear();
@@ -103,6 +107,7 @@ impl Cluster {
 
         self.user_keys = Default::default();
         self.fabric = Default::default();
+        self.connect_local_containers();
         self.memories = Default::default();
         self.scraper = None;
     }
