@@ -8,6 +8,7 @@ use super::exchanges::{Server, Side, Socket};
 use crate::engine::Event;
 use crate::parked::ParkedId;
 use crate::process::Pid;
+use crate::terminal::TERMINAL_PID;
 use crate::{Cluster, local_engine};
 
 /// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
@@ -166,7 +167,11 @@ impl Cluster {
                     }
                 }
                 Step::Waits { node, socket, wait } => {
-                    let pid = if node == local_engine::NODE {
+                    let pid = if node.is_empty() {
+                        // The terminal's process has only queued the request.
+                        self.queue.schedule(self.now, Event::Session(0));
+                        TERMINAL_PID
+                    } else if node == local_engine::NODE {
                         local_engine::PID
                     } else {
                         self.nodes[&node]
@@ -208,6 +213,9 @@ impl Cluster {
     /// Hands a request's result to its client.
     pub(crate) fn called(&mut self, client: Client, trace: Box<Trace>) {
         match client {
+            Client::Process { pid: TERMINAL_PID, id, .. } => {
+                self.deliver_to_terminal(&|programs| programs.called(id, &trace));
+            }
             Client::Process { pid: local_engine::PID, id, .. } => {
                 let now = self.now;
                 self.run_local_containers(&|machine| _ = machine.called(id, &trace, now));
