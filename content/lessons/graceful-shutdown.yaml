@@ -90,6 +90,7 @@ glossary:
   SIGTERM: The signal that asks a process to finish its work and exit.
   grace period: The time that a terminating Pod gets before its processes are killed, 30 seconds by default.
   preStop hook: An action that the kubelet completes before it sends a container SIGTERM.
+# Scripts run every two seconds, so those that run the learner's code start with a cheap precondition.
 steps:
 - name: deploy
   file: server.js
@@ -149,6 +150,7 @@ steps:
     why: A Pod that has no fares is receiving traffic.
   # A second process shows how the deployed code behaves right after it starts.
   - script: |
+      test "$(kubectl get deployment fares -o jsonpath='{.metadata.generation}')" -gt 1 || exit 1
       kubectl rollout status deployment/fares --timeout=1s &&
       kubectl exec deployment/fares -- sh -c 'PORT=9000 node /app/server.js & sleep 2; wget -qO- 127.0.0.1:9000/readyz; kill -9 $!' 2>&1 |
         grep -q 'HTTP/1.1 [45]'
@@ -156,8 +158,8 @@ steps:
     why: The rollout isn't complete, or a new process reports that it's ready at once.
   hints:
   - {after: 90s, text: "Which variable shows that loading is done? The usual status for \"not now\" is 503."}
-  - when: {expect: {kind: Deployment, metadata: {name: fares}, status: {unavailableReplicas: 1}}, hold: 35s}
-    text: "The new Pod isn't becoming ready. Does `/readyz` return 200 after loading? Also look for errors: `kubectl logs -l app=fares`{run}"
+  - when: {expect: {kind: Deployment, metadata: {name: fares}, status: {unavailableReplicas: 1}}}
+    text: "The new Pod isn't ready yet. If that lasts more than 30 seconds, check that `/readyz` returns 200 after loading, and look for errors: `kubectl logs -l app=fares`{run}"
   solution:
   - |
     sed -i "s/reply(200, 'ready')/fares ? reply(200, 'ready') : reply(503, 'loading')/" server.js
@@ -167,7 +169,7 @@ steps:
       sed -i "s/reply(200, 'ready')/reply(fares === null ? 500 : 204, '')/" server.js && kubectl apply -k .
   wrong:
   - run: sed -i "s/reply(200, 'ready')/reply(503, 'loading')/" server.js && kubectl apply -k .
-    hint: The new Pod isn't becoming ready
+    hint: The new Pod isn't ready yet
 - name: liveness
   file: server.js
   text: |
@@ -188,6 +190,7 @@ steps:
     text: A liveness probe requests /livez on port 8080
     why: The Deployment has no such probe.
   - script: |
+      kubectl exec deployment/fares -- grep -q livez /app/server.js || exit 1
       kubectl rollout status deployment/fares --timeout=1s &&
       kubectl exec deployment/fares -- sh -c 'PORT=9000 node /app/server.js & sleep 2; wget -qO- 127.0.0.1:9000/livez && kill -9 $!'
     text: /livez succeeds even while the fares are loading
@@ -237,6 +240,7 @@ steps:
   predict: {ask: "Which component tells the container runtime to stop a container?", pick: component, answer: kubelet}
   checks:
   - script: |
+      kubectl exec deployment/fares -- grep -q SIGTERM /app/server.js || exit 1
       kubectl rollout status deployment/fares --timeout=1s || exit 1
       pod=$(kubectl get pods -l app=fares --sort-by=.metadata.creationTimestamp -o name | tail -n 1)
       kubectl exec client -- curl -s fares/report > /tmp/report &
@@ -268,15 +272,16 @@ steps:
 
     - `kubectl explain pod.spec.containers.lifecycle.preStop`{run}
 
-    Make a deleted `fares` Pod accept new connections for five more seconds, and apply the change.
+    Add a hook so that a deleted `fares` Pod accepts new connections for five more seconds, and apply the change.
   checks:
   - script: |
+      kubectl get deployment fares -o jsonpath='{..lifecycle}' | grep -q preStop || exit 1
       kubectl rollout status deployment/fares --timeout=1s || exit 1
       ip=$(kubectl get pods -l app=fares --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].status.podIP}')
       kubectl delete pod -l app=fares --wait=false && sleep 4
       kubectl exec client -- curl -sf -m 1 "$ip:8080" && sleep 3 && ! kubectl exec client -- curl -s -m 1 "$ip:8080"
     text: A deleted Pod accepts connections for five seconds
-    why: The rollout isn't complete, or the server closes too early or too late.
+    why: There's no hook, the rollout isn't complete, or the server closes too early or too late.
   hints:
   - {after: 90s, text: "Set `lifecycle.preStop.sleep.seconds` on the container."}
   - when: {script: "grep -q terminationGracePeriodSeconds fares.yaml && ! grep -q preStop fares.yaml"}
@@ -309,6 +314,7 @@ next: |
   - A short **preStop hook** gives the nodes time to stop routing to the Pod. It counts toward the **grace period**.
 
   If a Pod always takes its whole grace period to terminate, the process has no handler, or a shell in front of it gets the signal.
+  In a Dockerfile, write `CMD ["node", "server.js"]`, because `CMD node server.js` starts a shell.
 
   In the Kubernetes documentation:
 

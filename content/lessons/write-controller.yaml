@@ -184,6 +184,7 @@ glossary:
   watch: A long-running request on which the API server sends one line of JSON for each change.
   reconcile: To read the desired state of one object and make the actual state match it.
   owner reference: An entry in an object's metadata that names the object that it depends on.
+# Scripts run every two seconds, so those that run the learner's code start with a cheap precondition.
 steps:
 - name: deploy
   file: controller.js
@@ -235,8 +236,9 @@ steps:
     Find the error and fix it, without granting more than the code needs. The controller retries every ten seconds.
   checks:
   - script: |
+      kubectl get configmap sale || exit 1
       echo '{"apiVersion":"example.com/v1","kind":"Banner","metadata":{"name":"check"},"spec":{"text":"new"}}' | kubectl apply -f - &&
-      sleep 2 && kubectl get configmap sale && test "$(kubectl get configmap check -o jsonpath='{.data.text}')" = NEW
+      sleep 2 && test "$(kubectl get configmap check -o jsonpath='{.data.text}')" = NEW
     text: The controller creates a ConfigMap for each Banner
     why: A Banner has no ConfigMap.
   - script: |
@@ -289,6 +291,7 @@ steps:
   predict: {ask: "Which component deletes an object whose owner is gone?", pick: component, answer: kube-controller-manager}
   checks:
   - script: |
+      kubectl exec deployment/banners -- grep -q ownerReferences /app/controller.js || exit 1
       echo '{"apiVersion":"example.com/v1","kind":"Banner","metadata":{"name":"check"},"spec":{"text":"new"}}' | kubectl apply -f - &&
       sleep 2 && kubectl get configmap check -o jsonpath='{.metadata.ownerReferences[*].kind}' | grep -q Banner &&
       kubectl delete banner check && sleep 2 && ! kubectl get configmap check
@@ -321,10 +324,11 @@ steps:
 
     `reconcile` would restore it, but nothing calls it, because the Banner hasn't changed.
 
-    Make the controller restore a Banner's ConfigMap within two seconds after it's edited or deleted. You don't need to change
+    Make the controller restore a Banner's ConfigMap as soon as it's edited or deleted, without polling. You don't need to change
     `reconcile`.
   checks:
   - script: |
+      kubectl auth can-i watch configmaps --as=system:serviceaccount:default:banners || exit 1
       restored() { sleep 2; test "$(kubectl get configmap check -o jsonpath='{.data.text}')" = NEW; }
       echo '{"apiVersion":"example.com/v1","kind":"Banner","metadata":{"name":"check"},"spec":{"text":"new"}}' | kubectl apply -f - &&
       restored && kubectl delete configmap check && restored &&

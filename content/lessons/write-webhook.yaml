@@ -125,6 +125,7 @@ glossary:
   admission webhook: An HTTPS server that can reject or change an object before it's stored.
   AdmissionReview: The JSON document that carries an API request to a webhook, and the decision back.
   JSON Patch: A list of operations, such as add and remove, on paths in a JSON document.
+# Scripts run every two seconds, so those that run the learner's code start with a cheap precondition.
 steps:
 - name: serve
   file: webhook.js
@@ -202,6 +203,7 @@ steps:
     - `kubectl run test -n shop --image=nginx --dry-run=server`{run}
   checks:
   - script: |
+      kubectl exec deployment/webhook -- grep -q initContainers /app/webhook.js || exit 1
       rejects() {
         echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"check"},"spec":{'"$1"'}}' |
           kubectl create -n shop --dry-run=server -f - 2>&1 | grep -q 'denied the request.*busybox'
@@ -211,13 +213,15 @@ steps:
       rejects '"containers":[{"name":"a","image":"nginx:1.27"}],"initContainers":[{"name":"b","image":"busybox"}]'
     text: An unpinned image in any container is rejected by name
     why: A Pod with an unpinned container or init container was admitted, or the message doesn't name the image.
-  - script: kubectl run check -n shop --image=nginx:1.27 --dry-run=server
+  - script: |
+      test "$(kubectl get deployment webhook -o jsonpath='{.metadata.generation}')" -eq 1 ||
+        kubectl run check -n shop --image=nginx:1.27 --dry-run=server
     keep: true
     text: A Pod with a pinned image is admitted
     why: Creating a Pod with nginx:1.27 fails.
   hints:
   - {after: 90s, text: "Search `pod.spec.containers` and `pod.spec.initContainers` with `find`."}
-  - when: {script: "kubectl run check -n shop --image=nginx:1.27 --dry-run=server; kubectl logs deployment/webhook | grep -q TypeError"}
+  - when: {script: "kubectl exec deployment/webhook -- grep -q initContainers /app/webhook.js || exit 1; kubectl run check -n shop --image=nginx:1.27 --dry-run=server; kubectl logs deployment/webhook | grep -q TypeError"}
     text: "Your code throws an error. `initContainers` is undefined in a Pod that has none: `kubectl logs deployment/webhook`{run}"
   solution:
   - |
@@ -248,6 +252,7 @@ steps:
     - `kubectl run test -n shop --image=nginx:1.27 --dry-run=server -o jsonpath='{.metadata.labels}'`{run}
   checks:
   - script: |
+      kubectl get mutatingwebhookconfigurations -o name | grep -q . || exit 1
       labels() {
         echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"check"'"$1"'},"spec":{"containers":[{"name":"a","image":"nginx:1.27"}]}}' |
           kubectl create -n shop --dry-run=server -f - -o jsonpath='{.metadata.labels.team}/{.metadata.labels.app}'
@@ -257,7 +262,7 @@ steps:
     why: A Pod with labels or a Pod without any doesn't end up with the right ones.
   hints:
   - {after: 120s, text: "Adding `/metadata/labels/team` fails if the Pod has no `labels`. You can set all of `/metadata/labels` instead."}
-  - when: {script: "kubectl run check -n shop --image=nginx:1.27 --dry-run=server -o jsonpath='{.metadata.labels.team}/{.metadata.labels.run}' | grep -qx shop/"}
+  - when: {script: "kubectl get mutatingwebhookconfigurations -o name | grep -q . && kubectl run check -n shop --image=nginx:1.27 --dry-run=server -o jsonpath='{.metadata.labels.team}/{.metadata.labels.run}' | grep -qx shop/"}
     text: Your patch replaces the Pod's labels, so Services would no longer select it. Include `pod.metadata.labels` in the value.
   solution:
   - |
@@ -288,7 +293,9 @@ steps:
   - expect: {kind: Deployment, metadata: {name: webhook}, spec: {replicas: 0}}
     text: The webhook server is stopped
     why: The Deployment still has replicas.
-  - script: kubectl run check -n shop --image=nginx:1.27 --dry-run=server 2>&1 | grep -q 'failed calling webhook'
+  - script: |
+      test -z "$(kubectl get pods -l app=webhook -o name)" || exit 1
+      kubectl run check -n shop --image=nginx:1.27 --dry-run=server 2>&1 | grep -q 'failed calling webhook'
     text: No Pod can be created in shop
     why: The API server still admits Pods.
   hints:

@@ -11,6 +11,7 @@
 
 mod client;
 mod command;
+mod digest;
 mod ending;
 mod files;
 pub mod limits;

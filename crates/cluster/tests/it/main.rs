@@ -13,6 +13,7 @@ mod interrupts;
 mod kubeconfig;
 mod kubectl_errors;
 mod limits;
+mod node_programs;
 mod platforms;
 mod runs;
 mod scripted_tools;

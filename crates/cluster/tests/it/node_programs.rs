@@ -67,7 +67,8 @@ fn missing_features_are_limits_only_when_they_are_used() {
 #[test]
 fn preloaded_packages_see_the_environment_and_bring_their_dependencies() {
     let mut terminal = start();
-    let source = "// npm install express@4\nrequire('express')().use(require('body-parser').json())";
+    let source =
+        "// npm install express@4\nrequire('express')().use(require('body-parser').json())";
     assert_eq!(run(&mut terminal, "main.js", source), "exit 0\n");
 
     let debug = "kubectl exec app -- env 'DEBUG=express:*' node main.js";

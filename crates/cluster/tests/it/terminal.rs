@@ -34,7 +34,7 @@ impl Terminal {
     }
 
     /// Returns a line's exit code and output.
-    fn run(&mut self, line: &str) -> (i32, String) {
+    pub fn run(&mut self, line: &str) -> (i32, String) {
         let session = self.cluster.sessions();
         let deadline = self.cluster.now() + Duration::mins(5);
         self.cluster.take_printed();

@@ -7,7 +7,7 @@ use network::Protocol;
 use super::ending::Exit;
 use super::message::{Answer, INVALID, Message};
 use super::process::{Context, NodeProcess};
-use super::{excerpt, files, limits};
+use super::{digest, excerpt, files, limits};
 
 /// The fuel for a host call, on top of one unit for each byte in either direction.
 const CALL_FUEL: u64 = 200;
@@ -112,6 +112,7 @@ impl<'s, 'a, 'w, 'r> System<'s, 'a, 'w, 'r> {
                 self.process.handled_signals = names.filter_map(shell::signal_name).collect();
             }
             "kill" => return self.kill(call),
+            "digest" => return digest::answer(call),
             "stdin" => self.process.input.is_flowing = true,
             "readStdin" => {
                 let (rest, _) = self.context.shell.read_input(self.process.launch.id);
