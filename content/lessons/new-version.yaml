@@ -108,7 +108,7 @@ steps:
     stands for the same image. Compare the digest that you pushed with the one that the Pods run:
 
     - `docker images --digests`{run}
-    - `kubectl describe pods | grep -E 'Image ID|Pulled'`{run}
+    - `kubectl describe pods -l app=fares | grep -E 'Image ID|Pulled'`{run}
 
     A container's `imagePullPolicy` decides when the kubelet asks the registry:
 
@@ -122,7 +122,7 @@ steps:
     text: You looked at the Pods' image
   hints:
   - {after: 60s, text: "Click both commands, and compare the first characters after `sha256:`."}
-  solution: ["docker images --digests", "kubectl describe pods | grep -E 'Image ID|Pulled'"]
+  solution: ["docker images --digests", "kubectl describe pods -l app=fares | grep -E 'Image ID|Pulled'"]
   quiz:
     ask: A new node joins and gets a third `fares` Pod. What do clients see?
     options:

@@ -152,7 +152,7 @@ fn cluster_tools_put_built_images_on_the_nodes() {
 #[test]
 fn an_old_submission_keeps_the_image_that_it_never_pushed() {
     let mut terminal = with_site(terminal());
-    terminal.cluster.make_tools_lenient();
+    terminal.cluster.guess_code();
     terminal
         .succeeds("docker build -t kim/site:1 . && kubectl run site --image=kim/site:1", "assumes");
     terminal.succeeds("kubectl wait --for=condition=Ready pod/site", "met");

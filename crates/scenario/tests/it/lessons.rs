@@ -8,6 +8,7 @@ use scenario::{Step, TimelineEvent, catalog, validate, validate_first_variant};
 
 #[test]
 fn every_lesson_and_incident_is_valid() {
+    guest_native::install();
     let only = std::env::var("LESSON").unwrap_or_default();
     let is_full = !only.is_empty() || std::env::var_os("ORRERY_FULL").is_some();
     let validate = if is_full { validate } else { validate_first_variant };

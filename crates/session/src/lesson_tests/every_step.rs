@@ -18,9 +18,13 @@ const SIZE: Size = Size { w: 986.0, h: 352.0 };
 const ABOUT_THE_API_SERVER: &str = "api-server/identity";
 /// The step that only renders files. It shows the namespace that they're meant for.
 const ABOUT_FILES: &str = "kustomize/base";
+/// The steps before an image reaches the cluster. They show the nodes, which don't change.
+const ABOUT_LOCAL_IMAGES: [&str; 4] =
+    ["containerize/build", "containerize/run", "containerize/harden", "containerize/cache"];
 
 #[test]
 fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
+    guest_native::install();
     let filter = std::env::var("LESSON").unwrap_or_default();
     let mut failures = Vec::new();
     let mut steps = 0;
@@ -151,6 +155,7 @@ fn shows_object_of(step: &Step, state: &Rehearsal, view: &Subscription) -> bool 
     let goals: Vec<_> = step.checks.iter().map(|check| (&check.goal, &check.text)).collect();
     let source = match format!("{}/{}", state.session().scenario().name, step.name).as_str() {
         ABOUT_FILES => "dev".into(),
+        name if ABOUT_LOCAL_IMAGES.contains(&name) => "node-1".into(),
         ABOUT_THE_API_SERVER => "kube-apiserver".into(),
         _ => format!("{goals:?} {:?}", step.solution).replace("etcdctl", "etcd"),
     };

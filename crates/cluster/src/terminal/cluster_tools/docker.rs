@@ -54,7 +54,7 @@ pub(super) fn run_engine(
         now,
         internet: &call.cluster.config.outside,
         may_assume_build: !nodes.is_empty(),
-        assumes_every_build: call.cluster.has_lenient_tools,
+        assumes_every_build: call.cluster.quota.guesses_code,
     });
 
     call.cluster.publish_images(&mut engine);
