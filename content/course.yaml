@@ -68,6 +68,9 @@ tracks:
   lessons:
     containerize: 43
     new-version: 44
+    graceful-shutdown: 45
+    write-controller: 46
+    write-webhook: 47
 incidents:
   does-not-start: {id: 23, track: fundamentals, level: 1}
   nobody-answers: {id: 11, track: fundamentals, level: 1}

@@ -37,8 +37,10 @@ const releases = PACKAGES.map(({ name, folder = name, subpaths = [], ...settings
 /** @returns {Promise<Map<string, string | Uint8Array>>} The built files, by name. */
 export async function bundles() {
   const jobs = [bundle("core.js", 'import "./src/core/main.js";')];
-  for (const name of OWN_BUILTINS) jobs.push(bundle(fileName("node", name), `export { default } from "./src/builtins/${name}.js";`));
-  for (const [name, source] of Object.entries(PUBLISHED_BUILTINS)) jobs.push(bundle(fileName("node", name), `exports.default = require("npm:${source}");`));
+  for (const name of OWN_BUILTINS)
+    jobs.push(bundle(fileName("node", name), `export { default } from "./src/builtins/${name}.js";`));
+  for (const [name, source] of Object.entries(PUBLISHED_BUILTINS))
+    jobs.push(bundle(fileName("node", name), `exports.default = require("npm:${source}");`));
   for (const { folder, entry, files, omit } of releases) {
     for (const [subpath, file] of Object.entries(files)) {
       jobs.push(bundle(file, `module.exports = require("${entry ?? `npm:${folder}${subpath.slice(1)}`}");`, omit));
@@ -46,15 +48,24 @@ export async function bundles() {
   }
   const outputs = await Promise.all(jobs);
 
-  const files = await compile([...outputs, dataBundle("mime-db.qjs", mediaTypes()), dataBundle("dependents.qjs", dependents())]);
+  const files = await compile([
+    ...outputs,
+    dataBundle("mime-db.qjs", mediaTypes()),
+    dataBundle("dependents.qjs", dependents()),
+  ]);
   return files
-    .set("packages.json", JSON.stringify(byPackage(({ name, version, major }) => ({ version, preload: `${name}@${major}` }))))
+    .set(
+      "packages.json",
+      JSON.stringify(byPackage(({ name, version, major }) => ({ version, preload: `${name}@${major}` }))),
+    )
     .set("licenses.txt", licenses(outputs.flatMap(({ inputs }) => inputs)));
 }
 
 /**
  * Builds one file. Except for core.js, it evaluates to a CommonJS module function.
- * @param {string} file @param {string} contents The source of the entry point. @param {string[]} omit
+ * @param {string} file
+ * @param {string} contents The source of the entry point.
+ * @param {string[]} omit
  */
 async function bundle(file, contents, omit = []) {
   const { outputFiles, metafile } = await build({
@@ -91,7 +102,12 @@ async function compile(scripts) {
   /** @type {Map<string, string | Uint8Array>} */
   const files = new Map();
   for (const { file, text } of scripts) {
-    files.set(file, file === "core.js" ? text : engine.compile(text, file, EvalFlags.TYPE_GLOBAL, CompileFlags.STRIP_SOURCE | CompileFlags.STRIP_DEBUG));
+    files.set(
+      file,
+      file === "core.js"
+        ? text
+        : engine.compile(text, file, EvalFlags.TYPE_GLOBAL, CompileFlags.STRIP_SOURCE | CompileFlags.STRIP_DEBUG),
+    );
   }
   engine.dispose();
   return files;
@@ -99,16 +115,21 @@ async function compile(scripts) {
 
 /**
  * Decides which imports are bundled, and which are left to `requireFromBundle` in src/core/bundles.js.
- * @param {import("esbuild").PluginBuild} plugin @param {string[]} omit
+ * @param {import("esbuild").PluginBuild} plugin
+ * @param {string[]} omit
  */
 function link(plugin, omit) {
   /** @param {string} path */
   const external = (path) => ({ path, external: true });
 
   plugin.onResolve({ filter: /\/core\/index\.js$/ }, ({ path, resolveDir }) =>
-    join(resolveDir, path) === join(ROOT, "src/core/index.js") ? external("node:internal/core") : undefined);
+    join(resolveDir, path) === join(ROOT, "src/core/index.js") ? external("node:internal/core") : undefined,
+  );
   plugin.onResolve({ filter: /^generated:/ }, ({ path }) => ({ path, namespace: "generated" }));
-  plugin.onLoad({ filter: /./, namespace: "generated" }, () => ({ contents: JSON.stringify(tables()), loader: "json" }));
+  plugin.onLoad({ filter: /./, namespace: "generated" }, () => ({
+    contents: JSON.stringify(tables()),
+    loader: "json",
+  }));
 
   plugin.onResolve({ filter: /^npm:/ }, ({ path, kind }) => {
     // A relative path avoids both the built-in module of the same name and the package's list of exports.
@@ -129,7 +150,9 @@ function link(plugin, omit) {
     const folder = findFolder(name.split("/", name.startsWith("@") ? 2 : 1).join("/"), resolveDir);
     if (!folder) return external(`missing:${name}`);
 
-    const shared = releases.find((release) => release.name === name && release.major === installed[folder].version.split(".")[0]);
+    const shared = releases.find(
+      (release) => release.name === name && release.major === installed[folder].version.split(".")[0],
+    );
     return shared && external(`bundle:${shared.files["."]}`);
   });
 }
@@ -156,7 +179,8 @@ function dependents() {
   /** @type {Record<string, string[][]>} */
   const table = {};
   for (const release of releases) {
-    for (const [name, version] of transitiveDependencies(release.folder)) (table[name] ??= []).push([release.name, release.version, version]);
+    for (const [name, version] of transitiveDependencies(release.folder))
+      (table[name] ??= []).push([release.name, release.version, version]);
   }
   return table;
 }
@@ -167,7 +191,10 @@ function mediaTypes() {
   return Object.fromEntries(types.filter(([, type]) => type.extensions || type.charset));
 }
 
-/** @param {string} file @param {unknown} value */
+/**
+ * @param {string} file
+ * @param {unknown} value
+ */
 function dataBundle(file, value) {
   return { file, text: `(function(module){module.exports=JSON.parse(${JSON.stringify(JSON.stringify(value))})})` };
 }

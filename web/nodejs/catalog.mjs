@@ -6,7 +6,9 @@ export const OWN_BUILTINS = `
   assert async_hooks buffer cluster console crypto dns events fs http https net os perf_hooks process querystring readline
   stream stream/consumers stream/web timers/promises tty url util worker_threads zlib
   internal/abort internal/clone internal/fetch internal/hashes internal/locale internal/url
-`.trim().split(/\s+/);
+`
+  .trim()
+  .split(/\s+/);
 
 /** Built-in modules that are a published package, unchanged. */
 export const PUBLISHED_BUILTINS = {

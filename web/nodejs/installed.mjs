@@ -15,7 +15,8 @@ export const installed = readJson("package-lock.json").packages;
 
 /**
  * Finds the folder from which code in `directory` gets a package.
- * @param {string} name @param {string} directory
+ * @param {string} name
+ * @param {string} directory
  */
 export function findFolder(name, directory) {
   const segments = relative(ROOT, directory).split(sep);
@@ -55,9 +56,14 @@ export function licenses(inputs) {
 
   const notices = [...folders].map((folder) => {
     const manifest = readJson(`${folder}/package.json`);
-    const files = readdirSync(join(ROOT, folder)).filter((file) => /^(licen[cs]e|notice|copying)/i.test(file)).sort();
+    const files = readdirSync(join(ROOT, folder))
+      .filter((file) => /^(licen[cs]e|notice|copying)/i.test(file))
+      .sort();
     const texts = files.map((file) => readFileSync(join(ROOT, folder, file), "utf8").trim());
-    return [`${manifest.name} ${manifest.version} (${manifest.license ?? manifest.licenses?.[0].type ?? "see below"})`, ...texts].join("\n\n");
+    return [
+      `${manifest.name} ${manifest.version} (${manifest.license ?? manifest.licenses?.[0].type ?? "see below"})`,
+      ...texts,
+    ].join("\n\n");
   });
   return `${[...new Set(notices)].sort().join(`\n\n${"-".repeat(80)}\n\n`)}\n`;
 }

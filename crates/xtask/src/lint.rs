@@ -15,7 +15,8 @@ pub fn check() -> Result<()> {
     let unchecked: Vec<String> = serde_json::from_str(&unchecked)?;
     let mut sources = tidy::tracked_files()?;
     sources.retain(|path| {
-        let is_script = [".js", ".mjs", ".ts"].iter().any(|extension| path.ends_with(extension));
+        let is_script =
+            [".js", ".mjs", ".cjs", ".ts"].iter().any(|extension| path.ends_with(extension));
         is_script && !path.starts_with("tests/") && !unchecked.contains(path)
     });
     // A file opts in with a comment, because `--checkJs` would also check the unchecked files that

@@ -8,7 +8,10 @@ import { call, toWire } from "../core/index.js";
 /** @typedef {{write(text: string): unknown}} Output */
 /** @typedef {(...values: unknown[]) => void} Log */
 
-/** @param {any} options A stream, or `{stdout, stderr}`. @param {Output} [errorStream] */
+/**
+ * @param {any} options A stream, or `{stdout, stderr}`.
+ * @param {Output} [errorStream]
+ */
 function Console(options, errorStream) {
   const stdout = options.stdout ?? options;
   const stderr = options.stderr ?? errorStream ?? stdout;
@@ -17,10 +20,12 @@ function Console(options, errorStream) {
   let indent = "";
 
   /** @type {(output: Output) => Log} */
-  const printTo = (output) => (...values) => {
-    const text = format(...values);
-    output.write(`${indent ? text.replace(/^/gm, indent) : text}\n`);
-  };
+  const printTo =
+    (output) =>
+    (...values) => {
+      const text = format(...values);
+      output.write(`${indent ? text.replace(/^/gm, indent) : text}\n`);
+    };
   const log = printTo(stdout);
   const error = printTo(stderr);
 
@@ -34,14 +39,30 @@ function Console(options, errorStream) {
   function timeLog(label = "default", ...values) {
     if (!startTimes.has(label)) return process.emitWarning(`No such label '${label}'`);
     const seconds = process.uptime() - startTimes.get(label);
-    log("%s: %s", label, seconds >= 1 ? `${seconds.toFixed(3)}s` : `${Number((seconds * 1000).toFixed(3))}ms`, ...values);
+    log(
+      "%s: %s",
+      label,
+      seconds >= 1 ? `${seconds.toFixed(3)}s` : `${Number((seconds * 1000).toFixed(3))}ms`,
+      ...values,
+    );
   }
 
   return {
-    log, info: log, debug: log, dirxml: log, error, warn: error, group, groupCollapsed: group, timeLog,
+    log,
+    info: log,
+    debug: log,
+    dirxml: log,
+    error,
+    warn: error,
+    group,
+    groupCollapsed: group,
+    timeLog,
     groupEnd: () => void (indent = indent.slice(2)),
     clear() {},
-    /** @param {unknown} value @param {object} [options] */
+    /**
+     * @param {unknown} value
+     * @param {object} [options]
+     */
     dir: (value, options) => log(inspect(value, { customInspect: false, ...options })),
     /** @type {Log} */
     trace: (...values) => error(new Error(format(...values)).stack?.replace("Error", "Trace")),
@@ -59,21 +80,34 @@ function Console(options, errorStream) {
       timeLog(label);
       startTimes.delete(label);
     },
-    /** @param {unknown} data @param {string[]} [columns] */
+    /**
+     * @param {unknown} data
+     * @param {string[]} [columns]
+     */
     table: (data, columns) => log(isObject(data) ? formatTable(data, columns) : data),
   };
 }
 
-/** @param {unknown} value @returns {value is object} */
+/**
+ * @param {unknown} value
+ * @returns {value is object}
+ */
 function isObject(value) {
   return typeof value === "object" && value !== null;
 }
 
-/** @param {object} data @param {string[]} [columns] */
+/**
+ * @param {object} data
+ * @param {string[]} [columns]
+ */
 function formatTable(data, columns) {
   const isCollection = data instanceof Map || data instanceof Set;
-  const items = data instanceof Map ? [...data].map(([Key, Values]) => ({ Key, Values })) : isCollection ? [...data] : data;
-  const entries = Object.entries(items).map(([index, row]) => ({ index, row: isObject(row) ? Object(row) : { Values: row } }));
+  const items =
+    data instanceof Map ? [...data].map(([Key, Values]) => ({ Key, Values })) : isCollection ? [...data] : data;
+  const entries = Object.entries(items).map(([index, row]) => ({
+    index,
+    row: isObject(row) ? Object(row) : { Values: row },
+  }));
   const names = columns ?? [...new Set(entries.flatMap(({ row }) => Object.keys(row)))];
 
   /** @param {unknown} value */
@@ -85,7 +119,9 @@ function formatTable(data, columns) {
   const rules = widths.map((width) => "─".repeat(width + 2));
   /** @param {string[]} cells */
   const line = (cells) => `│ ${cells.map((text, column) => text.padEnd(widths[column])).join(" │ ")} │`;
-  return [`┌${rules.join("┬")}┐`, line(header), `├${rules.join("┼")}┤`, ...rows.map(line), `└${rules.join("┴")}┘`].join("\n");
+  return [`┌${rules.join("┬")}┐`, line(header), `├${rules.join("┼")}┤`, ...rows.map(line), `└${rules.join("┴")}┘`].join(
+    "\n",
+  );
 }
 
 /**
@@ -94,7 +130,12 @@ function formatTable(data, columns) {
  * @returns {Output}
  */
 function direct(stream) {
-  return { write: (text) => (stream.write === Writable.prototype.write ? call(toWire({ op: "write", fd: stream.fd }, text)) : stream.write(text)) };
+  return {
+    write: (text) =>
+      stream.write === Writable.prototype.write
+        ? call(toWire({ op: "write", fd: stream.fd }, text))
+        : stream.write(text),
+  };
 }
 
 export default { ...Console(direct(process.stdout), direct(process.stderr)), Console };

@@ -2,13 +2,27 @@
 // The hashes and random values of the `crypto` module. The random values follow from the run's seed, and aren't secret.
 
 import { Transform } from "node:stream";
-import { builtin, call, codedError, defer, invalidType, limit, randomUint32, systemError, toWire, unsupported } from "../core/index.js";
+import {
+  builtin,
+  call,
+  codedError,
+  defer,
+  invalidType,
+  limit,
+  randomUint32,
+  systemError,
+  toWire,
+  unsupported,
+} from "../core/index.js";
 
 const ALGORITHMS = ["md5", "ripemd160", "sha1", "sha224", "sha256", "sha384", "sha512"];
 /** The runtime computes these, because Express hashes every response for its ETag. */
 const HOST_ALGORITHMS = ["md5", "sha1", "sha256"];
 
-/** @param {unknown} data @param {BufferEncoding} [encoding] */
+/**
+ * @param {unknown} data
+ * @param {BufferEncoding} [encoding]
+ */
 function toBytes(data, encoding) {
   if (typeof data === "string") return Buffer.from(data, encoding);
   if (ArrayBuffer.isView(data)) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength).slice();
@@ -17,9 +31,15 @@ function toBytes(data, encoding) {
 
 /** @param {string} name */
 function algorithmNamed(name) {
-  const algorithm = ALGORITHMS.includes(name) ? name : String(name).toLowerCase().replace(/^rsa-|-/g, "");
+  const algorithm = ALGORITHMS.includes(name)
+    ? name
+    : String(name)
+        .toLowerCase()
+        .replace(/^rsa-|-/g, "");
   if (ALGORITHMS.includes(algorithm)) return algorithm;
-  throw /^(sha3|sha512|shake|blake2|sm3)/.test(algorithm) ? limit(`the hash ${name}`) : new Error("Digest method not supported");
+  throw /^(sha3|sha512|shake|blake2|sm3)/.test(algorithm)
+    ? limit(`the hash ${name}`)
+    : new Error("Digest method not supported");
 }
 
 const hashes = () => builtin("internal/hashes");
@@ -39,7 +59,10 @@ class Hash {
     return this.#chunks;
   }
 
-  /** @param {unknown} data @param {BufferEncoding} [encoding] */
+  /**
+   * @param {unknown} data
+   * @param {BufferEncoding} [encoding]
+   */
   update(data, encoding) {
     this.#pending().push(toBytes(data, encoding));
     return this;
@@ -53,11 +76,18 @@ class Hash {
   digest(encoding) {
     const chunks = this.#pending();
     this.#chunks = undefined;
-    const digest = Object.setPrototypeOf(this.#compute(chunks.length === 1 ? chunks[0] : Buffer.concat(chunks)), Buffer.prototype);
+    const digest = Object.setPrototypeOf(
+      this.#compute(chunks.length === 1 ? chunks[0] : Buffer.concat(chunks)),
+      Buffer.prototype,
+    );
     return encoding && encoding !== "buffer" ? digest.toString(encoding) : digest;
   }
 
-  /** @param {Buffer} chunk @param {string} _encoding @param {Function} done */
+  /**
+   * @param {Buffer} chunk
+   * @param {string} _encoding
+   * @param {Function} done
+   */
   _transform(chunk, _encoding, done) {
     this.update(chunk);
     done();
@@ -95,7 +125,10 @@ function createHash(name) {
   });
 }
 
-/** @param {string} name @param {unknown} key */
+/**
+ * @param {string} name
+ * @param {unknown} key
+ */
 function createHmac(name, key) {
   const algorithm = algorithmNamed(name);
   const keyBytes = toBytes(key);
@@ -126,7 +159,10 @@ function randomUUID() {
   return bytes.toString("hex").replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
-/** @param {Uint8Array} left @param {Uint8Array} right */
+/**
+ * @param {Uint8Array} left
+ * @param {Uint8Array} right
+ */
 function timingSafeEqual(left, right) {
   if (left.byteLength === right.byteLength) return Buffer.compare(left, right) === 0;
   throw codedError("ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH", "Input buffers must have the same byte length", RangeError);
@@ -142,9 +178,18 @@ function withCallback(compute) {
 }
 
 export default {
-  Hash, createHash, createHmac, randomFillSync, randomUUID, timingSafeEqual,
+  Hash,
+  createHash,
+  createHmac,
+  randomFillSync,
+  randomUUID,
+  timingSafeEqual,
   getHashes: () => [...ALGORITHMS],
-  /** @param {string} name @param {unknown} data @param {BufferEncoding} encoding */
+  /**
+   * @param {string} name
+   * @param {unknown} data
+   * @param {BufferEncoding} encoding
+   */
   hash: (name, data, encoding = "hex") => createHash(name).update(data).digest(encoding),
   randomBytes: withCallback(randomBytes),
   pseudoRandomBytes: withCallback(randomBytes),

@@ -7,9 +7,21 @@ import { callbackify, promisify } from "node:util";
 import { channels, invalidType, keepAlive, limit, nextTick, openChannel, systemError } from "../core/index.js";
 
 /** @type {Record<string, string>} The function for each record type. */
-const METHODS = { A: "resolve4", AAAA: "resolve6", SRV: "resolveSrv", TXT: "resolveTxt", CNAME: "resolveCname", NS: "resolveNs" };
+const METHODS = {
+  A: "resolve4",
+  AAAA: "resolve6",
+  SRV: "resolveSrv",
+  TXT: "resolveTxt",
+  CNAME: "resolveCname",
+  NS: "resolveNs",
+};
 
-/** @param {string} name @param {string} kind @param {string} syscall @returns {Promise<any[]>} */
+/**
+ * @param {string} name
+ * @param {string} kind
+ * @param {string} syscall
+ * @returns {Promise<any[]>}
+ */
 function query(name, kind, syscall) {
   if (typeof name !== "string") throw invalidType("name", "string", name);
   return new Promise((resolve, reject) => {
@@ -31,14 +43,20 @@ async function resolve(name, kind = "A") {
   return kind === "TXT" ? records.map((text) => [text]) : records;
 }
 
-/** @param {string} name @param {{all?: boolean}} [options] */
+/**
+ * @param {string} name
+ * @param {{all?: boolean}} [options]
+ */
 async function lookup(name, options) {
   const addresses = isIP(name) ? [name] : await query(name, "lookup", "getaddrinfo");
   const results = addresses.map((address) => ({ address, family: isIP(address) }));
   return options?.all ? results : results[0];
 }
 
-/** @param {string} name @param {any[]} args */
+/**
+ * @param {string} name
+ * @param {any[]} args
+ */
 function lookupWithCallback(name, ...args) {
   const callback = args.pop();
   lookup(name, args[0]).then(
@@ -52,8 +70,12 @@ const queries = { resolve, reverse: (address) => query(address, "PTR", "getHostB
 for (const [kind, method] of Object.entries(METHODS)) queries[method] = (name) => resolve(name, kind);
 
 const shared = {
-  NODATA: "ENODATA", NOTFOUND: "ENOTFOUND", SERVFAIL: "ESERVFAIL", TIMEOUT: "ETIMEOUT",
-  getServers: () => [...readFileSync("/etc/resolv.conf", "utf8").matchAll(/^nameserver\s+(\S+)/gm)].map((match) => match[1]),
+  NODATA: "ENODATA",
+  NOTFOUND: "ENOTFOUND",
+  SERVFAIL: "ESERVFAIL",
+  TIMEOUT: "ETIMEOUT",
+  getServers: () =>
+    [...readFileSync("/etc/resolv.conf", "utf8").matchAll(/^nameserver\s+(\S+)/gm)].map((match) => match[1]),
   // Lookups return only IPv4 addresses, so the order has no effect.
   setDefaultResultOrder() {},
 };

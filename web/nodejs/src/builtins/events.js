@@ -6,7 +6,11 @@ import { abortError, builtin } from "../core/index.js";
 
 const { once } = EventEmitter;
 
-/** @param {any} emitter @param {string} name @param {{signal?: AbortSignal}} [options] */
+/**
+ * @param {any} emitter
+ * @param {string} name
+ * @param {{signal?: AbortSignal}} [options]
+ */
 EventEmitter.once = (emitter, name, { signal } = {}) => {
   if (!signal) return once(emitter, name);
   return new Promise((resolve, reject) => {
@@ -16,10 +20,17 @@ EventEmitter.once = (emitter, name, { signal } = {}) => {
   });
 };
 
-/** @param {any} emitter @param {string} name @param {{signal?: AbortSignal, close?: string[]}} [options] */
+/**
+ * @param {any} emitter
+ * @param {string} name
+ * @param {{signal?: AbortSignal, close?: string[]}} [options]
+ */
 EventEmitter.on = (emitter, name, { signal, close = [] } = {}) => {
   const queue = new (builtin("stream").Readable)({ objectMode: true, signal, read() {} });
-  /** @param {string} event @param {(...args: unknown[]) => void} listener */
+  /**
+   * @param {string} event
+   * @param {(...args: unknown[]) => void} listener
+   */
   function subscribe(event, listener) {
     emitter.on(event, listener);
     queue.once("close", () => emitter.off(event, listener));
@@ -31,13 +42,19 @@ EventEmitter.on = (emitter, name, { signal, close = [] } = {}) => {
   return queue[Symbol.asyncIterator]();
 };
 
-/** @param {number} count @param {any[]} emitters */
+/**
+ * @param {number} count
+ * @param {any[]} emitters
+ */
 EventEmitter.setMaxListeners = (count, ...emitters) => {
   if (emitters.length === 0) EventEmitter.defaultMaxListeners = count;
   for (const emitter of emitters) emitter.setMaxListeners?.(count);
 };
 
-/** @param {AbortSignal} signal @param {() => void} listener */
+/**
+ * @param {AbortSignal} signal
+ * @param {() => void} listener
+ */
 EventEmitter.addAbortListener = (signal, listener) => {
   if (signal.aborted) queueMicrotask(listener);
   else signal.addEventListener("abort", listener, { once: true });

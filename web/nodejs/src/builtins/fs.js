@@ -12,8 +12,18 @@ import { ReadStream, WriteStream } from "./fs/streams.js";
 import * as watchers from "./fs/watch.js";
 
 const constants = {
-  F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1,
-  O_RDONLY: 0, O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024,
+  F_OK: 0,
+  X_OK: 1,
+  W_OK: 2,
+  R_OK: 4,
+  COPYFILE_EXCL: 1,
+  O_RDONLY: 0,
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
 };
 
 /** @param {unknown} path */
@@ -30,12 +40,29 @@ const promises = { constants };
 
 /** @type {Record<string, any>} */
 const fs = {
-  ...constants, ...watchers, constants, promises, existsSync, Dirent, Stats, ReadStream, WriteStream,
-  /** @param {unknown} path @param {(exists: boolean) => void} callback */
+  ...constants,
+  ...watchers,
+  constants,
+  promises,
+  existsSync,
+  Dirent,
+  Stats,
+  ReadStream,
+  WriteStream,
+  /**
+   * @param {unknown} path
+   * @param {(exists: boolean) => void} callback
+   */
   exists: (path, callback) => defer(() => callback(existsSync(path))),
-  /** @param {unknown} path @param {any} [options] */
+  /**
+   * @param {unknown} path
+   * @param {any} [options]
+   */
   createReadStream: (path, options) => new ReadStream(path, options),
-  /** @param {unknown} path @param {any} [options] */
+  /**
+   * @param {unknown} path
+   * @param {any} [options]
+   */
   createWriteStream: (path, options) => new WriteStream(path, options),
 };
 
@@ -44,7 +71,10 @@ function withCallback(operation) {
   return (/** @type {any[]} */ ...args) => {
     // Before Node.js 10, every callback was optional.
     const isOptional = operation === contents.close || parseInt(process.versions.node) < 10;
-    if (isOptional && typeof args.at(-1) !== "function") args.push((/** @type {unknown} */ error) => { if (error) throw error; });
+    if (isOptional && typeof args.at(-1) !== "function")
+      args.push((/** @type {unknown} */ error) => {
+        if (error) throw error;
+      });
     const callback = args.pop();
     if (typeof callback !== "function") throw invalidType("cb", "function", callback);
 

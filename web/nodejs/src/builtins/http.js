@@ -14,7 +14,14 @@ import { Server, ServerResponse } from "./http/server.js";
 
 const http = {
   ...constants,
-  Agent: callable(Agent), Server: callable(Server), ClientRequest, IncomingMessage, OutgoingMessage, ServerResponse, validateHeaderName, validateHeaderValue,
+  Agent: callable(Agent),
+  Server: callable(Server),
+  ClientRequest,
+  IncomingMessage,
+  OutgoingMessage,
+  ServerResponse,
+  validateHeaderName,
+  validateHeaderValue,
   maxHeaderSize: 16384,
   globalAgent: new Agent({ keepAlive: true }),
   /** @param {any[]} args */

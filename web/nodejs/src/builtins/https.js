@@ -16,7 +16,10 @@ class Agent extends http.Agent {
 }
 
 class Server extends http.Server {
-  /** @param {any} [options] @param {Function} [listener] */
+  /**
+   * @param {any} [options]
+   * @param {Function} [listener]
+   */
   constructor(options = {}, listener) {
     super(options, listener);
     for (const name of ["pfx", "requestCert", "SNICallback"]) {
@@ -31,7 +34,8 @@ class Server extends http.Server {
 }
 
 const https = {
-  Agent: callable(Agent), Server: callable(Server),
+  Agent: callable(Agent),
+  Server: callable(Server),
   globalAgent: new Agent({ keepAlive: true }),
   /** @param {any[]} args */
   createServer: (...args) => new Server(...args),

@@ -13,4 +13,14 @@ const connect = (...args) => new Socket(typeof args[0] === "object" ? args[0] : 
 /** @param {any[]} args */
 const createServer = (...args) => new Server(...args);
 
-export default { Server: callable(Server), Socket: callable(Socket), Stream: Socket, connect, createConnection: connect, createServer, isIP, isIPv4, isIPv6 };
+export default {
+  Server: callable(Server),
+  Socket: callable(Socket),
+  Stream: Socket,
+  connect,
+  createConnection: connect,
+  createServer,
+  isIP,
+  isIPv4,
+  isIPv6,
+};

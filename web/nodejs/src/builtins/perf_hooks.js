@@ -5,9 +5,19 @@ import { startup, unsupported } from "../core/index.js";
 
 const performance = {
   now: () => process.uptime() * 1000,
-  get timeOrigin() { return startup.time; },
+  get timeOrigin() {
+    return startup.time;
+  },
 };
-for (const name of ["mark", "measure", "timerify", "getEntries", "getEntriesByName", "getEntriesByType", "eventLoopUtilization"]) {
+for (const name of [
+  "mark",
+  "measure",
+  "timerify",
+  "getEntries",
+  "getEntriesByName",
+  "getEntriesByType",
+  "eventLoopUtilization",
+]) {
   Reflect.set(performance, name, unsupported(`performance.${name}`));
 }
 

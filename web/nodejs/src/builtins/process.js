@@ -2,7 +2,19 @@
 // The `process` object. core.js adds `exit`.
 
 import { EventEmitter } from "node:events";
-import { builtin, call, channels, defineLazy, fromWire, keepAlive, monotonicMs, nextTick, startup, systemError, toWire } from "../core/index.js";
+import {
+  builtin,
+  call,
+  channels,
+  defineLazy,
+  fromWire,
+  keepAlive,
+  monotonicMs,
+  nextTick,
+  startup,
+  systemError,
+  toWire,
+} from "../core/index.js";
 
 let startedAtMs = 0;
 let umask = 0o22;
@@ -69,7 +81,10 @@ const process = Object.assign(new EventEmitter(), {
     startup.cwd = path;
   },
 
-  /** @param {number} pid @param {string | number} signal */
+  /**
+   * @param {number} pid
+   * @param {string | number} signal
+   */
   kill(pid, signal = "SIGTERM") {
     const { signals } = builtin("os").constants;
     const name = Object.keys(signals).find((name) => signals[name] === signal) ?? String(signal);
@@ -78,10 +93,17 @@ const process = Object.assign(new EventEmitter(), {
     return true;
   },
 
-  /** @param {string | Error} warning @param {any} [type] @param {string} [code] */
+  /**
+   * @param {string | Error} warning
+   * @param {any} [type]
+   * @param {string} [code]
+   */
   emitWarning(warning, type, code) {
     const options = typeof type === "object" ? type : { type, code };
-    const error = warning instanceof Error ? warning : Object.assign(new Error(warning), { name: options.type ?? "Warning", code: options.code });
+    const error =
+      warning instanceof Error
+        ? warning
+        : Object.assign(new Error(warning), { name: options.type ?? "Warning", code: options.code });
     nextTick(() => {
       console.error(`(node:${process.pid}) ${options.code ? `[${options.code}] ` : ""}${error}`);
       process.emit("warning", error);
@@ -91,7 +113,10 @@ const process = Object.assign(new EventEmitter(), {
   /** Turns the template's copy into the process that the start event describes. */
   _start() {
     const { argv, execArgv, pid, ppid, version } = startup;
-    const env = new Proxy({ ...startup.env }, { set: (target, name, value) => Reflect.set(target, name, String(value)) });
+    const env = new Proxy(
+      { ...startup.env },
+      { set: (target, name, value) => Reflect.set(target, name, String(value)) },
+    );
     Object.assign(process, { argv, execArgv, pid, ppid, env, version: `v${version}`, versions: { node: version } });
     startedAtMs = monotonicMs();
   },
@@ -101,7 +126,11 @@ const process = Object.assign(new EventEmitter(), {
 function createOutput(fd) {
   const stream = new (builtin("stream").Writable)({
     decodeStrings: false,
-    /** @param {any} chunk @param {BufferEncoding} encoding @param {(error?: Error) => void} done */
+    /**
+     * @param {any} chunk
+     * @param {BufferEncoding} encoding
+     * @param {(error?: Error) => void} done
+     */
     write(chunk, encoding, done) {
       const { error } = call(toWire({ op: "write", fd }, encoding === "utf8" ? chunk : Buffer.from(chunk, encoding)));
       done(error && systemError(error, "write"));
@@ -132,7 +161,12 @@ function createInput() {
   stream.on("pause", () => setLive(false));
   stream.on("close", () => setLive(false));
   stream.on("resume", () => setLive(stream.readableFlowing));
-  return Object.assign(stream, { fd: 0, isTTY: startup.tty[0] || undefined, ref: () => setLive(true), unref: () => setLive(false) });
+  return Object.assign(stream, {
+    fd: 0,
+    isTTY: startup.tty[0] || undefined,
+    ref: () => setLive(true),
+    unref: () => setLive(false),
+  });
 }
 
 defineLazy(process, "stdin", createInput);
@@ -142,7 +176,10 @@ defineLazy(process, "stderr", () => createOutput(2));
 /** @type {Set<string>} */
 const handledSignals = new Set();
 
-/** @param {string | symbol} name @param {boolean} isHandled */
+/**
+ * @param {string | symbol} name
+ * @param {boolean} isHandled
+ */
 function updateSignal(name, isHandled) {
   if (typeof name !== "string" || !Object.hasOwn(builtin("os").constants.signals, name)) return;
   if (name === "SIGKILL" || name === "SIGSTOP") throw systemError("EINVAL", "uv_signal_start");

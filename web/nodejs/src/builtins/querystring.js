@@ -6,7 +6,11 @@ function unescape(text) {
   return text.replace(/(%[\da-f]{2})+/gi, (escapes) => Buffer.from(escapes.replaceAll("%", ""), "hex").toString());
 }
 
-/** @param {unknown} query @param {string} [separator] @param {string} [assignment] */
+/**
+ * @param {unknown} query
+ * @param {string} [separator]
+ * @param {string} [assignment]
+ */
 function parse(query, separator, assignment, { maxKeys = 1000, decodeURIComponent: decode = unescape } = {}) {
   const result = Object.create(null);
   if (typeof query !== "string") return result;
@@ -24,14 +28,22 @@ function parse(query, separator, assignment, { maxKeys = 1000, decodeURIComponen
 
 /** @param {unknown} value */
 function encodePrimitive(value) {
-  return ["string", "boolean", "bigint"].includes(typeof value) || Number.isFinite(value) ? encodeURIComponent(String(value)) : "";
+  return ["string", "boolean", "bigint"].includes(typeof value) || Number.isFinite(value)
+    ? encodeURIComponent(String(value))
+    : "";
 }
 
-/** @param {unknown} fields @param {string} [separator] @param {string} [assignment] */
+/**
+ * @param {unknown} fields
+ * @param {string} [separator]
+ * @param {string} [assignment]
+ */
 function stringify(fields, separator, assignment) {
   if (typeof fields !== "object" || fields === null) return "";
   return Object.entries(fields)
-    .flatMap(([name, values]) => [values].flat().map((value) => encodePrimitive(name) + (assignment || "=") + encodePrimitive(value)))
+    .flatMap(([name, values]) =>
+      [values].flat().map((value) => encodePrimitive(name) + (assignment || "=") + encodePrimitive(value)),
+    )
     .join(separator || "&");
 }
 

@@ -13,7 +13,10 @@ class Interface extends EventEmitter {
   /** @type {((answer: string) => void) | undefined} */
   #onAnswer;
 
-  /** @param {any} source An input stream, or options. @param {NodeJS.WritableStream} [output] */
+  /**
+   * @param {any} source An input stream, or options.
+   * @param {NodeJS.WritableStream} [output]
+   */
   constructor(source, output) {
     super();
     this.input = source.input ?? source;
@@ -46,7 +49,10 @@ class Interface extends EventEmitter {
     else this.emit("line", line);
   }
 
-  /** @param {string} query @param {any[]} args */
+  /**
+   * @param {string} query
+   * @param {any[]} args
+   */
   question(query, ...args) {
     if (this.closed) throw codedError("ERR_USE_AFTER_CLOSE", "readline was closed");
     this.output?.write(query);
@@ -54,9 +60,15 @@ class Interface extends EventEmitter {
   }
 
   /** @param {string} prompt */
-  setPrompt(prompt) { this.#prompt = prompt; }
-  getPrompt() { return this.#prompt; }
-  prompt() { this.output?.write(this.#prompt); }
+  setPrompt(prompt) {
+    this.#prompt = prompt;
+  }
+  getPrompt() {
+    return this.#prompt;
+  }
+  prompt() {
+    this.output?.write(this.#prompt);
+  }
 
   pause() {
     this.input.pause();
@@ -90,7 +102,10 @@ class PromiseInterface extends Interface {
 /** @param {typeof Interface} Class */
 const moduleFor = (Class) => ({
   Interface: Class,
-  /** @param {unknown} source @param {NodeJS.WritableStream} [output] */
+  /**
+   * @param {unknown} source
+   * @param {NodeJS.WritableStream} [output]
+   */
   createInterface: (source, output) => new Class(source, output),
 });
 

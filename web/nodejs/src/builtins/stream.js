@@ -4,7 +4,10 @@
 import Stream from "npm:readable-stream/lib/stream.js";
 import { builtin, unsupported } from "../core/index.js";
 
-/** @param {ReadableStream} source @param {object} [options] */
+/**
+ * @param {ReadableStream} source
+ * @param {object} [options]
+ */
 Stream.Readable.fromWeb = (source, options) => Stream.Readable.from(source, { objectMode: false, ...options });
 /** @param {AsyncIterable<unknown>} source */
 Stream.Readable.toWeb = (source) => builtin("stream/web").ReadableStream.from(source);

@@ -19,11 +19,18 @@ const url = {
   },
 
   /** @param {string} path */
-  pathToFileURL: (path) => new URL(`file://${resolve(path).replace(/[%?#]/g, encodeURIComponent)}${/.\/$/.test(path) ? "/" : ""}`),
+  pathToFileURL: (path) =>
+    new URL(`file://${resolve(path).replace(/[%?#]/g, encodeURIComponent)}${/.\/$/.test(path) ? "/" : ""}`),
 
   /** @param {URL} location */
   urlToHttpOptions: ({ protocol, hostname, port, pathname, search, hash, href, username, password }) => ({
-    protocol, hostname: hostname.replace(/^\[|\]$/g, ""), hash, search, pathname, path: pathname + search, href,
+    protocol,
+    hostname: hostname.replace(/^\[|\]$/g, ""),
+    hash,
+    search,
+    pathname,
+    path: pathname + search,
+    href,
     ...(port && { port: Number(port) }),
     ...((username || password) && { auth: decodeURIComponent(`${username}:${password}`) }),
   }),

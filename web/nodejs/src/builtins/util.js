@@ -17,10 +17,16 @@ function promisify(original) {
   if (typeof original !== "function") throw invalidType("original", "function", original);
   if (original[promisify.custom]) return original[promisify.custom];
 
-  /** @this {unknown} @param {unknown[]} args */
+  /**
+   * @this {unknown}
+   * @param {unknown[]} args
+   */
   function promisified(...args) {
     return new Promise((resolve, reject) => {
-      /** @param {unknown} error @param {unknown} value */
+      /**
+       * @param {unknown} error
+       * @param {unknown} value
+       */
       const done = (error, value) => (error ? reject(error) : resolve(value));
       original.call(this, ...args, done);
     });
@@ -31,21 +37,34 @@ promisify.custom = Symbol.for("nodejs.util.promisify.custom");
 
 /** @param {(...args: unknown[]) => Promise<unknown>} original */
 function callbackify(original) {
-  /** @this {unknown} @param {any[]} args */
+  /**
+   * @this {unknown}
+   * @param {any[]} args
+   */
   function callbackified(...args) {
     const callback = args.pop();
-    original.apply(this, args).then((value) => nextTick(callback, null, value), (error) => nextTick(callback, error));
+    original.apply(this, args).then(
+      (value) => nextTick(callback, null, value),
+      (error) => nextTick(callback, error),
+    );
   }
   return callbackified;
 }
 
-/** @param {Function} Child @param {Function} Parent */
+/**
+ * @param {Function} Child
+ * @param {Function} Parent
+ */
 function inherits(Child, Parent) {
   Object.defineProperty(Child, "super_", { value: Parent, writable: true, configurable: true });
   Object.setPrototypeOf(Child.prototype, Parent.prototype);
 }
 
-/** @param {Function} original @param {string} message @param {string} [code] */
+/**
+ * @param {Function} original
+ * @param {string} message
+ * @param {string} [code]
+ */
 function deprecate(original, message, code) {
   let hasWarned = false;
   return new Proxy(original, {
@@ -74,9 +93,24 @@ function log(...values) {
 
 export default {
   ...legacyChecks,
-  format, formatWithOptions, inspect, stripVTControlCharacters, promisify, callbackify, inherits, deprecate, debuglog, log, types, TextDecoder, TextEncoder,
+  format,
+  formatWithOptions,
+  inspect,
+  stripVTControlCharacters,
+  promisify,
+  callbackify,
+  inherits,
+  deprecate,
+  debuglog,
+  log,
+  types,
+  TextDecoder,
+  TextEncoder,
   _extend: Object.assign,
-  /** @param {unknown} left @param {unknown} right */
+  /**
+   * @param {unknown} left
+   * @param {unknown} right
+   */
   isDeepStrictEqual: (left, right) => builtin("assert")._isDeepStrictEqual(left, right),
   /** @param {object} [config] */
   parseArgs: (config) => builtin("internal/parse-args").parseArgs(config),

@@ -7,9 +7,24 @@ import { Transform } from "node:stream";
 import { builtin, defer } from "../core/index.js";
 
 /** fflate's function for each of zlib's classes. */
-const CODECS = { Gzip: "gzipSync", Gunzip: "gunzipSync", Deflate: "zlibSync", Inflate: "unzlibSync", DeflateRaw: "deflateSync", InflateRaw: "inflateSync", Unzip: "decompressSync" };
+const CODECS = {
+  Gzip: "gzipSync",
+  Gunzip: "gunzipSync",
+  Deflate: "zlibSync",
+  Inflate: "unzlibSync",
+  DeflateRaw: "deflateSync",
+  InflateRaw: "inflateSync",
+  Unzip: "decompressSync",
+};
 
-const constants = { Z_NO_FLUSH: 0, Z_SYNC_FLUSH: 2, Z_FINISH: 4, Z_BEST_SPEED: 1, Z_BEST_COMPRESSION: 9, Z_DEFAULT_COMPRESSION: -1 };
+const constants = {
+  Z_NO_FLUSH: 0,
+  Z_SYNC_FLUSH: 2,
+  Z_FINISH: 4,
+  Z_BEST_SPEED: 1,
+  Z_BEST_COMPRESSION: 9,
+  Z_DEFAULT_COMPRESSION: -1,
+};
 
 /** @type {Record<string, unknown>} */
 const zlib = { constants, ...constants };
@@ -39,7 +54,10 @@ for (const [name, codec] of Object.entries(CODECS)) {
     }
   };
 
-  /** @param {Buffer | string} input @param {any[]} args */
+  /**
+   * @param {Buffer | string} input
+   * @param {any[]} args
+   */
   const convert = (input, ...args) => {
     const callback = args.pop();
     try {

@@ -98,6 +98,8 @@ function requireFromBundle(specifier) {
   if (specifier.startsWith("bundle:")) return loadBundle(specifier.slice(7));
   if (specifier.startsWith("omitted:")) return unsupported(specifier.slice(8));
   if (specifier.startsWith("missing:")) throw new Error(`Cannot find the optional dependency ${specifier.slice(8)}`);
+  // A copy has no placeholders, so packages that test for Brotli fall back to gzip.
+  if (specifier === "zlib" || specifier === "node:zlib") return { ...builtin("zlib") };
   if (specifier.startsWith("node:") || isBuiltin(specifier)) return builtin(specifier);
   // Express loads view engines by name.
   return links.requireFromProgram?.(specifier);

@@ -99,7 +99,11 @@ export function invalidType(argument, expected, value) {
   if (value === undefined || value === null) received = String(value);
   else if (typeof value === "object") received = `an instance of ${value.constructor?.name}`;
   else received = `type ${typeof value} (${builtin("util").inspect(value)})`;
-  return codedError("ERR_INVALID_ARG_TYPE", `The "${argument}" argument must be of type ${expected}. Received ${received}`, TypeError);
+  return codedError(
+    "ERR_INVALID_ARG_TYPE",
+    `The "${argument}" argument must be of type ${expected}. Received ${received}`,
+    TypeError,
+  );
 }
 
 /** @param {AbortSignal} signal */

@@ -81,9 +81,11 @@ export function reportRejections() {
 /** @param {unknown} reason */
 function asError(reason) {
   if (reason instanceof Error) return reason;
-  return codedError("ERR_UNHANDLED_REJECTION",
+  return codedError(
+    "ERR_UNHANDLED_REJECTION",
     "This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise " +
-    `which was not handled with .catch(). The promise rejected with the reason "${builtin("util").format(reason)}".`);
+      `which was not handled with .catch(). The promise rejected with the reason "${builtin("util").format(reason)}".`,
+  );
 }
 
 /** @param {unknown} error */

@@ -57,7 +57,11 @@ export function installGlobals() {
   }
 }
 
-/** @param {any} prototype @param {string} method @param {string} replacement */
+/**
+ * @param {any} prototype
+ * @param {string} method
+ * @param {string} replacement
+ */
 function replaceLocaleMethod(prototype, method, replacement) {
   prototype[method] = function (/** @type {unknown[]} */ ...args) {
     return builtin("internal/locale")[replacement](this, ...args);

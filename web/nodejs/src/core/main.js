@@ -71,4 +71,5 @@ const hooks = {
   __resolveModule: resolveImport,
   __loadModule: loadImport,
 };
-for (const [name, value] of Object.entries(hooks)) Object.defineProperty(globalThis, name, { value, configurable: true });
+for (const [name, value] of Object.entries(hooks))
+  Object.defineProperty(globalThis, name, { value, configurable: true });

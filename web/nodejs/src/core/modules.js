@@ -44,7 +44,10 @@ export class Module {
   /** @type {Map<string, string>} */
   #resolved = new Map();
 
-  /** @param {string} filename @param {Module | null} parent */
+  /**
+   * @param {string} filename
+   * @param {Module | null} parent
+   */
   constructor(filename, parent) {
     this.id = filename;
     this.path = directoryOf(filename);
@@ -57,7 +60,9 @@ export class Module {
     this.parent = parent;
   }
 
-  get paths() { return searchPaths(this.path); }
+  get paths() {
+    return searchPaths(this.path);
+  }
 
   /** @param {string} specifier */
   require(specifier) {
@@ -74,13 +79,19 @@ export class Module {
   }
 }
 
-/** @param {string} specifier @param {Module | null} parent */
+/**
+ * @param {string} specifier
+ * @param {Module | null} parent
+ */
 function notFound(specifier, parent) {
   const requireStack = [];
   for (let module = parent; module; module = module.parent) requireStack.push(module.filename);
 
   const trace = parent ? ["\nRequire stack:", ...requireStack].join("\n- ") : "";
-  const error = Object.assign(new Error(`Cannot find module '${specifier}'${trace}`), { code: "MODULE_NOT_FOUND", requireStack });
+  const error = Object.assign(new Error(`Cannot find module '${specifier}'${trace}`), {
+    code: "MODULE_NOT_FOUND",
+    requireStack,
+  });
   return Object.defineProperty(error, "path", { value: specifier, writable: true });
 }
 
@@ -93,7 +104,11 @@ function makeRequire(module) {
   return Object.assign(require, { resolve, cache, main: mainModule, extensions: {} });
 }
 
-/** @param {string} filename @param {string} prefix @param {string} text */
+/**
+ * @param {string} filename
+ * @param {string} prefix
+ * @param {string} text
+ */
 function withPrefix(filename, prefix, text) {
   sources.set(filename, { text, prefixLength: prefix.length });
   return prefix + (text.startsWith("#!") ? `//${text.slice(2)}` : text);
@@ -105,7 +120,8 @@ function withPrefix(filename, prefix, text) {
  * @returns {Function | undefined}
  */
 function compile(filename) {
-  if (filename.endsWith(".json")) return (/** @type {any[]} */ ...[, , module]) => (module.exports = readJson(filename));
+  if (filename.endsWith(".json"))
+    return (/** @type {any[]} */ ...[, , module]) => (module.exports = readJson(filename));
   if (filename.endsWith(".node")) throw limit("native addons");
   if (/\.[cm]?ts$/.test(filename)) throw limit("TypeScript");
   if (filename.endsWith(".mjs")) return undefined;
@@ -114,7 +130,11 @@ function compile(filename) {
   return type === "module" ? undefined : compileCommonJs(filename, readSource(filename), type);
 }
 
-/** @param {string} filename @param {string} text @param {string | undefined} type Without a type, the syntax decides. */
+/**
+ * @param {string} filename
+ * @param {string} text
+ * @param {string | undefined} type Without a type, the syntax decides.
+ */
 function compileCommonJs(filename, text, type) {
   try {
     return evaluate(`${withPrefix(filename, COMMONJS_PREFIX, text)}\n})`, filename, false);
@@ -124,7 +144,10 @@ function compileCommonJs(filename, text, type) {
   }
 }
 
-/** @param {string} id A result of `resolve`. @param {Module | null} parent */
+/**
+ * @param {string} id A result of `resolve`.
+ * @param {Module | null} parent
+ */
 function load(id, parent) {
   if (id.startsWith("node:")) return builtin(id);
   if (id.startsWith("bundle:")) return loadBundle(id.slice(7));
@@ -134,7 +157,10 @@ function load(id, parent) {
   return factory ? instantiate(new Module(id, parent), factory) : requireEsModule(id);
 }
 
-/** @param {Module} module @param {Function} factory */
+/**
+ * @param {Module} module
+ * @param {Function} factory
+ */
 function instantiate(module, factory) {
   cache[module.filename] = module;
   module.parent?.children.push(module);
@@ -152,7 +178,10 @@ function requireEsModule(filename) {
   const id = JSON.stringify(filename);
   evaluate(`import * as namespace from ${id}; ${BRIDGE}.namespaces.set(${id}, namespace);`, "[require]", true);
   if (bridge.namespaces.has(filename)) return bridge.namespaces.get(filename);
-  throw codedError("ERR_REQUIRE_ASYNC_MODULE", `${filename} failed to load, or uses top-level await. Use import() instead.`);
+  throw codedError(
+    "ERR_REQUIRE_ASYNC_MODULE",
+    `${filename} failed to load, or uses top-level await. Use import() instead.`,
+  );
 }
 
 /** @param {string} id */
@@ -161,7 +190,10 @@ const toUrl = (id) => (id.startsWith("/") ? `file://${encodeURI(id)}` : id);
 const bridge = {
   load,
   namespaces: new Map(),
-  /** @param {object} meta @param {string} filename */
+  /**
+   * @param {object} meta
+   * @param {string} filename
+   */
   initMeta(meta, filename) {
     const dirname = directoryOf(filename);
     /** @param {string} specifier */
@@ -171,18 +203,26 @@ const bridge = {
 };
 Object.defineProperty(globalThis, Symbol.for("orrery.modules"), { value: bridge });
 
-/** @param {string} importer @param {string} specifier */
+/**
+ * @param {string} importer
+ * @param {string} specifier
+ */
 export function resolveImport(importer, specifier) {
   const directory = directoryOf(importer);
   const id = resolve(specifier, directory, "import");
   if (id) return id;
 
-  const subject = isPath(specifier) ? `module '${builtin("path").resolve(directory, specifier)}'` : `package '${specifier}'`;
+  const subject = isPath(specifier)
+    ? `module '${builtin("path").resolve(directory, specifier)}'`
+    : `package '${specifier}'`;
   const error = codedError("ERR_MODULE_NOT_FOUND", `Cannot find ${subject} imported from ${importer}`);
   throw Object.defineProperty(error, "path", { value: specifier, writable: true });
 }
 
-/** @param {string} filename @param {string} text */
+/**
+ * @param {string} filename
+ * @param {string} text
+ */
 function esModuleSource(filename, text) {
   return withPrefix(filename, `${BRIDGE}.initMeta(import.meta, ${JSON.stringify(filename)});`, text);
 }
@@ -201,8 +241,12 @@ export function loadImport(id) {
   const exports = Object(load(id, null));
   const isFile = id.startsWith("/");
   const properties = isFile ? Object.keys(exports) : Object.getOwnPropertyNames(exports);
-  const names = id.endsWith(".json") ? [] : properties.filter((name) => !["default", "arguments", "caller"].includes(name));
-  const bindings = names.map((name) => JSON.stringify(name)).map((name, index) => `const _${index} = all[${name}]; export { _${index} as ${name} };`);
+  const names = id.endsWith(".json")
+    ? []
+    : properties.filter((name) => !["default", "arguments", "caller"].includes(name));
+  const bindings = names
+    .map((name) => JSON.stringify(name))
+    .map((name, index) => `const _${index} = all[${name}]; export { _${index} as ${name} };`);
   return `const all = ${BRIDGE}.load(${JSON.stringify(id)}, null); export default all; ${bindings.join("")}`;
 }
 
@@ -228,14 +272,20 @@ export function runMain() {
   instantiate(mainModule, factory);
 }
 
-/** @param {string} filename @param {string} text */
+/**
+ * @param {string} filename
+ * @param {string} text
+ */
 function runEsModule(filename, text) {
   if (startup.check) return checkEsModule(filename, text);
   // As in Node.js, the module runs in a promise job, so its own jobs precede its ticks.
   awaitMain(Promise.resolve().then(() => evaluate(esModuleSource(filename, text), filename, true)));
 }
 
-/** @param {string} filename @param {string} text */
+/**
+ * @param {string} filename
+ * @param {string} text
+ */
 function checkEsModule(filename, text) {
   // An import that can't be resolved stops the engine after parsing, before any code runs.
   try {
@@ -249,13 +299,21 @@ function checkEsModule(filename, text) {
 function runEval(text) {
   const filename = "[eval]";
   for (const name of Module.builtinModules) {
-    if (name !== "module" && (name === "crypto" || !(name in globalThis))) defineLazy(globalThis, name, () => builtin(name));
+    if (name !== "module" && (name === "crypto" || !(name in globalThis)))
+      defineLazy(globalThis, name, () => builtin(name));
   }
-  if (startup.inputType === "module" || !compileCommonJs(filename, text, startup.inputType)) return runEsModule(filename, text);
+  if (startup.inputType === "module" || !compileCommonJs(filename, text, startup.inputType))
+    return runEsModule(filename, text);
   if (startup.check) return;
 
   const module = new Module(filename, null);
-  Object.assign(globalThis, { module, exports: module.exports, require: makeRequire(module), __filename: filename, __dirname: "." });
+  Object.assign(globalThis, {
+    module,
+    exports: module.exports,
+    require: makeRequire(module),
+    __filename: filename,
+    __dirname: ".",
+  });
   const result = evaluate(withPrefix(filename, "", text), filename, false);
   if (startup.print) console.log(result);
 }

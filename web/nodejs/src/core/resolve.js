@@ -23,7 +23,8 @@ const join = (...segments) => builtin("path").resolve(...segments);
  */
 export function resolve(specifier, directory, mode) {
   if (isBuiltin(specifier)) return specifier.startsWith("node:") ? specifier : `node:${specifier}`;
-  if (specifier.startsWith("node:")) throw codedError("ERR_UNKNOWN_BUILTIN_MODULE", `No such built-in module: ${specifier}`);
+  if (specifier.startsWith("node:"))
+    throw codedError("ERR_UNKNOWN_BUILTIN_MODULE", `No such built-in module: ${specifier}`);
   if (specifier.startsWith("file://")) return findFile(decodeURIComponent(specifier.slice(7)));
   if (isPath(specifier)) return findPath(join(directory, specifier), mode);
 
@@ -82,16 +83,24 @@ export function packageScope(start) {
 /** @param {string} directory */
 export function searchPaths(directory) {
   const extraPaths = (startup.env?.NODE_PATH ?? "").split(":").filter(Boolean);
-  return [...ancestors(directory)].map((path) => `${path}/node_modules`).concat(extraPaths.map((/** @type {string} */ path) => join(path)));
+  return [...ancestors(directory)]
+    .map((path) => `${path}/node_modules`)
+    .concat(extraPaths.map((/** @type {string} */ path) => join(path)));
 }
 
-/** @param {string[]} candidates @returns {string | undefined} */
+/**
+ * @param {string[]} candidates
+ * @returns {string | undefined}
+ */
 function findFile(...candidates) {
   const path = candidates.find((path) => call({ op: "stat", path }).kind === "file");
   return path && call({ op: "realpath", path }).path;
 }
 
-/** @param {string} path @param {Mode} mode */
+/**
+ * @param {string} path
+ * @param {Mode} mode
+ */
 function findPath(path, mode) {
   if (mode === "import") return findFile(path);
 
@@ -104,7 +113,12 @@ function findPath(path, mode) {
   return withExtension(main) ?? withExtension(`${main}/index`) ?? withExtension(`${path}/index`);
 }
 
-/** @param {"exports" | "imports"} field @param {object} manifest @param {string} subpath @param {Mode} mode */
+/**
+ * @param {"exports" | "imports"} field
+ * @param {object} manifest
+ * @param {string} subpath
+ * @param {Mode} mode
+ */
 function mapSubpath(field, manifest, subpath, mode) {
   try {
     return builtin("internal/package-exports")[field](manifest, subpath, { require: mode === "require" })?.[0];
@@ -114,7 +128,11 @@ function mapSubpath(field, manifest, subpath, mode) {
   }
 }
 
-/** @param {string} specifier @param {string} directory @param {Mode} mode */
+/**
+ * @param {string} specifier
+ * @param {string} directory
+ * @param {Mode} mode
+ */
 function findPackage(specifier, directory, mode) {
   const name = specifier.split("/", specifier.startsWith("@") ? 2 : 1).join("/");
   const subpath = `.${specifier.slice(name.length)}`;
@@ -133,8 +151,11 @@ function findPackage(specifier, directory, mode) {
   // npm hoists dependencies, so a program that installs Express can also require body-parser.
   const dependents = loadBundle("dependents.qjs");
   for (const [dependent, dependentVersion, version] of Object.hasOwn(dependents, name) ? dependents[name] : []) {
-    const installed = folders.map((folder) => readManifest(`${folder}/${dependent}`)).find((manifest) => manifest?.orrery);
-    if (installed && nearestRelease(dependent, installed.version).version === dependentVersion) return findBundle(name, version, subpath);
+    const installed = folders
+      .map((folder) => readManifest(`${folder}/${dependent}`))
+      .find((manifest) => manifest?.orrery);
+    if (installed && nearestRelease(dependent, installed.version).version === dependentVersion)
+      return findBundle(name, version, subpath);
   }
   return startup.assumeInstalled ? findBundle(name, "latest", subpath) : undefined;
 }
@@ -150,7 +171,11 @@ export function nearestRelease(name, version) {
   return releases.find((release) => parseInt(release.version) >= parseInt(version)) ?? releases[releases.length - 1];
 }
 
-/** @param {string} name @param {string} version @param {string} subpath */
+/**
+ * @param {string} name
+ * @param {string} version
+ * @param {string} subpath
+ */
 function findBundle(name, version, subpath) {
   if (!Object.hasOwn(packages, name)) throw limit(`the package ${name}`);
   const file = nearestRelease(name, version).files[subpath.replace(/(\.js|\/)$/, "")];

@@ -22,15 +22,33 @@ class CallSite {
     this.column = Math.max(1, Number(site.getColumnNumber()) - (source && this.line === 1 ? source.prefixLength : 0));
   }
 
-  getFileName() { return this.file; }
-  getLineNumber() { return this.line; }
-  getColumnNumber() { return this.column; }
-  getFunctionName() { return this.name; }
-  getMethodName() { return null; }
-  getTypeName() { return null; }
-  getThis() { return undefined; }
-  isEval() { return false; }
-  isNative() { return !this.file; }
+  getFileName() {
+    return this.file;
+  }
+  getLineNumber() {
+    return this.line;
+  }
+  getColumnNumber() {
+    return this.column;
+  }
+  getFunctionName() {
+    return this.name;
+  }
+  getMethodName() {
+    return null;
+  }
+  getTypeName() {
+    return null;
+  }
+  getThis() {
+    return undefined;
+  }
+  isEval() {
+    return false;
+  }
+  isNative() {
+    return !this.file;
+  }
 
   toString() {
     const location = this.file ? `${this.file}:${this.line}:${this.column}` : "<anonymous>";

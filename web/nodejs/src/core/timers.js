@@ -39,7 +39,9 @@ class Handle {
     return this;
   }
 
-  hasRef() { return this._isReferenced; }
+  hasRef() {
+    return this._isReferenced;
+  }
 
   /** @param {boolean} isActive */
   _setActive(isActive) {
@@ -88,7 +90,9 @@ class Timeout extends Handle {
     this._setActive(false);
   }
 
-  [Symbol.toPrimitive]() { return this._id; }
+  [Symbol.toPrimitive]() {
+    return this._id;
+  }
 }
 
 /** @param {number} time */
@@ -140,7 +144,10 @@ export const timers = {
   clearTimeout,
   clearInterval: clearTimeout,
 
-  /** @param {Function} callback @param {unknown[]} args */
+  /**
+   * @param {Function} callback
+   * @param {unknown[]} args
+   */
   setImmediate(callback, ...args) {
     const immediate = new Immediate(callback, args).ref();
     immediates.push(() => {
@@ -159,5 +166,7 @@ export const timers = {
 
 defineLazy(timers, "promises", () => builtin("timers/promises"));
 for (const name of /** @type {const} */ (["setTimeout", "setImmediate"])) {
-  Object.defineProperty(timers[name], Symbol.for("nodejs.util.promisify.custom"), { get: () => builtin("timers/promises")[name] });
+  Object.defineProperty(timers[name], Symbol.for("nodejs.util.promisify.custom"), {
+    get: () => builtin("timers/promises")[name],
+  });
 }

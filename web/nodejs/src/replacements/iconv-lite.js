@@ -4,10 +4,16 @@
 /** @param {string} encoding */
 export function getDecoder(encoding) {
   const decoder = new TextDecoder(encoding);
-  return { write: (/** @type {Buffer} */ chunk) => decoder.decode(chunk, { stream: true }), end: () => decoder.decode() };
+  return {
+    write: (/** @type {Buffer} */ chunk) => decoder.decode(chunk, { stream: true }),
+    end: () => decoder.decode(),
+  };
 }
 
-/** @param {Buffer} bytes @param {string} encoding */
+/**
+ * @param {Buffer} bytes
+ * @param {string} encoding
+ */
 export const decode = (bytes, encoding) => new TextDecoder(encoding).decode(bytes);
 
 /** Accepts every name, so that decoding reports a missing encoding as Orrery's limit. */

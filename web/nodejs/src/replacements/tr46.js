@@ -5,5 +5,7 @@ import { builtin } from "../core/index.js";
 
 /** @param {string} domain */
 export function toASCII(domain) {
-  return /^[ -~]*$/.test(domain) ? domain.toLowerCase() : builtin("punycode").toASCII(domain.normalize("NFKC").toLowerCase());
+  return /^[ -~]*$/.test(domain)
+    ? domain.toLowerCase()
+    : builtin("punycode").toASCII(domain.normalize("NFKC").toLowerCase());
 }

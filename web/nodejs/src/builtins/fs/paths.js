@@ -4,7 +4,10 @@
 import { resolve } from "node:path";
 import { builtin, call, invalidType, systemError } from "../../core/index.js";
 
-/** @param {any} path @returns {string} */
+/**
+ * @param {any} path
+ * @returns {string}
+ */
 export function pathText(path) {
   if (typeof path === "string" || Buffer.isBuffer(path)) return path.toString();
   if (path?.href) return builtin("url").fileURLToPath(path);
@@ -18,12 +21,18 @@ export function absolute(path) {
   return isNormalized ? text : resolve(text);
 }
 
-/** @param {string} code @param {string} syscall @param {unknown} path */
+/**
+ * @param {string} code
+ * @param {string} syscall
+ * @param {unknown} path
+ */
 export const fileError = (code, syscall, path) => systemError(code, syscall, { path: pathText(path) });
 
 /**
  * Makes a host call, and throws its error as if `syscall` had failed.
- * @param {string} syscall @param {unknown} path @param {Record<string, unknown>} request
+ * @param {string} syscall
+ * @param {unknown} path
+ * @param {Record<string, unknown>} request
  */
 export function callOnPath(syscall, path, request) {
   const result = path === "" ? { error: "ENOENT" } : call({ ...request, path: absolute(path) });
@@ -33,5 +42,8 @@ export function callOnPath(syscall, path, request) {
   return result;
 }
 
-/** @param {any} options Options, or only an encoding. @returns {Record<string, any>} */
+/**
+ * @param {any} options Options, or only an encoding.
+ * @returns {Record<string, any>}
+ */
 export const optionsOf = (options) => (typeof options === "string" ? { encoding: options } : (options ?? {}));

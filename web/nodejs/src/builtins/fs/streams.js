@@ -8,7 +8,10 @@ import { optionsOf } from "./paths.js";
 
 /** @typedef {(error?: any) => void} Done */
 
-/** @param {() => void} operation @param {Done} done */
+/**
+ * @param {() => void} operation
+ * @param {Done} done
+ */
 function attempt(operation, done) {
   try {
     operation();
@@ -20,24 +23,39 @@ function attempt(operation, done) {
 
 /**
  * The stream options that open the file first and close it last.
- * @param {unknown} path @param {Record<string, any>} options
+ * @param {unknown} path
+ * @param {Record<string, any>} options
  */
 function lifecycle(path, { fd, flags, autoClose = true, signal }) {
   return {
     signal,
     autoDestroy: autoClose,
-    /** @this {any} @param {Done} done */
+    /**
+     * @this {any}
+     * @param {Done} done
+     */
     construct(done) {
-      attempt(() => (this.fd = fd ?? open(path, flags)), (error) => defer(() => {
-        done(error);
-        if (error) return;
-        this.emit("open", this.fd);
-        this.emit("ready");
-      }));
+      attempt(
+        () => (this.fd = fd ?? open(path, flags)),
+        (error) =>
+          defer(() => {
+            done(error);
+            if (error) return;
+            this.emit("open", this.fd);
+            this.emit("ready");
+          }),
+      );
     },
-    /** @this {any} @param {Error | null} error @param {Done} done */
+    /**
+     * @this {any}
+     * @param {Error | null} error
+     * @param {Done} done
+     */
     destroy(error, done) {
-      attempt(() => this.fd >= 0 && close(this.fd), (closeError) => done(error ?? closeError));
+      attempt(
+        () => this.fd >= 0 && close(this.fd),
+        (closeError) => done(error ?? closeError),
+      );
     },
   };
 }
@@ -48,7 +66,10 @@ export class ReadStream extends Readable {
   /** @type {Buffer | undefined} */
   #contents;
 
-  /** @param {unknown} path @param {any} [options] */
+  /**
+   * @param {unknown} path
+   * @param {any} [options]
+   */
   constructor(path, options) {
     const { encoding, highWaterMark = 65536, start = 0, end = Infinity, ...rest } = optionsOf(options);
     super({ encoding, highWaterMark, ...lifecycle(path, rest) });
@@ -76,7 +97,10 @@ export class WriteStream extends Writable {
   fd = -1;
   bytesWritten = 0;
 
-  /** @param {unknown} path @param {any} [options] */
+  /**
+   * @param {unknown} path
+   * @param {any} [options]
+   */
   constructor(path, options) {
     const { encoding, start, ...rest } = optionsOf(options);
     super({ defaultEncoding: encoding, ...lifecycle(path, { flags: "w", ...rest }) });
@@ -84,7 +108,11 @@ export class WriteStream extends Writable {
     this.start = start;
   }
 
-  /** @param {Buffer} chunk @param {string} _encoding @param {Done} done */
+  /**
+   * @param {Buffer} chunk
+   * @param {string} _encoding
+   * @param {Done} done
+   */
   _write(chunk, _encoding, done) {
     const position = this.start === undefined ? undefined : this.start + this.bytesWritten;
     attempt(() => (this.bytesWritten += write(this.fd, chunk, { position })), done);

@@ -13,7 +13,11 @@ const WATCH_FILE_INTERVAL_MS = 5007;
 class Watcher extends EventEmitter {
   #timer;
 
-  /** @param {() => void} poll @param {number} interval @param {any[]} args Options and a listener, both optional. */
+  /**
+   * @param {() => void} poll
+   * @param {number} interval
+   * @param {any[]} args Options and a listener, both optional.
+   */
   constructor(poll, interval, args) {
     super();
     this.#timer = setInterval(poll, interval);
@@ -40,7 +44,10 @@ class Watcher extends EventEmitter {
 /** @param {string} path Includes the contents, because a projected volume can change without a new size or time. */
 const fingerprint = (path) => JSON.stringify([call({ op: "stat", path }), call({ op: "readFile", path })]);
 
-/** @param {unknown} target @param {any[]} args */
+/**
+ * @param {unknown} target
+ * @param {any[]} args
+ */
 export function watch(target, ...args) {
   const path = absolute(target);
   const isDirectory = callOnPath("watch", target, { op: "stat" }).kind === "dir";
@@ -55,7 +62,8 @@ export function watch(target, ...args) {
     const previous = current;
     current = scan();
     for (const name of new Set([...previous.keys(), ...current.keys()])) {
-      if (previous.get(name) !== current.get(name)) watcher.emit("change", previous.has(name) && current.has(name) ? "change" : "rename", name);
+      if (previous.get(name) !== current.get(name))
+        watcher.emit("change", previous.has(name) && current.has(name) ? "change" : "rename", name);
     }
   }
   const watcher = new Watcher(poll, WATCH_INTERVAL_MS, args);
@@ -65,7 +73,10 @@ export function watch(target, ...args) {
 /** @type {Map<string, Watcher>} */
 const fileWatchers = new Map();
 
-/** @param {unknown} target @param {any[]} args */
+/**
+ * @param {unknown} target
+ * @param {any[]} args
+ */
 export function watchFile(target, ...args) {
   const path = absolute(target);
   const existing = fileWatchers.get(path);
@@ -83,7 +94,10 @@ export function watchFile(target, ...args) {
   return watcher;
 }
 
-/** @param {unknown} target @param {() => void} [listener] */
+/**
+ * @param {unknown} target
+ * @param {() => void} [listener]
+ */
 export function unwatchFile(target, listener) {
   const path = absolute(target);
   const watcher = fileWatchers.get(path);

@@ -2,7 +2,17 @@
 // HTTP and HTTPS requests.
 
 import { EventEmitter } from "node:events";
-import { abortError, builtin, codedError, fromWire, keepAlive, limit, nextTick, openChannel, toWire } from "../../core/index.js";
+import {
+  abortError,
+  builtin,
+  codedError,
+  fromWire,
+  keepAlive,
+  limit,
+  nextTick,
+  openChannel,
+  toWire,
+} from "../../core/index.js";
 import { connectionError, validPort } from "../net/addresses.js";
 import { Connection } from "./connection.js";
 import { IncomingMessage, resetError } from "./incoming.js";
@@ -41,19 +51,33 @@ export function clientFunctions(module) {
 }
 
 /** @param {Record<string, any>} options */
-function tlsFields({ ca, cert, pfx, servername, rejectUnauthorized = process.env.NODE_TLS_REJECT_UNAUTHORIZED !== "0" }) {
+function tlsFields({
+  ca,
+  cert,
+  pfx,
+  servername,
+  rejectUnauthorized = process.env.NODE_TLS_REJECT_UNAUTHORIZED !== "0",
+}) {
   if (cert || pfx) throw limit("TLS client certificates in Node.js");
   return { tls: true, ca: ca ? [ca].flat().join("\n") : undefined, insecure: !rejectUnauthorized, servername };
 }
 
 export class ClientRequest extends OutgoingMessage {
-  /** @param {Record<string, any>} options @param {Function} [callback] @param {Agent} defaultAgent */
+  /**
+   * @param {Record<string, any>} options
+   * @param {Function} [callback]
+   * @param {Agent} defaultAgent
+   */
   constructor(options, callback, defaultAgent = new Agent()) {
     super();
     const { protocol, defaultPort } = defaultAgent;
     if (options.socketPath) throw limit("Unix domain sockets");
     if (options.protocol && options.protocol !== protocol) {
-      throw codedError("ERR_INVALID_PROTOCOL", `Protocol "${options.protocol}" not supported. Expected "${protocol}"`, TypeError);
+      throw codedError(
+        "ERR_INVALID_PROTOCOL",
+        `Protocol "${options.protocol}" not supported. Expected "${protocol}"`,
+        TypeError,
+      );
     }
 
     this.agent = options.agent || defaultAgent;
@@ -61,18 +85,25 @@ export class ClientRequest extends OutgoingMessage {
     this.method = (options.method || "GET").toUpperCase();
     this.host = options.hostname || options.host || "localhost";
     this.path = options.path || "/";
-    if (/[^\x21-\xff]/.test(this.path)) throw codedError("ERR_UNESCAPED_CHARACTERS", "Request path contains unescaped characters", TypeError);
+    if (/[^\x21-\xff]/.test(this.path))
+      throw codedError("ERR_UNESCAPED_CHARACTERS", "Request path contains unescaped characters", TypeError);
     this._port = validPort(options.port || defaultPort);
     this._tls = protocol === "https:" ? tlsFields({ ...options, ...this.agent.options }) : undefined;
     /** @type {Uint8Array[]} */
     this._chunks = [];
 
     if (options.headers) this._mergeHeaders(options.headers);
-    if (!this.hasHeader("host")) this.setHeader("Host", this._port === defaultPort ? this.host : `${this.host}:${this._port}`);
-    if (options.auth && !this.hasHeader("authorization")) this.setHeader("Authorization", `Basic ${Buffer.from(options.auth).toString("base64")}`);
+    if (!this.hasHeader("host"))
+      this.setHeader("Host", this._port === defaultPort ? this.host : `${this.host}:${this._port}`);
+    if (options.auth && !this.hasHeader("authorization"))
+      this.setHeader("Authorization", `Basic ${Buffer.from(options.auth).toString("base64")}`);
 
     this.socket = new Connection(0, (error) => this._fail(error));
-    Object.assign(this.socket, { _serverPort: this._port, encrypted: this._tls?.tls, authorized: this._tls && !this._tls.insecure });
+    Object.assign(this.socket, {
+      _serverPort: this._port,
+      encrypted: this._tls?.tls,
+      authorized: this._tls && !this._tls.insecure,
+    });
     keepAlive(this.socket, true);
     nextTick(() => this.emit("socket", this.socket));
 
@@ -87,7 +118,10 @@ export class ClientRequest extends OutgoingMessage {
     }
   }
 
-  /** @param {string | Uint8Array} payload @param {boolean} end */
+  /**
+   * @param {string | Uint8Array} payload
+   * @param {boolean} end
+   */
   _transmit(payload, end) {
     this._header = true;
     this._chunks.push(Buffer.from(payload));
@@ -130,7 +164,11 @@ export class ClientRequest extends OutgoingMessage {
   /** @param {Record<string, any>} event */
   _startResponse(event) {
     const response = new IncomingMessage(this.socket, event);
-    Object.assign(response, { req: this, statusCode: event.status, statusMessage: builtin("http").STATUS_CODES[event.status] ?? event.statusText });
+    Object.assign(response, {
+      req: this,
+      statusCode: event.status,
+      statusMessage: builtin("http").STATUS_CODES[event.status] ?? event.statusText,
+    });
     response.once("close", () => {
       this._emitClose();
       this.socket._close();
@@ -148,7 +186,9 @@ export class ClientRequest extends OutgoingMessage {
     this._emitClose();
   }
 
-  _timedOut() { this.emit("timeout"); }
+  _timedOut() {
+    this.emit("timeout");
+  }
 
   abort() {
     if (!this.aborted) nextTick(() => this.emit("abort"));

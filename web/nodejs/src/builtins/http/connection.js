@@ -7,7 +7,10 @@ import { ephemeralPort } from "../net/addresses.js";
 import { uninitialized } from "./uninitialized.js";
 
 export class Connection extends uninitialized(EventEmitter) {
-  /** @param {number} id Zero until a client has sent its request. @param {(error?: Error) => void} onAbort */
+  /**
+   * @param {number} id Zero until a client has sent its request.
+   * @param {(error?: Error) => void} onAbort
+   */
   constructor(id, onAbort) {
     super();
     this._id = id;
@@ -15,13 +18,26 @@ export class Connection extends uninitialized(EventEmitter) {
     this.destroyed = false;
   }
 
-  get readable() { return !this.destroyed; }
-  get writable() { return !this.destroyed; }
-  get remotePort() { return this._serverPort ?? ephemeralPort(this._id); }
-  get remoteFamily() { return this.remoteAddress?.includes(":") ? "IPv6" : "IPv4"; }
-  address() { return { address: this.localAddress, family: this.remoteFamily, port: this.localPort }; }
+  get readable() {
+    return !this.destroyed;
+  }
+  get writable() {
+    return !this.destroyed;
+  }
+  get remotePort() {
+    return this._serverPort ?? ephemeralPort(this._id);
+  }
+  get remoteFamily() {
+    return this.remoteAddress?.includes(":") ? "IPv6" : "IPv4";
+  }
+  address() {
+    return { address: this.localAddress, family: this.remoteFamily, port: this.localPort };
+  }
 
-  /** @param {number} delay @param {() => void} [callback] */
+  /**
+   * @param {number} delay
+   * @param {() => void} [callback]
+   */
   setTimeout(delay, callback) {
     clearTimeout(this._idleTimer);
     this._idleTimer = delay > 0 && !this.destroyed ? setTimeout(() => this.emit("timeout"), delay).unref() : undefined;
@@ -57,11 +73,21 @@ export class Connection extends uninitialized(EventEmitter) {
     return this;
   }
 
-  end() { return this.destroy(); }
-  destroySoon() { this.destroy(); }
-  write() { throw limit("writing to the socket of an HTTP connection"); }
-  setNoDelay() { return this; }
-  setKeepAlive() { return this; }
+  end() {
+    return this.destroy();
+  }
+  destroySoon() {
+    this.destroy();
+  }
+  write() {
+    throw limit("writing to the socket of an HTTP connection");
+  }
+  setNoDelay() {
+    return this;
+  }
+  setKeepAlive() {
+    return this;
+  }
 
   ref() {
     keepAlive(this, channels.has(this._id));

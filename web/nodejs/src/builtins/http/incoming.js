@@ -6,7 +6,17 @@ import { fromWire } from "../../core/index.js";
 import { uninitialized } from "./uninitialized.js";
 
 /** Node.js keeps only the first of these headers. */
-const SINGLE_HEADERS = new Set(["authorization", "content-length", "content-type", "etag", "host", "location", "referer", "server", "user-agent"]);
+const SINGLE_HEADERS = new Set([
+  "authorization",
+  "content-length",
+  "content-type",
+  "etag",
+  "host",
+  "location",
+  "referer",
+  "server",
+  "user-agent",
+]);
 
 /** @param {string[]} rawHeaders */
 function parseHeaders(rawHeaders) {
@@ -23,7 +33,10 @@ function parseHeaders(rawHeaders) {
 }
 
 export class IncomingMessage extends uninitialized(Readable) {
-  /** @param {import("./connection.js").Connection} socket @param {Record<string, any>} event A `request` or `response` event. */
+  /**
+   * @param {import("./connection.js").Connection} socket
+   * @param {Record<string, any>} event A `request` or `response` event.
+   */
   constructor(socket, event = { headers: [] }) {
     super();
     this.socket = socket;
@@ -42,9 +55,13 @@ export class IncomingMessage extends uninitialized(Readable) {
   }
 
   /** @param {any} state */
-  set _readableState(state) { this._streamState = state; }
+  set _readableState(state) {
+    this._streamState = state;
+  }
 
-  get connection() { return this.socket; }
+  get connection() {
+    return this.socket;
+  }
 
   _read() {
     if (!this._unreadBody) return;
@@ -54,7 +71,10 @@ export class IncomingMessage extends uninitialized(Readable) {
     this.push(null);
   }
 
-  /** @param {Error | null} error @param {(error: Error | null) => void} done */
+  /**
+   * @param {Error | null} error
+   * @param {(error: Error | null) => void} done
+   */
   _destroy(error, done) {
     if (!this.readableEnded) {
       this.aborted = true;
@@ -64,7 +84,10 @@ export class IncomingMessage extends uninitialized(Readable) {
     done(this.listenerCount("error") > 0 ? error : null);
   }
 
-  /** @param {number} delay @param {() => void} [callback] */
+  /**
+   * @param {number} delay
+   * @param {() => void} [callback]
+   */
   setTimeout(delay, callback) {
     if (callback) this.on("timeout", callback);
     this.socket.setTimeout(delay, () => this.emit("timeout", this.socket));
@@ -73,7 +96,15 @@ export class IncomingMessage extends uninitialized(Readable) {
 }
 
 Object.assign(IncomingMessage.prototype, {
-  httpVersion: "1.1", httpVersionMajor: 1, httpVersionMinor: 1, aborted: false, upgrade: false, statusCode: null, statusMessage: null, trailers: {}, rawTrailers: [],
+  httpVersion: "1.1",
+  httpVersionMajor: 1,
+  httpVersionMinor: 1,
+  aborted: false,
+  upgrade: false,
+  statusCode: null,
+  statusMessage: null,
+  trailers: {},
+  rawTrailers: [],
 });
 
 /** @param {string} message */

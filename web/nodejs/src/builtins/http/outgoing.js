@@ -15,10 +15,15 @@ export function validateHeaderName(name) {
   }
 }
 
-/** @param {string} name @param {any} value */
+/**
+ * @param {string} name
+ * @param {any} value
+ */
 export function validateHeaderValue(name, value) {
-  if (value === undefined) throw codedError("ERR_HTTP_INVALID_HEADER_VALUE", `Invalid value "undefined" for header "${name}"`, TypeError);
-  if (!FIELD_VALUE.test(value)) throw codedError("ERR_INVALID_CHAR", `Invalid character in header content ["${name}"]`, TypeError);
+  if (value === undefined)
+    throw codedError("ERR_HTTP_INVALID_HEADER_VALUE", `Invalid value "undefined" for header "${name}"`, TypeError);
+  if (!FIELD_VALUE.test(value))
+    throw codedError("ERR_INVALID_CHAR", `Invalid character in header content ["${name}"]`, TypeError);
 }
 
 /** @param {string} verb */
@@ -26,9 +31,15 @@ export function headersSentError(verb) {
   return codedError("ERR_HTTP_HEADERS_SENT", `Cannot ${verb} headers after they are sent to the client`);
 }
 
-/** @param {unknown} chunk @param {any} encoding */
+/**
+ * @param {unknown} chunk
+ * @param {any} encoding
+ */
 function toPayload(chunk, encoding) {
-  if (typeof chunk === "string") return typeof encoding === "string" && encoding !== "utf8" ? Buffer.from(chunk, /** @type {BufferEncoding} */ (encoding)) : chunk;
+  if (typeof chunk === "string")
+    return typeof encoding === "string" && encoding !== "utf8"
+      ? Buffer.from(chunk, /** @type {BufferEncoding} */ (encoding))
+      : chunk;
   if (chunk instanceof Uint8Array) return chunk;
   throw invalidType("chunk", "string or an instance of Buffer or Uint8Array", chunk);
 }
@@ -44,13 +55,26 @@ export class OutgoingMessage extends uninitialized(Stream) {
     this.finished = false;
   }
 
-  get headersSent() { return this._header; }
-  get writableEnded() { return this.finished; }
-  get writableFinished() { return this.finished; }
-  get connection() { return this.socket; }
-  get _headers() { return this.getHeaders(); }
+  get headersSent() {
+    return this._header;
+  }
+  get writableEnded() {
+    return this.finished;
+  }
+  get writableFinished() {
+    return this.finished;
+  }
+  get connection() {
+    return this.socket;
+  }
+  get _headers() {
+    return this.getHeaders();
+  }
 
-  /** @param {string} name @param {unknown} value */
+  /**
+   * @param {string} name
+   * @param {unknown} value
+   */
   setHeader(name, value) {
     if (this._header) throw headersSentError("set");
     validateHeaderName(name);
@@ -59,7 +83,10 @@ export class OutgoingMessage extends uninitialized(Stream) {
     return this;
   }
 
-  /** @param {string} name @param {unknown} value */
+  /**
+   * @param {string} name
+   * @param {unknown} value
+   */
   appendHeader(name, value) {
     return this.setHeader(name, this.hasHeader(name) ? [this.getHeader(name), value].flat() : value);
   }
@@ -78,11 +105,19 @@ export class OutgoingMessage extends uninitialized(Stream) {
   }
 
   /** @param {string} name */
-  getHeader(name) { return this._fields[name.toLowerCase()]?.[1]; }
+  getHeader(name) {
+    return this._fields[name.toLowerCase()]?.[1];
+  }
   /** @param {string} name */
-  hasHeader(name) { return name.toLowerCase() in this._fields; }
-  getHeaderNames() { return Object.keys(this._fields); }
-  getRawHeaderNames() { return Object.values(this._fields).map(([name]) => name); }
+  hasHeader(name) {
+    return name.toLowerCase() in this._fields;
+  }
+  getHeaderNames() {
+    return Object.keys(this._fields);
+  }
+  getRawHeaderNames() {
+    return Object.values(this._fields).map(([name]) => name);
+  }
 
   getHeaders() {
     const headers = Object.create(null);
@@ -106,7 +141,11 @@ export class OutgoingMessage extends uninitialized(Stream) {
     return raw;
   }
 
-  /** @param {unknown} chunk @param {any} [encoding] @param {any} [callback] */
+  /**
+   * @param {unknown} chunk
+   * @param {any} [encoding]
+   * @param {any} [callback]
+   */
   write(chunk, encoding, callback = encoding) {
     const payload = toPayload(chunk, encoding);
     if (this.finished) return this._failWrite();
@@ -116,7 +155,11 @@ export class OutgoingMessage extends uninitialized(Stream) {
     return !this.destroyed;
   }
 
-  /** @param {any} [chunk] @param {any} [encoding] @param {any} [callback] */
+  /**
+   * @param {any} [chunk]
+   * @param {any} [encoding]
+   * @param {any} [callback]
+   */
   end(chunk, encoding, callback = encoding ?? chunk) {
     const payload = chunk && typeof chunk !== "function" ? toPayload(chunk, encoding) : "";
     if (this.finished) {
@@ -154,7 +197,10 @@ export class OutgoingMessage extends uninitialized(Stream) {
     if (this._events) this.emit("close");
   }
 
-  /** @param {number} delay @param {() => void} [callback] */
+  /**
+   * @param {number} delay
+   * @param {() => void} [callback]
+   */
   setTimeout(delay, callback) {
     if (callback) this.once("timeout", callback);
     this._onTimeout ??= () => this._timedOut();
@@ -162,7 +208,9 @@ export class OutgoingMessage extends uninitialized(Stream) {
     return this;
   }
 
-  addTrailers() { throw limit("HTTP trailers"); }
+  addTrailers() {
+    throw limit("HTTP trailers");
+  }
   cork() {}
   uncork() {}
 }

@@ -1,7 +1,17 @@
 // @ts-check
 // HTTP servers and their responses. A plain request takes one event and one host call.
 
-import { builtin, call, channels, codedError, keepAlive, limit, nextTick, systemError, toWire } from "../../core/index.js";
+import {
+  builtin,
+  call,
+  channels,
+  codedError,
+  keepAlive,
+  limit,
+  nextTick,
+  systemError,
+  toWire,
+} from "../../core/index.js";
 import { Connection } from "./connection.js";
 import constants from "./constants.json" with { type: "json" };
 import { IncomingMessage, resetError } from "./incoming.js";
@@ -18,7 +28,10 @@ export class Server extends builtin("net").Server {
   /** @type {{http: boolean, cert?: string}} */
   _protocol = { http: true };
 
-  /** @param {any} [options] @param {any} [listener] */
+  /**
+   * @param {any} [options]
+   * @param {any} [listener]
+   */
   constructor(options, listener = options) {
     super();
     if (typeof listener === "function") this.on("request", listener);
@@ -50,7 +63,10 @@ export class Server extends builtin("net").Server {
     this.emit("request", request, response);
   }
 
-  /** @param {number} delay @param {Function} [callback] */
+  /**
+   * @param {number} delay
+   * @param {Function} [callback]
+   */
   setTimeout(delay, callback) {
     this.timeout = delay;
     if (callback) this.on("timeout", callback);
@@ -75,11 +91,16 @@ export class ServerResponse extends OutgoingMessage {
     this._hasResponded = false;
   }
 
-  /** @param {number} statusCode @param {any} [reason] @param {any} [headers] */
+  /**
+   * @param {number} statusCode
+   * @param {any} [reason]
+   * @param {any} [headers]
+   */
   writeHead(statusCode, reason, headers) {
     if (this._header) throw headersSentError("write");
     const status = statusCode | 0;
-    if (status < 100 || status > 999) throw codedError("ERR_HTTP_INVALID_STATUS_CODE", `Invalid status code: ${statusCode}`, RangeError);
+    if (status < 100 || status > 999)
+      throw codedError("ERR_HTTP_INVALID_STATUS_CODE", `Invalid status code: ${statusCode}`, RangeError);
 
     if (typeof reason === "string") this.statusMessage = reason;
     else headers ??= reason;
@@ -96,7 +117,10 @@ export class ServerResponse extends OutgoingMessage {
     this.writeHead(this.statusCode);
   }
 
-  /** @param {string | Uint8Array} payload @param {boolean} end */
+  /**
+   * @param {string | Uint8Array} payload
+   * @param {boolean} end
+   */
   _transmit(payload, end) {
     const isWholeBody = end && !this._header;
     if (!this._header) this._implicitHeader();
@@ -104,7 +128,10 @@ export class ServerResponse extends OutgoingMessage {
     if (socket.destroyed) return;
 
     const hasBody = status !== 204 && status !== 304 && this.req.method !== "HEAD";
-    const message = toWire({ op: this._hasResponded ? "send" : "respond", id: socket._id, end }, hasBody ? payload : "");
+    const message = toWire(
+      { op: this._hasResponded ? "send" : "respond", id: socket._id, end },
+      hasBody ? payload : "",
+    );
     if (!this._hasResponded) {
       this._hasResponded = true;
       message.status = status;
@@ -128,7 +155,13 @@ export class ServerResponse extends OutgoingMessage {
     if (this._fields.connection) return headers;
 
     if (this.req.headers.connection === "close") headers.push("Connection", "close");
-    else headers.push("Connection", "keep-alive", "Keep-Alive", `timeout=${Math.floor(this.socket.server.keepAliveTimeout / 1000)}`);
+    else
+      headers.push(
+        "Connection",
+        "keep-alive",
+        "Keep-Alive",
+        `timeout=${Math.floor(this.socket.server.keepAliveTimeout / 1000)}`,
+      );
     return headers;
   }
 
@@ -147,8 +180,12 @@ export class ServerResponse extends OutgoingMessage {
     if (!handled.includes(true)) socket.destroy();
   }
 
-  writeContinue() { throw limit("informational HTTP responses"); }
-  writeEarlyHints() { this.writeContinue(); }
+  writeContinue() {
+    throw limit("informational HTTP responses");
+  }
+  writeEarlyHints() {
+    this.writeContinue();
+  }
 }
 
 Object.assign(ServerResponse.prototype, { sendDate: true, writeHeader: ServerResponse.prototype.writeHead });

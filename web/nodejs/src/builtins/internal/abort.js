@@ -4,7 +4,11 @@
 import { Event, EventTarget, setErrorHandler } from "npm:event-target-shim";
 import { nextTick } from "../../core/index.js";
 
-setErrorHandler((/** @type {unknown} */ error) => nextTick(() => { throw error; }));
+setErrorHandler((/** @type {unknown} */ error) =>
+  nextTick(() => {
+    throw error;
+  }),
+);
 
 class AbortSignal extends EventTarget {
   aborted = false;
@@ -23,7 +27,10 @@ class AbortSignal extends EventTarget {
   /** @param {number} delay */
   static timeout(delay) {
     const signal = new AbortSignal();
-    setTimeout(() => abort(signal, new DOMException("The operation was aborted due to timeout", "TimeoutError")), delay).unref();
+    setTimeout(
+      () => abort(signal, new DOMException("The operation was aborted due to timeout", "TimeoutError")),
+      delay,
+    ).unref();
     return signal;
   }
 
@@ -42,7 +49,10 @@ class AbortSignal extends EventTarget {
   }
 }
 
-/** @param {AbortSignal} signal @param {unknown} reason */
+/**
+ * @param {AbortSignal} signal
+ * @param {unknown} reason
+ */
 function abort(signal, reason = new DOMException("This operation was aborted", "AbortError")) {
   if (signal.aborted) return;
   signal.aborted = true;

@@ -12,7 +12,10 @@ const DEFAULT_HEADERS = { accept: "*/*", "accept-language": "*", "sec-fetch-mode
 /** @param {unknown} cause */
 const fetchFailed = (cause) => new TypeError("fetch failed", { cause });
 
-/** @param {unknown} input @param {Record<string, any>} [init] */
+/**
+ * @param {unknown} input
+ * @param {Record<string, any>} [init]
+ */
 async function fetch(input, init) {
   const request = new Request(input, init);
   let url = request._location;
@@ -23,7 +26,8 @@ async function fetch(input, init) {
     const { statusCode: status, statusMessage: statusText, rawHeaders } = message;
     if (!REDIRECT_STATUSES.includes(status) || !message.headers.location || request.redirect === "manual") {
       const response = new Response(message, { status, statusText });
-      for (let index = 0; index < rawHeaders.length; index += 2) response.headers.append(rawHeaders[index], rawHeaders[index + 1]);
+      for (let index = 0; index < rawHeaders.length; index += 2)
+        response.headers.append(rawHeaders[index], rawHeaders[index + 1]);
       return Object.assign(response, { url: url.href.split("#")[0], redirected: redirects > 0, type: "basic" });
     }
 
@@ -42,7 +46,12 @@ async function fetch(input, init) {
   throw fetchFailed(new Error("redirect count exceeded"));
 }
 
-/** @param {URL} url @param {Request} request @param {Buffer} body @returns {Promise<any>} */
+/**
+ * @param {URL} url
+ * @param {Request} request
+ * @param {Buffer} body
+ * @returns {Promise<any>}
+ */
 function send(url, { method, headers, signal }, body) {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();

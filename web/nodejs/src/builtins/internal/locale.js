@@ -6,10 +6,14 @@ import { limit } from "../../core/index.js";
 /** @param {unknown[]} settings The arguments `locales` and `options`. */
 function requireDefaults([locales, options]) {
   const hasOptions = Object.entries(options ?? {}).some(([name, value]) => name !== "timeZone" || value !== "UTC");
-  if (hasOptions || !["", "en", "en-US"].includes(String(locales ?? ""))) throw limit("Intl (locales and their options)");
+  if (hasOptions || !["", "en", "en-US"].includes(String(locales ?? "")))
+    throw limit("Intl (locales and their options)");
 }
 
-/** @param {number} value @param {unknown[]} settings */
+/**
+ * @param {number} value
+ * @param {unknown[]} settings
+ */
 function formatNumber(value, ...settings) {
   requireDefaults(settings);
   const digits = String(Number(value.toFixed(3))).replace("Infinity", "∞");
@@ -17,18 +21,24 @@ function formatNumber(value, ...settings) {
 }
 
 /** @type {(format: (date: Date) => string) => (date: Date, ...settings: unknown[]) => string} */
-const dateFormatter = (format) => (date, ...settings) => {
-  requireDefaults(settings);
-  return Number.isNaN(date.getTime()) ? "Invalid Date" : format(date);
-};
+const dateFormatter =
+  (format) =>
+  (date, ...settings) => {
+    requireDefaults(settings);
+    return Number.isNaN(date.getTime()) ? "Invalid Date" : format(date);
+  };
 
 const formatDate = dateFormatter((date) => `${date.getMonth() + 1}/${date.getDate()}/${date.getFullYear()}`);
-const formatTime = dateFormatter((date) => `${date.getHours() % 12 || 12}${date.toTimeString().slice(2, 8)} ${date.getHours() < 12 ? "AM" : "PM"}`);
+const formatTime = dateFormatter(
+  (date) => `${date.getHours() % 12 || 12}${date.toTimeString().slice(2, 8)} ${date.getHours() < 12 ? "AM" : "PM"}`,
+);
 const formatDateTime = dateFormatter((date) => `${formatDate(date)}, ${formatTime(date)}`);
 
 /**
  * Orders by letters, then by accents, then with lowercase first. Punctuation is ordered by code point.
- * @param {string} left @param {string} right @param {unknown[]} settings
+ * @param {string} left
+ * @param {string} right
+ * @param {unknown[]} settings
  */
 function compare(left, right, ...settings) {
   requireDefaults(settings);

@@ -7,7 +7,10 @@ import whatwg from "npm:whatwg-url";
 const FIELDS = "href origin protocol username password host hostname port pathname search searchParams hash".split(" ");
 
 class URL extends whatwg.URL {
-  /** @param {unknown} input @param {unknown} [base] */
+  /**
+   * @param {unknown} input
+   * @param {unknown} [base]
+   */
   constructor(input, base) {
     try {
       super(input, base);

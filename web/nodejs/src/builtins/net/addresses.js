@@ -9,7 +9,10 @@ export const isIPv4 = (text) => /^((25[0-5]|(2[0-4]|1\d|[1-9])?\d)\.){4}$/.test(
 
 /** @param {string} text */
 export function isIPv6(text) {
-  const halves = String(text).replace(/%.+$/, "").replace(/[\d.]{7,}$/, (tail) => (isIPv4(tail) ? "0:0" : tail)).split("::");
+  const halves = String(text)
+    .replace(/%.+$/, "")
+    .replace(/[\d.]{7,}$/, (tail) => (isIPv4(tail) ? "0:0" : tail))
+    .split("::");
   const groups = halves.flatMap((half) => (half ? half.split(":") : []));
   const hasValidLength = halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
   return hasValidLength && groups.every((group) => /^[\da-f]{1,4}$/i.test(group));
@@ -22,7 +25,11 @@ export const isIP = (text) => (isIPv4(text) ? 4 : isIPv6(text) ? 6 : 0);
 export function validPort(value) {
   const port = Number(value);
   if (value !== "" && Number.isInteger(port) && port >= 0 && port < 65536) return port;
-  throw codedError("ERR_SOCKET_BAD_PORT", `options.port should be >= 0 and < 65536. Received type ${typeof value} (${inspect(value)}).`, RangeError);
+  throw codedError(
+    "ERR_SOCKET_BAD_PORT",
+    `options.port should be >= 0 and < 65536. Received type ${typeof value} (${inspect(value)}).`,
+    RangeError,
+  );
 }
 
 /**
@@ -41,7 +48,11 @@ export function parseEndpoint(args) {
   return { port: validPort(port ?? 0), host: (typeof host === "string" && host) || undefined, callback };
 }
 
-/** @param {Record<string, any>} event An `error` event. @param {string} host @param {number} port */
+/**
+ * @param {Record<string, any>} event An `error` event.
+ * @param {string} host
+ * @param {number} port
+ */
 export function connectionError({ code, address }, host, port) {
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return systemError(code, "getaddrinfo", { hostname: host });
   if (code === "ECONNRESET") return systemError(code, "read");

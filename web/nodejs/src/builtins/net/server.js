@@ -15,19 +15,27 @@ export class Server extends EventEmitter {
   _protocol = { http: false };
   _isReferenced = true;
 
-  /** @param {any} [options] @param {any} [listener] */
+  /**
+   * @param {any} [options]
+   * @param {any} [listener]
+   */
   constructor(options, listener = options) {
     super();
     this.allowHalfOpen = Boolean(options?.allowHalfOpen);
     if (typeof listener === "function") this.on("connection", listener);
   }
 
-  get listening() { return this._address !== null; }
-  address() { return this._address; }
+  get listening() {
+    return this._address !== null;
+  }
+  address() {
+    return this._address;
+  }
 
   /** @param {any[]} args */
   listen(...args) {
-    if (this._address) throw codedError("ERR_SERVER_ALREADY_LISTEN", "Listen method has been called more than once without closing.");
+    if (this._address)
+      throw codedError("ERR_SERVER_ALREADY_LISTEN", "Listen method has been called more than once without closing.");
     const { port, host, callback } = parseEndpoint(args);
     if (callback) this.once("listening", callback);
 
@@ -71,7 +79,10 @@ export class Server extends EventEmitter {
   /** @param {(error?: Error) => void} [callback] */
   close(callback) {
     if (typeof callback === "function") {
-      this.once("close", this._address ? callback : () => callback(codedError("ERR_SERVER_NOT_RUNNING", "Server is not running.")));
+      this.once(
+        "close",
+        this._address ? callback : () => callback(codedError("ERR_SERVER_NOT_RUNNING", "Server is not running.")),
+      );
     }
     if (this._address) {
       call({ op: "unlisten", port: this._address.port });

@@ -2,7 +2,17 @@
 // A TCP connection.
 
 import { Duplex } from "node:stream";
-import { call, channels, codedError, fromWire, keepAlive, openChannel, startup, systemError, toWire } from "../../core/index.js";
+import {
+  call,
+  channels,
+  codedError,
+  fromWire,
+  keepAlive,
+  openChannel,
+  startup,
+  systemError,
+  toWire,
+} from "../../core/index.js";
 import { connectionError, ephemeralPort, parseEndpoint } from "./addresses.js";
 
 /** @typedef {(error?: Error | null) => void} Done */
@@ -24,7 +34,9 @@ export class Socket extends Duplex {
     if (timeout) this.setTimeout(timeout);
   }
 
-  get pending() { return !this._id || this.connecting; }
+  get pending() {
+    return !this._id || this.connecting;
+  }
 
   get readyState() {
     if (this.connecting) return "opening";
@@ -53,7 +65,11 @@ export class Socket extends Duplex {
     keepAlive(this, true);
   }
 
-  /** @param {Record<string, any>} event @param {string} host @param {number} port */
+  /**
+   * @param {Record<string, any>} event
+   * @param {string} host
+   * @param {number} port
+   */
   _receive(event, host, port) {
     this._idleTimer?.refresh();
     if (event.type === "connected") {
@@ -75,7 +91,10 @@ export class Socket extends Duplex {
     }
   }
 
-  /** @param {Record<string, unknown>} message @param {Done} done */
+  /**
+   * @param {Record<string, unknown>} message
+   * @param {Done} done
+   */
   _send(message, done) {
     if (this.connecting) return void this.once("connect", () => this._send(message, done));
     if (!this._id) return done(codedError("ERR_SOCKET_CLOSED", "Socket is closed"));
@@ -87,7 +106,11 @@ export class Socket extends Duplex {
 
   _read() {}
 
-  /** @param {Buffer} chunk @param {string} _encoding @param {Done} done */
+  /**
+   * @param {Buffer} chunk
+   * @param {string} _encoding
+   * @param {Done} done
+   */
   _write(chunk, _encoding, done) {
     this.bytesWritten += chunk.length;
     this._send(toWire({ end: false }, chunk), done);
@@ -98,7 +121,10 @@ export class Socket extends Duplex {
     this._send({ end: true }, () => done());
   }
 
-  /** @param {Error | null} error @param {Done} done */
+  /**
+   * @param {Error | null} error
+   * @param {Done} done
+   */
   _destroy(error, done) {
     if (channels.delete(this._id)) call({ op: "close", id: this._id });
     this.connecting = false;
@@ -108,7 +134,10 @@ export class Socket extends Duplex {
     setImmediate(() => this.emit("close", Boolean(error)));
   }
 
-  /** @param {number} delay @param {() => void} [callback] */
+  /**
+   * @param {number} delay
+   * @param {() => void} [callback]
+   */
   setTimeout(delay, callback) {
     clearTimeout(this._idleTimer);
     this._idleTimer = delay > 0 ? setTimeout(() => this.emit("timeout"), delay).unref() : undefined;
@@ -116,10 +145,18 @@ export class Socket extends Duplex {
     return this;
   }
 
-  address() { return { address: this.localAddress, family: "IPv4", port: this.localPort }; }
-  setNoDelay() { return this; }
-  setKeepAlive() { return this; }
-  destroySoon() { this.end(() => this.destroy()); }
+  address() {
+    return { address: this.localAddress, family: "IPv4", port: this.localPort };
+  }
+  setNoDelay() {
+    return this;
+  }
+  setKeepAlive() {
+    return this;
+  }
+  destroySoon() {
+    this.end(() => this.destroy());
+  }
 
   ref() {
     this._isReferenced = true;

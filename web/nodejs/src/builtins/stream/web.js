@@ -7,7 +7,10 @@ class TextDecoderStream extends streams.TransformStream {
   /** @param {string} [label] */
   constructor(label) {
     const decoder = new TextDecoder(label);
-    /** @param {string} text @param {TransformStreamDefaultController} controller */
+    /**
+     * @param {string} text
+     * @param {TransformStreamDefaultController} controller
+     */
     const emit = (text, controller) => text && controller.enqueue(text);
     /** @type {Transformer} */
     const transformer = {

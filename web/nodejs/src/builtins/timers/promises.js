@@ -5,7 +5,11 @@ import { abortError } from "../../core/index.js";
 
 /** @typedef {{signal?: AbortSignal, ref?: boolean}} Options */
 
-/** @param {number} [delay] @param {unknown} [value] @param {Options} [options] */
+/**
+ * @param {number} [delay]
+ * @param {unknown} [value]
+ * @param {Options} [options]
+ */
 function sleep(delay, value, { signal, ref = true } = {}) {
   return new Promise((resolve, reject) => {
     if (signal?.aborted) throw abortError(signal);
@@ -27,12 +31,24 @@ function sleep(delay, value, { signal, ref = true } = {}) {
 /** @param {unknown} [value] */
 const immediate = (value) => new Promise((resolve) => setImmediate(resolve, value));
 
-/** @param {number} delay @param {unknown} [value] @param {Options} [options] */
+/**
+ * @param {number} delay
+ * @param {unknown} [value]
+ * @param {Options} [options]
+ */
 async function* interval(delay = 1, value, options) {
   for (let dueAt = Date.now() + delay; ; dueAt += delay) yield await sleep(dueAt - Date.now(), value, options);
 }
 
-/** @param {number} delay @param {Options} [options] */
+/**
+ * @param {number} delay
+ * @param {Options} [options]
+ */
 const wait = (delay, options) => sleep(delay, undefined, options);
 
-export default { setTimeout: sleep, setImmediate: immediate, setInterval: interval, scheduler: { wait, yield: immediate } };
+export default {
+  setTimeout: sleep,
+  setImmediate: immediate,
+  setInterval: interval,
+  scheduler: { wait, yield: immediate },
+};

@@ -11,7 +11,10 @@ export class TextEncoder {
     return new Uint8Array(encodeUtf8(String(text)));
   }
 
-  /** @param {string} text @param {Uint8Array} target */
+  /**
+   * @param {string} text
+   * @param {Uint8Array} target
+   */
   encodeInto(text, target) {
     const fitting = new StringDecoder().write(Buffer.from(text).subarray(0, target.length));
     const bytes = this.encode(fitting);
@@ -35,10 +38,16 @@ export class TextDecoder {
 
   /** @param {ArrayBuffer | ArrayBufferView} input */
   decode(input = new ArrayBuffer(0), { stream = false } = {}) {
-    const bytes = ArrayBuffer.isView(input) ? Buffer.from(input.buffer, input.byteOffset, input.byteLength) : Buffer.from(input);
+    const bytes = ArrayBuffer.isView(input)
+      ? Buffer.from(input.buffer, input.byteOffset, input.byteLength)
+      : Buffer.from(input);
     const text = stream ? this.#decoder.write(bytes) : this.#decoder.end(bytes);
     if (this.fatal && text.includes("\ufffd") && !bytes.includes("\ufffd")) {
-      throw codedError("ERR_ENCODING_INVALID_ENCODED_DATA", `The encoded data was not valid for encoding ${this.encoding}`, TypeError);
+      throw codedError(
+        "ERR_ENCODING_INVALID_ENCODED_DATA",
+        `The encoded data was not valid for encoding ${this.encoding}`,
+        TypeError,
+      );
     }
 
     const skipsBom = this.#isAtStart && !this.ignoreBOM && text.startsWith("\ufeff");

@@ -20,7 +20,8 @@ export const types = {
   isTypedArray: (value) => ArrayBuffer.isView(value) && !(value instanceof DataView),
 };
 for (const tag of TAGGED.split(" ")) types[`is${tag}`] = (value) => tagOf(value) === tag;
-for (const tag of [...BOXED, "Arguments", "Generator"]) types[`is${tag}Object`] = (value) => typeof value === "object" && tagOf(value) === tag;
+for (const tag of [...BOXED, "Arguments", "Generator"])
+  types[`is${tag}Object`] = (value) => typeof value === "object" && tagOf(value) === tag;
 
 /** @type {Checks} */
 export const legacyChecks = {

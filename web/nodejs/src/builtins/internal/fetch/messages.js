@@ -9,7 +9,10 @@ class Body {
   #source = null;
   bodyUsed = false;
 
-  /** @param {any} body @param {unknown} headers */
+  /**
+   * @param {any} body
+   * @param {unknown} headers
+   */
   constructor(body, headers) {
     this.headers = new Headers(headers);
     if (body === undefined || body === null) return;
@@ -25,7 +28,8 @@ class Body {
   }
 
   get body() {
-    if (this.#source && !this.#source.getReader) this.#source = builtin("stream/web").ReadableStream.from(plainChunks(this.#source));
+    if (this.#source && !this.#source.getReader)
+      this.#source = builtin("stream/web").ReadableStream.from(plainChunks(this.#source));
     return this.#source;
   }
 
@@ -42,12 +46,24 @@ class Body {
     return copy;
   }
 
-  async text() { return new TextDecoder().decode(await this._consume()); }
-  async json() { return JSON.parse(await this.text()); }
-  async bytes() { return new Uint8Array(await this._consume()); }
-  async arrayBuffer() { return (await this.bytes()).buffer; }
-  async blob() { throw limit("Blob"); }
-  async formData() { throw limit("FormData"); }
+  async text() {
+    return new TextDecoder().decode(await this._consume());
+  }
+  async json() {
+    return JSON.parse(await this.text());
+  }
+  async bytes() {
+    return new Uint8Array(await this._consume());
+  }
+  async arrayBuffer() {
+    return (await this.bytes()).buffer;
+  }
+  async blob() {
+    throw limit("Blob");
+  }
+  async formData() {
+    throw limit("FormData");
+  }
 }
 
 /** @param {AsyncIterable<Buffer>} source Web streams have Uint8Arrays, whose `toString` doesn't decode them. */
@@ -56,7 +72,10 @@ async function* plainChunks(source) {
 }
 
 export class Request extends Body {
-  /** @param {any} input @param {Record<string, any>} [init] */
+  /**
+   * @param {any} input
+   * @param {Record<string, any>} [init]
+   */
   constructor(input, init = {}) {
     /** @type {Record<string, any>} */
     const base = input instanceof Request ? input : { url: input };
@@ -72,11 +91,16 @@ export class Request extends Body {
     this.redirect = init.redirect ?? base.redirect ?? "follow";
     /** @type {AbortSignal | undefined} */
     this.signal = init.signal ?? base.signal;
-    if (body && ["GET", "HEAD"].includes(this.method)) throw new TypeError("Request with GET/HEAD method cannot have body.");
+    if (body && ["GET", "HEAD"].includes(this.method))
+      throw new TypeError("Request with GET/HEAD method cannot have body.");
   }
 
-  get url() { return this._location.href; }
-  clone() { return new Request(this, { body: this._cloneBody() }); }
+  get url() {
+    return this._location.href;
+  }
+  clone() {
+    return new Request(this, { body: this._cloneBody() });
+  }
 }
 
 export class Response extends Body {
@@ -84,21 +108,29 @@ export class Response extends Body {
   redirected = false;
   type = "default";
 
-  /** @param {unknown} value @param {Record<string, any>} [init] */
+  /**
+   * @param {unknown} value
+   * @param {Record<string, any>} [init]
+   */
   static json(value, init) {
     const response = new Response(Buffer.from(JSON.stringify(value)), init);
     if (!response.headers.has("content-type")) response.headers.set("content-type", "application/json");
     return response;
   }
 
-  /** @param {unknown} [body] @param {Record<string, any>} [init] */
+  /**
+   * @param {unknown} [body]
+   * @param {Record<string, any>} [init]
+   */
   constructor(body, { status = 200, statusText = "", headers } = {}) {
     super(body, headers);
     this.status = status;
     this.statusText = statusText;
   }
 
-  get ok() { return this.status >= 200 && this.status < 300; }
+  get ok() {
+    return this.status >= 200 && this.status < 300;
+  }
 
   clone() {
     const { url, redirected, type } = this;
