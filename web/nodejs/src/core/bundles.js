@@ -98,13 +98,19 @@ function requireFromBundle(specifier) {
   if (specifier.startsWith("bundle:")) return loadBundle(specifier.slice(7));
   if (specifier.startsWith("omitted:")) return unsupported(specifier.slice(8));
   if (specifier.startsWith("missing:")) throw new Error(`Cannot find the optional dependency ${specifier.slice(8)}`);
-  // A copy has no placeholders, so packages that test for Brotli fall back to gzip.
-  if (specifier === "zlib" || specifier === "node:zlib") return { ...builtin("zlib") };
+  if (specifier === "zlib" || specifier === "node:zlib") return zlibWithoutBrotli();
   if (specifier.startsWith("node:") || isBuiltin(specifier)) return builtin(specifier);
   // Express loads view engines by name.
   return links.requireFromProgram?.(specifier);
 }
 requireFromBundle.extensions = {};
+
+/** Packages test for Brotli, and fall back to gzip only if there is no placeholder. */
+function zlibWithoutBrotli() {
+  const zlib = builtin("zlib");
+  const names = Object.getOwnPropertyNames(zlib).filter((name) => !/brotli/i.test(name));
+  return Object.fromEntries(names.map((name) => [name, zlib[name]]));
+}
 
 /** @param {string} name An environment variable on which the bundle that is loading depends. */
 export function noteVariable(name) {
