@@ -11,6 +11,7 @@ finding-finalizers = { $object } kann erst gelöscht werden, wenn seine Finalize
 finding-init-running = Der Init-Container { $name } ist noch nicht fertig.
 finding-init-server = Der Init-Container { $name } führt einen Server aus und endet daher nie. Verschiebe ihn nach containers oder mache ihn mit restartPolicy: Always zum Sidecar.
 finding-job-container-running = Der Pod wird nicht fertig, solange der Container { $name } läuft.
+finding-not-bound = Kein Scheduler namens { $name } hat den Pod gebunden. Falls er in einem Pod läuft, helfen dessen Logs weiter.
 finding-no-such-scheduler = Kein Scheduler heißt { $name }.
 finding-node-down = Das kubelet von { $node } meldet nicht, dass der Node bereit ist.
 finding-pod-node-down = Der Node { $node } des Pods ist ausgefallen oder existiert nicht.

@@ -11,6 +11,7 @@ finding-finalizers = { $object } can't be deleted until its finalizers are remov
 finding-init-running = The init container { $name } hasn't finished.
 finding-init-server = The init container { $name } runs a server, so it never finishes. Move it to containers, or make it a sidecar with restartPolicy: Always.
 finding-job-container-running = The Pod can't complete while the container { $name } keeps running.
+finding-not-bound = No scheduler named { $name } has bound the Pod. If you run that scheduler, check its logs.
 finding-no-such-scheduler = No scheduler is named { $name }.
 finding-node-down = The kubelet of { $node } doesn't report that the node is ready.
 finding-pod-node-down = The Pod's node { $node } is down or doesn't exist.

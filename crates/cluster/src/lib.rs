@@ -180,6 +180,11 @@ impl Cluster {
         self.server_running
     }
 
+    /// Returns whether any guest code has run in the cluster.
+    pub fn has_run_code(&self) -> bool {
+        self.has_run_code
+    }
+
     /// Returns all component processes.
     pub fn processes(&self) -> &[Process] {
         &self.processes

@@ -16,6 +16,8 @@ pub enum Cause {
     SchedulingGated(Vec<Str>),
     /// No scheduler has the Pod's `schedulerName`.
     NoSuchScheduler(Str),
+    /// The Pod's `schedulerName` isn't a built-in one, but guest code could be that scheduler.
+    NotBound(Str),
     /// This control plane component isn't running.
     ComponentStopped(&'static str),
     /// The node is down.

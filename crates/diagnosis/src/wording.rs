@@ -84,6 +84,7 @@ pub(crate) fn headline(cause: &Cause, place: &FieldRef, name: &str) -> String {
     match cause {
         Cause::Unschedulable { nodes, rejections } => unschedulable(*nodes, rejections),
         Cause::SchedulingGated(gates) => t!("why-scheduling-gated", gates = listed(gates)),
+        Cause::NotBound(name) => t!("finding-not-bound", name),
         Cause::NoSuchScheduler(name) => t!("finding-no-such-scheduler", name),
         Cause::ComponentStopped("kube-scheduler") => t!("why-scheduling-scheduler-off").into(),
         Cause::ComponentStopped("kube-controller-manager") => {

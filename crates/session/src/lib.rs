@@ -25,6 +25,8 @@ mod editor;
 #[cfg(test)]
 mod examples_tests;
 #[cfg(test)]
+mod extension_tests;
+#[cfg(test)]
 mod fault_injection_tests;
 mod faults;
 mod feed;

@@ -203,10 +203,8 @@ fn unscheduled(cluster: &Cluster, object: &Object, pod: &Pod) -> Option<Finding>
     }
     let name = &pod.spec.scheduler_name;
     if cluster.config().scheduler.profile(name).is_none() {
-        return Some(
-            waits("NoScheduler", Cause::NoSuchScheduler(name.clone()))
-                .because("spec.schedulerName"),
-        );
+        let cause = if cluster.has_run_code() { Cause::NotBound } else { Cause::NoSuchScheduler };
+        return Some(waits("NoScheduler", cause(name.clone())).because("spec.schedulerName"));
     }
 
     let Some(record) = latest(cluster, object, Topic::Scheduling, "") else {

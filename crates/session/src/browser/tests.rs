@@ -226,3 +226,15 @@ fn the_inspector_opens_services_and_ingress_rules_and_curl_resolves_their_hosts(
     page.finish("curl -s book.local www.shop.dev | grep -c '<h1>Welcome to nginx'");
     assert_eq!(page.terminal.trim(), "2");
 }
+
+#[test]
+fn a_page_from_guest_code_loads_and_reloads() {
+    guest_native::install();
+    let line = "kubectl run late --image=node:20-alpine --port=80 --expose -- node -e \
+        'http.createServer((_, response) => setTimeout(() => response.end(`sum ${1 + 2}`), 800)).listen(80)'";
+    let mut page = fast();
+    page.finish(line);
+    page.visit("late");
+    page.assert_shows(&["200 OK", "sum 3"]);
+    assert_eq!(page.visit("late").body.as_deref(), Some("sum 3"));
+}
