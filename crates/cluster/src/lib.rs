@@ -17,6 +17,7 @@ mod engine;
 mod evidence;
 pub mod faults;
 mod journal;
+mod local_engine;
 mod metrics;
 mod node;
 mod outcomes;
@@ -103,6 +104,9 @@ pub struct Cluster {
     /// The process slots of terminated nodes, for reuse by new nodes.
     retired: Vec<Pid>,
     image_registry: std::sync::Arc<runtime::ImageRegistry>,
+    /// The container engine on the user's machine, once a command has used it.
+    docker: Option<Shared<docker::Engine>>,
+    docker_wake: Option<(Instant, sim::Ticket)>,
     cloud: Option<Box<Cloud>>,
     cloud_wake: Option<(Instant, sim::Ticket)>,
     routes: HashMap<WatchId, Route>,
