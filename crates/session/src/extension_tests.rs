@@ -69,7 +69,7 @@ fn dry_runs_and_checks_leave_a_handler_untouched() {
 
 #[test]
 fn forks_and_replays_of_parked_requests_are_exact() {
-    for cluster_fields in ["nodes: 2", "nodes: 2, etcdMembers: 3"] {
+    for cluster_fields in ["nodes: 2", "nodes: 2, etcd: 3"] {
         let mut cluster =
             played(&WEBHOOKS.replace("nodes: 2", cluster_fields), "kubectl apply -f maps");
         let mut replayed = cluster.clone();
