@@ -68,6 +68,8 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         observed: BTreeMap::new(),
         has_run_code: false,
         disks: BTreeMap::new(),
+        quota: Default::default(),
+        local_programs: None,
         fabric: Fabric::default(),
         memories: Default::default(),
         rng: Rng::stream(seed, "network"),

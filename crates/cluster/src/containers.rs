@@ -11,6 +11,10 @@ use crate::traffic::Socket;
 impl Cluster {
     /// Delivers a segment to the container that owns a socket.
     pub(crate) fn deliver_segment(&mut self, socket: Socket, segment: &Segment) {
+        if socket.pid == crate::terminal::TERMINAL_PID {
+            return self.deliver_to_terminal(&|programs| programs.received(socket.id, segment));
+        }
+
         let now = self.now;
         self.run_containers(socket.pid, &|machine| machine.received(socket.id, segment, now));
     }
@@ -45,6 +49,7 @@ impl Cluster {
         let process = &mut self.processes[pid];
         let Body::Kubelet(kubelet) = &mut process.body else { return };
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
         let machine = kubelet.containers_at(self.now);
         act(machine);
 

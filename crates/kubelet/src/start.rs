@@ -164,7 +164,8 @@ impl Kubelet {
         let worker = &self.agent.workers[uid];
         let pod = &worker.pod;
         let spec = worker.spec(index);
-        let image_context = ImageContext::described(&self.machine.image_registry, pod, index);
+        let mut image_context = ImageContext::described(&self.machine.image_registry, pod, index);
+        image_context.guesses_code = self.machine.quota.guesses_code;
         for (name, value) in image_context.env() {
             // These two already have the runtime's defaults, which a Dockerfile overrides.
             let is_default = matches!(name.as_str(), "PATH" | "HOME")

@@ -92,6 +92,8 @@ impl Cluster {
             policies: policies.as_mut(),
             ingress: ingress.as_deref_mut(),
             disks: self.disks.clone(),
+            quota: self.quota.clone(),
+            local_programs: self.local_programs.clone(),
             docker: self.docker.clone(),
             rescheduled: Vec::new(),
         };

@@ -75,6 +75,8 @@ pub(super) struct Hosts<'a> {
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
+    pub quota: runtime::nodejs::Quota,
+    pub local_programs: Option<Box<crate::terminal::LocalPrograms>>,
     pub docker: Option<base::Shared<docker::Engine>>,
     /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,
@@ -177,6 +179,9 @@ impl Hosts<'_> {
     }
 
     fn handler_at(&self, place: &Place) -> Option<Handler> {
+        if is_terminal(place) {
+            return self.local_programs.as_ref()?.programs.handler(place.at.port());
+        }
         self.handler(&place.node, place.at, place.protocol)
     }
 
@@ -190,8 +195,10 @@ impl Hosts<'_> {
         let kubelet = self.kubelets.get_mut(pid - self.first)?;
         let wake = kubelet.next_wake();
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
         let result = act(kubelet);
         kubelet.share_disks(&mut self.disks);
+        kubelet.share_quota(&mut self.quota);
         if kubelet.next_wake() != wake || kubelet.runtime().has_output_of_code() {
             self.rescheduled.push(pid);
         }
@@ -303,6 +310,9 @@ impl Environment for Hosts<'_> {
         if self.is_api_server(place) {
             return Reply::Respond { after: Duration::ZERO, response: Response::Connected };
         }
+        if let Some(local) = self.local_programs.as_mut().filter(|_| is_terminal(place)) {
+            return local.answer(place, client, payload);
+        }
         if place.node.is_empty() {
             return self.outside.serve(place.at, place.protocol, payload);
         }
@@ -390,6 +400,10 @@ impl Environment for Hosts<'_> {
         self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))?.read_timeout(request)
     }
 
+    fn listens_locally(&self, port: u16) -> bool {
+        self.local_programs.as_ref().is_some_and(|local| local.programs.handler(port).is_some())
+    }
+
     fn is_api_server(&self, place: &Place) -> bool {
         place.at.port() == API_PORT && ADDRESS.parse() == Ok(place.at.ip())
     }
@@ -467,6 +481,11 @@ impl Environment for Hosts<'_> {
             if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
         speaks.then(|| Arc::new(self_signed_certificate(name.into(), self.now)))
     }
+}
+
+/// Returns whether a place is the `localhost` of the user's machine.
+fn is_terminal(place: &Place) -> bool {
+    place.node.is_empty() && place.at.ip().is_loopback()
 }
 
 /// Returns as much of a handler's reply as is known without running it.
