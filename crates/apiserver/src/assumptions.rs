@@ -11,7 +11,7 @@ use api::core::v1::{Event, EventSource, ObjectReference};
 use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, KindInfo, Object};
 use api::wire::Subresource;
-use base::{BTreeMap, Str, lit};
+use base::{BTreeMap, BTreeSet, Str, lit};
 
 use crate::{ApiServer, Write, registry};
 
@@ -38,9 +38,22 @@ pub(crate) struct Assumptions {
     all: BTreeMap<u64, (Arc<Assumption>, u32)>,
     /// The hashes of each object's assumptions, by UID.
     by_object: BTreeMap<Str, Vec<u64>>,
+    /// The custom resources that guest code has asked for, by their qualified names.
+    operated: BTreeSet<String>,
 }
 
 impl Assumptions {
+    /// Notes that guest code uses a kind. For a custom one, that refutes the only assumption about its
+    /// objects, which is that no controller acts on them.
+    pub(crate) fn note_operator(&mut self, row: &registry::Row) {
+        // Custom kinds in Kubernetes' own API groups are simulated, and have other assumptions.
+        let is_operated = row.custom.is_some() && !row.info.group.ends_with("k8s.io");
+        if is_operated && self.operated.insert(row.info.resource()) {
+            let resource = row.info.resource();
+            self.all.retain(|_, (assumption, _)| assumption.kind.resource() != resource);
+        }
+    }
+
     /// Adds an assumption to an object. Returns how many objects now share it, or `None` if nothing was added.
     fn insert(&mut self, uid: &Str, assumption: Assumption) -> Option<u32> {
         let Assumption { kind, key, message } = &assumption;
@@ -116,7 +129,9 @@ impl ApiServer {
         let about = &event.involved_object;
         let object =
             self.find_object(&about.api_version, &about.kind, &about.namespace, &about.name);
-        if let Some(object) = object.filter(|object| object.meta().uid == about.uid).cloned() {
+        if let Some(object) = object.filter(|object| object.meta().uid == about.uid).cloned()
+            && !self.assumptions.operated.contains(&object.info().resource())
+        {
             self.assume(write, &object, event.message.clone());
         }
     }

@@ -105,8 +105,8 @@ impl Reconcile for CustomObjects {
             } else {
                 let kind = object.info().kind;
                 let text = format!(
-                    "No controller acts on this {kind}, because the simulator doesn't run operators. \
-                     To see its effect, apply the objects that the operator would create."
+                    "No controller acts on this {kind}, because the simulator doesn't run operators, apart \
+                     from your own Node.js code. To see its effect, apply the objects that the operator would create."
                 );
                 plan.assume(object.resource(), text);
             }

@@ -48,10 +48,14 @@ pub(crate) fn references(pod: &Pod) -> BTreeSet<Name> {
     }
 
     if wants_services(pod) {
-        names.insert(Name::Services(pod.metadata.namespace.clone()));
-        names.insert(Name::Services(base::lit!("default")));
+        names.extend(service_references(pod));
     }
     names
+}
+
+/// Returns the lists of Services that a Pod gets environment variables for.
+pub(crate) fn service_references(pod: &Pod) -> [Name; 2] {
+    [pod.metadata.namespace.clone(), base::lit!("default")].map(Name::Services)
 }
 
 /// Returns whether any container might read Service environment variables.

@@ -14,7 +14,6 @@ use shell::bytes;
 
 use crate::env;
 use crate::kubelet::Kubelet;
-use crate::refs::Name;
 use runtime::ExecIo;
 use runtime::log::{Log, Mark};
 use runtime::{LogOptions, net};
@@ -209,8 +208,7 @@ impl Kubelet {
             let index = waiting.index;
             let Some(worker) = self.agent.workers.get(&uid) else { continue };
 
-            let pod_namespace = worker.pod.metadata.namespace.clone();
-            let names = [pod_namespace, base::lit!("default")].map(Name::Services);
+            let names = env::service_references(&worker.pod);
             if !self.fetch(&uid, names.into_iter().collect()) {
                 continue;
             }

@@ -75,6 +75,11 @@ impl Kubelet {
         self.set_job(uid, Job::Fetching, None);
         let pod = self.agent.workers[uid].pod.clone();
         let mut names = env::references(&pod);
+        let mut containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
+        if containers.any(|spec| self.machine.image_registry.may_run_code(spec)) {
+            // A program can read any variable, such as `KUBERNETES_SERVICE_HOST`.
+            names.extend(env::service_references(&pod));
+        }
         names.extend(volumes::references(&pod));
         names.extend(crate::pull::secrets(&pod));
         names.extend(attach::indirect_references(&pod, &self.agent.refs));

@@ -270,6 +270,23 @@ impl ImageRegistry {
         Image::for_tag(known.unwrap_or(&self.other), &reference.tag)
     }
 
+    /// Returns whether a container may run the user's own code, as far as is known before its pull.
+    pub fn may_run_code(&self, container: &Container) -> bool {
+        let Ok(reference) = Reference::parse(&container.image) else { return false };
+        let image = self.pushed.get(&reference).unwrap_or_else(|| self.find(&reference));
+        let is_node = |word: &Str| crate::nodejs::knows(base_name(word));
+        if image.built.is_some() || image.name == "node" || image.commands.iter().any(is_node) {
+            return true;
+        }
+
+        // In any other image, the program has to come from the command line or a volume.
+        let words = || container.command.iter().chain(&container.args);
+        let mut mounts = container.volume_mounts.iter();
+        words().any(is_node)
+            && (words().any(|word| word == "-e")
+                || mounts.any(|mount| !mount.mount_path.ends_with("/serviceaccount")))
+    }
+
     /// Returns the built image that this node has under a name.
     pub fn stored(&self, reference: &Reference) -> Option<&Arc<Image>> {
         if self.stored.is_empty() {

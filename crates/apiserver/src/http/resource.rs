@@ -83,6 +83,9 @@ pub(super) fn answer(
         },
     )?;
 
+    if request.cause.is_some() {
+        server.assumptions.note_operator(row);
+    }
     if row.info.group == metrics::GROUP {
         return metrics::answer(server, now, request, row, path, query).map(Outcome::Reply);
     }

@@ -63,9 +63,7 @@ impl Cluster {
         // Only guest code streams.
         let author = self.author_of(journey).filter(|_| wait.streams && client.socket().is_some());
         let is_read = request.method == "GET";
-        if let Some(author) = author.as_ref().filter(|_| !is_read) {
-            api_request.cause = Some(self.infer_cause(author, request));
-        }
+        api_request.cause = author.as_ref().map(|author| self.infer_cause(author, request));
 
         let response = match self.http_unlogged(&api_request) {
             Err(parked) if client == Client::Immediate => {

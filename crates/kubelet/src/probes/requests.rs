@@ -93,6 +93,13 @@ impl Kubelet {
             return;
         }
 
+        // A handler that exits resets its requests, which says nothing about the next instance.
+        let has_exited =
+            !self.machine.container(uid, index).is_some_and(|container| container.running());
+        if has_exited && trace.has_waited() {
+            return;
+        }
+
         let result = match &trace.outcome {
             Outcome::Answered(Response::Http(response)) => check_status_code(response.status),
             Outcome::Answered(_) => Ok(()),

@@ -33,8 +33,8 @@ const RECOVERY_TIME: Duration = Duration::secs(25);
 const AT_THE_END: &[&str] = &["node", "autoscaling", "metrics", "job-questions"];
 
 /// Scenarios that aren't swept. `helm --wait` takes longer after a restart, but the log starts the
-/// next command at its recorded time.
-const WAITS_FOR_PODS: &[&str] = &["helm", "helm-flags"];
+/// next command at its recorded time. So does a command that waits for a Pod's code.
+const WAITS_FOR_PODS: &[&str] = &["helm", "helm-flags", "own-webhooks", "slow-replies"];
 
 /// Scenarios with an autoscaler. A restart clears its five-minute stabilization window, so these
 /// need that long to settle after the last restart.
