@@ -93,6 +93,7 @@ glossary:
 # Scripts run every two seconds, so those that run the learner's code start with a cheap precondition.
 steps:
 - name: deploy
+  view: {diagram: service, focus: service/fares}
   file: server.js
   text: |
     # Ready, but not working
@@ -133,6 +134,7 @@ steps:
     - By default, probes start as soon as the container runs.
     - A Service with no ready Pod refuses connections.
 - name: readiness
+  view: {diagram: service, focus: service/fares}
   file: server.js
   text: |
     # Your turn: report readiness
@@ -171,6 +173,7 @@ steps:
   - run: sed -i "s/reply(200, 'ready')/reply(503, 'loading')/" server.js && kubectl apply -k .
     hint: The new Pod isn't ready yet
 - name: liveness
+  view: {diagram: service, focus: service/fares}
   file: server.js
   text: |
     # Your turn: report liveness
@@ -215,6 +218,7 @@ steps:
       sed -i 's|^        env:|        livenessProbe: {httpGet: {path: /readyz, port: 8080}}\n&|' fares.yaml && kubectl apply -k .
     hint: Your liveness probe requests
 - name: sigterm
+  view: {diagram: service, focus: service/fares}
   file: server.js
   text: |
     # Your turn: shut down gracefully
@@ -261,6 +265,7 @@ steps:
   - run: echo "process.on('SIGTERM', () => process.exit(0));" >> server.js && kubectl apply -k .
     hint: Your handler doesn't close
 - name: pre-stop
+  view: {diagram: service, focus: service/fares}
   file: fares.yaml
   text: |
     # Your turn: wait for the traffic to stop

@@ -187,6 +187,7 @@ glossary:
 # Scripts run every two seconds, so those that run the learner's code start with a cheap precondition.
 steps:
 - name: deploy
+  view: {diagram: namespace, focus: namespace/default}
   file: controller.js
   text: |
     # A controller is an API client
@@ -222,6 +223,7 @@ steps:
   - {after: 60s, text: "Click both commands, then check the Pod: `kubectl get pods`{run}"}
   solution: [kubectl apply -f sale.yaml, kubectl apply -k .]
 - name: permissions
+  view: {diagram: namespace, focus: namespace/default}
   file: rbac.yaml
   hideDiagnosis: true
   text: |
@@ -274,6 +276,7 @@ steps:
     - The API server keeps nothing for a client that isn't connected.
     - kubectl and the controller each talk only to the API server.
 - name: owner
+  view: {diagram: namespace, focus: namespace/default}
   file: controller.js
   text: |
     # Your turn: clean up
@@ -313,6 +316,7 @@ steps:
       sed -i "s/{ name },/{ name, ownerReferences: [{ apiVersion: banner.apiVersion, kind: banner.kind, name }] },/" controller.js && kubectl apply -k .
     hint: The API server rejects
 - name: drift
+  view: {diagram: namespace, focus: namespace/default}
   file: controller.js
   text: |
     # Your turn: restore what others change

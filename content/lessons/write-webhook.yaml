@@ -128,6 +128,7 @@ glossary:
 # Scripts run every two seconds, so those that run the learner's code start with a cheap precondition.
 steps:
 - name: serve
+  view: {diagram: cluster}
   file: webhook.js
   text: |
     # A webhook is an HTTPS server
@@ -152,6 +153,7 @@ steps:
   - kubectl create secret tls webhook-tls --cert=tls.crt --key=tls.key
   - kubectl apply -k .
 - name: register
+  view: {diagram: cluster}
   file: validating.yaml
   text: |
     # Register it
@@ -186,6 +188,7 @@ steps:
   solution:
   - sed "s|CA_BUNDLE|$(base64 -w0 tls.crt)|" validating.yaml | kubectl apply -f -
 - name: validate
+  view: {diagram: cluster}
   file: webhook.js
   text: |
     # Your turn: reject unpinned images
@@ -235,6 +238,7 @@ steps:
       sed -i 's/^function validate.*/&\n  for (const { image } of [...pod.spec.containers, ...pod.spec.initContainers]) if (!isPinned(image)) return { allowed: false, status: { message: image } };/' webhook.js && kubectl apply -k .
     hint: Your code throws
 - name: mutate
+  view: {diagram: cluster}
   file: webhook.js
   text: |
     # Your turn: add a label
@@ -254,8 +258,8 @@ steps:
   - script: |
       kubectl get mutatingwebhookconfigurations -o name | grep -q . || exit 1
       labels() {
-        echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"check"'"$1"'},"spec":{"containers":[{"name":"a","image":"nginx:1.27"}]}}' |
-          kubectl create -n shop --dry-run=server -f - -o jsonpath='{.metadata.labels.team}/{.metadata.labels.app}'
+        echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"check"'"$1"'},"spec":{"containers":[{"name":"a","image":"nginx:1.27"}]}}' \
+          | kubectl create -n shop --dry-run=server -f - -o jsonpath='{.metadata.labels.team}/{.metadata.labels.app}'
       }
       test "$(labels ',"labels":{"app":"web"}')" = shop/web && test "$(labels '')" = shop/
     text: New Pods get team=shop and keep their labels
@@ -278,6 +282,7 @@ steps:
       sed -i "s|patch = \[\]|patch = [{ op: 'add', path: '/metadata/labels', value: { team: 'shop' } }]|" webhook.js && kubectl apply -k . && sed "s|CA_BUNDLE|$(base64 -w0 tls.crt)|" mutating.yaml | kubectl apply -f -
     hint: Your patch replaces
 - name: outage
+  view: {diagram: cluster}
   file: ""
   text: |
     # Break it on purpose
