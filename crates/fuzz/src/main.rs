@@ -31,6 +31,8 @@ struct Options {
 }
 
 fn main() -> Result<ExitCode> {
+    guest_native::install();
+
     let mut options = Options { seed: 1, seconds: 30.0, count: u64::MAX, days: 3 };
     let (mut args, mut targets) = (lexopt::Parser::from_env(), Vec::new());
     let (mut replayed, mut seconds) = (None, None);

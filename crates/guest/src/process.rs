@@ -114,6 +114,7 @@ impl Process {
             stopped: None,
         };
 
+        let size_before = self.memory_bytes;
         let result = memory.with_instance(|instance| {
             instance.set(Global::Fuel, context.fuel_budget);
             instance.set(Global::PagesMax, clamp(budget.memory_bytes / WASM_PAGE_BYTES as u64));
@@ -132,6 +133,8 @@ impl Process {
         let turn =
             result.unwrap_or_else(|error| Turn { fuel: 0, stop: Some(Stop::Fault(error.0)) });
         if turn.stop.is_some() {
+            // QuickJS can't be asked any more, so the memory's growth stands for the heap's.
+            self.heap_bytes += self.memory_bytes.saturating_sub(size_before);
             self.memory = None;
             self.memory_bytes = 0;
         }

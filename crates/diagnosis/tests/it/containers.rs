@@ -280,3 +280,18 @@ fn a_failed_job_whose_command_cannot_start() {
         containers: [{name: main, image: busybox, command: [missing]}]}}}}"]);
     case.check("job/count", "missing", "command", "");
 }
+
+#[test]
+fn an_uncaught_error_is_named_with_its_line() {
+    guest_native::install();
+    let code = r#"{apiVersion: v1, kind: ConfigMap, metadata: {name: code}, data: {app.js: "\nthrow new RangeError('no stock')"}}"#;
+    let container = "image: 'node:22', command: [node, /app/app.js], volumeMounts: [{name: code, mountPath: /app}]";
+    let app = deployment("shop", container, "volumes: [{name: code, configMap: {name: code}}]");
+
+    after(&[code, &app]).check(
+        "deployment/shop",
+        "uncaught error at /app/app.js:2: RangeError: no stock",
+        "",
+        "",
+    );
+}

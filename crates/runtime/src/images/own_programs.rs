@@ -23,6 +23,11 @@ impl ImageContext {
             return own;
         }
 
+        // Some catalog servers start as `node`, which says nothing about another image's program.
+        if crate::nodejs::knows(name) && !self.guesses_code {
+            return None;
+        }
+
         // An image that is named after a tool has it as its entrypoint.
         let is_entrypoint =
             self.image.is_unknown() && self.description.is_none() && name == self.image.main();

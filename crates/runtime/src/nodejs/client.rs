@@ -130,6 +130,7 @@ impl SocketTable {
     pub fn called(&mut self, socket: u64, trace: &Trace) -> bool {
         let Some(index) = self.with_socket(socket) else { return false };
         let Connection { id, kind, .. } = self.connections.remove(index);
+        self.queued_results += 1;
         let is_open = trace.transfer == Transfer::Open;
         self.has_invented_response =
             trace.http().is_some_and(|response| response.header(stand_in::HEADER).is_some());

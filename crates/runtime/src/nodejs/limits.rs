@@ -10,7 +10,7 @@ pub const FUEL_PER_MICROSECOND: u64 = 200;
 pub const EVENT_FUEL_MAX: u64 = 100_000_000;
 /// The same, for a program that has hung once, and more often. Otherwise, every replica and every
 /// restart would take seconds of real time.
-const REPEATED_EVENT_FUEL_MAX: [u64; 2] = [20_000_000, 3_000_000];
+const REPEATED_EVENT_FUEL_MAX: [u64; 2] = [20_000_000, 2_000_000];
 /// The number of hangs that a cluster remembers.
 const HANGS_MAX: usize = 128;
 
@@ -21,7 +21,9 @@ const DEMANDING_FUEL: Rate = Rate { burst: 300_000_000, ..CLUSTER_FUEL };
 /// The fuel of a process that answers a few requests.
 pub(super) const MODEST_FUEL: Rate = Rate { per_second: 200_000, burst: 10_000_000 };
 /// The fuel of a process's timers, apart from those that follow a request.
-pub(super) const TIMER_FUEL: Rate = Rate { per_second: 500_000, burst: 50_000_000 };
+pub(super) const TIMER_FUEL: Rate = Rate { per_second: 150_000, burst: 20_000_000 };
+/// The fuel for the results of a process's own calls, apart from those that follow a request.
+pub(super) const CLIENT_FUEL: Rate = Rate { per_second: 400_000, burst: 30_000_000 };
 /// The bytes that a process prints.
 pub(super) const OUTPUT: Rate = Rate { per_second: 8 << 10, burst: 2 << 20 };
 

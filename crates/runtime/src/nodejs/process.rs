@@ -17,8 +17,10 @@ const STARTUP_CPU: Duration = Duration::millis(40);
 const STARTUP_FUEL: u64 = 500_000;
 /// The fuel that stands for the simulator's own work on an event.
 const EVENT_FUEL: u64 = 2_000;
-/// The fuel that each other event grants to timers, such as for a delayed response.
-const TIMER_FUEL_PER_EVENT: u64 = 300_000;
+/// The fuel that an event from outside grants to the timers and the calls that it may lead to.
+const FOLLOW_UP_FUEL: u64 = 500_000;
+/// An event that runs out of fuel allocates without end if it kept a byte for this much fuel.
+const FUEL_PER_LEAKED_BYTE: u64 = 10;
 /// The longest that a process waits for the end of a piped stdin before it starts.
 const INPUT_WAIT: Duration = Duration::secs(2);
 /// CPU time below this delays nothing, which saves most requests a second step.
@@ -27,6 +29,17 @@ const NEGLIGIBLE: Duration = Duration::millis(2);
 const BUSY_INTERVAL: Duration = Duration::secs(1);
 /// The number of different notices that a process prints.
 const NOTICES_MAX: usize = 8;
+
+const SLOWED: &str = "the programs need more CPU time than the simulator has, so this one \
+    runs slower than it would";
+const LATE_TIMERS: &str = "the program's timers need more CPU time than the simulator has, so \
+    they fire late";
+const LEAKING: &str = "the program kept allocating for longer than the simulator allows \
+    without a pause, so it's killed as if it had reached its memory limit";
+const HUNG: &str = "the program computed for longer than the simulator allows without a \
+    pause, so it's treated as an endless loop and hangs";
+const TOO_LARGE: &str = "the program needs more memory than the simulator has, so it's killed \
+    as if it had reached its limit";
 
 #[derive(Clone, Debug)]
 pub struct NodeProcess {
@@ -51,6 +64,7 @@ pub struct NodeProcess {
     launched: Instant,
     fuel: TokenBucket,
     timer_fuel: TokenBucket,
+    client_fuel: TokenBucket,
     /// Whether the latest event was a timer, so that it's the other events' turn.
     has_run_timer: bool,
     /// The hashes of the notices printed so far.
@@ -142,6 +156,7 @@ impl NodeProcess {
             launched: now,
             fuel: TokenBucket::default(),
             timer_fuel: TokenBucket::default(),
+            client_fuel: TokenBucket::default(),
             has_run_timer: false,
             notices: Vec::new(),
         }
@@ -190,13 +205,14 @@ impl NodeProcess {
         }
 
         let is_modest = self.fuel.ready_at(limits::MODEST_FUEL) <= now;
-        let fuel_wait = context.resources.quota.ready_at(is_modest) - now;
+        let ready_at = context.resources.quota.ready_at(is_modest);
+        let fuel_wait = ready_at.max(self.client_fuel.ready_at(limits::CLIENT_FUEL)) - now;
         match &self.state {
             State::New => self.load(context),
             State::Exiting(exit) => self.exit(exit, context),
             State::Hung => self.spin(BUSY_INTERVAL, context),
             _ if fuel_wait > Duration::ZERO => {
-                self.notice("the programs need more CPU time than the simulator has, so this one runs slower than it would", context);
+                self.notice(SLOWED, context);
                 self.spin(fuel_wait.min(BUSY_INTERVAL), context);
             }
             State::Loading => self.start(context),
@@ -249,12 +265,21 @@ impl NodeProcess {
         let is_timers_turn = !self.has_run_timer && self.timer_due().is_some_and(|due| due <= now);
         let event = if is_timers_turn { None } else { self.sockets.events.pop() };
         self.has_run_timer = event.is_none();
-        if let Some(event) = event {
-            self.timer_fuel.refund(limits::TIMER_FUEL, TIMER_FUEL_PER_EVENT, now);
-            self.dispatch(&event, self.launch.fingerprint, context);
-            return;
-        }
+        let Some(event) = event else { return self.handle_timer(context) };
 
+        let fuel = self.dispatch(&event, self.launch.fingerprint, context);
+        if self.sockets.queued_results > 0 {
+            self.sockets.queued_results -= 1;
+            self.client_fuel.spend(limits::CLIENT_FUEL, fuel, now);
+            self.timer_fuel.refund(limits::TIMER_FUEL, fuel, now);
+        } else {
+            self.client_fuel.refund(limits::CLIENT_FUEL, FOLLOW_UP_FUEL, now);
+            self.timer_fuel.refund(limits::TIMER_FUEL, FOLLOW_UP_FUEL, now);
+        }
+    }
+
+    fn handle_timer(&mut self, context: &mut Context<'_, '_, '_>) {
+        let now = context.world.now;
         self.timer = None;
         let cpu_before = self.cpu_used;
         let fuel = self.dispatch(r#"{"type":"timer"}"#, self.launch.fingerprint, context);
@@ -264,10 +289,7 @@ impl NodeProcess {
             (&self.state, self.timer, self.timer_due())
             && due > wanted
         {
-            self.notice(
-                "the program's timers need more CPU time than the simulator has, so they fire late",
-                context,
-            );
+            self.notice(LATE_TIMERS, context);
             // The metrics still show the load that punctual timers would cause.
             let cost = (self.cpu_used - cpu_before).0;
             let period = (wanted - now).0.max(cost).max(1);
@@ -295,11 +317,14 @@ impl NodeProcess {
             memory_bytes: allowed_memory.clamp(0, real_memory) as u64,
         };
 
+        let heap_before = guest.heap_growth_bytes();
         let mut system = System::new(self, context, budget.fuel);
         let turn = guest.dispatch(event, budget, &mut system);
         let cost = system.elapsed(turn.fuel);
         let fuel = turn.fuel + system.own_fuel + EVENT_FUEL;
         let exit = system.exit.take();
+        let growth = guest.heap_growth_bytes().saturating_sub(heap_before);
+        let is_leaking = growth > (fuel / FUEL_PER_LEAKED_BYTE).max(1 << 20);
 
         self.clock = self.clock.max(now) + cost;
         self.fuel.spend(limits::MODEST_FUEL, fuel, now);
@@ -315,13 +340,21 @@ impl NodeProcess {
                     self.kill_for_memory(context);
                 }
             }
+            (Some(Stop::OutOfFuel), _) if is_leaking => {
+                // A smaller budget than the second wouldn't show the growth.
+                if budget.fuel == limits::EVENT_FUEL_MAX {
+                    context.resources.quota.note_hang(fingerprint);
+                }
+                self.notice(LEAKING, context);
+                self.kill_for_memory(context);
+            }
             (Some(Stop::OutOfFuel | Stop::Halted), _) => {
                 context.resources.quota.note_hang(fingerprint);
-                self.notice("the program computed for longer than the simulator allows without a pause, so it's treated as an endless loop and hangs", context);
+                self.notice(HUNG, context);
             }
             (Some(Stop::OutOfMemory), _) => {
                 if real_memory < allowed_memory {
-                    self.notice("the program needs more memory than the simulator has, so it's killed as if it had reached its limit", context);
+                    self.notice(TOO_LARGE, context);
                 }
                 self.kill_for_memory(context);
             }

@@ -19,6 +19,8 @@ pub struct SocketTable {
     pub events: EventQueue,
     /// Whether the latest response came from a stand-in, or lacked a feature of the real server.
     pub has_invented_response: bool,
+    /// The number of queued events that are results of the process's own calls.
+    pub queued_results: usize,
     pub unsent: Vec<(u64, Segment)>,
     /// Whether the traffic of the latest event still waits for its CPU time.
     pub is_held: bool,

@@ -1,5 +1,6 @@
 //! Integration tests of `scenario`, in one binary so that they link once.
 
+mod code_limits;
 mod compat;
 mod conformance_index;
 mod getting_started;

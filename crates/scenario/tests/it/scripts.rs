@@ -18,6 +18,8 @@ pub struct Written {
 
 /// Loads all scripts in name order, or only the one named by `SCENARIO`.
 pub fn all() -> Vec<Written> {
+    guest_native::install();
+
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/scenarios");
     let files = std::fs::read_dir(folder).expect("the folder of scenarios");
     let mut paths: Vec<PathBuf> = files.map(|file| file.expect("a file").path()).collect();
