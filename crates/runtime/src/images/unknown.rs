@@ -42,7 +42,7 @@ pub fn act(
     }
     if !last || only_asks {
         process_env.assume(not_run(container, words));
-        return ends(20, "", 0);
+        return ends(20, language::skipped_note(image_context, words, process_env), 0);
     }
     let listens = description.as_ref().is_some_and(|description| description.listens.is_some());
     let mut act = if image_context.runs_to_completion && !listens {

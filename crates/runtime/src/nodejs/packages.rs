@@ -27,6 +27,15 @@ impl Catalog {
     }
 }
 
+/// Returns the package that an uncaught error failed to find, if installing it wouldn't help in the simulator.
+pub fn unsupported_in(error: &Json) -> Option<Str> {
+    let specifier = field(error, "path");
+    let name = specifier.split('/').next()?;
+    let is_package =
+        field(error, "code").ends_with("MODULE_NOT_FOUND") && !matches!(name, "" | "." | "..");
+    (is_package && Catalog::load().release(name, "").is_none()).then(|| super::excerpt(specifier))
+}
+
 /// Returns the first major version in a version or a range.
 pub fn major(range: &str) -> Option<u32> {
     range.trim_start_matches(['^', '~', '>', '=', 'v', ' ']).split(['.', ' ']).next()?.parse().ok()

@@ -105,7 +105,15 @@ impl<'s, 'a, 'w, 'r> System<'s, 'a, 'w, 'r> {
                 let at = millis.map(|millis| Instant((millis * 1_000.0).ceil() as i64));
                 self.process.timer = at.map(|at| at.clamp(now, now + TIMER_MAX));
             }
-            "exit" => self.exit = Some(Exit::requested(call)),
+            "exit" => {
+                if let Some(name) = call.0.get("error").and_then(super::packages::unsupported_in) {
+                    let text = format!(
+                        "{name} isn't installed. The simulator doesn't support that package either, which is Orrery's limit"
+                    );
+                    self.process.notice(&text, self.context);
+                }
+                self.exit = Some(Exit::requested(call));
+            }
             "limit" => self.lack(&excerpt(call.text("what")?)),
             "signals" => {
                 let names = call.list("signals").iter().take(64).filter_map(Json::as_str);
