@@ -82,7 +82,7 @@ fn work_in_a_handler_reaches_the_autoscaler() {
 
 #[test]
 fn endless_recursion_is_an_error() {
-    run("(function again() { again() })()").check(LOG, "again").check(EXITS, "Error");
+    run("(function again() { again() })()").check(LOG, "RangeError").check(EXITS, "Error");
 }
 
 #[test]
