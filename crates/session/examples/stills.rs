@@ -20,6 +20,7 @@ const FIRST_S: u32 = 40;
 const LESSON_S: u32 = 3;
 
 fn main() -> Result<(), Box<dyn Error>> {
+    guest_native::install();
     let dir = PathBuf::from(std::env::args().nth(1).ok_or("name the folder for the pictures")?);
     std::fs::create_dir_all(&dir)?;
     // The URL fragment selects the color theme: `cluster.svg#dark`.

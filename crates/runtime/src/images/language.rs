@@ -172,6 +172,23 @@ pub fn prints(
     source(image_context, words, process_env).map(|text| printed(&text, image_context))
 }
 
+/// Returns the log line for a command that would interpret a source file, or an empty string for any other.
+pub fn skipped_note(
+    image_context: &ImageContext,
+    words: &[String],
+    process_env: &ProcessEnv<'_>,
+) -> String {
+    let name = words.first().map_or("", |word| base_name(word));
+    let is_interpreter = NAMES.contains(&name) && words.get(1).is_some_and(|word| word != "build");
+    if image_context.guesses_code
+        || !is_interpreter
+        || source(image_context, words, process_env).is_none()
+    {
+        return String::new();
+    }
+    format!("orrery: {name} code isn't run.\n")
+}
+
 /// Guesses the listening port from source code.
 pub fn port(source: &str) -> Option<u16> {
     const WORDS: &[&str] = &["listen(", "PORT ||", "port=", "port = ", "port: ", "\":", "', "];

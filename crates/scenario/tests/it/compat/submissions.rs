@@ -196,3 +196,12 @@ fn kustomize_accepts_from_another_version_what_that_accepted() {
     check(&[CREATE, KUSTOMIZE], 2);
     check(&[CREATE, "kubectl apply -k missing"], 1);
 }
+
+#[test]
+fn a_program_that_another_version_only_guessed_still_succeeds() {
+    guest_native::install();
+    let broken = "kubectl delete pod web --wait=false; \
+        kubectl run once --image=node:22 --restart=Never -- node -e 'throw 1'; \
+        kubectl wait pod/once --for=jsonpath={.status.phase}=Succeeded && kubectl create configmap done";
+    check(&[CREATE, broken], 2);
+}
