@@ -150,7 +150,9 @@ fn info_of(
     version: &CustomResourceDefinitionVersion,
 ) -> &'static KindInfo {
     let names = &spec.names;
-    let schema = tables::of(&spec.group, &version.name, &names.kind, &schema_of(version));
+    let has_status = version.subresources.as_ref().is_some_and(|all| !all.status.is_null());
+    let schema =
+        tables::of(&spec.group, &version.name, &names.kind, &schema_of(version), has_status);
     let singular = match names.singular.as_str() {
         "" => names.kind.to_lowercase(),
         declared => declared.to_string(),

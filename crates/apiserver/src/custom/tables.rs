@@ -7,13 +7,27 @@ use api::schema::{Field, ListType, Schema, Ty, field};
 use super::leak;
 
 /// Builds the schema table of a kind: `metadata` plus the schema's top-level fields.
-pub(super) fn of(group: &str, version: &str, kind: &str, schema: &Json) -> &'static Schema {
+pub(super) fn of(
+    group: &str,
+    version: &str,
+    kind: &str,
+    schema: &Json,
+    has_status_subresource: bool,
+) -> &'static Schema {
     let mut reversed: Vec<&str> = group.split('.').collect();
     reversed.reverse();
     let definition = format!("{}.{version}.{kind}", reversed.join("."));
     let mut fields = fields(schema, &definition);
     fields.retain(|field| !matches!(field.name, "metadata" | "apiVersion" | "kind"));
     fields.push(field("metadata", Ty::Struct(&OBJECTMETA_TABLE)).emit());
+
+    // The status is written separately, so it can't be stored among the unknown fields.
+    if has_status_subresource
+        && is_open(schema)
+        && fields.iter().all(|field| field.name != "status")
+    {
+        fields.push(field("status", Ty::Open));
+    }
     build(&format!("{version}.{kind}"), &definition, fields)
 }
 

@@ -380,11 +380,13 @@ impl Stream {
         Ok(())
     }
 
-    /// Returns whether the container is running, so that its log may still grow.
-    fn runs(&self, cx: &mut Cx<'_>) -> bool {
+    /// Returns when to read the log again, or `None` if the container isn't running.
+    fn poll_interval(&self, cx: &mut Cx<'_>) -> Option<Duration> {
         let kind = resource::known("pods");
-        let Ok(pod) = cx.object(&kind, &self.namespace, &self.pod) else { return false };
-        status_of(&pod, &self.container).has("state.running")
+        let pod = cx.object(&kind, &self.namespace, &self.pod).ok()?;
+        let is_terminating = pod.has("metadata.deletionTimestamp");
+        let interval = if is_terminating { TERMINATING_POLL_INTERVAL } else { POLL_INTERVAL };
+        status_of(&pod, &self.container).has("state.running").then_some(interval)
     }
 }
 
@@ -404,6 +406,8 @@ fn prefixed(text: &str, prefix: &str) -> String {
 }
 
 const POLL_INTERVAL: Duration = Duration::millis(500);
+/// A deleted Pod's log disappears soon after its last lines, which are often the ones of interest.
+const TERMINATING_POLL_INTERVAL: Duration = Duration::millis(50);
 
 /// A running `kubectl logs -f`.
 #[derive(Clone, Debug)]
@@ -415,23 +419,25 @@ struct Following {
 
 impl Follow for Following {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
+        let mut pause = POLL_INTERVAL;
         for stream in &mut self.streams {
             if stream.is_over {
                 continue;
             }
-            let runs = stream.runs(cx);
+            let interval = stream.poll_interval(cx);
             match stream.more(cx, &self.options, self.is_first) {
                 Ok(text) => cx.print(&text),
                 Err(failure) if self.is_first => return Err(failure),
                 Err(_) => stream.is_over = true,
             }
-            stream.is_over |= !runs;
+            stream.is_over |= interval.is_none();
+            pause = pause.min(interval.unwrap_or(POLL_INTERVAL));
         }
         self.is_first = false;
         if self.streams.iter().all(|stream| stream.is_over) || cx.out.is_full() {
             return Ok(Pause::Over);
         }
-        Ok(Pause::Until(cx.now + POLL_INTERVAL))
+        Ok(Pause::Until(cx.now + pause))
     }
 
     fn copy(&self) -> Box<dyn Follow> {
