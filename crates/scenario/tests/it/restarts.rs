@@ -34,7 +34,8 @@ const AT_THE_END: &[&str] = &["node", "autoscaling", "metrics", "job-questions"]
 
 /// Scenarios that aren't swept. `helm --wait` takes longer after a restart, but the log starts the
 /// next command at its recorded time. So does a command that waits for a Pod's code.
-const WAITS_FOR_PODS: &[&str] = &["helm", "helm-flags", "own-webhooks", "slow-replies"];
+const WAITS_FOR_PODS: &[&str] =
+    &["helm", "helm-flags", "nodejs-processes", "nodejs-servers", "own-webhooks", "slow-replies"];
 
 /// Scenarios with an autoscaler. A restart clears its five-minute stabilization window, so these
 /// need that long to settle after the last restart.
