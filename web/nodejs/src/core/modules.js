@@ -239,8 +239,8 @@ export function loadImport(id) {
   }
 
   const exports = Object(load(id, null));
-  const isFile = id.startsWith("/");
-  const properties = isFile ? Object.keys(exports) : Object.getOwnPropertyNames(exports);
+  // The hidden properties of a built-in module are placeholders. Those of a package can be getters that throw.
+  const properties = id.startsWith("node:") ? Object.getOwnPropertyNames(exports) : Object.keys(exports);
   const names = id.endsWith(".json")
     ? []
     : properties.filter((name) => !["default", "arguments", "caller"].includes(name));
