@@ -59,7 +59,7 @@ fn missing_features_are_limits_only_when_they_are_used() {
     check("require('crypto').createSign('sha256')", "support crypto.createSign");
     check("new Intl.NumberFormat('de')", "support Intl.NumberFormat");
     check("require('fs').readFileSink('a')", "TypeError");
-    check("require('pg')", "Cannot find module 'pg'");
+    check("require('cors')", "Cannot find module 'cors'");
     check("// npm install pg\nrequire('pg')", "support the package pg");
     check("const a = 1;\nconst b = ;", "main.js:2\nconst b = ;");
 }
