@@ -10,8 +10,8 @@ import { colours } from "./look.js";
 const codeColors = syntaxHighlighting(
   HighlightStyle.define([
     { tag: tags.keyword, color: "var(--act)" },
-    { tag: [tags.string, tags.regexp], color: "var(--ok-ink)" },
-    { tag: [tags.number, tags.atom, tags.bool], color: "var(--warn-ink)" },
+    { tag: [tags.string, tags.regexp], color: "color-mix(in srgb, var(--ready) 75%, var(--ink))" },
+    { tag: [tags.number, tags.atom, tags.bool], color: "var(--harm)" },
     { tag: [tags.comment, tags.meta], color: "var(--quiet)" },
   ]),
 );

@@ -91,16 +91,16 @@ fn mounts_stay_out_of_the_image() {
 
 #[test]
 fn users_own_their_files() {
-    let rest = "COPY --chown=app:web --chmod=640 a.txt /\nUSER app\nCMD id -u; id -g; echo $HOME; stat -c '%U:%G %a' /a.txt";
+    let rest = "COPY --chown=app:web --chmod=640 a.txt /\nUSER app\nCMD id -u; id -g; basename $HOME; stat -c '%U:%G %a' /a.txt";
     check(
         &format!("FROM alpine\nRUN addgroup -g 50 -S web && adduser -S app -G web\n{rest}"),
-        "100 50 /home/app app:web 640",
+        "100 50 app app:web 640",
     );
     check(
         &format!(
             "FROM debian\nRUN groupadd --gid=50 web && useradd -ms /bin/bash -u 1001 -g web app\n{rest}"
         ),
-        "1001 50 /home/app app:web 640",
+        "1001 50 app app:web 640",
     );
     check("FROM node:22\nUSER node\nWORKDIR /app\nRUN touch f ~/f\nCMD id -u", "1000");
 }

@@ -93,14 +93,15 @@ pub fn add(image: &mut Image, name: &str, id: u32) {
         return;
     }
 
-    let user = format!("{name}:x:{id}:{id}::/home/{name}:/bin/sh\n");
+    let home_path = format!("home/{name}");
+    let user = format!("{name}:x:{id}:{id}::/{home_path}:/bin/sh\n");
     let group = format!("{name}:x:{id}:\n");
     for (path, line) in [("/etc/passwd", user), ("/etc/group", group)] {
         let text = with_files(image, |files| files.read(path)).unwrap_or_default();
         built_mut(image).files.insert(path[1..].into(), Node::file(format!("{text}{line}")));
     }
     let home = Node { uid: id, gid: id, ..Node::new(Kind::Dir, 0o755) };
-    built_mut(image).files.insert(format!("home/{name}").into(), home);
+    built_mut(image).files.insert(home_path.into(), home);
 }
 
 /// Gives the container of a `RUN` the commands that create accounts.

@@ -9,22 +9,26 @@ use api::Json;
 use base::Duration;
 use base64::Engine as _;
 use kubectl::json_ext::{JsonExt, object};
+use kubectl::kubeconfig::HOME;
 use runtime::image::pushed::repository_name;
 use runtime::{Image, Reference};
-use shell::files::Kind;
+use shell::files::{Kind, join};
 
 use super::{Args, Command};
 use crate::Result;
 use crate::store::{self, ENTRIES_MAX, built, familiar};
 
-const CONFIG_DIRECTORY: &str = "/root/.docker";
-const CONFIG: &str = "/root/.docker/config.json";
+// These two are in the home directory.
+const CONFIG_DIRECTORY: &str = ".docker";
+const CONFIG: &str = ".docker/config.json";
 const HUB: &str = "docker.io";
 
 fn config(command: &Command<'_, '_>) -> Result<Json> {
-    let Some(text) = command.call.files.read(CONFIG) else { return Ok(Json::object()) };
+    let Some(text) = command.call.files.read(&join(HOME, CONFIG)) else {
+        return Ok(Json::object());
+    };
     let parsed = Json::parse(text.as_bytes()).ok().filter(Json::is_object);
-    parsed.ok_or(format!("{CONFIG} isn't a JSON object; fix or remove it"))
+    parsed.ok_or(format!("~/{CONFIG} isn't a JSON object; fix or remove it"))
 }
 
 /// Returns the registry that a server address stands for.
@@ -57,8 +61,8 @@ fn set_credentials(
     config.set("auths", Json::Object(servers));
 
     // If this fails for another reason than that it exists, so does the write.
-    let _ = command.call.files.make(CONFIG_DIRECTORY, Kind::Dir, 0o700);
-    let written = command.call.files.write(CONFIG, &(config.pretty() + "\n"), false);
+    let _ = command.call.files.make(&join(HOME, CONFIG_DIRECTORY), Kind::Dir, 0o700);
+    let written = command.call.files.write(&join(HOME, CONFIG), &(config.pretty() + "\n"), false);
     written.map(|()| server.into()).map_err(|why| format!("error saving credentials: {why}"))
 }
 
