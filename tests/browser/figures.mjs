@@ -1,10 +1,11 @@
 // node tests/browser/figures.mjs URL COMPRESSED_URL [PART…]
 // What a person feels of the page: how soon it lives, how evenly it draws while much changes, how quickly a key shows,
 // and what it takes while nothing happens. Prints a row for each; PART (`start`, `frames`, `dense`, `map`, `typing`,
-// `lanes`, `idle`, `limits`) takes some of them. `limits` exits with 1 if startup or scrolling past figures is too slow.
+// `lanes`, `idle`, `code`, `limits`) takes some of them. `limits` exits with 1 if startup or scrolling past figures is too slow.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
+import { code } from "./code-bench.mjs";
 import { clock, place } from "./hands.mjs";
 import { largest } from "./largest.mjs";
 import { close, launch, open, press, type } from "./harness.mjs";
@@ -348,6 +349,7 @@ const PARTS = {
     say("the map while 40 workloads roll out", await frames(page));
     await context.close();
   },
+  code: (say) => code(url, say),
   dense: async (say) => {
     const { page, context } = await filled(5000, 5000);
     await press(page, "All nodes");

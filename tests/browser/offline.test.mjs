@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { advanceUntil } from "./clock.mjs";
 import { autosaved } from "./hands.mjs";
 import { alive, close, newProfile, open, type, waitForOutline, web } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
@@ -19,6 +20,16 @@ const TYPES = { html: "text/html", js: "text/javascript", css: "text/css", wasm:
 const buildOf = (page) => page.getAttribute('meta[name="orrery-build"]', "content");
 /** Waits until the browser has all files of the page, and answers from them. */
 const kept = (page) => page.waitForFunction(() => navigator.serviceWorker.controller);
+
+async function storedNodejsFiles() {
+  const requests = await (await caches.open((await caches.keys()).at(-1))).keys();
+  return requests.filter(({ url }) => url.includes("/nodejs.")).length;
+}
+
+async function runNodejs(page) {
+  await type(page, "node -p '2 ** 40'");
+  await page.getByText("1099511627776").waitFor();
+}
 
 /** Serves dist/. `publish` puts another build in its place, which differs by nothing but its name. */
 async function serve() {
@@ -51,13 +62,18 @@ test("a new version is offered, and brings the visitor's cluster along", async (
   server.close();
 });
 
-test("with the network cut after the first visit a lesson opens", async () => {
+test("with the network cut after the first visit a lesson opens, and Node.js runs if it was used before", async () => {
   const { page, context, errors } = await open("", { fullLoad: true });
   await waitForOutline(page, "the cluster lives on the first visit", alive);
   await kept(page);
+  assert.equal(await page.evaluate(storedNodejsFiles), 0);
+  await runNodejs(page);
+  await advanceUntil(page, () => page.evaluate(storedNodejsFiles));
   await context.setOffline(true);
   await page.reload();
   await waitForOutline(page, "the cluster lives without a network", alive);
+  await type(page, `node -p 'require("crypto").createHash("md5").digest("hex")'`);
+  await page.getByText("d41d8cd98f00b204e9800998ecf8427e").waitFor();
   assert.match(await buildOf(page), /^[0-9a-f]{16}$/);
   await page.evaluate(() => (location.hash = "#lesson/job"));
   await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
@@ -88,6 +104,7 @@ test("the page as one file goes live from a disk, and a lesson in it opens", asy
   page.on("request", (request) => asked.push(request.url()));
   await page.goto(pathToFileURL(file).href);
   await waitForOutline(page, "the cluster lives", alive);
+  await runNodejs(page);
   await page.evaluate(() => (location.hash = "#lesson/job"));
   await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
   assert.deepEqual(asked.filter((url) => !/^(data|blob):/.test(url)), [pathToFileURL(file).href], "it asks for nothing else");

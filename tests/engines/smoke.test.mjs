@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { test } from "node:test";
 import { lessonFile } from "../browser/lesson-files.mjs";
+import { codeScenario, compareWithNative } from "./code.mjs";
 import { ENGINES, which } from "./engines.mjs";
 import { ENTER, Session, until } from "./webdriver.mjs";
 
@@ -62,24 +63,32 @@ async function playLessonStep(browser) {
 }
 
 /**
- * Opens an article on another origin, and runs a command in its figure.
+ * Opens an article on another origin, and passes `use` a function that calls the methods of its figure.
  * @param {Session} browser
+ * @param {string} src
+ * @param {(call: (method: string, ...args: unknown[]) => Promise<any>) => Promise<void>} use
  */
-async function embedFigure(browser) {
+async function withFigure(browser, src, use) {
   const article = `<!doctype html><meta charset="utf-8"><title>Article</title>
     <script type="module" src="${PAGE}embed/orrery.js"></script>
-    <orrery-cluster live src="#lesson/self-heal" style="display: block; height: 420px"></orrery-cluster>`;
+    <orrery-cluster live src="${src}" style="display: block; height: 420px"></orrery-cluster>`;
   const server = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(article));
   await once(server.listen(0, "127.0.0.1"), "listening");
   try {
     await browser.open(`http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}/`);
     await until("a live figure", () => browser.evaluate(() => document.querySelector("orrery-cluster").live));
-    const result = await browser.evaluate(() => document.querySelector("orrery-cluster").run("kubectl get nodes -o name"));
-    assert.match(JSON.stringify(result), /node\/node-1/);
+    await use((...call) => browser.evaluate((method, ...args) => document.querySelector("orrery-cluster")[method](...args), ...call));
   } finally {
     server.close();
     server.closeAllConnections();
   }
+}
+
+/** @param {Session} browser */
+function embedFigure(browser) {
+  return withFigure(browser, "#lesson/self-heal", async (call) => {
+    assert.match(JSON.stringify(await call("run", "kubectl get nodes -o name")), /node\/node-1/);
+  });
 }
 
 /**
@@ -126,6 +135,7 @@ for (const engine of ENGINES) {
     await t.test("starts, runs a command and keeps it after a reload", async () => void (previous = await work(browser)));
     await t.test("plays a lesson step", () => playLessonStep(browser));
     await t.test("embeds a figure", () => embedFigure(browser));
+    await t.test("runs code with the native trace hash, also after rewinding and forking", () => withFigure(browser, codeScenario(), compareWithNative));
     if (other) await t.test("opens the previous engine's link with the same trace hash", () => openLink(browser, other));
     if (insecureHost) await t.test("works over plain HTTP", () => usePlainHttp(browser, insecureHost));
   });

@@ -57,7 +57,11 @@ pub fn browser(report: &mut Report) -> Result<()> {
 /// Runs the smoke test in Chromium, Firefox and WebKit. The test skips those that aren't installed.
 pub fn engines(report: &mut Report) -> Result<()> {
     tools::web_drivers();
-    test_page(report, test_runner(&["tests/engines"])?)
+    native::build(&["--bin=orrery"])?;
+
+    let mut node = test_runner(&["tests/engines"])?;
+    node.env("ORRERY", native::binary("orrery"));
+    test_page(report, node)
 }
 
 /// Serves `dist/` while a test runner runs.
