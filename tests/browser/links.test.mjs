@@ -2,11 +2,12 @@
 // dropped; and nobody loses what they did.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { autosaved, keys, tabTo, toStage, transitionsEnded } from "./hands.mjs";
-import { assertQuiet, close, open, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
+import { alive, assertQuiet, close, open, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -214,4 +215,13 @@ test("a dropped application, a large run file and a link each reach their place"
 
   await drop("link.txt", "#lesson/labels");
   await page.waitForURL(/#lesson\/labels$/);
+});
+
+test("opening a link with slow programs can be canceled", async () => {
+  const link = execFileSync(process.env.ORRERY ?? "target/debug/orrery", ["link", "tests/browser/slow-programs.yaml"], { encoding: "utf8" });
+  const { page, context } = await open(link.trim(), { realTime: true });
+  await page.locator(".toast:has(progress)").getByRole("button", { name: "Cancel" }).click();
+  await waitForOutline(page, "the default cluster runs", alive);
+  assert.notEqual(fragment(page.url()), link.trim());
+  await context.close();
 });

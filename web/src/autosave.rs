@@ -224,10 +224,7 @@ impl Autosave {
         state.is_edited = false;
         drop(state);
         if next.is_other && (next.key.starts_with(LESSON) || next.key.starts_with(FROM)) {
-            let number = storage::get("own").and_then(|last| last.parse::<u32>().ok()).unwrap_or(0);
-            let number = number.wrapping_add(1).to_string();
-            storage::set("own", &number);
-            next.key = format!("{OWN}{number}");
+            next.key = unused_fragment();
             set_url(&next.key, true);
         } else if next.key.starts_with(FROM) {
             set_url(&next.key, false);
@@ -299,6 +296,21 @@ impl Autosave {
             || lms::save_run(text)
             || std::mem::replace(&mut state.has_warned_of_lms, true)
     }
+}
+
+/// Returns a URL fragment that no saved run has.
+fn unused_fragment() -> String {
+    let number = storage::get("own").and_then(|last| last.parse::<u32>().ok()).unwrap_or(0);
+    let number = number.wrapping_add(1).to_string();
+    storage::set("own", &number);
+    format!("{OWN}{number}")
+}
+
+/// Leaves a run that is still opening for the default cluster. The run keeps its URL and its saved
+/// copy, so the browser's Back button opens it again.
+pub fn cancel_opening(bus: &Bus) {
+    set_url(&unused_fragment(), true);
+    open_url(bus);
 }
 
 fn next_run(start: &Start) -> NextRun {

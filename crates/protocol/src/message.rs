@@ -102,6 +102,8 @@ pub struct Progress {
     pub text: String,
     /// How much is done, from 0 to 1.
     pub done: f64,
+    /// Whether a run is being opened, which the user can cancel.
+    pub is_opening: bool,
 }
 
 /// One line of output from applying manifests.

@@ -10,6 +10,8 @@ use crate::run::Run;
 const LARGE_OBJECTS: usize = 5_000;
 /// The replay of a longer run takes noticeable time, even in a small cluster.
 const LONG_RUN: Duration = Duration::mins(60);
+/// After this much real time, any replay shows its progress. A short run can have slow programs.
+const SLOW_OPENING_MS: f64 = 2_000.0;
 
 impl Run {
     /// Returns whether the displayed cluster is so large that updating the page takes noticeable
@@ -21,12 +23,18 @@ impl Run {
     /// Returns the progress that the page should show, if any.
     pub(crate) fn progress(&mut self) -> Option<Progress> {
         let (from, now, to) = (self.begun, self.cluster.now(), self.fast_forward_to);
-        if self.is_fast_forwarding() && (self.is_large() || to - from > LONG_RUN) {
+        let is_slow = self.is_large() || to - from > LONG_RUN || self.opening_ms > SLOW_OPENING_MS;
+        if self.is_fast_forwarding() && is_slow {
             let text = t!("progress-fast-forwarding").into();
-            return Some(Progress { text, done: history::progress(from, now, to) });
+            return Some(Progress {
+                text,
+                done: history::progress(from, now, to),
+                is_opening: true,
+            });
         }
+
         let (ready, wanted) = self.views.starting_pods().filter(|_| self.suspended.is_none())?;
         let text = t!("progress-starting-pods", ready, wanted);
-        Some(Progress { text, done: ready as f64 / wanted as f64 })
+        Some(Progress { text, done: ready as f64 / wanted as f64, is_opening: false })
     }
 }

@@ -77,6 +77,8 @@ pub struct Run {
     pub show: Option<Subscription>,
     /// Whether to pause on reaching the opening time.
     pub pause_on_open: bool,
+    /// The real time spent so far on reaching the opening time.
+    pub opening_ms: f64,
     /// A notice to show when the run opens.
     pub notice: Option<String>,
     pub(crate) feed: Feed,
@@ -305,6 +307,7 @@ impl Run {
             show,
             // A finding's link shows the moment of the failure.
             pause_on_open: scenario.name == drill::SCENARIO_NAME,
+            opening_ms: 0.0,
             notice,
             feed,
             origin,

@@ -10,6 +10,11 @@ use crate::page::{Action, Bus, Notice, Page};
 
 /// Renders the current notice, below the warning about unsaved work if there is one.
 pub fn toasts(page: &Page, bus: &Bus) -> Html {
+    let cancel = {
+        let bus = bus.clone();
+        Callback::from(move |_: MouseEvent| crate::autosave::cancel_opening(&bus))
+    };
+
     html! {
         <div class="toasts">
             if let Some(warning) = &page.warning {
@@ -19,9 +24,13 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
                 { toast(notice, Action::Dismiss, bus) }
             } else if let Some(progress) = &page.progress {
                 // This is no live region, because it changes too often.
-                <label class="toast">
-                    <span>{ &progress.text }</span><progress value={format!("{:.2}", progress.done)}></progress>
-                </label>
+                <div class="toast">
+                    <span>{ &progress.text }</span><progress aria-label={progress.text.clone()} value={format!("{:.2}", progress.done)}></progress>
+                    // A student's cluster has its own button to leave it.
+                    if progress.is_opening && page.guest.is_none() {
+                        <button type="button" class="button" onclick={cancel}>{ t!("web-clusters-cancel") }</button>
+                    }
+                </div>
             }
         </div>
     }

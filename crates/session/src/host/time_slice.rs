@@ -47,6 +47,7 @@ impl Host {
                 run.cluster.run_until(due);
             }
             if ahead {
+                run.opening_ms += wall - begun;
                 self.playback.anchor(wall, run.cluster.now());
             } else if behind {
                 self.playback.fall_behind(wall, run.cluster.now());
