@@ -1,7 +1,6 @@
 ## What a lesson check asks for
 
 check-exists = { $subject } existiert
-check-field-is = { $path } ist { $value }
 check-count-none = Kein Objekt { $subject }
 check-count-at-most = Höchstens { $max } × { $subject }
 check-count-between = { $min } bis { $max } × { $subject }
@@ -47,9 +46,6 @@ check-too-few = { $count } von { $min } gefunden.
 check-not-found = { $subject } nicht gefunden.
 check-requests-failed = { $good } von { $times } Anfragen lieferten { $status }; eine schlug mit { $result } fehl.
 check-too-few-pods = { $count } von { $min } Pods haben geantwortet.
-check-no-element = { $path } hat kein passendes Element.
-check-mismatch = { $path } ist { $found }, nicht { $expected }.
-check-field-unset = { $path } ist nicht gesetzt.
 check-value-unset = nicht gesetzt
 check-value-missing = nichts
 check-script-failed = Das Skript endete mit Exit-Code { $code }.

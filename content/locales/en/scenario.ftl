@@ -1,7 +1,6 @@
 ## What a lesson check asks for
 
 check-exists = { $subject } exists
-check-field-is = { $path } is { $value }
 check-count-none = No { $subject }
 check-count-at-most = At most { $max } × { $subject }
 check-count-between = { $min } to { $max } × { $subject }
@@ -47,9 +46,6 @@ check-too-few = Found { $count } of { $min }.
 check-not-found = { $subject } not found.
 check-requests-failed = { $good } of { $times } requests returned { $status }; one failed with { $result }.
 check-too-few-pods = { $count } of { $min } Pods responded.
-check-no-element = { $path } has no matching element.
-check-mismatch = { $path } is { $found }, not { $expected }.
-check-field-unset = { $path } is not set.
 check-value-unset = not set
 check-value-missing = nothing
 check-script-failed = The script exited with code { $code }.

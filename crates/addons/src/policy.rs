@@ -17,7 +17,7 @@ use base::{BTreeMap, HashMap, Instant, Str};
 use client::{Component, Input, Outbox};
 use network::{IpAddr, Protocol};
 
-use rules::Policy;
+pub use rules::Policy;
 
 /// A cluster's compiled NetworkPolicies.
 #[derive(Clone, Debug, Default)]
@@ -44,7 +44,7 @@ struct Applied {
 
 /// The direction of traffic that a policy restricts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Direction {
+pub enum Direction {
     /// Traffic into the selected Pods.
     Ingress,
     /// Traffic out of the selected Pods.

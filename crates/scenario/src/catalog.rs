@@ -67,6 +67,8 @@ impl<'a> Address<'a> {
             Some(number) => Some(number.parse().ok()?),
             None => None,
         };
+        // The current edition has a number too, but no file in the archive.
+        let edition = edition.filter(|number| Some(*number) != editions(name).map(|last| last + 1));
         let fine = is_name(name) && language.is_none_or(is_name);
         fine.then_some(Address { name, edition, variant, language })
     }

@@ -1,18 +1,33 @@
 //! Checks: conditions on the cluster that a lesson step or scenario requires.
 
+mod access;
+mod command_line;
+mod connections;
+mod derived;
 mod describe;
+pub mod equivalence;
 mod evaluate;
 mod gaps;
 mod pattern;
+mod phrase;
+mod place;
+mod replacement;
+mod script;
 
 use api::json::Json;
 use base::{Duration, Instant, Str};
 use i18n::t;
 
+pub use access::{Access, Grant, Subject};
+pub use connections::{Connections, Peers, Port};
+pub(crate) use derived::DERIVED;
 pub use gaps::Mismatch;
+pub(crate) use pattern::OPERATORS;
+pub use replacement::Replacement;
 
 use crate::world::{ChangeKind, World};
 use base::span::format_span;
+use pattern::Matcher;
 
 /// A condition that must become true.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,6 +44,10 @@ pub struct Check {
     pub why: Option<Str>,
     /// A description that replaces the generated one.
     pub text: Option<Str>,
+    /// Whether patterns compare spellings instead of values, so that `0.5` isn't `500m`.
+    pub literal: bool,
+    /// The Pods whose replacement the condition must survive.
+    pub after_replacing_pods: Option<Replacement>,
 }
 
 /// The condition of a check.
@@ -82,6 +101,8 @@ pub enum Goal {
     Script {
         /// The script source.
         text: Str,
+        /// The text that the script must print, or a pattern for its output.
+        output: Option<Json>,
     },
     /// A cluster component is running or stopped.
     Component {
@@ -92,6 +113,40 @@ pub enum Goal {
         /// True if the component must be running, false if it must be stopped.
         runs: bool,
     },
+    /// A subject has some RBAC permissions, and lacks others.
+    Access(Access),
+    /// NetworkPolicies allow some connections, and deny others.
+    Connections(Connections),
+    /// All of these checks hold.
+    All(Vec<Check>),
+    /// At least one of these checks holds.
+    Any(Vec<Check>),
+}
+
+/// Why a check fails, in the reader's language.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// What the check requires, such as `3 ready replicas`.
+    pub expected: String,
+    /// What the cluster has instead, such as `2 ready replicas`.
+    pub actual: String,
+    /// The reason as a sentence: the check's `why`, if it has one.
+    pub message: String,
+}
+
+impl Failure {
+    fn new(expected: String, actual: String) -> Failure {
+        let actual = phrase::shorten(&actual);
+        Failure { message: t!("check-expected-found", expected, actual), expected, actual }
+    }
+
+    fn no_cluster() -> Failure {
+        Failure::new(t!("check-cluster").into(), t!("check-value-missing").into())
+    }
+
+    fn saying(self, message: String) -> Failure {
+        Failure { message, ..self }
+    }
 }
 
 /// The result of evaluating a check once.
@@ -111,15 +166,22 @@ pub struct Progress {
     pub done: bool,
     /// Why the check hasn't passed yet.
     pub why: String,
+    /// The expected and actual values, while the condition is false.
+    pub failure: Option<Failure>,
 }
 
 impl Progress {
     /// Evaluates the check and updates the state. Call it whenever the cluster settles, and when
     /// the hold time ends.
     pub fn look(&mut self, check: &Check, world: &dyn World, opened: Instant) {
-        match check.verdict(world, opened) {
-            Verdict::False(why) => *self = Progress { true_since: None, done: false, why },
-            Verdict::True => {
+        self.failure = check.failure(world, opened);
+        match &self.failure {
+            Some(failure) => {
+                self.true_since = None;
+                self.done = false;
+                self.why = failure.message.clone();
+            }
+            None => {
                 let now = world.now();
                 let held = now.since(*self.true_since.get_or_insert(now));
                 self.done = held >= check.hold;
@@ -136,6 +198,29 @@ impl Progress {
         }
     }
 
+    /// Returns the reason to show to the learner. It has the actual value, but not the expected one,
+    /// which the learner may have to work out.
+    pub(crate) fn feedback(&self, check: &Check) -> String {
+        let has_value = !matches!(
+            check.goal,
+            Goal::History { .. }
+                | Goal::Ran { .. }
+                | Goal::Component { .. }
+                | Goal::Script { output: None, .. }
+        );
+        let Some(failure) = self.failure.as_ref().filter(|_| has_value) else {
+            return self.why.clone();
+        };
+
+        let found = t!("check-found", actual = failure.actual.trim_end_matches('.'));
+        match &check.why {
+            None => found,
+            Some(why) if *why == self.why => format!("{why} {found}"),
+            // The placeholders already show what the author thought relevant.
+            Some(_) => self.why.clone(),
+        }
+    }
+
     /// Returns whether the condition is currently true, regardless of the hold time.
     pub fn is_true(&self) -> bool {
         self.true_since.is_some()
@@ -147,20 +232,43 @@ impl Check {
     pub fn describe(&self) -> String {
         match &self.text {
             Some(text) => text.to_string(),
+            None if self.after_replacing_pods.is_some() => {
+                t!("check-after-replacing", what = self.goal.describe())
+            }
             None => self.goal.describe(),
         }
     }
 
     /// Evaluates the condition once, ignoring the hold time. `opened` is when the step opened.
     pub fn verdict(&self, world: &dyn World, opened: Instant) -> Verdict {
-        let outcome = self.goal.look(world, opened);
-        if outcome.holds {
-            return Verdict::True;
-        }
-        Verdict::False(match &self.why {
-            Some(why) => outcome.fill(why),
-            None => outcome.words,
+        self.failure(world, opened).map_or(Verdict::True, |failure| Verdict::False(failure.message))
+    }
+
+    /// Like [`Self::verdict`], but with the expected and actual values. Returns `None` if the
+    /// condition holds.
+    pub fn failure(&self, world: &dyn World, opened: Instant) -> Option<Failure> {
+        self.evaluate(Matcher { world, opened, literal: false })
+    }
+
+    fn evaluate(&self, outer: Matcher<'_>) -> Option<Failure> {
+        let matcher = Matcher { literal: outer.literal || self.literal, ..outer };
+        let mut outcome = self.goal.look(matcher);
+        let Some(failure) = outcome.failure.take() else {
+            return self.after_replacing_pods.as_ref()?.failure(&self.goal, matcher);
+        };
+
+        Some(match &self.why {
+            Some(why) => failure.saying(outcome.fill(why)),
+            None => failure,
         })
+    }
+
+    /// Returns the check's goal or, for `all` and `any`, the goals within it.
+    pub fn goals(&self) -> Vec<&Goal> {
+        match &self.goal {
+            Goal::All(checks) | Goal::Any(checks) => checks.iter().flat_map(Check::goals).collect(),
+            goal => vec![goal],
+        }
     }
 }
 

@@ -37,12 +37,15 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../..", "scenario");
+i18n::catalog!("../..", "scenario", "scenario-checks");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
 pub use catalog as catalogue;
-pub use check::{Check, Goal, Mismatch, Progress, Verdict};
+pub use check::{
+    Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
+    Subject, Verdict, equivalence,
+};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
 pub use file::parse_course;
 pub use file::{

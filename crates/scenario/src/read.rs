@@ -150,7 +150,8 @@ impl<'r> Fields<'r> {
         if self.has(old) && !self.has(key) { old } else { key }
     }
 
-    fn typed<T>(
+    /// Reads a field with `read`. `wanted` describes a valid value for the error message.
+    pub fn typed<T>(
         &self,
         key: &'static str,
         wanted: &str,
@@ -269,7 +270,8 @@ impl<'r> Fields<'r> {
         })
     }
 
-    fn each<T>(
+    /// Like [`Self::typed`], for each element of a list.
+    pub fn each<T>(
         &self,
         key: &'static str,
         wanted: &str,

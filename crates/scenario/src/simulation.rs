@@ -249,16 +249,20 @@ impl World for CheckContext<'_> {
             .collect()
     }
 
-    fn script(&self, text: &str) -> Result<(), String> {
+    fn cluster(&self) -> Option<&Cluster> {
+        Some(self.cluster)
+    }
+
+    fn script(&self, text: &str) -> Result<String, String> {
         let mut copy = self.cluster.clone();
         copy.take_printed();
         let mut typing = RunningCommand::start(&mut copy, Command::Terminal(text.into()));
         let end = copy.now() + SCRIPT_MAX;
         loop {
             match typing.poll(&mut copy) {
-                Some(0) => return Ok(()),
+                Some(0) => return Ok(typing.own_text),
                 Some(code) => {
-                    let last = typing.text.lines().rfind(|line| !line.trim().is_empty());
+                    let last = typing.own_text.lines().rfind(|line| !line.trim().is_empty());
                     return Err(last.map_or_else(|| t!("check-script-failed", code), str::to_owned));
                 }
                 None if copy.step_before(end) => {}

@@ -7,6 +7,8 @@ pub struct RunningCommand {
     number: usize,
     /// The output so far.
     pub text: String,
+    /// The part of `text` that this command printed, without that of others that still run.
+    pub own_text: String,
 }
 
 impl RunningCommand {
@@ -14,7 +16,7 @@ impl RunningCommand {
     pub fn start(cluster: &mut Cluster, command: Command) -> RunningCommand {
         let number = cluster.sessions();
         cluster.command(command);
-        RunningCommand { number, text: String::new() }
+        RunningCommand { number, text: String::new(), own_text: String::new() }
     }
 
     /// Collects new output. Returns the exit code once the command has finished.
@@ -23,6 +25,7 @@ impl RunningCommand {
         for output in cluster.take_printed() {
             self.text.push_str(&output.text);
             if output.session == self.number {
+                self.own_text.push_str(&output.text);
                 code = output.done.or(code);
             }
         }

@@ -197,6 +197,7 @@ fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
             check_initial_state(&learner, step).into_iter().for_each(&mut note);
             wait(&learner, step, is_exam_task, &mut seen).into_iter().for_each(&mut note);
             check_wrong_solutions(&learner, step, &mut seen).into_iter().for_each(&mut note);
+            check_rejected_solutions(&learner, step).into_iter().for_each(&mut note);
             check_alternatives(&learner, step).into_iter().for_each(&mut note);
         }
         let printed = learner.solve(step);
@@ -284,6 +285,29 @@ fn check_alternatives(learner: &Learner, step: &Step) -> Vec<String> {
     findings
 }
 
+/// Reports the wrong solutions with `rejected: true` that pass every check in the settled cluster.
+fn check_rejected_solutions(learner: &Learner, step: &Step) -> Vec<String> {
+    let opened = learner.cluster().now();
+    let mut solved = learner.clone();
+    if step.wrong.iter().any(|wrong| wrong.after_solution) {
+        solved.solve(step);
+    }
+
+    let mut findings = Vec::new();
+    for wrong in step.wrong.iter().filter(|wrong| wrong.feedback == Feedback::Rejected) {
+        let mut learner = if wrong.after_solution { &solved } else { learner }.clone();
+        let printed = learner.act(&wrong.what);
+        learner.leap(SETTLE);
+        if step.checks.iter().all(|check| check.failure(&learner.world(), opened).is_none()) {
+            let way = wrong.what.words();
+            findings.push(format!(
+                "`{way}` is listed under \"wrong\" but passes the checks. Output:\n{printed}"
+            ));
+        }
+    }
+    findings
+}
+
 /// Runs each wrong solution, and reports those that don't trigger their hint or failure, or that
 /// complete the step once the cluster has settled.
 fn check_wrong_solutions(
@@ -292,19 +316,19 @@ fn check_wrong_solutions(
     seen: &mut BTreeSet<usize>,
 ) -> Vec<String> {
     let mut findings = Vec::new();
-    for wrong in &step.wrong {
+    for wrong in step.wrong.iter().filter(|wrong| wrong.feedback != Feedback::Rejected) {
         let mut learner = learner.clone();
         learner.answer(step);
         let printed = learner.act(&wrong.what);
         let way = wrong.what.words();
         let has_feedback = match wrong.feedback {
             Feedback::Hint(number) => learner.until_hint(FEEDBACK_MAX, number),
-            Feedback::Failed => learner.until(FEEDBACK_MAX, Session::has_failed).is_some(),
+            _ => learner.until(FEEDBACK_MAX, Session::has_failed).is_some(),
         };
         if !has_feedback {
             let aim = match wrong.feedback {
                 Feedback::Hint(number) => format!("the hint {:?}", &*step.hints[number].text),
-                Feedback::Failed => "the \"failed\" condition".into(),
+                _ => "the \"failed\" condition".into(),
             };
             findings.push(format!("`{way}` doesn't trigger {aim}. Output:\n{printed}"));
         } else if learner.until(SETTLE, Session::is_step_done).is_some() {

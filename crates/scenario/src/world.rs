@@ -3,6 +3,7 @@
 use api::json::Json;
 use api::selector::Selector;
 use base::{Instant, Str};
+use cluster::Cluster;
 
 /// Selects objects by kind, namespace and name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,10 +12,22 @@ pub struct Query {
     pub api_version: Str,
     /// The kind, such as `Deployment`.
     pub kind: Str,
-    /// The namespace. Ignored for cluster-scoped kinds.
+    /// The namespace, or empty for all. Ignored for cluster-scoped kinds.
     pub namespace: Str,
     /// The object name. Empty matches any.
     pub name: Str,
+}
+
+impl Query {
+    /// Selects objects in the storage version of their kind.
+    pub fn new(kind: &str, namespace: &str, name: &str) -> Query {
+        Query {
+            api_version: Str::new(),
+            kind: kind.into(),
+            namespace: namespace.into(),
+            name: name.into(),
+        }
+    }
 }
 
 /// The type of a change, as in a watch event.
@@ -107,9 +120,12 @@ pub trait World {
     /// Sends the same GET request `times` times in sequence, and returns each result.
     fn requests(&self, ask: Ask<'_>, times: u32) -> Vec<Answer>;
 
-    /// Runs a shell script. On failure, returns its last line of output, or else its exit code or
-    /// timeout as a message.
-    fn script(&self, text: &str) -> Result<(), String>;
+    /// Runs a shell script and returns its output. On failure, returns its last line of output, or
+    /// else its exit code or timeout as a message.
+    fn script(&self, text: &str) -> Result<String, String>;
+
+    /// Returns the simulated cluster, if there is one, for checks that try things on a copy.
+    fn cluster(&self) -> Option<&Cluster>;
 
     /// Returns the commands entered in the terminal at or after `since`.
     fn typed(&self, since: Instant) -> Vec<Str>;

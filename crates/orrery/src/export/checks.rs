@@ -71,8 +71,8 @@ fn body(goal: &Goal) -> Option<String> {
             let words = [&**url, &**host, &**from].map(shell_quote).join(" ");
             format!("ask {words} {times} {status}")
         }
-        Goal::Script { text } => text.trim_end().to_owned(),
-        Goal::Ran { .. } | Goal::Component { .. } => return None,
+        Goal::Script { text, output: None } => text.trim_end().to_owned(),
+        _ => return None,
     })
 }
 

@@ -3,7 +3,9 @@
 use api::json::Json;
 use i18n::t;
 
-use super::{Goal, pattern};
+use super::pattern::text_at;
+use super::phrase::{either, phrase};
+use super::{Check, Goal};
 use crate::world::ChangeKind;
 
 impl Goal {
@@ -33,41 +35,65 @@ impl Goal {
                 t!("check-request", request, status, pods = distinct_pods.max(&1))
             }
             Goal::Ran { words } => t!("check-ran", command = words),
-            Goal::Script { text } => {
+            Goal::Script { text, output } => {
                 let mut lines = text.lines().map(str::trim);
                 let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
-                t!("check-script", command = line.unwrap_or_default())
+                let command = line.unwrap_or_default();
+                match output {
+                    Some(output) => t!("check-script-prints", command, output = phrase(output)),
+                    None => t!("check-script", command),
+                }
             }
             Goal::Component { name, node, runs } if node.is_empty() => {
                 t!("check-component", name, runs)
             }
             Goal::Component { name, node, runs } => t!("check-component-on-node", name, node, runs),
+            Goal::Access(access) => access.describe(),
+            Goal::Connections(connections) => connections.describe(),
+            Goal::All(checks) => checks.iter().map(Check::describe).collect::<Vec<_>>().join("; "),
+            Goal::Any(checks) => either(checks.iter().map(Check::describe).collect()),
         }
     }
 }
 
 /// Describes an `expect` check: how many objects must match, and on which fields.
 fn expect(pattern: &Json, min: u32, max: Option<u32>) -> String {
-    const IDENTITY: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
-    let fields: Vec<String> = pattern::leaves(pattern)
-        .iter()
-        .filter(|(path, _)| !IDENTITY.contains(&path.as_str()))
-        .map(|(path, value)| t!("check-field-is", path, value))
-        .collect();
+    match counted(pattern, min, max) {
+        bare if bare == subject(pattern) => t!("check-exists", subject = bare),
+        description => description,
+    }
+}
+
+/// Describes the objects that a pattern matches, with their number.
+pub(super) fn counted(pattern: &Json, min: u32, max: Option<u32>) -> String {
     let subject = subject(pattern);
-    let counted = match (min, max) {
+    let objects = match (min, max) {
         (_, Some(0)) => t!("check-count-none", subject),
-        (1, None) if fields.is_empty() => t!("check-exists", subject),
         (1, None) => subject,
         (min, None) => format!("{min} × {subject}"),
         (0, Some(max)) => t!("check-count-at-most", subject, max),
+        (min, Some(max)) if min == max => t!("check-count-exactly", subject, max),
         (min, Some(max)) => t!("check-count-between", subject, min, max),
     };
-    if fields.is_empty() { counted } else { format!("{counted}: {}", fields.join(", ")) }
+    fields_of(objects, pattern)
 }
 
-pub(super) fn text_at<'j>(object: &'j Json, path: &[&str]) -> &'j str {
-    object.at(path).and_then(Json::as_str).unwrap_or("")
+/// Appends what a pattern requires, apart from a kind and a name, to the words `objects`.
+pub(super) fn fields_of(objects: String, pattern: &Json) -> String {
+    let mut fields = pattern.clone();
+    if let Some(metadata) = fields.get_mut("metadata").filter(|metadata| metadata.is_object()) {
+        metadata
+            .fields_mut()
+            .retain(|(key, value)| value.is_object() || !matches!(&**key, "name" | "namespace"));
+    }
+    fields.fields_mut().retain(|(key, value)| {
+        !matches!(&**key, "apiVersion" | "kind") && *value != Json::object()
+    });
+
+    match fields.fields() {
+        [] => objects,
+        _ => t!("check-subject-labeled", subject = objects, selector = phrase(&fields)),
+    }
 }
 
 /// Names the object that a pattern refers to: `Deployment web`, or just `Pod` if it has no name.

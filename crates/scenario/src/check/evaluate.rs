@@ -2,12 +2,13 @@
 
 use api::json::Json;
 use api::selector::Selector;
-use base::{BTreeSet, Instant, Str};
+use base::{BTreeSet, Str};
 use i18n::t;
 
-use super::Goal;
-use super::describe::{subject, text_at};
-use super::pattern::{self, FieldMismatch, lookup, mismatch};
+use super::describe::{counted, fields_of, subject};
+use super::pattern::{Difference, Matcher, lookup, scalar_text, text_at};
+use super::phrase::{either, phrase};
+use super::{Check, Failure, Goal, script};
 use crate::template;
 use crate::world::{Ask, Change, Query, World};
 
@@ -17,8 +18,11 @@ const UPDATED: [&str; 2] = ["updatedReplicas", "updatedNumberScheduled"];
 /// The result of an evaluation, with the values that a `why` message can refer to.
 #[derive(Default)]
 pub(super) struct Outcome {
-    pub holds: bool,
-    pub words: String,
+    /// Why the goal isn't met, or `None` if it is.
+    pub failure: Option<Failure>,
+    /// Whether the nearest object's Pod template differs from the expected one. If so, none of its
+    /// Pods count as updated.
+    has_other_template: bool,
     /// The object that `why` placeholders read: the first one that doesn't match, or else the last
     /// one found.
     nearest: Option<Json>,
@@ -37,25 +41,17 @@ impl Outcome {
         if let Some((_, value)) = self.facts.iter().find(|(fact, _)| *fact == name) {
             return value.clone();
         }
-        if UPDATED.contains(&name.trim_start_matches("status.")) && self.has_other_template() {
+        if UPDATED.contains(&name.trim_start_matches("status.")) && self.has_other_template {
             return "0".to_owned();
         }
         if let Some(value) = self.nearest.as_ref().and_then(|object| lookup(object, name)) {
-            return pattern::words(value);
+            return scalar_text(value);
         }
         let expected = self.pattern.as_ref().and_then(|pattern| lookup(pattern, name));
         match expected {
             Some(Json::Int(_) | Json::Float(_)) => "0".to_owned(),
             _ => t!("check-value-missing").to_owned(),
         }
-    }
-
-    /// Returns whether the nearest object's Pod template differs from the expected one. If so, none
-    /// of its Pods count as updated.
-    fn has_other_template(&self) -> bool {
-        let [wanted, is] = [&self.pattern, &self.nearest]
-            .map(|object| object.as_ref().and_then(|object| object.at(&["spec", "template"])));
-        wanted.zip(is).is_some_and(|(wanted, is)| mismatch(wanted, is).is_some())
     }
 }
 
@@ -64,10 +60,11 @@ fn is_field(name: &str) -> bool {
 }
 
 impl Goal {
-    pub(super) fn look(&self, world: &dyn World, opened: Instant) -> Outcome {
-        match self {
+    pub(super) fn look(&self, matcher: Matcher<'_>) -> Outcome {
+        let Matcher { world, opened, .. } = matcher;
+        let failure = match self {
             Goal::Expect { object, at_least, at_most } => {
-                expect(world, object, *at_least, *at_most)
+                return expect(matcher, object, *at_least, *at_most);
             }
             Goal::History { event, kind, selector, namespace, name, at_least } => {
                 let selector = Selector::parse(selector).unwrap_or_default();
@@ -78,40 +75,65 @@ impl Goal {
                         && change.matches_selector(&selector)
                 };
                 let count = world.history(kind, opened).iter().filter(|c| fits(c)).count() as u32;
-                Outcome {
-                    holds: count >= *at_least,
-                    words: t!("check-seen", count, min = at_least),
-                    facts: vec![("count", count.to_string()), ("atLeast", at_least.to_string())],
+                let failure = (count < *at_least).then(|| {
+                    Failure::new(self.describe(), t!("check-changes", count)).saying(t!(
+                        "check-seen",
+                        count,
+                        min = at_least
+                    ))
+                });
+                return Outcome {
+                    failure,
+                    facts: count_facts(count, *at_least),
                     ..Outcome::default()
-                }
+                };
             }
             Goal::Request { url, from, host, times, status, distinct_pods } => {
-                request(world, Ask { from, url, host }, *times, *status, *distinct_pods)
+                return request(world, Ask { from, url, host }, *times, *status, *distinct_pods);
             }
-            Goal::Ran { words } => Outcome {
-                holds: world
-                    .typed(opened)
-                    .iter()
-                    .flat_map(|typed| typed.lines())
-                    .any(|line| matches_command(line, words)),
-                words: t!("check-not-run").into(),
-                ..Outcome::default()
-            },
-            Goal::Script { text } => {
-                let ended = world.script(text);
-                Outcome {
-                    holds: ended.is_ok(),
-                    words: ended.err().unwrap_or_default(),
-                    ..Outcome::default()
-                }
+            Goal::Ran { words } => {
+                let typed = world.typed(opened);
+                let mut lines = typed.iter().flat_map(|typed| typed.lines());
+                (!lines.any(|line| matches_command(line, words))).then(|| {
+                    Failure::new(words.to_string(), t!("check-no-command").into())
+                        .saying(t!("check-not-run").into())
+                })
             }
-            Goal::Component { name, node, runs } => Outcome {
-                holds: world.runs(name, node) == *runs,
-                words: t!("check-component-differs", name, runs),
-                ..Outcome::default()
+            Goal::Script { text, output } => script::failure(text, output.as_ref(), matcher),
+            Goal::Component { name, node, runs } => {
+                (world.runs(name, node) != *runs).then(|| {
+                    Failure::new(self.describe(), t!("check-component", name, runs = !runs))
+                        .saying(t!("check-component-differs", name, runs))
+                })
+            }
+            Goal::Access(access) => access.failure(world),
+            Goal::Connections(connections) => match world.cluster() {
+                Some(cluster) => connections.failure(cluster),
+                None => Some(Failure::no_cluster()),
             },
-        }
+            Goal::All(checks) => checks.iter().find_map(|check| check.evaluate(matcher)),
+            Goal::Any(checks) => any(checks, matcher),
+        };
+        Outcome { failure, ..Outcome::default() }
     }
+}
+
+fn any(checks: &[Check], matcher: Matcher<'_>) -> Option<Failure> {
+    let mut expected = Vec::new();
+    let mut actual = Vec::new();
+    for check in checks {
+        let failure = check.evaluate(matcher)?;
+        expected.push(failure.expected);
+        actual.push(failure.actual);
+    }
+
+    expected.dedup();
+    actual.dedup();
+    Some(Failure::new(either(expected), actual.join("; ")))
+}
+
+fn count_facts(count: u32, at_least: u32) -> Vec<(&'static str, String)> {
+    vec![("count", count.to_string()), ("atLeast", at_least.to_string())]
 }
 
 /// Returns whether each word of `wanted` is a prefix of a word of `line`, in order.
@@ -131,24 +153,66 @@ pub(super) fn query_of(pattern: &Json) -> Query {
     }
 }
 
-fn expect(world: &dyn World, object: &Json, at_least: u32, at_most: Option<u32>) -> Outcome {
-    let found = world.objects(&query_of(object));
-    let misses: Vec<Option<FieldMismatch>> = found.iter().map(|o| mismatch(object, o)).collect();
-    let count = misses.iter().filter(|miss| miss.is_none()).count() as u32;
-    let holds = count >= at_least && at_most.is_none_or(|most| count <= most);
-    let nearest = misses.iter().position(Option::is_some).or(found.len().checked_sub(1));
-    let words = match (misses.iter().flatten().next(), at_most) {
-        (_, Some(most)) if count > most => t!("check-too-many", count, max = most),
-        (Some(miss), _) if at_least == 1 => miss.to_string(),
-        _ if found.is_empty() => t!("check-not-found", subject = subject(object)),
-        _ => t!("check-too-few", count, min = at_least),
+fn expect(matcher: Matcher<'_>, pattern: &Json, at_least: u32, at_most: Option<u32>) -> Outcome {
+    let found = matcher.world.objects(&query_of(pattern));
+    let mut matching = Vec::new();
+    let mut differences = Vec::new();
+    let mut first_different = None;
+    for object in &found {
+        match matcher.difference(pattern, object) {
+            None => matching.push(text_at(object, &["metadata", "name"])),
+            Some(difference) => {
+                first_different.get_or_insert(object);
+                differences.push(difference);
+            }
+        }
+    }
+
+    let count = matching.len() as u32;
+    let is_too_many = at_most.is_some_and(|most| count > most);
+    if count >= at_least && !is_too_many {
+        return Outcome::default();
+    }
+
+    let has_other_template =
+        differences.first().is_some_and(|first| first.expected.at(&["spec", "template"]).is_some());
+    let wanted = || counted(pattern, at_least, at_most);
+    let failure = match Difference::nearest(differences) {
+        _ if is_too_many => {
+            let objects = format!("{} {}", text_at(pattern, &["kind"]), matching.join(", "));
+            Failure::new(wanted(), fields_of(objects, pattern)).saying(t!(
+                "check-too-many",
+                count,
+                max = at_most.unwrap_or_default()
+            ))
+        }
+        _ if found.is_empty() => {
+            let subject = subject(pattern);
+            Failure::new(wanted(), t!("check-no-field", name = subject))
+                .saying(t!("check-not-found", subject))
+        }
+        Some(nearest) if at_least == 1 => {
+            Failure::new(phrase(&nearest.expected), phrase(&nearest.actual))
+        }
+        nearest => {
+            let actual = match nearest {
+                Some(nearest) => t!(
+                    "check-some-match-other",
+                    count,
+                    min = at_least,
+                    other = phrase(&nearest.actual)
+                ),
+                None => t!("check-some-match", count, min = at_least),
+            };
+            Failure::new(wanted(), actual).saying(t!("check-too-few", count, min = at_least))
+        }
     };
     Outcome {
-        holds,
-        words,
-        nearest: nearest.map(|at| found[at].clone()),
-        pattern: Some(object.clone()),
-        facts: vec![("count", count.to_string()), ("atLeast", at_least.to_string())],
+        failure: Some(failure),
+        has_other_template,
+        nearest: first_different.or(found.last()).cloned(),
+        pattern: Some(pattern.clone()),
+        facts: count_facts(count, at_least),
     }
 }
 
@@ -163,19 +227,27 @@ fn request(
     let good = answers.iter().filter(|answer| answer.status == Some(status)).count();
     let pods: BTreeSet<&Str> = answers.iter().filter_map(|answer| answer.pod.as_ref()).collect();
     let all_good = good == answers.len() && good as u32 == times;
-    let words = match answers.iter().find(|answer| answer.status != Some(status)) {
+
+    let expected = t!("check-status-from", status, url = ask.url);
+    let failure = match answers.iter().find(|answer| answer.status != Some(status)) {
+        _ if all_good && pods.len() as u32 >= distinct_pods => None,
         Some(bad) => {
-            let how = match bad.status {
-                Some(other) => format!("{other}"),
-                None => bad.problem.to_string(),
-            };
-            t!("check-requests-failed", good, times, status, result = how)
+            let result =
+                bad.status.map_or_else(|| bad.problem.to_string(), |other| other.to_string());
+            let message = t!("check-requests-failed", good, times, status, result);
+            let actual = bad.status.map_or(result, |other| format!("HTTP {other}"));
+            Some(Failure::new(expected, actual).saying(message))
         }
-        None => t!("check-too-few-pods", count = pods.len(), min = distinct_pods),
+        None if answers.is_empty() => Some(Failure::new(expected, t!("check-no-client").into())),
+        None => {
+            let [expected, actual] =
+                [distinct_pods as usize, pods.len()].map(|count| t!("check-responders", count));
+            let message = t!("check-too-few-pods", count = pods.len(), min = distinct_pods);
+            Some(Failure::new(expected, actual).saying(message))
+        }
     };
     Outcome {
-        holds: all_good && pods.len() as u32 >= distinct_pods,
-        words,
+        failure,
         facts: vec![
             ("good", good.to_string()),
             ("times", times.to_string()),

@@ -1,12 +1,11 @@
 //! Works out what a failing check is missing, so that a diagram can highlight it.
 
 use api::json::Json;
-use base::Str;
+use base::{Instant, Str};
 
-use super::Goal;
-use super::describe::text_at;
 use super::evaluate::query_of;
-use super::pattern::mismatch;
+use super::pattern::{Matcher, mapping, text_at};
+use super::{Check, Goal};
 use crate::world::{Query, World};
 
 /// Status fields that count Pods.
@@ -54,39 +53,50 @@ pub enum Mismatch {
     },
 }
 
-impl Goal {
-    /// Returns what the cluster lacks for this goal. Call it only while the goal is unmet.
-    pub(crate) fn lacks(&self, world: &dyn World) -> Vec<Mismatch> {
-        match self {
-            Goal::Expect { object, at_least, at_most } => {
-                objects(world, object, *at_least, *at_most)
-            }
+impl Check {
+    /// Returns what the cluster lacks for this check. Call it only while the check fails.
+    pub(crate) fn lacks(&self, world: &dyn World, opened: Instant) -> Vec<Mismatch> {
+        match &self.goal {
+            Goal::Expect { object, at_least, at_most } => objects(
+                Matcher { world, opened, literal: self.literal },
+                object,
+                *at_least,
+                *at_most,
+            ),
             Goal::Request { url, .. } => service(world, url).into_iter().collect(),
             Goal::Component { name, node, .. } => {
                 vec![Mismatch::Component { name: name.clone(), node: node.clone() }]
             }
-            Goal::History { .. } | Goal::Ran { .. } | Goal::Script { .. } => Vec::new(),
+            Goal::All(checks) | Goal::Any(checks) => {
+                let failing = checks.iter().find(|check| check.failure(world, opened).is_some());
+                failing.map(|check| check.lacks(world, opened)).unwrap_or_default()
+            }
+            Goal::History { .. }
+            | Goal::Ran { .. }
+            | Goal::Script { .. }
+            | Goal::Access(_)
+            | Goal::Connections(_) => Vec::new(),
         }
     }
 }
 
 fn objects(
-    world: &dyn World,
+    matcher: Matcher<'_>,
     pattern: &Json,
     at_least: u32,
     at_most: Option<u32>,
 ) -> Vec<Mismatch> {
     let query = query_of(pattern);
-    let mut found = world.objects(&query);
+    let mut found = matcher.world.objects(&query);
     // If the pattern also has a spec or status, its labels select the candidates.
     let asks_more =
         query.name.is_empty() && pattern.get("spec").or(pattern.get("status")).is_some();
     if let Some(labels) = pattern.at(&["metadata", "labels"]).filter(|_| asks_more) {
-        let has = |candidate: &Json| mismatch(labels, candidate).is_none();
-        found.retain(|object| object.at(&["metadata", "labels"]).is_some_and(has));
+        let labeled = mapping("metadata", mapping("labels", labels.clone()));
+        found.retain(|object| matcher.difference(&labeled, object).is_none());
     }
     let (other, fitting): (Vec<&Json>, Vec<&Json>) =
-        found.iter().partition(|object| mismatch(pattern, object).is_some());
+        found.iter().partition(|object| matcher.difference(pattern, object).is_some());
     if let Some(most) = at_most.filter(|most| fitting.len() > *most as usize) {
         return fitting[most as usize..].iter().map(|object| wrong(&query, object)).collect();
     }
@@ -102,12 +112,12 @@ fn objects(
         count: to_come,
     };
     let differ = other.iter().take(missing as usize);
-    let differ = differ.filter_map(|object| differs(&query, pattern, object));
+    let differ = differ.filter_map(|object| differs(matcher, &query, pattern, object));
     differ.chain((to_come > 0).then_some(new)).collect()
 }
 
 /// Returns what one object lacks: Pods, or a different value in its spec, data or metadata.
-fn differs(query: &Query, pattern: &Json, object: &Json) -> Option<Mismatch> {
+fn differs(matcher: Matcher<'_>, query: &Query, pattern: &Json, object: &Json) -> Option<Mismatch> {
     let number = |from: &Json, field: &&str| from.at(&["status", field]).and_then(Json::as_i64);
     let wanted = COUNTS.iter().filter_map(|field| number(pattern, field)).max();
     let there = EXISTING.iter().find_map(|field| number(object, field)).unwrap_or(0);
@@ -119,9 +129,9 @@ fn differs(query: &Query, pattern: &Json, object: &Json) -> Option<Mismatch> {
             count: count as u32,
         });
     }
-    let asked = |part: &str| pattern.get(part).zip(object.get(part));
-    let is_other = |part: &&&str| asked(part).is_some_and(|(a, b)| mismatch(a, b).is_some());
-    ["spec", "data", "metadata"].iter().find(is_other).map(|_| wrong(query, object))
+    let difference = matcher.difference(pattern, object)?;
+    let is_other = |part: &&&str| difference.expected.get(part).is_some();
+    ["spec", "data", "stringData", "metadata"].iter().find(is_other).map(|_| wrong(query, object))
 }
 
 fn wrong(query: &Query, object: &Json) -> Mismatch {
@@ -154,8 +164,8 @@ mod tests {
     fn check(pattern: &str, objects: &[&str], want: &str) {
         let world =
             Fake { objects: objects.iter().map(|text| json(text)).collect(), ..Fake::default() };
-        let goal = Goal::Expect { object: json(pattern), at_least: 1, at_most: None };
-        let lacks = goal.lacks(&world).into_iter().map(|lack| match lack {
+        let check = Check::from_json(&mapping("expect", json(pattern))).expect("a valid check");
+        let lacks = check.lacks(&world, Instant::START).into_iter().map(|lack| match lack {
             Mismatch::Missing { kind, name, count, .. } => format!("{count} {kind} {name}"),
             Mismatch::Wrong { kind, name, .. } => format!("wrong {kind} {name}"),
             Mismatch::Component { name, .. } => format!("part {name}"),

@@ -1,6 +1,6 @@
 //! Tests of check evaluation and descriptions.
 
-use super::describe::text_at;
+use super::pattern::text_at;
 use super::*;
 use crate::world::{Answer, Ask, Change, Query};
 use base::lit;
@@ -47,8 +47,12 @@ impl World for Fake {
         self.answers.iter().take(times as usize).cloned().collect()
     }
 
-    fn script(&self, text: &str) -> Result<(), String> {
-        if text.contains("true") { Ok(()) } else { Err("no".into()) }
+    fn cluster(&self) -> Option<&cluster::Cluster> {
+        None
+    }
+
+    fn script(&self, text: &str) -> Result<String, String> {
+        if text.contains("true") { Ok(String::new()) } else { Err("no".into()) }
     }
 
     fn typed(&self, _: Instant) -> Vec<Str> {
@@ -118,15 +122,23 @@ fn of_lists_each_wanted_element_must_be_there() {
     check(
         &containers("[{image: busy, name: a}]"),
         WEB,
-        "spec.template.spec.containers has no matching element.",
+        "Expected name a, image busy, but found name a, image nginx.",
     );
 }
 
 #[test]
 fn reports_the_first_mismatch() {
-    check(&expect("status: {readyReplicas: 3}"), WEB, "status.readyReplicas is 2, not 3.");
-    check(&expect("status: {availableReplicas: 3}"), WEB, "status.availableReplicas is 0, not 3.");
-    check(&expect("spec: {paused: true}"), WEB, "spec.paused is not set.");
+    check(
+        &expect("status: {readyReplicas: 3}"),
+        WEB,
+        "Expected 3 ready replicas, but found 2 ready replicas.",
+    );
+    check(
+        &expect("status: {availableReplicas: 3}"),
+        WEB,
+        "Expected 3 available replicas, but found 0 available replicas.",
+    );
+    check(&expect("spec: {paused: true}"), WEB, "Expected paused true, but found paused false.");
     check(&expect("status: {readyReplicas: 2}"), "", "Deployment web not found.");
 }
 
@@ -287,7 +299,10 @@ fn the_hold_time_restarts_when_a_check_fails() {
         );
         (progress.done, progress.why.clone())
     };
-    assert_eq!(at(0, 2), (false, "status.readyReplicas is 2, not 3.".to_owned()));
+    assert_eq!(
+        at(0, 2),
+        (false, "Expected 3 ready replicas, but found 2 ready replicas.".to_owned())
+    );
     assert_eq!(at(1, 3), (false, "True for 0s; must stay true for 2s.".to_owned()));
     assert!(!at(2, 2).0);
     assert!(!at(3, 3).0);
@@ -300,7 +315,7 @@ fn checks_describe_themselves() {
     let describe = |yaml: &str| a_check(yaml).describe();
     assert_eq!(
         describe(&expect("status: {readyReplicas: 3}")),
-        "Deployment web: status.readyReplicas is 3"
+        "Deployment web with 3 ready replicas"
     );
     assert_eq!(
         describe("expect: {apiVersion: v1, kind: Node, metadata: {name: node-1}}"),
@@ -310,7 +325,7 @@ fn checks_describe_themselves() {
         describe(
             "expect: {apiVersion: v1, kind: Pod, status: {phase: Failed}}\natLeast: 0\natMost: 0"
         ),
-        "No Pod: status.phase is Failed"
+        "No Pod with phase Failed"
     );
     assert_eq!(
         describe("history: {event: Deleted, kind: Pod, selector: app=web}"),

@@ -68,7 +68,11 @@ impl World for QuickWorld<'_> {
         }
     }
 
-    fn script(&self, text: &str) -> Result<(), String> {
+    fn cluster(&self) -> Option<&Cluster> {
+        self.0.cluster()
+    }
+
+    fn script(&self, text: &str) -> Result<String, String> {
         self.0.script(text)
     }
 

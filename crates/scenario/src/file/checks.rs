@@ -1,12 +1,15 @@
 //! Parses the checks in a file.
 
+mod effects;
+
 use api::json::Json;
 use base::{Duration, Str};
 
-use crate::check::{Check, Goal};
-use crate::read::Fields;
+use crate::check::{Check, DERIVED, Goal, OPERATORS};
+use crate::read::{Fields, Invalid, Reader};
 use crate::world::ChangeKind;
 
+use super::Scenario;
 use super::timeline::{COMPONENTS, members};
 
 pub(super) const CHANGES: &[(&str, ChangeKind)] = &[
@@ -15,12 +18,50 @@ pub(super) const CHANGES: &[(&str, ChangeKind)] = &[
     ("Deleted", ChangeKind::Deleted),
 ];
 
+impl Check {
+    /// Parses one entry of a file's `checks`.
+    pub fn from_json(entry: &Json) -> Result<Check, Invalid> {
+        let document = super::single(&entry.to_string(), "a check")?;
+        let reader = Reader::new(&document);
+        let check = check(reader.root());
+        reader.finish(check)
+    }
+}
+
+impl Scenario {
+    /// Makes the steps compare spellings instead of values, as earlier releases did. A submission
+    /// from one of those needs this to keep its grade.
+    pub fn compare_literally(&mut self) {
+        for step in &mut self.steps {
+            let hints = step.hints.iter_mut().filter_map(|hint| hint.when.as_mut());
+            let failed = step.failed.as_mut().map(|failed| &mut failed.when);
+            step.checks
+                .iter_mut()
+                .chain(hints)
+                .chain(failed)
+                .for_each(|check| check.literal = true);
+        }
+    }
+}
+
 pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
     let component = fields.spelling("component", "part");
-    let goals = ["expect", "history", "request", "ran", "script", component];
+    let goals = [
+        "expect",
+        "history",
+        "request",
+        "ran",
+        "script",
+        component,
+        "access",
+        "connections",
+        "all",
+        "any",
+    ];
     if goals.iter().filter(|kind| fields.has(kind)).count() != 1 {
         fields.report_error("", format!("expected exactly one of {}", goals.join(", ")));
     }
+
     let object = fields.object("expect").and_then(|inner| expected(inner, &fields));
     let expect = object.map(|object| Goal::Expect {
         object,
@@ -30,21 +71,101 @@ pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
     let history = fields.object("history").and_then(history);
     let request = fields.object("request").and_then(request);
     let ran = fields.text("ran").map(|words| Goal::Ran { words });
-    let script = fields.text("script").map(|text| Goal::Script { text });
+    let output = pattern(&fields, "output");
+    if output.is_some() && !fields.has("script") {
+        fields.report_error("output", "\"output\" needs a \"script\"");
+    }
+    let script = fields.text("script").map(|text| Goal::Script { text, output });
     let component_goal = fields.object(component).and_then(component_goal);
+    let access = fields.object("access").and_then(effects::access);
+    let connections = fields.object("connections").and_then(effects::connections);
+    let all = group(&fields, "all").map(Goal::All);
+    let any = group(&fields, "any").map(Goal::Any);
+    let goals =
+        [expect, history, request, ran, script, component_goal, access, connections, all, any];
+
     let hold = fields.span("hold").unwrap_or(Duration::ZERO);
     let keep = fields.flag("keep");
     let why = fields.text("why");
     let text = fields.text("text");
+    let literal = fields.flag("literal");
+    let after_replacing_pods = effects::replacement(&fields);
+    let goal = goals.into_iter().flatten().next();
+    let check =
+        goal.map(|goal| Check { goal, hold, keep, why, text, literal, after_replacing_pods });
+
+    if let Some(check) = check.as_ref().filter(|check| check.after_replacing_pods.is_some())
+        && check.goals().iter().any(|goal| matches!(goal, Goal::History { .. }))
+    {
+        fields.report_error(
+            "afterReplacingPods",
+            "a \"history\" check can't have \"afterReplacingPods\"",
+        );
+    }
     fields.finish();
-    let goal = expect.or(history).or(request).or(ran).or(script).or(component_goal)?;
-    Some(Check { goal, hold, keep, why, text })
+    check
+}
+
+/// Reads the checks within `all` or `any`.
+fn group(fields: &Fields<'_>, key: &'static str) -> Option<Vec<Check>> {
+    let members = fields.objects(key);
+    if fields.has(key) && members.is_empty() {
+        fields.report_error(key, format!("{key:?} needs at least one check"));
+    }
+    for member in &members {
+        for outer in
+            ["hold", "keep", "afterReplacingPods"].into_iter().filter(|outer| member.has(outer))
+        {
+            member.report_error(outer, format!("set {outer:?} next to {key:?}, not within it"));
+        }
+    }
+    fields.has(key).then(|| members.into_iter().filter_map(check).collect())
+}
+
+/// Reads a pattern, and reports the first mistake in its operators.
+fn pattern(fields: &Fields<'_>, key: &'static str) -> Option<Json> {
+    let pattern = fields.any(key)?;
+    if let Err(mistake) = check_operators(pattern) {
+        fields.report_error(key, mistake);
+    }
+    Some(pattern.clone())
+}
+
+fn check_operators(pattern: &Json) -> Result<(), String> {
+    for (key, operand) in pattern.fields() {
+        let is_amount = || {
+            operand.as_f64().is_some()
+                || operand.as_str().is_some_and(|text| api::Quantity::parse(text).is_ok())
+        };
+        let is_regex = || operand.as_str().is_some_and(|text| base::go_regex::check(text).is_ok());
+        let wanted = match key.as_str() {
+            "$anyOf" | "$allOf" if operand.items().is_empty() => "a non-empty list",
+            "$exactly" if !operand.is_object() && operand.as_array().is_none() => {
+                "a list or an object"
+            }
+            "$atLeast" | "$atMost" if !is_amount() => "a number or a quantity",
+            "$matches" if !is_regex() => "a regular expression",
+            "$tolerates" if operand.get("key").is_none() => "a taint with a key",
+            // These two are fields of a CustomResourceDefinition's schema.
+            "$ref" | "$schema" => continue,
+            key if key.starts_with('$') && !OPERATORS.contains(&key) && !DERIVED.contains(&key) => {
+                let known = [&OPERATORS[..], &DERIVED].concat().join(", ");
+                return Err(format!("unknown operator {key:?}; expected one of {known}"));
+            }
+            _ => {
+                check_operators(operand)?;
+                continue;
+            }
+        };
+        return Err(format!("{:?} must be {wanted}, not {operand}", &**key));
+    }
+    pattern.items().iter().try_for_each(check_operators)
 }
 
 /// Reads the pattern of an `expect` check. Any fields are allowed, but `kind` is required.
 fn expected(inner: Fields<'_>, check: &Fields<'_>) -> Option<Json> {
     inner.required_text("kind");
-    check.any("expect").cloned()
+    pattern(check, "expect")
 }
 
 fn history(fields: Fields<'_>) -> Option<Goal> {

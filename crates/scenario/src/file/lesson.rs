@@ -106,6 +106,8 @@ pub struct Failed {
 pub struct WrongSolution {
     /// The mistaken action.
     pub what: TimelineEvent,
+    /// Whether the action follows the step's solution, and spoils it.
+    pub after_solution: bool,
     /// The feedback that it must trigger.
     pub feedback: Feedback,
 }
@@ -117,6 +119,8 @@ pub enum Feedback {
     Hint(usize),
     /// The step's `failed` condition.
     Failed,
+    /// Only a check that fails once the cluster has settled.
+    Rejected,
 }
 
 /// A multiple-choice question with one correct answer.
@@ -302,9 +306,15 @@ fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<
         }
     });
     let fails = fields.flag("failed");
+    let rejected = fields.flag("rejected");
+    let after_solution = fields.flag("afterSolution");
+    if after_solution && !rejected {
+        fields.report_error("afterSolution", "\"afterSolution\" needs \"rejected: true\"");
+    }
     match (hint.is_some(), fails) {
+        (false, false) if rejected => {}
         (true, true) | (false, false) => {
-            let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint) or \"failed: true\"";
+            let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint), \"failed: true\" or \"rejected: true\"";
             fields.report_error("", why);
         }
         (false, true) if !can_fail => {
@@ -316,8 +326,9 @@ fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<
         _ => {}
     }
     fields.finish();
-    let feedback = hint.unwrap_or(Some(Feedback::Failed))?;
-    Some(WrongSolution { what: what?, feedback })
+    let feedback =
+        hint.unwrap_or(Some(if fails { Feedback::Failed } else { Feedback::Rejected }))?;
+    Some(WrongSolution { what: what?, after_solution, feedback })
 }
 
 fn quiz(fields: Fields<'_>) -> Option<Quiz> {

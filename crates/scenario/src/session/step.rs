@@ -157,7 +157,8 @@ impl OpenStep {
         let unwritten = |goal: &Goal| {
             matches!(goal, Goal::Ran { .. } | Goal::Script { .. } | Goal::Component { .. })
         };
-        let again = !self.checked && step.checks.iter().any(|check| unwritten(&check.goal));
+        let again = !self.checked
+            && step.checks.iter().any(|check| check.goals().into_iter().any(unwritten));
         let again = again.then_some(now + Duration::secs(2));
         hints.chain(hold).chain(again).chain([self.at]).filter(|at| *at > now).min()
     }
@@ -202,7 +203,7 @@ impl OpenStep {
     pub fn lacks(&self, step: &Step, world: &dyn World) -> Vec<Mismatch> {
         let open = self.progress.iter().zip(&step.checks);
         let open = open.filter(|(progress, _)| !self.checked && !progress.is_true());
-        open.flat_map(|(_, check)| check.goal.lacks(world)).collect()
+        open.flat_map(|(_, check)| check.lacks(world, self.at)).collect()
     }
 
     pub fn missing(&self, step: &Step) -> Vec<String> {
@@ -217,7 +218,7 @@ impl OpenStep {
             text: check.describe(),
             done: progress.done && (self.checked || !check.keep),
             kept: check.keep && progress.is_true() && !self.checked,
-            why: progress.why.clone(),
+            why: progress.feedback(check),
         });
         let hints =
             self.hints(step, now).into_iter().map(|at| render::spans(lesson, &step.hints[at].text));

@@ -114,7 +114,8 @@ impl Learner {
         &self.cluster
     }
 
-    fn world(&self) -> CheckContext<'_> {
+    /// Returns the cluster as checks see it.
+    pub fn world(&self) -> CheckContext<'_> {
         CheckContext { cluster: &self.cluster, history: &self.recorder.history }
     }
 

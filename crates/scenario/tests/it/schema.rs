@@ -160,7 +160,9 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     known.dedup();
     listed.sort_unstable();
     assert_eq!(listed, known, "the fields of {template}");
-    for (key, rule) in properties.fields().iter().filter(|(key, _)| *key != "expect") {
+    // A pattern has any fields, and `all` and `any` contain checks again.
+    let is_compared = |key: &str| !matches!(key, "expect" | "all" | "any");
+    for (key, rule) in properties.fields().iter().filter(|(key, _)| is_compared(key)) {
         let template = template.replace('*', &format!("{key}: *"));
         compare_values(list(rule, "anyOf").first().unwrap_or(rule), &template);
         count += compare(root, rule, &template);

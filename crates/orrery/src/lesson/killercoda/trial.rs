@@ -41,7 +41,7 @@ pub fn run(lesson: &Scenario, setup: Option<&str>) -> Result<Trial, String> {
     }
     let opens_secs = (cluster.now() + SETTLE).since(Instant::START).as_secs();
     for check in lesson.steps.iter().flat_map(|step| &step.checks) {
-        if let Goal::Script { text } = &check.goal {
+        if let Goal::Script { text, .. } = &check.goal {
             printed += &execute(&mut cluster.clone(), text, VERIFY_MAX).1;
         }
     }

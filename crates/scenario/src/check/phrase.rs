@@ -1,0 +1,167 @@
+//! Puts a pattern, or part of an object, into words: `image nginx:1.27, 2 ready replicas`.
+//!
+//! Fields without a phrase of their own keep their API names, which learners can look up.
+
+use api::json::Json;
+use i18n::t;
+
+use super::pattern::{OPERATORS, scalar_text};
+
+/// The fields that only group others, and add nothing to a phrase.
+const GROUPS: [&str; 10] = [
+    "",
+    "spec",
+    "status",
+    "metadata",
+    "template",
+    "jobTemplate",
+    "containers",
+    "resources",
+    "securityContext",
+    "valueFrom",
+];
+/// The most characters of a value to show.
+const LENGTH_MAX: usize = 240;
+
+/// Describes a value.
+pub(super) fn phrase(value: &Json) -> String {
+    field("", value)
+}
+
+/// Cuts text from the learner's cluster down to a length that fits a message.
+pub(super) fn shorten(text: &str) -> String {
+    match text.char_indices().nth(LENGTH_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+fn field(key: &str, value: &Json) -> String {
+    if let Some(phrase) = count(key, value) {
+        return phrase;
+    }
+    let name = name_of(key);
+    match value {
+        Json::Bool(original) if key == "$original" => t!("check-original", original),
+        Json::Null if key.is_empty() => t!("check-value-missing").into(),
+        Json::Null => t!("check-no-field", name),
+        Json::Array(items) if items.is_empty() => field(key, &Json::Null),
+        Json::Object(fields) if fields.is_empty() => name.to_owned(),
+        _ if key.is_empty() => contents(key, value),
+        Json::Object(_) | Json::Array(_) if is_group(key, value) => contents(key, value),
+        _ if has_several_parts(value) => format!("{name} ({})", contents(key, value)),
+        _ => format!("{name} {}", contents(key, value)),
+    }
+}
+
+fn is_group(key: &str, value: &Json) -> bool {
+    let has_limit = value.get("$atLeast").or(value.get("$atMost")).is_some();
+    (GROUPS.contains(&key) || matches!(key, "ports" | "matchLabels")) && !has_limit
+}
+
+fn has_several_parts(value: &Json) -> bool {
+    match value.items() {
+        [item] => assignment(item).is_none() && has_several_parts(item),
+        items => items.len() + value.fields().len() > 1,
+    }
+}
+
+/// Describes the value of the field `key`, without naming the field.
+fn contents(key: &str, value: &Json) -> String {
+    let is_pairs = matches!(
+        key,
+        "labels"
+            | "annotations"
+            | "data"
+            | "stringData"
+            | "matchLabels"
+            | "selector"
+            | "nodeSelector"
+    );
+    let mut parts = Vec::new();
+    match value {
+        Json::Null => return t!("check-value-unset").into(),
+        Json::Array(items) => {
+            let is_command = matches!(key, "command" | "args");
+            return list(key, items).join(if is_command { " " } else { "; " });
+        }
+        Json::Object(fields) => {
+            for (name, value) in fields {
+                parts.push(match value {
+                    _ if OPERATORS.contains(&&**name) => operator(key, name, value),
+                    Json::Str(_) if is_pairs => format!("{name}={}", contents("", value)),
+                    _ => field(name, value),
+                });
+            }
+        }
+        Json::Str(text) if text.is_empty() || text.contains('\n') => return value.to_string(),
+        scalar => return scalar_text(scalar),
+    }
+
+    // `spec` and `status` often say the same.
+    parts.dedup();
+    parts.join(", ")
+}
+
+fn list(key: &str, items: &[Json]) -> Vec<String> {
+    items.iter().map(|item| assignment(item).unwrap_or_else(|| contents(key, item))).collect()
+}
+
+/// Writes an environment variable or a condition as `NAME=value`.
+fn assignment(item: &Json) -> Option<String> {
+    let pair =
+        |name, value| Some(format!("{}={}", item.get(name)?.as_str()?, item.get(value)?.as_str()?));
+    pair("name", "value").or_else(|| pair("type", "status")).filter(|_| item.fields().len() == 2)
+}
+
+fn operator(key: &str, operator: &str, operand: &Json) -> String {
+    let value = contents(key, operand);
+    match operator {
+        "$exactly" if value.is_empty() => t!("check-empty").into(),
+        "$exactly" => t!("check-only", value),
+        "$anyOf" => either(list(key, operand.items())),
+        "$not" if operand.is_null() => t!("check-value-set").into(),
+        "$not" => t!("check-not", value),
+        "$every" => t!("check-every", value),
+        "$atLeast" => t!("check-at-least", value),
+        "$atMost" => t!("check-at-most", value),
+        "$matches" => t!("check-matching", value),
+        "$tolerates" => t!("check-tolerating", value),
+        _ => value,
+    }
+}
+
+/// Joins alternatives with "or".
+pub(super) fn either(choices: Vec<String>) -> String {
+    choices.into_iter().reduce(|first, second| t!("check-or", first, second)).unwrap_or_default()
+}
+
+/// Describes a field that counts Pods.
+fn count(key: &str, value: &Json) -> Option<String> {
+    let count = match value {
+        Json::Null => "0".to_owned(),
+        Json::Int(count) => count.to_string(),
+        _ if value.get("$atLeast").or(value.get("$atMost")).is_some() => contents(key, value),
+        _ => return None,
+    };
+    Some(match key {
+        "replicas" => t!("check-replicas", count),
+        "readyReplicas" | "numberReady" => t!("check-ready-replicas", count),
+        "updatedReplicas" | "updatedNumberScheduled" => t!("check-updated-replicas", count),
+        "availableReplicas" | "numberAvailable" => t!("check-available-replicas", count),
+        "succeeded" => t!("check-completions", count),
+        _ => return None,
+    })
+}
+
+fn name_of(key: &str) -> &str {
+    match key {
+        "labels" => t!("check-field-label"),
+        "annotations" => t!("check-field-annotation"),
+        "env" => t!("check-field-env"),
+        "conditions" => t!("check-field-condition"),
+        "$pods" => t!("check-field-pods"),
+        "stringData" => "data",
+        key => key.trim_start_matches('$'),
+    }
+}
