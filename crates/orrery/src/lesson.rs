@@ -13,6 +13,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, ensure};
 use api::Json;
 use clap::Subcommand;
+use mutation::Scope;
 use scenario::{Finding, Kind, Scenario, Validation, validate};
 
 use crate::files::{has_extension, read, text_of};
@@ -34,6 +35,15 @@ enum Action {
         /// Print the results as JSON.
         #[arg(long)]
         json: bool,
+        /// Also test the checks: report wrong solutions that pass, and equivalent ones that fail.
+        #[arg(long)]
+        mutate: bool,
+        /// Also list the changes that pass and that the step's text doesn't mention.
+        #[arg(long, requires = "mutate")]
+        show_free: bool,
+        /// Play only the first variant at normal speed, which is several times faster.
+        #[arg(long)]
+        quick: bool,
     },
     /// Convert a Killercoda scenario to a lesson, and list what couldn't be imported.
     Import {
@@ -62,7 +72,10 @@ enum Action {
 /// Runs the subcommand.
 pub fn main(args: Args) -> Result<ExitCode> {
     match args.what {
-        Action::Check { paths, json } => check(&paths, json),
+        Action::Check { paths, json, mutate, show_free, quick } => {
+            let scope = if show_free { Scope::All } else { Scope::Stated };
+            check(&paths, json, Depth { quick, mutate: mutate.then_some(scope) })
+        }
         Action::Import { dir, output } => killercoda::main(&dir, output.as_deref()),
         Action::Grade { files, csv } => grade::main(&files, csv),
         Action::Students(args) => students::main(&args),
@@ -70,23 +83,32 @@ pub fn main(args: Args) -> Result<ExitCode> {
     }
 }
 
+/// How thoroughly to check each lesson.
+#[derive(Clone, Copy)]
+struct Depth {
+    quick: bool,
+    mutate: Option<Scope>,
+}
+
 /// A lesson file and its validation result, or the reason it couldn't be loaded.
 struct Checked {
     path: PathBuf,
     validation: Result<Validation, String>,
+    /// The result of `--mutate`. Its findings have moved to `validation`.
+    mutation: Option<mutation::Report>,
 }
 
 /// A file's path and its contents or read error.
 type File = (PathBuf, Result<String>);
 
-fn check(paths: &[PathBuf], json: bool) -> Result<ExitCode> {
+fn check(paths: &[PathBuf], json: bool, depth: Depth) -> Result<ExitCode> {
     let begun = Instant::now();
     let mut files = Vec::new();
     for path in paths {
         collect(path, &mut files)?;
     }
     ensure!(!files.is_empty(), "no lesson files found in {}", paths[0].display());
-    let checked = check_all(files);
+    let checked = check_all(files, depth);
     let flawed = checked.iter().filter(|checked| !checked.is_valid()).count();
     if json {
         println!("{}", Json::Array(checked.iter().map(Checked::to_json).collect()).pretty());
@@ -141,7 +163,7 @@ fn may_be_lesson(text: &str) -> bool {
 }
 
 /// Validates files in parallel and returns the results in input order.
-fn check_all(files: Vec<File>) -> Vec<Checked> {
+fn check_all(files: Vec<File>, depth: Depth) -> Vec<Checked> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let left = Mutex::new(files.into_iter().enumerate().collect::<Vec<_>>());
     let done = Mutex::new(Vec::new());
@@ -149,10 +171,9 @@ fn check_all(files: Vec<File>) -> Vec<Checked> {
         loop {
             let next = left.lock().map(|mut left| left.pop());
             let Ok(Some((at, (path, text)))) = next else { return };
-            let text = text.map_err(|error| format!("{error:#}"));
-            let validation = text.and_then(|text| validate_file(&path, &text));
+            let checked = check_file(path, text, depth);
             if let Ok(mut done) = done.lock() {
-                done.push((at, Checked { path, validation }));
+                done.push((at, checked));
             }
         }
     };
@@ -162,8 +183,29 @@ fn check_all(files: Vec<File>) -> Vec<Checked> {
     done.into_iter().map(|(_, checked)| checked).collect()
 }
 
+/// Validates a file, and mutates its solutions if they work.
+fn check_file(path: PathBuf, text: Result<String>, depth: Depth) -> Checked {
+    let text = match text {
+        Ok(text) => text,
+        Err(error) => {
+            return Checked { path, validation: Err(format!("{error:#}")), mutation: None };
+        }
+    };
+
+    let mut validation = validate_file(&path, &text, depth.quick);
+    let mut mutation = None;
+    if let (Some(scope), Ok(validation)) = (depth.mutate, &mut validation)
+        && validation.findings.is_empty()
+        && let Ok(lesson) = Scenario::parse(&text)
+    {
+        let report = mutation.insert(mutation::mutate(&lesson, scope));
+        validation.findings.append(&mut report.findings);
+    }
+    Checked { path, validation, mutation }
+}
+
 /// Validates a lesson and its translations.
-fn validate_file(path: &Path, text: &str) -> Result<Validation, String> {
+fn validate_file(path: &Path, text: &str, quick: bool) -> Result<Validation, String> {
     if text.trim().is_empty() {
         return Err("the file is empty".into());
     }
@@ -172,6 +214,7 @@ fn validate_file(path: &Path, text: &str) -> Result<Validation, String> {
     if lesson.kind != Kind::Lesson {
         return Err("this file is a Scenario; only a Lesson can be validated".into());
     }
+    let validate = if quick { scenario::validate_first_variant } else { validate };
     let mut validation = validate(text).map_err(|error| error.to_string())?;
     for texts in translations_of(path) {
         let translation = text_of(&texts).map_err(|error| format!("{error:#}"));
@@ -230,6 +273,14 @@ impl Checked {
                 validation.findings.iter().for_each(|flaw| println!("{name}: {flaw}"))
             }
         }
+
+        if let Some(mutation::Report { changes, respellings, accepted, free, .. }) = &self.mutation
+        {
+            free.iter().for_each(|change| println!("{name}: {change}"));
+            println!(
+                "{name}: changes: {changes}, respellings: {respellings}, accepted: {accepted}"
+            );
+        }
     }
 
     fn to_json(&self) -> Json {
@@ -247,6 +298,14 @@ impl Checked {
         json.set("file", self.path.display().to_string());
         json.set("proven", self.is_valid());
         json.set("flaws", findings);
+        if let Some(report) = &self.mutation {
+            let mut mutation = Json::object();
+            mutation.set("changes", report.changes as i64);
+            mutation.set("respellings", report.respellings as i64);
+            mutation.set("accepted", report.accepted as i64);
+            mutation.set("free", report.free.iter().map(flaw).collect::<Json>());
+            json.set("mutation", mutation);
+        }
         json
     }
 }

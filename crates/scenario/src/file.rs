@@ -20,6 +20,7 @@ use crate::read::{Fields, Invalid, Problem, Reader};
 
 pub use course::parse_course;
 pub use environment::{Image, ViewSpec};
+pub use lesson::AcceptedChange;
 pub use lesson::{Failed, Feedback, Hint, Predict, PredictionAnswer, Quiz, Step, WrongSolution};
 pub use spec::{Addon, ClusterSpec};
 pub(crate) use spec::{PROXY_DELAY_MAX, REPLICAS_MAX, bare_text, groups_of};

@@ -46,7 +46,7 @@ pub use check::{Check, Goal, Mismatch, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
 pub use file::parse_course;
 pub use file::{
-    Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
+    AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
     PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
     Variant, ViewSpec, WrongSolution,
 };

@@ -35,6 +35,8 @@ pub struct Step {
     pub alternatives: Vec<Vec<TimelineEvent>>,
     /// Common mistakes, each with the feedback that it must trigger.
     pub wrong: Vec<WrongSolution>,
+    /// The findings of `orrery lesson check --mutate` that the author accepts.
+    pub accepted: Vec<AcceptedChange>,
     /// A multiple-choice question.
     pub quiz: Option<Quiz>,
     /// Whether to hide the summary under the diagram, which would name the fault.
@@ -110,6 +112,15 @@ pub struct WrongSolution {
     pub feedback: Feedback,
 }
 
+/// A change to the solution that mutation testing shouldn't report.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AcceptedChange {
+    /// The name of the change, in which `*` stands for any text.
+    pub change: Str,
+    /// Why the checks are right as they are.
+    pub reason: Str,
+}
+
 /// The feedback that a wrong solution triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Feedback {
@@ -147,6 +158,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let wrong = fields.objects("wrong").into_iter();
     let wrong =
         wrong.filter_map(|fields| wrong_solution(fields, &hints, failed.is_some())).collect();
+    let accepted = fields.objects("accepted").into_iter().filter_map(accepted_change).collect();
     let quiz = fields.object("quiz").and_then(quiz);
     let hide_diagnosis = fields.flag("hideDiagnosis");
     let unchecked = fields.flag("unchecked");
@@ -166,6 +178,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
         solution,
         alternatives,
         wrong,
+        accepted,
         quiz,
         hide_diagnosis,
         unchecked,
@@ -318,6 +331,13 @@ fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<
     fields.finish();
     let feedback = hint.unwrap_or(Some(Feedback::Failed))?;
     Some(WrongSolution { what: what?, feedback })
+}
+
+fn accepted_change(fields: Fields<'_>) -> Option<AcceptedChange> {
+    let change = fields.required_text("change");
+    let reason = fields.required_text("reason");
+    fields.finish();
+    Some(AcceptedChange { change: change?, reason: reason? })
 }
 
 fn quiz(fields: Fields<'_>) -> Option<Quiz> {

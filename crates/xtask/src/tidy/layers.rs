@@ -53,6 +53,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("viewmodel", 7),
     ("bench", 8),
     ("drill", 7),
+    ("mutation", 7),
     ("course", 7),
     ("wasm-split", 9),
     ("session", 9),

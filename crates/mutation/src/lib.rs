@@ -1,0 +1,227 @@
+//! Mutation testing for the checks of a lesson, as in `orrery lesson check --mutate`.
+//!
+//! A mutant is a step's solution with one change. It runs on a fork of the cluster, and must fail
+//! the checks if it contradicts the step's text, or pass them if it's only spelled differently.
+//! Whether the text states a value is decided by matching words, so a step can list exceptions
+//! under `accepted`. Only the variant that the file selects is tested.
+
+mod command;
+mod document;
+mod respell;
+mod shortcuts;
+mod statement;
+mod tree;
+mod trial;
+mod values;
+mod widen;
+
+use scenario::{Finding, Scenario, Step, TimelineEvent, catalog};
+
+use statement::Statement;
+use trial::{Baseline, Fork, Grading, Outcome};
+
+/// The most mutants that run for one step.
+const MUTANTS_MAX: usize = 2_000;
+
+/// Which mutants to run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// Those that can lead to a finding.
+    Stated,
+    /// Also the changes that the text seems to leave free, for the author to review.
+    All,
+}
+
+/// The result of mutating a lesson's solutions.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Report {
+    /// The number of changed solutions that ran.
+    pub changes: usize,
+    /// The number of equivalent spellings that ran.
+    pub respellings: usize,
+    /// The number of results that an `accepted` entry excuses.
+    pub accepted: usize,
+    /// Wrong solutions that pass, equivalent ones that fail, and stale `accepted` entries.
+    pub findings: Vec<Finding>,
+    /// Changes that pass and that the text doesn't mention. Empty without [`Scope::All`].
+    pub free: Vec<Finding>,
+}
+
+/// Runs the mutants of every step's solution.
+pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
+    let mut report = Report::default();
+    let is_exam_task = catalog::task_names().any(|name| lesson.name == name);
+    let grading = if is_exam_task { Grading::FinalState } else { Grading::FirstPass };
+    let mut start = match Fork::start(lesson) {
+        Ok(start) => start,
+        Err(why) => {
+            let what = format!("the manifests were rejected: {why}");
+            report.findings.push(Finding { step: "".into(), what });
+            return report;
+        }
+    };
+
+    for step in &lesson.steps {
+        match Baseline::play(start, step, grading) {
+            Ok(baseline) => {
+                report.test_step(step, &baseline, scope);
+                start = baseline.into_next_step();
+            }
+            Err(why) => {
+                let what = format!("the solution doesn't pass, so it can't be mutated: {why}");
+                report.findings.push(Finding { step: step.name.clone(), what });
+                break;
+            }
+        }
+    }
+    report
+}
+
+impl Report {
+    fn test_step(&mut self, step: &Step, baseline: &Baseline<'_>, scope: Scope) {
+        let finding = |what| Finding { step: step.name.clone(), what };
+        let mut mutants = if step.unchecked { Vec::new() } else { mutants(step, baseline) };
+        mutants.retain(|mutant| scope == Scope::All || mutant.expected != Expected::Free);
+        if mutants.len() > MUTANTS_MAX {
+            let what = format!("the solution has more than {MUTANTS_MAX} mutants: split the step");
+            self.findings.push(finding(what));
+            return;
+        }
+
+        let mut stale: Vec<_> = step.accepted.iter().collect();
+        let mut reported: Vec<&str> = Vec::new();
+        for Mutant { name, detail, expected, result: actions } in &mutants {
+            if reported.iter().any(|earlier| is_part_of(name, earlier)) {
+                continue;
+            }
+            match expected {
+                Expected::Pass => self.respellings += 1,
+                Expected::Fail | Expected::Free => self.changes += 1,
+            }
+
+            let what = match (expected, baseline.attempt(actions, *expected)) {
+                (Expected::Pass, Outcome::Failed(why)) => {
+                    format!("an equivalent solution fails: \"{name}\" ({detail}). {why}")
+                }
+                (Expected::Fail, Outcome::Passed) => {
+                    format!("a wrong solution passes: \"{name}\" ({detail})")
+                }
+                (Expected::Free, Outcome::Passed) => {
+                    self.free.push(finding(format!("left free: \"{name}\" ({detail})")));
+                    continue;
+                }
+                _ => continue,
+            };
+
+            reported.push(name);
+            stale.retain(|entry| !matches_pattern(&entry.change, name));
+            if step.accepted.iter().any(|entry| matches_pattern(&entry.change, name)) {
+                self.accepted += 1;
+            } else {
+                self.findings.push(finding(what));
+            }
+        }
+
+        self.findings.extend(stale.iter().map(|entry| {
+            finding(format!(
+                "the accepted change \"{}\" matches no finding: remove it",
+                entry.change
+            ))
+        }));
+    }
+}
+
+/// What the checks should make of a mutant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Expected {
+    /// It contradicts the text.
+    Fail,
+    /// It means the same as the solution.
+    Pass,
+    /// The text doesn't seem to say.
+    Free,
+}
+
+impl Expected {
+    fn fail_if(is_stated: bool) -> Expected {
+        if is_stated { Expected::Fail } else { Expected::Free }
+    }
+}
+
+/// A document, command or whole solution with one change.
+struct Mutant<T> {
+    /// What `accepted` entries refer to, such as `drop Deployment/web spec.replicas`.
+    name: String,
+    /// The old or new value, for the report.
+    detail: String,
+    expected: Expected,
+    result: T,
+}
+
+impl<T> Mutant<T> {
+    /// Puts the changed part back into what it came from.
+    fn map<U>(self, embed: impl FnOnce(T) -> U) -> Mutant<U> {
+        let Mutant { name, detail, expected, result } = self;
+        Mutant { name, detail, expected, result: embed(result) }
+    }
+}
+
+fn mutants(step: &Step, baseline: &Baseline<'_>) -> Vec<Mutant<Vec<TimelineEvent>>> {
+    let statement = Statement::parse(&step.text);
+    let mut mutants = Vec::new();
+    for (index, action) in step.solution.iter().enumerate() {
+        let subject = format!("action {}", index + 1);
+        let context = document::Context { statement: &statement, before: baseline.before(index) };
+        let mut without = step.solution.clone();
+        without.remove(index);
+
+        // Solutions also show how to investigate, and a learner may skip those commands.
+        let has_effect = match action {
+            TimelineEvent::Run(line) => baseline.writes(index) || command::writes_file(line),
+            _ => true,
+        };
+        if !has_effect && !matches!(baseline.attempt(&without, Expected::Free), Outcome::Failed(_))
+        {
+            continue;
+        }
+        if has_effect && !without.is_empty() {
+            let name = format!("drop {subject}");
+            let detail = values::abbreviate(&action.words());
+            mutants.push(Mutant { name, detail, expected: Expected::Fail, result: without });
+        }
+
+        let (texts, to_action): (_, fn(base::Str) -> TimelineEvent) = match action {
+            TimelineEvent::Apply(yaml) => (context.of_yaml(yaml, &subject), TimelineEvent::Apply),
+            TimelineEvent::Run(line) => {
+                (command::mutants(line, &subject, &context), TimelineEvent::Run)
+            }
+            TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => continue,
+        };
+        let embed = |text: String| {
+            let mut actions = step.solution.clone();
+            actions[index] = to_action(text.into());
+            actions
+        };
+        mutants.extend(texts.into_iter().map(|mutant| mutant.map(embed)));
+    }
+
+    mutants.extend(shortcuts::mutants(step, baseline));
+    mutants
+}
+
+/// Returns whether `name` is the change `whole`, or the same change to a part of it.
+fn is_part_of(name: &str, whole: &str) -> bool {
+    name.strip_prefix(whole)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[', ' ']))
+}
+
+/// Matches a name against a pattern in which `*` stands for any text.
+fn matches_pattern(pattern: &str, name: &str) -> bool {
+    let Some((prefix, pattern)) = pattern.split_once('*') else { return pattern == name };
+    let (middle, suffix) = pattern.rsplit_once('*').unwrap_or(("", pattern));
+    let rest = name.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(suffix));
+    rest.and_then(|rest| {
+        middle.split('*').try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))
+    })
+    .is_some()
+}
