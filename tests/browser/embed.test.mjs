@@ -163,6 +163,8 @@ test("what Share gives for an article is a figure of this cluster, with the diag
   await press(own.page, "Deployment");
   await press(own.page, "Share");
   await press(own.page, "Embed code");
+  assert.ok((await own.page.locator("#embed-code").inputValue()).length < 1000);
+  await own.page.getByLabel(/^Preview image/).check();
   const code = await own.page.getByLabel(/^Paste this HTML into your page/).inputValue();
   await own.release();
   const { page, errors } = await visit(await site({ pages: { "index.html": `<!doctype html><title>An article</title>${code}` } }));
@@ -172,6 +174,31 @@ test("what Share gives for an article is a figure of this cluster, with the diag
   assert.equal(await frame.locator(".embedded").getAttribute("data-view"), "deployment");
   assert.equal(await page.locator("orrery-cluster").evaluate((figure) => figure.offsetHeight), 420);
   assert.deepEqual(errors, []);
+});
+
+test("attributes add a terminal with its editor, the timeline and a whole lesson", async () => {
+  const { page, context, errors } = await visit(await site({ pages: { "index.html": article(`<orrery-cluster live terminal timeline show="deployment"></orrery-cluster>`, "orrery-cluster { height: 640px }") } }));
+  let frame = await live(page);
+  const enter = async (line) => {
+    await frame.locator("#command").fill(line);
+    await frame.locator("#command").press("Enter");
+  };
+  await enter("kubectl scale deployment web --replicas=5");
+  await frame.locator(".terminal", { hasText: "deployment.apps/web scaled" }).waitFor();
+  await enter("nano pod.yaml");
+  await frame.locator(".cm-content").waitFor();
+  await frame.locator(".cm-content").press("Control+x");
+  await frame.locator(".cm-content").waitFor({ state: "hidden" });
+  await frame.locator(".timeline").getByRole("slider").press("ArrowLeft");
+  await frame.locator(".bygone").waitFor();
+
+  await page.evaluate(() => (document.body.innerHTML = `<orrery-cluster live lesson theme="dark" src="#lesson/self-heal"></orrery-cluster>`));
+  frame = await live(page);
+  await frame.locator(".lesson").getByRole("button", { name: /kubectl delete pod/ }).first().click();
+  await frame.locator(".terminal", { hasText: "deleted" }).waitFor();
+  assert.deepEqual(await frame.evaluate(() => [document.documentElement.dataset.theme, localStorage.length]), ["dark", 0]);
+  assert.deepEqual(errors, []);
+  await context.close();
 });
 
 test("a figure has the palette and the height of its article, and opens the whole page at the same moment", async () => {

@@ -99,6 +99,20 @@ for (const format of ["mdx", "md"]) {
   });
 }
 
+test("a fence's settings add panels or a whole lesson", () => {
+  const render = (meta, value) => {
+    const script = `
+      import orrery from "orrery-playground/remark";
+      const node = ${JSON.stringify({ type: "code", lang: "orrery", meta, value })};
+      orrery()(node, {});
+      console.log(/<orrery-cluster[^>]*>/.exec(node.value)[0]);`;
+    return run("node", ["--input-type=module", "--eval", script]);
+  };
+
+  assert.match(render("terminal timeline", ""), / terminal="" timeline="" style="[^"]*height:640px"/);
+  assert.match(render("lesson", readFileSync("content/lessons/self-heal.yaml", "utf8")), / src="#[^"]+" lesson="" /);
+});
+
 test("the command builds a course's site without ignored files", () => {
   mkdirSync(join(project, "shop"));
   const files = { "README.md": "# Shop", ".gitignore": "*.key", "tls.key": "secret" };

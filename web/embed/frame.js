@@ -48,7 +48,7 @@ function take({ view, reset, answer, ops }) {
 }
 
 function state() {
-  const diagram = document.querySelector(".embedded")?.dataset.view ?? "cluster";
+  const diagram = document.querySelector(".embedded")?.dataset.view ?? document.querySelector(".app")?.dataset.show ?? "cluster";
   const { says = "", items = new Map() } = boards.get(diagram) ?? {};
   const objects = [...items.values()].filter(({ name }) => name).slice(0, OBJECTS_MAX);
   return {
@@ -306,5 +306,5 @@ addEventListener("click", (event) => {
   link((fragment) => opened.location.replace(addressOf(fragment)));
 });
 
-// Keys are the figure's while it has the focus; Escape gives them back.
-addEventListener("keydown", ({ key }) => key === "Escape" && say({ leave: true }), true);
+// Keys are the figure's while it has the focus; Escape gives them back, unless the editor or a dialog needs it.
+addEventListener("keydown", ({ key, target }) => key === "Escape" && !target.closest?.("#dock-editor, dialog") && say({ leave: true }), true);

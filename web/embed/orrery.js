@@ -16,6 +16,9 @@ const STILLS = "STILLS";
 /** A figure on the screen looks so often whether somebody can see it. */
 const LOOK_MS = 400;
 
+/** The attributes that add a panel. The frame gets each as a query parameter. */
+const PANELS = ["terminal", "timeline", "lesson"];
+
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(STYLE);
 
@@ -39,7 +42,7 @@ function isLight(colour) {
 }
 
 export class OrreryCluster extends HTMLElement {
-  static observedAttributes = ["src", "show", "theme"];
+  static observedAttributes = ["src", "show", "theme", ...PANELS];
 
   #root = this.attachShadow({ mode: "open" });
   #frame;
@@ -84,7 +87,10 @@ export class OrreryCluster extends HTMLElement {
   attributeChangedCallback(name, before, after) {
     if (!this.isConnected || before === after) return;
     if (name === "theme") this.#follow();
-    else if (this.#frame) this.load(this.src, { show: this.getAttribute("show") ?? "" }).catch(() => {});
+    else if (this.#frame && PANELS.includes(name)) {
+      this.#end("the figure was restarted with other panels");
+      this.start();
+    } else if (this.#frame) this.load(this.src, { show: this.getAttribute("show") ?? "" }).catch(() => {});
     else this.#draw();
   }
 
@@ -103,7 +109,9 @@ export class OrreryCluster extends HTMLElement {
   start() {
     if (this.#frame) return;
     const query = new URLSearchParams({ embed: "", show: this.getAttribute("show") ?? "", theme: this.#theme });
+    for (const panel of PANELS) if (this.hasAttribute(panel)) query.set(panel, "");
     this.#frame = document.createElement("iframe");
+    this.#frame.allow = "clipboard-write";
     this.#frame.src = new URL(`?${query}${this.src}`, HERE);
     this.#frame.title = this.#part("button").getAttribute("aria-label");
     this.#part(".word").textContent = "Loading…";

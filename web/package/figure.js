@@ -1,6 +1,8 @@
 // @ts-check
 // Turns the YAML of a code fence into the HTML of a live figure.
+import { lessonLink } from "./headless.js";
 import { Cluster } from "./index.js";
+import { call } from "./wasm.js";
 
 /**
  * @typedef {object} FigureOptions
@@ -15,6 +17,9 @@ import { Cluster } from "./index.js";
 
 const VOID_TAGS = ["source", "img"];
 const DEFAULTS = { show: "application", at: "30", height: "420" };
+/** The settings without a value, which become attributes of the element. */
+const PANELS = ["terminal", "timeline", "lesson"];
+const HEIGHT_WITH_TERMINAL = "640";
 
 /** @param {string} text */
 const escape = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -44,16 +49,20 @@ function serialize({ tagName, properties, children }) {
 export const toHtml = (elements) => `${elements.map(serialize).join("")}\n`;
 
 /**
- * Parses settings such as `show=service at=20`.
+ * Parses settings such as `show=service at=20 terminal`.
  * @param {string} text
  */
 function parseSettings(text) {
-  const settings = { ...DEFAULTS };
-  for (const word of text.split(/\s+/).filter(Boolean)) {
+  const words = text.split(/\s+/).filter(Boolean);
+  const panels = PANELS.filter((panel) => words.includes(panel));
+  const settings = { ...DEFAULTS, panels };
+  if (panels.includes("terminal") || panels.includes("lesson")) settings.height = HEIGHT_WITH_TERMINAL;
+
+  for (const word of words.filter((word) => !panels.includes(word))) {
     const [name, value = ""] = word.replaceAll('"', "").split("=");
     const isNumber = (name === "at" || name === "height") && /^\d+$/.test(value);
     if (name !== "show" && !isNumber) {
-      throw new Error(`"${word}" isn't a figure setting; use show=DIAGRAM, at=SECONDS or height=PIXELS`);
+      throw new Error(`"${word}" isn't a figure setting; use show=DIAGRAM, at=SECONDS, height=PIXELS, terminal, timeline or lesson`);
     }
     settings[/** @type {keyof typeof DEFAULTS} */ (name)] = value;
   }
@@ -68,7 +77,7 @@ function parseSettings(text) {
  */
 function figure(source, settings, { base = "/orrery/", script = true } = {}) {
   const comment = /^# orrery:(.*)/.exec(source)?.[1] ?? "";
-  const { show, at, height } = parseSettings(`${comment} ${settings}`);
+  const { show, at, height, panels } = parseSettings(`${comment} ${settings}`);
   const cluster = new Cluster(source);
   try {
     cluster.wait(Number(at));
@@ -81,7 +90,12 @@ function figure(source, settings, { base = "/orrery/", script = true } = {}) {
     );
 
     const loader = element("script", { type: "module", src: `${base.replace(/\/?$/, "/")}embed/orrery.js` });
-    const live = element("orrery-cluster", { src: cluster.link(), show, style: `display:block;height:${height}px` }, picture);
+    // A lesson starts at its first step, and each step chooses its diagram.
+    /** @type {Record<string, string>} */
+    const attributes = panels.includes("lesson") ? { src: call(() => lessonLink(source)) } : { src: cluster.link(), show };
+    for (const panel of panels) attributes[panel] = "";
+
+    const live = element("orrery-cluster", { ...attributes, style: `display:block;height:${height}px` }, picture);
     return script ? [loader, live] : [live];
   } finally {
     cluster.close();

@@ -2,6 +2,7 @@
 export function initSync(options: { module: Uint8Array }): unknown;
 export function readDataWith(reader: (name: string) => string): void;
 
+export function lessonLink(source: string): string;
 export function publishedPaths(paths: string[], texts: string[]): string[];
 export function validateCourse(paths: string[], texts: string[]): void;
 

@@ -117,7 +117,7 @@ pub fn App() -> Html {
         <ContextProvider<Bus> context={bus.clone()}>
             <div class={classes!("app", presenting.then_some("present"), page.story.is_some().then_some("follows"),
                 ((page.talk.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
-                style={page.panels.style()} {onkeydown} onclick={Callback::from(close_other_menus)}>
+                data-show={page.view.row().name} style={page.panels.style()} {onkeydown} onclick={Callback::from(close_other_menus)}>
                 <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups.clone()}
                     stopped={!page.reports.is_empty()} {workbench} lesson={lesson.map(|lesson| lesson.card.clone())}
                     tutorial={page.shown_tutorial().map(|tutorial| tutorial.contents.clone())} />

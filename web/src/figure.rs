@@ -1,35 +1,54 @@
 //! The embedded figure: one diagram above a bar with the clock and up to two actions.
 //!
-//! The `?embed` query parameter selects it. `web/embed/frame.js` talks to the host page.
+//! The `?embed` query parameter selects it, and `terminal` and `timeline` add those panels. With
+//! `lesson`, the figure is the application's lesson screen. `web/embed/frame.js` talks to the host page.
 
 use i18n::t;
 use protocol::{Action, Command, Stop, UserAction};
 use yew::prelude::*;
 
-use crate::app::use_window_event;
+use crate::app::{App, use_window_event};
 use crate::canvas::Canvas;
 use crate::connection::{start_from_url, use_bus, use_commands};
 use crate::display::moment;
-use crate::page::{Bus, Page, Phase};
+use crate::page::{self, Bus, Page, Phase};
 use crate::panel::crash::Crash;
+use crate::panel::editor::Editor;
 use crate::panel::faults;
+use crate::panel::history::HistoryBanner;
 use crate::panel::inspector::button;
+use crate::panel::terminal::{self, Terminal};
 use crate::panel::toast::{toasts, use_notice_expiry};
+use crate::query;
 use crate::status_icon::Symbol;
-use crate::timeline::play;
+use crate::timeline::{Timeline, play};
 
-/// Read-only kubectl commands. A figure has no terminal to show their output.
+/// Read-only kubectl commands. A figure may have no terminal to show their output.
 const READ_ONLY_VERBS: [&str; 6] = ["logs", "describe", "get", "events", "auth", "top"];
 
-/// Renders the embedded figure.
+/// Starts the page as a figure.
+pub fn render() {
+    if query::param("lesson").is_some() {
+        yew::Renderer::<App>::new().render();
+    } else {
+        yew::Renderer::<Figure>::new().render();
+    }
+}
+
+/// Renders a figure without a lesson.
 #[component]
-pub fn Figure() -> Html {
+fn Figure() -> Html {
     let page = use_reducer(Page::default);
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     use_notice_expiry(&page, &bus);
     let send = bus.send.clone();
     use_window_event("hashchange", move |_| send.emit(Command::Boot { start: start_from_url() }));
+    let act = bus.act.clone();
+    use_window_event("orrery-editor-closed", move |_| act.emit(page::Action::CloseEditor));
+
+    let has_terminal = query::param("terminal").is_some();
+    let has_timeline = query::param("timeline").is_some();
     let (view, board) = (page.view, page.board(page.view));
     let answer = board.answer.clone();
     html! {
@@ -38,9 +57,17 @@ pub fn Figure() -> Html {
                 <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
                 <Canvas {view} {board} selected={page.selected.clone()} playing={page.clock.playing} stop={None::<Stop>}
                     presenting=false spotlight=false whole=true />
+                if has_terminal {
+                    { terminal_panels(&page) }
+                }
+                if has_timeline {
+                    { timeline(&page) }
+                }
                 <div class="plinth" role="group" aria-label={t!("web-figure-controls")}>
-                    { play(page.clock.playing, page.phase != Phase::Running, &bus) }
-                    <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(page.at) }</output>
+                    if !has_timeline {
+                        { play(page.clock.playing, page.phase != Phase::Running, &bus) }
+                        <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(page.at) }</output>
+                    }
                     <span class={classes!("deeds", page.selected.is_none().then_some("help"))}>
                         { for actions(&page).iter().map(|action| button(action, false, &bus)) }
                     </span>
@@ -54,8 +81,36 @@ pub fn Figure() -> Html {
     }
 }
 
+/// Renders the terminal, and the editor that covers the diagram while a file is open.
+fn terminal_panels(page: &Page) -> Html {
+    html! {
+        <>
+            <section id="dock-editor" aria-label={t!("web-panel-editor")} hidden={!page.has_editor}>
+                <Editor files={page.files.clone()} run={page.files_run} applied={page.applied.clone()} change={page.edited} />
+            </section>
+            <section id="dock-terminal" aria-label={t!("web-terminal")}>
+                <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
+            </section>
+        </>
+    }
+}
+
+/// Renders the timeline, and the banner that leads back from the past.
+fn timeline(page: &Page) -> Html {
+    html! {
+        <>
+            if let Some(look) = page.look.clone() {
+                <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing=false />
+            }
+            <Timeline at={page.at} clock={page.clock} look={page.look.clone()} track={page.track.clone()} filter={page.filter}
+                selected={page.selected.clone()} enabled={page.phase == Phase::Running} story={None} headline={None::<AttrValue>}
+                spotlight=false link={None::<std::rc::Rc<str>>} presentation={page.presentation.clone()} off_bookmark=false />
+        </>
+    }
+}
+
 /// Renders the link to the full application. On click, `frame.js` updates it to the current state.
-fn full_app_link(name: &str) -> Html {
+pub fn full_app_link(name: &str) -> Html {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok());
     let href = format!("./?show={name}{}", hash.unwrap_or_default());
     html! {
@@ -84,7 +139,7 @@ fn actions(page: &Page) -> Vec<Action> {
 }
 
 fn first_and_last(mut actions: Vec<Action>) -> Vec<Action> {
-    // A figure has no terminal or Browser tab to show the result.
+    // A figure may have no terminal, and has no Browser tab, to show the result.
     actions.retain(|action| match &action.deed {
         UserAction::Run(line) => !is_read_only(line),
         deed => matches!(deed, UserAction::Fault(_)),

@@ -57,8 +57,7 @@ i18n::catalog!(
 
 fn main() {
     if query::is_figure() {
-        // The host page chooses the theme.
-        deferred::run(|| yew::Renderer::<figure::Figure>::new().render());
+        deferred::run(figure::render);
         return;
     }
     autosave::migrate();

@@ -11,6 +11,7 @@ pub mod count;
 pub mod crash;
 pub mod dialogs;
 pub mod editor;
+pub mod embed_code;
 pub mod events;
 pub mod faults;
 pub mod find;

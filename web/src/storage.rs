@@ -37,7 +37,7 @@ fn prefixed(name: &str) -> String {
 }
 
 /// Returns `None` in an embedded figure, which must not share state with the full application.
-fn storage(is_tab: bool) -> Option<Storage> {
+pub fn storage(is_tab: bool) -> Option<Storage> {
     let window = web_sys::window().filter(|_| !query::is_figure())?;
     if is_tab { window.session_storage() } else { window.local_storage() }.ok().flatten()
 }

@@ -43,8 +43,12 @@ pub fn dark_query() -> Option<web_sys::MediaQueryList> {
     web_sys::window()?.match_media("(prefers-color-scheme: dark)").ok().flatten()
 }
 
-/// Applies a theme without saving it.
+/// Applies a theme without saving it. In a figure, the host page chooses the theme instead.
 pub fn show(theme: Theme) {
+    if crate::query::is_figure() {
+        return;
+    }
+
     let document = web_sys::window().and_then(|window| window.document());
     if let Some(root) = document.and_then(|document| document.document_element()) {
         // Fails only for an invalid attribute name.

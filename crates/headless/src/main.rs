@@ -21,6 +21,18 @@ const SECONDS_MAX: f64 = 86_400.0;
 
 fn main() {}
 
+/// Returns the URL fragment of a link that opens a lesson file at its first step.
+#[wasm_bindgen(js_name = lessonLink)]
+pub fn lesson_link(source: &str) -> Result<String, String> {
+    let is_lesson = scenario::is_scenario(source)
+        && !Scenario::parse(source).map_err(|error| error.to_string())?.steps.is_empty();
+    if !is_lesson {
+        return Err("the setting `lesson` needs a lesson file (`kind: Lesson`)".into());
+    }
+
+    Ok(Share::new(Origin::File(source.into())).to_fragment())
+}
+
 /// A running cluster.
 #[wasm_bindgen]
 pub struct Simulator {
@@ -133,6 +145,14 @@ mod tests {
         let mut simulator = Simulator::new("").unwrap();
         assert_eq!(simulator.run("sleep 100", 5.0).unwrap().code, None);
         assert!(simulator.seconds() <= 5.0);
+    }
+
+    #[test]
+    fn only_a_lesson_gets_a_lesson_link() {
+        let lesson = include_str!("../../../content/lessons/self-heal.yaml");
+        assert_eq!(lesson_link(lesson), Ok(Share::new(Origin::File(lesson.into())).to_fragment()));
+        assert!(lesson_link(POD).unwrap_err().contains("needs a lesson file"));
+        assert!(lesson_link(DEFAULT_CLUSTER).unwrap_err().contains("needs a lesson file"));
     }
 
     #[test]

@@ -114,7 +114,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         None => ("", Html::default()),
         Some(Dialog::Share) => {
             let (share, about) = (props.share.clone(), props.about.clone());
-            let form = html! { <ShareForm {share} {about} view={props.view} /> };
+            let form = html! { <ShareForm has_lesson={props.has_lesson} {share} {about} view={props.view} /> };
             (t!("web-dialog-share"), form)
         }
         Some(Dialog::Answer) => {

@@ -90,8 +90,15 @@ pub fn Header(props: &HeaderProps) -> Html {
                 }
                 <Faults groups={props.faults.clone()} />
             }
-            <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
-            <More outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
+            if crate::query::is_figure() {
+                if has_breadcrumb {
+                    <Faults groups={props.faults.clone()} />
+                }
+                { deferred::html(|| crate::figure::full_app_link("")) }
+            } else {
+                <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
+                <More outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
+            }
         </header>
     }
 }

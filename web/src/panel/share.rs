@@ -9,11 +9,12 @@ use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::board::Board;
-use crate::canvas::{save_text, still};
+use crate::canvas::save_text;
 use crate::clipboard::copy;
 use crate::display::{kind, moment};
 use crate::page::{Action, Bus, Dialog, ShareState};
 use crate::panel::dialogs::Copy;
+use crate::panel::embed_code::EmbedCode;
 use crate::panel::learn::remedy;
 use crate::panel::link_contents::link_contents;
 
@@ -35,6 +36,8 @@ pub struct ShareProps {
     pub about: Option<Rc<Item>>,
     /// The current diagram.
     pub view: View,
+    /// Whether the run has a lesson.
+    pub has_lesson: bool,
 }
 
 /// Renders the content of the Share dialog.
@@ -62,7 +65,7 @@ pub fn ShareForm(props: &ShareProps) -> Html {
             <p class="choice" role="group" aria-label={t!("web-share-start")}>
                 { choice(false, here) }{ choice(true, t!("web-share-from-start").into()) }
             </p>
-            <LinkDetails share={share.clone()} view={props.view} />
+            <LinkDetails share={share.clone()} view={props.view} has_lesson={props.has_lesson} />
             <Question about={props.about.clone()} />
         </>
     }
@@ -175,6 +178,8 @@ struct LinkDetailsProps {
     /// The diagram for the embed code. `None` for an answer, which is meant for one person.
     #[prop_or_default]
     view: Option<View>,
+    #[prop_or_default]
+    has_lesson: bool,
 }
 
 /// Renders the link with its length meter, its QR code and the other sharing options.
@@ -230,7 +235,7 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
             }
             { link_contents(contents) }
             <QrCodePanel link={link.clone()} />
-            <ShareOptions link={link.clone()} view={props.view} board={props.share.board.clone()} />
+            <ShareOptions link={link.clone()} view={props.view} board={props.share.board.clone()} has_lesson={props.has_lesson} />
             if let Some(Moment { trace, .. }) = moment {
                 <p class="note quiet">{ t!("web-share-checksum") }{ " " }
                     <code id="share-trace">{ trace }</code></p>
@@ -274,6 +279,7 @@ struct ShareOptionsProps {
     link: AttrValue,
     view: Option<View>,
     board: Rc<Board>,
+    has_lesson: bool,
 }
 
 /// Renders the other sharing options: embed code, class link and file.
@@ -292,10 +298,6 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
         let embeds = embeds.clone();
         Callback::from(move |_: MouseEvent| embeds.set(!*embeds))
     };
-    let code = props
-        .view
-        .filter(|_| *embeds)
-        .map(|view| AttrValue::from(embed_code(&props.link, view, &still(view, &props.board))));
     html! {
         <>
             <ul class="ways" aria-label={t!("web-share-other")}>
@@ -305,29 +307,11 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
                 }
                 <li><button type="button" class="button" onclick={file}>{ t!("web-share-save") }</button></li>
             </ul>
-            if let Some(code) = code {
-                <div class="embed">
-                    <label for="embed-code">{ t!("web-share-embed-note") }</label>
-                    <div class="linkrow">
-                        <textarea id="embed-code" class="field" readonly=true rows="4" spellcheck="false" value={code.clone()} />
-                        <Copy text={code} label={t!("web-copy-code")} />
-                    </div>
-                </div>
+            if let Some(view) = props.view.filter(|_| *embeds) {
+                <EmbedCode link={props.link.clone()} {view} board={props.board.clone()} has_lesson={props.has_lesson} />
             }
         </>
     }
-}
-
-/// Returns the HTML that embeds a link's cluster as a live figure. See docs/teaching/embedding.md.
-fn embed_code(link: &str, view: View, still: &str) -> String {
-    let (page, fragment) = link.split_once('#').unwrap_or((link, ""));
-    let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let (show, asks) = (view.row().name, view.row().asks.text());
-    format!(
-        "<script type=\"module\" src=\"{folder}/embed/orrery.js\"></script>\n\
-         <orrery-cluster style=\"display: block; height: 420px\" show=\"{show}\" src=\"#{fragment}\">{asks}\n\
-         <img alt=\"\" src=\"{still}\"></orrery-cluster>"
-    )
 }
 
 /// Properties of [`AudienceQrCode`].
@@ -415,13 +399,6 @@ pub fn here() -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn embed_code_has_the_link_and_diagram() {
-        let code = embed_code("https://orrery.example/sub/index.html#13.abc.x", View::Service, "");
-        assert!(code.contains(" src=\"https://orrery.example/sub/embed/orrery.js\""), "{code}");
-        assert!(code.contains(" show=\"service\" src=\"#13.abc.x\">"), "{code}");
-    }
 
     #[test]
     fn only_short_links_get_a_qr_code() {

@@ -72,7 +72,7 @@ impl History {
 }
 
 fn storage() -> Option<web_sys::Storage> {
-    web_sys::window().and_then(|window| window.local_storage().ok().flatten())
+    crate::storage::storage(false)
 }
 
 #[cfg(test)]

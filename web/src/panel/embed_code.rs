@@ -1,0 +1,116 @@
+//! The Share dialog's HTML for embedding a cluster. See docs/teaching/embedding.md.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::View;
+use yew::prelude::*;
+
+use crate::board::Board;
+use crate::canvas::still;
+use crate::panel::dialogs::Copy;
+
+/// Properties of [`EmbedCode`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct EmbedCodeProps {
+    /// The share link.
+    pub link: AttrValue,
+    /// The current diagram.
+    pub view: View,
+    /// The diagram's contents, for the preview image.
+    pub board: Rc<Board>,
+    /// Whether the link opens a lesson.
+    pub has_lesson: bool,
+}
+
+/// What the figure has in addition to its diagram.
+#[derive(Clone, Copy, Default)]
+struct Options {
+    terminal: bool,
+    timeline: bool,
+    lesson: bool,
+    image: bool,
+}
+
+/// Renders the code with its options.
+#[component]
+pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
+    crate::language::use_language();
+    let options = use_state(|| Options { lesson: props.has_lesson, ..Options::default() });
+    let checkbox = |label: &'static str, field: fn(&mut Options) -> &mut bool| {
+        let mut toggled = *options;
+        let checked = *field(&mut toggled);
+        *field(&mut toggled) = !checked;
+
+        let options = options.clone();
+        let onchange = Callback::from(move |_: Event| options.set(toggled));
+        html! { <label class="check"><input type="checkbox" {checked} {onchange} />{ label }</label> }
+    };
+
+    let image = options.image.then(|| still(props.view, &props.board));
+    let code = AttrValue::from(embed_code(&props.link, props.view, *options, image.as_deref()));
+    html! {
+        <div class="embed">
+            <label for="embed-code">{ t!("web-share-embed-note") }</label>
+            <div class="linkrow">
+                <textarea id="embed-code" class="field" readonly=true rows="4" spellcheck="false" value={code.clone()} />
+                <Copy text={code} label={t!("web-copy-code")} />
+            </div>
+            <div class="ways">
+                if props.has_lesson {
+                    { checkbox(t!("web-share-embed-lesson"), |options| &mut options.lesson) }
+                }
+                if !options.lesson {
+                    { checkbox(t!("web-share-embed-terminal"), |options| &mut options.terminal) }
+                    { checkbox(t!("web-share-embed-timeline"), |options| &mut options.timeline) }
+                }
+                { checkbox(t!("web-share-embed-image"), |options| &mut options.image) }
+            </div>
+        </div>
+    }
+}
+
+fn embed_code(link: &str, view: View, options: Options, image_url: Option<&str>) -> String {
+    let (page, fragment) = link.split_once('#').unwrap_or((link, ""));
+    let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
+
+    let height = if options.terminal || options.lesson { 640 } else { 420 };
+    let attributes = if options.lesson {
+        "lesson".to_owned()
+    } else {
+        let terminal = if options.terminal { " terminal" } else { "" };
+        let timeline = if options.timeline { " timeline" } else { "" };
+        format!("show=\"{}\"{terminal}{timeline}", view.row().name)
+    };
+
+    let description = view.row().asks.text();
+    let image = image_url.map(|url| format!("\n<img alt=\"\" src=\"{url}\">")).unwrap_or_default();
+    format!(
+        "<script type=\"module\" src=\"{folder}/embed/orrery.js\"></script>\n\
+         <orrery-cluster style=\"display: block; height: {height}px\" {attributes} src=\"#{fragment}\">\
+         {description}{image}</orrery-cluster>"
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(options: Options, expected: &str) {
+        let link = "https://orrery.example/sub/index.html#13.abc.x";
+        let code = embed_code(link, View::Service, options, None);
+
+        assert!(code.contains(" src=\"https://orrery.example/sub/embed/orrery.js\""), "{code}");
+        assert!(code.contains(&format!("{expected} src=\"#13.abc.x\">")), "{code}");
+        assert_eq!(code.lines().count(), 2);
+    }
+
+    #[test]
+    fn the_code_has_the_link_the_diagram_and_the_chosen_panels() {
+        let plain = Options::default();
+        check(plain, "420px\" show=\"service\"");
+        check(Options { timeline: true, ..plain }, "420px\" show=\"service\" timeline");
+        check(Options { terminal: true, ..plain }, "640px\" show=\"service\" terminal");
+        check(Options { lesson: true, terminal: true, ..plain }, "640px\" lesson");
+    }
+}
