@@ -27,6 +27,7 @@ check-original = { $original ->
     [true] das ursprüngliche Objekt
    *[false] ein neu erstelltes Objekt
 }
+check-without = ohne { $name }
 check-empty = leer
 check-only = nur { $value }
 check-value-set = gesetzt

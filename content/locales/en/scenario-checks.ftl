@@ -27,6 +27,7 @@ check-original = { $original ->
     [true] the original object
    *[false] a recreated object
 }
+check-without = without { $name }
 check-empty = empty
 check-only = only { $value }
 check-value-set = set

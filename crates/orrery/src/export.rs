@@ -4,6 +4,7 @@
 //! manual steps.
 
 mod checks;
+mod pattern;
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};

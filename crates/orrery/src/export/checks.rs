@@ -4,19 +4,26 @@ use std::fmt::Write as _;
 
 use api::Json;
 use base::words::shell_quote;
-use scenario::{ChangeKind, Check, Goal, Scenario, Step};
+use scenario::{Access, ChangeKind, Check, Goal, Scenario, Step};
+
+use super::pattern::condition;
 
 /// The helper functions at the top of every script.
 const HEAD: &str = include_str!("head.sh");
+/// The jq functions that patterns use.
+const VALUES: &str = include_str!("values.jq");
 
 /// Generates the script, with one function per check and one `step` call per step.
 pub fn script(lesson: &Scenario) -> String {
-    let mut text = HEAD.to_owned();
+    let mut text = format!(
+        "{HEAD}\n# The jq functions that compare fields by value.\nvalues={}\n",
+        shell_quote(VALUES)
+    );
     for (at, step) in lesson.steps.iter().enumerate() {
         let mut names = Vec::new();
         let checks = step.checks.iter().enumerate();
         for (number, check) in checks {
-            let Some(body) = body(&check.goal) else { continue };
+            let Some(body) = body(check, false) else { continue };
             let name = format!("check_{}_{}", at + 1, number + 1);
             // Writing to a `String` can't fail.
             let _ = writeln!(
@@ -34,28 +41,35 @@ pub fn script(lesson: &Scenario) -> String {
 
 /// Returns the descriptions of the checks that must be done manually.
 pub fn by_hand(step: &Step) -> Vec<String> {
-    let left = step.checks.iter().filter(|check| body(&check.goal).is_none());
+    // The script neither deletes Pods nor lists all of a subject's permissions.
+    let is_partial = |check: &Check| {
+        let is_exact = |goal: &&Goal| matches!(goal, Goal::Access(access) if access.exactly);
+        check.after_replacing_pods.is_some() || check.goals().iter().any(is_exact)
+    };
+    let left = step.checks.iter().filter(|check| is_partial(check) || body(check, false).is_none());
     left.map(Check::describe).collect()
 }
 
 /// Returns shell code that exits with 0 if the goal is met, or `None` if it can't be checked on a
 /// real cluster.
-fn body(goal: &Goal) -> Option<String> {
-    Some(match goal {
+fn body(check: &Check, within_literal: bool) -> Option<String> {
+    let literal = within_literal || check.literal;
+    let subshells = |checks: &[Check]| -> Option<Vec<String>> {
+        checks.iter().map(|check| Some(format!("(\n{}\n)", body(check, literal)?))).collect()
+    };
+
+    Some(match &check.goal {
         Goal::Expect { object, at_least, at_most } => {
             let namespace = object.at(&["metadata", "namespace"]).and_then(Json::as_str);
             let most = at_most.map(|most| format!(" and length <= {most}")).unwrap_or_default();
             let wanted = format!(
-                "[.items[] | select({})] | length >= {at_least}{most}",
-                condition(&fields_but(object, &["apiVersion", "kind"]), ".")
+                "map(. as $object | select({})) | length >= {at_least}{most}",
+                condition(&fields_but(object, &["apiVersion", "kind"]), literal)
             );
             let kind =
                 resource(object.get("apiVersion").and_then(Json::as_str), text(object, "kind"));
             let namespace = shell_quote(namespace.unwrap_or("default"));
-            format!(
-                "kubectl get {kind} -n {namespace} -o json | jq -e {} >/dev/null",
-                shell_quote(&wanted)
-            )
+            format!("expect {kind} {namespace} {}", shell_quote(&wanted))
         }
         Goal::History { event, kind, selector, namespace, name, at_least } => {
             let what = match event {
@@ -72,8 +86,75 @@ fn body(goal: &Goal) -> Option<String> {
             format!("ask {words} {times} {status}")
         }
         Goal::Script { text, output: None } => text.trim_end().to_owned(),
-        _ => return None,
+        Goal::Script { text, output: Some(output) } => {
+            let wanted = shell_quote(&condition(&text_pattern(output)?, true));
+            format!("output=$(exec 2>&1\n{}\n) && prints \"$output\" {wanted}", text.trim_end())
+        }
+        Goal::Access(access) => access_questions(access)?,
+        Goal::All(checks) => subshells(checks)?.join(" && "),
+        Goal::Any(checks) => subshells(checks)?.join(" || "),
+        Goal::Ran { .. } | Goal::Component { .. } | Goal::Connections(_) => return None,
     })
+}
+
+/// Returns the pattern for a script's output as text. Returns `None` if it's a pattern for YAML,
+/// which jq can't read.
+fn text_pattern(output: &Json) -> Option<Json> {
+    let operator = |(key, operand): &(base::Str, Json)| {
+        let operand = match key.as_str() {
+            "$anyOf" | "$allOf" => {
+                operand.items().iter().map(text_pattern).collect::<Option<_>>()?
+            }
+            "$not" => text_pattern(operand)?,
+            "$matches" | "$atLeast" | "$atMost" => operand.clone(),
+            _ => return None,
+        };
+        Some((key.clone(), operand))
+    };
+    match output {
+        Json::Array(_) => None,
+        Json::Object(fields) => fields.iter().map(operator).collect(),
+        Json::Str(text) => {
+            let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+            Some(lines.collect::<Vec<_>>().join("\n").into())
+        }
+        scalar => Some(scalar.to_string().into()),
+    }
+}
+
+/// Asks `kubectl auth can-i` about each permission. Returns `None` if the check is about a role or
+/// about single objects.
+fn access_questions(access: &Access) -> Option<String> {
+    let identity = match access.subject.kind {
+        "Group" => format!("--as=orrery-check --as-group={}", shell_quote(&access.subject.name)),
+        _ => format!("--as={}", shell_quote(&access.subject.user()?)),
+    };
+
+    let mut questions = Vec::new();
+    let required = access.can.iter().map(|grant| ("yes", grant));
+    for (answer, grant) in required.chain(access.cannot.iter().map(|grant| ("no", grant))) {
+        if grant.cluster_role.is_some() || !grant.names.is_empty() {
+            return None;
+        }
+        let scope = match &*grant.namespace {
+            "" => "-A".to_owned(),
+            namespace => format!("-n {}", shell_quote(namespace)),
+        };
+        for resource in &grant.resources {
+            let resource = resource
+                .splitn(2, '/')
+                .map(shell_quote)
+                .collect::<Vec<_>>()
+                .join(" --subresource=");
+            for verb in &grant.verbs {
+                questions.push(format!(
+                    "can {answer} {} {resource} {scope} {identity}",
+                    shell_quote(verb)
+                ));
+            }
+        }
+    }
+    (!questions.is_empty()).then(|| questions.join(" &&\n"))
 }
 
 /// Returns the qualified resource name for kubectl, such as `deployments.v1.apps`.
@@ -97,24 +178,6 @@ fn fields_but(object: &Json, left_out: &[&str]) -> Json {
     Json::Object(fields.cloned().collect())
 }
 
-/// Returns a jq condition that is true if the value at `path` matches `pattern`.
-fn condition(pattern: &Json, path: &str) -> String {
-    let parts: Vec<String> = match pattern {
-        Json::Object(fields) => {
-            let below = |name: &str| match path {
-                "." => format!(".[{name:?}]"),
-                path => format!("{path}[{name:?}]"),
-            };
-            fields.iter().map(|(name, value)| condition(value, &below(name))).collect()
-        }
-        Json::Array(items) => {
-            items.iter().map(|item| format!("any({path}[]?; {})", condition(item, "."))).collect()
-        }
-        value => vec![format!("{path} == {value}")],
-    };
-    if parts.is_empty() { "true".into() } else { parts.join(" and ") }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -124,20 +187,34 @@ mod tests {
             "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: x}}\nchecks:\n- {yaml}\n"
         );
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(body(&scenario.checks[0].goal).unwrap_or_default(), expected, "{yaml}");
+        assert_eq!(body(&scenario.checks[0], false).unwrap_or_default(), expected, "{yaml}");
     }
 
     #[test]
     fn patterns_become_conditions_for_jq() {
         check(
-            "expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}",
-            "kubectl get deployments.v1.apps -n 'default' -o json | jq -e '[.items[] | select(.[\"metadata\"][\"name\"] == \"web\" \
-             and .[\"status\"][\"readyReplicas\"] == 3)] | length >= 1' >/dev/null",
+            "expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}}",
+            r#"expect deployments.v1.apps 'default' 'map(. as $object | select((.["metadata"] | (.["name"] | . == "web")))) | length >= 1'"#,
         );
         check(
-            "expect: {kind: Pod, status: {containerStatuses: [{ready: true}], reason: null}}\n  atLeast: 0\n  atMost: 0",
-            "kubectl get pods -n 'default' -o json | jq -e '[.items[] | select(any(.[\"status\"][\"containerStatuses\"][]?; \
-             .[\"ready\"] == true) and .[\"status\"][\"reason\"] == null)] | length >= 0 and length <= 0' >/dev/null",
+            "expect: {kind: Pod, ready: {$exactly: [true]}}\n  atLeast: 0\n  atMost: 0",
+            r#"expect pods 'default' 'map(. as $object | select((.["ready"] | any(.[]?; . == true) and all(.[]?; . == true)))) | length >= 0 and length <= 0'"#,
+        );
+        check(
+            "expect: {kind: Pod, limits: {cpu: 0.5}}",
+            r#"expect pods 'default' 'map(. as $object | select((.["limits"] | (.["cpu"] | (quantity) == (0.5 | quantity))))) | length >= 1'"#,
+        );
+    }
+
+    #[test]
+    fn access_and_output_checks_call_helpers() {
+        check(
+            "access: {user: kim, cannot: [{verbs: [get], resources: [pods/log]}]}",
+            "can no 'get' 'pods' --subresource='log' -A --as='kim'",
+        );
+        check(
+            "{script: cat a, output: 3}",
+            "output=$(exec 2>&1\ncat a\n) && prints \"$output\" '. == \"3\"'",
         );
     }
 

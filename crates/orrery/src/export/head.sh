@@ -30,12 +30,32 @@ ask() {
   [ "$good" -eq "$4" ]
 }
 
+# Tests the list of objects with a jq filter: RESOURCE NAMESPACE FILTER.
+expect() {
+  { kubectl get "$1" -n "$2" -o json && kubectl get pods -n "$2" -o json; } |
+    jq -e -s --arg opened "$opened" "$values"' .[1].items as $pods | .[0].items | '"$3" >/dev/null
+}
+
+# Tests text with a jq filter, without blank lines and the spaces around each line: TEXT FILTER.
+prints() {
+  text=$(printf '%s\n' "$1" | sed -e 's/^[[:space:]]*//' -e 's/[[:space:]]*$//' -e '/^$/d')
+  jq -e -n --arg text "$text" "$values"' $text | '"$2" >/dev/null
+}
+
+# Tests the answer of `kubectl auth can-i`: yes|no ARGUMENT...
+can() {
+  answer=$1
+  shift
+  kubectl auth can-i "$@" 2>/dev/null | grep -q "^$answer"
+}
+
 # Waits until all checks pass, and pass again SECONDS later: NAME SECONDS CHECK...
 step() {
   echo "$1 ..."
   hold=$2
   shift 2
   before=$(mktemp -d)
+  opened=$(date -u +%Y-%m-%dT%H:%M:%SZ)
   until all "$@" && sleep "$hold" && all "$@"; do sleep 2; done
   rm -r "$before"
   echo "    done"

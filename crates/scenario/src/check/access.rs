@@ -79,10 +79,15 @@ impl Access {
             ));
         }
 
+        // A rule with several groups and resources also has combinations that grant nothing.
+        let is_byproduct = |permission: &Permission| {
+            !can_exist(&permission.group, &permission.resource)
+                && required.iter().any(|wanted| wanted.resource == permission.resource)
+        };
         let forbidden = expand(&self.cannot);
         let extra = held.iter().find(|permission| {
             forbidden.iter().any(|forbidden| forbidden.overlaps(permission))
-                || self.exactly && !permission.is_among(&required)
+                || self.exactly && !permission.is_among(&required) && !is_byproduct(permission)
         })?;
         let action = extra.describe();
         Some(Failure::new(t!("check-no-permission", action), t!("check-permission", action)))
@@ -219,8 +224,7 @@ fn role_permissions(world: &dyn World, kind: &str, name: &str, namespace: &str) 
         let names = list("resourceNames");
 
         for group in list("apiGroups") {
-            for resource in list("resources").iter().filter(|resource| can_exist(&group, resource))
-            {
+            for resource in &list("resources") {
                 permissions.extend(combine(&verbs, &group, resource, &names, namespace));
             }
         }
@@ -232,8 +236,7 @@ fn role_permissions(world: &dyn World, kind: &str, name: &str, namespace: &str) 
     permissions
 }
 
-/// Returns false for a built-in resource in another built-in group, such as `pods.apps`. A rule with
-/// several groups and resources has such combinations, and they grant nothing.
+/// Returns false for a built-in resource in another built-in group, such as `pods.apps`.
 fn can_exist(group: &str, resource: &str) -> bool {
     let plural = resource.split('/').next().unwrap_or_default();
     let kinds = || api::KINDS.iter();

@@ -90,6 +90,9 @@ fn contents(key: &str, value: &Json) -> String {
                 parts.push(match value {
                     _ if OPERATORS.contains(&&**name) => operator(key, name, value),
                     Json::Str(_) if is_pairs => format!("{name}={}", contents("", value)),
+                    Json::Null if !is_group(key, value) => {
+                        t!("check-without", name = name_of(name))
+                    }
                     _ => field(name, value),
                 });
             }

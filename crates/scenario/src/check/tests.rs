@@ -1,5 +1,8 @@
 //! Tests of check evaluation and descriptions.
 
+mod effects;
+mod values;
+
 use super::pattern::text_at;
 use super::*;
 use crate::world::{Answer, Ask, Change, Query};
