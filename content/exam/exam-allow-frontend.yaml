@@ -104,21 +104,60 @@ steps:
     - Traffic to other Pods isn't affected.
   hideDiagnosis: true
   checks:
-  - text: The policy has an ingress rule for port 80
+  - text: The policy has an ingress rule for the {app} Pods
     expect:
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: '{app}-ingress', namespace: '{ns}'}
       spec:
-        ingress:
-        - ports:
-          - {port: 80}
-  - text: Other Pods in the namespace are denied
-    script: kubectl exec -n {ns} batch -- sh -c '! wget -q -T 1 -O - {app}'
-  - text: Pods in other namespaces are denied
-    script: kubectl exec -n default frontend -- sh -c '! wget -q -T 1 -O - {app}.{ns}'
-  - text: frontend still reaches {app}, and batch still reaches docs
-    script: kubectl exec -n {ns} frontend -- wget -q -T 1 -O - {app} && kubectl exec -n {ns} batch -- wget -q -T 1 -O - docs
+        podSelector:
+          $pods: {$atLeast: 1, $every: {metadata: {labels: {app: '{app}'}}}}
+        policyTypes: [Ingress]
+        ingress: {$atLeast: 1}
+  - text: batch and the Pods in default are denied
+    connections:
+      to:
+        namespace: '{ns}'
+        labels: {app: '{app}'}
+      denied:
+      - namespace: '{ns}'
+        labels: {role: batch}
+      - {namespace: default}
+  - text: Only frontend Pods are allowed, and only on TCP port 80
+    connections:
+      to:
+        namespace: '{ns}'
+        labels: {app: '{app}'}
+      allowed:
+      - {namespace: '{ns}', labels: {role: frontend}, ports: [80]}
+      exactly: true
+  - text: frontend still reaches {app}
+    request: {get: 'http://{app}.{ns}/', from: '{ns}/frontend'}
+    keep: true
+  - text: Traffic to other Pods isn't affected
+    all:
+    - connections:
+        from: {namespace: '{ns}'}
+        allowed:
+        - {}
+    - connections:
+        to:
+          namespace: '{ns}'
+          labels: {app: docs}
+        allowed:
+        - {}
+    - connections:
+        to:
+          namespace: '{ns}'
+          labels: {role: batch}
+        allowed:
+        - {}
+    - connections:
+        to:
+          namespace: '{ns}'
+          labels: {role: frontend}
+        allowed:
+        - {}
     keep: true
   solution:
   - apply: |
@@ -135,6 +174,35 @@ steps:
               matchLabels: {role: frontend}
           ports:
           - {protocol: TCP, port: 80}
+  alternatives:
+  - - apply: |
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: {app}-ingress, namespace: {ns}}
+        spec:
+          podSelector:
+            matchLabels: {app: {app}}
+          ingress:
+          - from:
+            - podSelector:
+                matchExpressions: [{key: role, operator: In, values: [frontend]}]
+              namespaceSelector:
+                matchLabels: {kubernetes.io/metadata.name: {ns}}
+            ports:
+            - {protocol: TCP, port: 80}
+  wrong:
+  - run: kubectl patch networkpolicy {app}-ingress -n {ns} --type=json -p '[{"op":"add","path":"/spec/ingress/0/ports/-","value":{"port":6379}}]'
+    afterSolution: true
+    rejected: true
+  - run: kubectl patch networkpolicy {app}-ingress -n {ns} --type=json -p '[{"op":"add","path":"/spec/ingress/0/from/-","value":{"ipBlock":{"cidr":"172.17.0.0/16"}}}]'
+    afterSolution: true
+    rejected: true
+  - run: kubectl patch networkpolicy {app}-ingress -n {ns} --type=json -p '[{"op":"add","path":"/spec/policyTypes","value":["Ingress","Egress"]}]'
+    afterSolution: true
+    rejected: true
+  - run: kubectl delete networkpolicy {app}-ingress -n {ns}
+    afterSolution: true
+    rejected: true
 next: |
   Once a policy selects a Pod for ingress, only the traffic that some policy lists is allowed. A `podSelector` without a
   `namespaceSelector` matches Pods in the namespace of the policy.

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -36,16 +36,23 @@ steps:
             affinity:
               podAntiAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
-                - {topologyKey: kubernetes.io/hostname}
+                - topologyKey: kubernetes.io/hostname
+                  labelSelector:
+                    $pods:
+                    - metadata:
+                        labels: {app: '{app}'}
+                    $not: {$exactly: {}}
             containers:
             - {image: 'nginx:1.27'}
+          metadata:
+            labels: {app: '{app}'}
   - text: Two of three replicas are ready
     expect:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: '{app}', namespace: '{ns}'}
       spec: {replicas: 3}
-      status: {readyReplicas: 2}
+      status: {readyReplicas: 2, updatedReplicas: 3}
   - text: The third Pod is unschedulable
     expect:
       apiVersion: v1
@@ -79,6 +86,10 @@ steps:
                     matchLabels: {app: {app}}
             containers:
             - {name: app, image: 'nginx:1.27'}
+  wrong:
+  - run: kubectl scale deployment {app} -n {ns} --replicas=2
+    afterSolution: true
+    rejected: true
 next: |
   Required anti-affinity with the topology key `kubernetes.io/hostname` allows one matching Pod per node. A preferred rule
   would let the third Pod share a node instead of staying Pending.

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -51,6 +51,11 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: '{app}', namespace: '{ns}'}
+      spec:
+        template:
+          spec:
+            containers:
+            - {image: 'nginx:1.27'}
       status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}
   - text: node-1 is cordoned
     expect:
@@ -70,7 +75,7 @@ steps:
     expect:
       apiVersion: policy/v1
       kind: PodDisruptionBudget
-      metadata: {name: '{app}', namespace: '{ns}'}
+      metadata: {name: '{app}', namespace: '{ns}', generation: 1, $original: true}
       spec:
         minAvailable: 2
         selector:
@@ -79,6 +84,10 @@ steps:
   solution:
   - kubectl scale deployment {app} -n {ns} --replicas=3
   - kubectl drain node-1 --ignore-daemonsets
+  wrong:
+  - run: kubectl delete pdb {app} -n {ns}; kubectl create pdb {app} -n {ns} --selector=app={app} --min-available=2
+    afterSolution: true
+    rejected: true
 next: |
   With 2 replicas and `minAvailable: 2`, the budget allows no disruptions, so the API server rejects every eviction. A
   third ready replica allows one at a time.

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -59,20 +59,29 @@ steps:
           spec:
             containers:
             - {image: 'nginx:1.28'}
-      status: {readyReplicas: 2}
-  - text: The Service selects the green Pods
+      status: {readyReplicas: 2, replicas: 2, updatedReplicas: 2}
+  - text: The Service routes to the green Pods only
     expect:
       apiVersion: v1
       kind: Service
       metadata: {name: '{app}', namespace: '{ns}'}
       spec:
-        selector: {slot: green}
-  - text: '{app}-blue is scaled to zero'
+        selector: {slot: green, $pods: {$atLeast: 1}}
+        ports:
+        - {port: 80, targetPort: 80, protocol: TCP}
+  - text: '{app}-blue is scaled to zero, and keeps its image'
     expect:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: '{app}-blue', namespace: '{ns}'}
-      spec: {replicas: 0}
+      spec:
+        replicas: 0
+        template:
+          metadata:
+            labels: {slot: blue}
+          spec:
+            containers:
+            - {image: 'nginx:1.27'}
   solution:
   - apply: |
       apiVersion: apps/v1
@@ -91,6 +100,18 @@ steps:
   - kubectl rollout status deployment {app}-green -n {ns}
   - kubectl set selector service {app} -n {ns} app={app},slot=green
   - kubectl scale deployment {app}-blue -n {ns} --replicas=0
+  wrong:
+  - run: kubectl set selector service {app} -n {ns} app={app}
+    afterSolution: true
+    rejected: true
+  - run: kubectl set selector service {app} -n {ns} app={app}-green,slot=green
+    afterSolution: true
+    rejected: true
+  accepted:
+  - change: drop Deployment/{app}-green spec.selector.*
+    reason: The text gives the labels of the Pods, not the Deployment's selector.
+  - change: drop action 3 app=*
+    reason: slot=green alone selects only the green Pods.
 next: |
   A blue/green release runs both versions in full and switches traffic by changing the Service selector. Wait until the
   green Pods are ready, or the Service has no endpoints after the switch.

@@ -12,7 +12,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -62,14 +62,16 @@ steps:
           spec:
             containers:
             - {image: 'nginx:1.28'}
-      status: {readyReplicas: 1}
+      status: {readyReplicas: 1, replicas: 1, updatedReplicas: 1}
   - text: The canary Pod has track=canary and matches the Service
     expect:
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        namespace: '{ns}'
-        labels: {app: '{app}', track: canary}
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: '{app}-canary', namespace: '{ns}'}
+      spec:
+        template:
+          metadata:
+            labels: {app: '{app}', track: canary}
   - text: '{app} runs {size.old} replicas of its original image'
     expect:
       apiVersion: apps/v1
@@ -81,13 +83,15 @@ steps:
             containers:
             - {image: 'nginx:1.27'}
       status: {replicas: '{size.old}', updatedReplicas: '{size.old}', readyReplicas: '{size.old}'}
-  - text: The Service still selects both tracks
+  - text: The Service is unchanged
     expect:
       apiVersion: v1
       kind: Service
       metadata: {name: '{app}', namespace: '{ns}'}
       spec:
-        selector: {app: '{app}', track: null}
+        selector: {$exactly: {app: '{app}'}}
+        type: ClusterIP
+        ports: {$exactly: [{port: 80, targetPort: 80}]}
     keep: true
   solution:
   - apply: |
@@ -105,6 +109,13 @@ steps:
             containers:
             - {name: app, image: 'nginx:1.28'}
   - kubectl scale deployment {app} -n {ns} --replicas={size.old}
+  wrong:
+  - run: kubectl scale deployment {app} -n {ns} --replicas={size.all}
+    afterSolution: true
+    rejected: true
+  accepted:
+  - change: drop Deployment/{app}-canary spec.selector.*
+    reason: The text gives the labels of the Pods, not the Deployment's selector.
 next: |
   A Service spreads connections across all ready Pods that match its selector, whichever Deployment owns them. One canary
   among {size.all} Pods therefore gets about {size.share}% of the connections.

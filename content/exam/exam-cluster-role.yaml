@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 steps:
 - name: task
@@ -18,28 +18,36 @@ steps:
     Create an RBAC role and binding of the right kinds, both named `infra-reader`. Grant nothing else.
   hideDiagnosis: true
   checks:
-  - text: The binding grants the role to the group
+  - text: The binding grants the role to the group only
     expect:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: {name: infra-reader}
       roleRef: {name: infra-reader}
-      subjects:
-      - {kind: Group, name: '{group}'}
-  - text: The group can read nodes and PersistentVolumes
-    script: |
-      kubectl auth can-i list nodes --as=kim --as-group={group} &&
-      kubectl auth can-i get nodes --as=kim --as-group={group} &&
-      kubectl auth can-i list persistentvolumes --as=kim --as-group={group} &&
-      kubectl auth can-i get persistentvolumes --as=kim --as-group={group}
-  - text: The group has no broader access
-    script: |
-      test "$(kubectl auth can-i delete nodes --as=kim --as-group={group})" = no &&
-      test "$(kubectl auth can-i list pods -A --as=kim --as-group={group})" = no
-    keep: true
+      subjects: {$exactly: [{kind: Group, name: '{group}'}]}
+  - text: The role allows reading nodes and PersistentVolumes
+    access:
+      role: infra-reader
+      can:
+      - {verbs: [get, list], resources: [nodes, persistentvolumes]}
+  - text: The group has these permissions and no others
+    access:
+      group: '{group}'
+      can:
+      - {verbs: [get, list], resources: [nodes, persistentvolumes]}
+      exactly: true
   solution:
   - kubectl create clusterrole infra-reader --verb=get,list --resource=nodes,persistentvolumes
   - kubectl create clusterrolebinding infra-reader --clusterrole=infra-reader --group={group}
+  wrong:
+  - run: |
+      kubectl create clusterrole infra-reader --verb=get,list,watch --resource=nodes,persistentvolumes
+      kubectl create clusterrolebinding infra-reader --clusterrole=infra-reader --group={group}
+    rejected: true
+  - run: |
+      kubectl create clusterrole infra-reader --verb=get,list --resource=nodes,persistentvolumes
+      kubectl create clusterrolebinding infra-reader --clusterrole=infra-reader --group={group} --user=kim
+    rejected: true
 next: |
   Nodes and PersistentVolumes aren't namespaced, so access to them takes a ClusterRole and a ClusterRoleBinding. A
   RoleBinding to the same ClusterRole wouldn't grant it.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -50,19 +50,24 @@ steps:
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: '{app.name}-config', namespace: '{ns}'}
-      data: {LOG_LEVEL: '{app.level}', QUEUE: outbound}
+      data: {$exactly: {LOG_LEVEL: '{app.level}', QUEUE: outbound}}
   - text: The container loads the whole ConfigMap and is ready
-    expect:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: '{app.name}', namespace: '{ns}'}
-      spec:
-        template:
-          spec:
-            containers:
-            - envFrom:
-              - configMapRef: {name: '{app.name}-config'}
-      status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
+    all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: '{app.name}', namespace: '{ns}'}
+        spec:
+          template:
+            spec:
+              containers:
+              - envFrom:
+                - configMapRef: {name: '{app.name}-config'}
+                  prefix: null
+                image: nginx:1.27
+        status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
+    - script: kubectl exec -n {ns} deploy/{app.name} -- sh -c 'echo $LOG_LEVEL $QUEUE'
+      output: '{app.level} outbound'
   - text: The hard-coded variables are gone
     expect:
       apiVersion: apps/v1
@@ -71,11 +76,9 @@ steps:
       spec:
         template:
           spec:
-            containers:
-            - {name: app, env: null}
+            containers: {$every: {env: null}}
   solution:
   - kubectl create configmap {app.name}-config -n {ns} --from-literal=LOG_LEVEL={app.level} --from-literal=QUEUE=outbound
-  - kubectl set env deployment/{app.name} -n {ns} LOG_LEVEL- QUEUE-
   - apply: |
       apiVersion: apps/v1
       kind: Deployment
@@ -93,6 +96,10 @@ steps:
               image: nginx:1.27
               envFrom:
               - configMapRef: {name: {app.name}-config}
+  wrong:
+  - run: kubectl patch deployment {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/envFrom/0/prefix","value":"APP_"}]'
+    afterSolution: true
+    rejected: true
 next: |
   `envFrom` turns every key of a ConfigMap into an environment variable. An `env` entry with the same name takes
   precedence, so the hard-coded values have to go.

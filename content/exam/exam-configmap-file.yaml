@@ -69,9 +69,8 @@ steps:
       metadata: {name: '{app}-robots', namespace: '{ns}'}
       immutable: true
       data:
-        robots.txt: |
-          Disallow: /drafts
-  - text: The Pod template has a volume for the ConfigMap
+        robots.txt: {$matches: '^Disallow: /drafts\s*$'}
+  - text: A ready Pod mounts the ConfigMap
     expect:
       apiVersion: apps/v1
       kind: Deployment
@@ -79,10 +78,32 @@ steps:
       spec:
         template:
           spec:
-            volumes:
-            - configMap: {name: '{app}-robots'}
+            $anyOf:
+            - containers:
+              - volumeMounts:
+                - $volume:
+                    $anyOf:
+                    - configMap: {name: '{app}-robots'}
+                    - projected:
+                        sources:
+                        - configMap: {name: '{app}-robots'}
+            - initContainers:
+              - volumeMounts:
+                - $volume:
+                    $anyOf:
+                    - configMap: {name: '{app}-robots'}
+                    - projected:
+                        sources:
+                        - configMap: {name: '{app}-robots'}
+            containers:
+            - {image: 'nginx:1.27'}
+      status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   - text: nginx serves /robots.txt
-    request: {get: 'http://{app}.{ns}/robots.txt'}
+    all:
+    - request: {get: 'http://{app}.{ns}/robots.txt'}
+    - script: kubectl exec -n {ns} deploy/{app} -- cat /usr/share/nginx/html/robots.txt
+      output: 'Disallow: /drafts'
+    afterReplacingPods: {namespace: '{ns}'}
   - text: nginx still serves its index page
     request: {get: 'http://{app}.{ns}/'}
     keep: true
@@ -115,6 +136,36 @@ steps:
               image: nginx:1.27
               volumeMounts:
               - {name: robots, mountPath: /usr/share/nginx/html/robots.txt, subPath: robots.txt}
+  wrong:
+  - apply: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: {app}-robots, namespace: {ns}}
+      immutable: true
+      data:
+        robots.txt: |
+          Disallow: /drafts
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: {app}}
+        template:
+          metadata:
+            labels: {app: {app}}
+          spec:
+            volumes:
+            - name: robots
+              configMap: {name: {app}-robots}
+            containers:
+            - name: app
+              image: nginx:1.27
+              volumeMounts:
+              - {name: robots, mountPath: /usr/share/nginx/html}
+    rejected: true
 next: |
   A volume mounted on a directory hides the files that the image has there. `subPath` mounts a single key as a file, but
   that file doesn't receive later updates.

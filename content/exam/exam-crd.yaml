@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -56,10 +56,12 @@ steps:
                   properties:
                     target: {type: string}
                     days: {type: integer}
-  - text: The {crd.kind} weekly exists
-    script: |
-      kubectl get {crd.plural}.ops.example.com weekly -n harbor -o json |
-      jq -e '.spec.target == "orders" and .spec.days == 7'
+  - text: The {crd.kind} weekly has the target and the days
+    expect:
+      apiVersion: ops.example.com/v1
+      kind: '{crd.kind}'
+      metadata: {name: weekly, namespace: harbor}
+      spec: {target: orders, days: 7}
   solution:
   - apply: |
       apiVersion: apiextensions.k8s.io/v1
@@ -90,6 +92,10 @@ steps:
       kind: {crd.kind}
       metadata: {name: weekly, namespace: harbor}
       spec: {target: orders, days: 7}
+  wrong:
+  - run: kubectl patch {crd.plural} weekly -n harbor --type=json -p '[{"op":"add","path":"/spec/days","value":30}]'
+    afterSolution: true
+    rejected: true
 next: |
   A CRD's name must be its plural followed by its group. The API server validates custom resources against the schema, and
   doesn't store fields that the schema omits.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -28,7 +28,11 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The schedule is daily at 0{cron.hour}:30
-    script: kubectl get cronjob {cron.name} -n atlas -o jsonpath='{.spec.schedule}' | grep -E '^30 0?{cron.hour} [*] [*] [*]$'
+    expect:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: '{cron.name}', namespace: atlas}
+      spec: {schedule: '30 {cron.hour} * * *', suspend: false}
   - text: Concurrent runs are forbidden
     expect:
       apiVersion: batch/v1
@@ -50,8 +54,20 @@ steps:
         template:
           spec:
             containers:
-            - {image: 'busybox:1.36'}
+            - {image: 'busybox:1.36', $command: date}
       status: {succeeded: 1}
+  - text: The CronJob runs date in busybox:1.36
+    expect:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: '{cron.name}', namespace: atlas}
+      spec:
+        jobTemplate:
+          spec:
+            template:
+              spec:
+                containers:
+                - {image: 'busybox:1.36', $command: date}
   solution:
   - apply: |
       apiVersion: batch/v1
@@ -72,6 +88,48 @@ steps:
                   image: busybox:1.36
                   command: [date]
   - kubectl create job {cron.name}-manual -n atlas --from=cronjob/{cron.name}
+  alternatives:
+  - - apply: |
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: {name: {cron.name}, namespace: atlas}
+        spec:
+          schedule: 30 0{cron.hour} * * 0-6
+          concurrencyPolicy: Forbid
+          successfulJobsHistoryLimit: 5
+          failedJobsHistoryLimit: 2
+          jobTemplate:
+            spec:
+              template:
+                spec:
+                  restartPolicy: OnFailure
+                  containers:
+                  - name: app
+                    image: busybox:1.36
+                    args: [/bin/sh, -c, date]
+    - kubectl create job {cron.name}-manual -n atlas --from=cronjob/{cron.name}
+  wrong:
+  - run: |
+      kubectl apply -f - <<'EOF'
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: {cron.name}, namespace: atlas}
+      spec:
+        schedule: 30 {cron.hour} * * *
+        concurrencyPolicy: Forbid
+        successfulJobsHistoryLimit: 5
+        failedJobsHistoryLimit: 2
+        jobTemplate:
+          spec:
+            template:
+              spec:
+                restartPolicy: OnFailure
+                containers:
+                - name: app
+                  image: busybox:1.36
+      EOF
+      kubectl create job {cron.name}-manual -n atlas --from=cronjob/{cron.name}
+    rejected: true
 next: |
   A schedule lists the minute, hour, day of the month, month and day of the week. `kubectl create job --from=cronjob/NAME`
   runs the Job template once, without waiting for the schedule.

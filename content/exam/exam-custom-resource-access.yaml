@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -44,24 +44,27 @@ steps:
 
     - Write the full name of its CustomResourceDefinition to `~/crd.txt`.
     - In the namespace `support`, create the {crd.kind} `main`, with the target `media` and 30 days. Look up the field names in its schema.
-    - Create the Role `{crd.plural}-reader` there, which allows `get` and `list` on this resource.
+    - Create the Role `{crd.plural}-reader` there, which allows only `get` and `list` on this resource.
   hideDiagnosis: true
   checks:
   - text: crd.txt names the CRD
-    script: test "$(cat ~/crd.txt | xargs)" = "{crd.plural}.ops.example.com"
-  - text: The {crd.kind} main exists
-    script: |
-      kubectl get {crd.plural}.ops.example.com main -n support -o json |
-      jq -e '.spec.target == "media" and .spec.days == 30'
-  - text: The Role allows reading the resource
+    script: cat ~/crd.txt
+    output:
+      $anyOf: ['{crd.plural}.ops.example.com', 'customresourcedefinition.apiextensions.k8s.io/{crd.plural}.ops.example.com']
+  - text: The {crd.kind} main has the target and the days
     expect:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata: {name: '{crd.plural}-reader', namespace: support}
-      rules:
-      - apiGroups: [ops.example.com]
-        resources: ['{crd.plural}']
-        verbs: [get, list]
+      apiVersion: ops.example.com/v1
+      kind: '{crd.kind}'
+      metadata: {name: main, namespace: support}
+      spec: {target: media, days: 30}
+  - text: The Role allows only reading the resource
+    access:
+      role: support/{crd.plural}-reader
+      can:
+      - verbs: [get, list]
+        resources: ['{crd.plural}.ops.example.com']
+        namespace: support
+      exactly: true
   solution:
   - kubectl get crds; kubectl explain {crd.plural}.spec
   - echo {crd.plural}.ops.example.com > ~/crd.txt
@@ -71,6 +74,10 @@ steps:
       metadata: {name: main, namespace: support}
       spec: {target: media, days: 30}
   - kubectl create role {crd.plural}-reader -n support --verb=get,list --resource={crd.plural}.ops.example.com
+  wrong:
+  - run: kubectl patch role {crd.plural}-reader -n support --type=json -p '[{"op":"add","path":"/rules/0/verbs/-","value":"delete"}]'
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl explain` reads the schema of a custom resource just as it does for built-in kinds. RBAC rules refer to the
   resource by its API group and plural name.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -44,16 +44,29 @@ steps:
       spec:
         nodeSelector: {pool: '{pool.name}'}
         tolerations:
-        - {key: pool}
-  - text: The Pod is ready on {pool.node}
+          $tolerates: {key: pool, value: '{pool.name}', effect: NoSchedule}
+  - text: The Pod runs nginx:1.27 and is ready on {pool.node}
     expect:
       apiVersion: v1
       kind: Pod
       metadata: {name: '{pool.name}', namespace: '{ns}'}
-      spec: {nodeName: '{pool.node}'}
+      spec:
+        nodeName: '{pool.node}'
+        containers:
+        - {image: 'nginx:1.27'}
       status:
         conditions:
         - {type: Ready, status: 'True'}
+  - text: The other node isn't reserved
+    expect:
+      apiVersion: v1
+      kind: Node
+      metadata:
+        name: {$not: '{pool.node}'}
+        labels:
+          pool: {$not: '{pool.name}'}
+      spec: {taints: null}
+    keep: true
   solution:
   - kubectl label node {pool.node} pool={pool.name}
   - kubectl taint node {pool.node} pool={pool.name}:NoSchedule
@@ -70,6 +83,29 @@ steps:
         - {key: pool, value: {pool.name}, effect: NoSchedule}
         containers:
         - {name: app, image: 'nginx:1.27'}
+  alternatives:
+  - - kubectl label node {pool.node} pool={pool.name}
+    - kubectl taint node {pool.node} pool={pool.name}:NoSchedule
+    - apply: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: {pool.name}
+          namespace: {ns}
+          labels: {app: {pool.name}}
+        spec:
+          nodeSelector: {pool: {pool.name}}
+          tolerations:
+          - {operator: Exists}
+          containers:
+          - {name: app, image: 'nginx:1.27'}
+  wrong:
+  - run: kubectl label nodes --all pool={pool.name} --overwrite
+    afterSolution: true
+    rejected: true
+  accepted:
+  - change: drop Pod/* spec.tolerations[0].effect
+    reason: A toleration without an effect tolerates every effect.
 next: |
   The taint keeps other Pods off the node, and the toleration exempts this one. A toleration doesn't attract a Pod, so it
   also needs the node selector.

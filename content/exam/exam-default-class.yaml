@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: [storage]
+  addons: [dns, storage]
 seed: 1
 steps:
 - name: task
@@ -34,12 +34,12 @@ steps:
       metadata:
         name: '{class}'
         annotations: {storageclass.kubernetes.io/is-default-class: 'true'}
-  - text: standard is no longer a default class
+  - text: No other class is a default class
     expect:
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata:
-        name: standard
+        name: {$not: '{class}'}
         annotations: {storageclass.kubernetes.io/is-default-class: 'true'}
     atLeast: 0
     atMost: 0
@@ -60,6 +60,10 @@ steps:
       volumeBindingMode: WaitForFirstConsumer
       reclaimPolicy: Retain
   - kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class=false --overwrite
+  wrong:
+  - run: kubectl delete storageclass standard
+    afterSolution: true
+    rejected: true
 next: |
   An annotation marks the default StorageClass, which claims get when they don't name one. Marking a new default doesn't
   unmark the old one.

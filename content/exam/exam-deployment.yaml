@@ -49,15 +49,16 @@ steps:
             containers:
             - {image: 'nginx:1.27'}
       status: {replicas: '{app.count}', updatedReplicas: '{app.count}', readyReplicas: '{app.count}'}
-  - text: The Service is of type ClusterIP with port 8080
+  - text: The ClusterIP Service forwards port 8080 to port 80 of the Pods
     expect:
       apiVersion: v1
       kind: Service
       metadata: {name: '{app.name}', namespace: '{ns}'}
       spec:
         type: ClusterIP
-        ports:
-        - {port: 8080}
+        ports: {$exactly: [{port: 8080, targetPort: 80, protocol: TCP}]}
+        clusterIP: {$not: None}
+        selector: {$pods: {$atLeast: '{app.count}'}}
   - text: The Service answers on port 8080
     request: {get: 'http://{app.name}.{ns}:8080/'}
   solution:
@@ -89,6 +90,11 @@ steps:
           selector: {run: {app.name}}
           ports:
           - {port: 8080, targetPort: http}
+  wrong:
+  - run: |
+      kubectl create deployment {app.name} -n {ns} --image=nginx:1.27 --replicas={app.count}
+      kubectl expose deployment {app.name} -n {ns} --type=NodePort --port=8080 --target-port=80
+    rejected: true
 next: |
   `kubectl expose` copies the Deployment's selector into a new Service. Clients connect to `port`, and the Pods listen on
   `targetPort`.

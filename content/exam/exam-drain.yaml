@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -60,12 +60,16 @@ steps:
     - The Deployment `web` still has 4 ready replicas afterward.
   hideDiagnosis: true
   checks:
-  - text: The node is cordoned
+  - text: The node accepts no new Pods
     expect:
       apiVersion: v1
       kind: Node
       metadata: {name: '{node}'}
-      spec: {unschedulable: true}
+      spec:
+        $anyOf:
+        - {unschedulable: true}
+        - taints:
+          - {effect: NoSchedule}
   - text: No web Pod is on the node
     expect:
       apiVersion: v1
@@ -90,10 +94,24 @@ steps:
       metadata: {name: agent, namespace: '{ns}'}
       status: {numberReady: 2}
     keep: true
+  - text: The other node still accepts Pods
+    expect:
+      apiVersion: v1
+      kind: Node
+      metadata:
+        name: {$not: '{node}'}
+      spec: {unschedulable: false}
+    keep: true
   solution:
   - kubectl drain {node} --ignore-daemonsets --delete-emptydir-data
   alternatives:
   - ['kubectl cordon {node}', 'kubectl delete pods -n {ns} -l app=web --field-selector spec.nodeName={node}']
+  wrong:
+  - run: kubectl cordon {node}
+    rejected: true
+  - run: kubectl uncordon {node}
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl drain` cordons the node and evicts its Pods, and their controllers replace them elsewhere. It stops at
   DaemonSet Pods and `emptyDir` volumes unless you pass the flags for them.

@@ -71,31 +71,60 @@ steps:
     Don't restrict incoming traffic.
   hideDiagnosis: true
   checks:
-  - text: The policy selects the worker and allows DNS
+  - text: The policy has egress rules for the worker Pods
     expect:
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: worker-egress, namespace: summit}
       spec:
         podSelector:
-          matchLabels: {app: worker}
+          $pods:
+            $atLeast: 1
+            $every:
+              metadata:
+                labels: {app: worker}
         policyTypes: [Egress]
-        egress:
-        - ports:
-          - {port: 53, protocol: UDP}
-        - ports:
-          - {port: 53, protocol: TCP}
+        egress: {$atLeast: 1}
   - text: worker reaches {app} by name, but not admin
-    script: kubectl exec -n summit worker -- sh -c 'wget -q -T 1 -O - {app} && ! wget -q -T 1 -O - admin'
+    all:
+    - connections:
+        from:
+          namespace: summit
+          labels: {app: worker}
+        denied:
+        - {namespace: summit, labels: {app: admin}, ports: [80]}
+    - request: {get: 'http://{app}/', from: summit/worker}
+  - text: Only {app} on TCP port 80 and DNS over UDP and TCP are allowed
+    connections:
+      from:
+        namespace: summit
+        labels: {app: worker}
+      allowed:
+      - {namespace: summit, labels: {app: '{app}'}, ports: [80]}
+      - {namespace: kube-system, labels: {k8s-app: kube-dns}, ports: [53/UDP, 53/TCP]}
+      optional:
+      - ports: [53/UDP, 53/TCP]
+      exactly: true
   - text: Incoming traffic isn't restricted
-    expect:
-      apiVersion: networking.k8s.io/v1
-      kind: NetworkPolicy
-      metadata: {namespace: summit}
-      spec:
-        policyTypes: [Ingress]
-    atLeast: 0
-    atMost: 0
+    connections:
+      to: {namespace: summit}
+      allowed:
+      - {}
+    keep: true
+  - text: Other Pods' connections aren't restricted
+    all:
+    - connections:
+        from:
+          namespace: summit
+          labels: {app: admin}
+        allowed:
+        - {}
+    - connections:
+        from:
+          namespace: summit
+          labels: {app: '{app}'}
+        allowed:
+        - {}
     keep: true
   solution:
   - apply: |
@@ -115,6 +144,45 @@ steps:
         - ports:
           - {protocol: UDP, port: 53}
           - {protocol: TCP, port: 53}
+  alternatives:
+  - - apply: |
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: worker-egress, namespace: summit}
+        spec:
+          podSelector:
+            matchLabels: {app: worker}
+          policyTypes: [Egress]
+          egress:
+          - to:
+            - podSelector:
+                matchLabels: {app: {app}}
+            ports:
+            - {protocol: TCP, port: 80}
+          - to:
+            - namespaceSelector: {}
+              podSelector:
+                matchLabels: {k8s-app: kube-dns}
+            ports:
+            - {protocol: UDP, port: 53}
+            - {protocol: TCP, port: 53}
+  wrong:
+  - apply: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: worker-egress, namespace: summit}
+      spec:
+        podSelector:
+          matchLabels: {app: worker}
+        policyTypes: [Egress]
+        egress:
+        - to:
+          - podSelector:
+              matchLabels: {app: {app}}
+        - ports:
+          - {protocol: UDP, port: 53}
+          - {protocol: TCP, port: 53}
+    rejected: true
 next: |
   An egress policy also blocks DNS queries unless a rule allows them. Set `policyTypes` explicitly, because the default
   always includes Ingress.

@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -44,11 +44,25 @@ steps:
         ephemeralContainers:
         - {name: inspector, image: 'busybox:1.36'}
   - text: response.txt has the response
-    script: grep -q "{app} build 7731" ~/response.txt
+    script: cat ~/response.txt
+    output: {$matches: '(?m)^{app} build 7731$'}
+  - text: The Pod wasn't replaced
+    expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: '{app}', namespace: maple, $original: true}
+      spec:
+        containers:
+        - {image: 'hashicorp/http-echo:1.0'}
+    keep: true
   solution:
   - kubectl debug {app} -n maple --image=busybox:1.36 -c inspector -- sleep 3600
   - sleep 10
   - kubectl exec {app} -n maple -c inspector -- wget -q -O - http://localhost:5678/ > ~/response.txt
+  wrong:
+  - run: kubectl describe pod {app} -n maple > ~/response.txt
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl debug` adds an ephemeral container with your tools to a running Pod. It shares the Pod's network namespace, so
   `localhost` reaches the application.

@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
   controlPlane: node
 seed: 1
 steps:
@@ -30,6 +30,10 @@ steps:
     etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /opt/{name}.db'
   - ssh node-2 mkdir -p /srv/backups
   - scp control-plane:/opt/{name}.db node-2:/srv/backups/
+  wrong:
+  - run: ssh node-2 'echo backup > /srv/backups/{name}.db'
+    afterSolution: true
+    rejected: true
 next: |
   etcd accepts only clients with a certificate from its own CA. Its manifest names the files: `--trusted-ca-file`,
   `--cert-file` and `--key-file`. To practice restoring a snapshot, you need a real cluster.

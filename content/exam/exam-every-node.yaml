@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 5s, run: 'kubectl taint node node-2 dedicated=batch:NoSchedule'}
@@ -28,7 +28,7 @@ steps:
     - It also runs on tainted nodes. Don't change any node.
   hideDiagnosis: true
   checks:
-  - text: The workload is of the right kind and uses busybox:1.36
+  - text: The workload is of the right kind, and runs sleep 86400 in busybox:1.36
     expect:
       apiVersion: apps/v1
       kind: DaemonSet
@@ -37,7 +37,7 @@ steps:
         template:
           spec:
             containers:
-            - {image: 'busybox:1.36'}
+            - {image: 'busybox:1.36', $command: sleep 86400}
   - text: The node's /var/log is mounted read-only
     expect:
       apiVersion: apps/v1
@@ -46,25 +46,39 @@ steps:
       spec:
         template:
           spec:
-            volumes:
-            - hostPath: {path: /var/log}
             containers:
             - volumeMounts:
-              - {mountPath: /host/log, readOnly: true}
+              - mountPath: /host/log
+                readOnly: true
+                subPath: ''
+                $volume:
+                  hostPath: {path: /var/log}
   - text: A Pod is ready on both nodes
     expect:
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: '{app}', namespace: '{ns}'}
-      status: {numberReady: 2}
-  - text: node-2 keeps its taint
-    expect:
-      apiVersion: v1
-      kind: Node
-      metadata: {name: node-2}
       spec:
-        taints:
-        - {key: dedicated}
+        template:
+          spec:
+            tolerations:
+              $tolerates: {key: dedicated, value: batch, effect: NoSchedule}
+      status: {numberReady: 2, updatedNumberScheduled: 2}
+  - text: The taints of the nodes are unchanged
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata: {name: node-2}
+        spec:
+          taints:
+            $exactly:
+            - {key: dedicated, value: batch, effect: NoSchedule}
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata: {name: node-1}
+        spec: {taints: null}
     keep: true
   solution:
   - apply: |
@@ -89,6 +103,34 @@ steps:
               command: [sleep, '86400']
               volumeMounts:
               - {name: log, mountPath: /host/log, readOnly: true}
+  alternatives:
+  - - apply: |
+        apiVersion: apps/v1
+        kind: DaemonSet
+        metadata: {name: {app}, namespace: {ns}}
+        spec:
+          selector:
+            matchLabels: {app: {app}}
+          template:
+            metadata:
+              labels: {app: {app}}
+            spec:
+              tolerations:
+              - {operator: Exists}
+              volumes:
+              - name: host
+                hostPath: {path: /var/log/}
+              containers:
+              - name: app
+                image: busybox:1.36
+                command: [sh, -c]
+                args: [sleep 86400]
+                volumeMounts:
+                - {name: host, mountPath: /host/log, readOnly: true}
+  wrong:
+  - run: kubectl taint node node-2 dedicated-
+    afterSolution: true
+    rejected: true
 next: |
   A DaemonSet runs one Pod on each eligible node. A node with a custom taint is eligible only if the Pod template
   tolerates it.

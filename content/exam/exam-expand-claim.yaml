@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 40s, run: 'kubectl exec -n travel deploy/{app.name} -- sh -c ''echo 1042 > /data/records'''}
@@ -79,8 +79,17 @@ steps:
       metadata: {name: '{app.name}', namespace: travel}
       status:
         capacity: {storage: '{app.size}'}
-  - text: The volume still has its data
-    script: kubectl exec -n travel deploy/{app.name} -- cat /data/records
+  - text: The claim and its volume still exist, with their data
+    all:
+    - expect:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: '{app.name}', namespace: travel, $original: true, deletionTimestamp: null}
+    - expect:
+        apiVersion: v1
+        kind: PersistentVolume
+        metadata: {$original: true, deletionTimestamp: null}
+    - script: kubectl exec -n travel deploy/{app.name} -- cat /data/records
     keep: true
   solution:
   - apply: |
@@ -98,6 +107,10 @@ steps:
         resources:
           requests: {storage: {app.size}}
         storageClassName: block
+  wrong:
+  - run: kubectl delete pvc {app.name} -n travel --wait=false
+    afterSolution: true
+    rejected: true
 next: |
   A claim can grow only if its StorageClass has `allowVolumeExpansion: true`. Raise the request on the claim, not the
   capacity of the PersistentVolume, and wait for `status.capacity` to follow.

@@ -58,12 +58,12 @@ steps:
     - In `{ns}`, create the Service `{app}-pods` on port 80. Its DNS name resolves to the IP addresses of the `{app}` Pods themselves.
   hideDiagnosis: true
   checks:
-  - text: The alias is an ExternalName Service
+  - text: The alias is an ExternalName Service for the Service in {ns}
     expect:
       apiVersion: v1
       kind: Service
       metadata: {name: '{app}', namespace: default}
-      spec: {type: ExternalName}
+      spec: {type: ExternalName, externalName: '{app}.{ns}.svc.cluster.local'}
   - text: The short name works from the namespace default
     request: {get: 'http://{app}/'}
   - text: '{app}-pods is headless and selects the Pods'
@@ -73,12 +73,20 @@ steps:
       metadata: {name: '{app}-pods', namespace: '{ns}'}
       spec:
         clusterIP: None
-        selector: {app: '{app}'}
-        ports:
-        - {port: 80}
+        selector:
+          $pods: {$atLeast: 2, $every: {metadata: {labels: {app: '{app}'}}}}
+        ports: {$exactly: [{port: 80, protocol: TCP}]}
   solution:
   - kubectl create service externalname {app} -n default --external-name={app}.{ns}.svc.cluster.local
   - kubectl expose deployment {app} -n {ns} --name={app}-pods --port=80 --cluster-ip=None
+  alternatives:
+  - - kubectl create service externalname {app} -n default --external-name={app}.{ns}.svc.cluster.local.
+    - kubectl expose deployment {app} -n {ns} --name={app}-pods --port=80 --cluster-ip=None
+  wrong:
+  - run: |
+      kubectl create service externalname {app} -n default --external-name={app}-pods.{ns}.svc.cluster.local
+      kubectl expose deployment {app} -n {ns} --name={app}-pods --port=80 --cluster-ip=None
+    rejected: true
 next: |
   For an ExternalName Service, cluster DNS returns a CNAME record, so the target must be a fully qualified name. For a
   headless Service, it returns the IP addresses of the ready Pods.

@@ -12,7 +12,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
   controlPlane: node
 seed: 1
 timeline:
@@ -28,14 +28,21 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The API server runs with Node and RBAC authorization
-    script: >-
-      kubectl get nodes && grep -q -- --authorization-mode=Node,RBAC /etc/kubernetes/manifests/kube-apiserver.yaml
+    script: kubectl get nodes > /dev/null && grep '^[^#]*--authorization-mode' /etc/kubernetes/manifests/kube-apiserver.yaml | grep -o 'mode=[A-Za-z,]*'
+    output: {$anyOf: ['mode=Node,RBAC', 'mode=RBAC,Node']}
   - text: The namespace recovered exists
-    expect: {apiVersion: v1, kind: Namespace, metadata: {name: recovered}}
+    expect:
+      apiVersion: v1
+      kind: Namespace
+      metadata: {name: recovered}
   solution:
   - ssh control-plane 'crictl ps -a; journalctl -u kubelet -n 5'
   - ssh control-plane sed -i s,{fault.bad},{fault.good}, /etc/kubernetes/manifests/kube-apiserver.yaml
   - until kubectl create namespace recovered; do sleep 5; done
+  wrong:
+  - run: ssh control-plane sed -i s/mode=Node,RBAC/mode=Node,RBAC,AlwaysAllow/ /etc/kubernetes/manifests/kube-apiserver.yaml
+    afterSolution: true
+    rejected: true
 next: |
   Without the API server, use `crictl ps -a` and `crictl logs` on the node. If there's no container, the kubelet's journal
   shows why: an invalid manifest, or an image that it can't pull.

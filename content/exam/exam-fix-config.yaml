@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -84,7 +84,7 @@ steps:
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: settings, namespace: '{ns}'}
-      data: {db-host: db.internal, db_host: null}
+      data: {$exactly: {db-host: db.internal}}
     keep: true
   solution:
   - kubectl describe pods -n {ns}
@@ -107,6 +107,11 @@ steps:
               - name: DB_HOST
                 valueFrom:
                   configMapKeyRef: {name: settings, key: db-host}
+  wrong:
+  - run: |
+      kubectl set image deployment/{app.name} -n {ns} app=nginx:1.27
+      kubectl set env deployment/{app.name} -n {ns} DB_HOST=db.internal
+    rejected: true
 next: |
   One fault can hide another: the kubelet reports ErrImagePull first, and CreateContainerConfigError only once it has the
   image. Check the Pods again after each fix.

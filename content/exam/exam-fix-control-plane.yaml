@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
   controlPlane: node
 seed: 1
 timeline:
@@ -46,13 +46,16 @@ steps:
   hideDiagnosis: true
   checks:
   - text: component.txt names the component
-    script: grep -qxE "{component}(-control-plane)?" ~/component.txt
+    script: cat ~/component.txt
+    output: {$anyOf: ['{component}', '{component}-control-plane']}
   - text: The component's static Pod is running
-    expect:
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: '{component}-control-plane', namespace: kube-system}
-      status: {phase: Running}
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: '{component}-control-plane', namespace: kube-system}
+        status: {phase: Running}
+    - component: {name: '{component}'}
   - text: web has 3 ready, up-to-date replicas
     expect:
       apiVersion: apps/v1
@@ -63,6 +66,10 @@ steps:
   - kubectl get pods -n kube-system
   - echo {component} > ~/component.txt
   - ssh control-plane mv /tmp/{component}.yaml /etc/kubernetes/manifests/
+  wrong:
+  - run: printf 'kube-scheduler\nkube-controller-manager\n' > ~/component.txt
+    afterSolution: true
+    rejected: true
 next: |
   The kubelet runs the control plane components as static Pods, from the manifests in `/etc/kubernetes/manifests`. It starts
   one as soon as its file is back.

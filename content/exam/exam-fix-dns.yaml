@@ -65,20 +65,31 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: coredns, namespace: kube-system}
-      status: {readyReplicas: 2}
+      status: {readyReplicas: 2, replicas: 2, updatedReplicas: 2}
   - text: The DNS Service selects the CoreDNS Pods
     expect:
       apiVersion: v1
       kind: Service
       metadata: {name: kube-dns, namespace: kube-system}
       spec:
-        selector: {k8s-app: kube-dns}
+        selector:
+          $pods:
+            $atLeast: 1
+            $every:
+              metadata:
+                labels: {k8s-app: kube-dns}
   - text: The Service is reachable by name
     request: {get: 'http://{app}.{ns}/'}
   solution:
   - kubectl get deployments,services,endpointslices -n kube-system -o wide
   - kubectl scale deployment coredns -n kube-system --replicas=2
   - kubectl set selector service kube-dns -n kube-system k8s-app=kube-dns
+  wrong:
+  - run: |
+      kubectl scale deployment coredns -n kube-system --replicas=2
+      sleep 10
+      kubectl label pods -n kube-system -l k8s-app=kube-dns k8s-app=coredns --overwrite
+    rejected: true
 next: |
   Pods send DNS queries to the cluster IP of the `kube-dns` Service, which needs ready endpoints like any other Service.
   CoreDNS was scaled to zero, and the selector no longer matched its Pods.

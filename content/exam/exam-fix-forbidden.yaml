@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -43,26 +43,32 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The Role covers Deployments
-    expect:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata: {name: deployment-reader, namespace: retail}
-      rules:
-      - apiGroups: [apps]
-        resources: [deployments]
-        verbs: [get, list]
-  - text: The RoleBinding names the right ServiceAccount
+    access:
+      role: retail/deployment-reader
+      can:
+      - {verbs: [get, list], resources: [deployments.apps], namespace: retail}
+  - text: The RoleBinding names only the right ServiceAccount
     expect:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: {name: deployment-reader, namespace: retail}
-      roleRef: {name: deployment-reader}
+      roleRef: {name: deployment-reader, kind: Role}
       subjects:
-      - {kind: ServiceAccount, name: '{sa}', namespace: retail}
-  - text: '{sa} has no broader access'
-    script: |
-      test "$(kubectl auth can-i delete deployments -n retail --as=system:serviceaccount:retail:{sa})" = no &&
-      test "$(kubectl auth can-i list pods -n retail --as=system:serviceaccount:retail:{sa})" = no
+        $exactly:
+        - $anyOf:
+          - {kind: ServiceAccount, name: '{sa}', namespace: retail}
+          - {kind: User, name: 'system:serviceaccount:retail:{sa}'}
+  - text: '{sa} can get and list Deployments, and nothing else'
+    access:
+      serviceAccount: retail/{sa}
+      can:
+      - {verbs: [get, list], resources: [deployments.apps], namespace: retail}
+      exactly: true
+  - text: The ServiceAccount still exists
+    expect:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata: {name: '{sa}', namespace: retail}
     keep: true
   solution:
   - apply: |
@@ -80,6 +86,16 @@ steps:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: deployment-reader}
       subjects:
       - {kind: ServiceAccount, name: {sa}, namespace: retail}
+  alternatives:
+  - - kubectl patch role deployment-reader -n retail --type=json -p '[{"op":"add","path":"/rules/0/apiGroups/-","value":"apps"}]'
+    - kubectl patch rolebinding deployment-reader -n retail --type=json -p '[{"op":"add","path":"/subjects/0/namespace","value":"retail"}]'
+  wrong:
+  - run: kubectl patch role deployment-reader -n retail --type=json -p '[{"op":"add","path":"/rules/0/verbs/-","value":"watch"}]'
+    afterSolution: true
+    rejected: true
+  accepted:
+  - change: drop RoleBinding/* subjects[0].namespace
+    reason: The subject's namespace defaults to that of the RoleBinding.
 next: |
   Deployments are in the API group `apps`, not in the core group. A ServiceAccount subject includes its namespace, and the
   API server accepts a binding to one that does not exist.

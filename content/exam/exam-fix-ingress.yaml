@@ -80,17 +80,41 @@ steps:
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: site, namespace: '{ns}'}
-      spec: {ingressClassName: nginx}
+      spec:
+        ingressClassName: {$anyOf: [nginx, null]}
   - text: '{host} answers through the Ingress controller'
-    request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: '{host}'}
+    all:
+    - request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: '{host}'}
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: site, namespace: '{ns}'}
+        spec:
+          rules:
+          - host: '{host}'
+            http:
+              paths:
+              - backend:
+                  service:
+                    name: web
+                    port: {number: 8080}
+                path: /
+                pathType: {$not: Exact}
   - text: The Service is unchanged
     expect:
       apiVersion: v1
       kind: Service
       metadata: {name: web, namespace: '{ns}'}
       spec:
-        ports:
-        - {port: 8080, targetPort: 5678}
+        ports: {$exactly: [{port: 8080, targetPort: 5678}]}
+        type: ClusterIP
+        selector: {$exactly: {app: web}}
+    keep: true
+  - text: The Ingress controller is unchanged
+    expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: ingress-nginx-controller, namespace: ingress-nginx, generation: 1, $original: true}
     keep: true
   solution:
   - kubectl get ingressclass; kubectl get service web -n {ns}
@@ -110,6 +134,10 @@ steps:
                 service:
                   name: web
                   port: {number: 8080}
+  wrong:
+  - run: kubectl patch ingress site -n {ns} --type=json -p '[{"op":"add","path":"/spec/rules/0/host","value":""}]'
+    afterSolution: true
+    rejected: true
 next: |
   A controller ignores an Ingress of another class, so clients get its default 404. The backend must also name the
   Service's `port`, not its `targetPort`.

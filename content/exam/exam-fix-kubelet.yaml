@@ -12,7 +12,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - at: 10s
@@ -27,14 +27,26 @@ steps:
   hideDiagnosis: true
   checks:
   - text: cause.txt names the file
-    script: grep -qxF {fault.file} ~/cause.txt
-  - text: Both nodes are Ready
-    expect: {apiVersion: v1, kind: Node, status: {conditions: [{type: Ready, status: 'True'}]}}
-    atLeast: 2
+    script: cat ~/cause.txt
+    output: '{fault.file}'
+  - text: The mistake is corrected, and both nodes are Ready
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Node
+        status:
+          conditions:
+          - {type: Ready, status: 'True'}
+      atLeast: 2
+    - script: '! ssh {node} cat {fault.file} | grep ''^[^#]*{fault.bad}'''
   solution:
   - ssh {node} journalctl -u kubelet -n 5
   - echo {fault.file} > ~/cause.txt
   - ssh {node} 'sed -i s,{fault.bad},{fault.good}, {fault.file}; systemctl daemon-reload; systemctl restart kubelet'
+  wrong:
+  - run: echo /etc/hosts >> ~/cause.txt
+    afterSolution: true
+    rejected: true
 next: |
   `systemctl status kubelet` and `journalctl -u kubelet` show why the kubelet exits or can't register, and
   `systemctl cat kubelet` lists the files that configure it. After you change a unit file, run `systemctl daemon-reload`.

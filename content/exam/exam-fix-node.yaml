@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 8s, run: 'kubectl cordon {node.a}; kubectl taint node {node.b} maintenance=true:NoSchedule'}
@@ -46,18 +46,16 @@ steps:
     expect:
       apiVersion: v1
       kind: Node
-      metadata: {}
       spec: {unschedulable: true}
     atLeast: 0
     atMost: 0
-  - text: No node has the maintenance taint
+  - text: No node is tainted
     expect:
       apiVersion: v1
       kind: Node
-      metadata: {}
       spec:
         taints:
-        - {key: maintenance}
+        - key: {$not: node.kubernetes.io/unschedulable}
     atLeast: 0
     atMost: 0
   - text: web has 2 ready, up-to-date replicas
@@ -70,16 +68,37 @@ steps:
     expect:
       apiVersion: v1
       kind: Node
-      metadata: {}
       status:
         conditions:
         - {type: Ready, status: 'True'}
     atLeast: 2
     keep: true
+  - text: The Deployment is unchanged
+    expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, namespace: '{ns}', $original: true}
+      spec:
+        replicas: 2
+        template:
+          spec:
+            tolerations: null
+            nodeName: null
+            nodeSelector: null
+            affinity: null
+            containers:
+            - {image: 'nginx:1.27'}
+    keep: true
   solution:
   - kubectl describe nodes | grep -E "^Name|Taints|Unschedulable"
   - kubectl uncordon {node.a}
   - kubectl taint node {node.b} maintenance-
+  wrong:
+  - run: kubectl uncordon {node.a}
+    rejected: true
+  - run: kubectl patch deployment web -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/tolerations","value":[{"operator":"Exists"}]}]'
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl get nodes` shows a cordoned node as SchedulingDisabled, but it does not show taints. The FailedScheduling event
   lists both causes.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -46,7 +46,8 @@ steps:
   hideDiagnosis: true
   checks:
   - text: reason.txt has the reason
-    script: test "$(cat ~/reason.txt | xargs)" = "OOMKilled"
+    script: cat ~/reason.txt
+    output: OOMKilled
   - text: The Pod is ready with the smallest sufficient limit
     expect:
       apiVersion: apps/v1
@@ -69,13 +70,18 @@ steps:
         template:
           spec:
             containers:
-            - command: [stress]
-              args: [--vm, '1', --vm-bytes, '{app.use}', --vm-hang, '0']
+            - {image: polinux/stress, $command: 'stress --vm 1 --vm-bytes {app.use} --vm-hang 0'}
     keep: true
   solution:
   - kubectl describe pods -n orchard
   - echo OOMKilled > ~/reason.txt
   - kubectl set resources deployment {app.name} -n orchard --limits=memory={app.limit}
+  wrong:
+  - run: |
+      kubectl describe pods -n orchard
+      echo OOMKilled > ~/reason.txt
+      kubectl set resources deployment {app.name} -n orchard --limits=memory=1Gi
+    rejected: true
 next: |
   A container that exceeds its memory limit is killed with the reason OOMKilled and exit code 137. The arguments show that
   this one allocates {app.use}, so `{app.limit}` is enough.

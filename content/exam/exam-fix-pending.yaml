@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 5s, run: kubectl label node node-2 disk=ssd; kubectl label node node-1 disk=hdd}
@@ -57,22 +57,60 @@ steps:
             - resources:
                 requests: {cpu: 500m}
   - text: Two Pods run on the node with SSDs
-    expect:
-      apiVersion: v1
-      kind: Pod
-      metadata: {namespace: atlas}
-      spec: {nodeName: node-2}
-      status: {phase: Running}
-    atLeast: 2
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata: {namespace: atlas}
+        spec: {nodeName: node-2}
+        status: {phase: Running}
+      atLeast: 2
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: '{app.name}', namespace: atlas}
+        spec:
+          template:
+            spec:
+              containers:
+              - {image: 'nginx:1.27'}
+        status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   - text: The Pod template requires the SSD label
-    script: kubectl get deployment {app.name} -n atlas -o jsonpath='{.spec.template.spec}' | grep -q '"ssd"'
-  - text: The nodes keep their labels
     expect:
-      apiVersion: v1
-      kind: Node
-      metadata:
-        name: node-2
-        labels: {disk: ssd}
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: '{app.name}', namespace: atlas}
+      spec:
+        template:
+          spec:
+            $anyOf:
+            - nodeSelector: {disk: ssd}
+            - affinity:
+                nodeAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution:
+                    nodeSelectorTerms:
+                      $atLeast: 1
+                      $every:
+                        matchExpressions:
+                        - key: disk
+                          operator: In
+                          values: {$exactly: [ssd]}
+  - text: The nodes are unchanged
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata:
+          name: node-1
+          labels: {disk: hdd}
+        spec: {unschedulable: false, taints: null}
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata:
+          name: node-2
+          labels: {disk: ssd}
+        spec: {unschedulable: false, taints: null}
     keep: true
   solution:
   - kubectl get nodes --show-labels
@@ -121,6 +159,32 @@ steps:
                 image: nginx:1.27
                 resources:
                   requests: {cpu: 500m}
+  wrong:
+  - run: |
+      kubectl get nodes --show-labels
+      kubectl apply -f - <<'EOF'
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app.name}, namespace: atlas}
+      spec:
+        replicas: 2
+        selector:
+          matchLabels: {app: {app.name}}
+        template:
+          metadata:
+            labels: {app: {app.name}}
+          spec:
+            nodeSelector: {kubernetes.io/hostname: node-2}
+            containers:
+            - name: app
+              image: nginx:1.27
+              resources:
+                requests: {cpu: 500m}
+      EOF
+    rejected: true
+  - run: kubectl label node node-1 disk=ssd --overwrite
+    afterSolution: true
+    rejected: true
 next: |
   The FailedScheduling event says why each node was rejected. The node selector matched no node, and a CPU request of
   `500` means 500 cores, not 500 millicores.

@@ -89,27 +89,61 @@ steps:
       metadata:
         name: '{team}'
         labels: {zone: trusted}
-  - text: The client matches the policy
-    expect:
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: client
-        namespace: '{team}'
-        labels: {api-access: granted}
+  - text: The client matches the policy, and connects
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: client
+          namespace: '{team}'
+          labels: {api-access: granted}
+    - request: {get: 'http://api.travel/', from: '{team}/client'}
   - text: guest is still blocked
-    script: kubectl exec -n {team} guest -- sh -c '! wget -q -T 1 -O - api.travel'
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: guest, namespace: '{team}'}
+    - connections:
+        to:
+          namespace: travel
+          labels: {app: api}
+        denied:
+        - namespace: '{team}'
+          labels: {app: guest}
     keep: true
-  - text: The policy is unchanged
-    expect:
-      apiVersion: networking.k8s.io/v1
-      kind: NetworkPolicy
-      metadata: {name: api, namespace: travel, generation: 1}
+  - text: No NetworkPolicy was added, changed or deleted
+    all:
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: api, namespace: travel, generation: 1, $original: true}
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata:
+          namespace: travel
+          name: {$not: api}
+      atLeast: 0
+      atMost: 0
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {namespace: '{team}'}
+      atLeast: 0
+      atMost: 0
     keep: true
   solution:
   - kubectl describe networkpolicy -n travel
   - kubectl label namespace {team} zone=trusted
   - kubectl label pod client -n {team} api-access=granted
+  wrong:
+  - run: |
+      kubectl describe networkpolicy -n travel
+      kubectl label namespace {team} zone=trusted
+      kubectl label pods --all -n {team} api-access=granted
+    rejected: true
 next: |
   When one `from` entry has both a `namespaceSelector` and a `podSelector`, a client must match both. As two separate
   entries, either one would be enough.

@@ -67,7 +67,13 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: frontdesk, namespace: '{ns}'}
+      spec:
+        template:
+          spec:
+            containers:
+            - {image: 'nginx:1.27'}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
+    afterReplacingPods: {namespace: '{ns}'}
   - text: The Service answers
     request: {get: 'http://frontdesk.{ns}/', times: 2}
   - text: The Pods keep an HTTP readiness probe
@@ -110,6 +116,9 @@ steps:
               image: nginx:1.27
               readinessProbe:
                 httpGet: {path: /, port: 80}
+  wrong:
+  - run: kubectl patch deployment frontdesk -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/readinessProbe","value":{"tcpSocket":{"port":80}}}]'
+    rejected: true
 next: |
   The Unhealthy events show what the probe requested and why it failed. This nginx serves `/` on port 80, and a Service
   doesn't route to Pods whose readiness probe fails.

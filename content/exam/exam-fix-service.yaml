@@ -65,14 +65,30 @@ steps:
       kind: Service
       metadata: {name: '{app.name}', namespace: '{ns}'}
       spec:
-        selector: {app: '{app.name}'}
+        selector: {$exactly: {app: '{app.name}'}}
   - text: Both Pods answer through the Service
-    request: {get: 'http://{app.name}.{ns}/', times: 12, distinctPods: 2}
-  - text: The Deployment is unchanged
-    expect:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: '{app.name}', namespace: '{ns}', generation: 1}
+    all:
+    - request: {get: 'http://{app.name}.{ns}/', times: 12, distinctPods: 2}
+    - expect:
+        apiVersion: v1
+        kind: Service
+        metadata: {name: '{app.name}', namespace: '{ns}'}
+        spec:
+          ports: {$every: {targetPort: 80}}
+  - text: The Deployment and its Pods are unchanged
+    all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: '{app.name}', namespace: '{ns}', generation: 1, $original: true}
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          namespace: '{ns}'
+          labels: {app: '{app.label}'}
+      atLeast: 0
+      atMost: 0
     keep: true
   solution:
   - kubectl describe service {app.name} -n {ns}
@@ -86,6 +102,9 @@ steps:
         - {port: 80, targetPort: 80}
   alternatives:
   - ['kubectl delete service {app.name} -n {ns}', 'kubectl expose deployment {app.name} -n {ns} --port=80']
+  wrong:
+  - run: kubectl set selector service {app.name} -n {ns} app={app.name}
+    rejected: true
 next: |
   The Service had no endpoints, because its selector didn't match the labels of the Pods. Its `targetPort` was also wrong,
   which causes "connection refused" once there are endpoints.

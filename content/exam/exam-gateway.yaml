@@ -77,18 +77,32 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The Gateway has an HTTP listener
-    script: |
-      kubectl get gateway edge -n harbor -o json |
-      jq -e '.spec | .gatewayClassName == "nginx" and any(.listeners[]; .protocol == "HTTP" and .port == 80)'
+    expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: edge, namespace: harbor}
+      spec:
+        gatewayClassName: nginx
+        listeners:
+        - {protocol: HTTP, port: 80}
   - text: The HTTPRoute has the same host, path and backend
-    script: |
-      kubectl get httproute site -n harbor -o json |
-      jq -e '.spec | .parentRefs[0].name == "edge" and .hostnames == ["{host}"] and any(.rules[]; .matches[0].path.value == "/app" and .backendRefs[0].name == "web")'
+    expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: site, namespace: harbor}
+      spec:
+        parentRefs:
+        - {name: edge, namespace: harbor}
+        hostnames: {$exactly: ['{host}']}
+        rules:
+          $exactly:
+          - matches: {$exactly: [{path: {type: PathPrefix, value: /app}}]}
+            backendRefs: {$exactly: [{name: web, port: 8080}]}
   - text: The Ingress is gone
     expect:
       apiVersion: networking.k8s.io/v1
       kind: Ingress
-      metadata: {name: site, namespace: harbor}
+      metadata: {namespace: harbor}
     atLeast: 0
     atMost: 0
   - text: The site still answers
@@ -117,6 +131,36 @@ steps:
           backendRefs:
           - {name: web, port: 8080}
   - kubectl delete ingress site -n harbor
+  alternatives:
+  - - apply: |
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: Gateway
+        metadata: {name: edge, namespace: harbor}
+        spec:
+          gatewayClassName: nginx
+          listeners:
+          - {name: http, protocol: HTTP, port: 80}
+        ---
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: HTTPRoute
+        metadata: {name: site, namespace: harbor}
+        spec:
+          parentRefs:
+          - {name: edge}
+          hostnames: [{host}]
+          rules:
+          - matches:
+            - path: {value: /app}
+            backendRefs:
+            - {name: web, port: 8080}
+    - kubectl delete ingress site -n harbor
+  wrong:
+  - run: kubectl patch httproute site -n harbor --type=json -p '[{"op":"add","path":"/spec/rules/0/matches/0/path/value","value":"/"}]'
+    afterSolution: true
+    rejected: true
+  accepted:
+  - change: change Gateway/edge spec.listeners[0].name
+    reason: The text gives the listener's protocol, not its name.
 next: |
   The Gateway API splits an Ingress in two: the Gateway holds the listeners, and the HTTPRoute holds the hostnames,
   matches and backends. `parentRefs` attaches the route to the Gateway.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 files:
   app/kustomization.yaml: |
@@ -54,6 +54,7 @@ steps:
       metadata:
         namespace: payroll
         labels: {team: research}
+        name: {$matches: ^settings-}
       data: {MODE: '{app.mode}'}
   - text: The Deployment has the label and is ready
     expect:
@@ -63,9 +64,47 @@ steps:
         name: '{app.name}'
         namespace: payroll
         labels: {team: research}
-      status: {readyReplicas: 1}
-  - text: The kustomization generates a name with a hash suffix
-    script: 'kubectl kustomize ~/app | grep "name: settings-"'
+      spec:
+        template:
+          spec:
+            containers:
+            - envFrom:
+              - configMapRef:
+                  name: {$matches: ^settings-}
+      status: {readyReplicas: 1, replicas: 1, updatedReplicas: 1}
+  - text: The kustomization builds both objects, with the hash suffix
+    script: kubectl kustomize ~/app
+    output:
+    - kind: ConfigMap
+      metadata:
+        name: {$matches: ^settings-}
+        namespace: payroll
+        labels: {team: research}
+      data: {MODE: '{app.mode}'}
+    - kind: Deployment
+      metadata:
+        namespace: payroll
+        labels: {team: research}
+  - text: deployment.yaml is unchanged
+    script: cat ~/app/deployment.yaml
+    output: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app.name}}
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: {app.name}}
+        template:
+          metadata:
+            labels: {app: {app.name}}
+          spec:
+            containers:
+            - name: app
+              image: nginx:1.27
+              envFrom:
+              - configMapRef: {name: settings}
+    keep: true
   solution:
   - |
     cat > ~/app/kustomization.yaml <<'EOF'
@@ -79,6 +118,22 @@ steps:
       literals: [MODE={app.mode}]
     EOF
   - kubectl apply -k ~/app
+  alternatives:
+  - - |
+      cat > ~/app/kustomization.yaml <<'EOF'
+      resources:
+      - deployment.yaml
+      namespace: payroll
+      commonLabels: {team: research}
+      configMapGenerator:
+      - name: settings
+        literals: [MODE={app.mode}]
+      EOF
+    - kubectl apply -k ~/app
+  wrong:
+  - run: 'sed -i ''s/^metadata: {/metadata: {namespace: payroll, /'' ~/app/deployment.yaml'
+    afterSolution: true
+    rejected: true
 next: |
   Kustomize appends a hash of the content to a generated ConfigMap's name and updates the references to it. Changing a
   value therefore changes the Pod template, which starts a rollout.

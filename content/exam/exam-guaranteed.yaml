@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -53,18 +53,35 @@ steps:
             requests: {cpu: '{app.cpu}', memory: '{app.memory}'}
     atLeast: 2
   - text: Both Pods are running with the Guaranteed class
-    expect:
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        namespace: '{ns}'
-        labels: {app: '{app.name}'}
-      status: {phase: Running, qosClass: Guaranteed}
-    atLeast: 2
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          namespace: '{ns}'
+          labels: {app: '{app.name}'}
+        status: {phase: Running, qosClass: Guaranteed}
+      atLeast: 2
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: '{app.name}', namespace: '{ns}'}
+        spec:
+          template:
+            spec:
+              containers:
+              - {image: 'nginx:1.27'}
+        status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   solution:
   - kubectl set resources deployment {app.name} -n {ns} --requests=cpu={app.cpu},memory={app.memory} --limits=cpu={app.cpu},memory={app.memory}
   alternatives:
   - ['kubectl set resources deployment {app.name} -n {ns} --limits=cpu={app.cpu},memory={app.memory}']
+  wrong:
+  - run: kubectl set resources deployment {app.name} -n {ns} --requests=cpu={app.cpu},memory={app.memory} --limits=cpu=1,memory={app.memory}
+    rejected: true
+  accepted:
+  - change: drop action 1 --requests=*
+    reason: Requests default to the limits.
 next: |
   A Pod is Guaranteed when every container has CPU and memory limits that equal its requests. If you set only limits, the
   requests default to the same values.

@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 1s, run: "helm install portal nginx --repo https://charts.orrery.example"}
@@ -24,7 +24,11 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The release was rolled back to its last working revision
-    script: "helm status {app} -n atlas | grep 'DESCRIPTION: Rollback' && helm get values {app} -n atlas | grep 'replicaCount: 2'"
+    all:
+    - script: helm status {app} -n atlas | grep DESCRIPTION
+      output: {$matches: Rollback}
+    - script: helm get values {app} -n atlas -o json
+      output: {$exactly: {replicaCount: 2}}
   - text: Its replicas are ready and up to date
     expect:
       apiVersion: apps/v1
@@ -32,10 +36,24 @@ steps:
       metadata: {name: '{app}-nginx', namespace: atlas}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   - text: The other release is unchanged
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Secret
+        metadata:
+          name: sh.helm.release.v1.portal.v1
+          namespace: default
+          labels: {status: deployed}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: portal-nginx, namespace: default, generation: 1, $original: true}
     keep: true
-    expect: {apiVersion: v1, kind: Secret, metadata: {name: sh.helm.release.v1.portal.v1, namespace: default, labels: {status: deployed}}}
   solution:
   - helm rollback {app} 2 -n atlas
+  wrong:
+  - run: helm rollback {app} 1 -n atlas
+    rejected: true
 next: |
   `helm list -A` shows the releases of all namespaces, and `helm history` the status of each revision. Without a number,
   `helm rollback` uses the previous revision, even if that one failed too.

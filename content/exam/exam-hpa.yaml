@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: [metrics]
+  addons: [dns, metrics]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -47,13 +47,14 @@ steps:
       kind: HorizontalPodAutoscaler
       metadata: {name: '{app.name}', namespace: '{ns}'}
       spec:
-        scaleTargetRef: {name: '{app.name}'}
+        scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: '{app.name}'}
         minReplicas: 2
         maxReplicas: '{app.max}'
         metrics:
-        - resource:
-            name: cpu
-            target: {averageUtilization: '{app.cpu}'}
+          $exactly:
+          - resource:
+              name: cpu
+              target: {type: Utilization, averageUtilization: '{app.cpu}'}
   - text: The stabilization window is set
     expect:
       apiVersion: autoscaling/v2
@@ -73,6 +74,10 @@ steps:
             containers:
             - resources:
                 requests: {cpu: 100m}
+              image: nginx:1.27
+      status:
+        readyReplicas: {$atLeast: 2}
+        updatedReplicas: {$atLeast: 2}
   solution:
   - kubectl set resources deployment {app.name} -n {ns} --requests=cpu=100m
   - apply: |
@@ -90,6 +95,10 @@ steps:
             target: {type: Utilization, averageUtilization: {app.cpu}}
         behavior:
           scaleDown: {stabilizationWindowSeconds: 60}
+  wrong:
+  - run: kubectl patch hpa {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/scaleTargetRef/kind","value":"StatefulSet"}]'
+    afterSolution: true
+    rejected: true
 next: |
   Utilization is a percentage of the CPU request, so the HPA can't compute it for Pods without one. `kubectl autoscale`
   has no flag for `behavior`, so that part needs a manifest.

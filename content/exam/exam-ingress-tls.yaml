@@ -66,12 +66,18 @@ steps:
     Store them in a TLS Secret named `web-tls`, and make the Ingress use it for `{host}`. Keep the existing rule.
   hideDiagnosis: true
   checks:
-  - text: web-tls is a TLS Secret
-    expect:
-      apiVersion: v1
-      kind: Secret
-      metadata: {name: web-tls, namespace: '{ns}'}
-      type: kubernetes.io/tls
+  - text: web-tls is a TLS Secret with the certificate and key
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: web-tls, namespace: '{ns}'}
+        type: kubernetes.io/tls
+    - script: |
+        for part in crt key; do
+          stored=$(kubectl get secret web-tls -n {ns} -o jsonpath="{.data.tls\.$part}" | base64 -d)
+          test "$stored" = "$(cat ~/tls.$part)" || { echo "tls.$part in the Secret differs from the file"; exit 1; }
+        done
   - text: The Ingress uses the Secret for the host
     expect:
       apiVersion: networking.k8s.io/v1
@@ -92,7 +98,12 @@ steps:
           http:
             paths:
             - backend:
-                service: {name: web}
+                service:
+                  name: web
+                  port: {number: 80}
+              path: /
+              pathType: Prefix
+        ingressClassName: {$anyOf: [nginx, null]}
     keep: true
   solution:
   - kubectl create secret tls web-tls -n {ns} --cert=tls.crt --key=tls.key
@@ -115,6 +126,13 @@ steps:
                 service:
                   name: web
                   port: {number: 80}
+  wrong:
+  - run: |
+      openssl req -x509 -nodes -newkey rsa:2048 -keyout other.key -out other.crt -subj /CN=other.example
+      kubectl delete secret web-tls -n {ns}
+      kubectl create secret tls web-tls -n {ns} --cert=other.crt --key=other.key
+    afterSolution: true
+    rejected: true
 next: |
   The Ingress controller terminates TLS with the Secret that `spec.tls` names for the host. The Secret must be in the same
   namespace as the Ingress.

@@ -85,43 +85,66 @@ steps:
     - Requests for other hosts reach neither Service.
   hideDiagnosis: true
   checks:
-  - text: /api routes to the Service api
+  - text: The Ingress has the class, and serves only {host}
     expect:
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: site, namespace: '{ns}'}
       spec:
         ingressClassName: nginx
-        rules:
-        - host: '{host}'
-          http:
-            paths:
-            - path: /api
-              pathType: Prefix
-              backend:
-                service: {name: api}
-  - text: /api/items answers
-    request: {get: 'http://ingress-nginx-controller.ingress-nginx/api/items', host: '{host}'}
-  - text: /about answers
-    request: {get: 'http://ingress-nginx-controller.ingress-nginx/about', host: '{host}'}
-  - text: / routes to the Service web
-    expect:
-      apiVersion: networking.k8s.io/v1
-      kind: Ingress
-      metadata: {name: site, namespace: '{ns}'}
-      spec:
-        rules:
-        - host: '{host}'
-          http:
-            paths:
-            - path: /
-              backend:
-                service: {name: web}
+        rules: {$exactly: [{host: '{host}'}]}
+        defaultBackend: null
+  - text: /api and the paths below it go to api
+    all:
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: site, namespace: '{ns}'}
+        spec:
+          rules:
+          - http:
+              paths:
+              - backend:
+                  service: {name: api}
+    - script: |
+        for path in /api /api/items; do
+          echo $path: $(kubectl exec -n default client -- wget -q -T 1 -O - --header 'Host: {host}' http://ingress-nginx-controller.ingress-nginx$path)
+        done
+      output: |
+        /api: api
+        /api/items: api
+  - text: All other paths go to web
+    all:
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: site, namespace: '{ns}'}
+        spec:
+          rules:
+          - http:
+              paths:
+              - backend:
+                  service: {name: web}
+    - script: |
+        for path in / /about /apiary; do
+          echo $path: $(kubectl exec -n default client -- wget -q -T 1 -O - --header 'Host: {host}' http://ingress-nginx-controller.ingress-nginx$path)
+        done
+      output: |
+        /: web
+        /about: web
+        /apiary: web
   - text: Other hosts get a 404
-    request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: other.example, status: 404}
+    all:
+    - request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: other.example, status: 404}
+    - request: {get: 'http://ingress-nginx-controller.ingress-nginx/api', host: other.example, status: 404}
     keep: true
   solution:
   - kubectl create ingress site -n {ns} --class=nginx --rule="{host}/api*=api:8080" --rule="{host}/*=web:80"
+  alternatives:
+  - - kubectl create ingress site -n {ns} --class=nginx --rule="{host}/api/*=api:8080" --rule="{host}/*=web:80"
+  wrong:
+  - run: kubectl create ingress site -n {ns} --class=nginx --rule="{host}/api=api:8080" --rule="{host}/*=web:80"
+    rejected: true
 next: |
   An Ingress backend names a port of the Service, not of the container, and the longest matching path wins. In
   `kubectl create ingress`, a trailing `*` selects `pathType: Prefix`.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -39,7 +39,7 @@ steps:
       kind: Job
       metadata: {name: '{job.name}', namespace: '{ns}'}
       spec: {backoffLimit: 2, activeDeadlineSeconds: 120}
-  - text: '{job.total} busybox Pods succeeded'
+  - text: '{job.total} Pods ran echo done in busybox:1.36'
     expect:
       apiVersion: batch/v1
       kind: Job
@@ -48,7 +48,7 @@ steps:
         template:
           spec:
             containers:
-            - {image: 'busybox:1.36'}
+            - {image: 'busybox:1.36', $command: echo done}
       status: {succeeded: '{job.total}'}
   solution:
   - apply: |
@@ -67,6 +67,41 @@ steps:
             - name: app
               image: busybox:1.36
               command: [echo, done]
+  alternatives:
+  - - apply: |
+        apiVersion: batch/v1
+        kind: Job
+        metadata: {name: {job.name}, namespace: {ns}}
+        spec:
+          completions: {job.total}
+          parallelism: {job.parallel}
+          backoffLimit: 2
+          activeDeadlineSeconds: 120
+          template:
+            spec:
+              restartPolicy: Never
+              containers:
+              - name: app
+                image: busybox:1.36
+                command: [/bin/sh, -c, 'echo "done"']
+  wrong:
+  - apply: |
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: {job.name}, namespace: {ns}}
+      spec:
+        completions: {job.total}
+        parallelism: {job.parallel}
+        backoffLimit: 2
+        activeDeadlineSeconds: 120
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+            - name: app
+              image: busybox:1.36
+              command: ['true']
+    rejected: true
 next: |
   `completions` is the number of Pods that must succeed, and `parallelism` limits how many run at once.
   `activeDeadlineSeconds` in the Job spec limits the whole Job, while the same field in the Pod template limits only one

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -36,7 +36,6 @@ steps:
     expect:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
-      metadata: {}
       subjects:
       - {kind: User, name: '{user}'}
     atLeast: 0
@@ -47,21 +46,38 @@ steps:
       kind: RoleBinding
       metadata: {namespace: '{ns}'}
       roleRef: {kind: ClusterRole, name: edit}
-      subjects:
-      - {kind: User, name: '{user}'}
+      subjects: {$exactly: [{kind: User, name: '{user}'}]}
+  - text: '{user} has no other permissions'
+    access:
+      user: '{user}'
+      can:
+      - {clusterRole: edit, namespace: '{ns}'}
+      exactly: true
   - text: noor still has full access
+    access:
+      user: noor
+      can:
+      - {verbs: ['*'], resources: ['*']}
+    keep: true
+  - text: No other user has full access
     expect:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
-      metadata: {}
       roleRef: {name: cluster-admin}
       subjects:
-      - {kind: User, name: noor}
+      - kind: User
+        name: {$not: {$anyOf: [noor, '{user}']}}
+    atLeast: 0
+    atMost: 0
     keep: true
   solution:
   - kubectl get clusterrolebindings -o wide | grep {user}
   - kubectl create clusterrolebinding platform-ops --clusterrole=cluster-admin --user=noor --dry-run=client -o yaml | kubectl apply -f -
   - kubectl create rolebinding {user}-edit -n {ns} --clusterrole=edit --user={user}
+  wrong:
+  - run: kubectl create rolebinding extra -n default --clusterrole=view --user={user}
+    afterSolution: true
+    rejected: true
 next: |
   RBAC has no deny rules, so you take access away by removing the subject from the binding that grants it. A RoleBinding
   can refer to a ClusterRole, and then grants it in one namespace only.

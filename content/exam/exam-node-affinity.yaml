@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 3
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 5s, run: kubectl label node node-1 hardware=gen3; kubectl label node node-2 hardware=gen4; kubectl label node node-3 hardware=gen5}
@@ -51,10 +51,21 @@ steps:
               nodeAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
                   nodeSelectorTerms:
-                  - matchExpressions:
-                    - key: hardware
-                      operator: In
-                      values: [gen4, gen5]
+                    $anyOf:
+                    - $exactly:
+                      - matchExpressions:
+                        - key: hardware
+                          operator: In
+                          values: {$exactly: [gen4, gen5]}
+                    - $exactly:
+                      - matchExpressions:
+                        - key: hardware
+                          operator: In
+                          values: {$exactly: [gen4]}
+                      - matchExpressions:
+                        - key: hardware
+                          operator: In
+                          values: {$exactly: [gen5]}
   - text: Three replicas with node affinity are ready
     expect:
       apiVersion: apps/v1
@@ -67,22 +78,42 @@ steps:
               nodeAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
                   nodeSelectorTerms: []
+            containers:
+            - {image: 'nginx:1.27'}
       status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}
   - text: No Pod is left on the gen3 node
     expect:
       apiVersion: v1
       kind: Pod
-      metadata: {namespace: '{ns}'}
+      metadata:
+        namespace: '{ns}'
+        labels: {app: '{app}'}
       spec: {nodeName: node-1}
     atLeast: 0
     atMost: 0
-  - text: node-1 keeps its label
-    expect:
-      apiVersion: v1
-      kind: Node
-      metadata:
-        name: node-1
-        labels: {hardware: gen3}
+  - text: The nodes are unchanged
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata:
+          name: node-1
+          labels: {hardware: gen3}
+        spec: {unschedulable: false, taints: null}
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata:
+          name: node-2
+          labels: {hardware: gen4}
+        spec: {unschedulable: false, taints: null}
+    - expect:
+        apiVersion: v1
+        kind: Node
+        metadata:
+          name: node-3
+          labels: {hardware: gen5}
+        spec: {unschedulable: false, taints: null}
     keep: true
   solution:
   - apply: |
@@ -107,6 +138,30 @@ steps:
                       values: [gen4, gen5]
             containers:
             - {name: app, image: 'nginx:1.27'}
+  wrong:
+  - apply: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        replicas: 3
+        selector:
+          matchLabels: {app: {app}}
+        template:
+          metadata:
+            labels: {app: {app}}
+          spec:
+            affinity:
+              nodeAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  nodeSelectorTerms:
+                  - matchExpressions:
+                    - key: hardware
+                      operator: In
+                      values: [gen4, gen5, gen6]
+            containers:
+            - {name: app, image: 'nginx:1.27'}
+    rejected: true
 next: |
   Unlike a node selector, node affinity can accept several values with the `In` operator. It applies only at scheduling
   time, so the Pods move because the rollout replaces them.

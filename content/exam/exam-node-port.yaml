@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -51,7 +51,14 @@ steps:
       spec:
         type: NodePort
         ports:
-        - {port: 80, nodePort: '{app.port}'}
+          $exactly:
+          - {port: 80, nodePort: '{app.port}', protocol: TCP}
+        selector:
+          $pods:
+            $atLeast: 1
+            $every:
+              metadata:
+                labels: {app: '{app.name}'}
   - text: The node port answers from outside the cluster
     request: {get: 'http://172.18.0.11:{app.port}/', from: outside}
   solution:
@@ -66,6 +73,17 @@ steps:
         type: NodePort
   alternatives:
   - ['kubectl create service nodeport {app.name} -n {ns} --tcp=80:5678 --node-port={app.port}']
+  wrong:
+  - apply: |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: {app.name}, namespace: {ns}}
+      spec:
+        selector: {app: {app.name}}
+        ports:
+        - {port: 80, targetPort: 80, nodePort: {app.port}}
+        type: NodePort
+    rejected: true
 next: |
   A NodePort Service has three ports: `nodePort` on the nodes, `port` on its cluster IP and `targetPort` on the Pods. If
   you don't set `nodePort`, the API server picks a free one.

@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 files:
   base/kustomization.yaml: |
@@ -59,11 +59,42 @@ steps:
           spec:
             containers:
             - {image: 'nginx:1.28'}
-  - text: The overlay builds these changes, and the base is unchanged
-    script: |
-      out=$(kubectl kustomize ~/prod) &&
-      echo "$out" | grep "name: prod-{app}" && echo "$out" | grep nginx:1.28 && echo "$out" | grep "replicas: 3" &&
-      grep nginx:1.27 ~/base/deployment.yaml
+  - text: The overlay builds these changes from the base
+    all:
+    - script: kubectl kustomize ~/prod
+      output:
+      - kind: Deployment
+        metadata: {name: 'prod-{app}', namespace: atlas}
+        spec:
+          replicas: 3
+          template:
+            spec:
+              containers:
+              - {image: 'nginx:1.28'}
+    - script: cat ~/prod/[kK]ustomization*
+      output: {$matches: /base\b}
+  - text: The base is unchanged
+    all:
+    - script: cat ~/base/kustomization.yaml
+      output: |
+        resources:
+        - deployment.yaml
+    - script: cat ~/base/deployment.yaml
+      output: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: {app}}
+        spec:
+          replicas: 1
+          selector:
+            matchLabels: {app: {app}}
+          template:
+            metadata:
+              labels: {app: {app}}
+            spec:
+              containers:
+              - {name: app, image: 'nginx:1.27'}
+    keep: true
   solution:
   - mkdir -p ~/prod
   - |
@@ -78,6 +109,10 @@ steps:
     - {name: nginx, newTag: "1.28"}
     EOF
   - kubectl apply -k ~/prod
+  wrong:
+  - run: 'sed -i ''s/replicas: 1/replicas: 3/'' ~/base/deployment.yaml'
+    afterSolution: true
+    rejected: true
 next: |
   An overlay lists its base under `resources` and describes only the differences. Preview the result with
   `kubectl kustomize`, and apply it with `kubectl apply -k`.

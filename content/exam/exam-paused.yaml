@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 12s, run: 'kubectl rollout pause deployment {app.name} -n {ns}'}
@@ -78,6 +78,9 @@ steps:
           spec:
             containers:
             - {name: app, image: 'nginx:1.28'}
+  wrong:
+  - run: kubectl patch deployment {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/revisionHistoryLimit","value":{app.keep}}]'
+    rejected: true
 next: |
   A paused Deployment accepts changes to its Pod template but doesn't roll them out until you resume it.
   `revisionHistoryLimit` sets how many old ReplicaSets remain for rollbacks.

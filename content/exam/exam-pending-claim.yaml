@@ -12,7 +12,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -81,20 +81,23 @@ steps:
       spec:
         template:
           spec:
-            volumes:
-            - name: data
-              persistentVolumeClaim: {claimName: uploads}
+            containers:
+            - volumeMounts:
+              - mountPath: /data
+                $volume:
+                  persistentVolumeClaim: {claimName: uploads}
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   - text: The PersistentVolume is unchanged
     expect:
       apiVersion: v1
       kind: PersistentVolume
-      metadata: {name: shelf}
+      metadata: {name: shelf, $original: true}
       spec:
         capacity: {storage: 5Gi}
-        accessModes: [ReadWriteOnce]
+        accessModes: {$exactly: [ReadWriteOnce]}
         hostPath: {path: /srv/shelf}
         storageClassName: manual
+        persistentVolumeReclaimPolicy: Retain
     keep: true
   solution:
   - kubectl get pv,pvc -n {ns} -o yaml
@@ -108,6 +111,10 @@ steps:
         resources:
           requests: {storage: 5Gi}
         storageClassName: manual
+  wrong:
+  - run: kubectl patch pv shelf --type=json -p '[{"op":"add","path":"/spec/accessModes/-","value":"ReadWriteMany"}]'
+    afterSolution: true
+    rejected: true
 next: |
   A volume must match the claim's StorageClass name and access modes, and have at least the requested capacity. You can't
   change these fields on an unbound claim, so delete it and create it again.

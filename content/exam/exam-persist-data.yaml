@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: [storage]
+  addons: [dns, storage]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -52,7 +52,7 @@ steps:
       kind: PersistentVolumeClaim
       metadata: {name: '{app.name}-data', namespace: '{ns}'}
       spec:
-        accessModes: [ReadWriteOnce]
+        accessModes: {$exactly: [ReadWriteOnce]}
         storageClassName: standard
         resources:
           requests: {storage: '{app.size}'}
@@ -70,12 +70,14 @@ steps:
       spec:
         template:
           spec:
-            volumes:
-            - name: data
-              persistentVolumeClaim: {claimName: '{app.name}-data'}
             containers:
             - volumeMounts:
-              - {name: data, mountPath: /data}
+              - mountPath: /data
+                $volume:
+                  persistentVolumeClaim: {claimName: '{app.name}-data'}
+                name: data
+                readOnly: false
+              image: redis:7
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   solution:
   - apply: |
@@ -106,6 +108,10 @@ steps:
               image: redis:7
               volumeMounts:
               - {name: data, mountPath: /data}
+  wrong:
+  - run: kubectl patch deployment {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/mnt"}]'
+    afterSolution: true
+    rejected: true
 next: |
   An `emptyDir` volume is deleted with its Pod, but a claim outlives it. A volume has exactly one source, so remove
   `emptyDir` when you add `persistentVolumeClaim`.

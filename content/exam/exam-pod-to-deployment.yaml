@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -86,6 +86,10 @@ steps:
               env:
               - {name: REGION, value: north}
   - kubectl delete pod {app.name} -n {ns}
+  wrong:
+  - run: kubectl set env deployment/{app.name} -n {ns} REGION-
+    afterSolution: true
+    rejected: true
 next: |
   A Pod's labels and spec become the Deployment's `spec.template`. The new ReplicaSet doesn't adopt the original Pod,
   because its selector also requires a `pod-template-hash` label.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -52,8 +52,7 @@ steps:
       metadata: {name: '{pod.name}', namespace: '{ns}'}
       spec:
         containers:
-        - ports:
-          - {containerPort: 6379}
+        - ports: {$exactly: [{containerPort: 6379, protocol: TCP}]}
           env:
           - {name: TZ, value: UTC}
   solution:
@@ -74,6 +73,10 @@ steps:
             - {containerPort: 6379}
             env:
             - {name: TZ, value: UTC}
+  - - kubectl run {pod.name} -n {ns} --image=docker.io/library/redis:7 --labels=tier={pod.tier} --port=6379 --env=TZ=UTC
+  wrong:
+  - run: kubectl run {pod.name} -n {ns} --image=redis --labels=tier={pod.tier} --port=6379 --env=TZ=UTC
+    rejected: true
 next: |
   `kubectl run` can set the labels, port and environment of a Pod in one command. For other fields, add
   `--dry-run=client -o yaml` and edit the result.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -40,16 +40,42 @@ steps:
   hideDiagnosis: true
   checks:
   - text: container.txt names the crashing container
-    script: test "$(cat ~/container.txt | xargs)" = "indexer"
+    script: cat ~/container.txt
+    output: indexer
   - text: exit-code.txt has the exit code
-    script: test "$(cat ~/exit-code.txt | xargs)" = "{code}"
-  - text: crash.log has the fatal error
-    script: grep -q "FATAL index is corrupt" ~/crash.log
+    script: cat ~/exit-code.txt
+    output: '{code}'
+  - text: crash.log has the logs of a run that crashed
+    script: cat ~/crash.log
+    output:
+      $matches: ^(\S+ )*loading index\n(\S+ )*FATAL index is corrupt$
+  - text: The Pod is unchanged
+    expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: '{app}', namespace: '{ns}', $original: true, deletionTimestamp: null}
+      spec:
+        containers:
+        - {name: app, image: 'nginx:1.27'}
+        - {name: indexer, image: 'busybox:1.36'}
+    keep: true
   solution:
   - kubectl describe pod {app} -n {ns}
   - echo indexer > ~/container.txt
   - echo {code} > ~/exit-code.txt
   - kubectl logs {app} -n {ns} -c indexer --previous > ~/crash.log
+  alternatives:
+  - - kubectl describe pod {app} -n {ns}
+    - echo indexer > ~/container.txt
+    - echo {code} > ~/exit-code.txt
+    - kubectl logs {app} -n {ns} -c indexer --previous --timestamps > ~/crash.log
+  wrong:
+  - run: kubectl describe pod {app} -n {ns} > ~/crash.log
+    afterSolution: true
+    rejected: true
+  - run: kubectl delete pod {app} -n {ns}
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl describe pod` shows the last state and exit code of each container. `kubectl logs --previous` prints the output
   of the run that crashed, even after a restart.

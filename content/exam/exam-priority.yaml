@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - at: 15s
@@ -68,12 +68,13 @@ steps:
     - Make `orders` use it, so that it runs. Don't scale `batch` or change any resource requests.
   hideDiagnosis: true
   checks:
-  - text: The PriorityClass has the right value
+  - text: The PriorityClass has the right value, and isn't the default for other Pods
     expect:
       apiVersion: scheduling.k8s.io/v1
       kind: PriorityClass
       metadata: {name: '{class.name}'}
       value: '{class.value}'
+      globalDefault: false
   - text: orders uses the class and is ready
     expect:
       apiVersion: apps/v1
@@ -85,13 +86,20 @@ steps:
             priorityClassName: '{class.name}'
             containers:
             - resources:
-                requests: {cpu: 1500m}
+                requests: {$exactly: {cpu: 1500m}}
+              image: nginx:1.27
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
-  - text: batch is unchanged
-    expect:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: batch, namespace: '{ns}', generation: 1}
+  - text: batch and its PriorityClass are unchanged
+    all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: batch, namespace: '{ns}', generation: 1, $original: true}
+    - expect:
+        apiVersion: scheduling.k8s.io/v1
+        kind: PriorityClass
+        metadata: {name: background}
+        value: '{class.base}'
     keep: true
   solution:
   - kubectl get priorityclasses
@@ -114,6 +122,10 @@ steps:
               image: nginx:1.27
               resources:
                 requests: {cpu: 1500m}
+  wrong:
+  - run: kubectl scale deployment batch -n {ns} --replicas=1
+    afterSolution: true
+    rejected: true
 next: |
   When a Pod doesn't fit on any node, the scheduler can preempt Pods with a lower priority to make space for it. The
   replacement for the preempted Pod then stays Pending.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -49,7 +49,7 @@ steps:
           spec:
             containers:
             - readinessProbe:
-                httpGet: {path: /, port: 80}
+                httpGet: {path: /, port: 80, scheme: HTTP}
                 periodSeconds: '{period}'
   - text: The liveness probe is configured
     expect:
@@ -65,19 +65,17 @@ steps:
                 initialDelaySeconds: 20
   - text: Two Pods with both probes are ready
     expect:
-      apiVersion: v1
-      kind: Pod
-      metadata: {namespace: '{ns}'}
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: '{app}', namespace: '{ns}'}
       spec:
-        containers:
-        - readinessProbe:
-            httpGet: {path: /}
-          livenessProbe:
-            tcpSocket: {port: 80}
-      status:
-        containerStatuses:
-        - {ready: true}
-    atLeast: 2
+        template:
+          spec:
+            containers:
+            - image: nginx:1.27
+              readinessProbe: {$not: null}
+              livenessProbe: {$not: null}
+      status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   solution:
   - apply: |
       apiVersion: apps/v1
@@ -100,6 +98,34 @@ steps:
               livenessProbe:
                 tcpSocket: {port: 80}
                 initialDelaySeconds: 20
+  alternatives:
+  - - apply: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: {app}, namespace: {ns}}
+        spec:
+          replicas: 2
+          selector:
+            matchLabels: {app: {app}}
+          template:
+            metadata:
+              labels: {app: {app}}
+            spec:
+              containers:
+              - name: app
+                image: nginx:1.27
+                ports:
+                - {name: http, containerPort: 80}
+                readinessProbe:
+                  httpGet: {path: /, port: http}
+                  periodSeconds: {period}
+                livenessProbe:
+                  tcpSocket: {port: http}
+                  initialDelaySeconds: 20
+  wrong:
+  - run: kubectl patch deployment {app} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds","value":2}]'
+    afterSolution: true
+    rejected: true
 next: |
   A failing readiness probe stops Services from routing to the Pod. A failing liveness probe makes the kubelet restart the
   container.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -41,7 +41,14 @@ steps:
   hideDiagnosis: true
   checks:
   - text: The ResourceQuota limits Pods and CPU requests
-    script: kubectl get quota team -n payroll -o json | jq -e '.spec.hard | (.pods // .["count/pods"]) == "{limit.pods}" and (.["requests.cpu"] // .cpu) == "{limit.cpu}"'
+    expect:
+      apiVersion: v1
+      kind: ResourceQuota
+      metadata: {name: team, namespace: payroll}
+      spec:
+        hard: {$exactly: {pods: '{limit.pods}', requests.cpu: '{limit.cpu}'}}
+        scopes: null
+        scopeSelector: null
   - text: The LimitRange sets the defaults
     expect:
       apiVersion: v1
@@ -59,11 +66,14 @@ steps:
       metadata:
         namespace: payroll
         labels: {app: web}
+        ownerReferences:
+        - {kind: ReplicaSet}
       spec:
         containers:
         - resources:
             requests: {cpu: 100m}
             limits: {memory: 256Mi}
+      status: {phase: Running}
   - text: The Pod template sets no resources
     expect:
       apiVersion: apps/v1
@@ -87,6 +97,22 @@ steps:
           default: {memory: 256Mi}
           defaultRequest: {cpu: 100m}
   - kubectl rollout restart deployment web -n payroll
+  alternatives:
+  - - kubectl create quota team -n payroll --hard=count/pods={limit.pods},cpu={limit.cpu}000m
+    - apply: |
+        apiVersion: v1
+        kind: LimitRange
+        metadata: {name: defaults, namespace: payroll}
+        spec:
+          limits:
+          - type: Container
+            default: {memory: 256Mi}
+            defaultRequest: {cpu: 100m}
+    - kubectl rollout restart deployment web -n payroll
+  wrong:
+  - run: kubectl set resources deployment web -n payroll --requests=cpu=100m
+    afterSolution: true
+    rejected: true
 next: |
   With a quota on CPU requests, every new Pod must request CPU, and a LimitRange fills in missing values. Both act at
   admission, so existing Pods get the defaults only when they are replaced.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -62,8 +62,7 @@ steps:
       spec:
         template:
           spec:
-            containers:
-            - {image: 'httpd:2.4'}
+            containers: {$exactly: [{image: 'httpd:2.4'}]}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   solution:
   - apply: |
@@ -82,6 +81,24 @@ steps:
           spec:
             containers:
             - {name: app, image: 'httpd:2.4'}
+  wrong:
+  - apply: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app.name}, namespace: {ns}}
+      spec:
+        replicas: 2
+        minReadySeconds: {app.wait}
+        strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 100%}}
+        selector:
+          matchLabels: {app: {app.name}}
+        template:
+          metadata:
+            labels: {app: {app.name}}
+          spec:
+            containers:
+            - {name: app, image: 'httpd:2.4'}
+    rejected: true
 next: |
   The Recreate strategy accepts downtime so that versions never overlap. Remove the `rollingUpdate` block when you switch,
   because the API server rejects it together with `type: Recreate`.

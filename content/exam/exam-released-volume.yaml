@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 18s, run: 'kubectl delete pvc {app} -n {ns}'}
@@ -90,16 +90,20 @@ steps:
       spec:
         template:
           spec:
-            volumes:
-            - name: data
-              persistentVolumeClaim: {claimName: '{app}'}
+            containers:
+            - volumeMounts:
+              - mountPath: /data
+                $volume:
+                  persistentVolumeClaim: {claimName: '{app}'}
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
-  - text: The volume still has the Retain policy
+  - text: The volume still has its path and the Retain policy
     expect:
       apiVersion: v1
       kind: PersistentVolume
       metadata: {name: disk-b}
-      spec: {persistentVolumeReclaimPolicy: Retain}
+      spec:
+        persistentVolumeReclaimPolicy: Retain
+        hostPath: {path: /srv/disk-b}
     keep: true
   solution:
   - kubectl get pv
@@ -114,6 +118,22 @@ steps:
           requests: {storage: 1Gi}
         storageClassName: manual
         volumeName: disk-b
+  wrong:
+  - run: |
+      kubectl get pv
+      kubectl patch pv disk-b --type=merge -p '{"spec":{"claimRef":null}}'
+      kubectl apply -f - <<'EOF'
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 1Gi}
+        storageClassName: manual
+        volumeName: disk-a
+      EOF
+    rejected: true
 next: |
   A Released volume still refers to the deleted claim in `spec.claimRef`, and can't be bound until you remove that field.
   `volumeName` in the new claim selects that volume instead of the empty one.

@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 files:
   legacy.yaml: |
@@ -61,15 +61,42 @@ steps:
           spec:
             containers:
             - {image: 'nginx:1.27'}
+          metadata:
+            labels: {app: '{app}'}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
-  - text: The CronJob exists with its schedule
+  - text: The CronJob has its schedule and Job template
     expect:
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: '{app}-report', namespace: meadow}
-      spec: {schedule: 0 6 * * 1}
-  - text: legacy.yaml uses the current API versions
-    script: grep -q apps/v1 ~/legacy.yaml && grep -q batch/v1 ~/legacy.yaml && ! grep -q 'apiVersion:.*beta' ~/legacy.yaml
+      spec:
+        schedule: 0 6 * * 1
+        suspend: false
+        jobTemplate:
+          spec:
+            template:
+              spec:
+                restartPolicy: OnFailure
+                containers:
+                - {image: 'busybox:1.36', $command: date}
+  - text: legacy.yaml has both objects in the current API versions
+    script: cat ~/legacy.yaml
+    output:
+      $exactly:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: '{app}'}
+        spec:
+          replicas: 2
+          selector: {$not: null}
+          template:
+            spec:
+              containers:
+              - {image: 'nginx:1.27'}
+      - apiVersion: batch/v1
+        kind: CronJob
+        metadata: {name: '{app}-report'}
+        spec: {schedule: 0 6 * * 1}
   solution:
   - |
     cat > ~/legacy.yaml <<'EOF'
@@ -103,6 +130,10 @@ steps:
                 command: [date]
     EOF
   - kubectl apply -f ~/legacy.yaml
+  wrong:
+  - run: sed -i s,batch/v1,batch/v1beta1, ~/legacy.yaml
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl api-resources` shows the API version that the cluster serves for each kind. A newer version can also require
   more fields: a Deployment in `apps/v1` needs `spec.selector`.

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -46,7 +46,13 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: '{app}', namespace: '{ns}'}
+      spec:
+        template:
+          spec:
+            containers:
+            - {image: 'busybox:1.36'}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
+    afterReplacingPods: {namespace: '{ns}'}
   - text: The container drops all capabilities and forbids privilege escalation
     expect:
       apiVersion: apps/v1
@@ -66,7 +72,9 @@ steps:
       kind: Namespace
       metadata:
         name: '{ns}'
-        labels: {pod-security.kubernetes.io/enforce: restricted}
+        labels:
+          pod-security.kubernetes.io/enforce: restricted
+          pod-security.kubernetes.io/enforce-version: {$anyOf: [null, latest]}
     keep: true
   solution:
   - kubectl get events -n {ns} --field-selector reason=FailedCreate
@@ -94,6 +102,13 @@ steps:
                 allowPrivilegeEscalation: false
                 capabilities:
                   drop: [ALL]
+  wrong:
+  - run: |
+      kubectl label namespace {ns} --overwrite pod-security.kubernetes.io/enforce=baseline
+      kubectl patch deployment {app} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext","value":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]'
+      sleep 20
+      kubectl label namespace {ns} --overwrite pod-security.kubernetes.io/enforce=restricted
+    rejected: true
 next: |
   Pod Security admission rejects Pods, not Deployments, so the violations appear in the ReplicaSet's events. The
   restricted level requires a non-root user, a seccomp profile, no privilege escalation and dropping all capabilities.

@@ -8,7 +8,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - {at: 20s, run: 'kubectl set image deployment/{app} -n cedar app=nginx:1.27'}
@@ -53,17 +53,13 @@ steps:
             - {image: 'nginx:1.27'}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   - text: bad-image.txt names the first image that failed
-    script: test "$(cat ~/bad-image.txt | xargs)" = "nginx:1.82"
-  - text: The rollout history is intact
+    script: cat ~/bad-image.txt
+    output: nginx:1.82
+  - text: The Deployment wasn't recreated
     expect:
       apiVersion: apps/v1
-      kind: ReplicaSet
-      metadata: {namespace: cedar}
-      spec:
-        template:
-          spec:
-            containers:
-            - {image: 'nginx:1.26'}
+      kind: Deployment
+      metadata: {name: '{app}', namespace: cedar, $original: true}
     keep: true
   solution:
   - kubectl rollout history deployment {app} -n cedar --revision=3
@@ -71,6 +67,12 @@ steps:
   - kubectl rollout undo deployment {app} -n cedar --to-revision=2
   alternatives:
   - ['kubectl set image deployment/{app} -n cedar app=nginx:1.27', 'echo nginx:1.82 > ~/bad-image.txt']
+  wrong:
+  - run: |
+      kubectl rollout history deployment {app} -n cedar --revision=3
+      echo nginx:1.82 > ~/bad-image.txt
+      kubectl rollout undo deployment {app} -n cedar --to-revision=1
+    rejected: true
 next: |
   Without `--to-revision`, `kubectl rollout undo` returns to the previous revision, which is also broken here.
   `kubectl get replicasets -o wide` shows the image of each revision and which one still has ready Pods.

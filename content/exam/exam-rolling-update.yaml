@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -47,7 +47,9 @@ steps:
       metadata: {name: '{app.name}', namespace: '{ns}'}
       spec:
         strategy:
-          rollingUpdate: {maxSurge: '{app.surge}', maxUnavailable: 0}
+          rollingUpdate:
+            maxSurge: {$allOf: ['{app.surge}', {$not: {$matches: ^25%$}}]}
+            maxUnavailable: 0
   - text: Three replicas of nginx:1.28 are ready
     expect:
       apiVersion: apps/v1
@@ -71,6 +73,7 @@ steps:
           spec:
             containers:
             - {image: 'nginx:1.28'}
+        replicas: {$atLeast: 1}
   solution:
   - apply: |
       apiVersion: apps/v1
@@ -89,6 +92,45 @@ steps:
             containers:
             - {name: app, image: 'nginx:1.28'}
   - kubectl annotate deployment {app.name} -n {ns} kubernetes.io/change-cause="upgrade to 1.28"
+  alternatives:
+  - - apply: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: {app.name}, namespace: {ns}}
+        spec:
+          replicas: 3
+          strategy:
+            rollingUpdate: {maxSurge: {app.surge}, maxUnavailable: 0%}
+          selector:
+            matchLabels: {app: {app.name}}
+          template:
+            metadata:
+              labels: {app: {app.name}}
+            spec:
+              containers:
+              - {name: app, image: 'nginx:1.28'}
+    - kubectl annotate deployment {app.name} -n {ns} kubernetes.io/change-cause="upgrade to 1.28"
+  - - apply: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: {app.name}, namespace: {ns}}
+        spec:
+          replicas: 3
+          strategy:
+            rollingUpdate: {maxSurge: {app.surge}}
+          selector:
+            matchLabels: {app: {app.name}}
+          template:
+            metadata:
+              labels: {app: {app.name}}
+            spec:
+              containers:
+              - {name: app, image: 'nginx:1.28'}
+    - kubectl annotate deployment {app.name} -n {ns} kubernetes.io/change-cause="upgrade to 1.28"
+  wrong:
+  - run: kubectl patch deployment {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/strategy/rollingUpdate/maxUnavailable","value":"34%"}]'
+    afterSolution: true
+    rejected: true
 next: |
   With `maxUnavailable: 0`, an old Pod is terminated only after a new one is available. The rollout history takes its
   change cause from the `kubernetes.io/change-cause` annotation.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -56,15 +56,17 @@ steps:
   hideDiagnosis: true
   checks:
   - text: old-token.txt has the old token
-    script: test "$(cat ~/old-token.txt | xargs)" = "{app.old}"
+    script: cat ~/old-token.txt
+    output: '{app.old}'
   - text: The Secret has the new token
     expect:
       apiVersion: v1
       kind: Secret
       metadata: {name: carrier-b, namespace: maple}
-      data: {token: c2xhdGUtOTAwMA==}
+      stringData: {token: slate-9000}
   - text: The running container has the new token
-    script: kubectl exec -n maple deploy/{app.name} -- env | grep API_TOKEN=slate-9000
+    script: kubectl exec -n maple deploy/{app.name} -- printenv API_TOKEN
+    output: slate-9000
   - text: API_TOKEN still comes from the Secret
     expect:
       apiVersion: apps/v1
@@ -77,12 +79,24 @@ steps:
             - env:
               - name: API_TOKEN
                 valueFrom:
-                  secretKeyRef: {name: carrier-b}
+                  secretKeyRef: {name: carrier-b, key: token}
+    keep: true
+  - text: The other Secret is unchanged
+    expect:
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: carrier-a, namespace: maple}
+      stringData: {token: unused-0001}
     keep: true
   solution:
   - kubectl get secret carrier-b -n maple -o jsonpath='{.data.token}' | base64 -d > ~/old-token.txt
   - kubectl create secret generic carrier-b -n maple --from-literal=token=slate-9000 --dry-run=client -o yaml | kubectl apply -f -
   - kubectl rollout restart deployment {app.name} -n maple
+  wrong:
+  - run: |
+      kubectl get secret carrier-b -n maple -o jsonpath='{.data.token}' | base64 -d > ~/old-token.txt
+      kubectl create secret generic carrier-b -n maple --from-literal=token=slate-9000 --dry-run=client -o yaml | kubectl apply -f -
+    rejected: true
 next: |
   The values in a Secret are only base64-encoded, so anyone who can read it can decode them. Environment variables are set
   when a container starts, so the Pods need a restart after the change.

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -44,7 +44,7 @@ steps:
       apiVersion: v1
       kind: Secret
       metadata: {name: '{app}-db', namespace: '{ns}'}
-      data: {username: cmVhZGVy, password: Ymx1ZS1oZXJvbi00Mg==}
+      stringData: {$exactly: {username: reader, password: blue-heron-42}}
   - text: DB_USER comes from the Secret
     expect:
       apiVersion: apps/v1
@@ -58,7 +58,7 @@ steps:
               - name: DB_USER
                 valueFrom:
                   secretKeyRef: {name: '{app}-db', key: username}
-  - text: A ready Pod mounts the Secret read-only
+  - text: A ready Pod mounts the whole Secret read-only
     expect:
       apiVersion: apps/v1
       kind: Deployment
@@ -66,11 +66,24 @@ steps:
       spec:
         template:
           spec:
-            volumes:
-            - secret: {secretName: '{app}-db'}
             containers:
             - volumeMounts:
-              - {mountPath: /etc/db, readOnly: true}
+              - mountPath: /etc/db
+                readOnly: true
+                subPath: ''
+                $volume:
+                  $anyOf:
+                  - secret:
+                      secretName: '{app}-db'
+                      items:
+                        $anyOf:
+                        - null
+                        - - {key: username, path: username}
+                          - {key: password, path: password}
+                  - projected:
+                      sources:
+                      - secret: {name: '{app}-db', items: null}
+              image: nginx:1.27
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   solution:
   - kubectl create secret generic {app}-db -n {ns} --from-literal=username=reader --from-literal=password=blue-heron-42
@@ -98,6 +111,35 @@ steps:
                   secretKeyRef: {name: {app}-db, key: username}
               volumeMounts:
               - {name: db, mountPath: /etc/db, readOnly: true}
+  wrong:
+  - run: |
+      kubectl create secret generic {app}-db -n {ns} --from-literal=username=reader --from-literal=password=blue-heron-42
+      kubectl apply -f - <<'EOF'
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: {app}}
+        template:
+          metadata:
+            labels: {app: {app}}
+          spec:
+            volumes:
+            - name: db
+              secret: {secretName: {app}-db, items: [{key: password, path: password}]}
+            containers:
+            - name: app
+              image: nginx:1.27
+              env:
+              - name: DB_USER
+                valueFrom:
+                  secretKeyRef: {name: {app}-db, key: username}
+              volumeMounts:
+              - {name: db, mountPath: /etc/db, readOnly: true}
+      EOF
+    rejected: true
 next: |
   `secretKeyRef` puts one key into an environment variable, and a `secret` volume turns each key into a file.
   `kubectl create secret` does the base64 encoding for you.

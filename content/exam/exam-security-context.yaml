@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -53,6 +53,10 @@ steps:
         template:
           spec:
             securityContext: {runAsUser: '{app.uid}', fsGroup: 3000}
+            containers:
+            - image: busybox:1.36
+              securityContext:
+                runAsUser: {$anyOf: [null, '{app.uid}']}
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   - text: Privilege escalation is off and the root filesystem is read-only
     expect:
@@ -76,7 +80,7 @@ steps:
             - securityContext:
                 capabilities:
                   drop: [ALL]
-                  add: [NET_BIND_SERVICE]
+                  add: {$exactly: [NET_BIND_SERVICE]}
   solution:
   - apply: |
       apiVersion: apps/v1
@@ -102,6 +106,13 @@ steps:
                 capabilities:
                   drop: [ALL]
                   add: [NET_BIND_SERVICE]
+  wrong:
+  - run: kubectl patch deployment {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext/capabilities/add/-","value":"NET_ADMIN"}]'
+    afterSolution: true
+    rejected: true
+  - run: kubectl patch deployment {app.name} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext/runAsUser","value":0}]'
+    afterSolution: true
+    rejected: true
 next: |
   `fsGroup` exists only in the security context of the Pod. `capabilities`, `allowPrivilegeEscalation` and
   `readOnlyRootFilesystem` exist only in that of a container.

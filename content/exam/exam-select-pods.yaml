@@ -5,12 +5,12 @@ opens: 20s
 view: {diagram: cluster}
 variants:
   env:
-  - {name: staging, pods: api-2 web-1}
-  - {name: prod, pods: api-1 web-2}
+  - {name: staging, first: api-2, second: web-1}
+  - {name: prod, first: api-1, second: web-2}
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -86,7 +86,10 @@ steps:
   hideDiagnosis: true
   checks:
   - text: pods.txt lists the right Pods
-    script: test "$(cat ~/pods.txt | xargs)" = "{env.pods}"
+    script: cat ~/pods.txt
+    output: |
+      {env.first}
+      {env.second}
   - text: Both cache Pods have the annotation
     expect:
       apiVersion: v1
@@ -103,11 +106,17 @@ steps:
       metadata:
         namespace: orchard
         annotations: {owner: null}
+        labels:
+          tier: {$anyOf: [api, web]}
     atLeast: 4
     keep: true
   solution:
   - kubectl get pods -n orchard -l 'env={env.name},tier!=cache' --no-headers -o custom-columns=NAME:.metadata.name > ~/pods.txt
   - kubectl annotate pods -n orchard -l tier=cache owner=platform
+  wrong:
+  - run: echo {env.first} {env.second} > ~/pods.txt
+    afterSolution: true
+    rejected: true
 next: |
   A comma in a label selector means that all requirements must match. `-l` also works with commands that change objects,
   such as `annotate`, `label` and `delete`.

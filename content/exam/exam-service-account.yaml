@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -51,14 +51,25 @@ steps:
       metadata: {name: '{app}', namespace: '{ns}'}
       spec:
         template:
-          spec: {serviceAccountName: '{app}'}
+          spec:
+            serviceAccountName: '{app}'
+            containers:
+            - {image: 'nginx:1.27'}
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   - text: The running Pod has no token volume
     expect:
       apiVersion: v1
       kind: Pod
-      metadata: {namespace: '{ns}'}
-      spec: {serviceAccountName: '{app}', volumes: null}
+      metadata:
+        namespace: '{ns}'
+        labels: {app: '{app}'}
+      spec:
+        serviceAccountName: '{app}'
+        volumes:
+          $not:
+          - projected:
+              sources:
+              - serviceAccountToken: {$not: null}
       status: {phase: Running}
   solution:
   - apply: |
@@ -67,6 +78,10 @@ steps:
       metadata: {name: {app}, namespace: {ns}}
       automountServiceAccountToken: false
   - kubectl set serviceaccount deployment {app} {app} -n {ns}
+  wrong:
+  - run: kubectl patch deployment {app} -n {ns} --type=json -p '[{"op":"add","path":"/spec/template/spec/automountServiceAccountToken","value":true}]'
+    afterSolution: true
+    rejected: true
 next: |
   By default, admission adds a volume with an API token to every Pod. `automountServiceAccountToken: false` prevents that,
   and the Pod's own field of that name overrides the ServiceAccount's.

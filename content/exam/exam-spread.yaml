@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 3
   provider: none
-  addons: []
+  addons: [dns]
   zones: [zone-a, zone-b]
 seed: 1
 manifests: |
@@ -37,7 +37,16 @@ steps:
             topologySpreadConstraints:
             - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}
   - text: The constraint counts the Deployment's Pods
-    script: kubectl get deployment {app.name} -n cedar -o jsonpath='{.spec.template.spec.topologySpreadConstraints[*].labelSelector}' | grep -q {app.name}
+    expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: '{app.name}', namespace: cedar}
+      spec:
+        template:
+          spec:
+            topologySpreadConstraints:
+            - topologyKey: topology.kubernetes.io/zone
+              labelSelector: {$not: {$exactly: {}}, $pods: {$atLeast: '{app.count}'}}
   - text: '{app.count} replicas of nginx:1.27 are ready'
     expect:
       apiVersion: apps/v1
@@ -48,6 +57,8 @@ steps:
           spec:
             containers:
             - {image: 'nginx:1.27'}
+          metadata:
+            labels: {app: '{app.name}'}
       status: {replicas: '{app.count}', updatedReplicas: '{app.count}', readyReplicas: '{app.count}'}
   solution:
   - apply: |
@@ -70,6 +81,10 @@ steps:
                 matchLabels: {app: {app.name}}
             containers:
             - {name: app, image: 'nginx:1.27'}
+  wrong:
+  - run: kubectl patch deployment {app.name} -n cedar --type=json -p '[{"op":"add","path":"/spec/template/spec/topologySpreadConstraints/0/labelSelector","value":{"matchLabels":{"run":"{app.name}"}}}]'
+    afterSolution: true
+    rejected: true
 next: |
   A topology spread constraint counts the Pods that match its `labelSelector` in each value of `topologyKey`.
   `DoNotSchedule` makes `maxSkew` a requirement, while `ScheduleAnyway` makes it a preference.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -59,21 +59,25 @@ steps:
           spec:
             containers:
             - startupProbe:
-                exec:
-                  command: [cat, /tmp/healthy]
+                exec: {$command: cat /tmp/healthy}
   - text: A Pod passed that probe without a restart
-    expect:
-      apiVersion: v1
-      kind: Pod
-      metadata: {namespace: '{ns}'}
-      spec:
-        containers:
-        - startupProbe:
-            exec:
-              command: [cat]
-      status:
-        containerStatuses:
-        - {started: true, restartCount: 0}
+    all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata: {namespace: '{ns}'}
+        spec:
+          containers:
+          - startupProbe:
+              exec: {$command: cat /tmp/healthy}
+        status:
+          containerStatuses:
+          - {started: true, restartCount: 0}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: '{app.name}', namespace: '{ns}'}
+        status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
   - text: The liveness probe and the command are unchanged
     expect:
       apiVersion: apps/v1
@@ -83,13 +87,14 @@ steps:
         template:
           spec:
             containers:
-            - command: [sh, -c, 'sleep {app.wait}; touch /tmp/healthy; sleep 86400']
-              livenessProbe:
-                exec:
-                  command: [cat, /tmp/healthy]
+            - livenessProbe:
+                exec: {$command: cat /tmp/healthy}
                 periodSeconds: 5
                 failureThreshold: 2
-                initialDelaySeconds: null
+                initialDelaySeconds: 0
+                timeoutSeconds: 1
+              $command: sleep {app.wait}; touch /tmp/healthy; sleep 86400
+              image: busybox:1.36
     keep: true
   solution:
   - apply: |
@@ -119,6 +124,35 @@ steps:
                   command: [cat, /tmp/healthy]
                 periodSeconds: 5
                 failureThreshold: 18
+  wrong:
+  - apply: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: {app.name}, namespace: {ns}}
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: {app.name}}
+        template:
+          metadata:
+            labels: {app: {app.name}}
+          spec:
+            terminationGracePeriodSeconds: 2
+            containers:
+            - name: app
+              image: busybox:1.36
+              command: [sh, -c, sleep {app.wait}; touch /tmp/healthy; sleep 86400]
+              livenessProbe:
+                exec:
+                  command: [cat, /tmp/healthy]
+                periodSeconds: 5
+                failureThreshold: 2
+              startupProbe:
+                exec:
+                  command: [cat, /tmp/healthy]
+                periodSeconds: 5
+                failureThreshold: 3
+    rejected: true
 next: |
   The kubelet doesn't run liveness or readiness probes until the startup probe succeeds. The application has
   `failureThreshold` times `periodSeconds` to start, which is 90 seconds in this solution.

@@ -9,7 +9,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: [storage]
+  addons: [dns, storage]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -32,9 +32,9 @@ steps:
       metadata: {name: '{app}', namespace: '{ns}'}
       spec:
         clusterIP: None
-        selector: {app: '{app}'}
-        ports:
-        - {port: 6379}
+        selector:
+          $pods: {$atLeast: 1, $every: {metadata: {labels: {app: '{app}'}}}}
+        ports: {$exactly: [{port: 6379, protocol: TCP}]}
   - text: The StatefulSet uses the Service and has two ready replicas
     expect:
       apiVersion: apps/v1
@@ -46,16 +46,19 @@ steps:
           spec:
             containers:
             - {image: 'redis:7'}
-      status: {readyReplicas: 2}
+          metadata:
+            labels: {app: '{app}'}
+      status: {readyReplicas: 2, replicas: 2, updatedReplicas: 2}
   - text: The second Pod has a bound 1Gi claim
     expect:
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: 'data-{app}-1', namespace: '{ns}'}
       spec:
-        accessModes: [ReadWriteOnce]
+        accessModes: {$exactly: [ReadWriteOnce]}
         resources:
           requests: {storage: 1Gi}
+        storageClassName: standard
       status: {phase: Bound}
   - text: The volume is mounted at /data
     expect:
@@ -67,7 +70,7 @@ steps:
           spec:
             containers:
             - volumeMounts:
-              - {name: data, mountPath: /data}
+              - {mountPath: /data, $volume: {metadata: {name: data}}}
   solution:
   - apply: |
       apiVersion: v1
@@ -102,6 +105,40 @@ steps:
               image: redis:7
               volumeMounts:
               - {name: data, mountPath: /data}
+  wrong:
+  - apply: |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        selector: {app: {app}}
+        ports:
+        - {port: 6379}
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        replicas: 2
+        serviceName: {app}
+        volumeClaimTemplates:
+        - metadata: {name: data}
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources:
+              requests: {storage: 1Gi}
+        selector:
+          matchLabels: {app: {app}}
+        template:
+          metadata:
+            labels: {app: {app}}
+          spec:
+            containers:
+            - name: app
+              image: redis:7
+              volumeMounts:
+              - {name: data, mountPath: /data}
+    rejected: true
 next: |
   The StatefulSet controller creates one PVC per Pod from each entry in `volumeClaimTemplates`. The headless Service in
   `serviceName` gives the Pods DNS names such as `{app}-0.{app}`.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 2
   provider: none
-  addons: []
+  addons: [dns]
 seed: 1
 timeline:
 - at: 5s
@@ -27,17 +27,28 @@ steps:
     expect:
       apiVersion: v1
       kind: Pod
-      metadata: {name: '{app}-{node}', annotations: {kubernetes.io/config.source: file}}
-      spec: {nodeName: '{node}', containers: [{image: 'nginx:1.27'}]}
+      metadata:
+        name: '{app}-{node}'
+        annotations: {kubernetes.io/config.source: file}
+        ownerReferences:
+        - {kind: Node}
+      spec:
+        nodeName: '{node}'
+        containers:
+        - {image: 'nginx:1.27'}
       status: {phase: Running}
   - text: The kubelet's static Pod directory is unchanged
-    script: "ssh {node} cat /var/lib/kubelet/config.yaml | grep -qx 'staticPodPath: {directory}'"
+    script: ssh {node} cat /var/lib/kubelet/config.yaml
+    output: {staticPodPath: '{directory}'}
     keep: true
   solution:
   - ssh {node} grep staticPodPath /var/lib/kubelet/config.yaml
   - kubectl run {app} --image=nginx:1.27 --dry-run=client -o yaml > {app}.yaml
   - ssh {node} mkdir -p {directory}
   - scp {app}.yaml {node}:{directory}/
+  wrong:
+  - run: kubectl run {app}-{node} --image=nginx:1.27 --annotations=kubernetes.io/config.source=file --overrides='{"spec":{"nodeName":"{node}"}}'
+    rejected: true
 next: |
   `staticPodPath` in the kubelet's configuration file names the directory, which isn't always `/etc/kubernetes/manifests`.
   The mirror Pod's name ends with the node's name.

@@ -11,7 +11,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: [storage]
+  addons: [dns, storage]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -34,7 +34,7 @@ steps:
       metadata: {name: '{vol.name}'}
       spec:
         capacity: {storage: '{vol.size}'}
-        accessModes: [ReadWriteOnce]
+        accessModes: {$exactly: [ReadWriteOnce]}
         hostPath: {path: '/srv/{vol.name}'}
         storageClassName: manual
   - text: The claim is bound to it
@@ -44,17 +44,18 @@ steps:
       metadata: {name: '{vol.name}', namespace: '{ns}'}
       spec: {volumeName: '{vol.name}'}
       status: {phase: Bound}
-  - text: The Pod is ready and mounts the claim
+  - text: The Pod runs nginx:1.27, is ready and mounts the claim
     expect:
       apiVersion: v1
       kind: Pod
       metadata: {name: '{vol.name}', namespace: '{ns}'}
       spec:
-        volumes:
-        - persistentVolumeClaim: {claimName: '{vol.name}'}
         containers:
         - volumeMounts:
-          - {mountPath: /data}
+          - mountPath: /data
+            $volume:
+              persistentVolumeClaim: {claimName: '{vol.name}'}
+          image: nginx:1.27
       status:
         conditions:
         - {type: Ready, status: 'True'}
@@ -93,6 +94,47 @@ steps:
           image: nginx:1.27
           volumeMounts:
           - {name: data, mountPath: /data}
+  wrong:
+  - apply: |
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {name: {vol.name}}
+      spec:
+        capacity: {storage: {vol.size}}
+        accessModes: [ReadWriteOnce]
+        hostPath: {path: /srv/{vol.name}}
+        storageClassName: manual
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: {vol.name}, namespace: {ns}}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: {vol.size}}
+        storageClassName: manual
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: {vol.name}
+        namespace: {ns}
+        labels: {app: {vol.name}}
+      spec:
+        volumes:
+        - name: data
+          emptyDir: {}
+        - name: unused
+          persistentVolumeClaim: {claimName: {vol.name}}
+        containers:
+        - name: app
+          image: nginx:1.27
+          volumeMounts:
+          - {name: data, mountPath: /data}
+    rejected: true
+  accepted:
+  - change: change PersistentVolumeClaim/* spec.resources.requests.storage
+    reason: A smaller claim binds to the volume too.
 next: |
   A claim binds to a volume with the same StorageClass name, the requested access modes and enough capacity. Without
   `storageClassName`, this claim would get the default class and a dynamically provisioned volume.

@@ -10,7 +10,7 @@ variants:
 cluster:
   nodes: 1
   provider: none
-  addons: [metrics]
+  addons: [dns, metrics]
 seed: 1
 manifests: |
   apiVersion: v1
@@ -78,7 +78,8 @@ steps:
   hideDiagnosis: true
   checks:
   - text: heaviest.txt names the Pod
-    script: test "$(cat ~/heaviest.txt | xargs)" = "{use.top}"
+    script: cat ~/heaviest.txt
+    output: '{use.top}'
   - text: That Pod has the label
     expect:
       apiVersion: v1
@@ -93,13 +94,26 @@ steps:
       kind: Pod
       metadata:
         namespace: orchard
-        labels: {review: null}
-    atLeast: 3
+        name: {$not: '{use.top}'}
+        labels: {review: memory}
+    atLeast: 0
+    atMost: 0
+    keep: true
+  - text: All four Pods still exist
+    expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {namespace: orchard, $original: true}
+    atLeast: 4
     keep: true
   solution:
   - kubectl top pods -n orchard -l tier=worker --sort-by=memory
   - echo {use.top} > ~/heaviest.txt
   - kubectl label pod {use.top} -n orchard review=memory
+  wrong:
+  - run: kubectl label pod warehouse -n orchard review=memory
+    afterSolution: true
+    rejected: true
 next: |
   `kubectl top` shows current usage from metrics-server, not requests or limits. It accepts a label selector and sorts
   with `--sort-by=memory` or `--sort-by=cpu`.

@@ -94,13 +94,54 @@ steps:
   hideDiagnosis: true
   checks:
   - text: app.example answers through the Gateway
-    request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: app.example, times: 3}
+    all:
+    - expect:
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: HTTPRoute
+        metadata: {name: app, namespace: media}
+        spec:
+          parentRefs:
+          - {name: edge, namespace: media}
+          hostnames: {$exactly: [app.example]}
+    - request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: app.example, times: 3}
   - text: The header routes to next
-    script: kubectl get httproute app -n media -o json | jq -e '[.spec.rules[] | select([.matches[]?.headers[]? | (.name | ascii_downcase) + "=" + .value] == ["x-preview=yes"]) | .backendRefs[].name] == ["next"]'
-  - text: The weights are set
-    script: |
-      kubectl get httproute app -n media -o json |
-      jq -e 'any(.spec.rules[]; ([.backendRefs[] | [.name, .weight]] | sort) == [["next", {split.new}], ["stable", {split.old}]])'
+    expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: app, namespace: media}
+      spec:
+        rules:
+        - matches:
+            $exactly:
+            - path: {type: PathPrefix, value: /}
+              method: null
+              queryParams: null
+              headers: {$exactly: [{name: x-preview, value: 'yes'}]}
+          backendRefs:
+            $allOf:
+            - - name: next
+                port: 80
+                weight: {$atLeast: 1}
+            $every: {$anyOf: [{name: next}, {weight: 0}]}
+  - text: All other requests are split with the weights
+    expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: app, namespace: media}
+      spec:
+        rules:
+          $atMost: 2
+          $allOf:
+          - - matches:
+                $every:
+                  path: {type: PathPrefix, value: /}
+                  method: null
+                  queryParams: null
+                  headers: null
+              backendRefs:
+                $exactly:
+                - {name: stable, port: 80, weight: '{split.old}'}
+                - {name: next, port: 80, weight: '{split.new}'}
   solution:
   - apply: |
       apiVersion: gateway.networking.k8s.io/v1
@@ -119,6 +160,42 @@ steps:
         - backendRefs:
           - {name: stable, port: 80, weight: {split.old}}
           - {name: next, port: 80, weight: {split.new}}
+  alternatives:
+  - - apply: |
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: HTTPRoute
+        metadata: {name: app, namespace: media}
+        spec:
+          parentRefs:
+          - {name: edge}
+          hostnames: [app.example]
+          rules:
+          - matches:
+            - headers:
+              - {name: X-Preview, value: 'yes'}
+            backendRefs:
+            - {name: next, port: 80}
+          - backendRefs:
+            - {name: stable, port: 80, weight: {split.old}}
+            - {name: next, port: 80, weight: {split.new}}
+  wrong:
+  - apply: |
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: app, namespace: media}
+      spec:
+        parentRefs:
+        - {name: edge}
+        rules:
+        - matches:
+          - headers:
+            - {name: x-preview, value: 'yes'}
+          backendRefs:
+          - {name: next, port: 80}
+        - backendRefs:
+          - {name: stable, port: 80, weight: {split.old}}
+          - {name: next, port: 80, weight: {split.new}}
+    rejected: true
 next: |
   Each backend of a rule gets a share of the requests in proportion to its `weight`. When two rules match the same path,
   the one with more header matches wins.

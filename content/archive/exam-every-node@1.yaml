@@ -1,0 +1,94 @@
+apiVersion: orrery.dev/v1
+kind: Lesson
+metadata: {name: exam-every-node, title: Run an agent on every node, minutes: 6}
+opens: 20s
+view: {diagram: cluster}
+variants:
+  ns: [atlas, delta]
+  app: [node-audit, disk-watch]
+cluster:
+  nodes: 2
+  provider: none
+  addons: []
+seed: 1
+timeline:
+- {at: 5s, run: 'kubectl taint node node-2 dedicated=batch:NoSchedule'}
+manifests: |
+  apiVersion: v1
+  kind: Namespace
+  metadata: {name: {ns}}
+steps:
+- name: task
+  text: |
+    Choose the workload kind that runs exactly one Pod on every node, including nodes that join later. Create it in the
+    namespace `{ns}` with the name `{app}`.
+
+    - Its container runs `sleep 86400` in the image `busybox:1.36`.
+    - It mounts the node's `/var/log` directory read-only at `/host/log`.
+    - It also runs on tainted nodes. Don't change any node.
+  hideDiagnosis: true
+  checks:
+  - text: The workload is of the right kind and uses busybox:1.36
+    expect:
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: '{app}', namespace: '{ns}'}
+      spec:
+        template:
+          spec:
+            containers:
+            - {image: 'busybox:1.36'}
+  - text: The node's /var/log is mounted read-only
+    expect:
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: '{app}', namespace: '{ns}'}
+      spec:
+        template:
+          spec:
+            volumes:
+            - hostPath: {path: /var/log}
+            containers:
+            - volumeMounts:
+              - {mountPath: /host/log, readOnly: true}
+  - text: A Pod is ready on both nodes
+    expect:
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: '{app}', namespace: '{ns}'}
+      status: {numberReady: 2}
+  - text: node-2 keeps its taint
+    expect:
+      apiVersion: v1
+      kind: Node
+      metadata: {name: node-2}
+      spec:
+        taints:
+        - {key: dedicated}
+    keep: true
+  solution:
+  - apply: |
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: {app}, namespace: {ns}}
+      spec:
+        selector:
+          matchLabels: {app: {app}}
+        template:
+          metadata:
+            labels: {app: {app}}
+          spec:
+            tolerations:
+            - {key: dedicated, operator: Exists}
+            volumes:
+            - name: log
+              hostPath: {path: /var/log}
+            containers:
+            - name: app
+              image: busybox:1.36
+              command: [sleep, '86400']
+              volumeMounts:
+              - {name: log, mountPath: /host/log, readOnly: true}
+next: |
+  A DaemonSet runs one Pod on each eligible node. A node with a custom taint is eligible only if the Pod template
+  tolerates it.

@@ -1,0 +1,115 @@
+apiVersion: orrery.dev/v1
+kind: Lesson
+metadata: {name: exam-fix-ingress, title: Fix an Ingress that returns errors, minutes: 6}
+opens: 30s
+view: {diagram: cluster}
+variants:
+  ns: [payroll, support]
+  host: [tours.example, recipes.example]
+cluster:
+  nodes: 1
+  provider: none
+  addons: [dns, ingress]
+seed: 1
+manifests: |
+  apiVersion: v1
+  kind: Namespace
+  metadata: {name: {ns}}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web, namespace: {ns}}
+  spec:
+    replicas: 1
+    selector:
+      matchLabels: {app: web}
+    template:
+      metadata:
+        labels: {app: web}
+      spec:
+        containers:
+        - name: app
+          image: hashicorp/http-echo:1.0
+          args: [-text=web]
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: web, namespace: {ns}}
+  spec:
+    selector: {app: web}
+    ports:
+    - {port: 8080, targetPort: 5678}
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: client
+    namespace: default
+    labels: {app: client}
+  spec:
+    containers:
+    - name: app
+      image: busybox:1.36
+      command: [sleep, '86400']
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata: {name: site, namespace: {ns}}
+  spec:
+    ingressClassName: public
+    rules:
+    - host: {host}
+      http:
+        paths:
+        - path: /
+          pathType: Prefix
+          backend:
+            service:
+              name: web
+              port: {number: 5678}
+steps:
+- name: task
+  text: |
+    Requests for `http://{host}/` don't reach the application in the namespace `{ns}`.
+
+    Fix the Ingress `site`. Don't change the Service or the Ingress controller.
+  hideDiagnosis: true
+  checks:
+  - text: The Ingress uses an existing IngressClass
+    expect:
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: site, namespace: '{ns}'}
+      spec: {ingressClassName: nginx}
+  - text: '{host} answers through the Ingress controller'
+    request: {get: 'http://ingress-nginx-controller.ingress-nginx/', host: '{host}'}
+  - text: The Service is unchanged
+    expect:
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web, namespace: '{ns}'}
+      spec:
+        ports:
+        - {port: 8080, targetPort: 5678}
+    keep: true
+  solution:
+  - kubectl get ingressclass; kubectl get service web -n {ns}
+  - apply: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: site, namespace: {ns}}
+      spec:
+        ingressClassName: nginx
+        rules:
+        - host: {host}
+          http:
+            paths:
+            - path: /
+              pathType: Prefix
+              backend:
+                service:
+                  name: web
+                  port: {number: 8080}
+next: |
+  A controller ignores an Ingress of another class, so clients get its default 404. The backend must also name the
+  Service's `port`, not its `targetPort`.

@@ -1,0 +1,105 @@
+apiVersion: orrery.dev/v1
+kind: Lesson
+metadata: {name: exam-top, title: Find the Pod that uses the most memory, minutes: 4}
+opens: 60s
+view: {diagram: cluster}
+variants:
+  use:
+  - {a: 90M, b: 300M, c: 150M, top: encoder}
+  - {a: 120M, b: 60M, c: 280M, top: resizer}
+cluster:
+  nodes: 1
+  provider: none
+  addons: [metrics]
+seed: 1
+manifests: |
+  apiVersion: v1
+  kind: Namespace
+  metadata: {name: orchard}
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: decoder
+    namespace: orchard
+    labels: {tier: worker}
+  spec:
+    containers:
+    - name: app
+      image: polinux/stress
+      command: [stress]
+      args: [--vm, '1', --vm-bytes, {use.a}, --vm-hang, '0']
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: encoder
+    namespace: orchard
+    labels: {tier: worker}
+  spec:
+    containers:
+    - name: app
+      image: polinux/stress
+      command: [stress]
+      args: [--vm, '1', --vm-bytes, {use.b}, --vm-hang, '0']
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: resizer
+    namespace: orchard
+    labels: {tier: worker}
+  spec:
+    containers:
+    - name: app
+      image: polinux/stress
+      command: [stress]
+      args: [--vm, '1', --vm-bytes, {use.c}, --vm-hang, '0']
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: warehouse
+    namespace: orchard
+    labels: {tier: data}
+  spec:
+    containers:
+    - name: app
+      image: polinux/stress
+      command: [stress]
+      args: [--vm, '1', --vm-bytes, 500M, --vm-hang, '0']
+steps:
+- name: task
+  text: |
+    Among the Pods with the label `tier=worker` in the namespace `orchard`, find the one that uses the most memory.
+
+    - Write its name to `~/heaviest.txt`.
+    - Add the label `review=memory` to that Pod only.
+  hideDiagnosis: true
+  checks:
+  - text: heaviest.txt names the Pod
+    script: test "$(cat ~/heaviest.txt | xargs)" = "{use.top}"
+  - text: That Pod has the label
+    expect:
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: '{use.top}'
+        namespace: orchard
+        labels: {review: memory}
+  - text: No other Pod has the label
+    expect:
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        namespace: orchard
+        labels: {review: null}
+    atLeast: 3
+    keep: true
+  solution:
+  - kubectl top pods -n orchard -l tier=worker --sort-by=memory
+  - echo {use.top} > ~/heaviest.txt
+  - kubectl label pod {use.top} -n orchard review=memory
+next: |
+  `kubectl top` shows current usage from metrics-server, not requests or limits. It accepts a label selector and sorts
+  with `--sort-by=memory` or `--sort-by=cpu`.
