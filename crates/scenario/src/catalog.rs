@@ -305,7 +305,8 @@ mod tests {
         assert_eq!(resolve_edition("quota~17", "quota", Some(1)), "quota@1~17");
         assert_eq!(from_link("self-heal.de", true), "self-heal@0.de");
         assert!(is_address("quota@1~17.de") && !is_address("quota@x"));
-        assert_eq!(text("self-heal@7"), None);
+        assert_eq!(text("self-heal@70"), None);
+        assert_eq!(text(&for_link("exam-pod~3")), text("exam-pod~3"));
     }
 
     #[test]

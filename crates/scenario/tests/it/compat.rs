@@ -150,6 +150,8 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
 
 /// A hash of every published edition of each lesson, keyed by the address stored in links.
 const TEXTS: &str = include_str!("../../../../tests/compat/texts.txt");
+/// The same for the exam tasks.
+const TASKS: &str = include_str!("../../../../tests/compat/8ddf9770/tasks.txt");
 
 /// Resolves an address from a link, and hashes the lesson's text in the address's language.
 fn opens(address: &str) -> (Str, String) {
@@ -163,7 +165,7 @@ fn opens(address: &str) -> (Str, String) {
 #[test]
 fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
     let mut known = Vec::new();
-    for line in TEXTS.lines() {
+    for line in TEXTS.lines().chain(TASKS.lines()) {
         let (address, text) = line.split_once(' ').unwrap_or_else(|| panic!("{line}"));
         let (opens, says) = opens(address);
         assert_eq!(

@@ -84,3 +84,21 @@ fn every_unaided_task_has_an_alternative_and_a_wrong_solution() {
     }
     assert!(lacks.is_empty(), "\n{}", lacks.join("\n"));
 }
+
+#[test]
+fn every_exam_cluster_has_dns() {
+    for name in catalog::task_names() {
+        let task = catalog::lesson(name).expect("a built-in task");
+        assert!(task.config().parts.dns, "{name} needs the dns add-on");
+    }
+}
+
+#[test]
+fn the_pods_of_the_statefulset_task_have_dns_names() {
+    let lookup = "  checks:
+  - script: kubectl run dns --image=busybox:1.36 -i --restart=Never -- nslookup {app}-0.{app}.{ns}.svc.cluster.local\n";
+    let text = catalog::text("exam-statefulset").expect("a built-in task");
+    let validation =
+        validate_first_variant(&text.replace("  checks:\n", lookup)).expect("a valid file");
+    assert_eq!(validation.findings, []);
+}
