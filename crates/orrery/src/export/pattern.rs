@@ -27,6 +27,7 @@ impl Field<'_> {
                 ". != null".into()
             }
             Json::Object(fields) => all(fields.iter().map(|(key, value)| self.entry(key, value))),
+            Json::Array(items) if items.is_empty() => "type == \"array\"".into(),
             Json::Array(items) => {
                 all(items.iter().map(|item| format!("any(.[]?; {})", self.matches(item))))
             }
