@@ -48,6 +48,7 @@ steps:
       spec:
         strategy:
           rollingUpdate:
+            # The text says to set it, although the default of 25% can round to the same number.
             maxSurge: {$allOf: ['{app.surge}', {$not: {$matches: ^25%$}}]}
             maxUnavailable: 0
   - text: Three replicas of nginx:1.28 are ready

@@ -11,8 +11,8 @@ use images::Reference;
 use shell::files::clean;
 
 use super::command_line;
-use super::derived::selected_pods;
-use super::pattern::{items_at, mapping, scalar_text, text_at};
+use super::derived::{existed_at, selected_pods};
+use super::pattern::{Matcher, items_at, mapping, scalar_text, text_at};
 use super::place::Place;
 use crate::world::World;
 
@@ -37,7 +37,8 @@ const RESOURCE_LISTS: [&str; 11] = [
 const TIMES_COMPARED: usize = 1_461;
 
 /// Returns whether the scalar at `place` means the same as `wanted`.
-pub(super) fn is_same_value(wanted: &Json, place: &Place<'_>, world: &dyn World) -> bool {
+pub(super) fn is_same_value(wanted: &Json, place: &Place<'_>, matcher: &Matcher<'_>) -> bool {
+    let Matcher { world, opened, .. } = *matcher;
     let actual = place.value;
     let parent = place.parent_key();
     if FREE_MAPPINGS.contains(&parent) || matches!(wanted, Json::Object(_) | Json::Array(_)) {
@@ -60,11 +61,19 @@ pub(super) fn is_same_value(wanted: &Json, place: &Place<'_>, world: &dyn World)
         ("port" | "targetPort", _) => same_number(&|port| port_number(port, place, world)),
         // Two different percentages agree only by accident of rounding.
         ("maxSurge" | "maxUnavailable" | "minAvailable", None) => {
-            same_number(&|count| pod_count(count, place, world))
+            !is_untouched_strategy(place, opened)
+                && same_number(&|count| pod_count(count, place, world))
         }
         (_, Some((wanted, actual))) => is_same_text(wanted, actual, place),
         _ => false,
     }
+}
+
+/// Returns whether a Deployment from before the step still has the default strategy. With three
+/// replicas, that amounts to 1 and 0, so a step that asks for those would pass without any action.
+fn is_untouched_strategy(place: &Place<'_>, opened: Instant) -> bool {
+    let is_default = |key| place.sibling(key).as_str() == Some("25%");
+    is_default("maxSurge") && is_default("maxUnavailable") && existed_at(place.object(), opened)
 }
 
 fn is_same_text(wanted: &str, actual: &str, place: &Place<'_>) -> bool {

@@ -72,7 +72,7 @@ impl Matcher<'_> {
         if self.literal {
             return Some(difference);
         }
-        if equivalence::is_same_value(pattern, place, self.world) {
+        if equivalence::is_same_value(pattern, place, self) {
             return None;
         }
 

@@ -122,6 +122,18 @@ fn a_recreated_object_is_not_the_original() {
 }
 
 #[test]
+fn the_strategy_that_a_step_starts_with_is_no_answer() {
+    let available =
+        "expect: {kind: Deployment, spec: {strategy: {rollingUpdate: {maxUnavailable: 0}}}}";
+    check(available, "true", "strategy rollingUpdate maxUnavailable 25%");
+    check(
+        available,
+        r#"kubectl patch deploy web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":1}}}}'"#,
+        "",
+    );
+}
+
+#[test]
 fn a_script_reports_its_own_output() {
     check("script: cat a\noutput: 3", r"printf ' 3\r\n\n' > a", "");
     check("script: cat a\noutput: 3", "echo 4 > a", "4");
