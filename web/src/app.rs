@@ -34,7 +34,7 @@ use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
 use crate::panel::history::{History, HistoryBanner};
 use crate::panel::inspector::{GuideState, Inspector, Intro};
-use crate::panel::learn::{Learn, exam};
+use crate::panel::learn::Learn;
 use crate::panel::mobile_tabs::mobile_tabs;
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::present_bar::PresentBar;
@@ -67,7 +67,6 @@ pub fn App() -> Html {
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     use_bench(&page);
-    exam::use_saved_checks(&page);
     use_global_handlers(&bus);
     use_notice_expiry(&page, &bus);
     use_theme(page.screen);
@@ -135,7 +134,7 @@ pub fn App() -> Html {
                         if let Some(state) = page.tutorial.clone().filter(|_| page.recording.is_none()) {
                             { deferred::panel(|| html! { <Tutorial {state} activity={page.terminal.tab().activity()} /> }) }
                         } else {
-                            { deferred::panel(|| html! { <Learn course={page.course.clone()} exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
+                            { deferred::panel(|| html! { <Learn course={page.course.clone()} class={page.class.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
                                 recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                         }
                     </section>
@@ -192,7 +191,7 @@ pub fn App() -> Html {
             <Announce log={page.log.clone()} logged={page.logged} />
             { deferred::html(|| html! { <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
-                view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
+                view={page.view} found={page.found.clone()}
                 report={page.reports.last().cloned()} /> }) }
             <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
         </ContextProvider<Bus>>

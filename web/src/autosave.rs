@@ -140,7 +140,9 @@ impl Autosave {
             Command::Lesson(LessonCommand::Leave | LessonCommand::Return)
             | Command::Record(RecordCommand::Revise(_)) => self.progressed(),
             // Save immediately, because the user could reload right after answering.
-            Command::Lesson(_) | Command::Record(_) => {
+            Command::Lesson(_)
+            | Command::Record(_)
+            | Command::Class(protocol::ClassCommand::SolutionShown) => {
                 self.changed();
                 self.save_now();
             }
@@ -316,7 +318,8 @@ pub fn saved_run() -> Option<String> {
     }
 }
 
-fn find(key: &str) -> Option<String> {
+/// Returns the run saved under a [`key`].
+pub fn find(key: &str) -> Option<String> {
     Some(call("find", &[key.into()])?.text("text"))
 }
 
@@ -372,9 +375,14 @@ fn set_url(fragment: &str, is_new: bool) {
 /// Returns the key under which the current run is saved: the URL fragment, followed on a class link
 /// by the student, so that students who share a browser profile never get each other's work.
 pub fn key() -> String {
-    match class::link() {
-        Some(_) => student_key(&hash(), &student::owner()),
-        None => hash(),
+    key_at(hash())
+}
+
+/// Returns the [`key`] of another URL fragment, for the current student.
+pub fn key_at(fragment: String) -> String {
+    match protocol::ClassLink::parse(&fragment) {
+        Some(_) => student_key(&fragment, &student::owner()),
+        None => fragment,
     }
 }
 

@@ -42,6 +42,7 @@ i18n::catalog!(
     "..",
     "web-assumptions",
     "web-browser",
+    "web-class",
     "web-guide",
     "web-page",
     "web-panels",

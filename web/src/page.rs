@@ -1,6 +1,7 @@
 //! The page state and the actions that change it.
 
 mod change;
+mod class;
 mod files;
 mod layout;
 mod notice;
@@ -26,6 +27,7 @@ use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
 use crate::track::{Filter, Track};
+pub use class::ClassState;
 pub use layout::{Divider, Pane, PanelLayout, WindowSize, window_size};
 pub use notice::Notice;
 pub use side::{Diagnosis, Intent, SideState, SideTab};
@@ -127,6 +129,8 @@ pub struct ShareState {
     pub moment: Option<Moment>,
     /// The files and Secrets in the link.
     pub contents: Rc<protocol::LinkContents>,
+    /// The running lesson from its start, for a class link.
+    pub lesson: Option<Rc<class::LessonLink>>,
     /// Whether to copy the link as soon as it's ready.
     pub copies: bool,
     /// The diagram's items when the link was requested.
@@ -265,8 +269,8 @@ pub struct Page {
     pub lesson: Option<Rc<LessonState>>,
     /// The open tutorial.
     pub tutorial: Option<TutorialState>,
-    /// The results of the last exam.
-    pub exam_results: Rc<Vec<protocol::ExamSection>>,
+    /// The open assignment and the last exam.
+    pub class: ClassState,
     /// The lesson being recorded.
     pub recording: Option<Recording>,
     /// The submission code, once the worker has created it.
@@ -354,7 +358,7 @@ impl Default for Page {
             written: None,
             requests: Requests::default(),
             lessons: Rc::default(),
-            exam_results: Rc::default(),
+            class: ClassState::default(),
             course: None,
             address: AttrValue::default(),
             lesson: None,
@@ -441,6 +445,8 @@ pub enum Action {
     Dialog(Option<Dialog>),
     /// Opens the Open from address dialog, which starts downloading unless the address is empty.
     OpenAddress(AttrValue),
+    /// Opens the teacher's dialog to assign the lesson at this URL fragment.
+    Assign(String),
     /// Opens the Share dialog.
     Share {
         /// Whether the link opens at the start of the run instead of the current time.

@@ -10,13 +10,19 @@ const STORAGE_KEY: &str = "pupil";
 pub fn name() -> Option<String> {
     match lms::student() {
         Some(student) => Some(student.name),
-        None => autosave::of(&autosave::hash(), &storage::get(STORAGE_KEY)?),
+        None => autosave::of(&assignment(), &storage::get(STORAGE_KEY)?),
     }
 }
 
 /// Saves the name for the open class link. An empty name signs the student out.
 pub fn set_name(name: &str) {
-    storage::set(STORAGE_KEY, &format!("{}\n{name}", autosave::hash()));
+    storage::set(STORAGE_KEY, &format!("{}\n{name}", assignment()));
+}
+
+/// Returns the URL fragment that the name is stored with, which all lessons of an assignment share.
+fn assignment() -> String {
+    let part = crate::panel::class::link().filter(|link| link.part().is_some());
+    part.map_or_else(autosave::hash, |link| link.whole().to_string())
 }
 
 /// Returns the class link for which a name was last entered, and that name.

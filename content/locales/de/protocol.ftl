@@ -87,3 +87,12 @@ exam-domain = { $domain ->
     [scheduling] Workloads und Scheduling
    *[architecture] Cluster-Architektur
 }
+help-used-hints = { $count ->
+    [one] 1 Hinweis
+   *[other] { $count } Hinweise
+}
+help-used-solution = Lösung geöffnet
+help-used-quiz = { $count ->
+    [one] 1 Quizversuch
+   *[other] { $count } Quizversuche
+}

@@ -171,17 +171,7 @@ grade-step-failed = Der Schritt ließ sich nicht mehr abschließen.
 grade-step-unfinished = Der Schritt war bei der Abgabe noch nicht abgeschlossen.
 grade-quiz-wrong = Die Frage wurde nicht richtig beantwortet.
 
-exam-score = Dein Ergebnis: { $percent } %
-exam-time = Du hast { $time } von { $minutes } Min. gebraucht.
-exam-earlier = In einer früheren Version von Orrery gelöste Incidents: { $solved } von { $total }.
-exam-domain-score = { $title }: { $percent } %
-exam-task-score = Aufgabe { $number }: { $title } · { $percent } % (Gewicht { $weight })
 exam-unavailable = Diese Aufgabe konnte nicht geladen werden und ist deshalb nicht bewertet. Prüfe deine Verbindung und lade die Seite neu.
-exam-checks = Prüfpunkte
-exam-check-passed = Erfüllt:
-exam-check-failed = Nicht erfüllt:
-exam-check-violated = Musste erfüllt bleiben, daher 0 Punkte für die Aufgabe:
-exam-solution = Lösung
 grade-rebuilt = Der Cluster wurde bei Schritt { $step } neu aufgebaut. Die Befehle der früheren Schritte sind daher die Lösungen der Lektion.
 grade-steps-skipped = Übersprungene Schritte: { $steps }.
 

@@ -35,7 +35,6 @@ download-reason = { $state ->
 }
 folder-cluster-in-use = Die orrery.yaml dieses Ordners beschreibt einen Cluster, aber der aktuelle ist in Gebrauch. Öffne den Ordner in einem neuen Cluster, um sie zu verwenden.
 open-long-run = { $hours } Stunden Clusterzeit werden wiederholt. Das kann einige Minuten dauern, und deine Befehle warten so lange.
-open-link-without-lesson = Dieser Link führt zu keiner Lektion. Frag deine Lehrkraft nach dem vollständigen Link.
 open-steps-completed =
     { $count ->
         [one] Der erste Schritt wurde schon für dich erledigt.

@@ -87,3 +87,12 @@ exam-domain = { $domain ->
     [scheduling] Workloads and scheduling
    *[architecture] Cluster architecture
 }
+help-used-hints = { $count ->
+    [one] 1 hint
+   *[other] { $count } hints
+}
+help-used-solution = solution opened
+help-used-quiz = { $count ->
+    [one] 1 quiz attempt
+   *[other] { $count } quiz attempts
+}

@@ -159,17 +159,7 @@ grade-step-failed = The step could no longer be completed.
 grade-step-unfinished = The step wasn't complete when the student submitted.
 grade-quiz-wrong = The question wasn't answered correctly.
 
-exam-score = Your score: { $percent }%
-exam-time = You used { $time } of { $minutes } min.
-exam-earlier = Incidents solved in an earlier version of Orrery: { $solved } of { $total }.
-exam-domain-score = { $title }: { $percent }%
-exam-task-score = Task { $number }: { $title } · { $percent }% (weight { $weight })
 exam-unavailable = This task couldn't be downloaded, so it isn't scored. Check your connection and reload the page.
-exam-checks = Checks
-exam-check-passed = Passed:
-exam-check-failed = Failed:
-exam-check-violated = Had to stay true, so the task scores 0:
-exam-solution = Solution
 grade-rebuilt = The cluster was rebuilt at step { $step }, so the commands of earlier steps are the lesson's solutions.
 grade-steps-skipped = Skipped steps: { $steps }.
 

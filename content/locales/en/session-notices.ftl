@@ -35,7 +35,6 @@ download-reason = { $state ->
 }
 folder-cluster-in-use = This folder's orrery.yaml describes a cluster, but the current one is in use. To use it, open the folder in a new cluster.
 open-long-run = Replaying { $hours } hours of cluster time. This can take a few minutes, and your commands wait until it's done.
-open-link-without-lesson = This link doesn't point to a lesson. Ask your teacher for the full link.
 open-steps-completed =
     { $count ->
         [one] The first step has been completed for you.

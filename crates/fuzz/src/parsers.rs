@@ -157,9 +157,8 @@ fn run_link(input: &[u8]) {
 fn submissions() -> Vec<Vec<u8>> {
     let samples = |link: String| {
         let name = "Zoë Müller".into();
-        let code =
-            HandIn { name, locks: Default::default(), build: "dev".into(), answer: Some(1), link }
-                .to_code();
+        let code = HandIn { name, build: "dev".into(), answer: Some(1), link, ..HandIn::default() }
+            .to_code();
         let lines: Vec<String> = code.as_bytes().chunks(72).map(text).collect();
         let quoted = format!("On Monday, Zoë wrote:\n> {}\nBye", lines.join("\n> "));
         let printable =

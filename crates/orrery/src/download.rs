@@ -57,7 +57,8 @@ impl Downloader {
     }
 }
 
-fn send(request: &Request) -> Result<Vec<u8>, DownloadError> {
+/// Sends one request, and returns the body.
+pub fn send(request: &Request) -> Result<Vec<u8>, DownloadError> {
     let url = Url::parse(&request.url);
     let is_preview = url.scheme == Some("http") && matches!(url.host, "localhost" | "127.0.0.1");
     if url.scheme != Some("https") && !is_preview || url.userinfo.is_some() {

@@ -44,14 +44,7 @@ enum Action {
         output: Option<PathBuf>,
     },
     /// Grade student submissions by replaying them, and show where students got stuck.
-    Grade {
-        /// Files that contain submission codes, or - for stdin. Other text in them is ignored.
-        #[arg(required = true)]
-        files: Vec<PathBuf>,
-        /// Print the results as CSV.
-        #[arg(long)]
-        csv: bool,
-    },
+    Grade(grade::Args),
     /// Benchmark grading with simulated student submissions.
     #[command(alias = "pupils")]
     Students(students::Args),
@@ -64,7 +57,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
     match args.what {
         Action::Check { paths, json } => check(&paths, json),
         Action::Import { dir, output } => killercoda::main(&dir, output.as_deref()),
-        Action::Grade { files, csv } => grade::main(&files, csv),
+        Action::Grade(args) => grade::main(&args),
         Action::Students(args) => students::main(&args),
         Action::Scorm(args) => scorm::main(&args),
     }

@@ -1,10 +1,10 @@
-//! Classroom support: the link that students open, and the report on their submissions.
+//! Classroom support: the link that students open, and what it assigns.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::Micros;
+use crate::{ExamResults, LinkContents};
 
 /// The lesson features that a class link hides from students.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,12 +39,12 @@ impl fmt::Display for Locks {
     }
 }
 
-/// A class link to a lesson, such as `#class/no-hints/lesson/quota`.
+/// A class link, such as `#class/no-hints/lesson/quota`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClassLink {
     /// The hidden features.
     pub locks: Locks,
-    /// The lesson link without its `#`: `lesson/quota`, or the link to a lesson file.
+    /// What is [`Assigned`]. The prefix `part/KEY/` opens one of several lessons.
     pub lesson: String,
 }
 
@@ -55,6 +55,48 @@ impl ClassLink {
         let (locks, lesson) = Locks::read(fragment.strip_prefix("class/")?);
         Some(ClassLink { locks, lesson: lesson.to_owned() })
     }
+
+    /// Returns what the link assigns.
+    pub fn assigned(&self) -> Assigned<'_> {
+        let target = self.split().1.trim_start_matches('#');
+        if let Some(address) = target.strip_prefix("from/") {
+            return Assigned::Address(address);
+        }
+
+        // A link is often copied with the punctuation after it.
+        let route = target.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+        match route.split('/').collect::<Vec<_>>()[..] {
+            ["course"] => Assigned::Course,
+            ["track", track] => Assigned::Track(track),
+            ["exam", minutes, tasks] => match minutes.parse() {
+                Ok(minutes @ 1..) => Assigned::Exam { minutes, tasks: tasks.split(',').collect() },
+                _ => Assigned::Lesson(target),
+            },
+            _ => Assigned::Lesson(target),
+        }
+    }
+
+    /// Returns the key of the lesson that is open, if the link assigns several.
+    pub fn part(&self) -> Option<&str> {
+        self.split().0
+    }
+
+    /// Returns the link as the teacher sent it.
+    pub fn whole(&self) -> ClassLink {
+        ClassLink { locks: self.locks, lesson: self.split().1.to_owned() }
+    }
+
+    /// Returns the link to one of the assigned lessons.
+    pub fn with_part(&self, key: &str) -> ClassLink {
+        ClassLink { locks: self.locks, lesson: format!("part/{key}/{}", self.split().1) }
+    }
+
+    fn split(&self) -> (Option<&str>, &str) {
+        match self.lesson.strip_prefix("part/").and_then(|rest| rest.split_once('/')) {
+            Some((key, target)) => (Some(key), target),
+            None => (None, &self.lesson),
+        }
+    }
 }
 
 impl fmt::Display for ClassLink {
@@ -63,54 +105,82 @@ impl fmt::Display for ClassLink {
     }
 }
 
-/// The result of grading one submission.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Graded {
-    /// The student's name. This is untrusted input.
-    pub name: String,
-    /// The lesson title. Empty if the submission was rejected.
-    pub lesson: String,
-    /// The number of steps in the lesson.
-    pub steps: u32,
-    /// The number of completed steps.
-    pub done: u32,
-    /// The 1-based numbers of the steps that the student skipped.
-    #[serde(default)]
-    pub skipped: Vec<u32>,
-    /// What was missing in the first incomplete step. Empty if all steps are complete.
-    pub missing: String,
-    /// The number of actions that the student took: commands, manifests and faults.
-    pub deeds: u32,
-    /// The virtual time until the lesson was completed or submitted.
-    pub took: Micros,
-    /// Notes for the teacher, such as why the submission was rejected, or that it was edited.
-    pub notes: Vec<String>,
-    /// A share link to the cluster as submitted.
-    pub link: String,
+/// What a class link assigns.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Assigned<'a> {
+    /// One lesson, as `lesson/NAME` or a share link.
+    Lesson(&'a str),
+    /// `track/ID`: the lessons of a built-in track.
+    Track(&'a str),
+    /// `course`: all built-in lessons.
+    Course,
+    /// `exam/MINUTES/TASK,TASK`.
+    Exam {
+        /// The time limit.
+        minutes: u32,
+        /// The names of the tasks.
+        tasks: Vec<&'a str>,
+    },
+    /// `from/URL`: a lesson file or a course file.
+    Address(&'a str),
 }
 
-/// A lesson step that some students did not complete.
+/// The lessons of an assignment, for a student to choose from.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AssignmentOutline {
+    /// The title of an author's course. Otherwise empty.
+    pub title: String,
+    /// The key and title of each lesson. Empty if the link assigns a single lesson.
+    pub parts: Vec<(String, String)>,
+}
+
+/// Commands for assignments and exams.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stopped {
-    /// The lesson title.
-    pub lesson: String,
-    /// The 1-based step number.
-    pub step: u32,
-    /// What most of these students were missing.
-    pub missing: String,
-    /// The names of the students.
-    pub names: Vec<String>,
+pub enum ClassCommand {
+    /// Lists the lessons of this class link.
+    Outline(String),
+    /// Lists all exam tasks, as an outline.
+    ListTasks,
+    /// Creates one submission code for all lessons or tasks of an assignment.
+    Submit {
+        /// The class link.
+        link: String,
+        /// The student's name.
+        name: String,
+        /// The key and saved run of each lesson that the student has worked on.
+        runs: Vec<(String, String)>,
+    },
+    /// Like [`Command::Grade`](crate::Command::Grade), for the work that a class link assigned.
+    Grade {
+        /// The class link.
+        link: String,
+        /// The text that contains the submission codes.
+        text: String,
+    },
+    /// Grades an exam that has ended.
+    GradeExam {
+        /// The [`Exam`](crate::Exam), as text.
+        exam: String,
+        /// The saved run of each task, which is empty if the task has none.
+        runs: Vec<String>,
+        /// In a class, the name that selects the variants.
+        student: String,
+    },
+    /// Records that the current step's solution was opened.
+    SolutionShown,
 }
 
-/// The grading report for a class.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ClassReport {
-    /// The furthest submission for each student and lesson, in order of first submission.
-    pub all: Vec<Graded>,
-    /// The steps at which students got stuck, most common first.
-    pub stopped: Vec<Stopped>,
-    /// The report as CSV.
-    pub csv: String,
+/// Messages about assignments and exams.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ClassMessage {
+    /// The link to step 1 of the running lesson, and its contents. Comes with each share link.
+    LessonLink(String, LinkContents),
+    /// The answer to [`ClassCommand::Outline`].
+    Outline(AssignmentOutline),
+    /// The answer to [`ClassCommand::GradeExam`].
+    ExamResults(ExamResults),
+    /// Why a command failed.
+    Failed(String),
 }
 
 #[cfg(test)]

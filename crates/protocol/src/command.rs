@@ -22,7 +22,7 @@ pub enum Start {
     Lesson(String),
     /// A class lesson for one student. The student's name selects the lesson variant.
     Pupil {
-        /// The link to the lesson.
+        /// See [`ClassLink::lesson`](crate::ClassLink::lesson).
         lesson: String,
         /// The student's name.
         name: String,
@@ -177,8 +177,8 @@ pub enum Command {
         /// The start time in Unix seconds, which is also the seed.
         began: u32,
     },
-    /// Scores an [`Exam`](crate::Exam), given as text.
-    ScoreExam(String),
+    /// Acts on an assignment or an exam.
+    Class(crate::ClassCommand),
     /// Controls the recording of a new lesson.
     Record(RecordCommand),
     /// Replays and grades the submissions in a text. Needs no running cluster.

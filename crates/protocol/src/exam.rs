@@ -20,6 +20,9 @@ pub const EXAM_DOMAINS: [&str; 9] = [
     "architecture",
 ];
 
+/// The lowest passing score of CKAD and CKA, in percent.
+pub const EXAM_PASS_PERCENT: u32 = 66;
+
 /// Returns the title of a domain in the reader's language.
 pub fn exam_domain_title(domain: &str) -> String {
     t!("exam-domain", domain)
@@ -49,14 +52,14 @@ pub struct ExamTask {
     pub address: String,
     /// Whether the learner flagged the task to revisit it.
     pub is_flagged: bool,
-    /// One character per check: `1` if it passes, else `0`. Empty until the task is opened.
+    /// One character per check: `1` if it passes, else `0`. Empty until the task is graded.
     pub passed: String,
 }
 
 impl ExamTask {
-    /// Returns the address without its variant.
+    /// Returns the address without its edition and variant.
     pub fn name(&self) -> &str {
-        self.address.split('~').next().unwrap_or_default()
+        self.address.split(['@', '~']).next().unwrap_or_default()
     }
 }
 
@@ -117,13 +120,55 @@ impl fmt::Display for Exam {
     }
 }
 
-/// A section of an exam's results: the summary, or one task.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ExamSection {
-    /// The heading, which includes the score.
+/// The results of an exam.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExamResults {
+    /// The [`Exam`] as text, with the marks that grading gave it.
+    pub exam: String,
+    /// The weighted score.
+    pub percent: u32,
+    /// The ID and score of each domain that the exam covered.
+    pub domains: Vec<(String, u32)>,
+    /// The tasks, in the exam's order.
+    pub tasks: Vec<TaskResult>,
+}
+
+/// The result of one exam task.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TaskResult {
+    /// The title.
     pub title: String,
-    /// The content.
-    pub body: Vec<Block>,
+    /// One of [`EXAM_DOMAINS`].
+    pub domain: String,
+    /// The points for a complete solution.
+    pub weight: u32,
+    /// The share of those points that was earned.
+    pub percent: u32,
+    /// The instructions.
+    pub text: Vec<Block>,
+    /// The checks. Empty if the task couldn't be graded.
+    pub checks: Vec<CheckResult>,
+    /// A solution and its explanation.
+    pub solution: Vec<Block>,
+    /// The first problem in the graded cluster. May be empty.
+    pub problem: String,
+    /// A share link to the graded cluster. Empty if there is none.
+    pub link: String,
     /// The name of the lesson to review. May be empty.
     pub review: String,
+}
+
+/// The result of one check of an exam task.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckResult {
+    /// The description.
+    pub text: String,
+    /// Whether the check holds.
+    pub passed: bool,
+    /// Whether this is an invariant, which earns nothing and costs the whole task if it fails.
+    pub keep: bool,
+    /// What the check requires. Empty if unknown.
+    pub expected: String,
+    /// What the cluster has. Empty if unknown.
+    pub actual: String,
 }

@@ -16,6 +16,7 @@ mod editor;
 mod exam;
 mod files;
 mod follow;
+mod grades;
 mod grid;
 mod inspect;
 mod item;
@@ -35,16 +36,22 @@ mod view;
 
 pub use assumptions::{AssumptionNote, ImageDescription};
 pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
-pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
+pub use class::{Assigned, AssignmentOutline, ClassCommand, ClassLink, ClassMessage, Locks};
 pub use command::{Clock, Command, Fault, Start, Subscription};
 pub use course::{Course, FROM, FetchRequest, FetchResult, RemoteFile};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
-pub use exam::{EXAM_DOMAINS, Exam, ExamSection, ExamTask, exam_domain_title};
+pub use exam::{
+    CheckResult, EXAM_DOMAINS, EXAM_PASS_PERCENT, Exam, ExamResults, ExamTask, TaskResult,
+    exam_domain_title,
+};
 pub use files::{
     EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles, ShownFile,
     StoredFiles,
 };
 pub use follow::{FollowCommand, FollowState, Stop};
+pub use grades::{
+    ClassReport, Graded, HelpUsed, StepResult, Stopped, StudentTotal, TranscriptEntry,
+};
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
 pub use inspect::{
     Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,

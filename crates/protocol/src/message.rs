@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Answer, ClassReport, EditorMessage, ExamSection, FollowState, Found, Grid, Inspection, Key,
-    LessonCard, LessonState, LinkContents, Micros, Op, Recording, Requests, Subscription, Talk,
+    Answer, ClassReport, EditorMessage, FollowState, Found, Grid, Inspection, Key, LessonCard,
+    LessonState, LinkContents, Micros, Op, Recording, Requests, Subscription, Talk,
     TerminalMessage, TimeMessage, Trace, View,
 };
 
@@ -170,8 +170,8 @@ pub enum Message {
     Course(Box<crate::Course>),
     /// A new [`Exam`](crate::Exam), as text.
     ExamDrawn(String),
-    /// The results of an exam: the summary, then one section per task.
-    ExamResults(Vec<ExamSection>),
+    /// A message about an assignment or an exam.
+    Class(crate::ClassMessage),
     /// The requested cluster could not be created, for example from a damaged link. The default
     /// cluster runs instead.
     Refused {

@@ -17,7 +17,7 @@ use base::Str;
 use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
-pub(crate) use tasks::{Task, tasks};
+pub(crate) use tasks::{Task, task, tasks};
 
 /// Returns the names of all built-in lessons and incidents.
 pub fn names() -> impl Iterator<Item = &'static str> {

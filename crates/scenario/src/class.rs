@@ -2,22 +2,31 @@
 //! submits a code that contains their whole run. The teacher grades the codes by replaying them.
 
 mod assessment;
+mod assignment;
+pub(crate) mod final_state;
 mod grade;
+mod identity;
 mod mail;
-mod replay;
+pub(crate) mod replay;
+mod report;
 mod retry;
 mod submission;
 mod table;
+mod transcript;
 
 use base::Str;
+use i18n::t;
 
 use crate::catalog;
 use crate::file::Scenario;
-use crate::link::Origin;
+use crate::link::{Fragment, Origin, Share, parse_fragment};
+use crate::report::Report;
 
-pub use grade::{Grader, Rows};
+pub use assignment::{Assignment, Unavailable};
+pub use grade::Grader;
+pub use report::Rows;
 pub use submission::HandIn;
-pub use table::table;
+pub use table::{table, transcripts};
 
 /// Normalizes a student's name for display: one line of at most 60 characters, without invisible or
 /// bidirectional control characters.
@@ -45,6 +54,29 @@ pub fn seat(origin: &Origin, lesson: &Scenario, name: &str) -> Origin {
         }
         other => other.clone(),
     }
+}
+
+/// Reads the run in a share link.
+fn linked_run(link: &str) -> Result<Share, String> {
+    match parse_fragment(link).map_err(|why| t!("grade-unreadable", why))? {
+        Fragment::Share(share) => Ok(*share),
+        _ => Err(t!("grade-no-run").into()),
+    }
+}
+
+/// Reads a run as the page saves it: a link, or a run file if it's too long for one.
+pub(crate) fn saved_run(text: &str) -> Result<Share, String> {
+    if !Report::is_saved(text) {
+        return linked_run(text);
+    }
+
+    let mut share = Report::parse(text).map_err(|why| t!("grade-unreadable", why))?.to_share();
+    // A clock that was left running shouldn't cost the grade.
+    if share.moment > Some(Share::RUN_MAX) {
+        share.moment = Some(Share::RUN_MAX);
+        share.trace = None;
+    }
+    Ok(share)
 }
 
 #[cfg(test)]

@@ -37,13 +37,15 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../..", "scenario");
+i18n::catalog!("../..", "scenario", "scenario-class");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
 pub use catalog as catalogue;
 pub use check::{Check, Goal, Mismatch, Progress, Verdict};
-pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
+pub use class::{
+    Assignment, Grader, HandIn, Rows, Unavailable, plain_name, seat, table, transcripts,
+};
 pub use file::parse_course;
 pub use file::{
     Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,

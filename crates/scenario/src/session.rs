@@ -38,6 +38,8 @@ pub struct Session {
     skipped: Vec<usize>,
     /// The number of leading steps whose commands were replaced with the solutions.
     rebuilt: usize,
+    /// The number of leading steps that were already solved in the class link.
+    inherited: usize,
     /// The diagram and file of each step. Grading never needs them.
     displays: Rc<OnceCell<Vec<StepDisplay>>>,
 }
@@ -54,6 +56,7 @@ impl Session {
             begun: (0, at),
             skipped: Vec::new(),
             rebuilt: 0,
+            inherited: 0,
             displays: Rc::default(),
         })
     }
@@ -82,6 +85,7 @@ impl Session {
             begun,
             skipped: self.skipped.clone(),
             rebuilt: self.rebuilt,
+            inherited: self.inherited,
             ..self.steps[self.at].standing()
         }
     }
@@ -106,6 +110,11 @@ impl Session {
     /// Records that the solutions have replaced the commands of the first `steps` steps.
     pub fn mark_rebuilt(&mut self, steps: usize) {
         self.rebuilt = steps;
+    }
+
+    /// Records that someone else solved the first `steps` steps, which then earn nothing.
+    pub fn mark_inherited(&mut self, steps: usize) {
+        self.inherited = steps;
     }
 
     /// Returns the lesson.
@@ -255,7 +264,8 @@ impl Session {
     pub fn state(&self, now: Instant) -> LessonState {
         let shown = self.scenario.steps.iter().zip(&self.steps).take(self.at + 1);
         let steps = shown.enumerate().map(|(index, (step, opened))| StepState {
-            skipped: self.skipped.contains(&index),
+            skipped: self.skipped.contains(&index)
+                || (index < self.inherited && (index < self.at || opened.is_done(step))),
             ..opened.state(&self.scenario, step, now)
         });
         let display = &self.displays.get_or_init(|| display::of_steps(&self.scenario))[self.at];

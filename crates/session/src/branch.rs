@@ -124,9 +124,15 @@ impl Run {
         if let Some(of) = of {
             return Some((self.branch_state(of)?.lesson(now)?.state(now), None));
         }
+        let is_replaying = self.is_fast_forwarding();
         let session = self.branch_state.session.as_mut()?;
         let world = CheckContext { cluster: &self.cluster, history: &self.branch_state.history };
-        session.look(&world);
+        // An exam task is judged by its final state, not by one that the replay passes through.
+        if !(is_replaying
+            && scenario::catalog::task_names().any(|name| session.scenario().name == name))
+        {
+            session.look(&world);
+        }
         let aims = goal_markers::of(&session.lacks(&world));
         let taken =
             self.branch_state.actions.iter().filter(|action| action.at >= session.begun()).count();

@@ -1,42 +1,79 @@
 //! Classroom features: a student's lesson variant and submission, and grading for the teacher.
 
+use cluster::Cluster;
+use diagnosis::problems::{self, Watchlist};
 use i18n::t;
-use protocol::{Locks, Message};
-use scenario::{
-    Fragment, Grader, HandIn, LinkError, Origin, Share, catalogue, parse_fragment, seat,
-};
+use protocol::{ClassCommand, ClassLink, ClassMessage, Exam, HelpUsed, Locks, Message};
+use scenario::exam::ExamGrader;
+use scenario::{Assignment, Grader, HandIn, Share, Unavailable};
 
 use crate::Host;
 use crate::run::{Run, StartError};
 
-/// Milliseconds of grading between message checks. This can be long because a grading worker runs
-/// no live cluster.
+/// Milliseconds of grading between message checks. This can be long because no live cluster is
+/// on screen meanwhile.
 const SLICE_MS: f64 = 100.0;
 /// Grading steps between reads of the wall clock.
 const STEPS_PER_CLOCK_READ: u32 = 16;
 
+/// The classroom work in progress.
+#[derive(Default)]
+pub(crate) struct Classroom {
+    grader: Option<Grader>,
+    exam_grader: Option<ExamGrader>,
+    /// The commands that wait for an assignment's files.
+    waiting: Vec<ClassCommand>,
+}
+
 impl Run {
-    /// Opens a linked lesson in the variant that the student's name selects.
-    pub(crate) fn for_student(link: &str, name: &str) -> Result<Run, StartError> {
-        let refused = |error: LinkError| t!("open-link-error", error);
-        match parse_fragment(link).map_err(refused)? {
-            Fragment::Nothing => Err(t!("open-link-without-lesson").into()),
-            Fragment::Lesson { address, .. } => {
-                let lesson = catalogue::lesson(&address)
-                    .ok_or_else(|| t!("open-unknown-lesson", name = address))?;
-                match seat(&Origin::Lesson(address.clone()), &lesson, name) {
-                    Origin::Lesson(variant) => Run::lesson(&variant, 1),
-                    _ => Run::lesson(&address, 1),
-                }
-            }
-            Fragment::Share(mut share) => {
-                // A link with recorded actions keeps the variant that they were recorded in.
-                if share.log.is_empty() {
-                    let lesson = share.scenario().map_err(refused)?;
-                    share.origin = seat(&share.origin, &lesson, name);
-                }
-                Run::share(&share)
-            }
+    /// Opens an assigned lesson in the variant that the student's name selects. Until the student
+    /// chooses one of several lessons, the default cluster runs.
+    pub(crate) fn for_student(
+        assignment: Result<Assignment, Unavailable>,
+        lesson: &str,
+        name: &str,
+    ) -> Result<Run, StartError> {
+        let assignment = assignment.map_err(|unavailable| match unavailable {
+            Unavailable::Failed(reason) => reason,
+            Unavailable::Pending => t!("download-canceled").into(),
+        })?;
+
+        let link = ClassLink { locks: Locks::default(), lesson: lesson.into() };
+        match assignment.start(link.part(), name)? {
+            Some(start) => Run::share(&start),
+            None => Ok(Run::default_cluster()),
+        }
+    }
+
+    /// Returns the record of the help used in the current step.
+    fn help_used(&mut self) -> Option<&mut HelpUsed> {
+        let step = self.branch_state.session.as_ref()?.at();
+        self.help.resize(self.help.len().max(step + 1), HelpUsed::default());
+        self.help.get_mut(step)
+    }
+
+    /// Shows the next hint, and counts those on screen as asked for.
+    pub(crate) fn reveal_hint(&mut self) {
+        let now = self.cluster.now();
+        let Some(session) = &mut self.branch_state.session else { return };
+        session.reveal_hint(now);
+
+        let shown = session.hints(now).len() as u16;
+        if let Some(help) = self.help_used() {
+            help.hints = help.hints.max(shown);
+        }
+    }
+
+    /// Answers the quiz, and counts the attempt unless it repeats or follows a correct one.
+    pub(crate) fn answer_quiz(&mut self, option: usize) {
+        let Some(session) = &mut self.branch_state.session else { return };
+        let Some(quiz) = &session.scenario().steps[session.at()].quiz else { return };
+        let is_attempt =
+            session.standing().answer.is_none_or(|last| last != option && last != quiz.answer);
+        session.answer(option);
+
+        if is_attempt && let Some(help) = self.help_used() {
+            help.quiz_attempts = help.quiz_attempts.saturating_add(1);
         }
     }
 
@@ -49,22 +86,88 @@ impl Run {
             build: version.to_owned(),
             answer: self.standing().and_then(|standing| standing.answer),
             link: share.to_fragment(),
+            ..HandIn::default()
         };
         hand_in.to_code()
     }
 }
 
 impl Host {
+    /// Executes a command, or holds it until the assignment's files have arrived.
+    #[inline(never)]
+    pub(crate) fn class(&mut self, command: ClassCommand) {
+        match self.try_class(&command) {
+            Ok(()) => {}
+            Err(Unavailable::Pending) => self.classroom.waiting.push(command),
+            Err(Unavailable::Failed(reason)) => {
+                self.out.push(Message::Class(ClassMessage::Failed(reason)))
+            }
+        }
+    }
+
+    /// Repeats the commands that wait for downloads.
+    pub(crate) fn advance_class_commands(&mut self) {
+        for command in std::mem::take(&mut self.classroom.waiting) {
+            self.class(command);
+        }
+    }
+
+    fn try_class(&mut self, command: &ClassCommand) -> Result<(), Unavailable> {
+        match command {
+            ClassCommand::Outline(link) => {
+                let outline = self.assignment(link)?.outline();
+                self.out.push(Message::Class(ClassMessage::Outline(outline)));
+            }
+            ClassCommand::ListTasks => {
+                self.out.push(Message::Class(ClassMessage::Outline(scenario::exam::outline())))
+            }
+            ClassCommand::Submit { link, name, runs } => {
+                let code = self.assignment(link)?.submit(name, self.version, runs)?;
+                self.out.push(Message::HandIn { code });
+            }
+            ClassCommand::Grade { link, text } => {
+                let assignment = self.assignment(link)?;
+                self.grade(text, Some(assignment));
+            }
+            ClassCommand::GradeExam { exam, runs, student } => {
+                let exam = Exam::parse(exam).unwrap_or_default();
+                self.classroom.exam_grader =
+                    Some(ExamGrader::new(exam, runs.clone(), student.clone()));
+            }
+            ClassCommand::SolutionShown => {
+                if let Some(help) = self.run.as_mut().and_then(Run::help_used) {
+                    help.solution = true;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Grades an exam for one time slice. Returns true while work remains.
+    pub(crate) fn advance_exam_grading(&mut self, clock: &dyn Fn() -> f64) -> bool {
+        let Some(grader) = &mut self.classroom.exam_grader else { return false };
+        let begun = clock();
+        while grader.work(first_problem) {
+            if clock() - begun >= SLICE_MS {
+                return true;
+            }
+        }
+
+        let results = self.classroom.exam_grader.take().map(ExamGrader::into_results);
+        self.out.extend(results.map(ClassMessage::ExamResults).map(Message::Class));
+        false
+    }
+
     /// Starts grading the submission codes in `text`.
-    pub(crate) fn grade(&mut self, text: &str) {
-        let grader = Grader::new(text, self.version);
+    pub(crate) fn grade(&mut self, text: &str, assignment: Option<Assignment>) {
+        let grader = Grader::new(text, self.version).with_assignment(assignment);
         self.out.push(progress(&grader));
-        self.grader = Some(grader);
+        self.classroom.grader = Some(grader);
     }
 
     /// Grades for one time slice. Returns true while work remains.
     pub(crate) fn advance_grading(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let Some(grader) = &mut self.grader else { return false };
+        let Some(grader) = &mut self.classroom.grader else { return false };
         let (begun, before) = (clock(), grader.progress());
         let mut pieces = 0;
         while grader.work() {
@@ -81,7 +184,7 @@ impl Host {
         let (done, of) = grader.progress();
         let report = Some(Box::new(grader.report()));
         self.out.push(Message::Graded { done: done as u32, of: of as u32, report });
-        self.grader = None;
+        self.classroom.grader = None;
         false
     }
 }
@@ -89,4 +192,10 @@ impl Host {
 fn progress(grader: &Grader) -> Message {
     let (done, of) = grader.progress();
     Message::Graded { done: done as u32, of: of as u32, report: None }
+}
+
+/// Describes the first of a cluster's problems. Empty if it has none.
+fn first_problem(cluster: &Cluster) -> String {
+    let report = problems::scan(cluster, &Watchlist::of(cluster));
+    report.problems.iter().find_map(|problem| problem.explain(cluster)).unwrap_or_default()
 }

@@ -4,6 +4,7 @@
 //! The page applies the rules for requests, in `web/storage/remote.js`. [`cluster::download`] decides
 //! which requests a resource takes, and how it enters the run.
 
+mod assignments;
 mod commands;
 mod folders;
 mod links;
@@ -41,6 +42,8 @@ pub(crate) struct Downloads {
 enum Opening {
     Folder(Box<folders::OpeningFolder>),
     Link(Box<links::OpeningLink>),
+    /// A [`Start::Pupil`].
+    Assignment(Start),
 }
 
 /// Turns resources into requests for the page.
@@ -90,11 +93,15 @@ impl Host {
         self.fetch_wanted_files();
         self.advance_opening(wall);
         self.advance_held_commands(wall);
+        self.advance_class_commands();
     }
 
     /// Boots a cluster for the page, after downloading what its link leaves out.
     pub(crate) fn open_start(&mut self, start: &Start, wall: f64) {
         self.cancel_opening();
+        if matches!(start, Start::Pupil { .. }) {
+            return self.begin_opening(Opening::Assignment(start.clone()), wall);
+        }
         match links::OpeningLink::of(start).filter(|_| self.downloads.is_enabled) {
             Some(link) => self.begin_opening(Opening::Link(Box::new(link)), wall),
             None => self.boot(start, wall),
@@ -112,6 +119,7 @@ impl Host {
         let result = match self.downloads.opening.take() {
             Some(Opening::Folder(folder)) => self.advance_folder(*folder, wall),
             Some(Opening::Link(link)) => self.advance_link(link, wall),
+            Some(Opening::Assignment(start)) => self.advance_assignment(start, wall),
             None => Ok(()),
         };
 
@@ -125,7 +133,7 @@ impl Host {
 
     fn cancel_opening(&mut self) {
         // The page expects an answer to each boot.
-        if let Some(Opening::Link(_)) = self.downloads.opening.take() {
+        if let Some(Opening::Link(_) | Opening::Assignment(_)) = self.downloads.opening.take() {
             self.out.push(Message::Refused { reason: t!("download-canceled").into() });
         }
     }

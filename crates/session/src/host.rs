@@ -12,7 +12,7 @@ use protocol::{
     Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message,
     Recording, Start, Subscription, Talk,
 };
-use scenario::{Grader, catalogue};
+use scenario::catalogue;
 
 use crate::apply;
 use crate::browser::Browser;
@@ -81,8 +81,7 @@ pub struct Host {
     pub(crate) sent_talk: Option<Talk>,
     /// The recording state last sent to the page.
     pub(crate) recorded: Option<Recording>,
-    /// The grading job, while one is in progress.
-    pub(crate) grader: Option<Grader>,
+    pub(crate) classroom: crate::classroom::Classroom,
     /// The run's drafts, opened folders and editor tabs.
     pub(crate) workspace: Workspace,
     pub(crate) downloads: Downloads,
@@ -138,7 +137,7 @@ impl Default for Host {
             progress_sent_ms: 0.0,
             sent_talk: None,
             recorded: None,
-            grader: None,
+            classroom: Default::default(),
             workspace: Workspace::default(),
             downloads: Downloads::default(),
             waiting: VecDeque::new(),
@@ -219,14 +218,10 @@ impl Host {
                 let exam = scenario::exam::draw(&mix, minutes, began);
                 self.out.push(Message::ExamDrawn(exam.to_string()));
             }
-            Command::ScoreExam(text) => {
-                let results =
-                    protocol::Exam::parse(&text).map(|exam| scenario::exam::results(&exam));
-                self.out.push(Message::ExamResults(results.unwrap_or_default()));
-            }
+            Command::Class(command) => self.class(command),
             Command::Resilience(command) => self.resilience(&command),
             Command::Tutorial(command) => self.tutorial(command),
-            Command::Grade(text) => self.grade(&text),
+            Command::Grade(text) => self.grade(&text, None),
             Command::Translation(catalogs) => self.set_translation(&catalogs),
             Command::Browser(command) => self.browse(command),
             Command::Follow(command) => self.follow(command, wall),
@@ -325,7 +320,13 @@ impl Host {
 
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
         let expected = self.expected.take().filter(|_| *start == Start::Default);
-        let run = match expected.map_or_else(|| Run::new(start), Ok) {
+        let run = match start {
+            Start::Pupil { lesson, name } => {
+                Run::for_student(self.assignment(lesson), lesson, name)
+            }
+            _ => expected.map_or_else(|| Run::new(start), Ok),
+        };
+        let run = match run {
             Ok(run) => run,
             Err(reason) => {
                 self.out.push(Message::Refused { reason });

@@ -49,6 +49,7 @@ impl Host {
 
         let mut progress = session.standing().at_start();
         progress.skipped.retain(|index| *index != step);
+        progress.inherited = progress.inherited.min(step);
         self.open_step_at(step, &start, progress, wall);
         if start.is_rebuilt {
             self.out.push(Message::Notice { text: t!("lesson-rebuilt").into() });
@@ -92,7 +93,7 @@ impl Host {
             moment,
             opened: moment,
             step: Some(step as u32 + 1),
-            standing: Some(LessonProgress { rebuilt, ..progress }),
+            standing: Some(LessonProgress { rebuilt, help: run.help.clone(), ..progress }),
             ..Share::new(run.origin.clone())
         };
         let talk = run.talk.take();

@@ -78,7 +78,7 @@ fn needs_open_run(command: &Command) -> bool {
         | Command::Time(TimeCommand::Keep)
         | Command::Link(LinkCommand::Export(..))
         | Command::DrawExam { .. }
-        | Command::ScoreExam(_)
+        | Command::Class(_)
         | Command::Grade(_)
         | Command::Translation(_) => false,
         _ => true,

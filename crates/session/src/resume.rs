@@ -24,7 +24,9 @@ impl Run {
 
     /// Returns the lesson progress, including progress that is waiting to be restored.
     pub(crate) fn standing(&self) -> Option<LessonProgress> {
-        self.pending_restore.standing.clone().or_else(|| self.last_lesson().map(Session::standing))
+        let pending = self.pending_restore.standing.clone();
+        let progress = pending.or_else(|| self.last_lesson().map(Session::standing))?;
+        Some(LessonProgress { help: self.help.clone(), ..progress })
     }
 
     /// Resumes the lesson that the user left.
@@ -42,6 +44,7 @@ impl Run {
             if let Some(standing) = &self.pending_restore.standing {
                 session.mark_skipped(&standing.skipped);
                 session.mark_rebuilt(standing.rebuilt);
+                session.mark_inherited(standing.inherited);
             }
         }
     }
@@ -76,7 +79,8 @@ impl Host {
     /// Restarts the lesson with the same variant and text.
     pub(crate) fn restart_lesson(&mut self, wall: f64) {
         let Some(run) = &self.run else { return };
-        let start = Share::new(run.kept().origin).to_fragment();
+        let standing = Some(LessonProgress { help: run.help.clone(), ..LessonProgress::default() });
+        let start = Share { standing, ..Share::new(run.kept().origin) }.to_fragment();
         self.boot(&Start::Share(start), wall);
     }
 }

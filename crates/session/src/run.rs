@@ -67,6 +67,8 @@ pub struct Run {
     pub(crate) opening_link: Option<Box<Share>>,
     /// State to restore when the replay finishes.
     pub(crate) pending_restore: PendingRestore,
+    /// The help used in each lesson step. It belongs to no branch, so that Undo doesn't erase it.
+    pub(crate) help: Vec<protocol::HelpUsed>,
     /// The object that the inspector shows.
     pub inspected: Option<Key>,
     /// The seed of the random number generator.
@@ -122,7 +124,13 @@ impl Run {
             }
             Start::Largest => Run::file(assets::text("largest.yaml")),
             Start::Lesson(name) => Run::lesson(name, 1),
-            Start::Pupil { lesson, name } => Run::for_student(lesson, name),
+            Start::Pupil { lesson, name } => {
+                // Only a host can download.
+                let assignment = scenario::Assignment::resolve(lesson, &mut |_| {
+                    Err(scenario::Unavailable::Pending)
+                });
+                Run::for_student(assignment, lesson, name)
+            }
             Start::File(text) => Run::file(text),
             Start::Report(text) => Run::from_saved(text),
             Start::Share(text) if Report::is_saved(text) => Run::from_saved(text),
@@ -230,6 +238,7 @@ impl Run {
         let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
         let mut run = Run::of(&scenario, share.origin.clone())?;
         run.opening_link = Some(Box::new(share.clone()));
+        run.help.extend(share.standing.iter().flat_map(|progress| &progress.help));
         // A link to a lesson with no recorded actions opens it from scratch.
         let fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
         let step = share.step.unwrap_or(1).saturating_sub(1) as usize;
@@ -299,6 +308,7 @@ impl Run {
             reports_replay: false,
             opening_link: None,
             pending_restore: PendingRestore::default(),
+            help: Vec::new(),
             inspected: None,
             seed: scenario.seed,
             title: scenario.title.clone(),

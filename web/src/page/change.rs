@@ -200,8 +200,8 @@ impl Page {
                 (self.screen, self.sheet) = (Screen::Learn, MobilePanel::Lessons);
                 self.course = Some(Rc::new(*course));
             }
-            Message::ExamDrawn(_) => self.exam_results = Rc::default(),
-            Message::ExamResults(results) => self.exam_results = Rc::new(results),
+            Message::ExamDrawn(_) => self.class.exam_results = None,
+            Message::Class(message) => self.class_changed(message),
             Message::Recording(recording) => self.recording = recording,
             Message::HandIn { code } => self.submission = Some(Rc::from(code)),
             // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
@@ -588,6 +588,7 @@ impl Reducible for Page {
             Action::OpenAddress(address) => {
                 (page.dialog, page.address) = (Some(Dialog::OpenAddress), address);
             }
+            Action::Assign(fragment) => page.assign(fragment),
             Action::Share { from_start } => {
                 page.share = ShareState {
                     from_start,

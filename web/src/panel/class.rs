@@ -19,13 +19,10 @@ pub fn link() -> Option<ClassLink> {
     ClassLink::parse(&autosave::hash())
 }
 
-/// Returns how to start a class link's lesson: the student's variant, or the default one until a
+/// Returns how to start a class link's lesson: the student's variant, or any one until a
 /// name is known.
 pub fn start(link: ClassLink) -> Start {
-    match student::name() {
-        Some(name) => Start::Pupil { lesson: link.lesson, name },
-        None => Start::Share(link.lesson),
-    }
+    Start::Pupil { lesson: link.lesson, name: student::name().unwrap_or_default() }
 }
 
 /// Starts the lesson for the student called `name`, or resumes the run saved under that name.
@@ -74,12 +71,13 @@ pub fn NameForm(props: &NameFormProps) -> Html {
             }
         })
     };
+    let is_lesson = matches!(props.link.assigned(), protocol::Assigned::Lesson(_));
     html! {
         <form class="body" {onsubmit}>
             <h2>{ t!("web-class-title") }</h2>
             <p>{ t!("web-class-name-note") }</p>
             <label>{ t!("web-name") }<input type="text" id="pupil" maxlength="60" autocomplete="off" required=true /></label>
-            <p class="end"><button type="submit" class="button primary">{ t!("web-class-start") }</button></p>
+            <p class="end"><button type="submit" class="button primary">{ if is_lesson { t!("web-class-start") } else { t!("web-class-continue") } }</button></p>
         </form>
     }
 }
@@ -130,6 +128,9 @@ pub fn hand_in(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
 pub struct SubmissionCodeProps {
     /// The submission code.
     pub code: Rc<str>,
+    /// Whether the student can do no more work, as after an exam.
+    #[prop_or_default]
+    pub is_final: bool,
 }
 
 /// Shows the submission code for the student to copy and send.
@@ -143,7 +144,9 @@ pub fn SubmissionCode(props: &SubmissionCodeProps) -> Html {
             <h3 id="handed">{ t!("web-class-send") }</h3>
             <textarea id="hand-in" class="field" readonly=true rows="4" aria-labelledby="handed" value={code.clone()} />
             <p class="row"><Copy text={code} label={t!("web-copy-code")} primary=true /></p>
-            <p class="quiet">{ t!("web-class-code-note") }</p>
+            if !props.is_final {
+                <p class="quiet">{ t!("web-class-code-note") }</p>
+            }
         </section>
     }
 }

@@ -73,8 +73,6 @@ pub struct DialogsProps {
     pub lessons: Rc<Vec<LessonCard>>,
     /// The current diagram.
     pub view: View,
-    /// Whether a lesson is running.
-    pub has_lesson: bool,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
     /// The latest crash report.
@@ -109,7 +107,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         let act = bus.act.clone();
         Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(None)))
     };
-    let has_lesson = props.dialog == Some(Dialog::Teach);
+    let is_teaching = props.dialog == Some(Dialog::Teach);
     let (title, body) = match props.dialog {
         None => ("", Html::default()),
         Some(Dialog::Share) => {
@@ -141,14 +139,14 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         Some(Dialog::Teach) => (t!("web-teach"), Html::default()),
     };
     html! {
-        <dialog ref={window} class={classes!("window", has_lesson.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
+        <dialog ref={window} class={classes!("window", is_teaching.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
             if props.dialog.is_some() {
                 <h2 id="dialog-title">{ title }</h2>
                 { body }
             }
             // Always mounted, so that grading results survive viewing a student's cluster.
-            <div class="teach" hidden={!has_lesson}><Teach open={has_lesson} lessons={props.lessons.clone()}
-                share={props.share.clone()} has_lesson={props.has_lesson} /></div>
+            <div class="teach" hidden={!is_teaching}><Teach open={is_teaching} lessons={props.lessons.clone()}
+                share={props.share.clone()} /></div>
             if props.dialog.is_some() {
                 <p class="end"><button type="button" class="button" onclick={close}>{ t!("web-close") }</button></p>
             }

@@ -1,5 +1,6 @@
 //! The Learn panel, which shows the lesson list, the current lesson or the recorder.
 
+mod assignment;
 mod checks;
 mod course;
 pub mod exam;
@@ -15,11 +16,12 @@ mod tracks;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, ExamSection, Key, LessonCard, LessonCommand, LessonState, Recording};
+use protocol::{Assigned, Command, Key, LessonCard, LessonCommand, LessonState, Recording};
 use yew::prelude::*;
 
-use crate::page::Bus;
+use crate::page::{Bus, ClassState};
 use crate::panel::class::{self, NameForm};
+use assignment::Overview;
 use course::Course;
 use lesson::Lesson;
 pub use prose::remedy;
@@ -33,8 +35,8 @@ pub struct LearnProps {
     pub lessons: Rc<Vec<LessonCard>>,
     /// The course of this site or tab, if there is one.
     pub course: Option<Rc<protocol::Course>>,
-    /// The results of the last exam.
-    pub exam_results: Rc<Vec<ExamSection>>,
+    /// The open assignment and the last exam.
+    pub class: ClassState,
     /// The current lesson.
     pub lesson: Option<Rc<LessonState>>,
     /// The selected object.
@@ -59,9 +61,19 @@ pub fn Learn(props: &LearnProps) -> Html {
     // A run that is only being viewed can't be submitted or reported to an LMS.
     let class = class::link().filter(|_| !props.is_viewing);
     match (&props.lesson, class) {
+        (None, Some(link)) if assignment::has_overview(&link) => html! {
+            <Overview link={link.whole()} state={props.class.clone()} submission={props.submission.clone()} onleave={turn} />
+        },
         // A class link shows the name form until there is both a student and a lesson.
         (lesson, Some(link)) if lesson.is_none() || crate::student::name().is_none() => {
             html! { <NameForm {link} open={lesson.is_some()} onbegin={turn} /> }
+        }
+        // An assigned task is closed before and after its exam.
+        (Some(lesson), Some(link))
+            if matches!(link.assigned(), Assigned::Exam { .. })
+                && exam::task_index(&lesson.card.name).is_none() =>
+        {
+            html! { <div class="body"><p>{ assignment::overview_button(&link, true) }</p></div> }
         }
         (Some(lesson), class) => html! {
             <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={next_lesson(props, &lesson.card)}
@@ -70,7 +82,7 @@ pub fn Learn(props: &LearnProps) -> Html {
         // The worker hasn't sent the lessons yet.
         (None, _) if lessons.is_empty() => Html::default(),
         (None, _) => {
-            html! { <Course {lessons} own={props.course.clone()} exam_results={props.exam_results.clone()} is_viewing={props.is_viewing} /> }
+            html! { <Course {lessons} own={props.course.clone()} exam_results={props.class.exam_results.clone()} is_viewing={props.is_viewing} /> }
         }
     }
 }

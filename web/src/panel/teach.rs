@@ -1,28 +1,22 @@
 //! The teacher's dialog, which creates class links and grades submission codes.
 
+mod invite;
+mod results;
+
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use i18n::t;
-use protocol::{
-    ClassLink, ClassReport, Command, Graded, LessonCard, Locks, Message, StatusIcon, Stopped,
-};
-use wasm_bindgen::JsCast;
+use protocol::{ClassCommand, ClassMessage, ClassReport, Command, LessonCard, Message};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::canvas::save_text;
-use crate::display::minutes;
-use crate::page::{Bus, ShareState};
-use crate::panel::dialogs::Copy;
-use crate::panel::link_contents::link_contents;
-use crate::panel::share::{here, qr_code};
-use crate::panel::visit::Guest;
-use crate::select::Select;
-use crate::status_icon::Symbol;
+use crate::page::ShareState;
+use crate::panel::remote;
 use crate::worker_handle::WorkerHandle;
-
-/// The byte order mark that makes spreadsheets read a CSV file as UTF-8.
-const BYTE_ORDER_MARK: char = '\u{feff}';
+use invite::ClassLinkForm;
+use results::ClassResults;
 
 /// Properties of [`Teach`].
 #[derive(Clone, PartialEq, Properties)]
@@ -33,8 +27,6 @@ pub struct TeachProps {
     pub lessons: Rc<Vec<LessonCard>>,
     /// The current cluster's share link, if the user came from the Share dialog.
     pub share: ShareState,
-    /// Whether the current cluster has a lesson.
-    pub has_lesson: bool,
 }
 
 /// The progress of grading.
@@ -52,73 +44,111 @@ enum Grading {
 /// Renders the content of the teacher's dialog.
 #[component]
 pub fn Teach(props: &TeachProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
+    crate::language::use_language();
     let grading = use_state(Grading::default);
-    let worker = use_mut_ref(|| None::<WorkerHandle>);
+    let assigned = use_state_eq(String::new);
+    let worker = use_mut_ref(|| None);
     let text = use_node_ref();
     let codes = use_mut_ref(String::new);
+
     let check = {
-        let (grading, worker, text) = (grading.setter(), worker.clone(), text.clone());
-        let codes = codes.clone();
+        let (grading, text, codes) = (grading.setter(), text.clone(), codes.clone());
+        let link = assigned.trim().to_owned();
         Callback::from(move |_: MouseEvent| {
             let Some(field) = text.cast::<HtmlTextAreaElement>() else { return };
-            *codes.borrow_mut() = field.value();
+            codes.replace(field.value());
             grading.set(Grading::Runs(0, 0));
-            let heard = {
-                let (grading, worker) = (grading.clone(), worker.clone());
-                let known = std::cell::Cell::new((0, 0));
-                Callback::from(move |message: Message| {
-                    if let Some(next) = on_message(message, &known) {
-                        // Terminate the finished worker, but only after its message handler has
-                        // returned.
-                        if !matches!(next, Grading::Runs(..)) {
-                            let worker = worker.clone();
-                            let end = move || drop(worker.borrow_mut().take());
-                            gloo_timers::callback::Timeout::new(0, end).forget();
-                        }
-                        grading.set(next);
-                    }
-                })
-            };
-            let lost = {
-                let grading = grading.clone();
-                Callback::from(move |why: String| grading.set(Grading::Failed(why)))
-            };
-            match WorkerHandle::start(heard, lost, true) {
-                Ok(link) => {
-                    link.send(Command::Grade(field.value()));
-                    *worker.borrow_mut() = Some(link);
+
+            let command = match link.is_empty() {
+                true => Command::Grade(field.value()),
+                false => {
+                    Command::Class(ClassCommand::Grade { link: link.clone(), text: field.value() })
                 }
-                Err(why) => grading.set(Grading::Failed(why)),
-            }
+            };
+            let grading = grading.clone();
+            let known = Cell::new((0, 0));
+            let hear = Callback::from(move |message| {
+                let Some(next) = on_message(message, &known) else { return false };
+                let is_over = !matches!(next, Grading::Runs(..));
+                grading.set(next);
+                is_over
+            });
+            run_job(&worker, command, hear);
         })
     };
+    let onassign = {
+        let assigned = assigned.setter();
+        Callback::from(move |link: String| assigned.set(link))
+    };
+    let oninput = onassign.reform(input_value);
+
     if !props.open {
         return Html::default();
     }
     let running = matches!(*grading, Grading::Runs(..));
     html! {
         <>
-            <ClassLinkForm lessons={props.lessons.clone()} share={props.share.clone()} has_lesson={props.has_lesson} />
+            <ClassLinkForm lessons={props.lessons.clone()} share={props.share.clone()} {onassign} />
             <section class="handins">
                 <h3>{ t!("web-teach-submissions") }</h3>
                 <label for="codes">{ t!("web-teach-paste") }</label>
                 <textarea ref={text} id="codes" class="field" rows="4" spellcheck="false" defaultvalue={codes.borrow().clone()} />
+                <label for="assigned">{ t!("web-teach-assigned") }</label>
+                <input id="assigned" type="text" class="field" spellcheck="false" autocomplete="off"
+                    placeholder={t!("web-teach-assigned-empty")} value={(*assigned).clone()} {oninput} />
                 <p class="row">
                     <button type="button" class="button primary" onclick={check} disabled={running}>{ t!("web-teach-grade") }</button>
                     <span role="status">{ status_text(&grading) }</span>
                 </p>
                 if let Grading::Done(report) = &*grading {
-                    { outcome(report, &bus) }
+                    <ClassResults report={report.clone()} />
                 }
             </section>
         </>
     }
 }
 
+fn input_value(event: InputEvent) -> String {
+    event.target_unchecked_into::<HtmlInputElement>().value()
+}
+
+/// Sends a command to a worker of its own, so that a crash can't take the teacher's cluster along.
+/// The worker ends when `hear` returns true. Its loss is reported as [`ClassMessage::Failed`].
+fn run_job(
+    slot: &Rc<RefCell<Option<WorkerHandle>>>,
+    command: Command,
+    hear: Callback<Message, bool>,
+) {
+    let worker = slot.clone();
+    let heard = Callback::from(move |message: Message| {
+        let worker = worker.clone();
+        if let Message::Fetch(request) = &message {
+            let reply = move |result| {
+                if let Some(worker) = &*worker.borrow() {
+                    worker.send(Command::Fetched(result));
+                }
+            };
+            remote::fetch(request, reply.into());
+        } else if hear.emit(message) {
+            // The handle owns this message handler, which has to return first.
+            let finished = worker.take();
+            Timeout::new(0, move || drop(finished)).forget();
+        }
+    });
+
+    let lost = heard.reform(|why| Message::Class(ClassMessage::Failed(why)));
+    match WorkerHandle::start(heard, lost.clone(), true) {
+        Ok(worker) => {
+            worker.send(command);
+            slot.replace(Some(worker));
+        }
+        Err(why) => lost.emit(why),
+    }
+}
+
 /// Converts a message from the grading worker to a new state. `known` holds the last progress, to
 /// identify a submission that crashes.
-fn on_message(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<Grading> {
+fn on_message(message: Message, known: &Cell<(u32, u32)>) -> Option<Grading> {
     Some(match message {
         Message::Graded { report: Some(report), .. } => Grading::Done(Rc::new(*report)),
         Message::Graded { done, of, .. } => {
@@ -128,6 +158,7 @@ fn on_message(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<G
         Message::Crashed { message, .. } => {
             Grading::Failed(t!("web-teach-crashed", number = known.get().0 + 1, message))
         }
+        Message::Class(ClassMessage::Failed(why)) => Grading::Failed(why),
         _ => return None,
     })
 }
@@ -139,183 +170,24 @@ fn status_text(grading: &Grading) -> String {
         Grading::Runs(done, of) => t!("web-teach-grading", done, total = of),
         Grading::Failed(why) => why.clone(),
         Grading::Done(report) if report.all.is_empty() => t!("web-teach-no-codes").into(),
+        Grading::Done(report) if !report.totals.is_empty() => {
+            let solved = report.totals.iter().filter(|total| total.solved == total.count).count();
+            t!("web-teach-solved-all", solved, total = report.totals.len())
+        }
+        Grading::Done(report) if report.by_lesson().len() > 1 => {
+            t!("web-teach-different", count = report.by_lesson().len())
+        }
         Grading::Done(report) => {
-            let solved = report.all.iter().filter(|submission| is_solved(submission)).count();
+            let solved = report.all.iter().filter(|submission| submission.is_solved()).count();
             t!("web-teach-solved", solved, total = report.all.len())
         }
     }
 }
 
-fn is_solved(graded: &Graded) -> bool {
-    graded.steps > 0 && graded.done == graded.steps
-}
-
-/// Renders the grading results, and the steps at which students got stuck.
-fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
-    if report.all.is_empty() {
-        return Html::default();
-    }
-    let save = {
-        let report = report.clone();
-        Callback::from(move |_: MouseEvent| {
-            // The browser reports a blocked download itself.
-            let _ = save_text("class.csv", "text/csv", &format!("{BYTE_ORDER_MARK}{}", report.csv));
-        })
-    };
-    let place = |place: &Stopped| {
-        let names = place.names.join(", ");
-        html! {
-            <li><strong>{ t!("web-teach-stopped", count = place.names.len(), step = place.step, lesson = place.lesson) }</strong>
-                { format!(": {names}. ") }<span class="quiet">{ &place.missing }</span></li>
-        }
-    };
-    html! {
-        <>
-            if !report.stopped.is_empty() {
-                <ul class="stopped">{ for report.stopped.iter().map(place) }</ul>
-            }
-            <div class="astable" tabindex="0" role="region" aria-label={t!("web-teach-submissions")}>
-                <table>
-                    <thead><tr>
-                        <th scope="col">{ t!("web-name") }</th><th scope="col">{ t!("web-teach-steps") }</th><th scope="col">{ t!("web-time") }</th>
-                        <th scope="col">{ t!("web-teach-commands") }</th><th scope="col">{ t!("web-teach-missing") }</th><th scope="col"><span class="unseen">{ t!("web-teach-cluster") }</span></th>
-                    </tr></thead>
-                    <tbody>{ for report.all.iter().map(|graded| row(graded, bus)) }</tbody>
-                </table>
-            </div>
-            <p><button type="button" class="button soft" onclick={save}>{ t!("web-teach-save") }</button></p>
-        </>
-    }
-}
-
-fn row(graded: &Graded, bus: &Bus) -> Html {
-    let name = if graded.name.is_empty() { "?" } else { &graded.name };
-    let mark = match graded.steps {
-        0 => StatusIcon::Failed,
-        _ if is_solved(graded) => StatusIcon::Ready,
-        _ => StatusIcon::Creating,
-    };
-    let steps = match graded.steps {
-        0 => t!("web-teach-rejected").to_owned(),
-        steps => t!("web-teach-steps-done", done = graded.done, steps),
-    };
-    let onclick = {
-        let guest = Guest { name: name.to_owned().into(), link: graded.link.clone() };
-        let visit = bus.visit.clone();
-        Callback::from(move |_: MouseEvent| visit.emit(Some(guest.clone())))
-    };
-    html! {
-        <tr>
-            <th scope="row">{ name }</th>
-            <td><Symbol {mark} />{ " " }{ steps }</td>
-            <td>{ minutes(graded.took) }</td>
-            <td>{ graded.deeds }</td>
-            <td>
-                { &graded.missing }
-                { for graded.notes.iter().map(|note| html! { <p class="problem">{ note }</p> }) }
-            </td>
-            <td>
-                if !graded.link.is_empty() {
-                    <button type="button" class="button" {onclick} title={t!("web-teach-view-hint")}
-                        aria-label={t!("web-teach-view", name)}>{ t!("web-view") }</button>
-                }
-            </td>
-        </tr>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ClassLinkFormProps {
-    lessons: Rc<Vec<LessonCard>>,
-    share: ShareState,
-    has_lesson: bool,
-}
-
-/// The option value for the current cluster in the lesson list.
-const CURRENT_CLUSTER: &str = "";
-
-/// Renders the class link form: the lesson, and whether hints and solutions are allowed.
-#[component]
-fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
-    crate::language::use_language();
-    let chosen = use_state(|| None::<String>);
-    let locks = use_state(Locks::default);
-    let current = props.share.fragment.as_deref().map(|current| current.trim_start_matches('#'));
-    let first = match current {
-        Some(_) => Some(CURRENT_CLUSTER.to_owned()),
-        None => props.lessons.first().map(|card| card.name.clone()),
-    };
-    let name = (*chosen).clone().or(first).unwrap_or_default();
-    let lessons = props.lessons.iter().map(|card| (&*card.name, &*card.title));
-    let options =
-        current.map(|_| (CURRENT_CLUSTER, current_cluster_label(props))).into_iter().chain(lessons);
-    let options = options
-        .map(|(name, title)| (AttrValue::from(name.to_owned()), AttrValue::from(title.to_owned())));
-    let onchoose = {
-        let chosen = chosen.setter();
-        Callback::from(move |name: String| chosen.set(Some(name)))
-    };
-    let lock = |words: &'static str, locked: bool, with: fn(Locks, bool) -> Locks| {
-        let locks = locks.clone();
-        let onchange = Callback::from(move |event: Event| {
-            if let Some(field) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok())
-            {
-                locks.set(with(*locks, !field.checked()));
-            }
-        });
-        html! { <label class="check"><input type="checkbox" checked={!locked} {onchange} />{ words }</label> }
-    };
-    // A cluster without a lesson has nothing to submit, so it gets a plain share link.
-    let (is_current, is_lesson) =
-        (name == CURRENT_CLUSTER, name != CURRENT_CLUSTER || props.has_lesson);
-    let lesson =
-        current.filter(|_| is_current).map_or_else(|| format!("lesson/{name}"), str::to_owned);
-    let link = match is_lesson {
-        true => ClassLink { locks: *locks, lesson }.to_string(),
-        false => format!("#{lesson}"),
-    };
-    let link = AttrValue::from(format!("{}{link}", here()));
-    html! {
-        <section class="invite">
-            <div>
-                <h3>{ t!("web-teach-invite") }</h3>
-                <p>{ if is_lesson {
-                    t!("web-teach-invite-lesson")
-                } else {
-                    t!("web-teach-invite-cluster")
-                } }</p>
-                <p class="row">
-                    <Select label={t!("web-teach-lesson")} options={options.collect::<Vec<_>>()} value={name} {onchoose} />
-                    if is_lesson {
-                        { lock(t!("web-teach-hints"), locks.hints, |locks, hints| Locks { hints, ..locks }) }
-                        { lock(t!("web-teach-solutions"), locks.solution, |locks, solution| Locks { solution, ..locks }) }
-                    }
-                </p>
-                <div class="linkrow">
-                    <input id="class-link" class="field" aria-label={t!("web-class-link")} readonly=true value={link.clone()} />
-                    <Copy text={link.clone()} label={t!("web-copy")} />
-                </div>
-                if is_current {
-                    { link_contents(&props.share.contents) }
-                }
-            </div>
-            { qr_code(&link, t!("web-share-scan")) }
-        </section>
-    }
-}
-
-/// Returns the label of the current cluster in the lesson list.
-fn current_cluster_label(props: &ClassLinkFormProps) -> &'static str {
-    match (props.has_lesson, props.share.from_start) {
-        (true, true) => t!("web-teach-lesson-start"),
-        (true, false) => t!("web-teach-lesson-now"),
-        (false, true) => t!("web-teach-cluster-start"),
-        (false, false) => t!("web-teach-cluster-now"),
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use protocol::Graded;
+
     use super::*;
 
     #[test]

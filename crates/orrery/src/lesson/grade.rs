@@ -1,34 +1,104 @@
 //! `orrery lesson grade`: grades student submissions by replaying them.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, ensure};
-use protocol::ClassReport;
-use scenario::{Grader, Rows, table};
+use cluster::download::Request;
+use protocol::{ClassReport, FROM};
+use scenario::{Assignment, Grader, Rows, Unavailable, catalog, table, transcripts};
 
-/// Grades all submission codes in `files` and prints the results.
-pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
+/// Arguments of `orrery lesson grade`.
+#[derive(clap::Args)]
+pub struct Args {
+    /// Files that contain submission codes, or - for stdin. Other text in them is ignored.
+    #[arg(required = true)]
+    files: Vec<PathBuf>,
+    /// Print the results as CSV.
+    #[arg(long)]
+    csv: bool,
+    /// What was assigned: a class link, a lesson or course file, or a built-in lesson. Without it,
+    /// each submission is graded against the lesson that it contains.
+    #[arg(long, value_name = "LINK|FILE|NAME")]
+    assigned: Option<String>,
+    /// Download the lessons that --assigned names by URL, with curl.
+    #[arg(long, requires = "assigned")]
+    allow_downloads: bool,
+    /// Also print each student's commands and their output.
+    #[arg(long, conflicts_with = "csv")]
+    transcripts: bool,
+}
+
+/// Grades all submission codes in the files and prints the results.
+pub fn main(args: &Args) -> Result<ExitCode> {
     let mut text = String::new();
-    for file in files {
+    for file in &args.files {
         // Codes have their own checksums, and may be in a binary file such as a saved email.
         text += &manifest::decode(&crate::files::read_bytes(file)?);
         text.push('\n');
     }
-    let report = repeat(&text)?;
+
+    let assignment =
+        args.assigned.as_ref().map(|assigned| assignment(assigned, args.allow_downloads));
+    let report = repeat(&text, assignment.transpose()?.as_ref())?;
     ensure!(
         !report.all.is_empty(),
         "no submissions found; a submission code starts with \"handin:\""
     );
-    print!("{}", if csv { report.csv } else { table(&report) });
+
+    print!("{}", if args.csv { report.csv.clone() } else { table(&report) });
+    if args.transcripts {
+        print!("{}", transcripts(&report));
+    }
     Ok(ExitCode::SUCCESS)
 }
 
+/// Resolves the value of `--assigned`.
+fn assignment(assigned: &str, allows_downloads: bool) -> Result<Assignment> {
+    let path = Path::new(assigned);
+    let is_file = path.is_file();
+    let link = if is_file {
+        let name = path.file_name().unwrap_or_default();
+        format!("{FROM}{}", base::url::percent_encode(name.as_encoded_bytes()))
+    } else if catalog::exists(assigned) {
+        format!("#lesson/{assigned}")
+    } else {
+        ensure!(
+            assigned.contains('#'),
+            "--assigned: {assigned} isn't a class link, a file or a built-in lesson"
+        );
+        assigned.to_owned()
+    };
+
+    let read = |url: &str| -> Result<Vec<u8>> {
+        if is_file && !url.contains("://") {
+            let path = path.with_file_name(base::url::percent_decode(url));
+            return Ok(crate::files::text_of(&path)?.into_bytes());
+        }
+        ensure!(
+            allows_downloads,
+            "the assignment needs {url}; add --allow-downloads, or name a local copy"
+        );
+        let request = Request {
+            url: url.into(),
+            bytes_max: manifest::TEXT_BYTES_MAX as u32,
+            is_immutable: false,
+        };
+        crate::download::send(&request).map_err(|error| anyhow!("can't download {url}: {error}"))
+    };
+    Assignment::resolve(&link, &mut |url| read(url).map_err(|error| format!("{error:#}").into()))
+        .map_err(|error| match error {
+            Unavailable::Failed(reason) => anyhow!("--assigned: {reason}"),
+            Unavailable::Pending => unreachable!("files are read synchronously"),
+        })
+}
+
 /// Grades all submission codes in `text`, in parallel.
-pub fn repeat(text: &str) -> Result<ClassReport> {
+pub fn repeat(text: &str, assignment: Option<&Assignment>) -> Result<ClassReport> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let part = |first| {
-        let mut grader = Grader::part(text, version::VERSION, first, threads);
+        let mut grader = Grader::part(text, version::VERSION, first, threads)
+            .with_assignment(assignment.cloned());
         while grader.work() {}
         grader.into_rows()
     };

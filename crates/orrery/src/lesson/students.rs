@@ -57,7 +57,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let begun = WallInstant::now();
-    let (report, took) = (super::grade::repeat(&codes)?, begun.elapsed().as_secs_f64());
+    let (report, took) = (super::grade::repeat(&codes, None)?, begun.elapsed().as_secs_f64());
     let solved = report
         .all
         .iter()
@@ -112,6 +112,7 @@ fn submission(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
         build: version::VERSION.to_owned(),
         answer: last.quiz.as_ref().map(|quiz| quiz.answer),
         link: share.to_fragment(),
+        ..HandIn::default()
     })
 }
 
@@ -144,7 +145,7 @@ mod tests {
             submission.to_code()
         };
         let codes: Vec<String> = (1..=args.students).map(code).collect();
-        let report = crate::lesson::grade::repeat(&codes.join("\n")).unwrap();
+        let report = crate::lesson::grade::repeat(&codes.join("\n"), None).unwrap();
         let rows = report.all.into_iter().map(|row| (row.name, row.done, row.deeds, row.notes));
         let solved = |number: usize| u32::from(!number.is_multiple_of(5));
         let expected = (1..=30).map(|number| (name(number), solved(number), 20, Vec::new()));

@@ -23,6 +23,11 @@ pub(crate) fn tasks() -> &'static [Task] {
     TASKS.get_or_init(|| parse(lessons::exam()).expect("content/exam.yaml is valid"))
 }
 
+/// Returns the task with this name.
+pub(crate) fn task(name: &str) -> Option<&'static Task> {
+    tasks().iter().find(|task| task.name == name)
+}
+
 /// Parses the task list. Returns `None` if it is malformed.
 fn parse(text: &str) -> Option<Vec<Task>> {
     let list = manifest::parse(text).ok()?.pop()?.value;

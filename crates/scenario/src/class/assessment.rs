@@ -7,6 +7,7 @@
 
 use base::Duration;
 use i18n::t;
+use protocol::StepResult;
 
 use super::replay::Replay;
 use super::retry::{ALLOWANCES, Retry};
@@ -24,9 +25,10 @@ pub struct Assessment {
 }
 
 impl Assessment {
-    /// Takes a replay that hasn't run yet.
-    pub fn new(exact: Replay, is_same_version: bool) -> Assessment {
-        let start = (!is_same_version).then(|| exact.clone());
+    /// Takes a replay that hasn't run yet. With `is_exact_only`, there are no retries.
+    pub fn new(mut exact: Replay, is_exact_only: bool) -> Assessment {
+        let start = (!is_exact_only).then(|| exact.clone());
+        exact.transcript = Some(Default::default());
         Assessment { exact, start, retry: None, retries_started: 0, best_retry: None }
     }
 
@@ -58,11 +60,18 @@ impl Assessment {
         Ok(self.retry.is_some())
     }
 
-    /// Returns the number of completed steps, without the skipped ones.
-    pub fn steps_done(&self) -> usize {
+    /// Returns the result of each step, of which the first `inherited` are someone else's work.
+    pub fn results(&self, inherited: usize) -> Vec<StepResult> {
         let session = &self.best().session;
         let passed = session.at() + usize::from(session.is_step_done() && !self.exceeds_claim());
-        (0..passed).filter(|index| !session.skipped().contains(index)).count()
+        let result = |index: usize| match index {
+            _ if index < inherited => StepResult::Inherited,
+            _ if session.skipped().contains(&index) => StepResult::Skipped,
+            _ if index < passed => StepResult::Done,
+            _ if index == passed.max(inherited) => StepResult::Stuck,
+            _ => StepResult::Unreached,
+        };
+        (0..session.scenario().steps.len()).map(result).collect()
     }
 
     /// Returns the 1-based numbers of the skipped steps.

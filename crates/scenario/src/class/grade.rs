@@ -1,46 +1,40 @@
-//! Grades a class's submissions by replaying them incrementally, one at a time.
+//! Grades a class's submissions by replaying them incrementally, one lesson at a time.
+
+mod attempt;
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use base::{BTreeMap, Instant};
+use base::Instant;
 use i18n::t;
-use protocol::{ClassReport, Graded, Locks, Stopped};
+use protocol::{ClassReport, Graded};
 
-use super::assessment::Assessment;
+use super::assignment::{Assignment, Part};
+use super::identity::{lesson_id, name_in};
+use super::linked_run;
 use super::replay::{Plan, Replay, StartState};
+use super::report::{Row, Rows};
 use super::submission::{DecodeError, HandIn};
-use super::table;
-use crate::link::{Fragment, Origin, Share, parse_fragment};
+use crate::link::{Origin, Share};
+use crate::{Scenario, catalog};
+use attempt::{Attempt, Grading};
 
 /// Maximum number of prepared lesson clusters cached for reuse between students.
 const SEATS_MAX: usize = 16;
-/// The version that all early releases reported. It doesn't identify a build.
-const UNVERSIONED: &str = "dev";
-/// Maximum length of a submission's version when a note quotes it.
-const VERSION_CHARS_MAX: usize = 40;
 
 /// Replays submissions and collects the results.
 pub struct Grader {
     /// The version of the running binary.
     version: &'static str,
-    left: VecDeque<Result<HandIn, DecodeError>>,
+    assignment: Option<Assignment>,
+    /// The submissions that wait, each with its position in the text.
+    left: VecDeque<(usize, Result<HandIn, DecodeError>)>,
     count: usize,
-    seats: VecDeque<(Origin, StartState)>,
-    current: Option<(Assessment, Share)>,
+    seats: VecDeque<StartState>,
+    /// The lessons of the current submission that wait.
+    attempts: VecDeque<Attempt>,
+    current: Option<(Attempt, Grading)>,
     done: Rows,
-}
-
-/// The results of grading, in submission order.
-#[derive(Default)]
-pub struct Rows(Vec<Row>);
-
-/// One submission's result, with the data needed to compare it with the others.
-struct Row {
-    graded: Graded,
-    locks: Locks,
-    /// The submitted run, or `None` if the submission was rejected.
-    run: Option<Share>,
 }
 
 impl Grader {
@@ -53,75 +47,172 @@ impl Grader {
     /// Creates a grader for every `of`-th code starting at index `first`, to grade in parallel. See
     /// [`Rows::join`].
     pub fn part(text: &str, version: &'static str, first: usize, of: usize) -> Grader {
-        let all = HandIn::read_all(text).into_iter();
+        let all = HandIn::read_all(text).into_iter().enumerate();
         let left: VecDeque<_> = all.skip(first).step_by(of).collect();
-        let (count, seats) = (left.len(), VecDeque::new());
-        Grader { version, left, count, seats, current: None, done: Rows::default() }
+        Grader {
+            version,
+            assignment: None,
+            count: left.len(),
+            left,
+            seats: VecDeque::new(),
+            attempts: VecDeque::new(),
+            current: None,
+            done: Rows::default(),
+        }
+    }
+
+    /// Grades against the assigned lessons, instead of those that the submissions bring along.
+    pub fn with_assignment(self, assignment: Option<Assignment>) -> Grader {
+        Grader { assignment, ..self }
     }
 
     /// Returns the number of graded submissions and the total.
     pub fn progress(&self) -> (usize, usize) {
-        (self.done.0.len(), self.count)
+        let is_busy = self.current.is_some() || !self.attempts.is_empty();
+        (self.count - self.left.len() - usize::from(is_busy), self.count)
     }
 
     /// Does one unit of work. Returns false once all submissions are graded.
     pub fn work(&mut self) -> bool {
-        if let Some((assessment, _)) = &mut self.current {
-            let outcome = assessment.work();
+        if let Some((_, grading)) = &mut self.current {
+            let outcome = grading.work();
             if outcome != Ok(true)
-                && let Some((assessment, share)) = self.current.take()
+                && let Some((attempt, grading)) = self.current.take()
             {
                 self.done.0.push(match outcome {
-                    Ok(_) => row(&assessment, share, self.version),
-                    Err(why) => rejected(assessment.exact.submission.name, why),
+                    Ok(_) => attempt.graded(grading, self.version),
+                    Err(why) => attempt.rejected(why),
                 });
             }
-            return true;
-        }
-        let Some(next) = self.left.pop_front() else { return false };
-        let row = match next {
-            Ok(submission) => {
-                let name = submission.name.clone();
-                self.begin(submission).err().map(|why| rejected(name, why))
+        } else if let Some(attempt) = self.attempts.pop_front() {
+            self.begin(attempt);
+        } else if let Some((position, submission)) = self.left.pop_front() {
+            match submission {
+                Ok(submission) => self.unpack(&Rc::new(submission), position),
+                Err(DecodeError { name, why }) => self.reject(name, why, position),
             }
-            Err(DecodeError { name, why }) => Some(rejected(name, why)),
-        };
-        self.done.0.extend(row);
+        } else {
+            return false;
+        }
         true
     }
 
-    /// Starts replaying a submission, or returns the reason for rejecting it.
-    fn begin(&mut self, submission: HandIn) -> Result<(), String> {
-        let sentence = |why: String| t!("grade-unreadable", why);
-        let share =
-            match parse_fragment(&submission.link).map_err(|why| sentence(why.to_string()))? {
-                Fragment::Share(share) => *share,
-                _ => return Err(t!("grade-no-run").into()),
-            };
-        let known = self.seats.iter().find(|(origin, _)| *origin == share.origin);
-        let lesson = match known {
-            Some((_, seat)) => seat.lesson.clone(),
-            None => Rc::new(share.scenario().map_err(|why| sentence(why.to_string()))?),
-        };
-        let plan = Plan::new(&share, &lesson)?;
-        let refuse = |why: String| t!("grade-manifests-rejected", why);
+    /// Queues the lessons of a submission.
+    fn unpack(&mut self, submission: &Rc<HandIn>, position: usize) {
+        let mut reasons = Vec::new();
+        for link in [&submission.link].into_iter().chain(&submission.other_links) {
+            match linked_run(link).and_then(|run| self.attempt(submission, run, position)) {
+                Ok(attempt) => self.attempts.push_back(attempt),
+                Err(why) => reasons.push(why),
+            }
+        }
+
+        // Leaving a lesson out of the code must not raise the total.
+        let has_assigned_work = !self.attempts.is_empty();
+        for part in self
+            .assignment
+            .iter()
+            .filter(|_| has_assigned_work)
+            .flat_map(|assignment| &assignment.parts)
+        {
+            let origin = &part.start.origin;
+            let key = name_in(&lesson_id(origin));
+            if self.attempts.iter().all(|attempt| attempt.row.key != key) {
+                match self.attempt(submission, Share::new(origin.clone()), position) {
+                    Ok(attempt) => self.attempts.push_back(attempt),
+                    Err(why) => reasons.push(why),
+                }
+            }
+        }
+
+        if self.attempts.len() > 1 {
+            self.attempts.iter_mut().for_each(Attempt::count_toward_total);
+        }
+        for why in reasons {
+            self.reject(submission.name.clone(), why, position);
+        }
+    }
+
+    /// Decides which lesson a run is graded against.
+    fn attempt(
+        &self,
+        submission: &Rc<HandIn>,
+        mut run: Share,
+        position: usize,
+    ) -> Result<Attempt, String> {
+        let mut lesson = load(&run)?;
+        let mut notes: Vec<&str> = Vec::new();
+        let mut is_regraded = false;
+
+        if let Some(assignment) = &self.assignment {
+            let start = assigned_part(assignment, &run, &lesson)?.start_for(&submission.name)?;
+            let assigned = load(&start)?;
+            let is_built_in =
+                matches!((&run.origin, &start.origin), (Origin::Lesson(_), Origin::Lesson(_)));
+            if lesson_id(&run.origin) == lesson_id(&start.origin) {
+                let is_other_variant = lesson.variant != assigned.variant && !run.log.is_empty();
+                notes.extend(is_other_variant.then(|| t!("grade-other-variant")));
+            } else if is_built_in {
+                notes.push(t!("grade-other-edition"));
+            } else {
+                notes.extend((!run.log.is_empty()).then(|| t!("grade-regraded")));
+                run.origin = start.origin.clone();
+                lesson = assigned;
+                is_regraded = true;
+            }
+
+            if let Some(progress) = start.standing.filter(|_| run.log.starts_with(&*start.log)) {
+                run.standing.get_or_insert_default().inherited = progress.inherited;
+            }
+            let (wanted, actual) = (assignment.locks, submission.locks);
+            if (wanted.hints && !actual.hints) || (wanted.solution && !actual.solution) {
+                notes.push(t!("grade-locks-removed"));
+            }
+        } else if imitates_built_in(&run, &lesson) {
+            notes.push(t!("grade-not-built-in"));
+        }
+
+        let mut attempt = Attempt::new(submission.clone(), run, lesson);
+        attempt.is_regraded = is_regraded;
+        attempt.row.position = position;
+        attempt.row.is_assigned = self.assignment.is_some();
+        attempt.row.graded.notes = notes.into_iter().map(str::to_owned).collect();
+        Ok(attempt)
+    }
+
+    fn begin(&mut self, attempt: Attempt) {
+        if !attempt.is_started() {
+            return self.done.0.push(attempt.not_started());
+        }
+        match self.replay(&attempt) {
+            Ok(replay) => {
+                let grading = attempt.grading(replay, self.version);
+                self.current = Some((attempt, grading));
+            }
+            Err(why) => self.done.0.push(attempt.rejected(why)),
+        }
+    }
+
+    fn replay(&mut self, attempt: &Attempt) -> Result<Replay, String> {
+        let lesson = attempt.lesson.clone();
+        let plan = Plan::new(&attempt.run, &lesson)?;
+
         let seat = if plan.begins() < Instant::START + lesson.opens {
-            StartState::new(lesson, plan.begins()).map_err(refuse)?
-        } else if let Some((_, seat)) = known {
+            StartState::new(lesson, plan.begins())?
+        } else if let Some(seat) = self.seats.iter().find(|seat| seat.lesson == lesson) {
             seat.clone()
         } else {
-            let seat = StartState::new(lesson, Instant(i64::MAX)).map_err(refuse)?;
-            self.seats.push_back((share.origin.clone(), seat.clone()));
-            if self.seats.len() > SEATS_MAX {
-                self.seats.pop_front();
-            }
+            let seat = StartState::new(lesson, Instant(i64::MAX))?;
+            self.seats.truncate(SEATS_MAX - 1);
+            self.seats.push_front(seat.clone());
             seat
         };
+        Replay::new(attempt.answer(), seat, plan).ok_or_else(|| t!("grade-no-lesson").into())
+    }
 
-        let is_same_version = is_made_with(&submission, self.version);
-        let replay = Replay::new(submission, seat, plan).ok_or(t!("grade-no-lesson"))?;
-        self.current = Some((Assessment::new(replay, is_same_version), share));
-        Ok(())
+    fn reject(&mut self, name: String, why: String, position: usize) {
+        let graded = Graded { name, notes: vec![why], ..Graded::default() };
+        self.done.0.push(Row { graded, position, ..Row::default() });
     }
 
     /// Returns the report for the submissions graded so far.
@@ -135,193 +226,26 @@ impl Grader {
     }
 }
 
-impl Rows {
-    /// Merges the results of all [parts](Grader::part) back into submission order.
-    pub fn join(parts: Vec<Rows>) -> Rows {
-        let mut parts: Vec<_> = parts.into_iter().map(|part| part.0.into_iter()).collect();
-        let mut all = Vec::new();
-        loop {
-            let before = all.len();
-            all.extend(parts.iter_mut().filter_map(Iterator::next));
-            if all.len() == before {
-                return Rows(all);
-            }
-        }
-    }
-
-    /// Returns the report, with one row per student and lesson.
-    pub fn report(&self) -> ClassReport {
-        let mut all: Vec<Graded> = Vec::new();
-        for submissions in self.students() {
-            // Break ties by the number of commands, then prefer the later submission.
-            let progress = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
-            let Some(row) = submissions.iter().max_by_key(progress) else { continue };
-            let mut graded = row.graded.clone();
-            graded.notes.extend(self.notes_from_other_students(row));
-            graded.notes.extend(notes_from_same_student(row, &submissions));
-            all.push(graded);
-        }
-        ClassReport { stopped: stopped(&all), csv: table::csv(&all), all }
-    }
-
-    /// Groups the submissions by student and lesson, in order of first appearance.
-    fn students(&self) -> Vec<Vec<&Row>> {
-        let mut students: Vec<Vec<&Row>> = Vec::new();
-        for row in &self.0 {
-            // A rejected submission's lesson is unknown, so it matches any.
-            let fits = |other: &&Row| {
-                let either = row.run.is_none() || other.run.is_none();
-                row.has_name_of(other) && (either || row.graded.lesson == other.graded.lesson)
-            };
-            match students.iter_mut().find(|submissions| submissions.iter().all(fits)) {
-                Some(submissions) => submissions.push(row),
-                None => students.push(vec![row]),
-            }
-        }
-        students
-    }
-
-    /// Returns notes from comparing a submission with the others: different locks, or a copied run.
-    fn notes_from_other_students(&self, of: &Row) -> Vec<String> {
-        let Some(run) = &of.run else { return Vec::new() };
-        let same = || self.0.iter().filter(|row| row.graded.lesson == of.graded.lesson);
-        let mut notes = Vec::new();
-        if !of.locks.hints && same().any(|row| row.locks.hints) {
-            notes.push(t!("grade-hints-unlocked").into());
-        }
-        if !of.locks.solution && same().any(|row| row.locks.solution) {
-            notes.push(t!("grade-solutions-unlocked").into());
-        }
-        // Identical commands at identical times don't happen by coincidence.
-        let is_copy = |other: &Share| other.log == run.log && other.origin == run.origin;
-        let others = self.0.iter().filter(|row| !run.log.is_empty() && !row.has_name_of(of));
-        let mut copies: Vec<&str> = Vec::new();
-        for row in others.filter(|row| row.run.as_ref().is_some_and(is_copy)) {
-            if !copies.contains(&&*row.graded.name) {
-                copies.push(&row.graded.name);
-            }
-        }
-        if !copies.is_empty() {
-            notes.push(t!("grade-copied", names = copies.join(", ")));
-        }
-        notes
-    }
+fn load(run: &Share) -> Result<Scenario, String> {
+    let lesson = run.scenario().map_err(|why| t!("grade-unreadable", why))?;
+    if lesson.steps.is_empty() { Err(t!("grade-no-lesson").into()) } else { Ok(lesson) }
 }
 
-impl Row {
-    /// Returns whether both submissions have the same nonempty name, ignoring case.
-    fn has_name_of(&self, other: &Row) -> bool {
-        let (name, other) = (&self.graded.name, &other.graded.name);
-        !name.is_empty() && name.to_lowercase() == other.to_lowercase()
-    }
+/// Finds the assigned lesson with the same text as the run's, or else with the same name.
+fn assigned_part<'a>(
+    assignment: &'a Assignment,
+    run: &Share,
+    lesson: &Scenario,
+) -> Result<&'a Part, String> {
+    let id = lesson_id(&run.origin);
+    let mut namesakes = assignment.parts.iter().filter(|part| part.name == lesson.name);
+    let same = namesakes.clone().find(|part| lesson_id(&part.start.origin) == id);
+    same.or_else(|| namesakes.next()).ok_or_else(|| t!("grade-not-assigned", title = lesson.title))
 }
 
-/// Returns notes about the student's other submissions, which the report omits.
-fn notes_from_same_student(shown: &Row, submissions: &[&Row]) -> Vec<String> {
-    let Some(run) = &shown.run else { return Vec::new() };
-    let mut notes = Vec::new();
-    let extends = |longer: &Share, other: &Share| longer.log.starts_with(&*other.log);
-    let mut runs = submissions.iter().filter_map(|row| row.run.as_ref());
-    if runs.any(|other| !extends(run, other) && !extends(other, run)) {
-        notes.push(t!("grade-other-run").into());
-    }
-    // A rejected submission may have had more progress than the one shown.
-    let rejected =
-        submissions.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
-    let why = rejected.map(|row| row.graded.notes.join(" "));
-    notes.extend(why.map(|why| t!("grade-other-rejected", why)));
-    notes
-}
-
-fn rejected(name: String, why: String) -> Row {
-    let graded = Graded { name, notes: vec![why], ..Graded::default() };
-    Row { graded, locks: Locks::default(), run: None }
-}
-
-/// Returns whether a submission is known to come from this version.
-fn is_made_with(submission: &HandIn, version: &str) -> bool {
-    submission.build == version && version != UNVERSIONED
-}
-
-/// Explains why a replay doesn't match its submission, or returns `None` if it does.
-///
-/// The same commands can lead to a different state in another version, so a mismatch is evidence of
-/// editing only when both versions are known to be equal.
-fn mismatch(assessment: &Assessment, version: &str) -> Option<String> {
-    let replay = &assessment.exact;
-    let edited = match replay.matches_trace() {
-        Some(false) => t!("grade-edited-state"),
-        _ if replay.claims_later_step() || assessment.needed_more_time() => {
-            t!("grade-edited-step")
-        }
-        _ => return None,
-    };
-    if is_made_with(&replay.submission, version) {
-        return Some(edited.into());
-    }
-
-    // Another version has its own trace hashes, so the outcomes and the steps decide.
-    let verification = replay.verify();
-    let has_all_steps = replay.steps_checked() >= replay.steps_claimed();
-    if verification.has_outcomes && verification.differences.is_empty() && has_all_steps {
-        return None;
-    }
-
-    let printable = replay.submission.build.chars().filter(char::is_ascii_graphic);
-    let made_with: String = printable.take(VERSION_CHARS_MAX).collect();
-    let mut note = t!("grade-other-version", version = made_with);
-    if verification.has_outcomes {
-        for difference in &verification.differences {
-            note.extend([" ", &difference.describe(cluster::Command::words)]);
-        }
-    }
-    Some(note)
-}
-
-fn row(assessment: &Assessment, share: Share, version: &str) -> Row {
-    let submission = &assessment.exact.submission;
-    let lesson = assessment.exact.session.scenario();
-
-    let rebuilt = share.standing.as_ref().map_or(0, |progress| progress.rebuilt);
-    let rebuilt_note =
-        (1..lesson.steps.len()).contains(&rebuilt).then(|| t!("grade-rebuilt", step = rebuilt + 1));
-
-    let graded = Graded {
-        name: submission.name.clone(),
-        lesson: lesson.title.to_string(),
-        steps: lesson.steps.len() as u32,
-        done: assessment.steps_done() as u32,
-        skipped: assessment.skipped(),
-        missing: assessment.missing(),
-        deeds: share.log.lines().count() as u32,
-        took: assessment.took().as_micros().max(0) as u64,
-        notes: mismatch(assessment, version).into_iter().chain(rebuilt_note).collect(),
-        link: submission.link.clone(),
-    };
-    Row { graded, locks: submission.locks, run: Some(share) }
-}
-
-/// Returns the steps at which students stopped, most common first.
-fn stopped(all: &[Graded]) -> Vec<Stopped> {
-    let mut places: BTreeMap<(&str, u32), Vec<&Graded>> = BTreeMap::new();
-    for graded in all.iter().filter(|graded| graded.done < graded.steps) {
-        let step = graded.skipped.first().copied().unwrap_or(graded.done + 1);
-        places.entry((&graded.lesson, step)).or_default().push(graded);
-    }
-    let mut stopped: Vec<Stopped> = places
-        .into_iter()
-        .map(|((lesson, step), there)| {
-            let often = |what: &str| there.iter().filter(|other| other.missing == what).count();
-            // Pick the most common unmet check, and the first one on a tie.
-            let most = there.iter().rev().max_by_key(|graded| often(&graded.missing));
-            Stopped {
-                lesson: lesson.to_owned(),
-                step,
-                missing: most.map(|graded| graded.missing.clone()).unwrap_or_default(),
-                names: there.iter().map(|graded| graded.name.clone()).collect(),
-            }
-        })
-        .collect();
-    base::sort::by_key(&mut stopped, |place| std::cmp::Reverse(place.names.len()));
-    stopped
+/// Returns whether a lesson file has the name or title of a built-in lesson.
+fn imitates_built_in(run: &Share, lesson: &Scenario) -> bool {
+    matches!(run.origin, Origin::File(_))
+        && (catalog::exists(&lesson.name)
+            || catalog::cards().iter().any(|card| card.title == *lesson.title))
 }

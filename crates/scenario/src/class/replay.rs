@@ -8,7 +8,7 @@ use base::{Duration, Instant, Str};
 use cluster::{Cluster, Entry};
 use i18n::t;
 
-use super::submission::HandIn;
+use super::transcript::Transcript;
 use crate::CheckContext;
 use crate::file::Scenario;
 use crate::link::{ReplayError, Share};
@@ -36,7 +36,8 @@ impl StartState {
     /// Starts a lesson's cluster and runs it until the lesson opens, or to `until` if that is
     /// earlier. Fails if the manifests are rejected.
     pub fn new(lesson: Rc<Scenario>, until: Instant) -> Result<StartState, String> {
-        let (mut cluster, mut recorder) = HistoryRecorder::start(&lesson)?;
+        let (mut cluster, mut recorder) =
+            HistoryRecorder::start(&lesson).map_err(|why| t!("grade-manifests-rejected", why))?;
         cluster.run_until(until.min(Instant::START + lesson.opens));
         recorder.follow(&mut cluster);
         Ok(StartState { lesson, cluster, recorder })
@@ -129,8 +130,15 @@ fn sentence(why: &ReplayError) -> String {
 /// A replay in progress.
 #[derive(Clone)]
 pub struct Replay {
-    pub submission: HandIn,
     pub session: Session,
+    /// Collects the commands and their output, if it is set.
+    pub transcript: Option<Transcript>,
+    /// Whether the checks are evaluated along the way.
+    pub evaluates_checks: bool,
+    /// The quiz option chosen in the final step.
+    answer: Option<usize>,
+    /// The time of the latest command, or write other than to an Event or Lease.
+    changed_at: Instant,
     cluster: Cluster,
     recorder: HistoryRecorder,
     plan: Plan,
@@ -144,14 +152,17 @@ pub struct Replay {
 
 impl Replay {
     /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
-    pub fn new(submission: HandIn, seat: StartState, plan: Plan) -> Option<Replay> {
+    pub fn new(answer: Option<usize>, seat: StartState, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + seat.lesson.opens;
         let StartState { lesson, cluster, recorder } = seat;
         let mut session = Session::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
         let revision = cluster.server().revision();
         let mut replay = Replay {
-            submission,
+            transcript: None,
+            evaluates_checks: true,
+            answer,
+            changed_at: opens,
             session,
             cluster,
             recorder,
@@ -163,6 +174,13 @@ impl Replay {
         };
         replay.answer();
         Some(replay)
+    }
+
+    /// Starts a replay on a new cluster. The error says why the run can't be replayed.
+    pub fn of(share: &Share, lesson: Rc<Scenario>) -> Result<Replay, String> {
+        let plan = Plan::new(share, &lesson)?;
+        let start = StartState::new(lesson, plan.begins())?;
+        Replay::new(None, start, plan).ok_or_else(|| t!("grade-no-lesson").into())
     }
 
     /// Advances to the next command or evaluation. Returns true while there is more to do, and
@@ -192,14 +210,39 @@ impl Replay {
     pub fn act(&mut self) {
         let now = self.cluster.now();
         while let Some(entry) = self.plan.log.pop_front_if(|entry| entry.at <= now) {
+            if let Some(transcript) = &mut self.transcript {
+                let at = now.since(Instant::START + self.session.scenario().opens);
+                transcript.begin(&entry.command, at, self.cluster.sessions());
+            }
             self.plan.replayer.issue(entry, &mut self.cluster);
-            // Discard the output, or every copy of the cluster would include it.
-            self.cluster.take_printed();
+            self.changed_at = now;
             (self.look_at, self.gap) = (now + INTERVAL_MIN, INTERVAL_MIN);
         }
+
+        // Always take the output, or every copy of the cluster would include it.
+        let printed = self.cluster.take_printed();
+        if let Some(transcript) = &mut self.transcript {
+            printed.iter().for_each(|output| transcript.print(output));
+        }
+
         if now >= self.look_at || now == self.plan.opened || now >= self.plan.end {
             self.look();
         }
+    }
+
+    /// Returns the cluster as checks see it.
+    pub fn world(&self) -> CheckContext<'_> {
+        CheckContext { cluster: &self.cluster, history: &self.recorder.history }
+    }
+
+    /// Returns how long nothing but Events and Leases has changed.
+    pub fn quiet_for(&self) -> Duration {
+        self.cluster.now().since(self.changed_at)
+    }
+
+    /// Moves the end of the replay.
+    pub fn extend(&mut self, by: Duration) {
+        self.plan.end += by;
     }
 
     /// Returns whether any command is left.
@@ -279,6 +322,7 @@ impl Replay {
         if fresh.any(|write| !is_high_churn(write.kind.kind)) {
             self.look_at = self.look_at.min(self.cluster.now() + INTERVAL_MIN);
             self.gap = INTERVAL_MIN;
+            self.changed_at = self.cluster.now();
         }
         self.revision = revision;
     }
@@ -291,7 +335,7 @@ impl Replay {
         if now == self.plan.opened || now >= self.plan.end {
             self.session.backdate(INTERVAL_MIN);
         }
-        if !self.session.is_step_done() {
+        if self.evaluates_checks && !self.session.is_step_done() {
             let world = CheckContext { cluster: &self.cluster, history: &self.recorder.history };
             // Only the final evaluation's messages are reported, so earlier ones can be cheaper.
             match now < self.plan.end {
@@ -321,7 +365,7 @@ impl Replay {
         let quiz = self.session.scenario().steps[self.session.at()].quiz.as_ref();
         let right = quiz.map(|quiz| quiz.answer);
         let is_last = self.session.at() == self.plan.step;
-        let answer = if is_last { self.submission.answer } else { right };
+        let answer = if is_last { self.answer } else { right };
         if let Some(option) = answer {
             self.session.answer(option);
         }

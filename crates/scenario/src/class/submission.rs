@@ -3,17 +3,25 @@
 //! The format is `handin:<length>.<about>.<link>.<checksum>`, where `about` is metadata in
 //! base64url and `link` is a share link without the `#`. Codes survive line wrapping and quoting in
 //! email: characters outside the code's alphabet are skipped, and the checksum verifies the rest.
+//! The code for a track, a course or an exam has one link per lesson, separated by `..`.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use i18n::t;
 use protocol::Locks;
 
+use super::assignment::PARTS_MAX;
 use super::{mail, plain_name};
-use crate::link::{CHECKSUM_CHARS, LINK_CHARS_MAX, checksum};
+use crate::link::{CHECKSUM_CHARS, checksum};
 
 /// The prefix of every code.
 const MARK: &str = "handin:";
+/// Separates the links of a code. No link contains it.
+const LINK_SEPARATOR: &str = "..";
+/// The line of the metadata that legacy codes lack.
+const FORMAT: &str = "2";
+/// Maximum length of a code.
+pub(super) const CODE_CHARS_MAX: usize = 900_000;
 /// Maximum number of digits in the length field.
 const DIGITS_MAX: usize = 6;
 /// Minimum length of a code. A smaller number after the prefix is a date or other ordinary text.
@@ -24,7 +32,7 @@ const LINE_MIN: usize = 20;
 const CODES_MAX: usize = 500;
 
 /// A student's submission.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HandIn {
     /// The student's name.
     pub name: String,
@@ -36,6 +44,11 @@ pub struct HandIn {
     pub answer: Option<usize>,
     /// The share link to the run, including the `#`.
     pub link: String,
+    /// The links to the runs of an assignment's further lessons.
+    pub other_links: Vec<String>,
+    /// Whether the code is from release 8ddf9770 or earlier, and so is graded by their rules: checks
+    /// compare literally, inherited steps count, and an exam task stays solved.
+    pub is_legacy: bool,
 }
 
 /// A submission code that can't be decoded.
@@ -50,10 +63,18 @@ pub struct DecodeError {
 impl HandIn {
     /// Encodes the submission.
     pub fn to_code(&self) -> String {
-        let HandIn { name, locks, build, answer, link } = self;
+        let HandIn { name, locks, build, answer, link, other_links, is_legacy } = self;
         let answer = answer.map_or_else(String::new, |answer| answer.to_string());
-        let about = format!("{}\n{locks}\n{build}\n{answer}", plain_name(name));
-        let body = format!("{}.{}", URL_SAFE_NO_PAD.encode(about), link.trim_start_matches('#'));
+        let mut about = format!("{}\n{locks}\n{build}\n{answer}", plain_name(name));
+        if !is_legacy {
+            about.extend(["\n", FORMAT]);
+        }
+
+        let mut body =
+            format!("{}.{}", URL_SAFE_NO_PAD.encode(about), link.trim_start_matches('#'));
+        for link in other_links {
+            body.extend([LINK_SEPARATOR, link.trim_start_matches('#')]);
+        }
         format!("{MARK}{}.{body}.{}", body.len(), checksum(&body))
     }
 
@@ -86,8 +107,8 @@ fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
         return unread(String::new(), t!("submission-bad-checksum").into())
             .filter(|_| text.starts_with(&digits));
     }
-    if length > LINK_CHARS_MAX {
-        return unread(String::new(), t!("submission-too-long", max = LINK_CHARS_MAX));
+    if length > CODE_CHARS_MAX {
+        return unread(String::new(), t!("submission-too-long", max = CODE_CHARS_MAX));
     }
     let expected = length + 1 + CHECKSUM_CHARS;
     let code: String = chars.take(expected).collect();
@@ -105,13 +126,18 @@ fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
         let arrived = arrived(text).saturating_sub(digits.len() + 1).min(expected - 1);
         return unread(name, t!("submission-truncated", arrived, expected));
     }
+
+    let links = rest.get(..rest.len().checked_sub(1 + CHECKSUM_CHARS)?)?;
+    let mut links = links.split(LINK_SEPARATOR).map(|link| format!("#{link}"));
     let (locks, _) = Locks::read(lines.next().unwrap_or_default());
     Some(Ok(HandIn {
         name,
         locks,
         build: lines.next().unwrap_or_default().to_owned(),
         answer: lines.next().and_then(|answer| answer.parse().ok()),
-        link: format!("#{}", rest.get(..rest.len().checked_sub(1 + CHECKSUM_CHARS)?)?),
+        is_legacy: lines.next().is_none(),
+        link: links.next()?,
+        other_links: links.take(PARTS_MAX).collect(),
     }))
 }
 
@@ -156,6 +182,7 @@ mod tests {
             build: "dev".into(),
             answer: Some(2),
             link: "#1286.eNqVkl-u81uzAM.aBc-_1".into(),
+            ..HandIn::default()
         }
     }
 

@@ -3,20 +3,34 @@
 use std::fmt::Write as _;
 
 use base::Duration;
-use protocol::{ClassReport, Graded, Micros};
+use protocol::{ClassReport, Graded, Micros, StepResult, StudentTotal};
 
 use crate::format_span;
 
-const HEAD: &str = "Name,Lesson,Steps done,Steps,Minutes,Commands,Missing,Notes\r\n";
+/// Scripts read the columns by position, so new ones go at the end.
+const HEAD: &str = "Name,Lesson,Steps done,Steps,Minutes,Commands,Missing,Notes,\
+    Hints,Solutions,Quiz attempts,Step results,Percent,Total percent,Lesson ID\r\n";
 
 /// Formats the results as CSV.
-pub(super) fn csv(all: &[Graded]) -> String {
+pub(super) fn csv(all: &[Graded], totals: &[StudentTotal]) -> String {
     let row = |graded: &Graded| {
         let Graded { name, lesson, steps, done, missing, deeds, took, notes, .. } = graded;
         let minutes = *took as f64 / 6e7;
         let [name, lesson, missing] = [name, lesson, missing].map(|text| cell(text));
         let notes = cell(&notes.join(" "));
-        format!("{name},{lesson},{done},{steps},{minutes:.1},{deeds},{missing},{notes}\r\n")
+
+        let help = graded.help_cells().join(",");
+        let results: Vec<&str> = graded.results.iter().map(|result| result.as_str()).collect();
+        let results = cell(&results.join(" "));
+        let percent = graded.percent;
+        let total =
+            totals.iter().find(|total| total.name.to_lowercase() == graded.name.to_lowercase());
+        let total = total.map_or(percent, |total| total.percent);
+        let id = cell(&graded.lesson_id);
+        format!(
+            "{name},{lesson},{done},{steps},{minutes:.1},{deeds},{missing},{notes},\
+             {help},{results},{percent},{total},{id}\r\n"
+        )
     };
     std::iter::once(HEAD.to_owned()).chain(all.iter().map(row)).collect()
 }
@@ -48,13 +62,17 @@ pub fn table(report: &ClassReport) -> String {
                 graded.missing
             )
         };
+        let summary = match report.totals.is_empty() || graded.steps == 0 {
+            true => summary,
+            false => format!("{}: {summary}", graded.lesson),
+        };
         // Writing to a `String` can't fail.
         let _ = writeln!(text, "{name:width$}  {}", summary.trim_end());
         for note in &graded.notes {
             let _ = writeln!(text, "{:width$}  {note}", "");
         }
     }
-    let solved = report.all.iter().filter(|all| all.steps > 0 && all.done == all.steps).count();
+    let solved = report.all.iter().filter(|graded| graded.is_solved()).count();
     let _ = writeln!(text, "{} submissions, {solved} solved", report.all.len());
     for place in &report.stopped {
         let (count, names) = (place.names.len(), place.names.join(", "));
@@ -64,7 +82,70 @@ pub fn table(report: &ClassReport) -> String {
             place.lesson, place.step, place.missing
         );
     }
-    text
+
+    for rows in report.by_lesson() {
+        write_steps(&mut text, &rows, width);
+    }
+    if !report.totals.is_empty() {
+        text.push_str("\nTotals\n");
+    }
+    for StudentTotal { name, solved, count, percent } in &report.totals {
+        let _ = writeln!(text, "  {name:width$}  {percent:3}%, {solved} of {count} solved");
+    }
+    printable(&text)
+}
+
+/// Writes one lesson's table of students by steps.
+fn write_steps(text: &mut String, rows: &[&Graded], width: usize) {
+    let _ = write!(text, "\n{} ({})\n  {:width$}", rows[0].lesson, rows[0].lesson_id, "");
+    for number in 1..=rows[0].steps {
+        let _ = write!(text, "  Step {number:<4}");
+    }
+    text.push_str("  Score  Hints  Solutions  Quiz attempts\n");
+
+    for graded in rows {
+        let _ = write!(text, "  {:width$}", graded.name);
+        for result in &graded.results {
+            let word = if *result == StepResult::Unreached { "-" } else { result.as_str() };
+            let _ = write!(text, "  {word:9}");
+        }
+        let [hints, solutions, attempts] =
+            graded.help_cells().map(|cell| if cell.is_empty() { "?".into() } else { cell });
+        let _ =
+            writeln!(text, "  {:4}%  {hints:>5}  {solutions:>9}  {attempts:>13}", graded.percent);
+    }
+}
+
+/// Formats each student's use of help, commands and output for the terminal.
+pub fn transcripts(report: &ClassReport) -> String {
+    let mut text = String::new();
+    for graded in report.all.iter().filter(|graded| !graded.link.is_empty()) {
+        let _ = writeln!(text, "\nTranscript of {}: {}", graded.name, graded.lesson);
+        for (number, help) in
+            (1..).zip(&graded.help).filter(|(_, help)| **help != Default::default())
+        {
+            let _ = writeln!(text, "  Step {number}: {}", help.describe());
+        }
+
+        // Indentation keeps a student's text from passing for a line of the report.
+        for entry in &graded.transcript {
+            let _ = writeln!(
+                text,
+                "  [{}] $ {}",
+                seconds(entry.at),
+                entry.command.replace('\n', "\n    > ")
+            );
+            for line in entry.output.lines() {
+                let _ = writeln!(text, "    {line}");
+            }
+        }
+    }
+    printable(&text)
+}
+
+/// Removes the characters with which a student's text could control the teacher's terminal.
+fn printable(text: &str) -> String {
+    text.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), "")
 }
 
 fn seconds(took: Micros) -> String {

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use base::{Duration, Str};
+use protocol::HelpUsed;
 
 /// A learner's progress in the current step, saved so that it survives a page reload.
 ///
@@ -26,6 +27,10 @@ pub struct LessonProgress {
     pub skipped: Vec<usize>,
     /// The number of leading steps whose commands Reset step or Skip replaced with the solutions.
     pub rebuilt: usize,
+    /// The number of leading steps that were already solved in the class link.
+    pub inherited: usize,
+    /// The help used in each step, up to the last one that had any.
+    pub help: Vec<HelpUsed>,
 }
 
 /// The serialized form of an absent value.
@@ -39,6 +44,8 @@ impl LessonProgress {
             begun: self.begun,
             skipped: self.skipped,
             rebuilt: self.rebuilt,
+            inherited: self.inherited,
+            help: self.help,
             ..LessonProgress::default()
         }
     }
@@ -60,8 +67,19 @@ impl LessonProgress {
                 list.split(',').filter_map(|index| index.parse().ok()).collect()
             }),
             rebuilt: next().flatten().and_then(|count| count.parse().ok()).unwrap_or(0),
+            inherited: next().flatten().and_then(|count| count.parse().ok()).unwrap_or(0),
+            help: next()
+                .flatten()
+                .map_or_else(Vec::new, |list| list.split(',').map(parse_help).collect()),
         })
     }
+}
+
+/// Parses `HINTS:SOLUTION:QUIZ_ATTEMPTS`.
+fn parse_help(text: &str) -> HelpUsed {
+    let mut counts = text.split(':');
+    let mut next = || counts.next().and_then(|count| count.parse::<u16>().ok()).unwrap_or(0);
+    HelpUsed { hints: next(), solution: next() > 0, quiz_attempts: next() }
 }
 
 impl fmt::Display for LessonProgress {
@@ -80,11 +98,27 @@ impl fmt::Display for LessonProgress {
         for (position, index) in self.skipped.iter().enumerate() {
             write!(f, "{}{index}", if position == 0 { ' ' } else { ',' })?;
         }
-        if self.rebuilt > 0 {
+
+        // Trailing fields are left out while they are empty.
+        let has_class_fields = self.inherited > 0 || !self.help.is_empty();
+        if self.rebuilt > 0 || has_class_fields {
             if self.skipped.is_empty() {
                 write!(f, " {NONE}")?;
             }
             write!(f, " {}", self.rebuilt)?;
+        }
+        if has_class_fields {
+            write!(f, " {}", self.inherited)?;
+        }
+        for (position, help) in self.help.iter().enumerate() {
+            let separator = if position == 0 { ' ' } else { ',' };
+            write!(
+                f,
+                "{separator}{}:{}:{}",
+                help.hints,
+                u8::from(help.solution),
+                help.quiz_attempts
+            )?;
         }
         Ok(())
     }
@@ -105,14 +139,18 @@ mod tests {
             answer: Some(0),
             picked,
             came,
-            skipped: Vec::new(),
-            rebuilt: 0,
+            ..LessonProgress::default()
         };
         assert_eq!(LessonProgress::parse("1 20000000 1 0 pod/default/a b"), Some(far.clone()));
         let skipping = LessonProgress { skipped: vec![0, 2], ..far.clone() };
         let rebuilt = LessonProgress { rebuilt: 2, ..far.clone() };
         let both = LessonProgress { rebuilt: 3, ..skipping.clone() };
-        for standing in [far, skipping, rebuilt, both, LessonProgress::default()] {
+        let inherited = LessonProgress { inherited: 2, ..far.clone() };
+        let help =
+            vec![HelpUsed::default(), HelpUsed { hints: 2, solution: true, quiz_attempts: 3 }];
+        let helped = LessonProgress { help, ..far.clone() };
+        for standing in [far, inherited, helped, skipping, rebuilt, both, LessonProgress::default()]
+        {
             assert_eq!(LessonProgress::parse(&standing.to_string()), Some(standing));
         }
         assert_eq!(["", "1 2", "0 -5 - - - -"].map(LessonProgress::parse), [None, None, None]);

@@ -133,6 +133,13 @@ impl CommandContext<'_> {
             (share, fragment)
         };
 
+        if self.run.branch_state.session.is_some() {
+            let start = Share::new(self.run.origin.clone());
+            let contents = link_contents::list(&start, &self.run.cluster);
+            let link = start.short().unwrap_or_else(|| start.to_fragment());
+            self.out.push(Message::Class(protocol::ClassMessage::LessonLink(link, contents)));
+        }
+
         self.out.push(Message::LinkContents(link_contents::list(&share, &self.run.cluster)));
         let moment = (!from_start).then(|| self.run.moment());
         self.out.push(Message::Share { fragment, moment });
@@ -147,9 +154,7 @@ impl CommandContext<'_> {
             | LessonCommand::Skip
             | LessonCommand::FastForward => {}
             LessonCommand::Hint => {
-                if let Some(session) = &mut self.run.branch_state.session {
-                    session.reveal_hint(now);
-                }
+                self.run.reveal_hint();
                 // The next refresh sends the hint. The state below has no goal markers, so their
                 // legend would disappear, come back and push the hint out of view.
                 return;
@@ -170,11 +175,7 @@ impl CommandContext<'_> {
                     session.next(now);
                 }
             }
-            LessonCommand::Answer(option) => {
-                if let Some(session) = &mut self.run.branch_state.session {
-                    session.answer(*option as usize);
-                }
-            }
+            LessonCommand::Answer(option) => self.run.answer_quiz(*option as usize),
         }
         let state =
             self.run.branch_state.session.as_ref().map(|session| Box::new(session.state(now)));

@@ -20,7 +20,7 @@ const EVENTS_PER_CLOCK_READ: u32 = 16;
 impl Host {
     /// Advances the simulation. See [`Host::slice`].
     pub(crate) fn simulate(&mut self, clock: &dyn Fn() -> f64) -> Next {
-        if self.advance_grading(clock) {
+        if self.advance_grading(clock) || self.advance_exam_grading(clock) {
             return Next::Now;
         }
         if self.run.is_none() {

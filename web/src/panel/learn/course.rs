@@ -4,11 +4,11 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ExamSection, LessonCard};
+use protocol::{ExamResults, LessonCard};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::exam::{self, ExamPanel};
+use super::exam::{self, ExamSetup, Results, TaskBar};
 use super::tracks::LessonList;
 use super::{progress, record};
 use crate::language;
@@ -23,7 +23,7 @@ pub struct CourseProps {
     /// An author's course, which comes first.
     pub own: Option<Rc<protocol::Course>>,
     /// The results of the last exam.
-    pub exam_results: Rc<Vec<ExamSection>>,
+    pub exam_results: Option<Rc<ExamResults>>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     #[prop_or_default]
     pub is_viewing: bool,
@@ -37,6 +37,8 @@ enum Tab {
     Lessons,
     Incidents,
     Exam,
+    /// The results of the last exam, which replace the whole list.
+    Results,
 }
 
 thread_local! {
@@ -44,9 +46,9 @@ thread_local! {
     static TAB: Cell<Tab> = Cell::new(if exam::unfinished().is_some() { Tab::Exam } else { Tab::Own });
 }
 
-/// Makes the lesson list open on the exam tab.
+/// Makes the lesson list open on the results of the exam, once that has ended.
 pub fn open_exam_tab() {
-    TAB.set(Tab::Exam);
+    TAB.set(Tab::Results);
 }
 
 /// Renders the lesson list.
@@ -55,6 +57,29 @@ pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
     let render = use_force_update();
+    let show = |tab: Tab| {
+        let render = render.clone();
+        Callback::from(move |()| {
+            TAB.set(tab);
+            render.force_update();
+        })
+    };
+    if TAB.get() == Tab::Results {
+        match exam::finished() {
+            // The results belong to the user's own worker, which is paused.
+            Some(_) if props.is_viewing => {}
+            Some(exam) => {
+                return html! {
+                    <div class="body course">
+                        <Results {exam} results={props.exam_results.clone()}
+                            navigation={exam::Navigation { learn: show(Tab::Own), setup: show(Tab::Exam), results: show(Tab::Results) }} />
+                    </div>
+                };
+            }
+            None => TAB.set(Tab::Exam),
+        }
+    }
+
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
     let custom_lessons: Vec<_> = props.own.iter().flat_map(|custom| &custom.lessons).collect();
@@ -64,11 +89,9 @@ pub fn Course(props: &CourseProps) -> Html {
     let next = featured.iter().copied().find(|card| !done.contains(&card.name));
     let list = LessonList { bus: &bus, done: &done, next, is_viewing: props.is_viewing };
     let tab = |tab: Tab, title: &str, cards: &[&LessonCard]| {
-        let (is_open, render) = (open == tab, render.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            TAB.set(tab);
-            render.force_update();
-        });
+        let is_open = open == tab;
+        let onclick =
+            show(if tab == Tab::Exam { Tab::Results } else { tab }).reform(|_: MouseEvent| ());
         html! {
             <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
                 { title }
@@ -84,9 +107,15 @@ pub fn Course(props: &CourseProps) -> Html {
         }
         Tab::Lessons => list.tracks(&course, &[]),
         Tab::Incidents => incident_lists(&list, &incidents),
-        Tab::Exam => {
-            html! { <section class="course-wide"><ExamPanel at={None::<usize>} results={props.exam_results.clone()} /></section> }
-        }
+        Tab::Exam | Tab::Results => html! {
+            <section class="course-wide">
+                if exam::unfinished().is_some() {
+                    <TaskBar at={None::<usize>} onend={show(Tab::Results)} />
+                } else {
+                    <ExamSetup onresults={exam::finished().map(|_| show(Tab::Results))} />
+                }
+            </section>
+        },
     };
     let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(Some(Dialog::Teach)));
     html! {

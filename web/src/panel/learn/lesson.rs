@@ -9,10 +9,10 @@ use protocol::{
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use super::exam::{self, ExamPanel};
+use super::exam::{self, TaskBar};
 use super::step_menu::step_menu;
 use super::tracks::title_and_handler;
-use super::{checks, progress, prose, questions, tell};
+use super::{assignment, checks, progress, prose, questions, tell};
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, MobilePanel};
@@ -83,7 +83,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </div>
             if exam.is_some() {
-                <div class="actions"><ExamPanel at={exam} results={Rc::new(Vec::new())} /></div>
+                <div class="actions"><TaskBar at={exam} /></div>
             } else {
                 { panel.task() }
                 { panel.navigation() }
@@ -104,6 +104,7 @@ fn use_progress_reports(props: &LessonProps) {
         move |&(earned, count, is_viewing)| {
             if is_assigned {
                 crate::lms::report_progress(earned, count);
+                assignment::save_progress(earned, count);
             }
             if earned == count && !is_viewing {
                 progress::add([super::address_or(&name)]);
@@ -249,7 +250,10 @@ impl Panel<'_> {
         }
 
         let shows_solution = self.shows_solution.clone();
-        let toggle = Callback::from(move |_: MouseEvent| shows_solution.set(!*shows_solution));
+        let toggle = bus.send.reform(move |_: MouseEvent| {
+            shows_solution.set(!*shows_solution);
+            protocol::Command::Class(protocol::ClassCommand::SolutionShown)
+        });
         let buttons = html! {
             <>
                 if !self.locks.solution && !step.solution.is_empty() {
@@ -297,7 +301,9 @@ impl Panel<'_> {
                     <span class="check-count quiet">{ checks::count(step) }</span>
                 }
                 { self.primary_button() }
-                if let Some(link) = &props.class {
+                if let Some(link) = props.class.as_ref().filter(|link| link.part().is_some()) {
+                    { assignment::overview_button(link, is_over(&props.lesson)) }
+                } else if let Some(link) = &props.class {
                     <button type="button" class={classes!("button", should_submit.then_some("primary"))}
                         onclick={class::hand_in(bus, link)}>{ t!("web-lesson-submit") }</button>
                 }

@@ -127,6 +127,8 @@ pub enum TerminalAction {
         /// The command's text.
         line: String,
     },
+    /// Adds the commands that a student ran, with their output.
+    Transcript(Vec<protocol::TranscriptEntry>),
     /// Clears the open tab.
     Clear,
     /// Opens a new tab.
@@ -251,6 +253,17 @@ impl Screen {
         match act {
             TerminalAction::Run { id, line } => {
                 self.push(Entry { id, line, when: Some(now), ..Entry::default() })
+            }
+            TerminalAction::Transcript(transcript) => {
+                for recorded in transcript {
+                    let mut entry = Entry {
+                        line: recorded.command,
+                        code: Some(recorded.status),
+                        ..Entry::default()
+                    };
+                    entry.print(&recorded.output, &[]);
+                    self.push(entry);
+                }
             }
             TerminalAction::Clear => Rc::make_mut(&mut self.tabs[self.open]).entries.clear(),
             TerminalAction::Add => {

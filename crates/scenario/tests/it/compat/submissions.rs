@@ -123,6 +123,7 @@ fn grade_commands(version: &str, lines: &[&str], checked: Option<bool>) -> Grade
         build: version.into(),
         answer: None,
         link: share.to_fragment(),
+        ..HandIn::default()
     };
 
     let graded = grade(&submission.to_code());

@@ -1,0 +1,48 @@
+//! What the worker has sent about assignments and exams.
+
+use std::rc::Rc;
+
+use protocol::{AssignmentOutline, ClassMessage, ExamResults, LinkContents};
+
+use super::Page;
+
+/// The state of the open assignment and the last exam.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ClassState {
+    /// The lessons of the open class link.
+    pub outline: Option<Rc<AssignmentOutline>>,
+    /// The results of the exam that was graded last.
+    pub exam_results: Option<Rc<ExamResults>>,
+    /// Why the assignment couldn't be listed or submitted.
+    pub failure: Option<Rc<str>>,
+}
+
+/// A lesson that the teacher is about to assign.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonLink {
+    /// The URL fragment that opens step 1.
+    pub fragment: String,
+    /// The files and Secrets in the link.
+    pub contents: LinkContents,
+}
+
+impl Page {
+    pub(super) fn class_changed(&mut self, message: ClassMessage) {
+        self.class.failure = None;
+        match message {
+            ClassMessage::LessonLink(fragment, contents) => {
+                self.share.lesson = Some(Rc::new(LessonLink { fragment, contents }));
+            }
+            ClassMessage::Outline(outline) => self.class.outline = Some(Rc::new(outline)),
+            ClassMessage::ExamResults(results) => self.class.exam_results = Some(Rc::new(results)),
+            ClassMessage::Failed(reason) => self.class.failure = Some(reason.into()),
+        }
+    }
+
+    /// Opens the teacher's dialog with a lesson that need not be running.
+    pub(super) fn assign(&mut self, fragment: String) {
+        self.share = Default::default();
+        self.class_changed(ClassMessage::LessonLink(fragment, LinkContents::default()));
+        self.dialog = Some(super::Dialog::Teach);
+    }
+}
