@@ -37,18 +37,21 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../..", "scenario", "scenario-class");
+i18n::catalog!("../..", "scenario", "scenario-checks", "scenario-class");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
 pub use catalog as catalogue;
-pub use check::{Check, Goal, Mismatch, Progress, Verdict};
+pub use check::{
+    Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
+    Subject, Verdict, equivalence,
+};
 pub use class::{
     Assignment, Grader, HandIn, Rows, Unavailable, plain_name, seat, table, transcripts,
 };
 pub use file::parse_course;
 pub use file::{
-    Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
+    AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
     PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
     Variant, ViewSpec, WrongSolution,
 };

@@ -72,7 +72,8 @@ fn assignment(assigned: &str, allows_downloads: bool) -> Result<Assignment> {
 
     let read = |url: &str| -> Result<Vec<u8>> {
         if is_file && !url.contains("://") {
-            let path = path.with_file_name(base::url::percent_decode(url));
+            let path = path
+                .with_file_name(&*percent_encoding::percent_decode_str(url).decode_utf8_lossy());
             return Ok(crate::files::text_of(&path)?.into_bytes());
         }
         ensure!(

@@ -13,7 +13,7 @@ use super::weighted_mean;
 use crate::class::final_state::{FinalState, percent};
 use crate::class::replay::Replay;
 use crate::class::{saved_run, seat};
-use crate::{Origin, Scenario, Session, Share, catalog};
+use crate::{Check, Origin, Scenario, Session, Share, catalog};
 
 /// The weight and domain of an incident, which only exams from an earlier release contain.
 const INCIDENT_WEIGHT: u32 = 5;
@@ -155,20 +155,22 @@ fn listing(task: &ExamTask) -> TaskResult {
     }
 }
 
-/// Scores a task by its marks. `observed` adds the values of the checks, where it agrees with them.
+/// Scores a task by its marks. `observed` adds the values of the checks that failed.
 fn task_result(task: &ExamTask, lesson: &Rc<Scenario>, observed: &[CheckResult]) -> TaskResult {
     let mut result = TaskResult { title: lesson.title.to_string(), ..listing(task) };
     for (index, check) in lesson.steps.last().into_iter().flat_map(|step| &step.checks).enumerate()
     {
         // In a task that was never touched, nothing is solved and nothing is broken.
         let passed = task.passed.as_bytes().get(index).map_or(check.keep, |mark| *mark == b'1');
-        let values = observed.get(index).filter(|observed| observed.passed == passed);
-        result.checks.push(CheckResult {
+        let failure = observed.get(index).filter(|observed| !observed.passed && !passed);
+        result.checks.push(failure.cloned().unwrap_or_else(|| CheckResult {
             text: check.describe(),
             passed,
             keep: check.keep,
-            ..values.cloned().unwrap_or_default()
-        });
+            // The generated description has the values.
+            expected: Check { text: None, ..check.clone() }.describe(),
+            actual: String::new(),
+        }));
     }
     result.percent = percent(&result.checks);
 
