@@ -1,6 +1,9 @@
 //! End-to-end classroom tests: students work through a lesson and submit it, and a grader replays
 //! the submissions.
 
+mod assignments;
+pub(crate) mod exams;
+
 use protocol::{ClassReport, Command, LessonCommand, Locks, Message, Start, TimeCommand};
 use scenario::{Fragment, HandIn, parse_fragment};
 
@@ -311,4 +314,54 @@ fn a_submission_from_another_version_is_never_reported_as_edited() {
         share.outcomes[0].status = Some(1);
     });
     assert!(note.contains("Command 1 (kubectl") && note.contains("now succeeds"), "{note}");
+}
+
+/// Sends a command to a host without a cluster, and returns its last message. `files` are the URLs
+/// and texts that it can download.
+fn ask(command: protocol::ClassCommand, files: &[(&str, &str)]) -> Message {
+    let mut host = Host::new(VERSION).with_downloads();
+    host.handle(Command::Class(command), &|| 0.0, &|| 0.0);
+    loop {
+        while host.slice(&|| 0.0) == Next::Now {}
+        let mut messages = host.take();
+        if let Some(answer) = messages.pop_if(|message| !matches!(message, Message::Fetch(_))) {
+            return answer;
+        }
+
+        assert!(!messages.is_empty(), "the host neither answers nor downloads");
+        for message in messages {
+            let Message::Fetch(request) = message else { continue };
+            host.handle(response(request.url, files), &|| 0.0, &|| 0.0);
+        }
+    }
+}
+
+fn response(url: String, files: &[(&str, &str)]) -> Command {
+    let text = files.iter().find(|(known, _)| *known == url).map(|(_, text)| *text);
+    let error = text.is_none().then(|| "404".into());
+    Command::Fetched(protocol::FetchResult { url, error, bytes: text.unwrap_or_default().into() })
+}
+
+/// Returns the run as the page saves it.
+fn saved(page: &mut Page) -> String {
+    page.send(Command::Time(TimeCommand::Keep));
+    page.fragment.clone()
+}
+
+/// Returns Anna's code for an assignment of several lessons.
+fn submit(link: &str, runs: &[(&str, &str)], files: &[(&str, &str)]) -> String {
+    let runs = runs.iter().map(|(key, run)| (key.to_string(), run.to_string())).collect();
+    match ask(
+        protocol::ClassCommand::Submit { link: link.into(), name: "Anna".into(), runs },
+        files,
+    ) {
+        Message::HandIn { code } => code,
+        other => panic!("{other:?}"),
+    }
+}
+
+/// Returns something that release 8ddf9770 saved.
+fn released(name: &str) -> &'static str {
+    let mut lines = include_str!("../../../tests/compat/8ddf9770/classes.txt").lines();
+    lines.find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')).expect("the fixture exists")
 }

@@ -107,5 +107,5 @@ fn a_stored_exam_keeps_its_flag_and_score() {
     let exam = text.and_then(Exam::parse).expect("it has an exam");
 
     assert!(exam.tasks[0].is_flagged);
-    assert_eq!(scenario::exam::results(&exam)[0].title, "Your score: 42%");
+    assert_eq!(crate::classroom_tests::exams::results(&exam.to_string(), &[]).percent, 42);
 }

@@ -422,13 +422,8 @@ fn an_exam_from_an_earlier_release_keeps_its_solved_incidents() {
     let mut exam = protocol::Exam::parse("1000 1200 1 1 60 vanished dark-node").unwrap();
     exam.end(1_100);
 
-    let mut host = Host::default();
-    host.handle(Command::ScoreExam(exam.to_string()), &|| 0.0, &|| 0.0);
-    let Some(Message::ExamResults(sections)) = host.take().pop() else { panic!("no results") };
-
-    let text = "Incidents solved in an earlier version of Orrery: 1 of 1.";
-    let paragraph = protocol::Block::Paragraph(vec![protocol::Span::Text(text.into())]);
-    assert!(sections[0].body.contains(&paragraph), "{sections:?}");
+    let results = crate::classroom_tests::exams::results(&exam.to_string(), &[]);
+    assert_eq!((results.percent, results.tasks.len()), (50, 1));
 }
 
 #[test]
