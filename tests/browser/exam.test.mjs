@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { advanceUntil } from "./clock.mjs";
 import { more } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
 
@@ -52,7 +51,8 @@ test("an exam hides help, keeps flags, and ends with visible results", async () 
   const score = page.getByText(/^Your score: \d+%$/);
   await score.waitFor();
   assert.ok((await score.boundingBox()).y < 400, "the score is visible without scrolling");
-  await page.getByText(/^Task 1: /).click();
+  await page.getByText("Pass mark 66%").waitFor();
+  await press(page, "Solution");
   await page.getByRole("heading", { name: "Solution" }).waitFor();
   assert.deepEqual(await violations(page), []);
   await page.getByRole("link", { name: "Review the lesson" }).click();
@@ -60,13 +60,12 @@ test("an exam hides help, keeps flags, and ends with visible results", async () 
   assertQuiet(opened);
 });
 
-test("a task keeps its cluster and earns partial credit", async () => {
+test("a task keeps its cluster, which can be opened and retried without changing the score", async () => {
   const { page } = await open("#lesson/exam-pod~1", { init: saved("v2 NOW 900 0 0 0 exam-pod~1:: exam-job~1::") });
   await task(page, "1", true).waitFor();
   const [, namespace, name] = /namespace (\S+), run a Pod named (\S+)/.exec(await page.locator(".lesson .prose").innerText());
   const hasPod = (items) => items.some((item) => item.includes(`${namespace}/${name}, Running`));
   await type(page, `kubectl run ${name} -n ${namespace} --image=redis:7`);
-  await advanceUntil(page, () => page.evaluate(() => localStorage.getItem("orrery:exam")?.includes("exam-pod~1:100:")));
   await task(page, "2", false).click();
   await task(page, "2", true).waitFor();
   await task(page, "1", false).click();
@@ -80,7 +79,26 @@ test("a task keeps its cluster and earns partial credit", async () => {
   await page.getByText("Explanations are off during an exam.").waitFor();
   await press(page, "Learn");
   await endExam(page);
-  await page.getByText(/^Task 1: .* 33%/).waitFor();
+  const score = await page.getByText(/^Your score: [1-9]\d?%$/).innerText();
+  await page.getByRole("button", { name: /Run a Pod/ }).click();
+  await page.locator(".exam-task .missed td", { hasText: "tier" }).first().waitFor();
+
+  await press(page, "Open my cluster");
+  await page.getByRole("region", { name: "Graded cluster" }).waitFor();
+  await waitForOutline(page, "the graded Pod", hasPod);
+  await press(page, "Back to results");
+  await press(page, "Retry task");
+  await page.locator(".lesson .checks").waitFor();
+  await type(page, `kubectl get pods -n ${namespace}`);
+  await page.getByText("No resources found").waitFor();
+
+  await press(page, "Learn");
+  await press(page, "Retry 2 missed tasks");
+  await task(page, "1", true).waitFor();
+  await endExam(page);
+  await page.getByText("Your score: 0%").waitFor();
+  await press(page, "Exam results");
+  await page.getByText(score).waitFor();
 });
 
 test("the results open when time is up", async () => {

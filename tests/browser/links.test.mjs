@@ -148,7 +148,7 @@ test("the share dialog makes a class link of the lesson that runs, and of a clus
   assert.deepEqual(await faults(teacher.page), []);
   await press(teacher.page, "Class link");
   const link = await teacher.page.getByRole("textbox", { name: "Class link" }).inputValue();
-  assert.match(link, /#class\/\d+\./);
+  assert.match(link, /#class\/lesson\/does-not-start$/);
   await teacher.release();
   const pupil = await open(fragment(link));
   await pupil.page.getByLabel("Name", { exact: true }).fill("Anna");

@@ -58,6 +58,7 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
     await waitForOutline(page, `the pod of ${name}`, repaired);
   };
   await look("Anna");
+  await page.locator(".terminal").getByText("image updated").waitFor();
   assert.deepEqual(await violations(page), []);
   // A toast may cover a long title in the header.
   await page.locator(".toast").getByRole("button", { name: "Close" }).click();
