@@ -97,7 +97,7 @@ fn a_pod_that_is_ready_only_until_it_crashes_fails() {
 #[test]
 fn breaking_an_invariant_costs_the_whole_task() {
     let result =
-        grade_task("exam-allow-frontend", &[SOLUTION, "kubectl delete deployment docs -n orchard"]);
+        grade_task("exam-allow-frontend", &[SOLUTION, "kubectl delete service --all -n orchard"]);
     assert!(result.checks[0].passed);
     assert_eq!(result.percent, 0);
 }
