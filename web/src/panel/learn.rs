@@ -53,6 +53,7 @@ pub struct LearnProps {
 #[component]
 pub fn Learn(props: &LearnProps) -> Html {
     let lessons = props.lessons.clone();
+    assignment::use_learn_screen(props.is_viewing);
     let again = use_force_update();
     let turn = Callback::from(move |()| again.force_update());
     if let Some(recording) = props.recording.clone() {

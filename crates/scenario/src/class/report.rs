@@ -178,22 +178,25 @@ fn note_on_lookalikes(row: &Row, shown: &[&Row]) -> Option<String> {
 
 /// Returns the steps at which students stopped, most common first.
 fn stopped(all: &[Graded]) -> Vec<Stopped> {
-    let mut places: BTreeMap<(&str, u32), Vec<&Graded>> = BTreeMap::new();
+    let mut places: BTreeMap<(&str, &str, u32), Vec<&Graded>> = BTreeMap::new();
     for graded in all.iter().filter(|graded| graded.done < graded.steps) {
         let is_stop =
             |result: &StepResult| matches!(result, StepResult::Skipped | StepResult::Stuck);
         if let Some(index) = graded.results.iter().position(is_stop) {
-            places.entry((&graded.lesson_id, index as u32 + 1)).or_default().push(graded);
+            places
+                .entry((&graded.lesson, &graded.lesson_id, index as u32 + 1))
+                .or_default()
+                .push(graded);
         }
     }
     let mut stopped: Vec<Stopped> = places
         .into_iter()
-        .map(|((_, step), there)| {
+        .map(|((lesson, _, step), there)| {
             let often = |what: &str| there.iter().filter(|other| other.missing == what).count();
             // Pick the most common unmet check, and the first one on a tie.
             let most = there.iter().rev().max_by_key(|graded| often(&graded.missing));
             Stopped {
-                lesson: there[0].lesson.clone(),
+                lesson: lesson.to_owned(),
                 step,
                 missing: most.map(|graded| graded.missing.clone()).unwrap_or_default(),
                 names: there.iter().map(|graded| graded.name.clone()).collect(),

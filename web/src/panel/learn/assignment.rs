@@ -7,7 +7,7 @@ use protocol::{Assigned, AssignmentOutline, ClassCommand, ClassLink, Command};
 use yew::prelude::*;
 
 use super::exam::{self, Results, TaskBar};
-use crate::page::{Bus, ClassState};
+use crate::page::{Action, Bus, ClassState, Screen};
 use crate::panel::class::{self, NameForm, StudentBadge, SubmissionCode};
 use crate::{autosave, storage, student};
 
@@ -146,6 +146,22 @@ fn submit(link: &ClassLink, runs: Vec<(String, String)>) -> Command {
     })
 }
 
+/// Switches to Learn when a link to a list opens, because no lesson starts that would do so.
+#[hook]
+pub fn use_learn_screen(is_viewing: bool) {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    // Following such a link may change none of the panel's properties.
+    let render = use_force_update();
+    crate::app::use_window_event("hashchange", move |_| render.force_update());
+
+    let link = class::link().filter(|link| !matches!(link.assigned(), Assigned::Lesson(_)));
+    use_effect_with(link, move |link| {
+        if link.is_some() && !is_viewing {
+            bus.act.emit(Action::Screen(Screen::Learn));
+        }
+    });
+}
+
 /// Returns whether there is a student, and the link assigns or may assign a list.
 pub fn has_overview(link: &ClassLink) -> bool {
     !matches!(link.assigned(), Assigned::Lesson(_)) && student::name().is_some()
@@ -160,7 +176,10 @@ pub fn overview_button(link: &ClassLink, is_primary: bool) -> Html {
 
 /// Remembers the progress in the open lesson for the overview. Grading doesn't read it.
 pub fn save_progress(earned: u32, count: u32) {
-    if class::link().is_some_and(|link| link.part().is_some()) {
+    // Just after the URL changes, the previous lesson is still running.
+    if class::link().is_some_and(|link| link.part().is_some())
+        && autosave::is_open(&autosave::key())
+    {
         storage::set(&progress_key(autosave::hash()), &format!("{earned}/{count}"));
     }
 }
