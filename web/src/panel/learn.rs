@@ -63,7 +63,10 @@ pub fn Learn(props: &LearnProps) -> Html {
     let class = class::link().filter(|_| !props.is_viewing);
     match (&props.lesson, class) {
         (None, Some(link)) if assignment::has_overview(&link) => html! {
-            <Overview link={link.whole()} state={props.class.clone()} submission={props.submission.clone()} onleave={turn} />
+            // The overview sends commands, which need a running worker.
+            if !lessons.is_empty() {
+                <Overview link={link.whole()} state={props.class.clone()} submission={props.submission.clone()} onleave={turn} />
+            }
         },
         // A class link shows the name form until there is both a student and a lesson.
         (lesson, Some(link)) if lesson.is_none() || crate::student::name().is_none() => {

@@ -49,6 +49,10 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let shown = use_state(|| lesson.at);
     let shows_solution = use_state(|| false);
     let hints_left_when_asked = use_state(|| 0);
+    // On the way to the overview, the URL changes before the lesson closes.
+    let is_part = *use_memo(props.class.as_ref().map(ClassLink::whole), |_| {
+        props.class.as_ref().is_some_and(|link| link.part().is_some())
+    });
     use_progress_reports(props);
     use_scrolling(props, *shown, *shows_solution, *hints_left_when_asked);
 
@@ -56,8 +60,16 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
     let exam = exam::task_index(&lesson.card.name);
     let text = &lesson.steps.get(*shown as usize).unwrap_or(step).text;
-    let panel =
-        Panel { props, step, locks, bus: &bus, shown, shows_solution, hints_left_when_asked };
+    let panel = Panel {
+        props,
+        step,
+        locks,
+        is_part,
+        bus: &bus,
+        shown,
+        shows_solution,
+        hints_left_when_asked,
+    };
 
     html! {
         <>
@@ -174,6 +186,8 @@ struct Panel<'a> {
     /// The current step.
     step: &'a StepState,
     locks: Locks,
+    /// Whether the lesson is one of several that are submitted together.
+    is_part: bool,
     bus: &'a Bus,
     /// The index of the step whose text is on screen.
     shown: UseStateHandle<u32>,
@@ -301,7 +315,7 @@ impl Panel<'_> {
                     <span class="check-count quiet">{ checks::count(step) }</span>
                 }
                 { self.primary_button() }
-                if let Some(link) = props.class.as_ref().filter(|link| link.part().is_some()) {
+                if let Some(link) = props.class.as_ref().filter(|_| self.is_part) {
                     { assignment::overview_button(link, is_over(&props.lesson)) }
                 } else if let Some(link) = &props.class {
                     <button type="button" class={classes!("button", should_submit.then_some("primary"))}
