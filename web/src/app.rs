@@ -20,6 +20,7 @@ use crate::page::{
     window_size,
 };
 use crate::panel::announce::Announce;
+use crate::panel::author::{self, Author};
 use crate::panel::bookmarks;
 use crate::panel::bottom_panel::BottomPanel;
 use crate::panel::browser::Browser;
@@ -120,7 +121,8 @@ pub fn App() -> Html {
                 style={page.panels.style()} {onkeydown} onclick={Callback::from(close_other_menus)}>
                 <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups.clone()}
                     stopped={!page.reports.is_empty()} {workbench} lesson={lesson.map(|lesson| lesson.card.clone())}
-                    tutorial={page.shown_tutorial().map(|tutorial| tutorial.contents.clone())} />
+                    tutorial={page.shown_tutorial().map(|tutorial| tutorial.contents.clone())}
+                    author={page.shown_author().cloned()} is_viewing={page.guest.is_some()} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
                     { deferred::html(|| html! { <VisitBar name={visit.name.clone()} /> }) }
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
@@ -132,11 +134,13 @@ pub fn App() -> Html {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn} onclick={show_text}>
-                        if let Some(state) = page.tutorial.clone().filter(|_| page.recording.is_none()) {
+                        if let Some(state) = page.author.clone() {
+                            { deferred::panel(|| html! { <Author {state} /> }) }
+                        } else if let Some(state) = page.tutorial.clone() {
                             { deferred::panel(|| html! { <Tutorial {state} activity={page.terminal.tab().activity()} /> }) }
                         } else {
                             { deferred::panel(|| html! { <Learn course={page.course.clone()} exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
-                                recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
+                                submission={page.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                         }
                     </section>
                     <Sidebar view={page.view} {workbench} shows_resources={page.resources.is_some()} shows_resilience={page.shows_resilience}
@@ -166,7 +170,8 @@ pub fn App() -> Html {
                         intro={Intro::of(&page)} history={History::of(&page)} />
                     <BottomPanel bottom_tab={if is_workbench { page.view_tab } else { page.bottom_tab }} panels={page.panels}
                         screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
-                        is_comparing={page.compared.is_some()} front={page.front_pane()} is_writing={page.is_writing()} has_selection={selected.is_some()}>
+                        is_comparing={page.compared.is_some()} front={page.front_pane()} is_writing={page.is_writing()} has_selection={selected.is_some()}
+                        terminal_status={page.author.as_ref().map(|state| deferred::html(|| author::recording_mark(state, &bus)))}>
                         { deferred::panel(|| html! { <Terminal screen={page.terminal.clone()} {elsewhere} /> }) }
                         { deferred::panel(|| html! { <Editor files={page.files.clone()} run={page.files_run} applied={page.applied.clone()} change={page.edited} /> }) }
                         { deferred::panel(|| html! { <Browser state={page.browser.clone()} open={page.shows(BottomTab::Browser)} /> }) }
@@ -245,6 +250,7 @@ fn layout_classes(page: &Page) -> Classes {
             "workbench",
             if page.is_writing() { "write" } else { "watch" },
             page.shown_tutorial().map(|_| "tutorial"),
+            page.shown_author().map(|_| "tutorial author"),
             page.is_single_pane().then_some("single-pane"),
             page.shows(BottomTab::Diagram).then_some("shows-diagram"),
         )

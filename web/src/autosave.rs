@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use protocol::{Command, FROM, LessonCommand, Micros, RecordCommand, Start, TimeCommand};
+use protocol::{AuthorCommand, Command, FROM, LessonCommand, Micros, Start, TimeCommand};
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
@@ -29,6 +29,8 @@ pub const LESSON: &str = "#lesson/";
 /// The URL fragment prefix of a cluster that the user created while a lesson's URL was open. A
 /// number follows it.
 pub const OWN: &str = "#own/";
+/// The URL fragment prefix of a run that has a draft of the lesson editor.
+pub const DRAFT: &str = "#own/lesson-";
 /// Storage key that is set once [`migrate`] has assigned the runs of older releases to students.
 const MIGRATED: &str = "runs-by-student";
 /// Separates the URL fragment from the student in a [`key`]. URLs never contain a tab.
@@ -118,13 +120,16 @@ impl Autosave {
             }
             Command::Import { .. }
             | Command::Files(protocol::FileCommand::Upload { .. })
-            | Command::Record(RecordCommand::Write { .. })
             | Command::Lesson(LessonCommand::Start(_)) => new_run(true),
             // Only the worker knows whether it is a scenario file, but each one names this group.
             Command::Apply { yaml } if yaml.contains("orrery.dev") => new_run(true),
             Command::Open(file) if !file.address.is_empty() => {
                 Some(NextRun { key: format!("{FROM}{}", file.address), ..NextRun::default() })
             }
+            Command::Author(AuthorCommand::Open(_)) => {
+                Some(NextRun { key: new_draft_key(), is_edited: true, ..NextRun::default() })
+            }
+            Command::Author(AuthorCommand::Record | AuthorCommand::AddStep) => None,
             Command::Lesson(LessonCommand::Anew) => new_run(false),
             Command::Lesson(LessonCommand::Again | LessonCommand::Skip) => None,
             _ => return,
@@ -138,14 +143,16 @@ impl Autosave {
         match command {
             Command::Lesson(LessonCommand::Anew | LessonCommand::Start(_)) => {}
             Command::Lesson(LessonCommand::Leave | LessonCommand::Return)
-            | Command::Record(RecordCommand::Revise(_)) => self.progressed(),
+            | Command::Author(AuthorCommand::Revise(_)) => self.progressed(),
+            Command::Author(AuthorCommand::Open(_)) => {}
             // Save immediately, because the user could reload right after answering.
-            Command::Lesson(_) | Command::Record(_) => {
+            Command::Lesson(_) => {
                 self.changed();
                 self.save_now();
             }
             Command::Files(_) => self.files_changed(),
             Command::Apply { .. }
+            | Command::Author(_)
             | Command::Terminal(_)
             | Command::Fault(_)
             | Command::Request { .. }
@@ -223,11 +230,14 @@ impl Autosave {
         let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
         state.is_edited = false;
         drop(state);
-        if next.is_other && (next.key.starts_with(LESSON) || next.key.starts_with(FROM)) {
+        if next.is_other && [LESSON, FROM, DRAFT].iter().any(|prefix| next.key.starts_with(prefix))
+        {
             let number = storage::get("own").and_then(|last| last.parse::<u32>().ok()).unwrap_or(0);
             let number = number.wrapping_add(1).to_string();
             storage::set("own", &number);
             next.key = format!("{OWN}{number}");
+            set_url(&next.key, true);
+        } else if next.key.starts_with(DRAFT) {
             set_url(&next.key, true);
         } else if next.key.starts_with(FROM) {
             set_url(&next.key, false);
@@ -356,6 +366,20 @@ pub fn reopen(bus: &Bus, id: &str) {
     bus.visit.emit(None);
     set_url(fragment_of(&run.text("key")), true);
     open_url(bus);
+}
+
+/// Closes the lesson editor, and returns to the user's own cluster.
+pub fn leave_draft(bus: &Bus) {
+    // A draft from a run file or an earlier release has no URL of its own yet.
+    if !hash().starts_with(DRAFT) {
+        call("moveCurrent", &[new_draft_key().into()]);
+    }
+    set_url("", true);
+    open_url(bus);
+}
+
+fn new_draft_key() -> String {
+    format!("{DRAFT}{}", js_sys::Date::now() as u64)
 }
 
 /// Changes the URL fragment without a `hashchange` event, in a new history entry if `is_new`.

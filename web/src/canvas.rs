@@ -34,7 +34,7 @@ use crate::panel::inspector::Run;
 use animation::Animations;
 pub use draw::Drawing;
 use draw::SvgDefs;
-pub use export::{save_text, still};
+pub use export::{save_bytes, save_text, still};
 pub use focus::focus;
 use highlight::HopHighlight;
 use map::use_map;

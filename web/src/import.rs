@@ -49,6 +49,33 @@ pub fn use_import(bus: &Bus) {
 
 /// Reads a file and has the worker open it.
 pub fn open_file(bus: &Bus, file: &File) {
+    send_file(bus, file, |name, bytes| Command::Import { name, bytes });
+}
+
+/// Returns a click handler that asks for a file of the `accepted` types.
+pub fn choose_file(accepted: &'static str, onfile: Callback<File>) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let input =
+            web_sys::window().and_then(|window| window.document()?.create_element("input").ok());
+        let Some(input) = input.map(JsCast::unchecked_into::<web_sys::HtmlInputElement>) else {
+            return;
+        };
+
+        let (onfile, chooser) = (onfile.clone(), input.clone());
+        let onchange = Closure::once_into_js(move || {
+            if let Some(file) = chooser.files().and_then(|files| files.get(0)) {
+                onfile.emit(file);
+            }
+        });
+        input.set_type("file");
+        input.set_accept(accepted);
+        input.set_onchange(Some(onchange.unchecked_ref()));
+        input.click();
+    })
+}
+
+/// Reads a file, and sends the command for its name and contents.
+pub fn send_file(bus: &Bus, file: &File, command: fn(String, Vec<u8>) -> Command) {
     if file.size() > FILE_BYTES_MAX {
         return bus.act.emit(Action::Notify(Notice::bad(t!("web-cluster-file-too-large"))));
     }
@@ -59,9 +86,7 @@ pub fn open_file(bus: &Bus, file: &File) {
         let reader = reader.clone();
         let name = file.name();
         move || match reader.result().ok().filter(JsValue::is_object) {
-            Some(buffer) => {
-                bus.send.emit(Command::Import { name, bytes: Uint8Array::new(&buffer).to_vec() })
-            }
+            Some(buffer) => bus.send.emit(command(name, Uint8Array::new(&buffer).to_vec())),
             None => bus.act.emit(Action::Notify(Notice::bad(t!("web-notice-bad-file")))),
         }
     };

@@ -41,6 +41,7 @@ mod worker_handle;
 i18n::catalog!(
     "..",
     "web-assumptions",
+    "web-author",
     "web-browser",
     "web-guide",
     "web-page",

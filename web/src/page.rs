@@ -1,5 +1,6 @@
 //! The page state and the actions that change it.
 
+mod author;
 mod change;
 mod files;
 mod layout;
@@ -13,8 +14,8 @@ use std::rc::Rc;
 
 use protocol::{
     AppliedLine, ClockState, Compared, FollowState, Found, GridOptions, Inspection, Item, Key,
-    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests,
-    Speed, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
+    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Requests, Speed,
+    Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
 };
 use yew::{AttrValue, Callback};
 
@@ -26,6 +27,7 @@ use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
 use crate::track::{Filter, Track};
+pub use author::AuthorState;
 pub use layout::{Divider, Pane, PanelLayout, WindowSize, window_size};
 pub use notice::Notice;
 pub use side::{Diagnosis, Intent, SideState, SideTab};
@@ -267,8 +269,8 @@ pub struct Page {
     pub tutorial: Option<TutorialState>,
     /// The results of the last exam.
     pub exam_results: Rc<Vec<protocol::ExamSection>>,
-    /// The lesson being recorded.
-    pub recording: Option<Recording>,
+    /// The lesson being written.
+    pub author: Option<AuthorState>,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// The share link that a dialog requested.
@@ -359,7 +361,7 @@ impl Default for Page {
             address: AttrValue::default(),
             lesson: None,
             tutorial: None,
-            recording: None,
+            author: None,
             submission: None,
             share: ShareState::default(),
             link: None,
@@ -456,6 +458,8 @@ pub enum Action {
     Guide(GuideState),
     /// Closes the list of a shared link's steps.
     CloseLinkSteps,
+    /// A draft's lesson file has been validated. Holds the file and its errors.
+    DraftValidated(String, Vec<protocol::DraftProblem>),
     /// Shows a notice.
     Notify(Notice),
     /// Dismisses the notice.

@@ -2,6 +2,7 @@
 
 pub mod announce;
 pub mod assumptions;
+pub mod author;
 pub mod bookmarks;
 pub mod bottom_panel;
 pub mod browser;

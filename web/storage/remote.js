@@ -247,3 +247,17 @@ export async function course() {
   const response = await fetch("course.yaml", { cache: "no-cache" });
   return response.ok ? { ...(await readBody(response)), url: response.url } : undefined;
 }
+
+/** Downloads this site's own files, for a SCORM package. Rejects if one is missing. */
+export async function siteFiles() {
+  /** @param {string} name */
+  const get = async (name) => {
+    const response = await fetch(name);
+    if (!response.ok) throw new Error(`${name}: ${response.status}`);
+    return response;
+  };
+
+  /** @type {string[]} */
+  const names = await (await get("files.json")).json();
+  return Promise.all(names.map(async (name) => ({ name, bytes: new Uint8Array(await (await get(name)).arrayBuffer()) })));
+}

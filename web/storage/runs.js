@@ -419,6 +419,16 @@ export function rekey(from, to) {
   for (const run of runs.values()) if (run.key === from) patch(run.id, { key: to });
 }
 
+/**
+ * Gives the open run another key.
+ * @param {string} key
+ */
+export function moveCurrent(key) {
+  if (!open) return;
+  delete visited[open.key];
+  patch(open.id, { key });
+}
+
 /** @param {string} id */
 export function remove(id) {
   const { foldersId, downloadsId } = runs.get(id) ?? {};

@@ -50,9 +50,8 @@ open-imported-with-skips = { open-imported } Übersprungen: { $skipped }.
 recovery-nothing-to-restore = Der Simulator ist beim Start abgestürzt, daher gibt es nichts wiederherzustellen.
 recovery-after-command = Der Simulator ist bei „{ $command }“ abgestürzt. Alles davor wurde wiederhergestellt, und die Uhr ist angehalten.
 recovery-after-internal-error = Der Simulator ist mit einem internen Fehler abgestürzt. Der Cluster wurde auf den Stand kurz davor zurückgesetzt, und die Uhr ist angehalten.
-recorder-default-title = Meine Lektion
-recorder-empty-step = Ändere zuerst etwas im Cluster. Die Prüfungen eines Schritts entstehen aus deinen Änderungen.
-recorder-different-lesson = Diese Datei beschreibt eine andere Lektion oder einen anderen Cluster als gerade läuft. Wende sie an, um sie zu starten.
+lesson-editor-rejected = Deine Änderung wurde nicht übernommen: { $reason }
+lesson-editor-different-lesson = Diese Datei beschreibt eine andere Lektion oder einen anderen Cluster als gerade läuft. Wende sie an, um sie zu starten.
 
 lesson-rebuilt = Eine frühere Änderung machte diesen Schritt unlösbar. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.
 lesson-skipped-rebuilt = Schritt { $number } übersprungen. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.

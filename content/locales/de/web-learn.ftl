@@ -82,7 +82,7 @@ web-course-level = { $level ->
 }
 web-course-create = Eigene Lektion erstellen
 web-course-create-note = Führe die Schritte einmal aus. Orrery zeichnet die Befehle, die Prüfungen und das Diagramm auf.
-web-course-record = Lektion aufzeichnen
+web-course-record = Lektion schreiben
 web-course-teachers = Für Lehrkräfte
 web-course-teach = Klassenlink erstellen oder Abgaben auswerten
 web-course-language = Sprache:
@@ -157,11 +157,3 @@ web-lesson-diagnosis-hidden = Die Zusammenfassung ist in diesem Schritt ausgeble
 web-lesson-copy-hint = In die Zwischenablage kopieren
 web-lesson-fault-hint = Im Cluster ausführen
 
-web-record-discard = Verwerfen
-web-record-title = Aufzeichnung von Schritt { $step }
-web-record-intro = Tu im Terminal, im Editor oder im Diagramm, was dieser Schritt verlangen soll. Aus den Änderungen werden die Prüfungen des Schritts.
-web-record-text = Anleitung für den Schritt
-web-record-text-hint = Markdown. Bleibt das Feld leer, werden die Befehle aufgelistet.
-web-record-lesson-title = Titel der Lektion
-web-record-title-example = Meine Lektion
-web-record-finish = Lektion erstellen

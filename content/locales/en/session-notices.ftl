@@ -50,9 +50,8 @@ open-imported-with-skips = { open-imported } Skipped: { $skipped }.
 recovery-nothing-to-restore = The simulator crashed during startup, so there is nothing to restore.
 recovery-after-command = The simulator crashed at "{ $command }". Everything before that was restored, and the clock is paused.
 recovery-after-internal-error = The simulator crashed with an internal error. The cluster was restored to just before the crash, and the clock is paused.
-recorder-default-title = My lesson
-recorder-empty-step = Change something in the cluster first. A step's checks are generated from your changes.
-recorder-different-lesson = This file describes a different lesson or cluster than the running one. Apply it to start it.
+lesson-editor-rejected = Your change wasn't applied: { $reason }
+lesson-editor-different-lesson = This file describes a different lesson or cluster than the running one. Apply it to start it.
 
 lesson-rebuilt = An earlier change made this step unsolvable, so the cluster was rebuilt from the lesson's solutions.
 lesson-skipped-rebuilt = Skipped step { $number }. The cluster was rebuilt from the lesson's solutions.

@@ -79,7 +79,7 @@ web-course-level = { $level ->
 }
 web-course-create = Create your own lesson
 web-course-create-note = Do the steps once, and Orrery records the commands, the checks and the diagram.
-web-course-record = Record a lesson
+web-course-record = Write a lesson
 web-course-teachers = For teachers
 web-course-teach = Create a class link or grade submissions
 web-course-language = Language:
@@ -154,11 +154,3 @@ web-lesson-diagnosis-hidden = The summary is hidden in this step.
 web-lesson-copy-hint = Copy to clipboard
 web-lesson-fault-hint = Do this in the cluster
 
-web-record-discard = Discard
-web-record-title = Recording step { $step }
-web-record-intro = Do what students should do in this step, using the terminal, the editor or the diagram. The resulting changes become the step's checks.
-web-record-text = Step instructions
-web-record-text-hint = Markdown. Leave empty to list the commands.
-web-record-lesson-title = Lesson title
-web-record-title-example = My lesson
-web-record-finish = Create lesson

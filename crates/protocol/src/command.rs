@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     BrowserCommand, EditorCommand, FollowCommand, GridOptions, Key, LessonCommand, LinkCommand,
-    RecordCommand, Speed, TerminalCommand, TimeCommand, View,
+    Speed, TerminalCommand, TimeCommand, View,
 };
 
 /// The source of a new cluster.
@@ -179,8 +179,8 @@ pub enum Command {
     },
     /// Scores an [`Exam`](crate::Exam), given as text.
     ScoreExam(String),
-    /// Controls the recording of a new lesson.
-    Record(RecordCommand),
+    /// Controls the lesson editor.
+    Author(crate::AuthorCommand),
     /// Replays and grades the submissions in a text. Needs no running cluster.
     Grade(String),
     /// Switches the interface language. Holds the language's concatenated Fluent catalogs, or is

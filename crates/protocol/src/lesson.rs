@@ -49,6 +49,8 @@ pub enum Span {
     Copy(String),
     /// A label, and the fault that is injected or repaired when it is clicked.
     Do(String, Fault),
+    /// An image: its description and address. Only a `data:` URL is loaded.
+    Image(String, String),
 }
 
 /// A block element of lesson text.
@@ -62,6 +64,8 @@ pub enum Block {
     List(Vec<Vec<Span>>),
     /// A numbered list: its first number and its items.
     Numbered(u32, Vec<Vec<Span>>),
+    /// A table, as rows of cells. The first row is the header.
+    Table(Vec<Vec<Vec<Span>>>),
     /// A code block.
     Code(String),
     /// A highlighted YAML block: its tokens, and the name of the starter file that it shows, if any.
@@ -234,38 +238,6 @@ pub enum Wait {
     Backoff,
     /// Anything else, such as a rollout.
     Cluster,
-}
-
-/// Commands for authoring a lesson by recording actions.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RecordCommand {
-    /// Starts recording, with the current cluster as the lesson's initial state.
-    Begin,
-    /// Ends the current step.
-    EndStep {
-        /// The step's text in Markdown. If empty, the step's commands are used.
-        text: String,
-    },
-    /// Generates the lesson file, opens it in the editor and starts the lesson.
-    Write {
-        /// The lesson title.
-        title: String,
-        /// The text of the last step.
-        text: String,
-    },
-    /// Discards the recording.
-    Discard,
-    /// Reloads the running lesson from the edited file contents.
-    Revise(String),
-}
-
-/// The progress of a recording.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Recording {
-    /// The 1-based number of the current step.
-    pub step: u32,
-    /// The actions recorded in the current step.
-    pub done: Vec<Remedy>,
 }
 
 /// Commands that control a lesson.

@@ -8,6 +8,7 @@
 //! names and assigns each item its parent.
 
 mod assumptions;
+mod author;
 mod browser;
 mod class;
 mod command;
@@ -34,6 +35,10 @@ mod tutorial;
 mod view;
 
 pub use assumptions::{AssumptionNote, ImageDescription};
+pub use author::{
+    AuthorCommand, AuthorMessage, DraftCheck, DraftEdit, DraftField, DraftProblem, DraftSource,
+    DraftView, NamedBytes,
+};
 pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
@@ -54,7 +59,7 @@ pub use item::{
 };
 pub use lesson::{
     Block, CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
-    RecordCommand, Recording, Remedy, Span, StepState, Wait, YamlToken,
+    Remedy, Span, StepState, Wait, YamlToken,
 };
 pub use message::{
     AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,

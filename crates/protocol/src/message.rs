@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Answer, ClassReport, EditorMessage, ExamSection, FollowState, Found, Grid, Inspection, Key,
-    LessonCard, LessonState, LinkContents, Micros, Op, Recording, Requests, Subscription, Talk,
+    LessonCard, LessonState, LinkContents, Micros, Op, Requests, Subscription, Talk,
     TerminalMessage, TimeMessage, Trace, View,
 };
 
@@ -272,8 +272,8 @@ pub enum Message {
     Lesson(Option<Box<LessonState>>),
     /// The next [`Message::Ready`] replaces the learner's commands with the lesson's solutions.
     Rebuilding,
-    /// The lesson that is being recorded, if any.
-    Recording(Option<Recording>),
+    /// An update for the lesson editor.
+    Author(crate::AuthorMessage),
     /// A submission code for the teacher.
     HandIn {
         /// The code.

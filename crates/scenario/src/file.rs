@@ -23,7 +23,7 @@ pub use environment::{Image, ViewSpec};
 pub use lesson::{Failed, Feedback, Hint, Predict, PredictionAnswer, Quiz, Step, WrongSolution};
 pub use spec::{Addon, ClusterSpec};
 pub(crate) use spec::{PROXY_DELAY_MAX, REPLICAS_MAX, bare_text, groups_of};
-pub use starter_files::{STARTER_BYTES_MAX, STARTER_FILES_MAX};
+pub use starter_files::{STARTER_BYTES_MAX, STARTER_FILES_MAX, is_relative_path};
 pub use timeline::{Event, Fault, TimelineEvent};
 pub use variants::Variant;
 

@@ -163,7 +163,7 @@ fn is_known(object: &Json) -> bool {
 }
 
 /// Keeps only user-created objects. Namespaces come first, because other objects need them.
-pub(crate) fn user_created(objects: Vec<Json>) -> Vec<Json> {
+pub fn user_created(objects: Vec<Json>) -> Vec<Json> {
     let is_space = |object: &Json| text_at(object, &["kind"]) == "Namespace";
     let created = objects.into_iter().filter(is_user_created);
     let (spaces, others): (Vec<Json>, Vec<Json>) = created.partition(is_space);
@@ -193,7 +193,7 @@ fn is_user_created(object: &Json) -> bool {
 }
 
 /// Removes the status and the fields that tie an object to its original cluster.
-pub(crate) fn make_portable(mut object: Json) -> Json {
+pub fn make_portable(mut object: Json) -> Json {
     object.remove("status");
     if let Some(meta) = object.get_mut("metadata") {
         SERVER_METADATA.iter().for_each(|field| {

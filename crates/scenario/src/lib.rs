@@ -24,7 +24,6 @@ mod markdown;
 mod names;
 mod outcome;
 mod read;
-mod record;
 pub mod redact;
 mod replayer;
 mod report;
@@ -44,21 +43,20 @@ pub use base::span::{format_span, parse_span};
 pub use catalog as catalogue;
 pub use check::{Check, Goal, Mismatch, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
-pub use file::parse_course;
 pub use file::{
     Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
     PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
     Variant, ViewSpec, WrongSolution,
 };
-pub use import::{ImportedCluster, copy};
+pub use file::{is_relative_path, parse_course};
+pub use import::{ImportedCluster, copy, make_portable, user_created};
 pub use input::{InputKind, classify, explain_mistake, has_workloads, is_scenario};
 pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
 pub use markdown::blocks;
 pub use markdown::yaml::highlight as highlight_yaml;
-pub use names::places;
+pub use names::{generated_names, places};
 pub use outcome::{HistoryRecorder, Outcome, assumptions, replay, run};
 pub use read::{Invalid, Problem};
-pub use record::Recorder;
 pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use script::{Script, ScriptError, ScriptOutput};

@@ -81,8 +81,7 @@ pub struct Share {
     /// Progress in the current step. Links meant for other people omit it, so that they don't
     /// reveal answers.
     pub standing: Option<LessonProgress>,
-    /// The state of a lesson being recorded, from [`Recorder::keep`](crate::Recorder::keep). Empty
-    /// if there is none.
+    /// The lesson editor's draft, as JSON. Empty if there is none.
     pub recording: Str,
 }
 

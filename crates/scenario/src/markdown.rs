@@ -1,7 +1,7 @@
 //! Converts the Markdown of lesson text into the blocks that the page renders.
 //!
-//! `pulldown-cmark` parses the text as CommonMark. The page shows headings, paragraphs, flat lists, code blocks, strong and
-//! emphasized text, `http(s)` links and inline code. HTML, images and other links stay literal text.
+//! `pulldown-cmark` parses the text as CommonMark. The page shows headings, paragraphs, flat lists, tables, code blocks, images,
+//! strong and emphasized text, `http(s)` links and inline code. HTML and other links stay literal text.
 //!
 //! A suffix turns inline code into a control: `{run}` runs the command, `{copy}` copies it, and `{do}` performs an action
 //! that has no command, as in `` `Unplug kube-scheduler`{do} ``.
@@ -11,7 +11,7 @@ pub(crate) mod yaml;
 use std::ops::Range;
 
 use protocol::{Block, Span, YamlToken};
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 use crate::actions;
 
@@ -21,7 +21,7 @@ const SCHEMES: [&str; 2] = ["https://", "http://"];
 /// Parses Markdown into blocks.
 pub fn blocks(text: &str) -> Vec<Block> {
     let mut builder = Builder { source: text, ..Builder::default() };
-    let mut events = Parser::new(text).into_offset_iter();
+    let mut events = Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter();
     while let Some((event, range)) = events.next() {
         builder.event(event, range, &mut events);
     }
@@ -39,6 +39,7 @@ pub(crate) fn spans(text: &str) -> Vec<Span> {
         }
         Block::Paragraph(spans) => vec![spans],
         Block::List(items) | Block::Numbered(_, items) => items,
+        Block::Table(rows) => rows.concat(),
     });
     runs.collect::<Vec<_>>().join(&Span::Text(" ".into()))
 }
@@ -61,7 +62,7 @@ struct Builder<'a> {
     blocks: Vec<Block>,
     /// The spans of the current paragraph or list item.
     spans: Vec<Span>,
-    /// The finished items of the current list.
+    /// The finished items of the current list, or cells of the current table row.
     items: Vec<Vec<Span>>,
     /// The number of `items[0]`, or `None` in a bulleted list.
     first_number: Option<u32>,
@@ -75,6 +76,16 @@ impl<'a> Builder<'a> {
             Event::Start(Tag::Heading { .. }) => self.block(Block::Heading(inner_text(events))),
             Event::Start(Tag::CodeBlock(kind)) => {
                 self.block(code_block(&kind, &inner_text(events)))
+            }
+            Event::Start(Tag::Table(_)) => self.block(Block::Table(Vec::new())),
+            Event::End(TagEnd::TableCell) => self.items.push(std::mem::take(&mut self.spans)),
+            Event::End(TagEnd::TableHead | TagEnd::TableRow) => {
+                if let Some(Block::Table(rows)) = self.blocks.last_mut() {
+                    rows.push(std::mem::take(&mut self.items));
+                }
+            }
+            Event::Start(Tag::Image { dest_url, .. }) => {
+                self.spans.push(Span::Image(inner_text(events), dest_url.to_string()));
             }
             Event::Start(Tag::List(first)) => {
                 self.end_run();
@@ -114,7 +125,7 @@ impl<'a> Builder<'a> {
                     label => self.spans.push(Span::Link(label, dest_url.to_string())),
                 }
             }
-            Event::Start(Tag::Emphasis | Tag::Link { .. } | Tag::Image { .. }) => {
+            Event::Start(Tag::Emphasis | Tag::Link { .. }) => {
                 inner_text(events);
                 self.text(&one_line(source));
             }
@@ -234,6 +245,7 @@ mod tests {
                 Span::Term(text, definition) => format!("<dfn {text} {definition}>"),
                 Span::Emphasis(text) => format!("<i {text}>"),
                 Span::Link(text, address) => format!("<a {text} {address}>"),
+                Span::Image(text, address) => format!("<img {text} {address}>"),
                 Span::Code(text) => format!("<c {text}>"),
                 Span::Run(text) => format!("<run {text}>"),
                 Span::Copy(text) => format!("<copy {text}>"),
@@ -255,6 +267,11 @@ mod tests {
                         items.iter().map(|i| show(i)).collect::<Vec<_>>().join("/")
                     )
                 }
+                Block::Table(rows) => format!(
+                    "T{} {}",
+                    rows.len(),
+                    rows.iter().flatten().map(|cell| show(cell)).collect::<Vec<_>>().join("/")
+                ),
                 Block::Code(text) => format!("C {text}"),
                 Block::Yaml(tokens, _) => format!("Y {}", tokens[0].1),
             })
@@ -315,9 +332,14 @@ mod tests {
     }
 
     #[test]
-    fn html_blocks_and_images_are_text() {
+    fn parses_tables_and_images() {
+        check("| a | b |\n|---|---|\n| `c` | |\n\nd", "T2 a/b/<c c>/ | P d");
+        check("![a][b]\n\n[b]: data:image/png;base64,AA", "P <img a data:image/png;base64,AA>");
+    }
+
+    #[test]
+    fn html_blocks_are_text() {
         check("<script>\nalert(1)\n</script>\n\nafter", "P <script> alert(1) </script> | P after");
-        check("![a](https://a.example/b.png)", "P ![a](https://a.example/b.png)");
         check("<javascript:alert(1)> [a][b]\n\n[b]: file:///c", "P <javascript:alert(1)> [a][b]");
     }
 

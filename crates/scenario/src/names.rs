@@ -44,7 +44,7 @@ fn without_hash(name: &str) -> Option<&str> {
 }
 
 /// Returns the distinct generated names in `text`, in order of appearance.
-pub(crate) fn generated_names(text: &str) -> Vec<&str> {
+pub fn generated_names(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
     for word in text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '.') {
         if role(word).is_some() && !found.contains(&word) {

@@ -14,6 +14,8 @@ use crate::run::Run;
 #[derive(Default)]
 pub struct CrashRecord {
     boot: u32,
+    /// The stored draft of the lesson editor, if it is open.
+    draft: Option<base::Str>,
     scenario: String,
     seed: String,
     log: String,
@@ -79,6 +81,7 @@ impl CrashRecord {
         let lesson = run.last_lesson();
         self.step = lesson.map(|lesson| (lesson.at() as u32 + 1, lesson.opened() - Instant::START));
         self.standing = run.standing();
+        self.draft = run.editor.as_ref().map(|editor| editor.stored.clone());
         self.seen = Some(Seen {
             at: cluster.now() - Instant::START,
             trace: cluster.trace_hash(),
@@ -115,7 +118,10 @@ impl CrashRecord {
             log: format!("{}{}", self.log, self.pending_command),
             places: self.places.clone(),
             outcomes: self.outcomes.clone(),
-            extras: None,
+            extras: self
+                .draft
+                .clone()
+                .map(|recording| scenario::Share { recording, ..Report::default().to_share() }),
         }
     }
 }

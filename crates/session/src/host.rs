@@ -9,8 +9,8 @@ use std::collections::VecDeque;
 use base::{Duration, Instant};
 use cluster::Command as Input;
 use protocol::{
-    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message,
-    Recording, Start, Subscription, Talk,
+    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message, Start,
+    Subscription, Talk,
 };
 use scenario::{Grader, catalogue};
 
@@ -79,8 +79,6 @@ pub struct Host {
     pub(crate) progress_sent_ms: f64,
     /// The question or answer last sent to the page.
     pub(crate) sent_talk: Option<Talk>,
-    /// The recording state last sent to the page.
-    pub(crate) recorded: Option<Recording>,
     /// The grading job, while one is in progress.
     pub(crate) grader: Option<Grader>,
     /// The run's drafts, opened folders and editor tabs.
@@ -137,7 +135,6 @@ impl Default for Host {
             browser: Browser::default(),
             progress_sent_ms: 0.0,
             sent_talk: None,
-            recorded: None,
             grader: None,
             workspace: Workspace::default(),
             downloads: Downloads::default(),
@@ -232,7 +229,7 @@ impl Host {
             Command::Follow(command) => self.follow(command, wall),
             Command::Time(command) => self.time(command, wall),
             Command::Link(command) => self.link(command),
-            Command::Record(command) => self.record(command, wall),
+            Command::Author(command) => self.author(command, wall),
             other if self.hold_for_downloads(&other, wall) => {}
             other => self.execute_input(other, wall),
         }
@@ -282,7 +279,6 @@ impl Host {
             self.send_branches();
         }
         self.send_question();
-        self.send_recording();
         self.request_refresh();
     }
 
@@ -319,7 +315,7 @@ impl Host {
         self.send_branches();
         self.send_history_view();
         self.send_question();
-        self.send_recording();
+        self.invalidate_draft();
         self.request_refresh();
     }
 
@@ -336,6 +332,11 @@ impl Host {
                 Run::default_cluster()
             }
         };
+        self.replace_run(run, wall);
+    }
+
+    /// Makes `run` the current one, and tells the page.
+    pub(crate) fn replace_run(&mut self, run: Run, wall: f64) {
         self.abandon_downloads();
         self.playback = Playback::new(wall, run.cluster.now());
         self.following = None;
@@ -358,6 +359,9 @@ impl Host {
             .as_ref()
             .map(|session| Box::new(session.state(run.cluster.now())));
         self.out.push(Message::Lesson(lesson));
+        if run.editor.is_none() && self.run.as_ref().is_some_and(|old| old.editor.is_some()) {
+            self.out.push(Message::Author(protocol::AuthorMessage::Draft(None)));
+        }
         self.inspection = None;
         (self.lesson, self.lesson_due) = (None, None);
         self.run = Some(run);
@@ -368,7 +372,7 @@ impl Host {
         self.context().iter_mut().for_each(CommandContext::send_prompt);
         self.send_branches();
         self.send_question();
-        self.send_recording();
+        self.update_draft();
         self.frame_needed = true;
     }
 

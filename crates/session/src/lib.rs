@@ -5,9 +5,6 @@
 
 mod actions;
 mod apply;
-mod authoring;
-#[cfg(test)]
-mod authoring_tests;
 mod branch;
 mod browser;
 mod classroom;
@@ -42,6 +39,7 @@ mod large_cluster_tests;
 #[cfg(test)]
 mod largest_scenario_tests;
 mod lesson_control;
+mod lesson_editor;
 mod lesson_forecast;
 #[cfg(test)]
 mod lesson_tests;

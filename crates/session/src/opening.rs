@@ -41,9 +41,10 @@ impl Host {
         if self.waiting.is_empty() {
             self.report_elapsed(clock());
             self.update_tutorial();
+            self.update_draft();
 
             let is_busy = self.advance_resilience_test(clock) | self.advance_course_check(clock);
-            return if is_busy { Next::Now } else { next };
+            return if is_busy || !self.waiting.is_empty() { Next::Now } else { next };
         }
         while !self.is_opening()
             && let Some(command) = self.waiting.pop_front()

@@ -11,7 +11,7 @@ use cluster::{Cluster, Entry};
 use history::BranchId;
 use i18n::t;
 use protocol::{LinkCommand, Message, Remedy, Reply};
-use scenario::{Recorder, Session, Share, Talk, TimelineEvent, remedy};
+use scenario::{Session, Share, Talk, TimelineEvent, remedy};
 
 use crate::Host;
 use crate::feed::micros;
@@ -116,7 +116,7 @@ fn sanitize(text: &str) -> Str {
 
 impl Run {
     /// Returns the run as it is autosaved for a reload, including an open question, lesson progress
-    /// and any recording.
+    /// and any draft.
     pub fn kept(&self) -> Share {
         if let Some(share) = self.opening_link.as_ref().filter(|_| self.is_fast_forwarding()) {
             return (**share).clone();
@@ -142,7 +142,7 @@ impl Run {
             step: session.map(|session| session.at() as u32 + 1),
             opened: session.map(|session| session.opened() - Instant::START),
             standing: self.standing(),
-            recording: self.recorder.as_ref().map(Recorder::keep).unwrap_or_default().into(),
+            recording: self.editor.as_ref().map(|editor| editor.stored.clone()).unwrap_or_default(),
             ..share
         }
     }

@@ -1,8 +1,8 @@
-//! Restores lesson progress and an unfinished lesson recording after a run has been replayed.
+//! Restores lesson progress after a run has been replayed.
 
-use base::{Instant, Str};
-use protocol::{Message, Start};
-use scenario::{LessonProgress, Recorder, Session, Share};
+use base::Instant;
+use protocol::Start;
+use scenario::{LessonProgress, Session, Share};
 
 use crate::Host;
 use crate::run::Run;
@@ -12,8 +12,6 @@ use crate::run::Run;
 pub struct PendingRestore {
     /// The user's progress in the lesson.
     pub standing: Option<LessonProgress>,
-    /// The serialized lesson recording. Empty if there is none.
-    pub recording: Str,
 }
 
 impl Run {
@@ -45,30 +43,15 @@ impl Run {
             }
         }
     }
-
-    fn resume_recording(&self, kept: &str) -> Option<Recorder> {
-        Recorder::resume(kept, |done| {
-            let next = u32::try_from(done).ok()?.checked_add(1)?;
-            Some(match self.seek_before(next) {
-                Some(seek) => self.just_before(next, seek.finish()),
-                None => self.cluster.clone(),
-            })
-        })
-    }
 }
 
 impl Host {
     /// Restores the pending state. Called when the replay reaches the opening time.
     pub(crate) fn resume(&mut self) {
         let Some(run) = &mut self.run else { return };
-        let PendingRestore { standing, recording } = std::mem::take(&mut run.pending_restore);
+        let PendingRestore { standing } = std::mem::take(&mut run.pending_restore);
         if let Some((session, standing)) = run.branch_state.session.as_mut().zip(standing) {
             session.resume(&standing);
-        }
-        if let Some(recorder) = run.resume_recording(&recording) {
-            (run.recorder, run.branch_state.session) = (Some(recorder), None);
-            self.out.push(Message::Lesson(None));
-            self.send_recording();
         }
         self.request_refresh();
     }

@@ -11,14 +11,15 @@ use cluster::{Cluster, Entry, read_log};
 use history::{BranchId, RunHistory};
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
-    Fragment, History, InputKind, LessonProgress, LinkError, Origin, Recorder, Replayer, Report,
-    Scenario, Session, Share, ViewSpec, Way, catalogue, classify, copy, parse_fragment, way_to,
+    Fragment, History, InputKind, LessonProgress, LinkError, Origin, Replayer, Report, Scenario,
+    Session, Share, ViewSpec, Way, catalogue, classify, copy, parse_fragment, way_to,
 };
 use viewmodel::{HistorySnapshot, Views};
 
 use crate::actions;
 use crate::branch::{BranchState, SuspendedCluster};
 use crate::feed::{ClusterFacts, Feed};
+use crate::lesson_editor::LessonEditor;
 use crate::questions::QuestionThread;
 use crate::resume::PendingRestore;
 
@@ -57,8 +58,8 @@ pub struct Run {
     replayer: Option<Replayer>,
     /// The question or answer that came with the link.
     pub talk: Option<QuestionThread>,
-    /// The lesson recording in progress.
-    pub recorder: Option<Recorder>,
+    /// The lesson that is being written.
+    pub(crate) editor: Option<Box<LessonEditor>>,
     /// The run fast-forwards to this time before it follows the wall clock.
     pub fast_forward_to: Instant,
     /// Whether to tell the page how the replay compares with the recorded run.
@@ -250,10 +251,11 @@ impl Run {
             run.show = Some(shown);
         }
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
-        run.expect(PendingRestore {
-            standing: share.standing.clone(),
-            recording: share.recording.clone(),
-        });
+        run.expect(PendingRestore { standing: share.standing.clone() });
+        if !share.recording.is_empty() {
+            run.editor = LessonEditor::restore(&share.recording);
+            run.branch_state.session.take_if(|_| run.editor.is_some());
+        }
         Ok(run)
     }
 
@@ -294,7 +296,7 @@ impl Run {
             replay: VecDeque::new(),
             replayer: None,
             talk: None,
-            recorder: None,
+            editor: None,
             fast_forward_to: Instant::START + scenario.opens,
             reports_replay: false,
             opening_link: None,

@@ -4,6 +4,7 @@
 //! nothing that it does is logged, except the `cd` that it asks the page to run.
 
 mod check;
+mod draft;
 mod images;
 #[cfg(test)]
 mod tests;
@@ -13,8 +14,8 @@ use cluster::Command as Input;
 use course::Outline;
 use i18n::t;
 use protocol::{
-    ChapterText, Message, TextNode, TutorialCommand, TutorialContents, TutorialMessage,
-    TutorialProgress,
+    AuthorCommand, ChapterText, Command, DraftSource, Message, TextNode, TutorialCommand,
+    TutorialContents, TutorialMessage, TutorialProgress,
 };
 
 use crate::Host;
@@ -35,6 +36,8 @@ pub(crate) struct Tutorial {
     /// The folders that were already considered for opening as a tutorial.
     known_folders: BTreeSet<String>,
     check: Option<check::CheckJob>,
+    /// Whether the chapter opens in the lesson editor once its files have arrived.
+    is_converting: bool,
 }
 
 /// An open tutorial.
@@ -109,6 +112,10 @@ impl Host {
         let (Some(reader), Some(run)) = (&mut self.tutorial.reader, &self.run) else { return };
         let messages = reader.update(&mut self.workspace, run);
         self.out.extend(messages.into_iter().map(Message::Tutorial));
+
+        if std::mem::take(&mut self.tutorial.is_converting) {
+            self.waiting.push_back(Command::Author(AuthorCommand::Open(DraftSource::Chapter)));
+        }
     }
 
     /// Resumes a folder's tutorial, or starts one if the folder is a course.

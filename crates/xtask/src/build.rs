@@ -110,6 +110,10 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.extend(figures::for_articles(mode)?);
     files.extend(read_dir(&root.join("web/site"))?);
     files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
+
+    // The lesson editor downloads these for a SCORM package, which needs no archived lessons.
+    let names: Vec<_> = files.keys().filter(|name| !name.contains('@')).collect();
+    files.insert("files.json".to_owned(), serde_json::to_vec(&names)?);
     println!("built {build_id}: {} files", files.len());
     Ok(files)
 }

@@ -43,6 +43,12 @@ pub fn save_text(name: &str, media: &str, text: &str) -> Result<(), JsValue> {
     save(name, &Blob::new_with_str_sequence_and_options(&parts, &options)?)
 }
 
+/// Downloads a binary file. Errors come from the DOM.
+pub fn save_bytes(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
+    let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
+    save(name, &Blob::new_with_u8_array_sequence(&parts)?)
+}
+
 fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
     let data_url = Url::create_object_url_with_blob(blob)?;

@@ -27,6 +27,8 @@ impl Page {
     fn worker(&mut self, message: Message) {
         match message {
             Message::Loaded { build } => {
+                // A worker that replaces a crashed one sends the draft again, if it has one.
+                self.author = None;
                 if build != version::VERSION {
                     self.phase = Phase::Lost(t!("web-notice-build-mismatch").into());
                 }
@@ -202,7 +204,7 @@ impl Page {
             }
             Message::ExamDrawn(_) => self.exam_results = Rc::default(),
             Message::ExamResults(results) => self.exam_results = Rc::new(results),
-            Message::Recording(recording) => self.recording = recording,
+            Message::Author(message) => self.author_changed(message),
             Message::HandIn { code } => self.submission = Some(Rc::from(code)),
             // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
             // worker.
@@ -615,6 +617,7 @@ impl Reducible for Page {
             Action::Guide(guide) => page.guide = guide,
             Action::CloseLinkSteps => page.link_steps = Rc::default(),
             Action::Notify(notice) => page.notice = Some(notice),
+            Action::DraftValidated(file, errors) => page.draft_validated(&file, errors),
             Action::Dismiss => page.notice = None,
             Action::DismissWarning => page.warning = None,
             Action::Spotlight(on) => page.spotlight = on,

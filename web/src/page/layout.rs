@@ -149,7 +149,7 @@ impl Page {
         let fits = match self.screen {
             Screen::Play => self.panels.window != WindowSize::Phone,
             Screen::Learn => {
-                self.lesson.is_some() || self.recording.is_some() || self.tutorial.is_some()
+                self.lesson.is_some() || self.author.is_some() || self.tutorial.is_some()
             }
             Screen::Present => false,
         };
@@ -316,8 +316,8 @@ mod tests {
 
     /// Opens tabs beside a lesson's text, and checks which are on screen afterward.
     fn check(window: WindowSize, opened: &[BottomTab], expected: &[BottomTab]) {
-        let recording = Some(protocol::Recording { step: 1, done: Vec::new() });
-        let mut page = Page { screen: Screen::Learn, recording, ..Page::default() };
+        let author = Some(crate::page::AuthorState::default());
+        let mut page = Page { screen: Screen::Learn, author, ..Page::default() };
         page.panels.window = window;
         for tab in opened {
             page.open_bottom_tab(*tab);

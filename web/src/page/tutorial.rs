@@ -26,7 +26,7 @@ pub struct TutorialState {
 impl Page {
     /// Returns the tutorial, if it's what the Learn panel shows.
     pub fn shown_tutorial(&self) -> Option<&TutorialState> {
-        let is_shown = self.screen == Screen::Learn && self.recording.is_none();
+        let is_shown = self.screen == Screen::Learn && self.author.is_none();
         self.tutorial.as_ref().filter(|_| is_shown)
     }
 

@@ -32,6 +32,9 @@ pub struct BottomPanelProps {
     pub is_writing: bool,
     /// The visible one of the workbench's panes that share their space, if any do.
     pub front: Option<Pane>,
+    /// What the terminal's pane shows after its title.
+    #[prop_or_default]
+    pub terminal_status: Option<Html>,
     /// The content of each tab, in the order of the tabs.
     pub children: Children,
 }
@@ -131,6 +134,7 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
                                 if !props.is_writing {
                                     { button(&editor) }
                                 }
+                                { for props.terminal_status.clone() }
                             }
                             { maximize(tab.pane(), panels, &bus) }
                         </div>

@@ -9,7 +9,7 @@ use gloo_timers::callback::Timeout;
 use i18n::t;
 use js_sys::{Array, Function, Reflect};
 use protocol::{
-    AppliedLine, Command, FileCommand, FileView, FollowCommand, Problem, RecordCommand,
+    AppliedLine, AuthorCommand, Command, FileCommand, FileView, FollowCommand, Problem,
     TutorialCommand,
 };
 use serde::{Deserialize, Serialize};
@@ -149,7 +149,7 @@ fn request_handler(bus: Bus) -> JsValue {
                 && text.contains(LESSON)
             {
                 // Replacing the timer cancels the previous update.
-                let revise = Command::Record(RecordCommand::Revise(text.clone()));
+                let revise = Command::Author(AuthorCommand::Revise(text.clone()));
                 let send = bus.send.clone();
                 pending_revision.set(Some(Timeout::new(REVISE_MS, move || send.emit(revise))));
             }

@@ -4,16 +4,16 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, LessonCard, LessonCommand, TutorialContents};
+use protocol::{Command, DraftSource, LessonCard, LessonCommand, TutorialContents};
 use yew::prelude::*;
 
 use crate::deferred;
 use crate::icon::{self, icon};
 use crate::language::{self, LANGUAGES};
-use crate::page::{Action, BottomTab, Bus, Dialog, PanelLayout, Screen};
+use crate::page::{Action, AuthorState, BottomTab, Bus, Dialog, PanelLayout, Screen};
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
-use crate::panel::{class, learn, tutorial, workbench};
+use crate::panel::{author, class, learn, tutorial, workbench};
 use crate::theme::{self, Theme};
 
 /// Properties of [`Header`].
@@ -33,6 +33,10 @@ pub struct HeaderProps {
     pub lesson: Option<LessonCard>,
     /// The tutorial on screen.
     pub tutorial: Option<Rc<TutorialContents>>,
+    /// The draft on screen.
+    pub author: Option<AuthorState>,
+    /// Whether a preview or another user's cluster is shown.
+    pub is_viewing: bool,
     /// The sections of the fault menu.
     pub faults: Rc<Vec<Group>>,
 }
@@ -58,7 +62,17 @@ pub fn Header(props: &HeaderProps) -> Html {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| ask(&bus, false))
     };
-    let has_breadcrumb = props.lesson.is_some() || props.tutorial.is_some();
+    let has_breadcrumb =
+        props.lesson.is_some() || props.tutorial.is_some() || props.author.is_some();
+
+    // The editor shows the solutions, so an exam or an assignment doesn't offer it.
+    let editable = props.lesson.as_ref().filter(|lesson| !props.is_viewing && is_voluntary(lesson));
+    let is_own = editable.is_some_and(|lesson| lesson.track.is_empty() && !lesson.incident);
+    let source = props
+        .tutorial
+        .as_ref()
+        .map(|_| DraftSource::Chapter)
+        .or(editable.map(|_| DraftSource::Lesson));
 
     html! {
         <header class="header">
@@ -68,7 +82,9 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </svg>
                 { "Orrery" }
             </h1>
-            if let Some(contents) = &props.tutorial {
+            if let Some(state) = &props.author {
+                { deferred::html(|| author::header(state, &bus)) }
+            } else if let Some(contents) = &props.tutorial {
                 { deferred::html(|| tutorial::breadcrumb(contents, &bus)) }
             } else if let Some(lesson) = &props.lesson {
                 { deferred::html(|| breadcrumb(lesson, &bus)) }
@@ -90,15 +106,25 @@ pub fn Header(props: &HeaderProps) -> Html {
                 }
                 <Faults groups={props.faults.clone()} />
             }
-            <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
-            <More outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
+            if is_own {
+                <button type="button" class="button wide" onclick={author::open(&bus, DraftSource::Lesson)}>{ t!("web-author-edit-lesson") }</button>
+            }
+            if props.author.is_none() {
+                <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
+            }
+            <More {source} outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
         </header>
     }
 }
 
+/// Returns false for an assignment and for a task of a running exam.
+fn is_voluntary(lesson: &LessonCard) -> bool {
+    class::link().is_none() && learn::exam::task_index(&lesson.name).is_none()
+}
+
 /// Renders the path from the lesson list to a lesson. An exam or an assignment has no way back.
 fn breadcrumb(lesson: &LessonCard, bus: &Bus) -> Html {
-    let can_leave = class::link().is_none() && learn::exam::task_index(&lesson.name).is_none();
+    let can_leave = is_voluntary(lesson);
     let leave = bus.send.reform(|_: MouseEvent| Command::Lesson(LessonCommand::Leave));
     let track = learn::track_title(lesson);
 
@@ -119,6 +145,8 @@ fn breadcrumb(lesson: &LessonCard, bus: &Bus) -> Html {
 struct MoreProps {
     /// The sections of the fault menu, if this menu holds it and the modes.
     faults: Option<Rc<Vec<Group>>>,
+    /// What the menu offers to open in the lesson editor.
+    source: Option<DraftSource>,
     stopped: bool,
     outline: bool,
 }
@@ -161,6 +189,13 @@ fn More(props: &MoreProps) -> Html {
                 if let Some(groups) = props.faults.clone() {
                     <Faults {groups} />
                     <ul>
+                        if let Some(source) = props.source.clone() {
+                            <li onclick={|_| crate::app::close_menus()}>
+                                <button type="button" onclick={author::open(&bus, source.clone())}>
+                                    { if source == DraftSource::Chapter { t!("web-author-edit-chapter") } else { t!("web-author-edit-lesson") } }
+                                </button>
+                            </li>
+                        }
                         { row(t!("web-panel-traffic"), "", Action::BottomTab(BottomTab::Traffic)) }
                         { row(t!("web-header-play"), "", Action::Screen(Screen::Play)) }
                         { row(t!("web-header-present"), "", Action::Screen(Screen::Present)) }

@@ -1,4 +1,4 @@
-//! The Learn panel, which shows the lesson list, the current lesson or the recorder.
+//! The Learn panel, which shows the lesson list or the current lesson.
 
 mod checks;
 mod course;
@@ -8,22 +8,21 @@ mod orbits;
 mod progress;
 pub mod prose;
 mod questions;
-mod record;
 mod step_menu;
 mod tracks;
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, ExamSection, Key, LessonCard, LessonCommand, LessonState, Recording};
+use protocol::{Command, ExamSection, Key, LessonCard, LessonCommand, LessonState};
 use yew::prelude::*;
 
 use crate::page::Bus;
 use crate::panel::class::{self, NameForm};
 use course::Course;
+pub use course::open_drafts_tab;
 use lesson::Lesson;
 pub use prose::remedy;
-use record::Record;
 pub use tracks::open_first_lesson;
 
 /// Properties of [`Learn`].
@@ -39,8 +38,6 @@ pub struct LearnProps {
     pub lesson: Option<Rc<LessonState>>,
     /// The selected object.
     pub selected: Option<Key>,
-    /// The lesson being recorded.
-    pub recording: Option<Recording>,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// Whether another user's lesson is being viewed.
@@ -53,9 +50,6 @@ pub fn Learn(props: &LearnProps) -> Html {
     let lessons = props.lessons.clone();
     let again = use_force_update();
     let turn = Callback::from(move |()| again.force_update());
-    if let Some(recording) = props.recording.clone() {
-        return html! { <Record {recording} /> };
-    }
     // A run that is only being viewed can't be submitted or reported to an LMS.
     let class = class::link().filter(|_| !props.is_viewing);
     match (&props.lesson, class) {

@@ -12,20 +12,29 @@ use crate::canvas::focus;
 use crate::page::{Action, Bus, Screen};
 use crate::saved_runs::{self, JsRecord, call};
 
+/// Properties of [`MyClusters`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct MyClustersProps {
+    /// Whether to list only the runs of the lesson editor.
+    #[prop_or_default]
+    pub only_drafts: bool,
+}
+
 /// Renders the list, newest first.
 #[component]
-pub fn MyClusters() -> Html {
+pub fn MyClusters(props: &MyClustersProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     // The ID of the run whose deletion waits for confirmation.
     let deleting = use_state(String::new);
-    let runs = saved_runs::list(&autosave::key());
+    let mut runs = saved_runs::list(&autosave::key());
+    runs.retain(|run| !props.only_drafts || run.text("key").starts_with(autosave::DRAFT));
     let open = saved_runs::current().map(|run| run.text("id"));
     html! {
         <>
             if call("isUnavailable", &[]).is_some() {
                 <p class="problem">{ t!("web-clusters-unavailable") }</p>
             }
-            <p>{ if runs.is_empty() { t!("web-clusters-empty") } else { t!("web-clusters-intro") } }</p>
+            <p>{ if props.only_drafts { t!("web-author-drafts-note") } else if runs.is_empty() { t!("web-clusters-empty") } else { t!("web-clusters-intro") } }</p>
             <ul class="saved-runs">
                 { for runs.iter().map(|run| row(run, open == Some(run.text("id")), &deleting, &bus)) }
             </ul>
@@ -77,7 +86,9 @@ fn open(bus: &Bus, id: &str) {
     if saved_runs::current().is_none_or(|run| run.text("id") != id) {
         autosave::reopen(bus, id);
         // The lesson list would hide a cluster that has no lesson.
-        if matches!(autosave::hash().split('/').next(), Some("" | "#own")) {
+        if matches!(autosave::hash().split('/').next(), Some("" | "#own"))
+            && !autosave::hash().starts_with(autosave::DRAFT)
+        {
             bus.act.emit(Action::Screen(Screen::Play));
         }
     }

@@ -172,7 +172,7 @@ fn open(bus: &Bus, address: &str, found: &JsRecord) {
 }
 
 /// Calls a function of `remote.js` through `orreryRemote`, which `web/loader/start.js` defines.
-fn call(name: &str, args: &[JsValue], done: impl FnOnce(JsRecord) + 'static) {
+pub fn call(name: &str, args: &[JsValue], done: impl FnOnce(JsRecord) + 'static) {
     let done: Box<dyn FnOnce(JsValue)> = Box::new(move |result| done(JsRecord(result)));
     let remote = Reflect::get(&js_sys::global(), &"orreryRemote".into()).unwrap_or_default();
     if let Some(remote) = remote.dyn_ref::<Function>() {

@@ -130,7 +130,7 @@ pub fn send(bus: &Bus, command: TutorialCommand) -> Callback<MouseEvent> {
 }
 
 /// Returns a click handler that sends a file command and shows the editor.
-fn edit(bus: &Bus, command: FileCommand) -> Callback<MouseEvent> {
+pub fn edit(bus: &Bus, command: FileCommand) -> Callback<MouseEvent> {
     let bus = bus.clone();
     Callback::from(move |_| {
         bus.send.emit(Command::Files(command.clone()));

@@ -11,7 +11,7 @@ use crate::page::{Bus, Page};
 /// A request to view another user's cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guest {
-    /// The user's name.
+    /// The user's name. Empty for the preview of a draft.
     pub name: AttrValue,
     /// The cluster's share link.
     pub link: String,
@@ -56,6 +56,15 @@ pub struct VisitProps {
 pub fn VisitBar(props: &VisitProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let back = Callback::from(move |_: MouseEvent| bus.visit.emit(None));
+    if props.name.is_empty() {
+        return html! {
+            <section class="talk" aria-label={t!("web-author-preview")}>
+                <p>{ t!("web-author-previewing") }</p>
+                <button type="button" class="button primary" onclick={back}>{ t!("web-author-back") }</button>
+            </section>
+        };
+    }
+
     html! {
         <section class="talk" aria-label={t!("web-visit-label")}>
             <p>{ t!("web-visit-viewing") }{ " " }<strong>{ &props.name }</strong>{ ". " }

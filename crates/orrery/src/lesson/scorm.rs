@@ -1,22 +1,13 @@
 //! `orrery lesson scorm`: packages a lesson and the built page as a SCORM 1.2 zip file for a learning
 //! management system (LMS).
-//!
-//! The optional XSD schema files are omitted, because an LMS has its own copies.
 
-use std::io::{Cursor, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
-use api::Json;
-use protocol::{ClassLink, Locks};
+use authoring::scorm::package;
+use protocol::{ClassLink, Locks, NamedBytes};
 use scenario::{Scenario, catalog};
-use zip::write::{SimpleFileOptions, ZipWriter};
-
-/// The SCORM adapter: identifies the student, reports the score and saves the run in the LMS.
-const SCRIPT: &str = include_str!("scorm.js");
-/// The tag in `index.html` before which the adapter is inserted.
-const START: &str = "<script type=\"module\"";
 
 /// Arguments of `orrery lesson scorm`.
 #[derive(clap::Args)]
@@ -45,12 +36,13 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let link = ClassLink { locks, lesson: link }.to_string();
     let mut files = Vec::new();
     collect(&args.page, "", &mut files)?;
-    let package = package(&lesson, &link, files).with_context(|| {
-        format!(
-            "{} doesn't contain a built page; run `cargo xtask build` first",
-            args.page.display()
-        )
-    })?;
+    let package =
+        package(&lesson, &link, files).map_err(anyhow::Error::msg).with_context(|| {
+            format!(
+                "{} doesn't contain a built page; run `cargo xtask build` first",
+                args.page.display()
+            )
+        })?;
     let (name, size) = (args.output.display(), package.len() / 1_000);
     std::fs::write(&args.output, package).with_context(|| format!("writing {name}"))?;
     println!("{name}: {}, {size} KB", lesson.title);
@@ -68,10 +60,8 @@ fn lesson(name: &str) -> Result<(Scenario, String)> {
     Ok((lesson, format!("lesson/{name}")))
 }
 
-type Files = Vec<(String, Vec<u8>)>;
-
-/// Reads all files below `folder` into `files`, sorted by relative path.
-fn collect(folder: &Path, prefix: &str, files: &mut Files) -> Result<()> {
+/// Reads all files below `folder` into `files`.
+fn collect(folder: &Path, prefix: &str, files: &mut Vec<NamedBytes>) -> Result<()> {
     let reading = || format!("reading {}", folder.display());
     for entry in std::fs::read_dir(folder).with_context(reading)? {
         let path = entry.with_context(reading)?.path();
@@ -79,84 +69,16 @@ fn collect(folder: &Path, prefix: &str, files: &mut Files) -> Result<()> {
         if path.is_dir() {
             collect(&path, &format!("{name}/"), files)?;
         } else {
-            files.push((name, std::fs::read(&path).with_context(reading)?));
+            files.push(NamedBytes { name, bytes: std::fs::read(&path).with_context(reading)? });
         }
     }
-    files.sort();
     Ok(())
-}
-
-/// Builds the zip file of a package whose page opens `link`.
-fn package(lesson: &Scenario, link: &str, mut files: Files) -> Result<Vec<u8>> {
-    let page = files.iter_mut().find(|(name, _)| name == "index.html");
-    let (_, page) = page.context("index.html is missing")?;
-    let text = std::str::from_utf8(page)?;
-    ensure!(text.contains(START), "index.html has no module script");
-    *page =
-        text.replacen(START, &format!("<script src=\"./scorm.js\"></script>\n{START}"), 1).into();
-    let link = Json::from(link).to_string();
-    files.push(("scorm.js".into(), SCRIPT.replacen("\"LESSON\"", &link, 1).into()));
-    let names: Vec<&str> = files.iter().map(|(name, _)| &**name).collect();
-    let manifest = manifest(&lesson.name, &lesson.title, &names);
-    files.insert(0, ("imsmanifest.xml".into(), manifest.into()));
-    zipped(&files)
-}
-
-/// Creates a zip file with fixed timestamps, so that the output is reproducible.
-fn zipped(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>> {
-    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    let plain = SimpleFileOptions::default()
-        .compression_method(zip::CompressionMethod::Deflated)
-        .last_modified_time(zip::DateTime::default());
-    for (name, content) in files {
-        zip.start_file(name.as_str(), plain)?;
-        zip.write_all(content)?;
-    }
-    Ok(zip.finish()?.into_inner())
-}
-
-fn manifest(name: &str, title: &str, files: &[&str]) -> String {
-    let title = escape(title);
-    let files: String =
-        files.iter().map(|file| format!("      <file href=\"{}\"/>\n", address(file))).collect();
-    format!(
-        r#"<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="orrery-{name}" version="1.2" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
-  <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
-  <organizations default="orrery">
-    <organization identifier="orrery">
-      <title>{title}</title>
-      <item identifier="lesson" identifierref="page"><title>{title}</title></item>
-    </organization>
-  </organizations>
-  <resources>
-    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="index.html">
-{files}    </resource>
-  </resources>
-</manifest>
-"#
-    )
-}
-
-/// Percent-encodes a file path as a URL relative to the package.
-fn address(file: &str) -> String {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~@/".contains(&byte);
-    let part = |byte: u8| match is_plain(byte) {
-        true => char::from(byte).to_string(),
-        false => format!("%{byte:02X}"),
-    };
-    file.bytes().map(part).collect()
-}
-
-fn escape(text: &str) -> String {
-    let escapes = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"), ("\"", "&quot;")];
-    escapes.iter().fold(text.to_owned(), |text, (from, to)| text.replace(from, to))
 }
 
 #[cfg(test)]
 mod tests {
     use std::collections::{BTreeMap, BTreeSet};
-    use std::io::Read as _;
+    use std::io::{Cursor, Read as _};
 
     use super::*;
 
@@ -243,7 +165,13 @@ mod tests {
 
     #[test]
     fn manifest_escapes_titles_and_paths() {
-        let text = manifest("a", "</title><x a=\"&\">", &["ä?.js"]);
+        let (mut lesson, link) = lesson("self-heal").unwrap();
+        lesson.title = "</title><x a=\"&\">".into();
+        let files = ["index.html", "ä?.js"]
+            .map(|name| NamedBytes { name: name.into(), bytes: PAGE.into() });
+        let text = unzipped(package(&lesson, &link, files.into()).unwrap())
+            .remove("imsmanifest.xml")
+            .unwrap();
         let document = roxmltree::Document::parse(&text).unwrap();
         let titles = document.descendants().filter(|node| node.tag_name().name() == "title");
         let titles: Vec<_> = titles.map(|title| title.text()).collect();

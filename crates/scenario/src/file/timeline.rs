@@ -86,7 +86,7 @@ pub(super) fn action(fields: &Fields<'_>) -> Option<TimelineEvent> {
 
 impl TimelineEvent {
     /// Serializes the action as a solution entry, in which a command is a plain string.
-    pub(crate) fn to_json(&self) -> Json {
+    pub fn to_json(&self) -> Json {
         let mut json = Json::object();
         match self {
             TimelineEvent::Run(line) => return Json::str(line.clone()),

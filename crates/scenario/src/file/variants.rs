@@ -66,8 +66,8 @@ impl Variant {
     /// Selects one value from each list in `variants`, using `number` or else the file's `variant`
     /// field. Every combination occurs, and consecutive numbers differ in every variable except
     /// where a list wraps around. A value may refer to earlier variables. Invalid lists are
-    /// reported by [`check`].
-    pub(crate) fn draw(file: &Json, number: Option<u64>) -> Variant {
+    /// reported when the file is parsed.
+    pub fn draw(file: &Json, number: Option<u64>) -> Variant {
         let default_number = file.get("variant").and_then(Json::as_i64).unwrap_or_default();
         let lists = file.get("variants").map(Json::fields).unwrap_or_default();
         let lists = || lists.iter().filter(|(_, list)| !list.items().is_empty());
@@ -84,7 +84,7 @@ impl Variant {
     }
 
     /// Substitutes the selected values everywhere in the file except in `variants` itself.
-    pub(crate) fn fill(&self, file: &mut Json) {
+    pub fn fill(&self, file: &mut Json) {
         // Limit the total size of the substituted text, however often a placeholder repeats.
         let budget = Cell::new(manifest::TEXT_BYTES_MAX);
         if !self.selected.is_empty() {

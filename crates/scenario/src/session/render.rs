@@ -19,6 +19,9 @@ pub(super) fn blocks(lesson: &Scenario, text: &str) -> Vec<Block> {
             Block::List(items) | Block::Numbered(_, items) => {
                 items.iter_mut().for_each(|spans| mark_terms(lesson, spans));
             }
+            Block::Table(rows) => {
+                rows.iter_mut().flatten().for_each(|cell| mark_terms(lesson, cell))
+            }
             Block::Yaml(tokens, file) => *file = starter_file(lesson, tokens),
             Block::Heading(_) | Block::Code(_) => {}
         }

@@ -257,9 +257,7 @@ fn a_stored_run_keeps_its_answer_and_recording() {
     let [lesson, records] = &all[..] else { panic!("{} links", all.len()) };
     let standing = lesson.standing.as_ref().expect("it is a lesson");
     assert_eq!((standing.checked, standing.answer), (true, Some(1)));
-    let after = |_| Some(Cluster::new(Default::default()));
-    let recorder = scenario::Recorder::resume(&records.recording, after).expect("it records");
-    assert!(recorder.file("A").contains("kubectl create configmap a"));
+    assert!(records.recording.contains("kubectl create configmap a"));
 }
 
 /// Submission codes from the release that called its build `dev`: an incident, and a lesson with a

@@ -6,7 +6,6 @@ mod getting_started;
 mod lessons;
 mod pages;
 mod question_links;
-mod recorded;
 mod restarts;
 mod scenarios;
 mod schema;

@@ -31,8 +31,8 @@ pub(crate) struct Page {
     pub(crate) moment: Option<Moment>,
     /// The question or answer that came with the link.
     pub(crate) talk: Option<protocol::Talk>,
-    /// The state of the lesson recording.
-    pub(crate) recording: Option<protocol::Recording>,
+    /// The lesson editor's draft.
+    pub(crate) draft: Option<Box<protocol::DraftView>>,
     pub(crate) edited: String,
     pub(crate) files: protocol::FileView,
     /// What the browser would have stored of the run's files.
@@ -84,7 +84,7 @@ impl Page {
             hand_in: String::new(),
             moment: None,
             talk: None,
-            recording: None,
+            draft: None,
             edited: String::new(),
             files: Default::default(),
             stored_files: Default::default(),
@@ -179,7 +179,7 @@ impl Page {
                 }
                 Message::Talk(talk) => self.talk = talk.map(|talk| *talk),
                 Message::Saved { text } => self.saved = text,
-                Message::Recording(recording) => self.recording = recording,
+                Message::Author(protocol::AuthorMessage::Draft(draft)) => self.draft = draft,
                 Message::Terminal(TerminalMessage::Edit { text, .. }) => self.edited = text,
                 Message::Files(FileMessage::View(view)) => self.files = view,
                 Message::Files(FileMessage::StoreEditor(editor)) => {

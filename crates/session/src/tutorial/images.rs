@@ -49,12 +49,14 @@ pub(super) fn take_arrived(
 ) -> Vec<TutorialMessage> {
     let mut messages = Vec::new();
     missing.retain(|path| {
-        let Some((bytes, media_type)) = files.bytes(path).zip(media_type(path)) else {
-            return true;
-        };
-        let url = format!("data:{media_type};base64,{}", STANDARD.encode(bytes));
+        let Some(url) = data_url(path, files) else { return true };
         messages.push(TutorialMessage::Image(path.clone(), url));
         false
     });
     messages
+}
+
+/// Returns an image file as a URL, if it has been downloaded.
+pub(super) fn data_url(path: &str, files: &CourseFiles<'_>) -> Option<String> {
+    Some(format!("data:{};base64,{}", media_type(path)?, STANDARD.encode(files.bytes(path)?)))
 }

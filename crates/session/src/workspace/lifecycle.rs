@@ -2,8 +2,8 @@
 
 use history::BranchId;
 use protocol::{
-    Command, EditorState, FileCommand, FileDraft, FileMessage, FileTab, LessonCommand, LessonState,
-    LinkCommand, Message, StoredFiles,
+    AuthorCommand, Command, EditorState, FileCommand, FileDraft, FileMessage, FileTab,
+    LessonCommand, LessonState, LinkCommand, Message, StoredFiles,
 };
 
 use super::Workspace;
@@ -105,7 +105,8 @@ impl Workspace {
                 Some(carried)
             }
             Command::Lesson(LessonCommand::Again) => Some(self.at_start_of_step(run)),
-            Command::Lesson(_) => Some(self.clone()),
+            Command::Lesson(_)
+            | Command::Author(AuthorCommand::Record | AuthorCommand::AddStep) => Some(self.clone()),
             _ => None,
         }
     }

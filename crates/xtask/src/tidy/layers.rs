@@ -51,6 +51,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("scenario", 6),
     ("history", 7),
     ("viewmodel", 7),
+    ("authoring", 8),
     ("bench", 8),
     ("drill", 7),
     ("course", 7),

@@ -9,10 +9,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::exam::{self, ExamPanel};
+use super::progress;
 use super::tracks::LessonList;
-use super::{progress, record};
 use crate::language;
 use crate::page::{Action, Bus, Dialog};
+use crate::panel::author::{self, MyLessons};
 use crate::panel::dialogs::Copy;
 
 /// Properties of [`Course`].
@@ -37,6 +38,7 @@ enum Tab {
     Lessons,
     Incidents,
     Exam,
+    Drafts,
 }
 
 thread_local! {
@@ -47,6 +49,11 @@ thread_local! {
 /// Makes the lesson list open on the exam tab.
 pub fn open_exam_tab() {
     TAB.set(Tab::Exam);
+}
+
+/// Makes the lesson list open on the user's drafts.
+pub fn open_drafts_tab() {
+    TAB.set(Tab::Drafts);
 }
 
 /// Renders the lesson list.
@@ -82,6 +89,8 @@ pub fn Course(props: &CourseProps) -> Html {
         Tab::Own => {
             list.tracks(&custom_lessons, props.own.as_ref().map_or(&[], |custom| &custom.summaries))
         }
+        Tab::Drafts if props.is_viewing => Html::default(),
+        Tab::Drafts => html! { <MyLessons /> },
         Tab::Lessons => list.tracks(&course, &[]),
         Tab::Incidents => incident_lists(&list, &incidents),
         Tab::Exam => {
@@ -100,6 +109,7 @@ pub fn Course(props: &CourseProps) -> Html {
                     { tab(Tab::Lessons, t!("web-course-tab-lessons"), &course) }
                     { tab(Tab::Incidents, t!("web-course-tab-incidents"), &incidents) }
                     { tab(Tab::Exam, t!("web-course-exam"), &[]) }
+                    { tab(Tab::Drafts, t!("web-author-my-lessons"), &[]) }
                 </div>
                 <Languages lessons={props.lessons.clone()} />
             </div>
@@ -109,7 +119,7 @@ pub fn Course(props: &CourseProps) -> Html {
                 <section>
                     <h2>{ t!("web-course-create") }</h2>
                     <p>{ t!("web-course-create-note") }</p>
-                    <p><button type="button" class="button soft" onclick={record::begin(&bus)}>{ t!("web-course-record") }</button></p>
+                    <p><button type="button" class="button soft" disabled={props.is_viewing} onclick={author::open(&bus, protocol::DraftSource::Cluster)}>{ t!("web-course-record") }</button></p>
                 </section>
                 <section>
                     <h2>{ t!("web-course-teachers") }</h2>

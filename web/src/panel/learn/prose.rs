@@ -8,7 +8,7 @@ use crate::canvas::focus;
 use crate::clipboard::copy;
 use crate::page::{Action, Bus};
 
-/// Renders a heading, paragraph, list or code block.
+/// Renders a heading, paragraph, list, table or code block.
 pub fn block(block: &Block, bus: &Bus) -> Html {
     match block {
         Block::Heading(text) => html! { <h3>{ text }</h3> },
@@ -22,8 +22,35 @@ pub fn block(block: &Block, bus: &Bus) -> Html {
         Block::Numbered(from, items) => html! {
             <ol start={from.to_string()}>{ for items.iter().map(|item| html! { <li>{ line(item) }</li> }) }</ol>
         },
+        Block::Table(rows) => {
+            let row = |(index, cells): (usize, &Vec<Vec<Span>>)| {
+                let tag = if index == 0 { "th" } else { "td" };
+                html! { <tr>{ for cells.iter().map(|cell| html! { <@{tag}>{ line(cell) }</@> }) }</tr> }
+            };
+            table(rows.iter().enumerate().map(row).collect())
+        }
         Block::Code(text) => html! { <pre tabindex="0">{ text }</pre> },
         Block::Yaml(tokens, file) => yaml(tokens, file.as_deref(), bus),
+    }
+}
+
+/// Renders rows as a table that scrolls if it's wider than the text.
+pub fn table(rows: Html) -> Html {
+    html! { <div class="wide-table" tabindex="0"><table><tbody>{ rows }</tbody></table></div> }
+}
+
+/// Renders an image from a `data:` URL. One on the web is only linked, because loading it would tell
+/// another host who reads the text.
+pub fn image(description: &str, address: &str) -> Html {
+    if address.starts_with("data:image/") {
+        return html! { <img src={address.to_owned()} alt={description.to_owned()} /> };
+    }
+
+    let label =
+        t!("web-tutorial-image", name = if description.is_empty() { address } else { description });
+    match address.starts_with("https://") || address.starts_with("http://") {
+        true => span(&Span::Link(label, address.into())),
+        false => html! { <span class="quiet">{ label }</span> },
     }
 }
 
@@ -98,6 +125,7 @@ fn span(span: &Span) -> Html {
         Span::Link(text, address) => html! {
             <a href={address.clone()} title={address.clone()} target="_blank" rel="noopener noreferrer">{ text }</a>
         },
+        Span::Image(description, address) => image(description, address),
         Span::Code(text) => html! { <code>{ command(text) }</code> },
         Span::Run(line) => does(line, UserAction::Run(line.clone())),
         Span::Do(words, fault) => does(words, UserAction::Fault(fault.clone())),

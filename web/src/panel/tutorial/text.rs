@@ -120,9 +120,7 @@ impl Renderer<'_> {
         let tag = match element {
             TextElement::LineBreak => return html! { <br /> },
             TextElement::Rule => return html! { <hr /> },
-            TextElement::Table => {
-                return html! { <div class="wide-table" tabindex="0"><table><tbody>{ children }</tbody></table></div> };
-            }
+            TextElement::Table => return prose::table(children),
             TextElement::Paragraph => "p",
             TextElement::Quote => "blockquote",
             TextElement::List => "ul",
@@ -162,16 +160,11 @@ impl Renderer<'_> {
     }
 
     fn image(&self, source: &LinkTarget, description: &str) -> Html {
-        let label = |name: &str| {
-            t!("web-tutorial-image", name = if description.is_empty() { name } else { description })
-        };
         match source {
-            LinkTarget::File(path) => match self.props.state.images.get(path) {
-                Some(url) => html! { <img src={url.clone()} alt={description.to_owned()} /> },
-                None => html! { <span class="quiet">{ label(path) }</span> },
-            },
-            // Loading it would tell another host who reads the course.
-            LinkTarget::External(url) => self.link(source, html! { label(url) }),
+            LinkTarget::File(address) | LinkTarget::External(address) => {
+                let downloaded = self.props.state.images.get(address);
+                prose::image(description, downloaded.map_or(address.as_str(), AttrValue::as_str))
+            }
             LinkTarget::Chapter(..) | LinkTarget::Cluster(_) => html! { description },
         }
     }

@@ -1,0 +1,57 @@
+### The lesson editor's summaries and problems, and the descriptions of suggested checks.
+
+draft-default-title = Meine Lektion
+draft-start = Ausgangscluster
+draft-start-summary = { $nodes ->
+    [one] 1 Node
+   *[other] { $nodes } Nodes
+}, { $objects ->
+    [one] 1 Objekt
+   *[other] { $objects } Objekte
+}
+draft-step = Schritt { $number }
+draft-quiz = Quizfrage
+draft-checks = { $count ->
+    [one] 1 Prüfung
+   *[other] { $count } Prüfungen
+}
+draft-commands = { $count ->
+    [one] 1 Befehl
+   *[other] { $count } Befehle
+}
+draft-files-and-commands = { $files } und { $commands }
+draft-not-a-lesson = Diese Datei ist keine Lektion. Eine Lektion enthält "apiVersion: orrery.dev/v1" und "kind: Lesson".
+draft-not-a-mapping = Schreibe Felder als "key: value", eines pro Zeile.
+draft-several-documents = Eine Lektion ist ein einziges YAML-Dokument. Entferne die Zeilen mit "---".
+draft-does-not-start = Der API-Server lehnt die Manifeste des Ausgangsclusters ab.
+draft-no-steps = Die Lektion hat noch keine Schritte.
+draft-no-text = Schreibe die Anleitung.
+draft-no-task = Lernende bestehen, ohne etwas zu tun. Zeichne eine Lösung auf oder füge eine Quizfrage hinzu.
+draft-incomplete-quiz = Fülle die Quizfrage und alle Antworten aus.
+draft-empty-hint = Fülle den leeren Hinweis aus oder lösche ihn.
+draft-check-off = Der Text nennt „{ $value }“, aber diese Prüfung ist aus: { $check }.
+draft-long-link = E-Mail- und Chat-Programme können einen so langen Link abschneiden. Veröffentliche die YAML-Datei und weise ihre Adresse zu, oder verwende kleinere Bilder.
+draft-no-link = Die Lektion ist zu groß für einen Link. Entferne Bilder oder Dateien.
+scorm-no-page = index.html fehlt oder enthält kein Modulskript
+scorm-too-large = die Dateien sind zu groß für ein ZIP-Archiv
+
+## A suggested description becomes part of the lesson, in its author's language.
+
+suggest-source-diagram = dem Diagramm
+suggest-one-of = Ein { $kind } von { $owner }
+suggest-deleted = { $name } ist gelöscht
+suggest-restarted = { $name } ist neu gestartet
+suggest-pods-ready = Die Pods von { $name } sind bereit
+suggest-ready = { $name } ist bereit
+suggest-unreachable = { $name } ist nicht erreichbar
+suggest-completed = { $name } ist abgeschlossen
+suggest-bound = { $name } ist gebunden
+suggest-selects = { $name } wählt die Pods von { $owners } aus
+suggest-port = { $name } leitet Port { $port } an { $target } weiter
+suggest-node-port = { $name } hat den Node-Port { $port }
+suggest-port-name = { $name } hat einen Port namens { $port }
+suggest-item-removed = { $name } hat { $item } nicht mehr in { $list }
+suggest-output = { $command } gibt { $output } aus
+suggest-file = Die Datei { $name } existiert und ist nicht leer
+suggest-file-contents = Die Datei { $name } hat den richtigen Inhalt
+suggest-ran = Du hast { $command } ausgeführt

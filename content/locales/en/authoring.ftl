@@ -1,0 +1,57 @@
+### The lesson editor's summaries and problems, and the descriptions of suggested checks.
+
+draft-default-title = My lesson
+draft-start = Starting cluster
+draft-start-summary = { $nodes ->
+    [one] 1 node
+   *[other] { $nodes } nodes
+}, { $objects ->
+    [one] 1 object
+   *[other] { $objects } objects
+}
+draft-step = Step { $number }
+draft-quiz = Quiz
+draft-checks = { $count ->
+    [one] 1 check
+   *[other] { $count } checks
+}
+draft-commands = { $count ->
+    [one] 1 command
+   *[other] { $count } commands
+}
+draft-files-and-commands = { $files } and { $commands }
+draft-not-a-lesson = This file isn't a lesson. A lesson has "apiVersion: orrery.dev/v1" and "kind: Lesson".
+draft-not-a-mapping = Write fields as "key: value", one per line.
+draft-several-documents = A lesson is one YAML document. Remove the "---" lines.
+draft-does-not-start = The API server rejects the manifests of the starting cluster.
+draft-no-steps = The lesson has no steps yet.
+draft-no-text = Write the instructions.
+draft-no-task = Students pass without doing anything. Record a solution or add a quiz.
+draft-incomplete-quiz = Fill in the quiz's question and all its options.
+draft-empty-hint = Fill in or delete the empty hint.
+draft-check-off = The text mentions “{ $value }”, but this check is off: { $check }.
+draft-long-link = Email and chat apps may cut off a link of this length. Publish the YAML file and assign its address, or use smaller images.
+draft-no-link = The lesson is too large for a link. Remove some images or files.
+scorm-no-page = index.html is missing, or has no module script
+scorm-too-large = the files are too large for a ZIP archive
+
+## A suggested description becomes part of the lesson, in its author's language.
+
+suggest-source-diagram = the diagram
+suggest-one-of = A { $kind } of { $owner }
+suggest-deleted = { $name } is deleted
+suggest-restarted = { $name } is restarted
+suggest-pods-ready = The Pods of { $name } are ready
+suggest-ready = { $name } is ready
+suggest-unreachable = { $name } is unreachable
+suggest-completed = { $name } has completed
+suggest-bound = { $name } is bound
+suggest-selects = { $name } selects the Pods of { $owners }
+suggest-port = { $name } forwards port { $port } to { $target }
+suggest-node-port = { $name } has the node port { $port }
+suggest-port-name = { $name } has a port named { $port }
+suggest-item-removed = { $name } no longer has { $item } in its { $list }
+suggest-output = { $command } prints { $output }
+suggest-file = The file { $name } exists and isn't empty
+suggest-file-contents = The file { $name } has the right contents
+suggest-ran = You ran { $command }

@@ -1,0 +1,304 @@
+//! Turns the author's input log into a solution that works in any run of the lesson.
+//!
+//! Edited files become here-documents, `kubectl edit` becomes a patch, and generated names become
+//! label lookups. Commands that failed or only looked around are left out.
+
+use api::KindInfo;
+use api::json::Json;
+use api::patch::merge;
+use base::words::shell_quote;
+use base::{Duration, Instant};
+use cluster::{Cluster, Command, CommandOutcome, Entry};
+use course::commands::{Interaction, interaction};
+use scenario::TimelineEvent;
+
+use crate::commands::{self, is_test, kubectl_verb, quote, with_stdin};
+use crate::{is_among, text_at};
+
+/// The longest pause that a solution repeats before a command that needs a running Pod.
+const PAUSE_MAX: Duration = Duration::secs(15);
+const READING_VERBS: &str =
+    "get describe logs events top explain version api-resources api-versions cluster-info diff";
+const READING_PROGRAMS: &str =
+    "ls cat less more head tail grep pwd clear history help man tree echo";
+
+/// Returns the solution for the log's entries from index `from`. `before(n)` must return the cluster
+/// as it was just before the entry with index `n`.
+pub fn record(
+    cluster: &Cluster,
+    from: usize,
+    before: &dyn Fn(usize) -> Option<Cluster>,
+) -> Vec<TimelineEvent> {
+    let mut recorder = Recorder {
+        log: cluster.log(),
+        outcomes: cluster.outcomes(),
+        before,
+        solution: Vec::new(),
+        unwritten: Vec::new(),
+        last_write: None,
+        last_read: None,
+    };
+    (from..cluster.log().len()).for_each(|index| recorder.add(index));
+    recorder.write_files();
+
+    if recorder.solution.is_empty()
+        && let Some((index, line)) = recorder.last_read
+    {
+        recorder.run(index, line);
+    }
+    recorder.solution
+}
+
+struct Recorder<'a> {
+    log: &'a [Entry],
+    outcomes: Vec<CommandOutcome>,
+    before: &'a dyn Fn(usize) -> Option<Cluster>,
+    solution: Vec<TimelineEvent>,
+    /// The name and latest text of each file that was edited since the solution's last command.
+    unwritten: Vec<(&'a str, &'a str)>,
+    /// When a command last changed an object, unless the solution has waited since.
+    last_write: Option<Instant>,
+    /// The last command that only looked, which is the solution if there is no other.
+    last_read: Option<(usize, &'a str)>,
+}
+
+impl<'a> Recorder<'a> {
+    fn add(&mut self, index: usize) {
+        let entry = &self.log[index];
+        let has_written = self.outcomes[index].objects > 0;
+
+        match &entry.command {
+            Command::File { name, .. } if is_kubectl_edit(name) => {}
+            Command::File { name, text } => {
+                self.unwritten.retain(|(other, _)| *other != name.as_str());
+                self.unwritten.push((name, text));
+            }
+            Command::Terminal(line) => self.add_line(index, line.trim()),
+            Command::Apply(manifests) if has_written => {
+                let file = self.unwritten.iter().find(|(_, text)| *text == manifests.as_str());
+                match file.map(|(name, _)| self.path(name)) {
+                    Some(path) => self.run(index, &format!("kubectl apply -f {path}")),
+                    None => self.solution.push(TimelineEvent::Apply(manifests.clone())),
+                }
+            }
+            Command::Input { text, .. } if has_written && text == cluster::EDITOR_CLOSED => {
+                self.add_edit(index);
+            }
+            Command::Request { from, url } => {
+                let client = match from.split_once('/') {
+                    Some((namespace, pod)) => {
+                        format!("kubectl exec{} {pod} -- wget -qO- -T 3", namespace_flag(namespace))
+                    }
+                    None => "curl -s".into(),
+                };
+                self.run(index, &format!("{client} {}", quote(url)));
+            }
+            Command::Fault(_) => self.solution.extend(TimelineEvent::of(&entry.command)),
+            _ => {}
+        }
+
+        if has_written {
+            self.last_write = Some(entry.at);
+        }
+    }
+
+    fn add_line(&mut self, index: usize, line: &'a str) {
+        let CommandOutcome { status, objects } = self.outcomes[index];
+        let has_failed = status.is_some_and(|status| status != 0);
+
+        match interaction(line) {
+            Some(Interaction::Editor) => {
+                if let Some((_, rest)) = line.split_once("&&").or(line.split_once(';')) {
+                    // The file is logged after the line that waits for its editor.
+                    for later in self.until_next_line(index) {
+                        if let Command::File { name, text } = &later.command {
+                            self.unwritten.push((name, text));
+                        }
+                    }
+                    self.run(index, rest.trim());
+                }
+            }
+            Some(Interaction::Shell) if !line.contains('\n') => self.add_shell(index, line),
+            _ if objects > 0 => self.run(index, line),
+            Some(Interaction::Watch) => self.last_read = Some((index, line)),
+            _ if is_test(line) => self.run(index, line),
+            _ if has_failed || line.is_empty() => {}
+            _ if only_reads(line) => self.last_read = Some((index, line)),
+            _ => self.run(index, line),
+        }
+    }
+
+    fn until_next_line(&self, index: usize) -> &'a [Entry] {
+        let later = &self.log[index + 1..];
+        let end = later.iter().position(|entry| matches!(entry.command, Command::Terminal(_)));
+        &later[..end.unwrap_or(later.len())]
+    }
+
+    /// Adds an interactive shell, with what was typed into it as its standard input.
+    fn add_shell(&mut self, index: usize, line: &str) {
+        let mut script = String::new();
+        for entry in self.until_next_line(index) {
+            if let Command::Input { text, .. } = &entry.command
+                && !text.starts_with(char::is_control)
+            {
+                script += &format!("{}\n", text.trim_end());
+            }
+        }
+
+        if !script.is_empty() {
+            let line = line.replace(" -it", " -i").replace(" -ti", " -i").replace(" --tty", "");
+            self.run(index, &with_stdin(&line, &script));
+        }
+    }
+
+    /// Adds the patches of the `kubectl edit` whose editor closed at `index`.
+    fn add_edit(&mut self, index: usize) -> Option<()> {
+        let (name, edited) =
+            self.log[..index].iter().rev().find_map(|entry| match &entry.command {
+                Command::File { name, text } => Some((name, text)),
+                _ => None,
+            })?;
+        let cluster = is_kubectl_edit(name).then(|| (self.before)(index))??;
+        let edited = manifest::parse(edited).ok()?.pop()?.value;
+
+        for object in edited.get("items").map_or(std::slice::from_ref(&edited), Json::items) {
+            if let Some(line) = patch_command(&cluster, object) {
+                self.run(index, &line);
+            }
+        }
+        Some(())
+    }
+
+    fn run(&mut self, index: usize, line: &str) {
+        self.write_files();
+
+        let verb = kubectl_verb(line);
+        let line = self.without_generated_names(index, line);
+        let needs_pod = is_among(verb, "exec logs cp debug get") || line.contains("$(kubectl");
+        if (needs_pod && !is_test(&line) || verb == "wait" || line.contains("rollout status"))
+            && let Some(written) = self.last_write.take()
+            && needs_pod
+        {
+            let seconds = self.log[index].at.since(written).min(PAUSE_MAX).as_micros() / 1_000_000;
+            self.solution.push(TimelineEvent::Run(format!("sleep {}", seconds + 1).into()));
+        }
+
+        // Authors repeat a test until it passes.
+        let action = TimelineEvent::Run(line.as_str().into());
+        if is_test(&line) {
+            self.solution.retain(|earlier| *earlier != action);
+        }
+        self.solution.push(action);
+    }
+
+    fn write_files(&mut self) {
+        for (name, text) in std::mem::take(&mut self.unwritten) {
+            let command = match (name.split_once(":/"), name.rsplit_once('/')) {
+                (Some((node, path)), _) => format!("ssh {node} sudo tee /{}", quote(path)),
+                (None, Some((directory, _))) if !directory.is_empty() => {
+                    format!("mkdir -p {} && cat > {}", self.path(directory), self.path(name))
+                }
+                _ => format!("cat > {}", self.path(name)),
+            };
+            self.solution.push(TimelineEvent::Run(with_stdin(&command, text).into()));
+        }
+    }
+
+    /// Returns the shell word for a file, whose name is absolute or relative to the home directory.
+    fn path(&self, name: &str) -> String {
+        let has_left_home = self.log.iter().any(|entry| {
+            matches!(&entry.command, Command::Terminal(line) if commands::words(line).contains(&"cd"))
+        });
+        let home = if has_left_home && !name.starts_with('/') { "~/" } else { "" };
+        format!("{home}{}", quote(name))
+    }
+
+    fn without_generated_names(&self, index: usize, line: &str) -> String {
+        let names = scenario::generated_names(line);
+        let cluster = names.first().and_then(|_| (self.before)(index));
+        let Some(cluster) = cluster else { return line.into() };
+
+        let mut portable = line.to_owned();
+        let mut queries = Vec::new();
+        for name in names {
+            let Some(query) = query_for(&cluster, name) else { continue };
+            let position = queries.iter().filter(|earlier| **earlier == query).count();
+            let lookup = format!("$({query} -o jsonpath='{{.items[{position}].metadata.name}}')");
+            portable = portable.replace(name, &lookup);
+            queries.push(query);
+        }
+        portable
+    }
+}
+
+fn is_kubectl_edit(path: &str) -> bool {
+    path.contains("/tmp/kubectl-edit-")
+}
+
+fn only_reads(line: &str) -> bool {
+    let has_effect = line.contains(['>', ';', '&', '\n']) || line.contains("tee ");
+    let reads = match commands::operands(line)[..] {
+        ["kubectl" | "k", "rollout", "history", ..] => true,
+        ["kubectl" | "k", verb, ..] => is_among(verb, READING_VERBS),
+        ["helm", verb, ..] => is_among(verb, "list ls status get history show search template"),
+        [program, ..] => is_among(program, READING_PROGRAMS),
+        [] => true,
+    };
+    !has_effect && (reads || line.contains("--dry-run") || line.contains("--help"))
+}
+
+fn namespace_flag(namespace: &str) -> String {
+    if matches!(namespace, "" | "default") { String::new() } else { format!(" -n {namespace}") }
+}
+
+/// Returns the command that lists a controller's object together with its replicas.
+fn query_for(cluster: &Cluster, name: &str) -> Option<String> {
+    let mut writes = cluster.server().writes();
+    let write = writes.find(|write| write.key.name == *name && write.kind.kind != "Event")?;
+    let object = cluster.server().get(write.kind, &write.key.namespace, name)?.to_json();
+    object.at(&["metadata", "ownerReferences"])?;
+
+    let labels = commands::selector(object.at(&["metadata", "labels"]));
+    let namespace = namespace_flag(&write.key.namespace);
+    (!labels.is_empty())
+        .then(|| format!("kubectl get {}{namespace} -l {labels}", write.kind.plural))
+}
+
+/// Returns the `kubectl patch` that changes an object of the cluster to `edited`.
+fn patch_command(cluster: &Cluster, edited: &Json) -> Option<String> {
+    let kind_name = text_at(edited, &["kind"]);
+    let built_in = KindInfo::find(text_at(edited, &["apiVersion"]), kind_name);
+    let custom = || cluster.server().custom_kinds().into_iter().find(|kind| kind.kind == kind_name);
+    let kind = built_in.or_else(custom)?;
+
+    let name = text_at(edited, &["metadata", "name"]);
+    let namespace = text_at(edited, &["metadata", "namespace"]);
+    let stored = cluster.server().get(kind, namespace, name)?.to_json();
+    let [original, edited] = [stored, edited.clone()].map(|mut object| {
+        object.remove("status");
+        let metadata = object.entry("metadata").fields_mut();
+        metadata.retain(|(key, _)| is_among(key, "labels annotations finalizers"));
+        object
+    });
+
+    let (mut patch, flag) = match built_in {
+        Some(kind) => (api::patch::two_way(original, edited, kind.schema).ok()?, ""),
+        None => (merge::diff(&original, &edited), " --type=merge"),
+    };
+    remove_order_directives(&mut patch);
+    patch.fields().first()?;
+
+    let target = format!("{} {name}{}", kind.singular, namespace_flag(namespace));
+    Some(format!("kubectl patch {target}{flag} -p {}", shell_quote(&patch.to_string())))
+}
+
+fn remove_order_directives(patch: &mut Json) {
+    match patch {
+        Json::Object(fields) => {
+            fields.retain(|(key, _)| !key.starts_with("$setElementOrder"));
+            fields.iter_mut().for_each(|(_, value)| remove_order_directives(value));
+        }
+        Json::Array(items) => items.iter_mut().for_each(remove_order_directives),
+        _ => {}
+    }
+}

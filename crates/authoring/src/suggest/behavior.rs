@@ -1,0 +1,196 @@
+//! Suggests checks for what a solution does besides writing objects: tests, faults and files.
+
+use api::json::Json;
+use i18n::t;
+use scenario::{Ask, CheckContext, Fault, History, TimelineEvent, World as _};
+
+use super::{Offer, Suggester};
+use crate::commands::{self, flag, kubectl_verb, operands};
+use crate::run_specific::{has_run_specific, is_run_specific};
+use crate::{is_among, nested, object};
+
+/// The longest output or file that a check compares.
+const OUTPUT_BYTES_MAX: usize = 200;
+/// The flags of curl and wget that take a separate value.
+const CLIENT_FLAGS: &str =
+    "-o -O -qO -T -m -w -t --max-time --connect-timeout --timeout -H --header Host:";
+
+pub(super) fn suggest(action: &TimelineEvent, suggester: &mut Suggester<'_>) {
+    suggester.source = t!("suggest-source-diagram").into();
+    match action {
+        TimelineEvent::Fail(fault) => suggest_fault(fault, false, suggester),
+        TimelineEvent::Fix(fault) => suggest_fault(fault, true, suggester),
+        TimelineEvent::Run(line) => {
+            suggester.source = commands::label(line);
+            let program = flag(line, "--").filter(|_| kubectl_verb(line) == "exec").unwrap_or("");
+            if kubectl_verb(line) == "auth" || is_among(program, "cat printenv") {
+                suggest_output(line, suggester);
+            } else if commands::is_test(line) {
+                suggest_request(line, suggester);
+            }
+        }
+        TimelineEvent::Apply(_) => {}
+    }
+}
+
+fn suggest_fault(fault: &Fault, is_fixed: bool, suggester: &mut Suggester<'_>) {
+    let check = match fault {
+        Fault::ComponentKind(name, node) => {
+            let state = if is_fixed { "running" } else { "stopped" };
+            let mut component = object(&[("name", name.clone().into()), ("is", state.into())]);
+            if !node.is_empty() {
+                component.set("node", node.clone());
+            }
+            nested(&["component"], component)
+        }
+        Fault::Node(node) | Fault::Link(node) | Fault::Machine(node) => {
+            let name = format!("Node {node}");
+            let (status, text) = match is_fixed {
+                true => ("True", t!("suggest-ready", name)),
+                false => ("Unknown", t!("suggest-unreachable", name)),
+            };
+            let condition = object(&[("type", "Ready".into()), ("status", status.into())]);
+            let pattern = object(&[
+                ("kind", "Node".into()),
+                ("metadata", nested(&["name"], node.clone().into())),
+                ("status", nested(&["conditions"], vec![condition].into())),
+            ]);
+            object(&[("expect", pattern), ("text", text.into())])
+        }
+        _ => return,
+    };
+    suggester.offer(check, Offer::Required);
+}
+
+/// Suggests that a command prints the same again, if that is short and the same in every run.
+fn suggest_output(line: &str, suggester: &mut Suggester<'_>) {
+    let script = format!("{line} 2>/dev/null || true");
+    let output = super::run(&mut suggester.after.clone(), &script);
+    if is_comparable(&output) {
+        let text = t!("suggest-output", command = line, output = output.trim());
+        let fields =
+            [("script", script.into()), ("output", output.trim().into()), ("text", text.into())];
+        suggester.offer(object(&fields), Offer::Invariant);
+    }
+}
+
+fn is_comparable(text: &str) -> bool {
+    text.trim().lines().count() == 1 && text.len() <= OUTPUT_BYTES_MAX && !has_run_specific(text)
+}
+
+/// Suggests that a GET request with curl or wget gets the same status.
+fn suggest_request(line: &str, suggester: &mut Suggester<'_>) -> Option<()> {
+    let words = commands::words(line);
+    let client = words.iter().rposition(|word| is_among(word, "curl wget"))?;
+    let is_get = flag(line, "-X -d --data --post-data").is_none();
+    let address = words[client..].windows(2).find_map(|pair| {
+        let is_url = !pair[1].starts_with('-') && !is_among(pair[0], CLIENT_FLAGS);
+        is_url.then_some(pair[1])
+    });
+
+    // IP addresses and node ports are allocated, and a forwarded port is the author's own.
+    let address = address.filter(|address| is_get && !has_run_specific(address))?;
+    let (scheme, rest) = address.split_once("://").unwrap_or(("http", address));
+    let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
+    let port = authority.split_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
+    if port.is_some_and(|port| port >= 30_000 || authority.starts_with("localhost")) {
+        return None;
+    }
+
+    let url = format!("{scheme}://{authority}/{path}");
+    let host = flag(line, "Host:").unwrap_or_default();
+    let from = sender(line, suggester)?;
+    let world = CheckContext { cluster: suggester.after, history: &History::default() };
+    let status = world.requests(Ask { from: &from, url: &url, host }, 1).pop()?.status?;
+
+    let mut request = object(&[("get", url.into()), ("from", from.into()), ("host", host.into())]);
+    request.fields_mut().retain(|(_, value)| value.as_str() != Some(""));
+    request.set("status", i64::from(status));
+
+    suggester.source = words[client].into();
+    let offer = if status < 400 { Offer::Invariant } else { Offer::Optional };
+    suggester.offer(nested(&["request"], request), offer).then_some(())
+}
+
+/// Returns the `from` of a request check for the place where a command runs.
+fn sender(line: &str, suggester: &Suggester<'_>) -> Option<String> {
+    let namespace = flag(line, "-n --namespace").unwrap_or("default");
+    let target = match operands(line)[..] {
+        [_, "exec", target, ..] => target,
+        [_, "run", ..] => return Some(String::new()),
+        _ => return Some("outside".into()),
+    };
+    if target.contains("$(") {
+        return flag(line, "-l").map(str::to_owned);
+    }
+
+    let (kind, name) = target.split_once('/').unwrap_or(("pod", target));
+    let stored = suggester.after.server().get(commands::kind_named(kind)?, namespace, name)?;
+    Some(match stored.to_json().at(&["spec", "selector", "matchLabels"]) {
+        None => format!("{namespace}/{name}"),
+        labels => commands::selector(labels),
+    })
+}
+
+/// Suggests the files that are results. One that a command reads is only a way to get there.
+pub(super) fn suggest_files(solution: &[TimelineEvent], suggester: &mut Suggester<'_>) {
+    let lines: Vec<String> = solution.iter().map(TimelineEvent::words).collect();
+    let has_other_checks = !suggester.found.is_empty();
+
+    for line in &lines {
+        let first_line = line.lines().next().unwrap_or_default();
+        let Some(word) = flag(first_line, "> >> tee") else { continue };
+        let path = suggester.after.terminal_path(word);
+        let Some(contents) = suggester.after.read_file(&path) else { continue };
+
+        let name = commands::file_name(&path);
+        let is_input = commands::stdin(line).is_some()
+            || contents.contains("kind:")
+            || lines.iter().map(|line| line.matches(name).count()).sum::<usize>() > 1;
+        if is_input && has_other_checks {
+            continue;
+        }
+
+        suggester.source = name.into();
+        let quoted = commands::quote(&path);
+        let check = match is_comparable(&contents) {
+            true => object(&[
+                ("script", format!("cat {quoted}").into()),
+                ("output", contents.trim().into()),
+                ("text", t!("suggest-file-contents", name = word).into()),
+            ]),
+            false => object(&[
+                ("script", format!("test -s {quoted}").into()),
+                ("text", t!("suggest-file", name = word).into()),
+            ]),
+        };
+        suggester.offer(check, Offer::Required);
+    }
+}
+
+/// Suggests that the solution's last command was run, with any spelling of its kind.
+pub(super) fn suggest_command(solution: &[TimelineEvent], suggester: &mut Suggester<'_>) {
+    let Some(TimelineEvent::Run(line)) = solution.last() else { return };
+    let is_plain = |word: &&str| !word.contains(['$', '<', ':']) && !is_run_specific(word);
+    let words = operands(line).into_iter().take_while(is_plain).take(3);
+    let words: Vec<&str> = words.map(|word| word.split('/').next().unwrap_or(word)).collect();
+    let ran = |words: &[&str]| nested(&["ran"], words.join(" ").into());
+
+    // `ran` compares prefixes, so `k` accepts both kubectl and its alias.
+    let mut check = match words[..] {
+        [] => return,
+        ["kubectl" | "k", verb, name] if commands::kind_named(name).is_some() => {
+            let kind = commands::kind_named(name).into_iter();
+            let mut names: Vec<&str> = kind
+                .flat_map(|kind| [kind.short, &[kind.singular, kind.plural]].concat())
+                .collect();
+            names.dedup_by(|longer, shorter| longer.starts_with(*shorter));
+            nested(&["any"], names.iter().map(|name| ran(&["k", verb, name])).collect::<Json>())
+        }
+        ["kubectl" | "k", verb @ ("exec" | "logs" | "run"), ..] => ran(&["k", verb]),
+        _ => ran(&words),
+    };
+    check.set("text", t!("suggest-ran", command = words.join(" ")));
+    suggester.source = commands::label(line);
+    suggester.add(check, true);
+}

@@ -1,0 +1,136 @@
+//! Starts, follows and stops the recording of a step or of the starting cluster.
+
+use cluster::{Cluster, Command as Input};
+
+use super::LessonEditor;
+use crate::Host;
+use crate::run::Run;
+
+/// The recording of the selected step.
+#[derive(Default)]
+pub(super) struct Recording {
+    /// The index of its first entry in the log.
+    pub from: usize,
+    /// The cluster in which the step opens, once it has been needed.
+    pub start: Option<Cluster>,
+    /// The length of the log and the number of running commands when it was last read.
+    pub read_at: (usize, usize),
+    /// Whether it has replaced the step's earlier solution.
+    pub has_replaced: bool,
+}
+
+/// The place in the lesson that the run had reached when its log had a certain length.
+#[derive(Clone, Copy)]
+pub(super) struct Position {
+    /// See [`authoring::Draft::fingerprint`].
+    pub fingerprint: u64,
+    pub log_length: usize,
+}
+
+impl Position {
+    /// Returns whether the author has only looked around since.
+    fn is_current(self, cluster: &Cluster) -> bool {
+        let mut later = cluster.log().iter().zip(cluster.outcomes()).skip(self.log_length);
+        cluster.log().len() >= self.log_length
+            && later.all(|(entry, outcome)| {
+                outcome.objects == 0 && matches!(entry.command, Input::Terminal(_))
+            })
+    }
+}
+
+impl Host {
+    pub(super) fn start_recording(&mut self, wall: f64) -> Result<(), String> {
+        self.end_follow(wall);
+        self.return_to_present(wall);
+        let Some(run) = &mut self.run else { return Ok(()) };
+        let Some(editor) = &run.editor else { return Ok(()) };
+
+        let step = editor.selected.unwrap_or(0);
+        let fingerprint = editor.draft.fingerprint(step);
+        let is_in_place = editor.position.is_some_and(|position| {
+            position.fingerprint == fingerprint && position.is_current(run.live())
+        });
+
+        let mut recording = Recording { from: run.live().log().len(), ..Recording::default() };
+        if !is_in_place {
+            let start = editor.draft.cluster_at(step)?;
+            let mut next = Run::for_draft(&editor.draft)?;
+            next.replay = start.log().to_vec().into();
+            next.fast_forward_to = start.now();
+            next.editor = run.editor.take();
+
+            recording = Recording { from: start.log().len(), start: Some(start), ..recording };
+            self.replace_run(next, wall);
+        }
+
+        if let Some(editor) = self.editor() {
+            editor.position = Some(Position { fingerprint, log_length: recording.from });
+            editor.recording = Some(recording);
+        }
+        Ok(())
+    }
+
+    pub(super) fn stop_recording(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        let Some(mut editor) = run.editor.take_if(|editor| editor.recording.is_some()) else {
+            return;
+        };
+
+        // A file reaches the log only when a command needs it, and a step may end with editing.
+        if run.suspended.is_none() {
+            run.cluster.run_until(run.cluster.now());
+            self.workspace.hand_over("", run);
+        }
+        editor.follow(run);
+
+        let log_length = run.live().log().len();
+        match (editor.recording.take(), editor.selected) {
+            (Some(recording), Some(step)) if recording.has_replaced => {
+                editor.position =
+                    Some(Position { fingerprint: editor.draft.fingerprint(step + 1), log_length });
+            }
+            (Some(recording), None) if log_length > recording.from => {
+                editor.remember();
+                editor.draft.start_from(run.live());
+            }
+            _ => {}
+        }
+        run.editor = Some(editor);
+    }
+}
+
+impl LessonEditor {
+    /// Updates the recorded step's solution and suggested checks from the run's log.
+    pub(super) fn follow(&mut self, run: &Run) {
+        let progress = (run.live().log().len(), run.running_commands.len());
+        let Some(step) = self.selected.filter(|_| !run.is_fast_forwarding()) else { return };
+        let Some(mut recording) = self.recording.take_if(|recording| recording.read_at != progress)
+        else {
+            return;
+        };
+        recording.read_at = progress;
+        // The timeline's Undo can take the run back to before the recording.
+        recording.from = recording.from.min(run.live().log().len());
+
+        let before = |index: usize| {
+            let number = u32::try_from(index + 1).ok()?;
+            Some(run.just_before(number, run.seek_before(number)?.finish()))
+        };
+        let solution = authoring::record(run.live(), recording.from, &before);
+        if !solution.is_empty() && !std::mem::replace(&mut recording.has_replaced, true) {
+            self.remember();
+        }
+
+        if recording.has_replaced
+            && self.draft.set_solution(step, &solution)
+            && self.draft.follows_solution(step)
+        {
+            recording.start = recording.start.or_else(|| self.draft.cluster_at(step).ok());
+            if let Some(mut cluster) = recording.start.clone() {
+                // Validation reports a lesson that can't be played.
+                let _ = self.draft.suggest_checks(step, &mut cluster);
+            }
+        }
+        self.recording = Some(recording);
+    }
+}

@@ -1,0 +1,39 @@
+//! Converts the tutorial's current chapter to a draft for the lesson editor.
+
+use authoring::{ChapterSource, Draft};
+
+use super::images;
+use crate::Host;
+use crate::course_files::CourseFiles;
+use crate::workspace::Fetched;
+
+impl Host {
+    /// Returns the draft, or `None` while its files download. The reader asks again when they arrive.
+    pub(crate) fn chapter_as_draft(&mut self) -> Option<Result<Draft, String>> {
+        let progress = &self.tutorial.reader.as_ref()?.progress;
+        let run = self.run.as_ref()?;
+        let files = CourseFiles::new(&self.workspace, &progress.folder);
+        let chapter = course::chapter(&progress.chapter, &files);
+
+        let mut pending = authoring::needed_files(&chapter, &files.paths);
+        pending.extend(images::paths(&chapter.nodes));
+        pending
+            .retain(|path| matches!(self.workspace.peek(&progress.folder, path), Fetched::Pending));
+        if !pending.is_empty() {
+            drop(files);
+            self.workspace.request(&progress.folder, &pending);
+            self.tutorial.is_converting = true;
+            return None;
+        }
+
+        // A chapter builds on the earlier ones, but its own commands must still have work to do.
+        let mut draft = Draft::new(&run.scenario_text());
+        if progress.ran.iter().all(|(chapter, _)| *chapter != progress.chapter) {
+            draft.start_from(run.live());
+        }
+
+        let image_url = |path: &str| images::data_url(path, &files);
+        let source = ChapterSource { chapter: &chapter, files: &files, image_url: &image_url };
+        Some(draft.add_chapter(&source).map(|()| draft))
+    }
+}

@@ -1,0 +1,67 @@
+//! The page's copy of the lesson that is being written.
+
+use std::rc::Rc;
+
+use protocol::{AuthorMessage, DraftProblem, DraftView, Subscription, View};
+
+use super::{Page, Pane, Screen};
+
+/// The open draft.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct AuthorState {
+    /// What the worker sent last.
+    pub draft: Rc<DraftView>,
+    /// The errors that playing the draft's current file has found. `None` until that has finished.
+    pub errors: Option<Rc<[DraftProblem]>>,
+}
+
+impl AuthorState {
+    /// Returns all errors and warnings that are known so far.
+    pub fn problems(&self) -> impl Iterator<Item = &DraftProblem> {
+        self.errors.as_deref().unwrap_or_default().iter().chain(&self.draft.problems)
+    }
+
+    /// Returns whether the lesson can be given to students.
+    pub fn is_valid(&self) -> bool {
+        self.errors.is_some() && self.problems().all(|problem| problem.is_warning)
+    }
+}
+
+impl Page {
+    /// Returns the draft, if it's what the Learn panel shows.
+    pub fn shown_author(&self) -> Option<&AuthorState> {
+        self.author.as_ref().filter(|_| self.screen == Screen::Learn)
+    }
+
+    pub(super) fn author_changed(&mut self, message: AuthorMessage) {
+        // The other messages come from the workers that the editor starts.
+        let AuthorMessage::Draft(draft) = message else { return };
+        let previous = self.author.take();
+        let Some(draft) = draft else { return };
+
+        if previous.is_none() {
+            self.screen = Screen::Learn;
+            self.view = View::Application;
+            self.front = Pane::Text;
+            self.panels.maximized = None;
+        }
+        let previous = previous.unwrap_or_default();
+        if let Some(Subscription { view, focus, .. }) =
+            draft.show.clone().filter(|_| draft.show != previous.draft.show)
+        {
+            self.view = view;
+            self.focus.remove(&view);
+            self.focus.extend(focus.map(|focus| (view, focus)));
+        }
+
+        let errors = previous.errors.filter(|_| previous.draft.yaml == draft.yaml);
+        self.author = Some(AuthorState { draft: draft.into(), errors });
+    }
+
+    /// Stores the result of validating `file`, unless the draft has changed since.
+    pub(super) fn draft_validated(&mut self, file: &str, errors: Vec<DraftProblem>) {
+        if let Some(author) = self.author.as_mut().filter(|author| author.draft.yaml == file) {
+            author.errors = Some(errors.into());
+        }
+    }
+}

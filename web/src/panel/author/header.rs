@@ -1,0 +1,84 @@
+//! The page's header while a lesson is written: the breadcrumb, Export, Preview and Assign.
+
+use i18n::t;
+use protocol::{AuthorCommand, AuthorMessage};
+use yew::prelude::*;
+
+use super::background::Job;
+use super::{menu, send};
+use crate::canvas::{save_bytes, save_text};
+use crate::icon::{self, icon};
+use crate::page::{Action, AuthorState, Bus, Notice};
+use crate::panel::visit::Guest;
+use crate::panel::{learn, remote};
+use crate::{autosave, saved_runs};
+
+const PLAY: &str = "M7 5l12 7-12 7z";
+
+/// Renders the header's middle part.
+pub fn header(state: &AuthorState, bus: &Bus) -> Html {
+    let draft = &state.draft;
+    let action = |act: fn(&AuthorState, &Bus)| {
+        let (state, bus) = (state.clone(), bus.clone());
+        Callback::from(move |_: MouseEvent| act(&state, &bus))
+    };
+    let exports = vec![
+        (t!("web-author-export-yaml"), action(export_yaml)),
+        (t!("web-author-export-scorm"), action(export_scorm)),
+    ];
+    let is_saved = saved_runs::call("isUnavailable", &[]).is_none();
+    let assign = action(|state, bus| bus.act.emit(Action::Assign(state.draft.link.clone())));
+
+    html! {
+        <>
+            <nav class="breadcrumb" aria-label={t!("web-header-breadcrumb")}>
+                <button type="button" onclick={action(|_, bus| autosave::leave_draft(bus))}>{ t!("web-header-learn") }</button>
+                <button type="button" class="wide" onclick={action(show_drafts)}>{ t!("web-author-my-lessons") }</button>
+                <h2 aria-current="page">
+                    <button type="button" class="link" title={t!("web-author-rename")} onclick={send(bus, AuthorCommand::Select(None))}>{ &draft.title }</button>
+                </h2>
+                <span class="quiet wide source">{ if is_saved { t!("web-author-saved") } else { t!("web-author-unsaved") } }</span>
+            </nav>
+            { menu(t!("web-author-export"), t!("web-author-export"), exports) }
+            <button type="button" class="button outlined" disabled={draft.link.is_empty()} onclick={action(preview)}>
+                { icon(PLAY) }{ t!("web-author-preview") }
+            </button>
+            <button type="button" class="button primary" disabled={!state.is_valid()} onclick={assign}
+                title={(!state.is_valid()).then(|| t!("web-author-not-valid"))}>{ icon(icon::LINK) }{ t!("web-author-assign") }</button>
+        </>
+    }
+}
+
+fn show_drafts(_: &AuthorState, bus: &Bus) {
+    learn::open_drafts_tab();
+    autosave::leave_draft(bus);
+}
+
+fn preview(state: &AuthorState, bus: &Bus) {
+    bus.visit.emit(Some(Guest { name: AttrValue::default(), link: state.draft.link.clone() }));
+}
+
+fn export_yaml(state: &AuthorState, _: &Bus) {
+    // The browser reports a blocked download itself.
+    let _ = save_text(&format!("{}.yaml", state.draft.name), "application/yaml", &state.draft.yaml);
+}
+
+fn export_scorm(state: &AuthorState, bus: &Bus) {
+    let notify = bus.act.reform(Action::Notify);
+    if !state.is_valid() {
+        return notify.emit(Notice::bad(t!("web-author-not-valid")));
+    }
+    notify.emit(Notice::of(t!("web-author-packaging")));
+
+    let file = state.draft.yaml.clone();
+    remote::call("siteFiles", &[], move |site| {
+        let Ok(site) = serde_wasm_bindgen::from_value(site.0) else {
+            return notify.emit(Notice::bad(t!("web-author-no-site")));
+        };
+        let ondone = Callback::from(move |result: Result<AuthorMessage, String>| match result {
+            Ok(AuthorMessage::Packaged(zip)) => drop(save_bytes(&zip.name, &zip.bytes)),
+            other => notify.emit(Notice::bad(other.err().unwrap_or_default())),
+        });
+        Job::default().start(AuthorCommand::Package(file, site), ondone);
+    });
+}
