@@ -55,3 +55,4 @@ suggest-output = { $command } gibt { $output } aus
 suggest-file = Die Datei { $name } existiert und ist nicht leer
 suggest-file-contents = Die Datei { $name } hat den richtigen Inhalt
 suggest-ran = Du hast { $command } ausgeführt
+suggest-drained = { $name } ist geleert

@@ -55,3 +55,4 @@ suggest-output = { $command } prints { $output }
 suggest-file = The file { $name } exists and isn't empty
 suggest-file-contents = The file { $name } has the right contents
 suggest-ran = You ran { $command }
+suggest-drained = { $name } is drained

@@ -18,7 +18,7 @@ const KEY_ORDER: [(&str, &str); 8] = [
     ("metadata", "name title minutes concepts"),
     (
         "steps",
-        "name text view file hideDiagnosis unchecked checks hints predict failed solution alternatives wrong quiz",
+        "name text view file hideDiagnosis unchecked checks hints predict failed solution alternatives wrong accepted quiz",
     ),
     (
         "checks",

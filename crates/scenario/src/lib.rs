@@ -36,15 +36,18 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../..", "scenario");
+i18n::catalog!("../..", "scenario", "scenario-checks");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
 pub use catalog as catalogue;
-pub use check::{Check, Goal, Mismatch, Progress, Verdict};
+pub use check::{
+    Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
+    Subject, Verdict, equivalence,
+};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
 pub use file::{
-    Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
+    AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
     PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
     Variant, ViewSpec, WrongSolution,
 };

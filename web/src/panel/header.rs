@@ -106,13 +106,20 @@ pub fn Header(props: &HeaderProps) -> Html {
                 }
                 <Faults groups={props.faults.clone()} />
             }
-            if is_own {
-                <button type="button" class="button wide" onclick={author::open(&bus, DraftSource::Lesson)}>{ t!("web-author-edit-lesson") }</button>
+            if crate::query::is_figure() {
+                if has_breadcrumb {
+                    <Faults groups={props.faults.clone()} />
+                }
+                { deferred::html(|| crate::figure::full_app_link("")) }
+            } else {
+                if is_own {
+                    <button type="button" class="button wide" onclick={author::open(&bus, DraftSource::Lesson)}>{ t!("web-author-edit-lesson") }</button>
+                }
+                if props.author.is_none() {
+                    <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
+                }
+                <More {source} outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
             }
-            if props.author.is_none() {
-                <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
-            }
-            <More {source} outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
         </header>
     }
 }

@@ -205,6 +205,7 @@ fn suggest_status(change: &ObjectChange, subject: &Subject, suggester: &mut Sugg
             (nested(&["phase"], "Succeeded".into()), t!("suggest-completed", name))
         }
         "Pod" => (condition("Ready", "status", "True"), t!("suggest-ready", name)),
+        "Node" if change.typed.has("drain") => return suggest_drained(change, name, suggester),
         "PersistentVolumeClaim" => (nested(&["phase"], "Bound".into()), t!("suggest-bound", name)),
         _ => return,
     };
@@ -212,4 +213,18 @@ fn suggest_status(change: &ObjectChange, subject: &Subject, suggester: &mut Sugg
     let mut check = subject.check(&nested(&["status"], status), Some(text));
     check.set("hold", HOLD);
     suggester.offer(check, Offer::Invariant);
+}
+
+/// Suggests that no replicas are left on a node, which tells draining from cordoning.
+fn suggest_drained(node: &ObjectChange, name: &str, suggester: &mut Suggester<'_>) {
+    let owner = nested(&["kind", "$anyOf"], vec![Json::str("ReplicaSet"), Json::str("StatefulSet")].into());
+    let pod = object(&[
+        ("kind", "Pod".into()),
+        ("metadata", nested(&["ownerReferences"], vec![owner].into())),
+        ("spec", nested(&["nodeName"], node.key.name.clone().into())),
+    ]);
+
+    let text = t!("suggest-drained", name);
+    let check = object(&[("expect", pod), ("atLeast", 0.into()), ("atMost", 0.into()), ("text", text.into())]);
+    suggester.offer(check, Offer::Required);
 }

@@ -1,0 +1,4 @@
+//! Integration tests of the lesson editor's logic.
+
+mod drafts;
+mod suggestions;
