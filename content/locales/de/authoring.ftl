@@ -56,3 +56,5 @@ suggest-file = Die Datei { $name } existiert und ist nicht leer
 suggest-file-contents = Die Datei { $name } hat den richtigen Inhalt
 suggest-ran = Du hast { $command } ausgeführt
 suggest-drained = { $name } ist geleert
+suggest-cordoned = { $name } ist für neue Pods gesperrt
+suggest-uncordoned = { $name } nimmt neue Pods an

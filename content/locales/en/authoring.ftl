@@ -56,3 +56,5 @@ suggest-file = The file { $name } exists and isn't empty
 suggest-file-contents = The file { $name } has the right contents
 suggest-ran = You ran { $command }
 suggest-drained = { $name } is drained
+suggest-cordoned = { $name } is cordoned
+suggest-uncordoned = { $name } isn't cordoned

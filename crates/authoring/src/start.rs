@@ -113,8 +113,8 @@ fn manifests(cluster: &Cluster, initial: &str) -> String {
         let current = current.map(|object| object.to_json());
         let current =
             current.filter(|object| object.at(&["metadata", "deletionTimestamp"]).is_none());
-        let current = scenario::user_created(current.into_iter().collect());
-        objects.extend(current.into_iter().map(scenario::make_portable));
+        let is_owned = |object: &Json| object.at(&["metadata", "ownerReferences"]).is_some();
+        objects.extend(current.filter(|object| kind.kind != "Node" && !is_owned(object)).map(portable));
     }
 
     // A deleted namespace took its objects with it, and the others must come before theirs.
@@ -125,6 +125,21 @@ fn manifests(cluster: &Cluster, initial: &str) -> String {
     });
     base::sort::by_key(&mut objects, |object| text_at(object, &["kind"]) != "Namespace");
     objects.iter().map(|object| yaml::write("expect", object)).collect::<Vec<_>>().join("---\n")
+}
+
+/// Returns a stored object as a manifest. Unlike an imported one, it returns to the same cluster, so
+/// its node ports and StorageClass still apply.
+fn portable(stored: Json) -> Json {
+    let mut manifest = scenario::make_portable(stored.clone());
+    if let Some(spec) = manifest.get_mut("spec") {
+        spec.remove("claimRef");
+        for key in ["ports", "storageClassName"] {
+            if let Some(value) = stored.at(&["spec", key]) {
+                spec.set(key, value.clone());
+            }
+        }
+    }
+    manifest
 }
 
 /// Returns whether a manifest describes an object. One without a namespace fits any.

@@ -163,7 +163,7 @@ fn is_known(object: &Json) -> bool {
 }
 
 /// Keeps only user-created objects. Namespaces come first, because other objects need them.
-pub fn user_created(objects: Vec<Json>) -> Vec<Json> {
+fn user_created(objects: Vec<Json>) -> Vec<Json> {
     let is_space = |object: &Json| text_at(object, &["kind"]) == "Namespace";
     let created = objects.into_iter().filter(is_user_created);
     let (spaces, others): (Vec<Json>, Vec<Json>) = created.partition(is_space);

@@ -52,7 +52,7 @@ pub use file::{
     Variant, ViewSpec, WrongSolution,
 };
 pub use file::{is_relative_path, parse_course};
-pub use import::{ImportedCluster, copy, make_portable, user_created};
+pub use import::{ImportedCluster, copy, make_portable};
 pub use input::{InputKind, classify, explain_mistake, has_workloads, is_scenario};
 pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
 pub use markdown::blocks;

@@ -20,6 +20,7 @@ pub(super) fn suggest(
             (selected_pods(subject, stored, suggester), "selector")
         }
         "Role" | "ClusterRole" => (access(stored), "rules"),
+        "Node" => (Some(cordon(subject, stored)), "unschedulable"),
         "NetworkPolicy" => (connections(stored), "ingress egress"),
         _ => return "",
     };
@@ -49,13 +50,7 @@ pub(super) fn owner_of(pod: &Json) -> (String, Json) {
 fn selected_pods(subject: &Subject, stored: &Json, suggester: &Suggester<'_>) -> Option<Json> {
     let selector = stored.at(&["spec", "selector"])?;
     let labels = selector.get("matchLabels").unwrap_or(selector).fields();
-    let world = CheckContext { cluster: suggester.after, history: &History::default() };
-    let pods = world.objects(&Query {
-        api_version: "v1".into(),
-        kind: "Pod".into(),
-        namespace: text_at(stored, &["metadata", "namespace"]).into(),
-        name: "".into(),
-    });
+    let pods = neighbors(stored, "Pod", suggester);
     let is_selected = |pod: &Json| {
         labels.iter().all(|(key, value)| pod.at(&["metadata", "labels", key]) == Some(value))
     };
@@ -82,6 +77,36 @@ fn selected_pods(subject: &Subject, stored: &Json, suggester: &Suggester<'_>) ->
     };
     let text = t!("suggest-selects", name = subject.name, owners = owners.join(", "));
     Some(subject.check(&nested(&["spec", "selector", "$pods"], selected), Some(text)))
+}
+
+/// Replaces the names in a Service's chosen `targetPort`s with numbers, which also match any name.
+pub(super) fn resolve_target_ports(chosen: &mut Json, service: &Json, suggester: &Suggester<'_>) -> Option<()> {
+    let ports = chosen.get_mut("spec")?.get_mut("ports")?.as_array_mut()?;
+    let slices = neighbors(service, "EndpointSlice", suggester);
+    let slice = slices.iter().find(|slice| {
+        slice.at(&["metadata", "labels", "kubernetes.io/service-name"]) == service.at(&["metadata", "name"])
+    })?;
+
+    for (port, stored) in ports.iter_mut().zip(items_at(service, &["spec", "ports"])) {
+        let mut targets = items_at(slice, &["ports"]).iter();
+        let target = targets.find(|target| text_at(target, &["name"]) == text_at(stored, &["name"]))?;
+        port.set("targetPort", target.get("port")?.clone());
+    }
+    Some(())
+}
+
+/// Returns the objects of a kind in another object's namespace, after the solution.
+fn neighbors(stored: &Json, kind: &str, suggester: &Suggester<'_>) -> Vec<Json> {
+    let world = CheckContext { cluster: suggester.after, history: &History::default() };
+    let namespace = text_at(stored, &["metadata", "namespace"]).into();
+    world.objects(&Query { api_version: "".into(), kind: kind.into(), namespace, name: "".into() })
+}
+
+fn cordon(subject: &Subject, node: &Json) -> Json {
+    let name = &subject.name;
+    let is_cordoned = node.at(&["spec", "unschedulable"]).is_some();
+    let text = if is_cordoned { t!("suggest-cordoned", name) } else { t!("suggest-uncordoned", name) };
+    subject.check(&nested(&["spec", "unschedulable"], is_cordoned.into()), Some(text))
 }
 
 fn access(role: &Json) -> Option<Json> {

@@ -45,7 +45,7 @@ pub(super) fn suggest(
     suggester: &mut Suggester<'_>,
 ) {
     let name = text_at(root.new, &["metadata", "name"]);
-    let mut walker = Walker { subject, suggester, covered, name, volumes: Vec::new() };
+    let mut walker = Walker { subject, suggester, covered, name, volumes: Vec::new(), mounted: Vec::new() };
     walker.mapping("", root, &|pattern| pattern);
 }
 
@@ -57,6 +57,8 @@ struct Walker<'a, 'c> {
     name: &'a str,
     /// The chosen volumes of the Pod spec that is being visited.
     volumes: Vec<Json>,
+    /// The volumes that the check of a mount includes.
+    mounted: Vec<Json>,
 }
 
 impl Walker<'_, '_> {
@@ -111,7 +113,7 @@ impl Walker<'_, '_> {
         let new_items = value.new.items();
 
         for (new, chosen) in new_items.iter().zip(value.chosen.items()) {
-            if chosen.is_null() || old_items.contains(new) {
+            if chosen.is_null() || old_items.contains(new) || self.mounted.contains(chosen) {
                 continue;
             }
             if !is_among(key, CONTAINER_LISTS) {
@@ -154,6 +156,7 @@ impl Walker<'_, '_> {
             && let Some(volume) =
                 self.volumes.iter().find(|volume| volume.get("name") == label.as_ref())
         {
+            self.mounted.push(volume.clone());
             let mut volume = volume.clone();
             volume.remove("name");
             item.set("$volume", pattern("", &volume));

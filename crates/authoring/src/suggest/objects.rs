@@ -88,6 +88,14 @@ impl Subject {
             }
         }
 
+        // The pattern for a generated name would be described as a regular expression.
+        let text = text.or_else(|| {
+            self.identity.at(&["metadata", "generateName"])?;
+            let mut described = fields.clone();
+            described.set("kind", self.name.as_str());
+            Some(scenario::Check::from_json(&nested(&["expect"], described)).ok()?.describe())
+        });
+
         let mut check = object(&[("expect", pattern)]);
         text.into_iter().for_each(|text| check.set("text", text));
         check
@@ -118,6 +126,7 @@ pub(super) fn suggest(change: &ObjectChange, suggester: &mut Suggester<'_>) {
 
     let [old, new] = [before.as_ref().unwrap_or(&Json::Null), written].map(desired_state);
     let mut chosen = change.typed.select(change.kind, &new, before.as_ref().map(|_| &old));
+    effects::resolve_target_ports(&mut chosen, written, suggester);
     let covered = effects::suggest(&subject, written, suggester);
     chosen.fields_mut().retain(|(key, _)| !is_among(key, "apiVersion kind"));
     fields::suggest(
@@ -217,7 +226,8 @@ fn suggest_status(change: &ObjectChange, subject: &Subject, suggester: &mut Sugg
 
 /// Suggests that no replicas are left on a node, which tells draining from cordoning.
 fn suggest_drained(node: &ObjectChange, name: &str, suggester: &mut Suggester<'_>) {
-    let owner = nested(&["kind", "$anyOf"], vec![Json::str("ReplicaSet"), Json::str("StatefulSet")].into());
+    let owner =
+        nested(&["kind", "$anyOf"], vec![Json::str("ReplicaSet"), Json::str("StatefulSet")].into());
     let pod = object(&[
         ("kind", "Pod".into()),
         ("metadata", nested(&["ownerReferences"], vec![owner].into())),
@@ -225,6 +235,11 @@ fn suggest_drained(node: &ObjectChange, name: &str, suggester: &mut Suggester<'_
     ]);
 
     let text = t!("suggest-drained", name);
-    let check = object(&[("expect", pod), ("atLeast", 0.into()), ("atMost", 0.into()), ("text", text.into())]);
+    let check = object(&[
+        ("expect", pod),
+        ("atLeast", 0.into()),
+        ("atMost", 0.into()),
+        ("text", text.into()),
+    ]);
     suggester.offer(check, Offer::Required);
 }

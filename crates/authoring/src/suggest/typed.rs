@@ -15,7 +15,7 @@ const ASSIGNED: &str = "clusterIP nodePort healthCheckNodePort nodeName volumeNa
 const IGNORED: &str = "clusterIPs ipFamilies ipFamilyPolicy serviceAccount claimRef finalizers \
     creationTimestamp timeAdded tls.crt tls.key";
 /// Fields that a command implies without spelling out their values.
-const IMPLIED: &str = "resources apiGroups kind unschedulable targetPort averageUtilization \
+const IMPLIED: &str = "resources apiGroups kind unschedulable averageUtilization \
     targetCPUUtilizationPercentage configMapKeyRef secretKeyRef";
 
 /// What the author wrote about one object.
@@ -59,8 +59,11 @@ impl Typed {
 
         for text in inputs.iter().map(|(_, text)| text.as_str()).chain([line]) {
             self.text += &format!("{text}\n");
-            let words = text.split(|c: char| !c.is_alphanumeric() && c != '-');
-            self.words.extend(words.map(normalized));
+            for word in text.split(|c: char| !c.is_alphanumeric() && c != '-' && c != '.') {
+                // `image.tag` names two fields, but `1.27` isn't two numbers.
+                let is_number = word.starts_with(|c: char| c.is_ascii_digit());
+                self.words.extend(word.split(|c| c == '.' && !is_number).map(normalized));
+            }
         }
     }
 
@@ -178,7 +181,9 @@ impl Selection<'_> {
         if is_among(key, ASSIGNED) {
             return names_value && plain(value) != "default" && plain(value) != "0";
         }
-        if names_key && names_value || key == "targetPort" || self.key(1) == "selector" {
+        let is_service_port = self.kind.kind == "Service" && is_among(key, "port targetPort");
+        let is_wildcard_path = key == "pathType" && self.typed.text.contains('*');
+        if names_key && names_value || is_service_port || is_wildcard_path || self.key(1) == "selector" {
             return true;
         }
 

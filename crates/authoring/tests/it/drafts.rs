@@ -19,7 +19,10 @@ fn every_built_in_lesson_is_exported_as_it_was_opened() {
     for name in catalog::names().chain(catalog::task_names()) {
         let file = catalog::text(name).unwrap();
         let exported = Draft::open(&file).unwrap().to_yaml();
-        assert!(Scenario::parse_variant(&exported, 5) == Scenario::parse_variant(&file, 5), "{name}:\n{exported}");
+        assert!(
+            Scenario::parse_variant(&exported, 5) == Scenario::parse_variant(&file, 5),
+            "{name}:\n{exported}"
+        );
     }
 }
 
@@ -78,7 +81,20 @@ steps:
 #[test]
 fn any_text_survives_the_export() {
     let long = "a: \t\"b\" ".repeat(30);
-    for text in [" a\n b", "a\n\n", "\n", "a \n  \nb", "it's: #1", "a\r\nb", "---\n...", "null", "1e3", "🙂\n\u{2028}", "- a, [b]", &long] {
+    for text in [
+        " a\n b",
+        "a\n\n",
+        "\n",
+        "a \n  \nb",
+        "it's: #1",
+        "a\r\nb",
+        "---\n...",
+        "null",
+        "1e3",
+        "🙂\n\u{2028}",
+        "- a, [b]",
+        &long,
+    ] {
         let mut draft = with_one_step();
         set(&mut draft, DraftField::Question, text);
         set(&mut draft, DraftField::Option(0), text);
@@ -91,7 +107,9 @@ fn any_text_survives_the_export() {
 #[test]
 fn an_image_is_exported_only_while_the_text_shows_it() {
     let mut draft = with_one_step();
-    draft.edit(Some(0), &DraftEdit::AddImage("plan".into(), "data:image/png;base64,AA".into())).unwrap();
+    draft
+        .edit(Some(0), &DraftEdit::AddImage("plan".into(), "data:image/png;base64,AA".into()))
+        .unwrap();
     assert_eq!(draft.view(Some(0)).field(DraftField::Text), Some("![plan][image-1]"));
 
     for (text, is_exported) in [("Gone.", false), ("Back: ![plan][image-1]", true)] {
@@ -107,7 +125,9 @@ fn an_error_names_its_step() {
     set(&mut draft, DraftField::Check(0), "ran: pwd");
     draft.insert_step(0);
 
-    for (file, words) in [(draft.to_yaml(), "solution"), (draft.to_yaml().replace("checks:", "chekcs:"), "chekcs")] {
+    for (file, words) in
+        [(draft.to_yaml(), "solution"), (draft.to_yaml().replace("checks:", "chekcs:"), "chekcs")]
+    {
         let errors = validate(&Draft::open(&file).unwrap().to_yaml());
         assert!(errors[0].step == Some(1) && errors[0].text.contains(words), "{errors:?}");
     }

@@ -6,7 +6,8 @@ use cluster::{Cluster, Command, ComponentKind, Fault};
 use protocol::{DraftEdit, DraftField};
 use scenario::{CheckContext, HistoryRecorder, Scenario, Verdict};
 
-const START: &str = "apiVersion: orrery.dev/v1\nkind: Scenario\ncluster: {nodes: 2, addons: [dns, storage]}\n";
+const START: &str =
+    "apiVersion: orrery.dev/v1\nkind: Scenario\ncluster: {nodes: 2, addons: [dns, storage]}\n";
 const SHOP: &str = "kubectl create deployment shop --image=nginx:1.27 --replicas=2";
 const EXPOSE: &str = "kubectl expose deployment shop --port=80";
 const CLIENT: &str = "kubectl run client --image=busybox:1.36 -- sleep 9999";
@@ -16,13 +17,18 @@ const CLIENT: &str = "kubectl run client --image=busybox:1.36 -- sleep 9999";
 fn perform(cluster: &mut Cluster, lines: &[&str]) -> Vec<Cluster> {
     let mut snapshots = Vec::new();
     for line in lines {
-        let pod = cluster.server().writes().find(|write| write.kind.kind == "Pod" && write.key.name.starts_with("shop-"));
+        let pod = cluster
+            .server()
+            .writes()
+            .find(|write| write.kind.kind == "Pod" && write.key.name.starts_with("shop-"));
         let line = line.replace("POD", pod.map_or("", |pod| &pod.key.name));
 
         snapshots.push(cluster.clone());
         cluster.command(match line.split_once(" := ") {
             Some((name, text)) => Command::File { name: name.into(), text: text.into() },
-            None if line == "unplug" => Command::Fault(Fault::Unplug(ComponentKind::Scheduler, "".into())),
+            None if line == "unplug" => {
+                Command::Fault(Fault::Unplug(ComponentKind::Scheduler, "".into()))
+            }
             None if line.starts_with('{') => Command::Apply(line.into()),
             None => Command::Terminal(line.into()),
         });
@@ -56,7 +62,10 @@ fn failures(draft: &Draft, answer: &str) -> Vec<String> {
     recorder.follow(&mut cluster);
 
     let world = CheckContext { cluster: &cluster, history: &recorder.history };
-    let failed = lesson.steps[0].checks.iter().filter(|check| check.verdict(&world, opened) != Verdict::True);
+    let failed = lesson.steps[0]
+        .checks
+        .iter()
+        .filter(|check| check.verdict(&world, opened) != Verdict::True);
     failed.map(|check| check.describe()).collect()
 }
 
@@ -77,7 +86,15 @@ fn check(setup: &[&str], lines: &[&str], right: &[&str], wrong: &[&str]) -> Stri
     for answer in wrong {
         assert_ne!(failures(&draft, answer), [""; 0], "{answer}{steps}");
     }
-    for allocated in ["IPAddress", "10.", "2026-", "uid", "kube-api-access", "terminationMessage", "pod-template-hash"] {
+    for allocated in [
+        "IPAddress",
+        "10.",
+        "2026-",
+        "uid",
+        "kube-api-access",
+        "terminationMessage",
+        "pod-template-hash",
+    ] {
         assert!(!steps.contains(allocated), "{allocated}{steps}");
     }
     steps.into()
@@ -88,8 +105,16 @@ fn manifest(api_version: &str, kind: &str, fields: &str) -> String {
 }
 
 fn deployment(container: &str) -> String {
-    let template = format!("{{metadata: {{labels: {{run: shop}}}}, spec: {{containers: [{{name: main, {container}}}]}}}}");
-    manifest("apps/v1", "Deployment", &format!("spec: {{replicas: 2, selector: {{matchLabels: {{run: shop}}}}, template: {template}}}"))
+    let template = format!(
+        "{{metadata: {{labels: {{run: shop}}}}, spec: {{containers: [{{name: main, {container}}}]}}}}"
+    );
+    manifest(
+        "apps/v1",
+        "Deployment",
+        &format!(
+            "spec: {{replicas: 2, selector: {{matchLabels: {{run: shop}}}}, template: {template}}}"
+        ),
+    )
 }
 
 #[test]
@@ -102,19 +127,47 @@ fn a_command_and_a_manifest_accept_each_other() {
 
 #[test]
 fn a_service_from_a_file() {
-    let service = manifest("v1", "Service", "spec: {selector: {app: shop}, ports: [{name: http, port: 80}]}");
-    let lines = ["nano svc.yaml", "svc.yaml := oops", "kubectl apply -f svc.yaml", &format!("svc.yaml := {service}"), "kubectl apply -f svc.yaml", "kubectl get svc"];
+    let service =
+        manifest("v1", "Service", "spec: {selector: {app: shop}, ports: [{name: http, port: 80}]}");
+    let lines = [
+        "nano svc.yaml",
+        "svc.yaml := oops",
+        "kubectl apply -f svc.yaml",
+        &format!("svc.yaml := {service}"),
+        "kubectl apply -f svc.yaml",
+        "kubectl get svc",
+    ];
     let after_typo = format!("{EXPOSE} --name=shpo; kubectl delete svc shpo; {EXPOSE}");
-    let other_labels = format!("kubectl delete deploy shop; echo \"{}\" | kubectl apply -f -; {EXPOSE}", deployment("image: nginx"));
-    let wrong = [EXPOSE.replace("80", "9999"), format!("{EXPOSE} --target-port=81"), format!("{EXPOSE} --selector=run=client")];
+    let other_labels = format!(
+        "kubectl delete deploy shop; echo \"{}\" | kubectl apply -f -; {EXPOSE}",
+        deployment("image: nginx")
+    );
+    let wrong = [
+        EXPOSE.replace("80", "9999"),
+        format!("{EXPOSE} --target-port=81"),
+        format!("{EXPOSE} --selector=run=client"),
+    ];
 
-    let steps = check(&[SHOP, CLIENT], &lines, &[&after_typo, &other_labels], &[&wrong[0], &wrong[1], &wrong[2]]);
-    assert!(steps.contains("cat > svc.yaml") && !steps.contains("oops") && !steps.contains("get svc"), "{steps}");
+    let steps = check(
+        &[SHOP, CLIENT],
+        &lines,
+        &[&after_typo, &other_labels],
+        &[&wrong[0], &wrong[1], &wrong[2]],
+    );
+    assert!(
+        steps.contains("cat > svc.yaml") && !steps.contains("oops") && !steps.contains("get svc"),
+        "{steps}"
+    );
 }
 
 #[test]
 fn a_tested_request() {
-    let steps = check(&[SHOP, CLIENT], &[EXPOSE, "kubectl exec client -- wget -qO- shop"], &["kubectl create service clusterip shop --tcp=80"], &[]);
+    let steps = check(
+        &[SHOP, CLIENT],
+        &[EXPOSE, "kubectl exec client -- wget -qO- shop"],
+        &["kubectl create service clusterip shop --tcp=80"],
+        &[],
+    );
     assert!(steps.contains("get: 'http://shop/'"), "{steps}");
 }
 
@@ -130,20 +183,40 @@ fn a_node_port_counts_only_if_it_was_typed() {
 fn changes_to_a_deployment() {
     let image = "kubectl set image deploy/shop '*=nginx:1.28'";
     check(&[SHOP], &[image], &[], &[&image.replace("28", "26")]);
-    check(&[SHOP], &["kubectl scale deploy shop --replicas=1"], &[], &["kubectl scale deploy shop --replicas=0"]);
-    check(&[SHOP], &["kubectl rollout restart deploy shop"], &["k rollout restart deployment/shop"], &["kubectl rollout restart deploy x"]);
+    check(
+        &[SHOP],
+        &["kubectl scale deploy shop --replicas=1"],
+        &[],
+        &["kubectl scale deploy shop --replicas=0"],
+    );
+    check(
+        &[SHOP],
+        &["kubectl rollout restart deploy shop"],
+        &["k rollout restart deployment/shop"],
+        &["kubectl rollout restart deploy x"],
+    );
 
     let limits = "kubectl set resources deploy shop --limits=cpu=0.5,memory=1Gi";
     check(&[SHOP], &[limits], &[&limits.replace("1Gi", "1024Mi")], &[&limits.replace("0.5", "1")]);
 
     let env = "kubectl set env deploy/shop MODE=fast DEBUG-";
-    check(&[SHOP, "kubectl set env deploy/shop DEBUG=1"], &[env], &[], &[&env.replace("fast", "slow"), &env.replace(" DEBUG-", "")]);
+    check(
+        &[SHOP, "kubectl set env deploy/shop DEBUG=1"],
+        &[env],
+        &[],
+        &[&env.replace("fast", "slow"), &env.replace(" DEBUG-", "")],
+    );
 }
 
 #[test]
 fn configuration() {
     let map = "kubectl create configmap shop --from-literal=color=blue";
-    check(&[], &[map], &[&manifest("v1", "ConfigMap", "data: {color: blue}")], &[&map.replace("blue", "red")]);
+    check(
+        &[],
+        &[map],
+        &[&manifest("v1", "ConfigMap", "data: {color: blue}")],
+        &[&map.replace("blue", "red")],
+    );
     check(&[map], &["kubectl delete cm shop"], &[], &["kubectl label cm shop a=b"]);
 
     let secret = "kubectl create secret generic shop --from-literal=token=abc";
@@ -154,43 +227,95 @@ fn configuration() {
 
 #[test]
 fn a_pod_with_a_volume_and_a_probe() {
-    let pod = manifest("v1", "Pod", "spec: {volumes: [{name: cache, emptyDir: {}}], containers: [{name: main, image: nginx, volumeMounts: [{name: cache, mountPath: /data}], readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 3}}]}");
-    let wrong = [pod.replace("/data", "/tmp"), pod.replace("emptyDir: {}", "hostPath: {path: /tmp}"), pod.replace(": 3", ": 4")];
-    check(&[], &[&pod], &[&pod.replace("cache", "v").replace("main", "c")], &[&wrong[0], &wrong[1], &wrong[2]]);
+    let pod = manifest(
+        "v1",
+        "Pod",
+        "spec: {volumes: [{name: cache, emptyDir: {}}], containers: [{name: main, image: nginx, volumeMounts: [{name: cache, mountPath: /data}], readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 3}}]}",
+    );
+    let wrong = [
+        pod.replace("/data", "/tmp"),
+        pod.replace("emptyDir: {}", "hostPath: {path: /tmp}"),
+        pod.replace(": 3", ": 4"),
+    ];
+    check(
+        &[],
+        &[&pod],
+        &[&pod.replace("cache", "v").replace("main", "c")],
+        &[&wrong[0], &wrong[1], &wrong[2]],
+    );
 }
 
 #[test]
 fn a_pod_in_a_namespace_with_a_quota() {
     let setup = ["kubectl create ns lab", "kubectl create quota q -n lab --hard=pods=5"];
     let run = "kubectl run box -n lab --image=busybox:1.36 -l tier=db -- sleep 9999";
-    let wrong = [run.replace("-n lab", ""), run.replace("=db", "=web"), run.replace("9999", "8888")];
-    let steps = check(&setup, &[run], &[&run.replace("-- ", "--command -- ")], &[&wrong[0], &wrong[1], &wrong[2]]);
-    assert!(!steps.contains("ResourceQuota") && !steps.contains("nodeName") && !steps.contains("tolerations"), "{steps}");
+    let wrong =
+        [run.replace("-n lab", ""), run.replace("=db", "=web"), run.replace("9999", "8888")];
+    let steps = check(
+        &setup,
+        &[run],
+        &[&run.replace("-- ", "--command -- ")],
+        &[&wrong[0], &wrong[1], &wrong[2]],
+    );
+    assert!(
+        !steps.contains("ResourceQuota")
+            && !steps.contains("nodeName")
+            && !steps.contains("tolerations"),
+        "{steps}"
+    );
 }
 
 #[test]
 fn permissions() {
     let role = "kubectl create role shop --verb=get,list --resource=po";
-    let split = manifest("rbac.authorization.k8s.io/v1", "Role", "rules: [{apiGroups: [''], resources: [pods], verbs: [list]}, {apiGroups: [''], resources: [pods], verbs: [get]}]");
+    let split = manifest(
+        "rbac.authorization.k8s.io/v1",
+        "Role",
+        "rules: [{apiGroups: [''], resources: [pods], verbs: [list]}, {apiGroups: [''], resources: [pods], verbs: [get]}]",
+    );
     check(&[], &[role], &[&split], &[&role.replace("list", "list,delete")]);
 
     let binding = "kubectl create rolebinding shop --role=shop --serviceaccount=default:bot";
     let test = "kubectl auth can-i delete pods --as=system:serviceaccount:default:bot";
-    let steps = check(&[role], &[binding, test], &[], &[&binding.replace("bot", "other"), &format!("{binding} --user=kim")]);
+    let steps = check(
+        &[role],
+        &[binding, test],
+        &[],
+        &[&binding.replace("bot", "other"), &format!("{binding} --user=kim")],
+    );
     assert!(steps.contains("output: 'no'"), "{steps}");
 }
 
 #[test]
 fn a_network_policy() {
-    let policy = manifest("networking.k8s.io/v1", "NetworkPolicy", "spec: {podSelector: {matchLabels: {app: shop}}, ingress: [{from: [{podSelector: {matchLabels: {run: client}}}], ports: [{port: 80}]}]}");
-    let right = policy.replace("matchLabels: {run: client}", "matchExpressions: [{key: run, operator: In, values: [client]}]");
-    check(&[], &[&policy], &[&right], &[&policy.replace("80}", "80}, {port: 81}"), &policy.replace("matchLabels: {app: shop}", "")]);
+    let policy = manifest(
+        "networking.k8s.io/v1",
+        "NetworkPolicy",
+        "spec: {podSelector: {matchLabels: {app: shop}}, ingress: [{from: [{podSelector: {matchLabels: {run: client}}}], ports: [{port: 80}]}]}",
+    );
+    let right = policy.replace(
+        "matchLabels: {run: client}",
+        "matchExpressions: [{key: run, operator: In, values: [client]}]",
+    );
+    check(
+        &[],
+        &[&policy],
+        &[&right],
+        &[
+            &policy.replace("80}", "80}, {port: 81}"),
+            &policy.replace("matchLabels: {app: shop}", ""),
+        ],
+    );
 }
 
 #[test]
 fn objects_from_generators() {
     let cases = [
-        ("kubectl create cronjob tick --image=busybox:1.36 --schedule='0 3 * * *' -- date", "0 3", "0 4"),
+        (
+            "kubectl create cronjob tick --image=busybox:1.36 --schedule='0 3 * * *' -- date",
+            "0 3",
+            "0 4",
+        ),
         ("kubectl create job once --image=busybox:1.36 -- echo hello", "hello", "bye"),
         ("kubectl create ingress shop --rule='shop.example/cart*=shop:80'", "cart", "cars"),
         ("kubectl autoscale deploy shop --min=2 --max=5 --cpu=60%", "60", "70"),
@@ -213,8 +338,13 @@ fn a_custom_resource() {
 
 #[test]
 fn a_claim_omits_its_volume() {
-    let claim = manifest("v1", "PersistentVolumeClaim", "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}");
-    let steps = check(&[], &[&claim], &[], &[&claim.replace("1Gi", "2Gi"), &claim.replace("Once", "Many")]);
+    let claim = manifest(
+        "v1",
+        "PersistentVolumeClaim",
+        "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}",
+    );
+    let steps =
+        check(&[], &[&claim], &[], &[&claim.replace("1Gi", "2Gi"), &claim.replace("Once", "Many")]);
     assert!(!steps.contains("storageClassName") && !steps.contains("volumeName"), "{steps}");
 }
 
@@ -230,14 +360,29 @@ fn nodes_and_faults() {
 
 #[test]
 fn pods_with_generated_names() {
-    check(&[SHOP, CLIENT], &["kubectl delete pod POD"], &["kubectl delete pod -l app=shop"], &["kubectl delete pod client"]);
-    check(&[SHOP, CLIENT], &["kubectl label pod POD seen=yes"], &[], &["kubectl label pod client seen=yes"]);
+    check(
+        &[SHOP, CLIENT],
+        &["kubectl delete pod POD"],
+        &["kubectl delete pod -l app=shop"],
+        &["kubectl delete pod client"],
+    );
+    check(
+        &[SHOP, CLIENT],
+        &["kubectl label pod POD seen=yes"],
+        &[],
+        &["kubectl label pod client seen=yes"],
+    );
 }
 
 #[test]
 fn steps_that_only_look() {
     check(&[], &["kubectl get services -o wide"], &["k get svc"], &["kubectl get pods"]);
-    check(&[], &["kubectl get nodes -o name | head -1 > node.txt"], &["echo node/node-1 > node.txt"], &["echo x > node.txt"]);
+    check(
+        &[],
+        &["kubectl get nodes -o name | head -1 > node.txt"],
+        &["echo node/node-1 > node.txt"],
+        &["echo x > node.txt"],
+    );
 }
 
 #[test]
@@ -250,12 +395,51 @@ fn a_helm_release() {
 #[test]
 fn a_check_that_is_off_stays_off_and_accepts_other_values() {
     let mut draft = recorded(&[], &[SHOP]);
-    let index = draft.view(Some(0)).checks.iter().position(|check| check.text.contains("nginx:1.27")).unwrap();
+    let index = draft
+        .view(Some(0))
+        .checks
+        .iter()
+        .position(|check| check.text.contains("nginx:1.27"))
+        .unwrap();
     draft.edit(Some(0), &DraftEdit::ToggleCheck(index)).unwrap();
     draft.suggest_checks(0, &mut draft.cluster_at(0).unwrap()).unwrap();
     assert_eq!(failures(&draft, &SHOP.replace("1.27", "1.25")), [""; 0]);
 
-    draft.edit(Some(0), &DraftEdit::Set(DraftField::Text, "Run `nginx:1.27` as shop.".into())).unwrap();
+    draft
+        .edit(Some(0), &DraftEdit::Set(DraftField::Text, "Run `nginx:1.27` as shop.".into()))
+        .unwrap();
     let problems = draft.view(Some(0)).problems;
-    assert_eq!(problems.iter().map(|problem| (problem.is_warning, problem.check)).collect::<Vec<_>>(), [(true, Some(index))]);
+    assert_eq!(
+        problems.iter().map(|problem| (problem.is_warning, problem.check)).collect::<Vec<_>>(),
+        [(true, Some(index))]
+    );
+}
+
+/// The exam's solutions cover many kinds and tools. Its alternatives are only reported, because
+/// some reach the task's goal with other values.
+#[test]
+fn the_solutions_of_exam_tasks_get_valid_checks() {
+    let stride = if std::env::var_os("ORRERY_FULL").is_some() { 1 } else { 20 };
+    let mut errors = Vec::new();
+
+    for name in scenario::catalog::task_names().step_by(stride) {
+        let mut lesson = Draft::open(&scenario::catalog::text(name).unwrap()).unwrap().as_json().clone();
+        scenario::Variant::draw(&lesson, None).fill(&mut lesson);
+        lesson.fields_mut().retain(|(key, _)| !["variants", "metadata"].contains(&key.as_str()));
+        let step = &mut lesson.entry("steps").as_array_mut().unwrap()[0];
+        step.fields_mut().retain(|(key, _)| ["solution", "alternatives"].contains(&key.as_str()));
+
+        let mut draft = Draft::from_json(lesson);
+        draft.suggest_checks(0, &mut draft.cluster_at(0).unwrap()).unwrap();
+        let checks = draft.view(Some(0)).checks.into_iter().filter(|check| check.is_on);
+        println!("{name}: {}", checks.map(|check| check.text).collect::<Vec<_>>().join(" | "));
+
+        for finding in scenario::validate_first_variant(&draft.to_yaml()).unwrap().findings {
+            match finding.what.starts_with("alternative") {
+                true => println!("  {}", finding.what.lines().next().unwrap()),
+                false => errors.push(format!("{name}: {finding}")),
+            }
+        }
+    }
+    assert_eq!(errors, [""; 0]);
 }

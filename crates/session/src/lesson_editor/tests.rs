@@ -1,8 +1,8 @@
 //! Tests the lesson editor through the page's protocol.
 
 use protocol::{
-    AuthorCommand, Block, Command, DraftEdit, DraftField, DraftSource, DraftView, FileCommand, Start, StoredFiles,
-    TimeCommand, TutorialCommand,
+    AuthorCommand, Block, Command, DraftEdit, DraftField, DraftSource, DraftView, FileCommand,
+    Start, StoredFiles, TimeCommand, TutorialCommand,
 };
 
 use crate::host_tests::{Page, crash, running};
@@ -88,7 +88,8 @@ fn the_starting_cluster_is_recorded_without_the_steps() {
     page.author(AuthorCommand::Stop);
 
     let lesson = scenario::Scenario::parse(&page.draft().yaml).unwrap();
-    let kinds = ["Namespace", "Deployment", "Service", "ConfigMap"].map(|kind| lesson.manifests.contains(kind));
+    let kinds = ["Namespace", "Deployment", "Service", "ConfigMap"]
+        .map(|kind| lesson.manifests.contains(kind));
     assert_eq!(kinds, [true, true, false, false]);
     assert_eq!(lesson.files, [("notes.txt".into(), "hi\n".into())]);
 }
@@ -102,12 +103,18 @@ fn kubectl_edit_is_recorded_as_a_patch() {
 
     let file = page.files.file.clone().unwrap();
     let text = file.text.replace("image: nginx:1.27", "image: nginx:1.28");
-    page.send(Command::Files(FileCommand::Edit { path: file.path.clone(), before: file.text, text, number: 1 }));
+    page.send(Command::Files(FileCommand::Edit {
+        path: file.path.clone(),
+        before: file.text,
+        text,
+        number: 1,
+    }));
     page.send(Command::Files(FileCommand::Save(file.path.clone())));
     page.send(Command::Files(FileCommand::Exit(file.path)));
     page.pass(500.0);
 
-    let patch = r#"{"spec":{"template":{"spec":{"containers":[{"image":"nginx:1.28","name":"nginx"}]}}}}"#;
+    let patch =
+        r#"{"spec":{"template":{"spec":{"containers":[{"image":"nginx:1.28","name":"nginx"}]}}}}"#;
     assert_eq!(page.solution(), format!("kubectl patch deployment web -p '{patch}'"));
     assert!(page.draft().checks[0].text.contains("nginx:1.28"));
 }
@@ -142,15 +149,27 @@ fn a_chapter_becomes_a_lesson_with_its_files_tables_and_images() {
         ```sh\nkubectl apply -f map.yaml\n```\n\n## Clean up\n\n```sh\nkubectl delete cm colors\n```\n\n## Recap\n\nDone.\n";
     let map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: colors}}";
     let mut page = Page::with_files(Start::Default, StoredFiles::default());
-    page.drop_folder(&[("one/README.md", chapter), ("one/map.yaml", map), ("one/plan.svg", "<svg/>"), ("README.md", "# A")]);
+    page.drop_folder(&[
+        ("one/README.md", chapter),
+        ("one/map.yaml", map),
+        ("one/plan.svg", "<svg/>"),
+        ("README.md", "# A"),
+    ]);
     page.pass(300.0);
     page.send(Command::Tutorial(TutorialCommand::Open("app/one/README.md".into())));
     page.author(AuthorCommand::Open(DraftSource::Chapter));
 
     let draft = page.draft();
-    assert_eq!(draft.outline[1..], ["Colors", "Clean up"].map(|title| (title.into(), "1 check".into())));
+    assert_eq!(
+        draft.outline[1..],
+        ["Colors", "Clean up"].map(|title| (title.into(), "1 check".into()))
+    );
     assert!(draft.rendered.iter().any(|block| matches!(block, Block::Table(_))), "{}", draft.yaml);
-    assert!(draft.yaml.contains("data:image/svg+xml") && draft.yaml.contains("next: |"), "{}", draft.yaml);
+    assert!(
+        draft.yaml.contains("data:image/svg+xml") && draft.yaml.contains("next: |"),
+        "{}",
+        draft.yaml
+    );
     assert_eq!(authoring::validate(&draft.yaml), []);
 }
 
