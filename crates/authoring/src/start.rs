@@ -114,7 +114,9 @@ fn manifests(cluster: &Cluster, initial: &str) -> String {
         let current =
             current.filter(|object| object.at(&["metadata", "deletionTimestamp"]).is_none());
         let is_owned = |object: &Json| object.at(&["metadata", "ownerReferences"]).is_some();
-        objects.extend(current.filter(|object| kind.kind != "Node" && !is_owned(object)).map(portable));
+        objects.extend(
+            current.filter(|object| kind.kind != "Node" && !is_owned(object)).map(portable),
+        );
     }
 
     // A deleted namespace took its objects with it, and the others must come before theirs.

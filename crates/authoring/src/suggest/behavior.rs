@@ -4,10 +4,11 @@ use api::json::Json;
 use i18n::t;
 use scenario::{Ask, CheckContext, Fault, History, TimelineEvent, World as _};
 
+use super::effects::neighbors;
 use super::{Offer, Suggester};
 use crate::commands::{self, flag, kubectl_verb, operands};
 use crate::run_specific::{has_run_specific, is_run_specific};
-use crate::{is_among, nested, object};
+use crate::{is_among, nested, object, text_at};
 
 /// The longest output or file that a check compares.
 const OUTPUT_BYTES_MAX: usize = 200;
@@ -27,9 +28,30 @@ pub(super) fn suggest(action: &TimelineEvent, suggester: &mut Suggester<'_>) {
                 suggest_output(line, suggester);
             } else if commands::is_test(line) {
                 suggest_request(line, suggester);
+            } else if commands::words(line).iter().any(|word| is_among(word, "ssh scp")) {
+                suggest_node_work(suggester);
             }
         }
         TimelineEvent::Apply(_) => {}
+    }
+}
+
+/// Suggests the results of work on a node, which writes no objects itself: repairs and static Pods.
+fn suggest_node_work(suggester: &mut Suggester<'_>) {
+    for component in ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
+        suggest_fault(&Fault::ComponentKind(component.into(), "".into()), true, suggester);
+    }
+    for node in neighbors(&Json::Null, "Node", suggester) {
+        suggest_fault(&Fault::Node(text_at(&node, &["metadata", "name"]).into()), true, suggester);
+    }
+
+    for pod in neighbors(&Json::Null, "Pod", suggester) {
+        if pod.at(&["metadata", "annotations", "kubernetes.io/config.mirror"]).is_some() {
+            let identity =
+                ["name", "namespace"].map(|key| (key, text_at(&pod, &["metadata", key]).into()));
+            let pattern = object(&[("kind", "Pod".into()), ("metadata", object(&identity))]);
+            suggester.offer(nested(&["expect"], pattern), Offer::Required);
+        }
     }
 }
 

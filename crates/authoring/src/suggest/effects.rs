@@ -16,6 +16,7 @@ pub(super) fn suggest(
     suggester: &mut Suggester<'_>,
 ) -> &'static str {
     let (check, covered) = match text_at(stored, &["kind"]) {
+        "Service" if text_at(stored, &["spec", "type"]) == "ExternalName" => return "selector",
         "Service" | "PodDisruptionBudget" => {
             (selected_pods(subject, stored, suggester), "selector")
         }
@@ -80,23 +81,29 @@ fn selected_pods(subject: &Subject, stored: &Json, suggester: &Suggester<'_>) ->
 }
 
 /// Replaces the names in a Service's chosen `targetPort`s with numbers, which also match any name.
-pub(super) fn resolve_target_ports(chosen: &mut Json, service: &Json, suggester: &Suggester<'_>) -> Option<()> {
+pub(super) fn resolve_target_ports(
+    chosen: &mut Json,
+    service: &Json,
+    suggester: &Suggester<'_>,
+) -> Option<()> {
     let ports = chosen.get_mut("spec")?.get_mut("ports")?.as_array_mut()?;
     let slices = neighbors(service, "EndpointSlice", suggester);
     let slice = slices.iter().find(|slice| {
-        slice.at(&["metadata", "labels", "kubernetes.io/service-name"]) == service.at(&["metadata", "name"])
+        slice.at(&["metadata", "labels", "kubernetes.io/service-name"])
+            == service.at(&["metadata", "name"])
     })?;
 
     for (port, stored) in ports.iter_mut().zip(items_at(service, &["spec", "ports"])) {
         let mut targets = items_at(slice, &["ports"]).iter();
-        let target = targets.find(|target| text_at(target, &["name"]) == text_at(stored, &["name"]))?;
+        let target =
+            targets.find(|target| text_at(target, &["name"]) == text_at(stored, &["name"]))?;
         port.set("targetPort", target.get("port")?.clone());
     }
     Some(())
 }
 
 /// Returns the objects of a kind in another object's namespace, after the solution.
-fn neighbors(stored: &Json, kind: &str, suggester: &Suggester<'_>) -> Vec<Json> {
+pub(super) fn neighbors(stored: &Json, kind: &str, suggester: &Suggester<'_>) -> Vec<Json> {
     let world = CheckContext { cluster: suggester.after, history: &History::default() };
     let namespace = text_at(stored, &["metadata", "namespace"]).into();
     world.objects(&Query { api_version: "".into(), kind: kind.into(), namespace, name: "".into() })
@@ -105,7 +112,8 @@ fn neighbors(stored: &Json, kind: &str, suggester: &Suggester<'_>) -> Vec<Json> 
 fn cordon(subject: &Subject, node: &Json) -> Json {
     let name = &subject.name;
     let is_cordoned = node.at(&["spec", "unschedulable"]).is_some();
-    let text = if is_cordoned { t!("suggest-cordoned", name) } else { t!("suggest-uncordoned", name) };
+    let text =
+        if is_cordoned { t!("suggest-cordoned", name) } else { t!("suggest-uncordoned", name) };
     subject.check(&nested(&["spec", "unschedulable"], is_cordoned.into()), Some(text))
 }
 

@@ -45,7 +45,8 @@ pub(super) fn suggest(
     suggester: &mut Suggester<'_>,
 ) {
     let name = text_at(root.new, &["metadata", "name"]);
-    let mut walker = Walker { subject, suggester, covered, name, volumes: Vec::new(), mounted: Vec::new() };
+    let mut walker =
+        Walker { subject, suggester, covered, name, volumes: Vec::new(), mounted: Vec::new() };
     walker.mapping("", root, &|pattern| pattern);
 }
 
@@ -104,7 +105,9 @@ impl Walker<'_, '_> {
             let is_convention = parent == "labels" && value.new.as_str() == Some(self.name)
                 || key == "dnsPolicy" && plain(value.new) == "ClusterFirst";
             let offer = if is_convention { Offer::Optional } else { Offer::Required };
-            self.offer(&wrap(pattern(key, value.chosen)), None, offer);
+            let is_file = value.new.as_str().is_some_and(|text| text.contains('\n'));
+            let text = is_file.then(|| t!("suggest-key-contents", name = self.subject.name, key));
+            self.offer(&wrap(pattern(key, value.chosen)), text, offer);
         }
     }
 
@@ -123,7 +126,7 @@ impl Walker<'_, '_> {
 
             let old = old_items.iter().find(|old| old.get("name") == new.get("name"));
             self.mapping(key, Versions { old, new, chosen }, &|mut pattern| {
-                if new_items.len() > 1 {
+                if new_items.len() > 1 || key != "containers" {
                     pattern.fields_mut().insert(0, ("name".into(), text_at(new, &["name"]).into()));
                 }
                 wrap(vec![pattern].into())

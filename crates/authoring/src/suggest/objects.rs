@@ -109,6 +109,9 @@ pub(super) fn suggest(change: &ObjectChange, suggester: &mut Suggester<'_>) {
     let name = &subject.name;
     suggester.source.clone_from(&change.typed.source);
 
+    if change.kind.kind == "Pod" && change.typed.has("drain") {
+        return suggest_drained(stored, suggester);
+    }
     let has_owner = stored.at(&["metadata", "ownerReferences"]).is_some();
     if has_owner && change.was_deleted && change.kind.kind != "Job" {
         return suggester.add(deletion(change, stored, &subject), true);
@@ -117,9 +120,7 @@ pub(super) fn suggest(change: &ObjectChange, suggester: &mut Suggester<'_>) {
         let mut check = subject.check(&Json::Null, Some(t!("suggest-deleted", name)));
         check.set("atLeast", 0);
         check.set("atMost", 0);
-        if !change.typed.has("drain") {
-            suggester.offer(check, Offer::Required);
-        }
+        suggester.offer(check, Offer::Required);
         return;
     };
     suggester.offer(subject.check(&Json::Null, None), Offer::Required);
@@ -214,7 +215,6 @@ fn suggest_status(change: &ObjectChange, subject: &Subject, suggester: &mut Sugg
             (nested(&["phase"], "Succeeded".into()), t!("suggest-completed", name))
         }
         "Pod" => (condition("Ready", "status", "True"), t!("suggest-ready", name)),
-        "Node" if change.typed.has("drain") => return suggest_drained(change, name, suggester),
         "PersistentVolumeClaim" => (nested(&["phase"], "Bound".into()), t!("suggest-bound", name)),
         _ => return,
     };
@@ -224,17 +224,22 @@ fn suggest_status(change: &ObjectChange, subject: &Subject, suggester: &mut Sugg
     suggester.offer(check, Offer::Invariant);
 }
 
-/// Suggests that no replicas are left on a node, which tells draining from cordoning.
-fn suggest_drained(node: &ObjectChange, name: &str, suggester: &mut Suggester<'_>) {
+/// Suggests that no replicas are left on an evicted Pod's node, which tells draining from cordoning.
+fn suggest_drained(evicted: &Json, suggester: &mut Suggester<'_>) {
+    let node = text_at(evicted, &["spec", "nodeName"]);
+    let namespace = text_at(evicted, &["metadata", "namespace"]);
     let owner =
         nested(&["kind", "$anyOf"], vec![Json::str("ReplicaSet"), Json::str("StatefulSet")].into());
     let pod = object(&[
         ("kind", "Pod".into()),
-        ("metadata", nested(&["ownerReferences"], vec![owner].into())),
-        ("spec", nested(&["nodeName"], node.key.name.clone().into())),
+        (
+            "metadata",
+            object(&[("namespace", namespace.into()), ("ownerReferences", vec![owner].into())]),
+        ),
+        ("spec", nested(&["nodeName"], node.into())),
     ]);
 
-    let text = t!("suggest-drained", name);
+    let text = t!("suggest-drained", node, namespace);
     let check = object(&[
         ("expect", pod),
         ("atLeast", 0.into()),

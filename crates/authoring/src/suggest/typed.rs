@@ -167,6 +167,10 @@ impl Selection<'_> {
         let names_key = self.typed.has(key);
         let names_value = match value {
             Json::Array(items) => items.iter().any(|item| self.typed.has(&plain(item))),
+            // Helm and Kustomize take the tag apart from the name.
+            Json::Str(image) if key == "image" => {
+                image.rsplit(':').next().is_some_and(|tag| self.typed.has(tag))
+            }
             _ => self.typed.has(&plain(value)),
         };
 
@@ -183,7 +187,11 @@ impl Selection<'_> {
         }
         let is_service_port = self.kind.kind == "Service" && is_among(key, "port targetPort");
         let is_wildcard_path = key == "pathType" && self.typed.text.contains('*');
-        if names_key && names_value || is_service_port || is_wildcard_path || self.key(1) == "selector" {
+        if names_key && names_value
+            || is_service_port
+            || is_wildcard_path
+            || self.key(1) == "selector"
+        {
             return true;
         }
 

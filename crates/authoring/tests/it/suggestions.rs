@@ -423,7 +423,8 @@ fn the_solutions_of_exam_tasks_get_valid_checks() {
     let mut errors = Vec::new();
 
     for name in scenario::catalog::task_names().step_by(stride) {
-        let mut lesson = Draft::open(&scenario::catalog::text(name).unwrap()).unwrap().as_json().clone();
+        let mut lesson =
+            Draft::open(&scenario::catalog::text(name).unwrap()).unwrap().as_json().clone();
         scenario::Variant::draw(&lesson, None).fill(&mut lesson);
         lesson.fields_mut().retain(|(key, _)| !["variants", "metadata"].contains(&key.as_str()));
         let step = &mut lesson.entry("steps").as_array_mut().unwrap()[0];
