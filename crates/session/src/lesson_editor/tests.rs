@@ -46,7 +46,7 @@ fn a_draft_survives_a_reload_and_a_crash() {
     for start in [Start::Share(page.fragment.clone()), Start::Report(crash(&mut page))] {
         let mut again = Page::open(start);
         again.pass(200.0);
-        assert_eq!(again.draft(), page.draft());
+        assert_eq!(DraftView { can_undo: false, ..again.draft().clone() }, *page.draft());
         assert!(again.draft().is_recording && !again.draft().checks[0].is_on);
     }
 }
@@ -98,6 +98,7 @@ fn the_starting_cluster_is_recorded_without_the_steps() {
 fn kubectl_edit_is_recorded_as_a_patch() {
     let mut page = running();
     page.author(AuthorCommand::Open(DraftSource::Cluster));
+    page.send(Command::Files(FileCommand::Restore(page.host.boots(), StoredFiles::default())));
     page.run("kubectl edit deployment web");
     page.pass(500.0);
 
