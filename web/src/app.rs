@@ -35,7 +35,7 @@ use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
 use crate::panel::history::{History, HistoryBanner};
 use crate::panel::inspector::{GuideState, Inspector, Intro};
-use crate::panel::learn::{Learn, exam};
+use crate::panel::learn::Learn;
 use crate::panel::mobile_tabs::mobile_tabs;
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::present_bar::PresentBar;
@@ -68,7 +68,6 @@ pub fn App() -> Html {
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     use_bench(&page);
-    exam::use_saved_checks(&page);
     use_global_handlers(&bus);
     use_notice_expiry(&page, &bus);
     use_theme(page.screen);
@@ -124,7 +123,7 @@ pub fn App() -> Html {
                     tutorial={page.shown_tutorial().map(|tutorial| tutorial.contents.clone())}
                     author={page.shown_author().cloned()} is_viewing={page.guest.is_some()} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
-                    { deferred::html(|| html! { <VisitBar name={visit.name.clone()} /> }) }
+                    { deferred::html(|| html! { <VisitBar name={visit.name.clone()} is_from_editor={visit.is_from_editor()} /> }) }
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
                     { deferred::html(|| html! { <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} /> }) }
                 }
@@ -139,7 +138,7 @@ pub fn App() -> Html {
                         } else if let Some(state) = page.tutorial.clone() {
                             { deferred::panel(|| html! { <Tutorial {state} activity={page.terminal.tab().activity()} /> }) }
                         } else {
-                            { deferred::panel(|| html! { <Learn course={page.course.clone()} exam_results={page.exam_results.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
+                            { deferred::panel(|| html! { <Learn course={page.course.clone()} class={page.class.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
                                 submission={page.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                         }
                     </section>
@@ -197,7 +196,7 @@ pub fn App() -> Html {
             <Announce log={page.log.clone()} logged={page.logged} />
             { deferred::html(|| html! { <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
-                view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
+                view={page.view} found={page.found.clone()}
                 report={page.reports.last().cloned()} /> }) }
             <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
         </ContextProvider<Bus>>

@@ -146,7 +146,7 @@ impl Autosave {
             | Command::Author(AuthorCommand::Revise(_)) => self.progressed(),
             Command::Author(AuthorCommand::Open(_)) => {}
             // Save immediately, because the user could reload right after answering.
-            Command::Lesson(_) => {
+            Command::Lesson(_) | Command::Class(protocol::ClassCommand::SolutionShown) => {
                 self.changed();
                 self.save_now();
             }
@@ -326,7 +326,8 @@ pub fn saved_run() -> Option<String> {
     }
 }
 
-fn find(key: &str) -> Option<String> {
+/// Returns the run saved under a [`key`].
+pub fn find(key: &str) -> Option<String> {
     Some(call("find", &[key.into()])?.text("text"))
 }
 
@@ -396,9 +397,14 @@ fn set_url(fragment: &str, is_new: bool) {
 /// Returns the key under which the current run is saved: the URL fragment, followed on a class link
 /// by the student, so that students who share a browser profile never get each other's work.
 pub fn key() -> String {
-    match class::link() {
-        Some(_) => student_key(&hash(), &student::owner()),
-        None => hash(),
+    key_at(hash())
+}
+
+/// Returns the [`key`] of another URL fragment, for the current student.
+pub fn key_at(fragment: String) -> String {
+    match protocol::ClassLink::parse(&fragment) {
+        Some(_) => student_key(&fragment, &student::owner()),
+        None => fragment,
     }
 }
 

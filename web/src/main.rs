@@ -43,6 +43,7 @@ i18n::catalog!(
     "web-assumptions",
     "web-author",
     "web-browser",
+    "web-class",
     "web-guide",
     "web-page",
     "web-panels",

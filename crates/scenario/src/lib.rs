@@ -36,7 +36,7 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../..", "scenario", "scenario-checks");
+i18n::catalog!("../..", "scenario", "scenario-checks", "scenario-class");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
@@ -45,7 +45,9 @@ pub use check::{
     Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
     Subject, Verdict, equivalence,
 };
-pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
+pub use class::{
+    Assignment, Grader, HandIn, Rows, Unavailable, plain_name, seat, table, transcripts,
+};
 pub use file::{
     AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
     PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
