@@ -7,7 +7,7 @@ use protocol::Command;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Event, File, FileList, FileReader};
-use yew::prelude::hook;
+use yew::prelude::*;
 
 use crate::app::use_window_event;
 use crate::keys::is_typing;
