@@ -196,7 +196,7 @@ pub fn App() -> Html {
             <Announce log={page.log.clone()} logged={page.logged} />
             { deferred::html(|| html! { <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
-                view={page.view} found={page.found.clone()}
+                view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
                 report={page.reports.last().cloned()} /> }) }
             <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
         </ContextProvider<Bus>>

@@ -73,6 +73,8 @@ pub struct DialogsProps {
     pub lessons: Rc<Vec<LessonCard>>,
     /// The current diagram.
     pub view: View,
+    /// Whether the current cluster has a lesson.
+    pub has_lesson: bool,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
     /// The latest crash report.

@@ -64,7 +64,7 @@ pub fn Results(props: &ResultsProps) -> Html {
         .navigation
         .as_ref()
         .map(|navigation| navigation_bar(navigation, exam, missed.clone(), &bus));
-    base::sort::by_key(&mut missed, |index| {
+    missed.sort_by_key(|index| {
         std::cmp::Reverse(tasks[*index].weight * (100 - tasks[*index].percent))
     });
 
