@@ -136,6 +136,7 @@ test("a draft is validated, saved, exported and opened again", async () => {
   await chooseFile(page, "Add image", "web/icons/icon-192.png");
   await press(page, "Add hint");
   await press(page, "Add quiz");
+  await page.getByLabel("Option 2 is correct").waitFor();
   const fields = { "Hint 1": "Try cordon.", Question: "Are Pods evicted?", "Option 1": "They are", "Option 2": "They stay" };
   for (const [label, text] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(text);
   await page.getByLabel("Option 2 is correct").click();

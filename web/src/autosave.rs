@@ -268,6 +268,15 @@ impl Autosave {
         }
     }
 
+    /// Handles a cluster that has replaced a draft's. It must never be saved in the draft's place.
+    pub fn draft_closed(&self) {
+        if hash().starts_with(DRAFT) && self.state.borrow().booting.is_empty() {
+            self.state.borrow_mut().expected =
+                Some(NextRun { key: key(), is_other: true, ..NextRun::default() });
+            self.ready();
+        }
+    }
+
     /// Handles a run that failed to open. The current one continues. If there is none, the worker
     /// boots the default cluster, which must not take the failed run's place in storage.
     pub fn refused(&self) {

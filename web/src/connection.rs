@@ -219,6 +219,7 @@ fn start(
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
                 Message::Refused { .. } => autosave.refused(),
+                Message::Author(protocol::AuthorMessage::Draft(None)) => autosave.draft_closed(),
                 Message::Rebuilding => autosave.keep_current_run(),
                 Message::Saved { text } => {
                     // The browser reports a blocked download itself.

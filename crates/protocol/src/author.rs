@@ -15,7 +15,7 @@ pub enum AuthorCommand {
     Select(Option<usize>),
     /// Changes the draft. The step is named, because a field can commit after another one is selected.
     Edit(Option<usize>, DraftEdit),
-    /// Adds a step after the selected one, and records it.
+    /// Adds a step at the end, and records it.
     AddStep,
     /// Takes the cluster to the start of the selected step, and records a new solution.
     Record,

@@ -97,7 +97,7 @@ impl Host {
             AuthorCommand::Select(step) => editor.select(step),
             AuthorCommand::Edit(step, edit) => editor.edit(step, edit)?,
             AuthorCommand::AddStep => {
-                let index = editor.selected.map_or(0, |selected| selected + 1);
+                let index = editor.draft.steps().len();
                 editor.remember();
                 editor.draft.insert_step(index);
                 editor.selected = Some(index);

@@ -46,9 +46,11 @@ impl Page {
             self.panels.maximized = None;
         }
         let previous = previous.unwrap_or_default();
-        if let Some(Subscription { view, focus, .. }) =
-            draft.show.clone().filter(|_| draft.show != previous.draft.show)
-        {
+        // Recording can replace the cluster, which resets the diagram's focus.
+        let has_begun_recording = draft.is_recording && !previous.draft.is_recording;
+        if draft.show != previous.draft.show || has_begun_recording {
+            let Subscription { view, focus, .. } =
+                draft.show.clone().unwrap_or(Subscription::new(View::Application, None));
             self.view = view;
             self.focus.remove(&view);
             self.focus.extend(focus.map(|focus| (view, focus)));

@@ -89,7 +89,10 @@ pub fn recording_mark(state: &AuthorState, bus: &Bus) -> Html {
 }
 
 fn step_menu(index: usize, form: Form<'_>) -> Html {
-    let mut entries = vec![(t!("web-author-add-image"), image::choose(form))];
+    let mut entries = vec![
+        (t!("web-author-add-step"), send(form.bus, AuthorCommand::AddStep)),
+        (t!("web-author-add-image"), image::choose(form)),
+    ];
     if index > 0 {
         entries.push((t!("web-author-move-up"), form.edit(DraftEdit::MoveStep(index - 1))));
     }

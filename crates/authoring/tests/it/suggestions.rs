@@ -1,6 +1,6 @@
 //! Records lessons, and grades right and wrong answers with the suggested checks.
 
-use authoring::{Draft, record, validate};
+use authoring::{Draft, record};
 use base::Duration;
 use cluster::{Cluster, Command, ComponentKind, Fault};
 use protocol::{DraftEdit, DraftField};
@@ -11,6 +11,10 @@ const START: &str =
 const SHOP: &str = "kubectl create deployment shop --image=nginx:1.27 --replicas=2";
 const EXPOSE: &str = "kubectl expose deployment shop --port=80";
 const CLIENT: &str = "kubectl run client --image=busybox:1.36 -- sleep 9999";
+
+fn is_full_run() -> bool {
+    std::env::var_os("ORRERY_FULL").is_some()
+}
 
 /// Runs lines. `NAME := TEXT` saves a file in the editor, `{…}` is a manifest to apply from it, and
 /// `POD` stands for the name of a `shop` Pod. Returns the cluster before each.
@@ -79,7 +83,9 @@ fn check(setup: &[&str], lines: &[&str], right: &[&str], wrong: &[&str]) -> Stri
         println!("[{}] {} ({})", if check.is_on { 'x' } else { ' ' }, check.text, check.source);
     }
 
-    assert_eq!(validate(&file), [], "{steps}");
+    let validate =
+        if is_full_run() { scenario::validate } else { scenario::validate_first_variant };
+    assert_eq!(validate(&file).unwrap().findings, [], "{steps}");
     for answer in right {
         assert_eq!(failures(&draft, answer), [""; 0], "{answer}{steps}");
     }
@@ -419,7 +425,7 @@ fn a_check_that_is_off_stays_off_and_accepts_other_values() {
 /// some reach the task's goal with other values.
 #[test]
 fn the_solutions_of_exam_tasks_get_valid_checks() {
-    let stride = if std::env::var_os("ORRERY_FULL").is_some() { 1 } else { 20 };
+    let stride = if is_full_run() { 1 } else { 20 };
     let mut errors = Vec::new();
 
     for name in scenario::catalog::task_names().step_by(stride) {

@@ -121,6 +121,22 @@ fn kubectl_edit_is_recorded_as_a_patch() {
 }
 
 #[test]
+fn an_interactive_shell_is_recorded_with_its_input() {
+    let mut page = running();
+    page.author(AuthorCommand::Open(DraftSource::Cluster));
+    page.records("kubectl expose deploy web --name=shop");
+    page.run("kubectl exec -it deploy/client -- sh");
+    for text in ["wget -qO- http://shop\n", "exit\n"] {
+        page.pass(500.0);
+        page.send(Command::Terminal(protocol::TerminalCommand::Input { id: 1, text: text.into() }));
+    }
+    page.pass(500.0);
+
+    assert!(page.draft().yaml.contains("get: 'http://shop/'"), "{}", page.solution());
+    assert_eq!(authoring::validate(&page.draft().yaml), []);
+}
+
+#[test]
 fn rejected_yaml_stays_in_its_field() {
     let mut page = recording();
     let file = page.draft().yaml.clone();

@@ -78,6 +78,25 @@ fn Input(props: &InputProps) -> Html {
         });
     }
 
+    {
+        // A hint, quiz or option that was just added may be below the fold.
+        let node = node.clone();
+        let is_new = props.value.is_empty()
+            && matches!(field, Hint(_) | DraftField::Question | DraftField::Option(2..));
+        use_effect_with((), move |()| {
+            if let Some(input) = node.cast::<HtmlTextAreaElement>().filter(|_| is_new) {
+                // Focusing an attached element can't fail.
+                let _ = input.focus();
+            }
+        });
+    }
+    let onkeydown = move |event: KeyboardEvent| {
+        if field == DraftField::Title && event.key() == "Enter" {
+            event.prevent_default();
+            crate::canvas::focus(".draft-text textarea");
+        }
+    };
+
     let onedit = bus.send.reform(move |event: Event| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         Command::Author(AuthorCommand::Edit(step, DraftEdit::Set(field, text)))
@@ -91,6 +110,6 @@ fn Input(props: &InputProps) -> Html {
     html! {
         <@{if is_multiline { "textarea" } else { "input" }} ref={node} class={classes!("draft-field", is_code.then_some("mono"))}
             rows={is_multiline.then(|| rows.to_string())} spellcheck={(!is_code).to_string()} autocomplete="off"
-            aria-label={props.label.clone()} placeholder={props.label.clone()} {oninput} onchange={is_code.then_some(onedit)} />
+            aria-label={props.label.clone()} placeholder={props.label.clone()} {onkeydown} {oninput} onchange={is_code.then_some(onedit)} />
     }
 }
