@@ -30,6 +30,7 @@ const STUDENTS = [
 ];
 
 const suggestion = (page, name) => page.getByRole("switch", { name });
+const stepPassed = (page) => advanceUntil(page, page.getByRole("button", { name: "Next step", disabled: false }).or(page.getByText("Done.", { exact: true })));
 const validated = (page) => page.getByText("Ready to assign").waitFor();
 
 async function newLesson() {
@@ -55,7 +56,7 @@ async function submit(link, { name, lines, grade }) {
   for (const [index, line] of lines.entries()) {
     await type(page, line);
     if (index >= grade) continue;
-    await advanceUntil(page, page.getByText("Done.", { exact: true }));
+    await stepPassed(page);
     if (index < 2) await press(page, "Next step");
   }
   await advance(page, 20);
@@ -103,7 +104,7 @@ test("a recorded lesson is assigned, and grades four submissions correctly", asy
   await press(page, "Preview");
   await page.getByRole("img", { name: "Step 1 of 3" }).waitFor();
   await type(page, CREATE);
-  await advanceUntil(page, page.getByText("Done.", { exact: true }));
+  await stepPassed(page);
   await press(page, "Back to the editor");
   await press(page, "Assign");
   const link = new URL(await page.locator("#class-link").inputValue()).hash;
