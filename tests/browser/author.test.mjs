@@ -171,4 +171,11 @@ test("Edit lesson opens a copy of the running lesson", async () => {
   await more(page, "Edit lesson");
   await page.getByRole("switch", { checked: true }).first().waitFor();
   assert.match(page.url(), /#own\/lesson-/);
+
+  // Another cluster must not take the draft's place in storage.
+  const { key } = await storedRun(page, ({ key }) => key.startsWith("#own/lesson-"));
+  await page.reload();
+  await press(page, "Start over");
+  await page.waitForURL(/#own\/\d/);
+  await storedRun(page, (run) => run.key === key && run.title === "Self-healing");
 });

@@ -51,13 +51,18 @@ test("what is wrong has a mark at its corner, and the lesson tells how short the
   assert.equal(await flag.count(), 0);
 });
 
-test("a lesson follows its file in the YAML editor", async () => {
+test("a lesson follows its file in the YAML editor, and is validated for a class link", async () => {
   const lesson = (text) => `apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: a}\nsteps: [{name: b, text: ${text}, checks: [{ran: ls}]}]\n`;
   const { page } = await play();
   await apply(page, lesson("Look around."));
   await page.locator(".lesson .prose").getByText("Look around.").waitFor();
   await page.getByLabel("YAML", { exact: true }).fill(lesson("List the files."));
   await page.locator(".lesson .prose").getByText("List the files.").waitFor();
+
+  await press(page, "Share");
+  await press(page, "Class link");
+  await page.getByRole("alert").getByText("Step 1: no solution is defined").waitFor();
+  await page.keyboard.press("Escape");
 
   await press(page, "Edit lesson");
   await page.getByRole("switch").waitFor();

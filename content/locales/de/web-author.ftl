@@ -92,3 +92,4 @@ web-author-turn-on = Einschalten
 web-author-valid = Gültig
 web-author-warning = Warnung
 web-author-error = Fehler
+web-author-invalid-link = Diese Lektion besteht die Validierung nicht und könnte falsch bewerten. Korrigiere sie mit „Lektion bearbeiten“. { $error }

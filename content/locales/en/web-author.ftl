@@ -95,3 +95,4 @@ web-author-turn-on = Turn it on
 web-author-valid = Valid
 web-author-warning = Warning
 web-author-error = Error
+web-author-invalid-link = This lesson fails validation, so it may grade students wrongly. Fix it with Edit lesson. { $error }

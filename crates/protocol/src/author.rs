@@ -27,6 +27,8 @@ pub enum AuthorCommand {
     Undo,
     /// Validates a lesson file. This blocks the worker, and needs no cluster.
     Validate(String),
+    /// Like `Validate`, for the lesson file in a link. Any other link has no errors.
+    ValidateLink(String),
     /// Packages a lesson file and the site for an LMS. This blocks the worker, and needs no cluster.
     Package(String, Vec<NamedBytes>),
     /// Reloads the running lesson from its file in the YAML editor.

@@ -14,10 +14,10 @@ use authoring::Draft;
 use base::Str;
 use i18n::t;
 use protocol::{
-    AuthorCommand, AuthorMessage, ClassLink, DraftEdit, DraftField, DraftView, Locks, Message,
-    NamedBytes,
+    AuthorCommand, AuthorMessage, ClassLink, DraftEdit, DraftField, DraftProblem, DraftView, Locks,
+    Message, NamedBytes,
 };
-use scenario::{Origin, Scenario, Share};
+use scenario::{Fragment, Origin, Scenario, Share, parse_fragment};
 
 use crate::Host;
 use recording::{Position, Recording};
@@ -59,6 +59,11 @@ impl Host {
             AuthorCommand::Validate(file) => {
                 let problems = authoring::validate(&file);
                 return self.out.push(Message::Author(AuthorMessage::Validated(problems)));
+            }
+            AuthorCommand::ValidateLink(link) => {
+                return self
+                    .out
+                    .push(Message::Author(AuthorMessage::Validated(validate_link(&link))));
             }
             AuthorCommand::Package(file, site) => package(&file, site)
                 .map(|zip| self.out.push(Message::Author(AuthorMessage::Packaged(zip)))),
@@ -229,11 +234,7 @@ impl LessonEditor {
 
         if let Some(Rejected { step, field, text, reason }) = &self.rejected {
             let problem = t!("lesson-editor-rejected", reason);
-            view.problems.push(protocol::DraftProblem {
-                step: *step,
-                text: problem,
-                ..Default::default()
-            });
+            view.problems.push(DraftProblem { step: *step, text: problem, ..Default::default() });
             if *step == self.selected {
                 view.fields.insert(0, (*field, text.clone()));
                 view.rejected = Some((*field, reason.clone()));
@@ -241,6 +242,12 @@ impl LessonEditor {
         }
         view
     }
+}
+
+fn validate_link(link: &str) -> Vec<DraftProblem> {
+    let Ok(Fragment::Share(share)) = parse_fragment(link) else { return Vec::new() };
+    let Origin::File(file) = &share.origin else { return Vec::new() };
+    authoring::validate(file)
 }
 
 fn package(file: &str, site: Vec<NamedBytes>) -> Result<NamedBytes, String> {

@@ -19,6 +19,7 @@ pub use drafts::{MyLessons, open};
 use form::Form;
 pub use header::header;
 use outline::Outline;
+pub use validation::LinkValidation;
 
 /// Properties of [`Author`].
 #[derive(Clone, PartialEq, Properties)]

@@ -114,7 +114,7 @@ fn input_value(event: InputEvent) -> String {
 
 /// Sends a command to a worker of its own, so that a crash can't take the teacher's cluster along.
 /// The worker ends when `hear` returns true. Its loss is reported as [`ClassMessage::Failed`].
-fn run_job(
+pub fn run_job(
     slot: &Rc<RefCell<Option<WorkerHandle>>>,
     command: Command,
     hear: Callback<Message, bool>,

@@ -4,9 +4,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use protocol::{AuthorCommand, AuthorMessage, Command, Message};
+use protocol::{AuthorCommand, AuthorMessage, ClassMessage, Command, Message};
 use yew::Callback;
 
+use crate::panel::teach::run_job;
 use crate::worker_handle::WorkerHandle;
 
 /// A worker that lives until it has answered one command, or is canceled.
@@ -16,27 +17,17 @@ pub struct Job(Rc<RefCell<Option<WorkerHandle>>>);
 impl Job {
     /// Starts the worker. `ondone` gets its answer, or the reason why there is none.
     pub fn start(&self, command: AuthorCommand, ondone: Callback<Result<AuthorMessage, String>>) {
-        let job = self.clone();
-        let finish = Callback::from(move |result| {
-            job.cancel();
-            ondone.emit(result);
-        });
-        let onerror = finish.reform(Err);
-        let onmessage = Callback::from(move |message| match message {
-            Message::Author(answer) => finish.emit(Ok(answer)),
-            Message::Notice { text } | Message::Crashed { message: text, .. } => {
-                finish.emit(Err(text))
-            }
-            _ => {}
-        });
-
-        match WorkerHandle::start(onmessage, onerror.clone(), true) {
-            Ok(worker) => {
-                worker.send(Command::Author(command));
-                self.0.replace(Some(worker));
-            }
-            Err(reason) => onerror.emit(reason),
-        }
+        let onmessage = move |message| {
+            ondone.emit(match message {
+                Message::Author(answer) => Ok(answer),
+                Message::Notice { text }
+                | Message::Crashed { message: text, .. }
+                | Message::Class(ClassMessage::Failed(text)) => Err(text),
+                _ => return false,
+            });
+            true
+        };
+        run_job(&self.0, Command::Author(command), onmessage.into());
     }
 
     /// Terminates the worker, but only after its message handler has returned.

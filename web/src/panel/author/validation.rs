@@ -23,16 +23,8 @@ pub fn use_validation(state: &AuthorState, bus: &Bus) {
         let timer = file.clone().map(|file| {
             let job = job.clone();
             let command = AuthorCommand::Validate(file.clone());
-            let ondone = act.reform(move |result: Result<AuthorMessage, String>| {
-                let errors = match result {
-                    Ok(AuthorMessage::Validated(errors)) => errors,
-                    other => vec![DraftProblem {
-                        text: other.err().unwrap_or_default(),
-                        ..DraftProblem::default()
-                    }],
-                };
-                Action::DraftValidated(file.clone(), errors)
-            });
+            let ondone =
+                act.reform(move |result| Action::DraftValidated(file.clone(), errors(result)));
             Timeout::new(DELAY_MS, move || job.start(command, ondone))
         });
 
@@ -41,6 +33,45 @@ pub fn use_validation(state: &AuthorState, bus: &Bus) {
             job.cancel();
         }
     });
+}
+
+fn errors(result: Result<AuthorMessage, String>) -> Vec<DraftProblem> {
+    match result {
+        Ok(AuthorMessage::Validated(errors)) => errors,
+        other => {
+            vec![DraftProblem { text: other.err().unwrap_or_default(), ..DraftProblem::default() }]
+        }
+    }
+}
+
+/// Properties of [`LinkValidation`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct LinkValidationProps {
+    /// The fragment of a link to a lesson.
+    pub link: String,
+}
+
+/// Validates a lesson that is assigned without the editor, and shows its first error.
+#[component]
+pub fn LinkValidation(props: &LinkValidationProps) -> Html {
+    let found = use_state(|| None);
+    let setter = found.setter();
+    use_effect_with(props.link.clone(), move |link| {
+        let job = Job::default();
+        let ondone = Callback::from(move |result| setter.set(Some(errors(result))));
+        job.start(AuthorCommand::ValidateLink(link.clone()), ondone);
+        move || job.cancel()
+    });
+
+    match found.as_deref() {
+        None => html! { <p class="quiet">{ t!("web-author-validating") }</p> },
+        Some([]) => Html::default(),
+        Some([first, ..]) => {
+            let step = first.step.map(|index| t!("web-author-in-step", number = index + 1));
+            let error = format!("{} {}", step.unwrap_or_default(), first.text);
+            html! { <p class="problem" role="alert">{ t!("web-author-invalid-link", error = error.trim()) }</p> }
+        }
+    }
 }
 
 /// Renders the status and the list of problems.

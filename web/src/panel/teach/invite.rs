@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{input_value, run_job};
 use crate::autosave;
 use crate::page::ShareState;
+use crate::panel::author::LinkValidation;
 use crate::panel::dialogs::Copy;
 use crate::panel::learn::exam::{LIMITS_MINUTES, PRESETS, seconds};
 use crate::panel::link_contents::link_contents;
@@ -88,6 +89,11 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
         link.iter().for_each(|link| onassign.emit(link.clone()))
     });
 
+    // A lesson that comes from the editor has no running cluster, and is known to be valid.
+    let is_running_lesson =
+        props.share.fragment.is_some() && (contents.is_some() || value.starts_with(FROM));
+    let unvalidated = props.share.lesson.as_ref().filter(|_| is_running_lesson);
+
     let note = match form.kind {
         Kind::Lesson if is_cluster => t!("web-teach-invite-cluster"),
         Kind::Lesson => t!("web-teach-invite-lesson"),
@@ -101,6 +107,9 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
                 <h3>{ t!("web-teach-invite") }</h3>
                 { controls(&state, options, value, is_cluster) }
                 <p>{ note }</p>
+                if let Some(lesson) = unvalidated {
+                    <LinkValidation link={lesson.fragment.clone()} />
+                }
                 if let Err(why) = tasks {
                     <p class="problem" role="alert">{ why }</p>
                 }
