@@ -175,7 +175,7 @@ test("Edit lesson opens a copy of the running lesson", async () => {
   // Another cluster must not take the draft's place in storage.
   const { key } = await storedRun(page, ({ key }) => key.startsWith("#own/lesson-"));
   await page.reload();
-  await press(page, "Start over");
+  await press(page, "Start fresh");
   await page.waitForURL(/#own\/\d/);
   await storedRun(page, (run) => run.key === key && run.title === "Self-healing");
 });
