@@ -11,7 +11,7 @@ use crate::page::{Bus, Page};
 /// A request to view another user's cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guest {
-    /// The user's name. Empty for the current user's own graded exam task.
+    /// The user's name. Empty for the current user's own graded exam task or previewed draft.
     pub name: AttrValue,
     /// The cluster's share link.
     pub link: String,
@@ -24,6 +24,13 @@ pub struct Visit {
     pub name: AttrValue,
     /// The page state to restore afterward.
     home: Rc<Page>,
+}
+
+impl Visit {
+    /// Returns whether the user came from the lesson editor.
+    pub fn is_from_editor(&self) -> bool {
+        self.home.author.is_some()
+    }
 }
 
 /// Returns the page state for viewing the named user's cluster, or the original state for `None`.
@@ -49,6 +56,8 @@ pub fn turn(page: Page, name: Option<AttrValue>) -> Page {
 pub struct VisitProps {
     /// The name of the user whose cluster is shown.
     pub name: AttrValue,
+    /// See [`Visit::is_from_editor`].
+    pub is_from_editor: bool,
 }
 
 /// Renders the bar that names the user and has the button to return.
@@ -57,10 +66,18 @@ pub fn VisitBar(props: &VisitProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let back = Callback::from(move |_: MouseEvent| bus.visit.emit(None));
     if props.name.is_empty() {
+        let (label, note, back_label) = match props.is_from_editor {
+            true => (t!("web-author-preview"), t!("web-author-previewing"), t!("web-author-back")),
+            false => (
+                t!("web-results-graded-cluster"),
+                t!("web-results-graded-note"),
+                t!("web-results-back"),
+            ),
+        };
         return html! {
-            <section class="talk" aria-label={t!("web-results-graded-cluster")}>
-                <p>{ t!("web-results-graded-note") }</p>
-                <button type="button" class="button primary" onclick={back}>{ t!("web-results-back") }</button>
+            <section class="talk" aria-label={label}>
+                <p>{ note }</p>
+                <button type="button" class="button primary" onclick={back}>{ back_label }</button>
             </section>
         };
     }
