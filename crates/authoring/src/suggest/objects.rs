@@ -228,6 +228,10 @@ fn suggest_status(change: &ObjectChange, subject: &Subject, suggester: &mut Sugg
 fn suggest_drained(evicted: &Json, suggester: &mut Suggester<'_>) {
     let node = text_at(evicted, &["spec", "nodeName"]);
     let namespace = text_at(evicted, &["metadata", "namespace"]);
+    if namespace == "kube-system" {
+        return;
+    }
+
     let owner =
         nested(&["kind", "$anyOf"], vec![Json::str("ReplicaSet"), Json::str("StatefulSet")].into());
     let pod = object(&[
