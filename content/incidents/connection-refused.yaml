@@ -74,6 +74,10 @@ steps:
   - request: {get: "http://{app}/", times: 3}
     text: The site responds
     why: "{good} of {times} requests succeeded."
+  - request: {get: "http://{app}/", times: 3}
+    afterReplacingPods: true
+    text: The fix survives replacing the Pods
+    why: The request fails now, or would fail with new Pods. A change to a running Pod is lost with that Pod.
   hints:
   - {after: 60s, text: "The Service has endpoints. Which port does it forward to, and which port does nginx listen on?"}
   - {after: 120s, text: "Compare `kubectl describe service {app}`{run} with the container's port in `kubectl describe deployment {app}`{run}."}
@@ -86,6 +90,8 @@ steps:
     - kubectl expose deployment {app} --port=80 --target-port={spot.listens}
   wrong:
   - {run: "kubectl rollout restart deployment {app}", hint: New Pods from}
+  - run: kubectl run spare --image=nginx:1.27 && kubectl delete service {app} && kubectl expose pod spare --name={app} --port=80
+    rejected: true
 next: |
   **Cause:** the Service forwarded to `targetPort` {spot.leads}, but nginx listens on {spot.listens}. Clients connect to `port`, and
   `targetPort` must match the application. Changing `containerPort` doesn't change where a process listens.

@@ -73,6 +73,10 @@ steps:
     hold: 15s
     text: The api container stays ready
     why: The container isn't ready.
+  - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}", $original: true}}
+    keep: true
+    text: The Pod {app} hasn't been deleted
+    why: The original Pod is gone. Reset the step to get it back.
   hints:
   - {after: 60s, text: "CrashLoopBackOff only means that the kubelet is waiting to restart the container. What happened just before the last restart?"}
   - {after: 120s, text: "Read the events in `kubectl describe pod {app}`{run} and the previous container's logs: `kubectl logs {app} -c api --previous`{run}"}

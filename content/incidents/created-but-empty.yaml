@@ -40,7 +40,12 @@ steps:
   text: |
     The Deployment `{app}` should have {size.all} replicas. Find out why it has none, and fix it.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: "{size.all}"}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "{app}"}
+      spec: {replicas: "{size.all}"}
+      status: {readyReplicas: "{size.all}"}
     text: "{size.all} {app} Pods are ready"
     why: "Ready: {readyReplicas} of {size.all}."
   hints:

@@ -66,6 +66,13 @@ steps:
     hold: 5s
     text: The HPA can calculate a replica count
     why: Its ScalingActive condition isn't True.
+  - expect:
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: "{app}"}
+      spec: {metrics: [{resource: {name: cpu, target: {averageUtilization: 60}}}]}
+    keep: true
+    text: The HPA still targets 60% CPU utilization
   hints:
   - {after: 60s, text: "Which workload is the HPA measuring? And 60% of what?"}
   - {after: 120s, text: "Read the conditions and events in `kubectl describe hpa {app}`{run}."}
@@ -79,6 +86,8 @@ steps:
     - kubectl autoscale deployment {app} --min=2 --max=8 --cpu=60%
   wrong:
   - {run: "kubectl scale deployment {app} --replicas=4", hint: Scaling by hand}
+  - run: kubectl set resources deployment {app} --requests=cpu=200m; kubectl delete hpa {app}; kubectl autoscale deployment {app} --max=8 --cpu=90%
+    rejected: true
 next: |
   **Cause:** the HPA couldn't calculate utilization, which is CPU usage divided by the CPU request. It needs a `scaleTargetRef` that exists
   and a CPU request on each container, and one of those was missing.

@@ -38,6 +38,10 @@ steps:
     hold: 2s
     text: "{app} is running"
     why: Its container hasn't started.
+  - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}", $original: true}}
+    keep: true
+    text: The Pod {app} hasn't been deleted
+    why: The original Pod is gone. Reset the step to get it back.
   hints:
   - {after: 60s, text: "What does the kubelet have to download before it can start a container? Did that work?"}
   - {after: 120s, text: "The registry's error is in the events: `kubectl describe pod {app}`{run}"}
@@ -50,6 +54,7 @@ steps:
   - ["kubectl get pod {app} -o yaml | sed 's/{image.wrong}/{image.right}/' | kubectl apply -f -"]
   wrong:
   - {run: "kubectl delete pod {app} --wait=false --grace-period=1", failed: true}
+  - {run: "kubectl delete pod {app} --now; kubectl run {app} --image={image.right}", rejected: true}
 next: |
   **Cause:** `{image.wrong}` was a typo for `{image.right}`. The pull failed with ErrImagePull, and the Pod showed ImagePullBackOff between
   retries.

@@ -73,7 +73,11 @@ steps:
     atMost: 0
     text: No {app} Pod is left on {node}
     why: "Pods still on the node: {count}."
-  - expect: {apiVersion: policy/v1, kind: PodDisruptionBudget, status: {conditions: [{type: DisruptionAllowed, status: "True"}]}}
+  - expect:
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      spec: {selector: {$pods: [{metadata: {labels: {app: "{app}"}}}]}}
+      status: {conditions: [{type: DisruptionAllowed, status: "True"}]}
     hold: 3s
     text: The next drain can evict a {app} Pod
     why: Not yet.

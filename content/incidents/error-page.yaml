@@ -83,6 +83,10 @@ steps:
   - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example, times: 3}
     text: shop.example responds through the Ingress controller
     why: "{good} of {times} requests succeeded."
+  - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example}
+    afterReplacingPods: true
+    text: The fix survives replacing the Pods
+    why: The request fails now, or would fail with new Pods. A change to a running Pod is lost with that Pod.
   hints:
   - {after: 60s, text: "An Ingress refers to an IngressClass, a Service and a Service port. Do all three exist?"}
   - {after: 120s, text: "Compare `kubectl describe ingress {app}`{run} with `kubectl get ingressclasses,services`{run}."}

@@ -70,17 +70,34 @@ steps:
   text: |
     The user `{user}` should have the same permissions in the namespace `prod` as in `dev`. Grant those, and nothing more.
   checks:
-  - script: |
-      for action in 'delete pods' 'update deployments' 'get secrets' 'create rolebindings' 'update resourcequotas'; do
-        test "$(kubectl auth can-i $action -n prod --as={user})" = "$(kubectl auth can-i $action -n dev --as={user})" || exit 1
-      done
-      kubectl auth can-i delete pods -n prod --as={user}
+  - access:
+      user: "{user}"
+      can: [{clusterRole: "{role}", namespace: dev}, {clusterRole: "{role}", namespace: prod}, {clusterRole: view}]
+      exactly: true
     text: "{user} has the same permissions in prod as in dev"
     why: The permissions differ.
   - script: "! kubectl auth can-i delete pods -n test --as={user}"
     keep: true
     text: "{user} can't delete Pods in other namespaces"
     why: "{user} can delete Pods in the namespace test."
+  - all:
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {namespace: prod, $original: false}
+        subjects: [{name: {$not: "{user}"}}]
+      atLeast: 0
+      atMost: 0
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {$original: false}
+        subjects: [{name: {$not: "{user}"}}]
+      atLeast: 0
+      atMost: 0
+    keep: true
+    text: No one else gains permissions
+    why: A new binding has another subject. Remove that subject or the binding.
   hints:
   - {after: 60s, text: "A role lists permissions. What decides who has them, and in which namespace?"}
   - {after: 120s, text: "Test with `kubectl auth can-i delete pods -n prod --as={user}`{run}, and list the bindings with `kubectl get rolebindings -A -o wide`{run}."}

@@ -176,14 +176,36 @@ steps:
   hideDiagnosis: true
   text: |
     Get the fourth Pod of the Deployment `{app}` running. You administer the namespace `shop-dev`, but `db` belongs to another team, so leave it alone.
+    The namespace must keep a limit on its Pods, CPU and memory.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}", namespace: shop-dev}, status: {readyReplicas: 4}}
-    text: "Four {app} Pods are ready"
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "{app}", namespace: shop-dev}
+      spec: {replicas: 4}
+      status: {readyReplicas: 4}
+    text: Four {app} Pods are ready
     why: "Ready: {readyReplicas} of 4."
-  - expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop-dev}, status: {readyReplicas: 1}}
+  - expect:
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db, namespace: shop-dev}
+      spec: {template: {spec: {containers: [{resources: {requests: {cpu: "1", memory: 2G}}}]}}}
+      status: {readyReplicas: 1}
     keep: true
-    text: db is still running
+    text: db is unchanged and running
     why: The db Pod isn't ready.
+  - all:
+    - expect: {apiVersion: v1, kind: ResourceQuota, metadata: {namespace: shop-dev}, spec: {hard: {pods: {$not: null}}}}
+    - expect: {apiVersion: v1, kind: ResourceQuota, metadata: {namespace: shop-dev}, spec: {hard: {requests.cpu: {$not: null}}}}
+    - expect:
+        apiVersion: v1
+        kind: ResourceQuota
+        metadata: {namespace: shop-dev}
+        spec: {hard: {requests.memory: {$not: null}}}
+    keep: true
+    text: shop-dev still limits its Pods, CPU and memory
+    why: One of the three limits is gone.
   hints:
   - {after: 60s, text: "The fourth Pod isn't Pending: it was never created. What can limit the Pods in one namespace?"}
   - {after: 120s, text: "Read the events in `kubectl describe replicaset -n shop-dev --show-events`{run}, then compare Used and Hard in `kubectl describe quota -n shop-dev`{run}."}

@@ -55,6 +55,10 @@ steps:
     hold: 20s
     text: "{app} keeps running"
     why: Its container isn't running.
+  - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}", $original: true}}
+    keep: true
+    text: The Pod {app} hasn't been deleted
+    why: The original Pod is gone. Reset the step to get it back.
   hints:
   - {after: 60s, text: "Apart from the node's capacity, what restricts how much memory a container can use?"}
   - {after: 120s, text: "Compare Last State, Limits and Args in `kubectl describe pod {app}`{run}."}

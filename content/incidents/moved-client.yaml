@@ -60,6 +60,15 @@ steps:
     hold: 10s
     text: "The client reaches {app} and keeps running"
     why: The client isn't running. After a fix, its next restart can take a few minutes.
+  - request: {get: "http://{app}/", from: "{space}/client"}
+    text: http://{app}/ works in the namespace {space}
+    why: The request fails.
+  - expect: {apiVersion: v1, kind: Pod, metadata: {namespace: "{space}"}, spec: {containers: [{image: {$matches: nginx}}]}}
+    atLeast: 0
+    atMost: 0
+    keep: true
+    text: "{app} runs only in the namespace default"
+    why: The client should reach the existing Pods, not a copy.
   hints:
   - {after: 60s, text: "In which namespace does DNS look up a short name such as `{app}`?"}
   - {after: 120s, text: "Read `kubectl logs client -n {space} --previous`{run}, then see where the Service is with `kubectl get services -A`{run}."}
@@ -75,6 +84,8 @@ steps:
         spec: {type: ExternalName, externalName: {app}.default.svc.cluster.local.}
   wrong:
   - {run: "kubectl create service clusterip {app} -n {space} --tcp=80", hint: The name resolves}
+  - run: kubectl create deployment {app} -n {space} --image=nginx:1.27 && kubectl expose deployment {app} -n {space} --port=80
+    rejected: true
 next: |
   **Cause:** a short Service name resolves only in the client's own namespace. From `{space}`, the name is `{app}.default` or
   `{app}.default.svc.cluster.local`. If you can't change the client, an ExternalName Service provides a DNS alias.

@@ -59,10 +59,23 @@ steps:
   - script: kubectl get pods -l job-name={job} -o json | jq -e '.items | any(.status.phase == "Succeeded" and .metadata.deletionTimestamp == null)'
     text: Its Pod finished by itself
     why: No Pod has succeeded without being deleted.
-  - script: kubectl get job {job} -o json | jq -e '.spec.template.spec | (.containers + (.initContainers // [])) | any(.name == "{helper}")'
+  - expect:
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: "{job}"}
+      spec:
+        template:
+          spec: {$anyOf: [{initContainers: [{name: "{helper}", restartPolicy: Always}]}, {containers: [{name: "{helper}"}]}]}
     keep: true
     text: The Job still has its {helper} container
     why: The Job or the container is missing.
+  - expect:
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: "{job}"}
+      spec: {template: {spec: {containers: [{$command: {$matches: echo done}}]}}}
+    keep: true
+    text: The Job still runs the report
   hints:
   - {after: 60s, text: "A Job completes when its Pod succeeds. When does a Pod with two containers succeed?"}
   - {after: 120s, text: "Compare the State of the two containers in `kubectl describe pods`{run}."}

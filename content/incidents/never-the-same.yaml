@@ -52,6 +52,10 @@ steps:
   - request: {get: "http://{app}/", times: 6, distinctPods: 2}
     text: The site responds from more than one Pod
     why: "{good} of {times} requests succeeded."
+  - request: {get: "http://{app}/", times: 3}
+    afterReplacingPods: true
+    text: The fix survives replacing the Pods
+    why: The request fails now, or would fail with new Pods. A change to a running Pod is lost with that Pod.
   hints:
   - when: {history: {event: Deleted, kind: Pod}}
     text: If the site still doesn't respond, new Pods won't help. The cause is in the Deployment or the Service.

@@ -77,6 +77,14 @@ steps:
         | [.volumes[]? | select(.persistentVolumeClaim) | .name] | any(. == $mounted[0])'
     text: The backup is stored on a PersistentVolume
     why: The backup directory isn't on a PersistentVolumeClaim.
+  - expect:
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: "{job}"}
+      spec: {template: {spec: {containers: [{$command: {$matches: "ls {path}"}}]}}}
+    keep: true
+    text: The Job still runs the backup command
+    why: The Job is missing or has another command.
   hints:
   - {after: 60s, text: "What did the container print before it exited? Will the Job retry?"}
   - {after: 120s, text: "Read `kubectl logs -l job-name={job}`{run} and the events in `kubectl describe job {job}`{run}."}

@@ -77,12 +77,16 @@ steps:
     keep: true
     text: "The NetworkPolicy {policy} still restricts egress"
     why: The policy is missing or no longer covers egress.
-  - expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {egress: [{to: null, ports: null}]}}
-    atLeast: 0
-    atMost: 0
+  - connections:
+      from: {namespace: default, labels: {app: client}}
+      optional: [{namespace: default, labels: {app: "{app}"}}, {ports: [53/UDP, 53]}]
+      exactly: true
     keep: true
-    text: No rule allows all egress
-    why: An empty egress rule allows every destination and port.
+    text: The client is allowed only what it needs
+    why: The policies allow more than that.
+  - expect: {apiVersion: v1, kind: Pod, metadata: {name: client, labels: {app: client}}}
+    keep: true
+    text: The policy still applies to the client
   hints:
   - {after: 60s, text: "Before the client can connect to `{app}`, it needs an IP address. Where does it get one?"}
   - {after: 120s, text: "Read `kubectl logs client --previous`{run}, then see what's allowed in `kubectl describe networkpolicy {policy}`{run}."}
@@ -107,6 +111,9 @@ steps:
             ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
   wrong:
   - {run: "kubectl delete networkpolicy {policy}", hint: Without the policy}
+  - {run: kubectl label pod client app-, rejected: true}
+  - run: kubectl patch networkpolicy {policy} -p '{"spec":{"egress":[{"to":[{"namespaceSelector":{}}]}]}}'
+    rejected: true
 next: |
   **Cause:** the policy allowed egress to the `{app}` Pods but not to DNS. Once an egress policy selects a Pod, that Pod can open only the
   connections that some policy allows. Policies are additive, and Pods that no policy selects are unaffected.

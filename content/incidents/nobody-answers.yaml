@@ -53,6 +53,10 @@ steps:
   - request: {get: "http://{app}/", times: 6, distinctPods: 2}
     text: The site responds from more than one Pod
     why: "{good} of {times} requests succeeded."
+  - request: {get: "http://{app}/", times: 3}
+    afterReplacingPods: true
+    text: The fix survives replacing the Pods
+    why: The request fails now, or would fail with new Pods. A change to a running Pod is lost with that Pod.
   hints:
   - {after: 60s, text: "How does a Service choose its Pods? Has this one found any?"}
   - {after: 120s, text: "Check `kubectl get endpointslices`{run}, then compare `kubectl describe service {app}`{run} with `kubectl get pods --show-labels`{run}."}
@@ -64,6 +68,7 @@ steps:
   - ["kubectl set selector service {app} app={app}"]
   wrong:
   - {run: "kubectl rollout restart deployment {app}", hint: New Pods}
+  - {run: kubectl label pods --all app=frontend --overwrite, rejected: true}
 next: |
   **Cause:** the Service's selector, `{spot.selector}`, didn't match the Pods' labels, so the Service had no endpoints. The API server
   accepts a selector that matches nothing.

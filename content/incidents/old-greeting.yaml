@@ -66,14 +66,27 @@ steps:
   text: |
     The `{app}` Pods get their greeting from the ConfigMap `{app}`. Make all {size} of them use the new value, preferably without downtime.
   checks:
-  - history: {event: Deleted, kind: Pod, selector: "app={app}", atLeast: "{size}"}
+  - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: "{app}"}, $original: true}}
+    atLeast: 0
+    atMost: 0
     text: No Pod has the old greeting
-    why: "Updated: {count} of {atLeast}."
+    why: "Pods with the old greeting: {count}."
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: "{size}"}}
     hold: 2s
     keep: true
     text: "{size} Pods are ready"
     why: "Ready: {readyReplicas} of {size}."
+  - all:
+    - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: "{app}"}, data: {greeting: Good evening}}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: "{app}"}
+        spec:
+          template:
+            spec: {containers: [{env: [{name: GREETING, valueFrom: {configMapKeyRef: {name: "{app}", key: greeting}}}]}]}
+    keep: true
+    text: New Pods get the new greeting from the ConfigMap
   hints:
   - {after: 60s, text: "A container can get a ConfigMap key as a file or as an environment variable. Which of those can change while it runs?"}
   - {after: 120s, text: "Compare `kubectl exec deploy/{app} -- env`{run} with `kubectl exec deploy/{app} -- cat /etc/{app}/greeting`{run}."}
@@ -85,6 +98,7 @@ steps:
   - ["kubectl set env deployment/{app} CONFIG_VERSION=2"]
   wrong:
   - {run: "kubectl patch configmap {app} -p '{\"data\":{\"greeting\":\"Good night\"}}'", hint: Editing the ConfigMap}
+  - {run: "kubectl set env deployment/{app} GREETING-", rejected: true}
 next: |
   **Cause:** environment variables are set when a container starts, and editing a ConfigMap doesn't trigger a rollout. Many teams put a hash
   of the ConfigMap in the Pod template, so that each change does.

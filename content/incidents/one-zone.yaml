@@ -89,6 +89,19 @@ steps:
     hold: 5s
     text: A {app} Pod is ready in the other healthy zone
     why: There is none.
+  - all:
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata: {labels: {app: "{app}"}, ownerReferences: [{kind: ReplicaSet}], deletionTimestamp: null}
+        spec: {nodeName: node-2}
+    - expect:
+        apiVersion: v1
+        kind: Pod
+        metadata: {labels: {app: "{app}"}, ownerReferences: [{kind: ReplicaSet}], deletionTimestamp: null}
+        spec: {nodeName: "{lost.other}"}
+    text: A Deployment manages the Pods in both zones
+    why: Each zone needs a Pod that is replaced when it's lost.
   hints:
   - {after: 60s, text: "Two zones are healthy. Why isn't there a `{app}` Pod in either of them?"}
   - {after: 120s, text: "Compare `kubectl get pods -o wide`{run} with `kubectl get nodes -L topology.kubernetes.io/zone`{run}, then read the Pod template in `kubectl get deployment {app} -o yaml`{run}."}

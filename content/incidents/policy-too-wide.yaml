@@ -115,6 +115,15 @@ steps:
     keep: true
     text: The client can't reach {api}
     why: Its connections aren't being dropped.
+  - connections: {to: {namespace: default, labels: {app: "{app}", team: commerce}}, allowed: [{ports: [80]}]}
+    text: Everyone can reach current and future {app} Pods
+    why: Some clients are still denied.
+  - connections:
+      to: {namespace: default, labels: {app: "{api}", team: commerce}}
+      optional: [{namespace: default, labels: {app: "{app}"}}]
+      exactly: true
+    keep: true
+    text: Only {app} is allowed to call {api}
   hints:
   - {after: 60s, text: "A timeout suggests that packets are being dropped. Which Pods does the new restriction apply to?"}
   - {after: 120s, text: "Compare POD-SELECTOR in `kubectl get networkpolicies`{run} with `kubectl get pods --show-labels`{run}."}
@@ -135,6 +144,7 @@ steps:
           ingress: [{}]
   wrong:
   - {run: "kubectl delete networkpolicy protect-{api}", hint: With no NetworkPolicy}
+  - {run: "kubectl label pods -l app={app} team-", rejected: true}
 next: |
   **Cause:** the policy's `podSelector` matched the storefront as well as `{api}`. A Pod that an ingress policy selects accepts only the traffic
   that some policy allows. An empty selector, `{}`, matches every Pod in the namespace.

@@ -53,13 +53,17 @@ steps:
   text: |
     `{app}` is down to its last Pod. Get it back to three, and leave the cost controls as they are.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 3}}
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {replicas: 3}, status: {readyReplicas: 3}}
     text: Three {app} Pods are ready
     why: "Ready: {readyReplicas} of 3."
   - script: kubectl get quota cost-control -o json | jq -e '.spec.hard["{quota.key}"] == "{quota.hard}"'
     keep: true
     text: The cost controls are unchanged
     why: The ResourceQuota cost-control was changed or deleted.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 3}}
+    afterReplacingPods: true
+    text: Deleted Pods are replaced
+    why: "{app} wouldn't get back to three Pods."
   hints:
   - {after: 60s, text: "The missing Pods aren't even Pending. Which controller creates them, and where would it report an error?"}
   - {after: 120s, text: "Read the `FailedCreate` events in `kubectl describe replicaset -l app={app} --show-events`{run}, then `kubectl describe quota`{run}."}
@@ -79,6 +83,8 @@ steps:
             default: {memory: 256Mi}
   wrong:
   - {run: kubectl delete quota cost-control, hint: Deleting the quota}
+  - run: kubectl delete quota cost-control; kubectl rollout restart deployment {app}; sleep 30; kubectl create quota cost-control --hard={quota.key}={quota.hard}
+    rejected: true
 next: |
   **Cause:** with a ResourceQuota on `{quota.key}`, the API server rejects new Pods that don't set that value, even when the quota is unused. Running Pods
   aren't affected, so the outage comes later, at the next rollout or node failure. Add a LimitRange with defaults before you add such a quota.

@@ -63,6 +63,10 @@ steps:
     keep: true
     text: All three Pods use nginx:1.28
     why: "Up to date: {updatedReplicas} of 3."
+  - request: {get: "http://{app}/", times: 3}
+    afterReplacingPods: true
+    text: The fix survives replacing the Pods
+    why: The request fails now, or would fail with new Pods. A change to a running Pod is lost with that Pod.
   hints:
   - {after: 60s, text: "The new Pods are ready. Does the Service send traffic to them? What else did the release change?"}
   - {after: 120s, text: "Compare `kubectl rollout history deployment {app} --revision=1`{run} with revision 2, then read `kubectl describe service {app}`{run}."}

@@ -85,6 +85,12 @@ steps:
     keep: true
     text: At least five {app} Pods are ready for the current load
     why: "Ready: {count}."
+  - any:
+    - ran: kubectl apply -f
+    - ran: kubectl apply --filename
+    - ran: k apply -f
+    text: You deployed once
+    why: You haven't applied deployment.yaml yet.
   hints:
   - {after: 60s, text: "The HorizontalPodAutoscaler (HPA) scales a Deployment by writing one field. What else writes that field?"}
   - {after: 120s, text: "Preview the next deploy with `kubectl diff -f deployment.yaml`{run}."}

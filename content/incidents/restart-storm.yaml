@@ -111,14 +111,37 @@ steps:
     hold: 45s
     text: Three {app} Pods run for 45 seconds without a restart
     why: "Ready and never restarted: {count} of 3."
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, spec: {template: {spec: {containers: [{name: nginx, livenessProbe: {successThreshold: 1}}]}}}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "{app}"}
+      spec:
+        template:
+          spec:
+            containers:
+            - name: nginx
+              livenessProbe:
+                failureThreshold: {$atMost: 10}
+                initialDelaySeconds: {$not: {$atLeast: 301}}
+                $not: {exec: {$command: {$matches: "^(true|exit 0|echo[^|;&]*)$"}}}
     keep: true
-    text: The nginx container has a liveness probe
-    why: Without one, the kubelet can't detect a hung container.
+    text: The nginx container has a liveness probe that can fail
+    why: The probe is missing, always succeeds or waits too long.
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{db.name}"}, spec: {replicas: 0}}
     keep: true
     text: The database stays down
     why: The maintenance isn't finished.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "{app}"}
+      spec:
+        template:
+          spec:
+            $not:
+              containers: [{livenessProbe: {exec: {$command: {$matches: /health/ok}}}}, {$command: {$matches: rm -f /health/ok}}]
+    text: New Pods won't restart because of the database
+    why: The cause is still in the Pod template.
   hints:
   - {after: 60s, text: "Is nginx crashing, or is something stopping it?"}
   - {after: 120s, text: "Read `kubectl get events`{run}, the `Liveness` line in `kubectl describe deployment {app}`{run}, and `kubectl logs deploy/{app} -c health-check`{run}."}
@@ -133,6 +156,8 @@ steps:
       kubectl patch deployment {app} --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/livenessProbe","value":{"tcpSocket":{"port":80}}}]'
   wrong:
   - {run: "kubectl scale deployment {db.name} --replicas=1", hint: Starting the database}
+  - run: "kubectl get deployment {app} -o yaml | sed 's/initialDelaySeconds: 10/initialDelaySeconds: 200/' | kubectl replace -f -"
+    rejected: true
 next: |
   **Cause:** the liveness probe relied on a health check that included the database. When the database stopped, the probe failed in every
   replica at once, and the kubelets restarted them all. A restart can't fix a dependency, so a liveness probe should test only its own process.

@@ -44,6 +44,10 @@ steps:
     hold: 2s
     text: "{app} is ready"
     why: The Pod is running but not ready.
+  - expect: {apiVersion: v1, kind: Pod, metadata: {name: "{app}", $original: true}}
+    keep: true
+    text: The Pod {app} hasn't been deleted
+    why: The original Pod is gone. Reset the step to get it back.
   hints:
   - {after: 60s, text: "This container has two probes. Which one decides whether it's ready, and what does that probe test?"}
   - {after: 120s, text: "Read Readiness, Volumes and the events in `kubectl describe pod {app}`{run}."}
@@ -56,6 +60,7 @@ steps:
   - ["echo yes > {map.key}", "kubectl create configmap {map.name} --from-file={map.key}"]
   wrong:
   - {run: "kubectl delete pod {app} --wait=false --grace-period=1", failed: true}
+  - {run: "kubectl delete pod {app} --now; kubectl run {app} --image=nginx:1.27", rejected: true}
 next: |
   **Cause:** the readiness probe read a file from the ConfigMap `{map.name}`, which didn't exist. The volume is `optional`, so the container
   started anyway. A failed readiness probe keeps Service traffic away from a Pod, but doesn't restart the container.

@@ -165,6 +165,15 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 1}}
     text: "The {app} Pod is ready"
     why: The Deployment has no ready Pod.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "{app}"}
+      spec:
+        template: {spec: {containers: [{volumeMounts: [{mountPath: /data, $volume: {persistentVolumeClaim: {$not: null}}}]}]}}
+    keep: true
+    text: The Pod's data would survive its replacement
+    why: /data isn't on persistent storage.
   hints:
   - {after: 60s, text: "What does this Pod need besides CPU and memory before it can be scheduled?"}
   - {after: 120s, text: "Two PersistentVolumeClaims are Pending in `kubectl get pvc`{run}, but only one has a problem. Compare the events in `kubectl describe pvc {app}`{run} and `kubectl describe pvc cache`{run}."}
@@ -189,6 +198,8 @@ steps:
           nfs: {server: nfs.example, path: /exports/{app}}
   wrong:
   - {run: "kubectl scale deployment {app} --replicas=0", hint: With zero replicas}
+  - run: kubectl patch deployment {app} --type=merge -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":{}}]}}}}'
+    rejected: true
 next: |
   **Cause:** the PVC named the StorageClass `{class}`, which didn't exist. Such a PVC stays Pending until you create that class, or a
   matching PersistentVolume with the same `storageClassName`. The simulator accepts the local-path provisioner here. On a real cluster,

@@ -43,7 +43,12 @@ steps:
   text: |
     The Deployment `web` hasn't been deleted. Find it, and scale it to three replicas.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: "{space}"}, status: {readyReplicas: 3}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, namespace: "{space}"}
+      spec: {replicas: 3}
+      status: {readyReplicas: 3}
     text: The original web Deployment has three ready Pods
     why: "Ready: {readyReplicas} of 3."
   hints:

@@ -74,10 +74,19 @@ steps:
   text: |
     Bring the StatefulSet `{app}` back to {size.all} Pods, each with its original data.
   checks:
-  - expect: {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: "{app}"}, status: {readyReplicas: "{size.all}"}}
+  - expect:
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: "{app}"}
+      spec: {replicas: "{size.all}"}
+      status: {readyReplicas: "{size.all}"}
     text: "{size.all} {app} Pods are ready"
     why: "Ready: {readyReplicas} of {size.all}."
-  - expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: "data-{app}-{size.less}"}, status: {phase: Bound}}
+  - expect:
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: "data-{app}-{size.less}", $original: true}
+      status: {phase: Bound}
     keep: true
     text: "{app}-{size.less} has its original volume"
   hints:
@@ -92,6 +101,7 @@ steps:
   - ["kubectl get statefulset {app} -o json | jq '.spec.replicas = {size.all}' | kubectl replace -f -"]
   wrong:
   - {run: "kubectl delete pvc data-{app}-{size.less} --wait=false", failed: true}
+  - {run: "kubectl delete pvc data-{app}-{size.less}; kubectl scale statefulset {app} --replicas={size.all}", rejected: true}
 next: |
   **Cause:** scaling down deleted the Pod but not its PersistentVolumeClaim, so no data was lost. A StatefulSet keeps its PVCs unless
   `persistentVolumeClaimRetentionPolicy` says to delete them.

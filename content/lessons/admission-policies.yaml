@@ -198,6 +198,10 @@ steps:
     keep: true
     text: Other tags are accepted
     why: A Deployment with nginx:1.27 is rejected.
+  - script: kubectl create deployment test -n shop --image=nginx:1.27 --dry-run=server 2>&1 | grep -q 'denied request'
+    keep: true
+    text: A single replica is still rejected
+    why: Keep the first validation.
   hints:
   - when: {script: "kubectl get validatingadmissionpolicy deployment-rules -o yaml | grep -qF 'containers[0]'"}
     text: That checks only the first container. Use `all` to check every one.

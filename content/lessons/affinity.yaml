@@ -196,6 +196,10 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: db}, status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}}
     text: The db Pod is ready
     why: The Pod doesn't exist or is still Pending.
+  - all:
+    - expect: {apiVersion: v1, kind: Node, metadata: {name: node-1, labels: {storage: hdd}}}
+    - expect: {apiVersion: v1, kind: Node, metadata: {name: node-3, labels: {storage: nvme}}}
+    text: node-1 and node-3 have their storage labels
   hints:
   - {after: 90s, text: "The Pod stays Pending until a node has a matching label: `kubectl get nodes -L storage`{run}"}
   solution: [kubectl apply -f db.yaml, kubectl label node node-1 storage=hdd, kubectl label node node-3 storage=nvme]
@@ -255,7 +259,23 @@ steps:
     hold: 2s
     text: All five cache Pods are ready
     why: "Ready Pods: {readyReplicas} of 5."
-  - script: "kubectl get deployment cache -o yaml | grep -q 'topologyKey: kubernetes.io/hostname'"
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cache}
+      spec:
+        template:
+          spec:
+            $anyOf:
+            - affinity:
+                podAntiAffinity:
+                  preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      topologyKey: kubernetes.io/hostname
+                      labelSelector: {$pods: {$atLeast: 1, $every: {metadata: {labels: {app: cache}}}}}
+            - topologySpreadConstraints:
+              - topologyKey: kubernetes.io/hostname
+                labelSelector: {$pods: {$atLeast: 1, $every: {metadata: {labels: {app: cache}}}}}
     text: A rule still spreads them across nodes
     why: The Deployment has no such rule.
   hints:
@@ -312,6 +332,8 @@ steps:
               - {topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: cache}}}
   wrong:
   - {run: "kubectl create deployment cache --image=redis:7 --replicas=5", hint: Without any rule}
+  accepted:
+  - {change: "* Deployment/cache spec.strategy*", reason: Only the required rule needs Recreate.}
 - name: together
   text: |
     # Your turn: keep Pods together
@@ -446,7 +468,14 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
-      spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}}}
+      spec:
+        template:
+          spec:
+            topologySpreadConstraints:
+            - topologyKey: topology.kubernetes.io/zone
+              maxSkew: 1
+              whenUnsatisfiable: DoNotSchedule
+              labelSelector: {$pods: {$atLeast: 1, $every: {metadata: {labels: {app: web}}}}}
       status: {readyReplicas: 6, updatedReplicas: 6, replicas: 6}
     text: Six web Pods run under a strict zone constraint
     why: The Pods aren't ready, or the constraint doesn't enforce a skew of 1 across zones.
@@ -524,6 +553,8 @@ steps:
     keep: true
     text: The batch Deployment is unchanged
     why: Restore its four replicas with three CPUs each.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: checkout}, status: {readyReplicas: 1}}
+    text: The checkout Deployment is ready
   hints:
   - when: {expect: {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: business-critical}}}
     after: 45s

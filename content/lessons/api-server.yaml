@@ -96,9 +96,13 @@ steps:
     Only then is the object stored in etcd. Click **Follow** next to the command in the terminal to trace what happened.
   predict: {ask: "Once the Deployment is stored, which component acts on it first?", pick: part, answer: kube-controller-manager}
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 2}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}, replicas: 2}
+      status: {readyReplicas: 2}
     text: Two web Pods are ready
-    why: "Ready Pods: {readyReplicas} of 2."
   hints:
   - {after: 60s, text: "Run the command. In its URL, look for the API group, the version, the namespace and the resource."}
   solution: [kubectl create deployment web --image=nginx:1.27 --replicas=2 -v=6]
@@ -128,6 +132,9 @@ steps:
   hints:
   - {after: 60s, text: "Both commands are meant to fail: one with Unauthorized (401), the other with Forbidden (403)."}
   solution: [kubectl get pods --token=wrong, kubectl get pods --as=ann]
+  accepted:
+  - {change: change action 1 --token=*, reason: Any invalid token shows the error.}
+  - {change: change action 2 --as=*, reason: Any user without permissions shows the error.}
   quiz:
     ask: A deployment pipeline suddenly gets "Unauthorized" (401). What's the likely cause?
     options:
@@ -201,9 +208,13 @@ steps:
     - `kubectl run plain --image=nginx:1.27`{run}
     - `kubectl get pod plain -o yaml`{run}
   checks:
-  - expect: {apiVersion: v1, kind: Pod, metadata: {name: plain}, status: {phase: Running}}
+  - expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: plain}
+      spec: {containers: [{image: "nginx:1.27"}]}
+      status: {phase: Running}
     text: The plain Pod is running
-    why: There is no running Pod named plain.
   hints:
   - {after: 60s, text: "Create the Pod first. Its `kubernetes.io/limit-ranger` annotation records what was added."}
   solution: [kubectl run plain --image=nginx:1.27]

@@ -167,6 +167,8 @@ steps:
     atLeast: 3
     text: web has scaled up to at least three Pods
     why: "Running Pods: {count}."
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: load}, spec: {replicas: 1}}
+    text: One Pod generates load
   hints:
   - {after: 90s, text: "Metrics lag behind the load by up to a minute. The events list each decision: `kubectl describe hpa web`{run}"}
   solution: [kubectl scale deployment load --replicas=1]
@@ -200,6 +202,8 @@ steps:
     keep: true
     text: The HPA still targets 60%
     why: The HPA is missing or has another target.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: load}, spec: {replicas: 3}}
+    text: Three Pods generate load
   hints:
   - when: {ran: kubectl scale web}
     text: "The HPA controls `spec.replicas`, so it overwrites your change at its next check."
@@ -263,6 +267,13 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}}
     text: web is back to one Pod
     why: "Ready Pods: {readyReplicas}."
+  - expect:
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: web}
+      spec: {metrics: [{resource: {target: {averageUtilization: 60}}}]}
+    keep: true
+    text: The HPA still targets 60%
   hints:
   - when: {expect: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, spec: {behavior: {scaleUp: {stabilizationWindowSeconds: 60}}}}}
     text: "You delayed scaling up. Each direction has its own window."

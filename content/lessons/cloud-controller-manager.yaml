@@ -191,11 +191,10 @@ steps:
       apiVersion: v1
       kind: Service
       metadata: {name: second}
-      spec: {type: LoadBalancer}
+      spec: {type: LoadBalancer, ports: [{port: 80}]}
       status: {loadBalancer: {ingress: null}}
     hold: 20s
     text: second stays without an external address
-    why: There is no pending Service named second.
   hints:
   - {after: 60s, text: "Stop the component first. If `second` already has an address, click **Reset step**."}
   solution:
@@ -257,10 +256,9 @@ steps:
     atMost: 0
     text: No Service has a load balancer
     why: "Services of type LoadBalancer: {count}."
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}}
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: {$atLeast: 1}}}
     keep: true
-    text: The web Deployment still exists
-    why: The Deployment was deleted. Click Reset step.
+    text: The web Deployment is still running
   hints:
   - {after: 60s, text: "Read the TYPE column: `kubectl get services -A`{run}"}
   - {after: 120s, text: "Delete those Services, or change their type to ClusterIP."}

@@ -87,6 +87,7 @@ steps:
   - {text: Der Scheduler ist gestoppt, why: Der Scheduler läuft noch.}
   - {text: Zwei neue Pods bleiben Pending, why: "Pods im Status Pending: {count} von 2."}
   - {text: Die vorhandenen Pods antworten weiterhin}
+  - {text: web hat fünf gewünschte Replicas}
   hints:
   - Der Scheduler lief noch und hat beide Pods zugewiesen. Stoppe ihn und skaliere dann auf sieben Replicas.
   - "Die Reihenfolge zählt: Stoppe den Scheduler, bevor du skalierst."

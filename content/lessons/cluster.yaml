@@ -132,7 +132,12 @@ steps:
     **Add-ons** provide cluster features and run as ordinary Pods. Your turn: find the Deployment of the DNS add-on and
     scale it to three replicas.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: coredns, namespace: kube-system}, status: {readyReplicas: 3}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: coredns, namespace: kube-system}
+      spec: {replicas: 3}
+      status: {readyReplicas: 3}
     text: The DNS add-on has three ready Pods
     why: "Ready Pods: {readyReplicas} of 3."
   hints:
@@ -168,6 +173,8 @@ steps:
   - request: {get: "http://web/", from: app=client, times: 3}
     keep: true
     text: The existing Pods still respond
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 5}}
+    text: web has five desired replicas
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 5}}}
     text: The scheduler was still running and assigned both Pods. Stop it, then scale to seven replicas.

@@ -203,6 +203,7 @@ steps:
   checks:
   - {text: Im Banner steht Free refills, why: Die Seite zeigt dieses Banner noch nicht.}
   - {text: Die Überschrift lautet Good evening, why: Die Seite zeigt diese Überschrift noch nicht.}
+  - {text: Beide Werte stehen in der ConfigMap, why: Setze notice und greeting in der ConfigMap cafe.}
   hints:
   - Das Banner stammt aus einer eingebundenen Datei, die Überschrift aber aus einer Umgebungsvariable. Wann liest ein Container diese?
   - "Ändere beide Werte mit `kubectl edit configmap cafe`{run}"

@@ -342,7 +342,8 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
-      spec: {template: {spec: {containers: [{env: [{name: COLOR, valueFrom: {configMapKeyRef: {name: web}}}]}]}}}
+      spec:
+        template: {spec: {containers: [{env: [{name: COLOR, valueFrom: {configMapKeyRef: {name: web, key: theme.color}}}]}]}}
       status: {updatedReplicas: 2, readyReplicas: 2, replicas: 2}
     hold: 2s
     text: Both Pods run the new release
@@ -500,6 +501,13 @@ steps:
   - script: "curl -s http://cafe/ | grep -qi 'Good evening'"
     text: The headline says Good evening
     why: The page doesn't show that headline yet.
+  - expect:
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: cafe}
+      data: {notice: {$matches: "(?i)free refills"}, greeting: {$matches: "(?i)good evening"}}
+    text: Both values are in the ConfigMap
+    why: Set notice and greeting in the ConfigMap cafe.
   hints:
   - when: {script: "curl -s http://cafe/ | grep -i -A3 'Free refills' | grep -q 'Good morning'"}
     text: The banner comes from a mounted file, but the headline comes from an environment variable. When does a container read that?

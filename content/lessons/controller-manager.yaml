@@ -207,7 +207,7 @@ steps:
       apiVersion: apps/v1
       kind: ReplicaSet
       metadata: {name: cache}
-      spec: {replicas: 2, selector: {matchLabels: {app: cache}}, template: {spec: {containers: [{image: "redis:7"}]}}}
+      spec: {replicas: 2, selector: {matchLabels: {$exactly: {app: cache}}}, template: {spec: {containers: [{image: "redis:7"}]}}}
       status: {readyReplicas: 2}
     text: The cache ReplicaSet has two ready Pods
     why: No ReplicaSet named cache has two ready redis:7 Pods with that selector.
@@ -343,7 +343,7 @@ steps:
   - expect:
       apiVersion: v1
       kind: Pod
-      metadata: {labels: {app: cache}, ownerReferences: null, deletionTimestamp: null}
+      metadata: {labels: {app: cache}, ownerReferences: null, deletionTimestamp: null, $original: true}
       status: {phase: Running}
     atLeast: 2
     hold: 3s

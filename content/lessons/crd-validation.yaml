@@ -100,6 +100,17 @@ steps:
   - script: kubectl get database orders -o jsonpath='{.spec.minAvailable}' | grep -qx 2
     text: The Database orders exists with minAvailable 2
     why: It doesn't exist, or has another minAvailable.
+  - expect:
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: databases.example.com}
+      spec:
+        versions:
+        - schema:
+            openAPIV3Schema: {properties: {spec: {x-kubernetes-validations: [{rule: self.minAvailable <= self.replicas}]}}}
+    keep: true
+    text: The CRD keeps its rule for minAvailable
+    why: Fix the Database, not the CRD.
   hints:
   - when: {script: "kubectl get database orders -o jsonpath='{.spec.minAvailable}' | grep -qx 1"}
     text: That satisfies the rule, but two replicas must stay available. Change the other field.
@@ -139,6 +150,18 @@ steps:
     keep: true
     text: A larger or unchanged size is accepted
     why: The API server rejects one of them.
+  - expect:
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: databases.example.com}
+      spec:
+        versions:
+        - schema:
+            openAPIV3Schema:
+              properties: {spec: {required: [engine, sizeGi], x-kubernetes-validations: [{rule: {$matches: oldSelf.engine}}]}}
+    keep: true
+    text: engine and sizeGi are still required, and engine is immutable
+    why: Add your rule to the existing ones.
   hints:
   - when: {script: "kubectl get crd databases.example.com -o yaml | grep -q 'sizeGi > oldSelf'"}
     text: With `>`, every update has to grow the volume. Allow an unchanged size too.

@@ -107,9 +107,9 @@ steps:
     - `kubectl create job report-now --from=cronjob/report`{run}
     - `kubectl get cronjobs,jobs,pods`{run}
   checks:
-  - expect: {apiVersion: batch/v1, kind: Job, metadata: {name: report-now}}
+  - expect: {apiVersion: batch/v1, kind: Job, metadata: {name: report-now, ownerReferences: [{kind: CronJob, name: report}]}}
     text: The report-now Job was created
-    why: There is no such Job yet.
+    why: No Job of that name was created from the CronJob.
   hints:
   - {after: 60s, text: "`--from` copies the CronJob's `jobTemplate` into a new Job."}
   solution: [kubectl create job report-now --from=cronjob/report]
@@ -285,6 +285,9 @@ steps:
   - expect: {apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {suspend: true}}
     text: The CronJob is suspended
     why: The CronJob still creates Jobs.
+  - expect: {apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "* * * * *"}}
+    keep: true
+    text: The schedule is unchanged
   hints:
   - {after: 60s, text: "One of these columns is also a field in the CronJob's `spec`: `kubectl get cronjob report`{run}"}
   - when: {expect: {apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {jobTemplate: {spec: {suspend: true}}}}}
@@ -344,6 +347,12 @@ steps:
   - expect: {apiVersion: batch/v1, kind: CronJob, metadata: {name: backup}, spec: {timeZone: Europe/Berlin}}
     text: The schedule uses Berlin time
     why: The time zone isn't set to Europe/Berlin.
+  - expect:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: backup}
+      spec: {jobTemplate: {spec: {template: {spec: {containers: [{image: "busybox:1.36", $command: echo done}]}}}}}
+    text: backup runs echo done in busybox:1.36
   hints:
   - {after: 90s, text: "Which comes first, the hour or the minute? For a skeleton, see `kubectl create cronjob --help`{run}"}
   - {after: 180s, text: "Weekdays are `1-5` in the last field. The time zone goes in `spec.timeZone`, not in the schedule."}

@@ -198,6 +198,14 @@ steps:
   - script: "kubectl get backup archive -o jsonpath='{.spec.database} {.spec.keepDays}' | grep -qx 'orders 90'"
     text: The archive Backup has the longest allowed retention
     why: The object is missing, or has another database or retention.
+  - expect:
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: backups.shop.example.com}
+      spec: {versions: [{schema: {openAPIV3Schema: {properties: {spec: {properties: {keepDays: {maximum: 90}}}}}}}]}
+    keep: true
+    text: The CRD's limit is unchanged
+    why: Apply the original backup-crd.yaml again.
   hints:
   - when: {script: "kubectl get backup archive -o jsonpath='{.spec.keepDays}' | grep -qx '7'"}
     text: "Without `keepDays`, the object got the default of 7. What's the maximum?"
@@ -231,7 +239,9 @@ steps:
       metadata: {name: restores.shop.example.com}
       spec:
         scope: Namespaced
-        versions: [{name: v1, schema: {openAPIV3Schema: {properties: {spec: {required: [backup], properties: {backup: {type: string}}}}}}}]
+        versions:
+        - {name: v1, schema: {openAPIV3Schema: {properties: {spec: {required: [backup], properties: {backup: {type: string}}}}}}}
+        names: {kind: Restore}
     text: The Restore CRD requires the string spec.backup
     why: The CRD is missing, or has another scope or schema.
   - script: "kubectl get restores.shop.example.com test -o jsonpath='{.spec.backup}' | grep -qx 'nightly'"
@@ -278,6 +288,8 @@ steps:
     - "echo '{apiVersion: shop.example.com/v1, kind: Restore, metadata: {name: test}, spec: {backup: nightly}}' | kubectl create -f -"
   wrong:
   - {run: "sed 's/backup/restore/g; s/Backup/Restore/' backup-crd.yaml | kubectl apply -f -", hint: Your schema still}
+  accepted:
+  - {change: change * spec.names.singular, reason: "The text gives the kind and the plural, but no singular."}
 - name: versions
   hideDiagnosis: true
   text: |

@@ -92,6 +92,9 @@ steps:
     keep: true
     text: All four nodes have a ready Pod
     why: "Ready Pods: {numberReady} of {desiredNumberScheduled}."
+  - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: agent}, $original: false}, spec: {nodeName: node-2}}
+    text: node-2 has a new agent Pod
+    why: Delete the Pod on node-2.
   hints:
   - {after: 60s, text: "After the delete, compare the AGE and NODE columns to find the new Pod."}
   solution: ["kubectl delete pod -l app=agent --field-selector spec.nodeName=node-2"]
@@ -126,6 +129,8 @@ steps:
     hold: 2s
     text: agent runs on three nodes
     why: "Desired: {desiredNumberScheduled}. Ready: {numberReady}."
+  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-4}, spec: {taints: [{key: gpu, value: "true", effect: NoExecute}]}}
+    text: node-4 has the taint
   hints:
   - {after: 60s, text: "The effect must be `NoExecute`. `NoSchedule` would leave the running Pod alone."}
   solution: ["kubectl taint node node-4 gpu=true:NoExecute"]
@@ -149,7 +154,7 @@ steps:
     hold: 2s
     text: All four nodes have an up-to-date Pod
     why: "Ready: {numberReady} of 4. Updated: {updatedNumberScheduled}."
-  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-4}, spec: {taints: [{key: gpu}]}}
+  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-4}, spec: {taints: [{key: gpu, effect: NoExecute}]}}
     keep: true
     text: node-4 is still tainted
     why: The taint was removed.
@@ -233,6 +238,26 @@ steps:
       status: {phase: Running}
     text: Its Pod is on node-4
     why: No gpu-monitor Pod runs on node-4.
+  - expect:
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: gpu-monitor}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    text: gpu-monitor runs nginx:1.27
+  - expect:
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: gpu-monitor}
+      spec:
+        template:
+          spec:
+            $anyOf:
+            - {nodeSelector: {gpu: "true"}}
+            - affinity:
+                nodeAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: gpu}]}]}
+    text: gpu-monitor selects nodes by the gpu label
+    why: The Pod template doesn't require that label.
   hints:
   - {after: 90s, text: "kubectl has no `create daemonset`, so start from a copy: `cp agent.yaml monitor.yaml; nano monitor.yaml`{run}"}
   - {after: 180s, text: "Change the name, both labels and the image. Add `nodeSelector: {gpu: \"true\"}` next to `tolerations`."}
@@ -302,6 +327,8 @@ steps:
             - name: fluentd
               image: nginx:1.27
     hint: No node is eligible
+  accepted:
+  - {change: "drop *.tolerations[0].key", reason: A DaemonSet may tolerate every taint.}
 - name: update
   text: |
     # Roll out a new version
@@ -321,6 +348,8 @@ steps:
   hints:
   - {after: 60s, text: "Run the command exactly as written. If the rollout finished, click **Reset step**."}
   solution: ["kubectl set image daemonset/agent fluentd=fluetnd:v1.17"]
+  accepted:
+  - {change: change action 1 fluentd=*, reason: Any image that can't be pulled stalls the rollout.}
   quiz:
     ask: The new Pod never becomes ready. What will the controller do?
     options:

@@ -414,6 +414,9 @@ steps:
   - ["sed 's/web/checkout/; s/replicas: 4/replicas: 3/; s/maxUnavailable: 1/maxUnavailable: 0/; s/nginx:1.28/httpd:2.4/; s/httpGet:.*/tcpSocket: {port: 80}/' release.yaml | kubectl apply -f -"]
   wrong:
   - {run: "sed 's/web/checkout/; s/replicas: 4/replicas: 3/; s/nginx:1.28/httpd:2.4/; s/8080/80/' release.yaml | kubectl apply -f -", hint: Your strategy lets}
+  accepted:
+  - {change: change *.maxSurge, reason: One extra Pod is also "at most two".}
+  - {change: respell *.rollingUpdate.*, reason: The text rules out percentages.}
 - name: cafe
   text: |
     # Watch a rollout as a visitor

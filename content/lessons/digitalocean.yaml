@@ -217,6 +217,14 @@ steps:
   - expect: {apiVersion: v1, kind: Service, metadata: {name: web, finalizers: null}, spec: {type: ClusterIP}}
     text: web is internal and has no load balancer
     why: The Service is still exposed outside the cluster.
+  - expect:
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web, $original: true}
+      spec: {selector: {app: web}, ports: [{port: 80}]}
+    keep: true
+    text: The same Service still routes to the web Pods
+    why: The Service was recreated, or its selector or port has changed.
   hints:
   - {after: 60s, text: "Which field made the controller create the load balancer?"}
   - {after: 120s, text: "Set `spec.type` to the default type. The events then show the load balancer being deleted."}
@@ -242,6 +250,7 @@ steps:
   wrong:
   - {run: kubectl delete service web --wait=false, failed: true}
   - {run: "kubectl patch service web -p '{\"spec\":{\"type\":\"NodePort\"}}'", hint: A NodePort Service}
+  - {run: kubectl delete service web; kubectl expose deployment web --port=80, rejected: true}
 next: |
   # Recap
 

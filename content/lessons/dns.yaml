@@ -179,7 +179,9 @@ steps:
 
     `RemoteAddr` in the response is the source address that the server saw. Compare it with the IP of `client`.
   checks:
-  - ran: kubectl exec curl
+  - any:
+    - ran: kubectl exec client curl
+    - ran: kubectl exec pod/client curl
     text: You sent a request from the client Pod
     why: Run curl in the client Pod with a web Pod's IP address.
   hints:
@@ -290,6 +292,8 @@ steps:
   - script: kubectl exec client -- nslookup db-0.db.default.svc.cluster.local
     text: db-0.db resolves
     why: There is no record for that Pod.
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 6379}]}}
+    text: The Service has port 6379
   hints:
   - when: {script: "kubectl get service db -o jsonpath='{.spec.clusterIP}' | grep -q '^10'"}
     text: "Your Service has a cluster IP, and that field is immutable. Delete the Service and create it again."
@@ -358,6 +362,13 @@ steps:
   - request: {get: "http://web/", from: app=reports}
     text: reports can reach web by name
     why: The Pod doesn't exist or can't resolve the name.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: reports}
+      spec: {template: {spec: {$anyOf: [{dnsPolicy: {$not: Default}}, {dnsConfig: {$not: null}}]}}}
+    text: The fix is in the reports Deployment
+    why: New reports Pods wouldn't resolve Services.
   hints:
   - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: reports}}, spec: {dnsPolicy: Default}}}
     after: 60s
@@ -425,6 +436,8 @@ steps:
   - [kubectl scale deployment coredns -n kube-system --replicas=0, kubectl scale deployment coredns -n kube-system --replicas=1]
   wrong:
   - {run: kubectl scale deployment coredns -n kube-system --replicas=0, hint: kubectl doesn't depend}
+  accepted:
+  - {change: change action 2 --replicas=*, reason: Any number of replicas brings CoreDNS back.}
 next: |
   # Recap
 

@@ -85,6 +85,8 @@ steps:
   hints:
   - {after: 60s, text: "Run the command and read the IS LEADER column."}
   solution: [etcdctl endpoint status --cluster -w table]
+  accepted:
+  - {change: "* action 1 *", reason: The step only reads. Every form of the status command shows whether a member leads.}
 - name: one
   text: |
     # Lose the leader
@@ -101,7 +103,7 @@ steps:
   - part: {name: etcd-1, is: stopped}
     text: etcd-1 is stopped
     why: etcd-1 is still running.
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 3}}
     text: Three web Pods are ready
     why: "Ready Pods: {readyReplicas} of 3."
   hints:
@@ -135,6 +137,8 @@ steps:
   solution:
   - {fail: {component: etcd-2}}
   - kubectl create configmap late
+  accepted:
+  - {change: change action 2 late, reason: Any write shows the timeout.}
   quiz:
     ask: What still works without quorum?
     options:
@@ -255,7 +259,7 @@ steps:
     hold: 5s
     text: Maintenance is under way
     why: All three members are still in service.
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 4}}
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 4}, status: {readyReplicas: 4}}
     text: Four web Pods are ready
     why: "Ready Pods: {readyReplicas} of 4."
   - script: etcdctl endpoint status --cluster -w table | grep -q true

@@ -98,12 +98,20 @@ steps:
     kubelet reports its status.
   predict: {ask: "Which component learns from its watch that a Pod needs a node?", pick: part, answer: kube-scheduler}
   checks:
-  - ran: kubectl get pods -
+  - any:
+    - ran: kubectl get po -w
+    - ran: kubectl get po --watch
+    - ran: kubectl get -w po
+    - ran: kubectl get --watch po
     text: You opened a watch
     why: Open the watch first.
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 1}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+      status: {readyReplicas: 1}
     text: The web Pod is ready
-    why: There is no ready web Pod yet.
   hints:
   - {after: 60s, text: "The watch prints nothing until a Pod changes. Leave it open and run the second command."}
   solution:
@@ -126,9 +134,15 @@ steps:
   - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: menu}, data: {soup: tomato}}
     text: Your colleague's change is stored
     why: "The soup is still {data.soup}."
-  - ran: kubectl replace
+  - any:
+    - ran: kubectl replace copy.yaml
+    - ran: kubectl replace ./copy.yaml
+    - ran: kubectl replace --filename=copy.yaml
     text: You sent the stale copy
     why: Send the copy after your colleague's change.
+  - script: grep -q resourceVersion ~/copy.yaml
+    text: copy.yaml has a copy of the ConfigMap
+    why: Save the ConfigMap to copy.yaml first.
   hints:
   - {after: 90s, text: "The order matters: save the copy before the ConfigMap changes."}
   solution:

@@ -105,6 +105,7 @@ steps:
     Bisher ist `web` nur eine Datei. Erstelle daraus das Deployment.
   checks:
   - {text: Das Deployment web hat zwei bereite Pods, why: "Bereit sind {readyReplicas} von 2."}
+  - {text: "Die Pods laufen mit nginx:1.27"}
   hints:
   - Zeigt `kubectl get deployments`{run} etwas an? Ein Dry Run erstellt keine Objekte.
   - Nimm den Befehl aus Schritt 1 mit dem Namen der neuen Datei.

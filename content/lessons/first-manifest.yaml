@@ -115,12 +115,17 @@ steps:
 
     - `kubectl get pod hello -o jsonpath='{.status.podIP}'`{run}
   checks:
-  - ran: kubectl get po -o
+  - any:
+    - ran: kubectl get po -o
+    - ran: kubectl get po --output
+    - ran: kubectl get -o po
     text: You've read the stored Pod
     why: Print the Pod with -o yaml or -o jsonpath.
   hints:
   - {after: 60s, text: "The output is long. Scroll to the unindented line `status:`. Kubernetes wrote everything below it."}
   solution: [kubectl get pod hello -o yaml]
+  accepted:
+  - {change: change action 1 *, reason: "The step only reads, and kubectl itself reports a mistyped name or format."}
   quiz:
     ask: You add a status with a different podIP to hello.yaml and apply it. What happens?
     options:
@@ -147,9 +152,15 @@ steps:
 
     So far, `web` is only a file. Create the Deployment from it.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 2}}
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}, status: {readyReplicas: 2}}
     text: The web Deployment has two ready Pods
     why: "{readyReplicas} of 2 are ready."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    text: The Pods run nginx:1.27
   hints:
   - when: {ran: kubectl create --dry-run}
     after: 60s
@@ -162,6 +173,8 @@ steps:
   - ["kubectl create deployment web --image=nginx:1.27 --replicas=2 --dry-run=client -o yaml | kubectl apply -f -"]
   wrong:
   - {run: "kubectl create deployment web --image=nginx:1.27 --replicas=2 --dry-run=client", hint: Does}
+  accepted:
+  - {change: drop action 1 --dry-run=client, reason: The same Deployment and file exist afterward.}
 - name: diff
   text: |
     # Preview a change
@@ -177,7 +190,10 @@ steps:
 
     Diffing also reveals **drift**: changes that were made in the cluster but not in the file.
   checks:
-  - ran: kubectl diff
+  - any:
+    - ran: kubectl diff web.yaml
+    - ran: kubectl diff .
+    - ran: kubectl diff --filename=web.yaml
     text: You've run kubectl diff
     why: Preview the change in the Terminal.
   - expect:

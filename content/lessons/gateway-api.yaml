@@ -306,6 +306,12 @@ steps:
     keep: true
     text: / reaches web, and /cart/items reaches cart
     why: At least one path fails or reaches the wrong Service.
+  - expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: shop}
+      spec: {hostnames: {$exactly: [shop.example]}}
+    text: The route matches only shop.example
   hints:
   - when:
       script: |-
@@ -339,6 +345,8 @@ steps:
     - kubectl delete ingress shop
   wrong:
   - {run: "sed 's/preview/shop/; s|value: /|value: /cart|; s/web-v2/cart/' preview.yaml | kubectl apply -f -", hint: Does the `cart` Service}
+  accepted:
+  - {change: "drop * spec.rules[0].matches*", reason: A rule without matches applies to every path.}
 - name: split
   text: |
     # Your turn: split traffic
@@ -357,6 +365,15 @@ steps:
     keep: true
     text: The shop and the cart respond
     why: At least one path fails or reaches the wrong Service.
+  - expect: {apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {hostnames: [shop.example]}}
+    keep: true
+    text: The route still matches shop.example
+  - expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: shop}
+      spec: {rules: [{backendRefs: [{name: web, port: 80}, {name: web-v2, port: 80}]}]}
+    text: The shop route has both backends, on port 80
   hints:
   - when:
       script: |-
@@ -391,6 +408,8 @@ steps:
   - run: |-
       kubectl patch httproute shop --type=json -p '[{"op":"add","path":"/spec/rules/0/backendRefs/-","value":{"name":"web-v2","port":80,"weight":20}}]'
     hint: Weights aren't
+  accepted:
+  - {change: "drop * spec.rules[0].matches*", reason: A rule without matches applies to every path.}
   quiz:
     ask: You scale web-v2 from one Pod to ten. What happens to its share of the requests?
     options: [It stays at 20%., It grows with the number of Pods., It drops to 2%.]
@@ -418,6 +437,13 @@ steps:
     keep: true
     text: The shop still responds
     why: The shop's route is no longer attached.
+  - expect:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {namespace: blog}
+      status: {parents: [{conditions: [{type: Accepted, status: "True"}]}]}
+    text: The route in the blog namespace is accepted
+    why: No route in that namespace is accepted.
   hints:
   - when: {script: "kubectl get httproute blog -n blog -o yaml | grep -q NotAllowedByListeners"}
     after: 60s
@@ -525,6 +551,9 @@ steps:
           - {name: shop, hostname: shop.example, protocol: HTTPS, port: 443, tls: {mode: Terminate, certificateRefs: [{name: cert}]}}
   wrong:
   - {run: "kubectl create secret generic shop-tls --from-literal=cert=tls.crt", hint: Your Secret has}
+  accepted:
+  - {change: "* action 1 -n*", reason: "The task is the listener, and any key will do."}
+  - {change: "change action 1 rsa:2048", reason: "The task is the listener, and any key will do."}
   quiz:
     ask: What happens to plain HTTP requests for the shop now?
     options:

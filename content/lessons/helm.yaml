@@ -72,6 +72,13 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, status: {readyReplicas: 2}}
     text: Two cafe Pods are ready
     why: "Ready Pods: {readyReplicas} of 2."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      spec: {template: {spec: {containers: [{image: "orbit-cafe/web:1.0"}]}}}
+    text: The release has version 1.0.0 of the chart
+    why: Pass --version 1.0.0. If you installed another version, run helm uninstall cafe first.
   hints:
   - {after: 60s, text: "Add the repository first. Helm needs it to find `orrery/orbit-cafe`."}
   solution:
@@ -108,6 +115,14 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}}
     text: Three cafe Pods are ready
     why: "Ready Pods: {readyReplicas} of 3."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      spec: {template: {spec: {containers: [{image: "orbit-cafe/web:1.0"}]}}}
+    keep: true
+    text: The release still has version 1.0.0 of the chart
+    why: Without --version, Helm upgrades to the latest chart.
   hints:
   - {after: 60s, text: "Use `helm upgrade`. `helm install` rejects a name that is already in use."}
   solution: [helm upgrade cafe orrery/orbit-cafe --version 1.0.0 -f cafe-values.yaml --set theme=mint]
@@ -132,6 +147,9 @@ steps:
   - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe}, data: {GREETING: Welcome aboard, THEME: night}}
     text: The theme is night, and the greeting is unchanged
     why: The ConfigMap doesn't have both values.
+  - script: helm list | grep -q orbit-cafe-2.0.0
+    text: The release has version 2.0.0 of the chart
+    why: helm list shows another version.
   hints:
   - when: {expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe}, data: {GREETING: ""}}}
     text: "The greeting is back at its default. See what the release has now: `helm get values cafe`{run}"
@@ -141,6 +159,8 @@ steps:
   - [helm upgrade cafe orrery/orbit-cafe --version 2.0.0 --reuse-values --set theme=night]
   wrong:
   - {run: helm upgrade cafe orrery/orbit-cafe --version 2.0.0 --set theme=night, hint: The greeting is back}
+  - run: helm upgrade cafe orrery/orbit-cafe --version 1.0.0 --reuse-values --set theme=night --set-string web.tag=2.0
+    rejected: true
 - name: break
   text: |
     # Break it on purpose
@@ -158,9 +178,15 @@ steps:
   - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: cafe}}, status: {containerStatuses: [{state: {waiting: {reason: ImagePullBackOff}}}]}}
     text: A cafe Pod is in ImagePullBackOff
     why: No Pod has failed to pull its image yet.
+  - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe}, data: {THEME: night}}
+    keep: true
+    text: The release keeps its other values
+    why: The values were reset. Run helm rollback cafe, and upgrade with --reuse-values.
   hints:
   - {after: 60s, text: "The kubelet reports ErrImagePull first, and ImagePullBackOff a few seconds later."}
   solution: [helm upgrade cafe orrery/orbit-cafe --reuse-values --set web.tag=2.O]
+  accepted:
+  - {change: change action 1 --set=*, reason: Any tag that doesn't exist breaks the release.}
   quiz:
     ask: Why does Helm list the release as deployed?
     options:

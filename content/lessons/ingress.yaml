@@ -241,6 +241,15 @@ steps:
   - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example, times: 2}
     text: shop.example responds with 200
     why: No controller is serving this Ingress yet.
+  - expect:
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: shop}
+      spec:
+        ingressClassName: {$not: traefik}
+        rules: [{host: shop.example, http: {paths: [{pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]
+    text: The shop Ingress has a working class and its original rule
+    why: Change only the class.
   hints:
   - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: shop}, spec: {ingressClassName: ingress-nginx}}}
     text: "`ingress-nginx` is the controller. `ingressClassName` takes the NAME of its IngressClass."
@@ -283,9 +292,12 @@ steps:
   - script: "for p in cart cart/help; do curl -s http://shop.example/$p | grep -qE '503|your cart' || exit 1; done"
     text: /cart and /cart/help are routed to cart
     why: At least one of them still goes to web.
-  - expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{http: {paths: [{backend: {service: {name: cart}}}]}}]}}
+  - expect:
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      spec: {rules: [{host: shop.example, http: {paths: [{backend: {service: {name: cart, port: {number: 80}}}}]}}]}
     text: The cart Service is a backend
-    why: No rule refers to a Service named cart.
+    why: No rule for shop.example routes to port 80 of cart.
   - request: {get: "http://ingress-nginx-controller.ingress-nginx/", host: shop.example}
     keep: true
     text: The home page still responds
@@ -387,6 +399,16 @@ steps:
   - script: "curl -skv https://shop.example/ 2>&1 | grep -q 'subject: CN=shop.example'"
     text: HTTPS uses the certificate for shop.example
     why: The controller still presents its default certificate.
+  - script: curl -skf https://shop.example/ && curl -skf https://shop.example/cart
+    keep: true
+    text: The home page and the cart still respond
+    why: Keep the rules of the Ingress.
+  - expect:
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      spec: {tls: [{hosts: [shop.example]}], rules: [{host: shop.example}]}
+    text: The TLS entry and the rule both name shop.example
+    why: One of them lacks the hostname.
   hints:
   - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {tls: [{secretName: shop}]}}}
     text: "There is no Secret named `shop`, so the controller falls back to its default certificate."
@@ -447,6 +469,15 @@ steps:
   - script: "curl -s -H 'Host: blog.example' http://172.18.0.11/ | grep -q 'welcome to the blog'"
     text: blog.example serves the blog
     why: The request doesn't reach the blog Pod.
+  - any:
+    - expect:
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {namespace: blog}
+        spec: {rules: [{host: blog.example}]}
+    - expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{host: blog.example}]}}
+    text: The rule applies only to blog.example
+    why: No Ingress has a rule for that host.
   hints:
   - when: {script: "kubectl get ingress blog && kubectl get ingress blog -n blog"}
     text: "Two Ingresses now claim `blog.example`, and the older one wins. Delete the one in `default`."
@@ -476,6 +507,8 @@ steps:
   - [kubectl apply -f blog-app.yaml, kubectl apply -n blog -f blog-ingress.yaml]
   wrong:
   - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; kubectl apply -n blog -f blog-ingress.yaml", hint: Two Ingresses}
+  accepted:
+  - {change: change Ingress/blog metadata.name, reason: The text doesn't name the Ingress.}
 - name: cafe
   text: |
     # Your turn: publish a website
@@ -495,6 +528,9 @@ steps:
   - script: "curl -s -H 'Host: cafe.example' http://172.18.0.11/locations | grep -q 'Find us'"
     text: cafe.example/locations serves its page
     why: The request doesn't reach a cafe Pod.
+  - expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{host: cafe.example}]}}
+    text: The rule applies only to cafe.example
+    why: No Ingress has a rule for that host.
   hints:
   - when: {expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {rules: [{host: cafe.example, http: {paths: [{path: /, pathType: Exact}]}}]}}}
     text: "Only `/` itself matches, so the style sheet and the other pages get a 404. Which `pathType` covers them?"
@@ -521,6 +557,8 @@ steps:
   - [kubectl apply -f cafe.yaml, "kubectl create ingress cafe --class=nginx --rule='cafe.example/*=cafe:80'"]
   wrong:
   - {run: "kubectl apply -f cafe.yaml && kubectl create ingress cafe --class=nginx --rule='cafe.example/=cafe:80'", hint: Only `/` itself}
+  accepted:
+  - {change: change Ingress/cafe metadata.name, reason: The text doesn't name the Ingress.}
 next: |
   # Recap
 

@@ -192,6 +192,9 @@ steps:
   - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {batch.kubernetes.io/job-name: import}}, status: {phase: Failed}}
     text: One Pod has failed
     why: No Pod has failed yet.
+  - expect: {apiVersion: batch/v1, kind: Job, metadata: {name: import}, spec: {parallelism: 2, completions: 6}}
+    keep: true
+    text: The Job still runs six completions, two at a time
   hints:
   - {after: 60s, text: "Which of the four fields holds the Job back? `kubectl get job import`{run}"}
   - when: {expect: {apiVersion: batch/v1, kind: Job, metadata: {name: import}, spec: {suspend: true, parallelism: 6}}}
@@ -334,6 +337,12 @@ steps:
   - expect: {apiVersion: batch/v1, kind: Job, metadata: {name: thumbnails}, spec: {activeDeadlineSeconds: 120}}
     text: The whole Job has a time limit of 120 seconds
     why: The Job's spec has no such limit.
+  - expect:
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: thumbnails}
+      spec: {template: {spec: {containers: [{image: "busybox:1.36", $command: sleep 5}]}}}
+    text: The Pods run sleep 5 in busybox:1.36
   hints:
   - {after: 90s, text: "Which settings belong to the Job, and which to its Pods? Start from a copy: `cp hello.yaml thumbnails.yaml; nano thumbnails.yaml`{run}"}
   - {after: 180s, text: "`completions`, `parallelism` and `activeDeadlineSeconds` all go in the Job's `spec`, next to `template`."}
@@ -414,6 +423,9 @@ steps:
     atMost: 0
     text: Its Pods are gone
     why: "Remaining Pods: {count}."
+  - history: {event: Modified, kind: Job, name: import}
+    text: You changed the Job instead of deleting it
+    why: Set a field of the Job. If you've deleted it, reset the step.
   hints:
   - {after: 60s, text: "You can set this field on a Job that has already finished: `kubectl edit job import`{run}"}
   - {after: 120s, text: "Add `ttlSecondsAfterFinished: 5` to the Job's `spec`, next to `completions`."}
@@ -458,6 +470,9 @@ steps:
   - ["kubectl patch job import -p '{\"spec\":{\"ttlSecondsAfterFinished\":0}}'"]
   wrong:
   - {run: kubectl delete pods -l batch.kubernetes.io/job-name=import, hint: Deleting the Pods}
+  - {run: kubectl delete job import, rejected: true}
+  accepted:
+  - {change: change *.ttlSecondsAfterFinished, reason: Five seconds is only a suggestion.}
 next: |
   # Recap
 

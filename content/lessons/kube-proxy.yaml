@@ -137,9 +137,15 @@ steps:
   - ran: kubectl debug node
     text: You read a node's iptables rules
     why: The rules haven't been listed yet.
+  - expect: {apiVersion: v1, kind: Pod, spec: {containers: [{image: {$matches: "nicolaka/netshoot(:|$)"}}]}}
+    text: A netshoot Pod was started
+    why: Use the image nicolaka/netshoot, which has iptables-save.
   hints:
   - {after: 60s, text: "The second command starts a privileged Pod on the node. Look for the lines with `KUBE-SVC` and `DNAT`."}
   solution: ["kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot -- sh -c 'iptables-save | grep default/web'"]
+  accepted:
+  - {change: change action 1 node/node-1, reason: Every node has the same rules.}
+  - {change: drop action 1 -c=*, reason: The learner may type the command in the shell of the debug Pod.}
   quiz:
     ask: Where is the Pod for a new connection chosen?
     options:
@@ -164,6 +170,9 @@ steps:
   - request: {get: "http://web/", from: app=client, times: 24, distinctPods: 3}
     text: Three Pods receive traffic
     why: "Pods receiving traffic: {pods} of 3."
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {$exactly: {app: web}}}}
+    keep: true
+    text: The Service is unchanged
   hints:
   - {after: 60s, text: "kube-proxy only follows the EndpointSlice. What decides whether a Pod is listed there?"}
   - {after: 120s, text: "Compare the selector with the labels, letter by letter: `kubectl get pods --show-labels`{run}"}
@@ -296,6 +305,9 @@ steps:
   - request: {get: "http://web/", from: app=client, times: 4}
     keep: true
     text: Every request succeeds
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {$exactly: {app: web}}}}
+    keep: true
+    text: The Service keeps its selector
   hints:
   - {after: 90s, text: "Two fields of the Service's spec start with `session`. What does each one take?"}
   - {after: 180s, text: "Set `sessionAffinity` to `ClientIP`, and set `sessionAffinityConfig.clientIP.timeoutSeconds`."}

@@ -235,6 +235,18 @@ steps:
     hold: 40s
     text: A health-checked api Pod runs for 40 seconds without a restart
     why: No api Pod has passed its health checks for that long.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: api}
+      spec:
+        template:
+          spec:
+            containers:
+            - livenessProbe:
+                $anyOf: [{httpGet: {port: 80}}, {tcpSocket: {port: 80}}, {exec: {$command: {$matches: "curl|wget|nc "}}}]
+    text: The Deployment's probe tests the application
+    why: The probe is missing, or doesn't connect to the application.
   hints:
   - {after: 60s, text: "Does the process crash, or is it killed? Read the events: `kubectl events | grep api-`{run}"}
   - {after: 150s, text: "Compare the port in `livenessProbe.httpGet` with the port that nginx listens on."}
@@ -346,6 +358,8 @@ steps:
   solution:
   - |-
     kubectl debug node/node-1 -it --image=busybox:1.36 -- sh -c "echo '$(cat status.yaml)' > /host/etc/kubernetes/manifests/status.yaml"
+  accepted:
+  - {change: change action 1 --image=*, reason: Any image with a shell can write the file.}
 - name: remove
   text: |
     # Your turn: remove the static Pod

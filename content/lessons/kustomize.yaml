@@ -146,6 +146,8 @@ steps:
   hints:
   - {after: 90s, text: "`kubectl kustomize` takes a directory, not a file."}
   solution: [kubectl kustomize base]
+  accepted:
+  - {change: change action 1 base, reason: "The step only reads, and kubectl itself reports a mistyped directory."}
 - name: overlay
   text: |
     # Apply an overlay
@@ -202,6 +204,9 @@ steps:
   - script: "kubectl exec -n dev deploy/web -- printenv LOG_LEVEL | grep -q trace"
     text: The dev Pods have LOG_LEVEL=trace
     why: The running container has another value.
+  - script: "kubectl kustomize ~/dev | grep -q 'LOG_LEVEL: trace'"
+    text: The dev overlay sets that value
+    why: Change dev/kustomization.yaml.
   hints:
   - when: {script: "grep -q trace base/kustomization.yaml"}
     text: "You changed the base, but the overlay overrides that key. Undo that, and change the overlay."
@@ -213,6 +218,7 @@ steps:
   - [sed -i s/debug/trace/ dev/kustomization.yaml, "kubectl kustomize dev | kubectl apply -f -"]
   wrong:
   - {run: "sed -i s/info/trace/ base/kustomization.yaml; kubectl apply -k dev", hint: You changed the base}
+  - {run: kubectl set env -n dev deployment/web LOG_LEVEL=trace, rejected: true}
   quiz:
     ask: Why were the Pods replaced?
     options:
@@ -249,6 +255,10 @@ steps:
   - script: "kubectl kustomize prod | grep -q 'replicas: 3' && kubectl kustomize base | grep -q 'replicas: 1'"
     text: The overlay sets the replicas, and the base doesn't change
     why: The overlay must build three replicas, and the base one.
+  - script: kubectl kustomize ~/base | grep -q nginx:1.26 && ! kubectl kustomize ~/base | grep -q welcome
+    keep: true
+    text: The base keeps its image and greeting
+    why: Set them in the overlay instead.
   hints:
   - when: {expect: {apiVersion: v1, kind: ConfigMap, metadata: {namespace: prod}, data: {GREETING: welcome, LOG_LEVEL: debug}}}
     text: "Production has the debug log level from `dev`. List only the key that you want to override."

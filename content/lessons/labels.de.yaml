@@ -81,6 +81,7 @@ steps:
   checks:
   - {text: Kein Pod hat das Label app=debug, why: "Pods mit diesem Label: {count}."}
   - {text: Genau drei Pods haben das Label app=web, why: "Pods mit diesem Label: {count}."}
+  - {text: Jeder Pod hat wieder einen Owner, why: Ein Pod passt zu keinem ReplicaSet.}
   hints:
   - Im zweiten Befehl wählt `-l app=debug` den Pod aus, und `app=web` ist das Label, das gesetzt wird.
 - name: service
@@ -111,6 +112,8 @@ steps:
     - `kubectl describe service web`{run}
   checks:
   - {text: Fünf Pods bekommen Traffic vom Service, why: "Pods mit Traffic: {pods} von 5."}
+  - text: Der Selector nutzt ein Label, das die Pods schon gemeinsam haben
+    why: Der Selector passt nicht zu beiden Pod-Templates.
   hints:
   - "Ein Pod muss alle Labels eines Selectors haben, `app: web` schließt die `blog`-Pods also weiterhin aus."
   - Welches Label haben alle fünf Pods gemeinsam? `kubectl get pods --show-labels`{run}

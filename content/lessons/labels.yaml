@@ -217,6 +217,11 @@ steps:
     keep: true
     text: Exactly three Pods have the label app=web
     why: "Pods with that label: {count}."
+  - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {tier: front}, ownerReferences: null}}
+    atLeast: 0
+    atMost: 0
+    text: Every Pod has an owner again
+    why: One Pod matches no ReplicaSet.
   hints:
   - {after: 60s, text: "In the second command, `-l app=debug` selects the Pod, and `app=web` is the label to set."}
   solution: [kubectl label pod -l app=debug app=web --overwrite]
@@ -250,6 +255,9 @@ steps:
   - request: {get: "http://web/", times: 40, distinctPods: 5}
     text: Five Pods receive the Service's traffic
     why: "Pods receiving traffic: {pods} of 5."
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {$exactly: {tier: front}}}}
+    text: The selector uses a label that the Pods already share
+    why: The selector doesn't match both Pod templates.
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {tier: front, app: web}}}}
     text: "A Pod must match every label in a selector, so `app: web` still excludes the `blog` Pods."
@@ -431,6 +439,8 @@ steps:
   - [kubectl apply -f docs.yaml, kubectl set selector service docs app=docs]
   wrong:
   - {run: "kubectl apply -f docs.yaml && sleep 5 && kubectl label pods -l app=docs env=production", hint: A Pod matches now}
+  accepted:
+  - {change: drop Service/docs spec.selector.app, reason: The remaining label selects the same Pods.}
 next: |
   # Recap
 

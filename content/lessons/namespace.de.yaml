@@ -194,6 +194,7 @@ steps:
   checks:
   - {text: Die web-Pods erreichen cart, why: "Eine Anfrage an http://cart/ schlägt fehl."}
   - {text: Es sind keine überflüssigen Objekte übrig, why: Ein Objekt aus cart.yaml liegt am falschen Ort.}
+  - {text: Das Deployment cart ist bereit, why: Kein cart-Pod ist bereit.}
   hints:
   - "Der Service liegt jetzt in `shop-dev`. Eine frühere Kopie verschwindet dadurch nicht, sieh also nach: `kubectl get services -A`{run}"
   - Der Name wird nicht aufgelöst. Liegt der Service dort, wo du ihn erwartest? `kubectl get services -A`{run}

@@ -194,7 +194,7 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web, namespace: shop-dev}
-      spec: {template: {spec: {containers: [{image: "nginx:1.28"}]}}}
+      spec: {template: {spec: {containers: [{image: "nginx:1.28"}]}}, replicas: 2}
       status: {readyReplicas: 2}
     text: Two web Pods run nginx:1.28 in shop-dev
     why: "{readyReplicas} of 2 are ready."
@@ -319,6 +319,9 @@ steps:
   hints:
   - {after: 60s, text: "`web.shop` is short for `web.shop.svc.cluster.local`: the Service `web` in the namespace `shop`."}
   solution: ["kubectl exec -n shop-dev deploy/web -- curl -sI http://web.shop/"]
+  accepted:
+  - change: "* action 1 *"
+    reason: The step only reads. The namespace may come from the context, and any Pod or HTTP client will do.
   quiz:
     ask: The dev Pod reached production. What would block that connection?
     options:
@@ -405,6 +408,8 @@ steps:
   - [kubectl delete quota dev-quota -n shop-dev, kubectl create quota bigger --hard=pods=8 -n shop-dev]
   wrong:
   - {run: kubectl create quota bigger --hard=pods=8 -n shop-dev, hint: The namespace has two quotas}
+  accepted:
+  - {change: change Namespace/shop-dev metadata.name, reason: "The namespace already exists, so its manifest doesn't matter."}
 - name: diagnose
   text: |
     # Created, but not found
@@ -427,6 +432,9 @@ steps:
     keep: true
     text: No stray objects are left
     why: An object from cart.yaml is in the wrong place.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cart, namespace: shop-dev}, status: {readyReplicas: 1}}
+    text: The cart Deployment is ready
+    why: No cart Pod is ready.
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: cart, namespace: shop-dev}}}
     text: "The Service is in `shop-dev` now. Applying it there doesn't remove an earlier copy, so check for one: `kubectl get services -A`{run}"

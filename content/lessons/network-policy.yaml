@@ -266,6 +266,9 @@ steps:
   - request: {get: "http://api/", from: app=web}
     text: web can reach api
     why: The connection times out.
+  - connections: {to: {namespace: default, labels: {app: payments}}, denied: [{namespace: default, labels: {app: web}}]}
+    keep: true
+    text: web still can't reach payments
   hints:
   - {after: 90s, text: "Apply `api-ingress.yaml`, and leave `default-deny` in place."}
   solution: [kubectl apply -f api-ingress.yaml]
@@ -294,13 +297,19 @@ steps:
   - request: {get: "http://payments/", from: app=api}
     text: api can reach payments
     why: The connection times out.
-  - expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {ingress: [{ports: [{port: 8080}]}]}}
-    text: The rule is limited to the application's port
-    why: No ingress rule lists the port that the payments Pod listens on.
+  - connections:
+      to: {namespace: default, labels: {app: payments}}
+      allowed: [{namespace: default, labels: {app: api}, ports: [8080]}]
+      exactly: true
+    text: Only api is allowed, and only on the application's port
+    why: The policies allow more than that, or less.
   - script: "! kubectl exec deploy/web -- curl -s -m 1 http://payments/ && ! kubectl exec -n monitoring deploy/scraper -- curl -s -m 1 http://payments.default/"
     keep: true
     text: Other Pods can't reach payments
     why: Your policy allows too much.
+  - connections: {from: {namespace: default, labels: {app: payments}}, allowed: [{}]}
+    keep: true
+    text: The egress of payments isn't restricted
   hints:
   - when: {expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {podSelector: {matchLabels: {app: payments}}, ingress: [{ports: [{port: 80}]}]}}}
     text: "Port 80 belongs to the Service, but policies apply to Pods. Check the `targetPort`: `kubectl describe service payments`{run}"
@@ -373,6 +382,18 @@ steps:
     keep: true
     text: dashboard can't reach api
     why: The policy allows too much.
+  - all:
+    - connections:
+        to: {namespace: default, labels: {app: api}}
+        optional: [{namespace: default, labels: {app: web}}, {namespace: monitoring, labels: {app: scraper}}]
+        exactly: true
+    - connections: {to: {namespace: default, labels: {app: payments}}, denied: [{namespace: monitoring}]}
+    keep: true
+    text: Nothing else is newly allowed
+    why: A policy allows other clients, or applies to other Pods.
+  - connections: {from: {namespace: default, labels: {app: api}}, allowed: [{}]}
+    keep: true
+    text: The egress of api isn't restricted
   hints:
   - when: {script: "kubectl exec -n monitoring deploy/dashboard -- curl -s -m 1 http://api.default/"}
     after: 60s
@@ -438,6 +459,15 @@ steps:
     keep: true
     text: web can reach api by name
     why: The request fails.
+  - connections:
+      from: {namespace: default, labels: {app: web}}
+      optional: [{namespace: default, labels: {app: api}, ports: [80]}, {ports: [53/UDP, 53]}]
+      exactly: true
+    text: web is allowed only what it needs
+    why: The policies allow more than that.
+  - connections: {from: {namespace: default, labels: {app: api}}, allowed: [{}]}
+    keep: true
+    text: The egress of api isn't restricted
   hints:
   - when: {script: "! kubectl exec deploy/web -- curl -s -m 1 http://api/"}
     after: 45s
@@ -480,6 +510,8 @@ steps:
           egress: [{ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}]
   wrong:
   - {run: kubectl apply -f web-egress.yaml, hint: What does a client}
+  accepted:
+  - {change: "* spec.policyTypes", reason: default-deny already isolates web for ingress.}
   quiz:
     ask: You add an egress rule from web to payments, and change nothing else. Can web connect?
     options:

@@ -197,6 +197,9 @@ steps:
     keep: true
     text: The log-agent DaemonSet still exists
     why: The DaemonSet was deleted.
+  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-1}, spec: {unschedulable: true}}
+    keep: true
+    text: node-1 stays cordoned
   hints:
   - when: {ran: kubectl drain --ignore-daemonsets}
     after: 20s
@@ -338,6 +341,8 @@ steps:
     keep: true
     text: The application is still protected
     why: Its PDB no longer requires a ready Pod.
+  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-3}, spec: {unschedulable: true}}
+    text: node-3 is cordoned
   failed:
     when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: ledger, namespace: finance}, status: {readyReplicas: null}}}
     text: "`ledger` had no ready Pod, which is the outage that its PDB was meant to prevent."
@@ -352,6 +357,8 @@ steps:
   - [kubectl cordon node-3, kubectl rollout restart deployment ledger -n finance, kubectl drain node-3 --ignore-daemonsets]
   wrong:
   - {run: kubectl delete pod -n finance -l app=ledger, failed: true}
+  accepted:
+  - {change: "* action 1*", reason: The drain cordons node-3 too.}
 next: |
   # Recap
 

@@ -287,6 +287,8 @@ steps:
   - ["sed 's|nginx:1.27|nginxinc/nginx-unprivileged:1.27|; s/targetPort: http/targetPort: 8080/' web.yaml | kubectl apply -f -"]
   wrong:
   - {run: "sed 's|nginx:1.27|nginxinc/nginx-unprivileged:1.27|' web.yaml | kubectl apply -f -", hint: The new image starts}
+  accepted:
+  - {change: change *.image, reason: The image is only a suggestion.}
   quiz:
     ask: What does runAsNonRoot do?
     options:
@@ -320,6 +322,12 @@ steps:
   - script: kubectl exec deploy/report -- cat /tmp/report
     text: The application writes /tmp/report
     why: The file doesn't exist.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: report}
+      spec: {template: {spec: {containers: [{$command: while date > /tmp/report; do sleep 30; done; exit 1}]}}}
+    text: The command is unchanged
   hints:
   - when: {expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: report}}, status: {containerStatuses: [{lastState: {terminated: {exitCode: 1}}}]}}}
     text: "The container exits with an error. What is it trying to write? `kubectl logs deploy/report`{run}"

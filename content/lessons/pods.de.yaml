@@ -55,6 +55,7 @@ steps:
     - `kubectl create service clusterip db --tcp=5432`{run}
   checks:
   - {text: wait-for-db ist abgeschlossen, why: Der Init-Container wartet noch auf db.}
+  - {text: Der ClusterIP-Service db hat den Port 5432}
   hints:
   - NXDOMAIN in den Logs heißt, dass es den DNS-Namen nicht gibt. Der Container endet, kurz nachdem du den Service erstellt hast.
   failed: Der Pod shop wurde gelöscht und hat keinen Controller, der ihn ersetzt.
@@ -160,6 +161,7 @@ steps:
   checks:
   - {text: Der Pod shop ist initialisiert und läuft, why: Noch läuft kein solcher Pod.}
   - {text: nginx liefert die Seite des Init-Containers aus, why: In der Antwort fehlt „We are open“.}
+  - {text: Der Init-Container schreibt in ein Volume, why: Der Init-Container bindet kein Volume ein.}
   hints:
   - Bekommst du noch die Startseite von nginx? Beide Container müssen dasselbe Volume mounten, jeder unter dem Pfad, den er benutzt.
   - Wie hat der erste Pod `shop` seine Logs geteilt? Sieh dir `volumes` und `volumeMounts` in Schritt 1 an.

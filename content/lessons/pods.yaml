@@ -153,6 +153,8 @@ steps:
       status: {initContainerStatuses: [{name: wait-for-db, state: {terminated: {exitCode: 0}}}]}
     text: wait-for-db has completed
     why: The init container is still waiting for db.
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {type: ClusterIP, ports: [{port: 5432}]}}
+    text: The ClusterIP Service db has port 5432
   hints:
   - {after: 60s, text: "NXDOMAIN in the logs means that the DNS name doesn't exist. The container exits shortly after you create the Service."}
   solution: [kubectl create service clusterip db --tcp=5432]
@@ -177,7 +179,11 @@ steps:
     shows the output from before the restart.
   hideDiagnosis: true
   checks:
-  - expect: {apiVersion: v1, kind: Pod, metadata: {name: shop}, status: {containerStatuses: [{name: web, ready: true}]}}
+  - expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: shop, $original: true}
+      status: {containerStatuses: [{name: web, ready: true}]}
     hold: 5s
     text: The web container keeps running
     why: The container is still exiting.
@@ -310,6 +316,13 @@ steps:
   - script: kubectl exec shop -c nginx -- curl -s http://localhost/ | grep -q "We are open"
     text: nginx serves the init container's page
     why: The response doesn't contain "We are open".
+  - expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: shop}
+      spec: {initContainers: [{volumeMounts: [{$volume: {projected: null}}]}]}
+    text: The init container writes to a volume
+    why: The init container doesn't mount a volume.
   hints:
   - when: {expect: {apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: [{name: nginx}]}, status: {phase: Running}}}
     after: 20s
@@ -393,7 +406,14 @@ steps:
     hold: 7s
     text: The docs Pod is ready
     why: The Pod doesn't exist or isn't ready.
-  - script: "kubectl get pod docs -o json | jq -e '[.status.initContainerStatuses[]?, .status.containerStatuses[]? | select(.state.running)] | length >= 2'"
+  - expect:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: docs}
+      status:
+        $anyOf:
+        - {initContainerStatuses: [{name: monitor, state: {running: {$not: null}}}]}
+        - {containerStatuses: {$atLeast: 2, $allOf: [[{name: monitor, ready: true}]]}}
     text: Both containers are running
     why: Fewer than two containers are running.
   hints:

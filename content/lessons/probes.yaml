@@ -294,7 +294,11 @@ steps:
   - script: "kubectl get deployment cache -o json | jq -e '.spec.template.spec.containers[0].readinessProbe | .periodSeconds == 5 and (.exec.command | join(\" \") | test(\"redis-cli.*ping\"; \"i\"))'"
     text: The readiness probe runs redis-cli ping every 5 seconds
     why: The cache Deployment has no such probe.
-  - script: "kubectl get deployment cache -o json | jq -e '.spec.template.spec.containers[0] | .livenessProbe as $p | $p.periodSeconds == 10 and $p.failureThreshold == 6 and $p.tcpSocket.port != null and ($p.tcpSocket.port == 6379 or $p.tcpSocket.port == .ports[0].name)'"
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cache}
+      spec: {template: {spec: {containers: [{livenessProbe: {tcpSocket: {port: 6379}, periodSeconds: 10, failureThreshold: 6}}]}}}
     text: The liveness probe connects every 10 seconds and allows 6 failures
     why: The cache Deployment has no such probe.
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cache}, status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}}
@@ -420,7 +424,11 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: search}
-      spec: {template: {spec: {containers: [{livenessProbe: {periodSeconds: 5, failureThreshold: 3, initialDelaySeconds: null}}]}}}
+      spec:
+        template:
+          spec:
+            containers:
+            - {livenessProbe: {periodSeconds: 5, failureThreshold: 3, initialDelaySeconds: null, httpGet: {path: /, port: 80}}}
     keep: true
     text: The liveness probe is unchanged
     why: The liveness probe was changed or removed.

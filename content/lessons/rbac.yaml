@@ -203,6 +203,9 @@ steps:
   - script: kubectl auth can-i list pods -n dev --as=ann
     text: Ann can list Pods in dev
     why: No binding grants that yet.
+  - access: {user: ann, cannot: [{verbs: [list], resources: [pods], namespace: prod}]}
+    keep: true
+    text: Ann can't list Pods in prod
   hints:
   - {after: 90s, text: "Apply `pod-reader.yaml`. It contains both the Role and the RoleBinding."}
   solution: [kubectl apply -f pod-reader.yaml]
@@ -222,6 +225,31 @@ steps:
     keep: true
     text: She can't delete them, or patch those in prod
     why: Ann has more permissions than she needs.
+  - access:
+      user: ann
+      can:
+      - {verbs: [get, list, watch], resources: [pods], namespace: dev}
+      - {verbs: [get, list, patch], resources: [deployments.apps], namespace: dev}
+      exactly: true
+    text: Ann gains exactly those permissions
+  - all:
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {namespace: dev, $original: false}
+        subjects: [{name: {$not: ann}}]
+      atLeast: 0
+      atMost: 0
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {$original: false}
+        subjects: [{name: {$not: ann}}]
+      atLeast: 0
+      atMost: 0
+    keep: true
+    text: No one else gains permissions
+    why: A new binding has another subject. Remove that subject or the binding.
   hints:
   - when: {expect: {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {namespace: dev}, rules: [{apiGroups: [""], resources: [deployments]}]}}
     text: "Deployments aren't in the core API group, so that rule matches nothing."
@@ -271,12 +299,41 @@ steps:
     1. The built-in `view` role, in `prod` only.
     2. Permission to list nodes: `kubectl get nodes --as=ann`{run}
   checks:
-  - script: "kubectl auth can-i list services -n prod --as=ann && ! kubectl auth can-i list services -n kube-system --as=ann"
+  - access:
+      user: ann
+      can: [{clusterRole: view, namespace: prod}]
+      cannot: [{verbs: [list], resources: [services], namespace: kube-system}]
     text: Ann can view prod, but not kube-system
     why: She either can't view prod or can view every namespace.
   - script: kubectl get nodes --as=ann
     text: Ann can list nodes
     why: The request is forbidden.
+  - access:
+      user: ann
+      cannot:
+      - {verbs: [create, update, patch, delete], resources: ["*"], namespace: prod}
+      - {verbs: ["*"], resources: [secrets]}
+      - {verbs: ["*"], resources: [pods, configmaps, serviceaccounts, deployments.apps], namespace: kube-system}
+    keep: true
+    text: Ann can't change prod or nodes, or read more than that
+  - all:
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {namespace: prod, $original: false}
+        subjects: [{name: {$not: ann}}]
+      atLeast: 0
+      atMost: 0
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {$original: false}
+        subjects: [{name: {$not: ann}}]
+      atLeast: 0
+      atMost: 0
+    keep: true
+    text: No one else gains permissions
+    why: A new binding has another subject. Remove that subject or the binding.
   hints:
   - when: {expect: {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, roleRef: {name: view}, subjects: [{name: ann}]}}
     text: "A ClusterRoleBinding grants `view` in every namespace. Delete it, and use the other kind of binding."
@@ -325,6 +382,32 @@ steps:
     keep: true
     text: The default ServiceAccount can't
     why: Every Pod that uses the default ServiceAccount can now list Pods.
+  - all:
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {namespace: dev, $original: false}
+        subjects: [{name: {$not: monitor}}]
+      atLeast: 0
+      atMost: 0
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {$original: false}
+        subjects: [{name: {$not: monitor}}]
+      atLeast: 0
+      atMost: 0
+    keep: true
+    text: No one else gains permissions
+    why: A new binding has another subject. Remove that subject or the binding.
+  - access:
+      serviceAccount: dev/monitor
+      cannot:
+      - {verbs: [create, update, patch, delete], resources: ["*"]}
+      - {verbs: ["*"], resources: [secrets]}
+      - {verbs: ["*"], resources: ["*"], namespace: prod}
+    keep: true
+    text: monitor can't change anything, or read Secrets or prod
   hints:
   - when: {expect: {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {namespace: dev}, subjects: [{kind: ServiceAccount, name: default}]}}
     text: "The `web` Pod also runs as `default`, so it got the same permissions. Delete that binding."
@@ -340,6 +423,8 @@ steps:
     - kubectl set serviceaccount deployment monitor monitor -n dev
   wrong:
   - {run: "kubectl create rolebinding monitor -n dev --role=pod-reader --serviceaccount=dev:default", hint: The `web` Pod also}
+  accepted:
+  - {change: change action 2 monitor, reason: The text doesn't name the RoleBinding.}
 - name: diagnose
   hideDiagnosis: true
   text: |
@@ -356,10 +441,31 @@ steps:
   - script: "for v in get patch; do kubectl auth can-i $v deployments.apps -n prod --as=system:serviceaccount:dev:ci || exit 1; done"
     text: The pipeline can get and patch Deployments in prod
     why: The request is forbidden.
-  - script: "! kubectl auth can-i delete deployments.apps -n prod --as=system:serviceaccount:dev:ci"
+  - access:
+      serviceAccount: dev/ci
+      cannot:
+      - {verbs: [list, watch, create, update, delete, deletecollection], resources: ["*"]}
+      - {verbs: ["*"], resources: ["*"], namespace: default}
     keep: true
-    text: The pipeline can't delete them
-    why: The pipeline has more permissions than it needs.
+    text: The pipeline has no additional permissions
+  - all:
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {namespace: prod, $original: false}
+        subjects: [{name: {$not: ci}}]
+      atLeast: 0
+      atMost: 0
+    - expect:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {$original: false}
+        subjects: [{name: {$not: ci}}]
+      atLeast: 0
+      atMost: 0
+    keep: true
+    text: No one else gains permissions
+    why: A new binding has another subject. Remove that subject or the binding.
   hints:
   - when: {expect: {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: ci-release, namespace: prod}, subjects: [{name: ci, namespace: dev}]}}
     text: "The subject is right now. Does the Role spell the resource the way the error does?"
@@ -401,6 +507,8 @@ steps:
     - kubectl create rolebinding patcher -n prod --role=patcher --serviceaccount=dev:ci
   wrong:
   - {run: "kubectl apply -f ci.yaml; kubectl set subject rolebinding ci-release -n prod --serviceaccount=dev:ci", hint: The subject is right}
+  accepted:
+  - {change: "* ServiceAccount/ci*", reason: "The task is about the Role and the RoleBinding, which work without the object."}
 - name: audit
   hideDiagnosis: true
   text: |
@@ -412,9 +520,9 @@ steps:
 
     Find out where that permission comes from, and revoke it. Bob must keep his read-only access.
   checks:
-  - script: "! kubectl auth can-i get secrets -n prod --as=bob"
-    text: Bob can't read Secrets in prod
-    why: A binding still allows it.
+  - access: {user: bob, can: [{clusterRole: view, namespace: prod}], exactly: true}
+    text: Bob has only the view role in prod
+    why: Bob has more than that, or less.
   - script: kubectl auth can-i list pods -n prod --as=bob
     keep: true
     text: Bob can still list Pods in prod
@@ -429,6 +537,8 @@ steps:
   - ["kubectl patch clusterrolebinding migration -p '{\"subjects\":[]}'"]
   wrong:
   - {run: kubectl delete rolebinding bob-view -n prod, hint: That binding only}
+  - run: kubectl delete clusterrolebinding migration; kubectl create clusterrolebinding migration --clusterrole=view --user=bob
+    rejected: true
   quiz:
     ask: Could you have fixed this by binding Bob to an additional, stricter Role?
     options:

@@ -209,6 +209,19 @@ steps:
   - script: kubectl get deployment cafe-api -o jsonpath='{.spec.template.spec.containers[0].lifecycle.preStop}' | grep -q 'sleep[^0-9]*[1-9]'
     text: The cafe-api Pods sleep in a preStop hook
     why: The applied Pod template has no sleep in lifecycle.preStop.
+  - all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe}
+        spec: {template: {spec: {containers: [{readinessProbe: {$not: null}}]}}}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe-api}
+        spec: {replicas: {$atLeast: 2}, template: {spec: {containers: [{readinessProbe: {$not: null}}]}}}
+    keep: true
+    text: The readiness probes and both API replicas remain
   hints:
   - {after: 90s, text: "Select the finding for `cafe-api`. Which field does its cause name?"}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe-api}, spec: {strategy: {type: RollingUpdate}, template: {spec: {containers: [{name: api, lifecycle: null}]}}}}}
@@ -282,6 +295,9 @@ steps:
   - run: |-
       sed 's/Recreate/RollingUpdate/; s/web:1.0/&\n        lifecycle: {preStop: {sleep: {seconds: 5}}}/' cafe.yaml | kubectl apply -f -
     hint: The outage is gone
+  accepted:
+  - {change: change *.sleep.seconds, reason: Any delay that outlasts the update of kube-proxy works.}
+  - {change: change Deployment/cafe-api spec.replicas, reason: More replicas do no harm.}
 - name: nodes
   text: |
     # Survive the loss of a node
@@ -311,9 +327,17 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: cafe}
-      spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {}}]}}}
+      spec:
+        template:
+          spec:
+            topologySpreadConstraints:
+            - topologyKey: topology.kubernetes.io/zone
+              labelSelector: {$pods: {$atLeast: 1, $every: {metadata: {labels: {app: cafe}}}}}
+              maxSkew: 1
+              whenUnsatisfiable: DoNotSchedule
+              nodeTaintsPolicy: Honor
+              matchLabelKeys: [pod-template-hash]
     text: The frontend is spread over zones
-    why: Its Pod template has no constraint for topology.kubernetes.io/zone with a labelSelector.
   - request: {get: "http://cafe/healthz", times: 24, distinctPods: 2}
     hold: 15s
     text: At least two frontend Pods receive traffic
@@ -372,6 +396,8 @@ steps:
               labelSelector: {matchExpressions: [{key: app, operator: In, values: [cafe]}]}'
   wrong:
   - {run: kubectl scale deployment cafe --replicas=2, hint: The scheduler prefers}
+  accepted:
+  - {change: change Deployment/cafe spec.replicas, reason: The text asks for at least two.}
 - name: config
   text: |
     # Make configuration changes take effect
@@ -384,9 +410,8 @@ steps:
 
     Give the frontend an immutable ConfigMap named `cafe-v1`, and apply the file.
   checks:
-  - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe-v1}, immutable: true}
+  - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe-v1}, immutable: true, data: {GREETING: {$not: null}}}
     text: An immutable ConfigMap named cafe-v1 exists
-    why: There is no such ConfigMap, or it can still be edited.
   - script: |
       kubectl get deployment cafe -o json | jq -e '.spec.template.spec.containers[0]
         | [.envFrom[]?.configMapRef.name, .env[]?.valueFrom.configMapKeyRef.name] - [null] | unique == ["cafe-v1"]'

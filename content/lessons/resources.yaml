@@ -181,6 +181,8 @@ steps:
     hold: 2s
     text: A web Pod can't be scheduled
     why: Every Pod still fits on a node.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 5}}
+    text: web has five desired replicas
   hints:
   - {after: 60s, text: "After you scale, look for \"Insufficient cpu\": `kubectl events --types=Warning`{run}"}
   solution: [kubectl scale deployment web --replicas=5]
@@ -307,7 +309,7 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: report}
-      spec: {template: {spec: {containers: [{command: [250M]}]}}}
+      spec: {template: {spec: {containers: [{$command: stress --vm 1 --vm-bytes 250M --vm-hang 0}]}}}
       status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
     hold: 20s
     text: report runs for 20 seconds without being killed

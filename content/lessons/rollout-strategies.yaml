@@ -442,6 +442,8 @@ steps:
   - [kubectl apply -f shop-green.yaml, "kubectl patch service shop -p '{\"spec\":{\"selector\":{\"color\":\"green\"}}}'"]
   wrong:
   - {run: "kubectl apply -f shop-green.yaml; kubectl set selector service shop app=shop", hint: That selector matches}
+  accepted:
+  - {change: drop action 3 app=shop, reason: color=green alone selects the same Pods.}
   quiz:
     ask: Green turns out to be broken. What's the fastest way back?
     options:
@@ -505,6 +507,8 @@ steps:
   - [kubectl scale deployment cart-stable --replicas=3, "sed 's/cart-stable/cart-canary/; s/stable/next/; s/app:1.0/app:2.0/; s/replicas: 4/replicas: 1/' cart-stable.yaml | kubectl apply -f -"]
   wrong:
   - {run: "kubectl create deployment cart-canary --image=gcr.io/google-samples/hello-app:2.0", hint: Your Pod has}
+  accepted:
+  - {change: "change *.containers[0].name", reason: "In the text, cart is the Service."}
 - name: promote
   text: |
     # Your turn: promote the canary

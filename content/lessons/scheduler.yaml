@@ -316,7 +316,7 @@ steps:
     hold: 2s
     text: Four report Pods run with a toleration
     why: "Ready Pods: {readyReplicas} of 4."
-  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-3}, spec: {taints: [{key: gpu}]}}
+  - expect: {apiVersion: v1, kind: Node, metadata: {name: node-3}, spec: {taints: [{key: gpu, effect: NoSchedule}]}}
     keep: true
     text: node-3 is still tainted
     why: The taint was removed.
@@ -354,6 +354,9 @@ steps:
   - ["kubectl patch deployment report -p '{\"spec\":{\"template\":{\"spec\":{\"tolerations\":[{\"key\":\"gpu\",\"operator\":\"Exists\"}]}}}}'"]
   wrong:
   - {run: kubectl taint node node-3 gpu-, hint: Without the taint}
+  accepted:
+  - {change: "drop *.tolerations[0].operator", reason: Equal is the default.}
+  - {change: "drop *.tolerations[0].effect", reason: A toleration without an effect matches every effect.}
 - name: selector
   text: |
     # Your turn: require the GPU node
@@ -479,6 +482,19 @@ steps:
       status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}
     text: The export Pod is running
     why: No export Pod is ready yet.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: export}
+      spec: {template: {spec: {containers: [{resources: {requests: {cpu: 250m, memory: {$atLeast: 200M, $atMost: 300Mi}}}}]}}}
+    text: export requests what it needs
+    why: The requests don't match the description.
+  - expect: {apiVersion: v1, kind: Node, metadata: {labels: {kubernetes.io/os: {$not: linux}}}}
+    atLeast: 0
+    atMost: 0
+    keep: true
+    text: The nodes keep their labels
+    why: Fix the manifest, not the nodes.
   hints:
   - {after: 60s, text: "What does the FailedScheduling event say about each node? `kubectl events --types=Warning | grep export`{run}"}
   - {after: 120s, text: "Label values are case-sensitive. Compare the node selector with `kubectl get nodes -L kubernetes.io/os`{run}"}
@@ -509,6 +525,8 @@ steps:
   - ["sed -e /nodeSelector/d -e /Linux/d -e s/256Gi/256M/ export.yaml | kubectl apply -f -"]
   wrong:
   - {run: "sed s/Linux/linux/ export.yaml | kubectl apply -f -", hint: The selector matches now}
+  accepted:
+  - {change: drop *.nodeSelector, reason: Every node runs Linux.}
 next: |
   # Recap
 

@@ -195,12 +195,14 @@ steps:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       roleRef: {kind: ClusterRole, name: view}
-      subjects: [{kind: User, name: ann}]
+      subjects: {$exactly: [{kind: User, name: ann}]}
     text: Ann has the view role in this namespace
     why: No RoleBinding grants it yet.
   hints:
   - {after: 90s, text: "Run the `kubectl create rolebinding` command, then compare the two `can-i` answers."}
   solution: [kubectl create rolebinding ann --clusterrole=view --user=ann]
+  accepted:
+  - {change: change action 1 ann, reason: The RoleBinding's name has no effect.}
   quiz:
     ask: Bob can create Pods in this namespace, but can't get Secrets. Can he obtain the password?
     options:
@@ -241,6 +243,18 @@ steps:
   - script: "test \"$(kubectl exec deploy/cart -- cat /etc/payment/token)\" = tok-123"
     text: cart can read /etc/payment/token
     why: The file is missing or has different contents.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cart}
+      spec:
+        template:
+          spec:
+            containers:
+            - volumeMounts:
+              - {$volume: {$anyOf: [{secret: {secretName: payment-api}}, {projected: {sources: [{secret: {name: payment-api}}]}}]}}
+    text: The file comes from the Secret
+    why: The Pod template doesn't mount payment-api.
   hints:
   - when: {expect: {apiVersion: v1, kind: Secret, metadata: {name: payment-api}, data: {token: dG9rLTEyMwo=}}}
     text: "Your value ends in a newline, which `echo` adds. Use `echo -n`, `--from-literal` or `stringData`."
@@ -312,6 +326,8 @@ steps:
                 projected: {sources: [{secret: {name: payment-api}}]}
   wrong:
   - {run: "echo tok-123 > token; kubectl create secret generic payment-api --from-file=token", hint: Your value ends}
+  accepted:
+  - {change: "*.readOnly", reason: A secret volume is always read-only.}
 - name: renew
   text: |
     # Rotate the password
@@ -329,6 +345,15 @@ steps:
   - script: "test \"$(kubectl exec deploy/cart -- printenv DB_PASSWORD)\" = n3w"
     text: cart uses the new password
     why: The running container still has the old value.
+  - all:
+    - expect: {apiVersion: v1, kind: Secret, metadata: {name: db-login}, stringData: {username: cart}}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cart}
+        spec: {template: {spec: {containers: [{env: [{name: DB_PASSWORD, valueFrom: {secretKeyRef: {name: db-login}}}]}]}}}
+    keep: true
+    text: The username is unchanged, and cart still reads the Secret
   hints:
   - when: {expect: {apiVersion: v1, kind: Secret, metadata: {name: db-login}, data: {password: bjN3}}}
     text: The Secret is updated, but that doesn't restart any Pods. How can you replace them?
@@ -378,7 +403,7 @@ steps:
     ```
 
     Get `billing` running. The registry is `registry.example.com`, the user is `shop`, and the password is `pull-me`.
-    (The simulator checks that you have credentials for the registry, but not the password.)
+    (The simulated registry checks that you have credentials for the registry, but not the password.)
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: billing}, status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}}
     text: The billing Pod is ready
@@ -386,6 +411,11 @@ steps:
   - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: billing}}, spec: {imagePullSecrets: [{}]}}
     text: The Pod refers to an image pull Secret
     why: No billing Pod has imagePullSecrets.
+  - script: |
+      kubectl get secrets -o json | jq -e '[.items[].data[".dockerconfigjson"] // empty | @base64d | fromjson | .auths[]]
+        | any(.auth == ("shop:pull-me" | @base64) or (.username == "shop" and .password == "pull-me"))'
+    text: The Secret has the given user and password
+    why: No image pull Secret has those credentials.
   hints:
   - when: {expect: {apiVersion: v1, kind: Secret, type: kubernetes.io/dockerconfigjson}}
     text: "The Secret exists. The kubelet only uses it if the Pod lists it: `kubectl explain pod.spec.imagePullSecrets`{run}"

@@ -74,6 +74,7 @@ steps:
     - `kubectl describe service api -n stock`{run}
   checks:
   - {text: Drei Pods bekommen Traffic, why: "Pods mit Traffic: {pods} von 3."}
+  - {text: api hat drei gewünschte Replicas}
   hints:
   - Ein Pod bekommt erst Traffic, wenn er bereit ist. Warte ein paar Sekunden und führe describe noch einmal aus.
 - name: write
@@ -139,6 +140,7 @@ steps:
   checks:
   - {text: storefront antwortet wieder, why: Sein Selector passt noch auf keinen Pod.}
   - {text: web antwortet auf Port 8080, why: "{good} von {times} Anfragen waren erfolgreich."}
+  - {text: Das Deployment web behält sein Image}
   hints:
   - Du hast den Port geändert, mit dem sich Clients verbinden. Sie brauchen weiterhin Port 8080. Ändere, wohin der Service weiterleitet.
   - Hat `web` Endpoints? Wenn ja, liegt es nicht am Selector.
@@ -171,6 +173,7 @@ steps:
     repariere dann das Deployment `client`.
   checks:
   - {text: Der client-Pod ist bereit, why: Der Client erreicht api noch nicht.}
+  - {text: Der Client behält seine Readiness-Probe}
   hints:
   - Prüfe die Reihenfolge. Zuerst kommt der Name des Service, dann sein Namespace.
   - Welcher Name lässt sich nicht auflösen? `kubectl logs deploy/client --tail=3`{run}
@@ -188,6 +191,7 @@ steps:
     heraus und teste den Service mit `curl` von außerhalb des Clusters.
   checks:
   - {text: node-1 antwortet auf Port 30080, why: Noch benutzt kein Service diesen Node-Port.}
+  - {text: Der Node-Port gehört zu storefront}
   hints:
   - "Der Typ stimmt. Die Spalte PORT(S) zeigt, welchen Node-Port du bekommen hast: `kubectl get service storefront`{run}"
   - "Du brauchst zwei Felder: `spec.type` und `spec.ports[0].nodePort`. Die Adressen der Nodes zeigt `kubectl get nodes -o wide`{run}"

@@ -196,6 +196,8 @@ steps:
   - request: {get: "http://api.stock/", times: 24, distinctPods: 3}
     text: Three Pods receive traffic
     why: "Pods receiving traffic: {pods} of 3."
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: api, namespace: stock}, spec: {replicas: 3}}
+    text: api has three desired replicas
   hints:
   - {after: 60s, text: "A Pod receives traffic only when it's ready. Wait a few seconds, then describe the Service again."}
   solution: [kubectl scale deployment api -n stock --replicas=3]
@@ -303,6 +305,13 @@ steps:
   - request: {get: "http://web:8080/", times: 3}
     text: web responds on port 8080
     why: "{good} of {times} requests succeeded."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    keep: true
+    text: The web Deployment keeps its image
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}}
     text: You changed the port that clients connect to. They still need port 8080, so change where the Service forwards to.
@@ -364,6 +373,13 @@ steps:
     hold: 2s
     text: The client Pod is ready
     why: The client still can't reach api.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: client}
+      spec: {template: {spec: {containers: [{readinessProbe: {$not: null}}]}}}
+    keep: true
+    text: The client keeps its readiness probe
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: client}, spec: {template: {spec: {containers: [{env: [{name: API, value: "http://stock.api/"}]}]}}}}}
     text: Check the order. The Service's name comes first, and then its namespace.
@@ -389,6 +405,8 @@ steps:
   - request: {get: "http://172.18.0.11:30080/", from: outside, times: 3}
     text: node-1 responds on port 30080
     why: No Service is using that node port yet.
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: storefront}, spec: {ports: [{nodePort: 30080}]}}
+    text: The node port belongs to storefront
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: storefront}, spec: {type: NodePort}}}
     after: 10s

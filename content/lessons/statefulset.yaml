@@ -170,6 +170,10 @@ steps:
     keep: true
     text: Three db Pods are ready
     why: "Ready Pods: {readyReplicas} of 3."
+  - script: kubectl exec db-1 -- redis-cli get soup
+    output: tomato
+    text: db-1 has the soup key
+    why: The key isn't set, or db-1 isn't running yet.
   hints:
   - {after: 60s, text: "If the last command fails, the new container hasn't started yet. Try again in a few seconds."}
   solution:
@@ -204,8 +208,10 @@ steps:
   - script: kubectl exec db-2 -- redis-cli get dessert | grep -q flan
     text: db-2 has the dessert key
     why: On db-2, dessert isn't set to flan.
-  - ran: kubectl exec db-2.db
-    text: You used the DNS name of db-2
+  - any:
+    - ran: kubectl exec db-0 db-2.db
+    - ran: kubectl exec pod/db-0 db-2.db
+    text: You used the DNS name of db-2 in db-0
     why: No command has connected to that Pod by its DNS name.
   hints:
   - {after: 60s, text: "What's the Pod's name, and what's the Service's? `kubectl get pods,services`{run}"}
@@ -289,11 +295,13 @@ steps:
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: queue}
-      spec: {template: {spec: {containers: [{readinessProbe: {periodSeconds: 2}}]}}}
+      spec: {template: {spec: {containers: [{readinessProbe: {$not: null}}]}}, replicas: 3}
       status: {readyReplicas: 3}
     hold: 2s
     text: Three queue Pods pass their readiness probe
     why: "Ready Pods: {readyReplicas} of 3."
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: queue}, spec: {clusterIP: None}}
+    text: The headless Service queue exists
   hints:
   - {after: 60s, text: "What is `queue-1` waiting for? `kubectl describe pod queue-0`{run}"}
   - {after: 120s, text: "Compare the probe's port with the port that Redis listens on."}
@@ -336,6 +344,8 @@ steps:
   - [kubectl apply -f queue.yaml, kubectl delete statefulset queue --cascade=foreground, "sed s/6397/6379/ queue.yaml | kubectl apply -f -"]
   wrong:
   - {run: "kubectl apply -f queue.yaml; sleep 10; sed s/6397/6379/ queue.yaml | kubectl apply -f -", hint: The template is right}
+  accepted:
+  - {change: drop action 2, reason: Only a learner who applied the broken manifest first has a stuck Pod to delete.}
   quiz:
     ask: Which setting would have created all three Pods without waiting?
     options:

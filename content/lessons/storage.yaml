@@ -229,11 +229,13 @@ steps:
     text: The uploads PVC is bound to a 2Gi volume
     why: The PVC is missing, is still Pending, or has another size or access mode.
   - expect:
-      apiVersion: v1
-      kind: Pod
-      metadata: {labels: {app: uploads}}
-      spec: {volumes: [{persistentVolumeClaim: {claimName: uploads}}], containers: [{volumeMounts: [{mountPath: /uploads}]}]}
-      status: {phase: Running}
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: uploads}
+      spec:
+        template:
+          spec: {containers: [{volumeMounts: [{mountPath: /uploads, $volume: {persistentVolumeClaim: {claimName: uploads}}}]}]}
+      status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}
     text: A running uploads Pod mounts the PVC
     why: No running uploads Pod uses the PVC for /uploads.
   hints:
@@ -299,6 +301,15 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: reports}, status: {readyReplicas: 1, updatedReplicas: 1, replicas: 1}}
     text: The reports Pod is ready
     why: No reports Pod is ready yet.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: reports}
+      spec:
+        template:
+          spec: {containers: [{volumeMounts: [{mountPath: /reports, $volume: {persistentVolumeClaim: {claimName: reports}}}]}]}
+    text: The Pod mounts that PVC
+    why: /reports isn't on the PVC.
   hints:
   - when: {expect: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: reports}, status: {phase: Pending}}}
     after: 60s
@@ -437,6 +448,14 @@ steps:
   - script: "kubectl exec deploy/orders -- redis-cli get table-1 | grep -q soup"
     text: Redis has the order again
     why: No running Pod returns soup for table-1.
+  - expect:
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {$original: true}
+      spec: {claimRef: {name: orders}}
+      status: {phase: Bound}
+    text: The original PV is bound again
+    why: The orders PVC is missing or has another PV.
   hints:
   - when: {expect: {apiVersion: v1, kind: PersistentVolume, spec: {claimRef: {name: orders}}}, atLeast: 2}
     text: "Your PVC got a new, empty PV. Scale to zero, delete the PVC, and make the old PV Available first."

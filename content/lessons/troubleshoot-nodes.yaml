@@ -79,6 +79,8 @@ steps:
   - [ssh node-2 journalctl -u kubelet -n 5]
   wrong:
   - {run: ssh node-1 systemctl status kubelet, hint: node-1 is Ready}
+  accepted:
+  - {change: change action 1 *, reason: "The learner may log in first, and then inspect the node with any command."}
 - name: start
   text: |
     # Your turn: bring node-2 back
@@ -213,6 +215,8 @@ steps:
     hold: 5s
     text: A web Pod is Pending
     why: Every web Pod has a node. Scale the Deployment up.
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3}}
+    text: web has three desired replicas
   hints:
   - {after: 60s, text: "Only a Pod that is created after the scheduler stopped stays Pending."}
   solution: [bash tune-scheduler.sh, "sleep 5; kubectl scale deployment web --replicas=3"]

@@ -3,7 +3,7 @@
 use api::Json;
 
 use crate::statement::Statement;
-use crate::tree::{Path, nodes, scalar, text_at};
+use crate::tree::{Path, is_same_object, nodes, scalar, text_at};
 use crate::trial::Fork;
 use crate::values::{abbreviate, changed};
 use crate::{Expected, Mutant, respell, widen};
@@ -13,6 +13,8 @@ pub struct Context<'a> {
     pub statement: &'a Statement,
     /// The cluster before the action.
     pub before: &'a Fork,
+    /// The manifests in the lesson's starter files.
+    pub starters: &'a [Json],
 }
 
 /// One document of a solution.
@@ -22,6 +24,8 @@ pub struct Document<'a> {
     pub subject: &'a str,
     /// The object that it updates, if that exists.
     pub live: Option<Json>,
+    /// The manifest that the learner starts from, if the lesson has one.
+    starter: Option<&'a Json>,
     pub statement: &'a Statement,
 }
 
@@ -67,7 +71,8 @@ impl Context<'_> {
         let live =
             self.before.objects(text_at(root, &["kind"]), namespace.unwrap_or("default"), name);
         let live = live.into_iter().find(|_| !name.is_empty());
-        let document = Document { root, subject, live, statement: self.statement };
+        let starter = self.starters.iter().find(|starter| is_same_object(starter, root));
+        let document = Document { root, subject, live, starter, statement: self.statement };
 
         let mut mutants = document.drops_and_changes();
         mutants.extend(widen::mutants(&document));
@@ -91,11 +96,14 @@ fn without_repeated_keys(value: &Json) -> Json {
 }
 
 impl Document<'_> {
-    /// Returns whether the text states the value at `path`. A shown manifest counts only for what
-    /// the step changes, since the rest of it is context.
+    /// Returns whether the text states the value at `path`. Shown manifests and labels count only
+    /// for what the learner has to write, since the rest is context.
     pub fn is_stated(&self, path: &Path, value: &Json) -> bool {
-        self.statement.asks_for(self.root, path, value)
-            || (self.statement.shows(self.root, path, value) && !self.is_unchanged(path, value))
+        let is_asked = self.statement.asks_for(self.root, path, value);
+        if self.is_unchanged(path, value) || self.starter.is_some_and(|starter| path.has_value(starter, value)) {
+            return is_asked && path.parent_key() != "labels";
+        }
+        is_asked || self.statement.shows(self.root, path, value)
     }
 
     /// Returns whether the object already has this value.

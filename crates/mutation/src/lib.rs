@@ -15,6 +15,7 @@ mod trial;
 mod values;
 mod widen;
 
+use api::Json;
 use scenario::{Finding, Scenario, Step, TimelineEvent, catalog};
 
 use statement::Statement;
@@ -61,10 +62,12 @@ pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
         }
     };
 
+    let documents = lesson.files.iter().flat_map(|(_, text)| manifest::parse(text).unwrap_or_default());
+    let starters: Vec<Json> = documents.map(|document| document.value).collect();
     for step in &lesson.steps {
         match Baseline::play(start, step, grading) {
             Ok(baseline) => {
-                report.test_step(step, &baseline, scope);
+                report.test_step(step, &baseline, &starters, scope);
                 start = baseline.into_next_step();
             }
             Err(why) => {
@@ -78,9 +81,9 @@ pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
 }
 
 impl Report {
-    fn test_step(&mut self, step: &Step, baseline: &Baseline<'_>, scope: Scope) {
+    fn test_step(&mut self, step: &Step, baseline: &Baseline<'_>, starters: &[Json], scope: Scope) {
         let finding = |what| Finding { step: step.name.clone(), what };
-        let mut mutants = if step.unchecked { Vec::new() } else { mutants(step, baseline) };
+        let mut mutants = if step.unchecked { Vec::new() } else { mutants(step, baseline, starters) };
         mutants.retain(|mutant| scope == Scope::All || mutant.expected != Expected::Free);
         if mutants.len() > MUTANTS_MAX {
             let what = format!("the solution has more than {MUTANTS_MAX} mutants: split the step");
@@ -166,12 +169,12 @@ impl<T> Mutant<T> {
     }
 }
 
-fn mutants(step: &Step, baseline: &Baseline<'_>) -> Vec<Mutant<Vec<TimelineEvent>>> {
+fn mutants(step: &Step, baseline: &Baseline<'_>, starters: &[Json]) -> Vec<Mutant<Vec<TimelineEvent>>> {
     let statement = Statement::parse(&step.text);
     let mut mutants = Vec::new();
     for (index, action) in step.solution.iter().enumerate() {
         let subject = format!("action {}", index + 1);
-        let context = document::Context { statement: &statement, before: baseline.before(index) };
+        let context = document::Context { statement: &statement, before: baseline.before(index), starters };
         let mut without = step.solution.clone();
         without.remove(index);
 
@@ -209,10 +212,10 @@ fn mutants(step: &Step, baseline: &Baseline<'_>) -> Vec<Mutant<Vec<TimelineEvent
     mutants
 }
 
-/// Returns whether `name` is the change `whole`, or the same change to a part of it.
+/// Returns whether `name` is the change `whole`, or drops a part of what that drops.
 fn is_part_of(name: &str, whole: &str) -> bool {
     name.strip_prefix(whole)
-        .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[', ' ']))
+        .is_some_and(|rest| rest.is_empty() || (whole.starts_with("drop ") && rest.starts_with(['.', '[', ' '])))
 }
 
 /// Matches a name against a pattern in which `*` stands for any text.

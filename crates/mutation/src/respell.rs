@@ -137,8 +137,11 @@ fn split_rules(_: &Document<'_>, path: &Path, value: &Json) -> Option<Json> {
 
 /// Makes a container's probes refer to their port by name.
 fn named_port(_: &Document<'_>, path: &Path, value: &Json) -> Option<Json> {
-    let mut probe_ports =
-        nodes(value.get("image").filter(|_| path.key() == "containers").and(Some(value))?);
+    if path.key() != "containers" || value.get("image").is_none() {
+        return None;
+    }
+
+    let mut probe_ports = nodes(value);
     probe_ports.retain(|(path, port)| {
         matches!(path.parent_key(), "httpGet" | "tcpSocket") && port.as_i64().is_some()
     });
@@ -180,5 +183,5 @@ fn renamed(document: &Document<'_>, path: &Path, value: &Json) -> Option<Json> {
         ("containers" | "initContainers" | "volumes", "name")
     );
     let is_manifest = document.root.get("kind").is_some();
-    (is_name && is_manifest && !document.is_stated(path, value)).then(|| "renamed".into())
+    (is_name && is_manifest && !document.is_stated(path, value) && !document.statement.shows(document.root, path, value)).then(|| "renamed".into())
 }

@@ -2,7 +2,7 @@
 
 use api::Json;
 
-use crate::tree::{Path, scalar, text_at};
+use crate::tree::{Path, is_same_object, nodes, scalar, text_at};
 
 /// "One" is left out, because it's rarely a count.
 const NUMBER_WORDS: [(&str, &str); 10] = [
@@ -20,8 +20,9 @@ const NUMBER_WORDS: [(&str, &str); 10] = [
 
 /// A step's text.
 pub struct Statement {
-    /// Everything but the YAML blocks, in lowercase.
+    /// Everything but the YAML blocks.
     prose: String,
+    lowercase: String,
     /// The manifests and fragments in YAML blocks.
     shown: Vec<Json>,
 }
@@ -42,38 +43,44 @@ impl Statement {
             for line in part.lines().map(str::trim) {
                 // The number of a list item isn't a value.
                 let item = line.trim_start_matches(|c: char| c.is_ascii_digit()).strip_prefix(". ");
-                prose.push_str(&item.unwrap_or(line).to_lowercase());
+                prose.push_str(item.unwrap_or(line));
                 prose.push(' ');
             }
         }
-        Statement { prose, shown }
+        Statement { lowercase: prose.to_lowercase(), prose, shown }
     }
 
-    /// Returns whether the prose has `value` as a whole word.
+    /// Returns whether the prose has `value` as a whole word. Capitals must match, so that "never"
+    /// doesn't state the policy `Never`.
     pub fn mentions(&self, value: &str) -> bool {
-        let value = value.trim().to_lowercase();
-        let spelled = NUMBER_WORDS.iter().find(|(digits, _)| *digits == value);
-        self.has_word(&value) || spelled.is_some_and(|(_, word)| self.has_word(word))
+        let value = value.trim();
+        let prose = if value.contains(char::is_uppercase) { &self.prose } else { &self.lowercase };
+        let has_word = |word: &str| {
+            prose.match_indices(word).any(|(start, _)| {
+                is_boundary(prose[..start].chars().rev()) && is_boundary(prose[start + word.len()..].chars())
+            })
+        };
+
+        let number = NUMBER_WORDS.iter().find(|(digits, _)| value.split(' ').next() == Some(digits));
+        let spelled = number.map(|(digits, word)| value.replacen(digits, word, 1));
+        !value.is_empty() && (has_word(value) || spelled.is_some_and(|spelled| has_word(&spelled)))
     }
 
-    fn has_word(&self, word: &str) -> bool {
-        !word.is_empty()
-            && self.prose.match_indices(word).any(|(start, _)| {
-                is_boundary(self.prose[..start].chars().rev())
-                    && is_boundary(self.prose[start + word.len()..].chars())
-            })
+    fn mentions_duration(&self, seconds: i64) -> bool {
+        let has_unit = |unit: &&str| self.mentions(&format!("{seconds}{unit}"));
+        ["s", " s", " second", " seconds", "-second"].iter().any(has_unit)
+            || (seconds % 60 == 0 && self.mentions(&format!("{} minutes", seconds / 60)))
     }
 
     /// Returns whether the text shows this object, or a fragment, with `value` at `path`.
     pub fn shows(&self, object: &Json, path: &Path, value: &Json) -> bool {
         self.shown.iter().any(|shown| {
             if shown.get("kind").is_none() {
-                return crate::tree::nodes(shown).iter().any(|(suffix, found)| {
+                return nodes(shown).iter().any(|(suffix, found)| {
                     *found == value && suffix.fields().zip(path.fields()).all(|(a, b)| a == b)
                 });
             }
-            let is_same = |fields: &[&str]| text_at(shown, fields) == text_at(object, fields);
-            is_same(&["kind"]) && is_same(&["metadata", "name"]) && path.has_value(shown, value)
+            is_same_object(shown, object) && path.has_value(shown, value)
         })
     }
 
@@ -88,13 +95,17 @@ impl Statement {
             ("labels" | "matchLabels", _) => {
                 mentions_any(&[format!("{key}={text}"), format!("{key}: {text}")])
             }
-            ("containers" | "initContainers" | "volumes" | "volumeMounts" | "ports", "name") => {
+            ("containers" | "initContainers" | "volumes" | "volumeMounts" | "ports" | "listeners", "name") => {
                 text != text_at(object, &["metadata", "name"])
-                    && self.mentions(&format!("`{text}`"))
+                    && mentions_any(&[format!("`{text}`"), format!("-c {text}"), format!("named {text}")])
             }
             (_, "containerPort") => mentions_any(&[key.into(), format!("container port {text}")]),
             (_, "terminationGracePeriodSeconds") => {
                 mentions_any(&[key.into(), "grace period".into()])
+            }
+            _ if key.to_lowercase().ends_with("seconds") => {
+                value.as_i64().is_some_and(|seconds| self.mentions_duration(seconds))
+                    || (self.mentions(key) && self.mentions(&text))
             }
             _ => self.mentions(&text),
         }

@@ -39,6 +39,12 @@ pub fn text_at<'a>(object: &'a Json, fields: &[&str]) -> &'a str {
     object.at(fields).and_then(Json::as_str).unwrap_or_default()
 }
 
+/// Returns whether two manifests have the same kind and name.
+pub fn is_same_object(a: &Json, b: &Json) -> bool {
+    let name = |object| text_at(object, &["metadata", "name"]);
+    !name(a).is_empty() && name(a) == name(b) && a.get("kind") == b.get("kind")
+}
+
 /// Returns a string, number or boolean as a user would type it.
 pub fn scalar(value: &Json) -> Option<String> {
     match value {

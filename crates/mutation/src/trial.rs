@@ -10,7 +10,7 @@ use api::wire::Trigger;
 use base::{BTreeMap, Duration, Instant};
 use cluster::{Cluster, Command};
 use scenario::{
-    CheckContext, HistoryRecorder, Query, RunningCommand, Scenario, Step, TimelineEvent, Verdict,
+    Check, CheckContext, Goal, HistoryRecorder, Query, RunningCommand, Scenario, Step, TimelineEvent, Verdict,
     World,
 };
 
@@ -42,7 +42,7 @@ pub enum Grading {
 /// What became of a mutant.
 pub enum Outcome {
     Passed,
-    /// It passed, and stored the same objects as the solution, as when a default is dropped.
+    /// It stored the same objects as the solution, as when a default is dropped.
     Identical,
     /// It was rejected or didn't pass, for this reason.
     Failed(String),
@@ -211,17 +211,15 @@ impl<'a> Baseline<'a> {
             }
         }
 
-        let performed = fork.clone();
-        let limit = if expected == Expected::Pass { SOLVE_MAX } else { self.took + MARGIN };
-        if let Err(why) = self.grade(&mut fork, limit) {
-            return Outcome::Failed(why);
-        }
-
         let written = |fork: &Fork| fork.written_since(&self.forks[0]);
-        if self.writes(changed) && written(&performed) == written(&self.forks[solution.len()]) {
+        let mut goals = self.step.checks.iter().flat_map(Check::goals);
+        let spelling_matters = expected == Expected::Pass && goals.any(|goal| matches!(goal, Goal::Ran { .. }));
+        if !spelling_matters && self.writes(changed) && written(&fork) == written(&self.forks[solution.len()]) {
             return Outcome::Identical;
         }
-        Outcome::Passed
+
+        let limit = if expected == Expected::Pass { SOLVE_MAX } else { self.took + MARGIN };
+        self.grade(&mut fork, limit).map_or_else(Outcome::Failed, |_| Outcome::Passed)
     }
 
     /// Runs until the step is solved, and returns how long the checks took to become true.

@@ -46,7 +46,7 @@ const ALTERNATIVES: &[(&str, &str)] = &[
 /// The longest value that a report shows in full, in characters.
 const SHOWN_MAX: usize = 100;
 
-/// Returns different values of the same type. A number goes both up and down, because a check
+/// Returns different values of the same type. An amount goes both up and down, because a check
 /// or the API server often bounds it on one side only.
 pub fn changed(value: &str) -> Vec<String> {
     if let Some((first, second)) = ALTERNATIVES.iter().find(|(a, b)| value == *a || value == *b) {
@@ -60,7 +60,7 @@ pub fn changed(value: &str) -> Vec<String> {
         return vec![with_typo(value)];
     };
 
-    let lower = (number > 1).then(|| number - 1);
+    let lower = (number > 1 && prefix.is_empty()).then(|| number - 1);
     [number + 1]
         .into_iter()
         .chain(lower)

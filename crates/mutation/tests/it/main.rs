@@ -1,0 +1,4 @@
+//! Integration tests, linked into one binary.
+
+mod built_in;
+mod findings;
