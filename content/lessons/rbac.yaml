@@ -228,7 +228,7 @@ steps:
   - access:
       user: ann
       can:
-      - {verbs: [get, list, watch], resources: [pods], namespace: dev}
+      - {verbs: [get, list, watch], resources: [pods, pods/log], namespace: dev}
       - {verbs: [get, list, patch], resources: [deployments.apps], namespace: dev}
       exactly: true
     text: Ann gains exactly those permissions

@@ -249,7 +249,7 @@ fn splice(line: &str, range: &Range<usize>, new: &str) -> String {
 }
 
 /// Finds the body of the first here-document.
-fn here_document(line: &str) -> Option<Range<usize>> {
+pub fn here_document(line: &str) -> Option<Range<usize>> {
     let operator = line.find("<<")?;
     let delimiter = line[operator + 2..].split_whitespace().next()?.trim_matches(['\'', '"', '-']);
     let newline = operator + line[operator..].find('\n')?;

@@ -100,7 +100,9 @@ impl Document<'_> {
     /// for what the learner has to write, since the rest is context.
     pub fn is_stated(&self, path: &Path, value: &Json) -> bool {
         let is_asked = self.statement.asks_for(self.root, path, value);
-        if self.is_unchanged(path, value) || self.starter.is_some_and(|starter| path.has_value(starter, value)) {
+        if self.is_unchanged(path, value)
+            || self.starter.is_some_and(|starter| path.has_value(starter, value))
+        {
             return is_asked && path.parent_key() != "labels";
         }
         is_asked || self.statement.shows(self.root, path, value)

@@ -62,7 +62,8 @@ pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
         }
     };
 
-    let documents = lesson.files.iter().flat_map(|(_, text)| manifest::parse(text).unwrap_or_default());
+    let documents =
+        lesson.files.iter().flat_map(|(_, text)| manifest::parse(text).unwrap_or_default());
     let starters: Vec<Json> = documents.map(|document| document.value).collect();
     for step in &lesson.steps {
         match Baseline::play(start, step, grading) {
@@ -83,7 +84,8 @@ pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
 impl Report {
     fn test_step(&mut self, step: &Step, baseline: &Baseline<'_>, starters: &[Json], scope: Scope) {
         let finding = |what| Finding { step: step.name.clone(), what };
-        let mut mutants = if step.unchecked { Vec::new() } else { mutants(step, baseline, starters) };
+        let mut mutants =
+            if step.unchecked { Vec::new() } else { mutants(step, baseline, starters) };
         mutants.retain(|mutant| scope == Scope::All || mutant.expected != Expected::Free);
         if mutants.len() > MUTANTS_MAX {
             let what = format!("the solution has more than {MUTANTS_MAX} mutants: split the step");
@@ -169,12 +171,17 @@ impl<T> Mutant<T> {
     }
 }
 
-fn mutants(step: &Step, baseline: &Baseline<'_>, starters: &[Json]) -> Vec<Mutant<Vec<TimelineEvent>>> {
+fn mutants(
+    step: &Step,
+    baseline: &Baseline<'_>,
+    starters: &[Json],
+) -> Vec<Mutant<Vec<TimelineEvent>>> {
     let statement = Statement::parse(&step.text);
     let mut mutants = Vec::new();
     for (index, action) in step.solution.iter().enumerate() {
         let subject = format!("action {}", index + 1);
-        let context = document::Context { statement: &statement, before: baseline.before(index), starters };
+        let context =
+            document::Context { statement: &statement, before: baseline.before(index), starters };
         let mut without = step.solution.clone();
         without.remove(index);
 
@@ -214,8 +221,9 @@ fn mutants(step: &Step, baseline: &Baseline<'_>, starters: &[Json]) -> Vec<Mutan
 
 /// Returns whether `name` is the change `whole`, or drops a part of what that drops.
 fn is_part_of(name: &str, whole: &str) -> bool {
-    name.strip_prefix(whole)
-        .is_some_and(|rest| rest.is_empty() || (whole.starts_with("drop ") && rest.starts_with(['.', '[', ' '])))
+    name.strip_prefix(whole).is_some_and(|rest| {
+        rest.is_empty() || (whole.starts_with("drop ") && rest.starts_with(['.', '[', ' ']))
+    })
 }
 
 /// Matches a name against a pattern in which `*` stands for any text.

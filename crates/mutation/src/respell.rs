@@ -183,5 +183,9 @@ fn renamed(document: &Document<'_>, path: &Path, value: &Json) -> Option<Json> {
         ("containers" | "initContainers" | "volumes", "name")
     );
     let is_manifest = document.root.get("kind").is_some();
-    (is_name && is_manifest && !document.is_stated(path, value) && !document.statement.shows(document.root, path, value)).then(|| "renamed".into())
+    (is_name
+        && is_manifest
+        && !document.is_stated(path, value)
+        && !document.statement.shows(document.root, path, value))
+    .then(|| "renamed".into())
 }

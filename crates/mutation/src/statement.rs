@@ -57,11 +57,13 @@ impl Statement {
         let prose = if value.contains(char::is_uppercase) { &self.prose } else { &self.lowercase };
         let has_word = |word: &str| {
             prose.match_indices(word).any(|(start, _)| {
-                is_boundary(prose[..start].chars().rev()) && is_boundary(prose[start + word.len()..].chars())
+                is_boundary(prose[..start].chars().rev())
+                    && is_boundary(prose[start + word.len()..].chars())
             })
         };
 
-        let number = NUMBER_WORDS.iter().find(|(digits, _)| value.split(' ').next() == Some(digits));
+        let number =
+            NUMBER_WORDS.iter().find(|(digits, _)| value.split(' ').next() == Some(digits));
         let spelled = number.map(|(digits, word)| value.replacen(digits, word, 1));
         !value.is_empty() && (has_word(value) || spelled.is_some_and(|spelled| has_word(&spelled)))
     }
@@ -95,9 +97,17 @@ impl Statement {
             ("labels" | "matchLabels", _) => {
                 mentions_any(&[format!("{key}={text}"), format!("{key}: {text}")])
             }
-            ("containers" | "initContainers" | "volumes" | "volumeMounts" | "ports" | "listeners", "name") => {
+            (
+                "containers" | "initContainers" | "volumes" | "volumeMounts" | "ports"
+                | "listeners",
+                "name",
+            ) => {
                 text != text_at(object, &["metadata", "name"])
-                    && mentions_any(&[format!("`{text}`"), format!("-c {text}"), format!("named {text}")])
+                    && mentions_any(&[
+                        format!("`{text}`"),
+                        format!("-c {text}"),
+                        format!("named {text}"),
+                    ])
             }
             (_, "containerPort") => mentions_any(&[key.into(), format!("container port {text}")]),
             (_, "terminationGracePeriodSeconds") => {

@@ -10,11 +10,12 @@ use api::wire::Trigger;
 use base::{BTreeMap, Duration, Instant};
 use cluster::{Cluster, Command};
 use scenario::{
-    Check, CheckContext, Goal, HistoryRecorder, Query, RunningCommand, Scenario, Step, TimelineEvent, Verdict,
-    World,
+    Check, CheckContext, Goal, HistoryRecorder, Query, RunningCommand, Scenario, Step,
+    TimelineEvent, Verdict, World,
 };
 
 use crate::Expected;
+use crate::command::here_document;
 
 /// How long the checks may take to pass after a correct solution.
 const SOLVE_MAX: Duration = Duration::secs(600);
@@ -187,6 +188,15 @@ impl<'a> Baseline<'a> {
             .is_some_and(|after| !after.written_since(&self.forks[action]).is_empty())
     }
 
+    /// Returns whether an action's effect shows in API objects: it writes them, or writes a manifest
+    /// for a later action.
+    fn shapes_objects(&self, action: usize) -> bool {
+        let solution = &self.step.solution;
+        let is_manifest = matches!(solution.get(action), Some(TimelineEvent::Run(line)) if here_document(line).is_some());
+        self.writes(action)
+            || (is_manifest && (action..solution.len()).any(|later| self.writes(later)))
+    }
+
     /// Returns the cluster on which the next step opens.
     pub fn into_next_step(mut self) -> Fork {
         self.solved.run_for(SETTLE);
@@ -213,8 +223,12 @@ impl<'a> Baseline<'a> {
 
         let written = |fork: &Fork| fork.written_since(&self.forks[0]);
         let mut goals = self.step.checks.iter().flat_map(Check::goals);
-        let spelling_matters = expected == Expected::Pass && goals.any(|goal| matches!(goal, Goal::Ran { .. }));
-        if !spelling_matters && self.writes(changed) && written(&fork) == written(&self.forks[solution.len()]) {
+        let spelling_matters =
+            expected == Expected::Pass && goals.any(|goal| matches!(goal, Goal::Ran { .. }));
+        if !spelling_matters
+            && self.shapes_objects(changed)
+            && written(&fork) == written(&self.forks[solution.len()])
+        {
             return Outcome::Identical;
         }
 

@@ -26,16 +26,26 @@ fn check(all: impl Iterator<Item = &'static str>, sample: &'static str) {
 }
 
 #[test]
-fn odd_lessons() { check(catalog::lesson_names().step_by(2), "rbac"); }
+fn odd_lessons() {
+    check(catalog::lesson_names().step_by(2), "rbac");
+}
 
 #[test]
-fn even_lessons() { check(catalog::lesson_names().skip(1).step_by(2), "first-manifest"); }
+fn even_lessons() {
+    check(catalog::lesson_names().skip(1).step_by(2), "first-manifest");
+}
 
 #[test]
-fn incidents() { check(catalog::incident_names(), "nobody-answers"); }
+fn incidents() {
+    check(catalog::incident_names(), "nobody-answers");
+}
 
 #[test]
-fn odd_exam_tasks() { check(catalog::task_names().step_by(2), "exam-role"); }
+fn odd_exam_tasks() {
+    check(catalog::task_names().step_by(2), "exam-role");
+}
 
 #[test]
-fn even_exam_tasks() { check(catalog::task_names().skip(1).step_by(2), "exam-probes"); }
+fn even_exam_tasks() {
+    check(catalog::task_names().skip(1).step_by(2), "exam-probes");
+}

@@ -17,7 +17,8 @@ const MENU: &str = "
   checks: [{expect: {kind: ConfigMap, metadata: {name: menu}}}]";
 const COMMAND: &str = "
   solution: [kubectl get pods, kubectl create cm menu --from-literal=soup=leek --from-literal=tea=grün]";
-const MANIFEST: &str = "{apiVersion: v1, kind: ConfigMap, metadata: {name: menu}, data: {soup: leek}}";
+const MANIFEST: &str =
+    "{apiVersion: v1, kind: ConfigMap, metadata: {name: menu}, data: {soup: leek}}";
 
 fn report(step: &str, scope: Scope) -> Report {
     mutate(&Scenario::parse(&format!("{HEAD}{step}\n")).unwrap(), scope)
@@ -35,7 +36,8 @@ fn check(step: &str, expected: &[&str]) {
 #[test]
 fn stated_flags_are_findings_and_others_are_free() {
     let report = report(&format!("{MENU}{COMMAND}"), Scope::All);
-    let both = |value| ["drop", "change"].map(|verb| format!("{verb} action 2 --from-literal={value}"));
+    let both =
+        |value| ["drop", "change"].map(|verb| format!("{verb} action 2 --from-literal={value}"));
     assert_eq!(names(&report.findings), both("soup=leek"));
     assert_eq!(names(&report.free), both("tea=grün"));
 }
@@ -49,19 +51,26 @@ fn complete_checks_have_no_findings() {
 fn manifests_and_here_documents_are_mutated() {
     let expected = ["drop ConfigMap/menu data", "change ConfigMap/menu data.soup"];
     check(&format!("{MENU}\n  solution: [{{apply: '{MANIFEST}'}}]"), &expected);
-    check(&format!("{MENU}\n  solution: [\"kubectl apply -f - <<'EOF'\\n{MANIFEST}\\nEOF\"]"), &expected);
+    check(
+        &format!("{MENU}\n  solution: [\"kubectl apply -f - <<'EOF'\\n{MANIFEST}\\nEOF\"]"),
+        &expected,
+    );
 }
 
 #[test]
 fn a_shown_manifest_states_its_values() {
     let text = format!("\"Write this:\\n```yaml\\n{MANIFEST}\\n```\"");
     let step = MENU.replace("Create the ConfigMap `menu` with `soup=leek`.", &text);
-    check(&format!("{step}\n  solution: [{{apply: '{MANIFEST}'}}]"), &["drop ConfigMap/menu data", "change ConfigMap/menu data.soup"]);
+    check(
+        &format!("{step}\n  solution: [{{apply: '{MANIFEST}'}}]"),
+        &["drop ConfigMap/menu data", "change ConfigMap/menu data.soup"],
+    );
 }
 
 #[test]
 fn an_accepted_change_must_match_a_finding() {
-    let accepted = "[{change: '* action *=leek', reason: Any soup.}, {change: 'add *', reason: Old.}]";
+    let accepted =
+        "[{change: '* action *=leek', reason: Any soup.}, {change: 'add *', reason: Old.}]";
     let report = report(&format!("{MENU}{COMMAND}\n  accepted: {accepted}"), Scope::Stated);
     assert_eq!((report.accepted, names(&report.findings)), (2, vec!["add *"]));
 }
