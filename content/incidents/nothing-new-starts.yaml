@@ -99,9 +99,6 @@ steps:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 4}}
     text: "Four {app} Pods are ready"
     why: "Ready: {readyReplicas} of 4."
-  - component: {name: "{spot.part}", is: running}
-    text: Later Pods will start too
-    why: The cause is still there.
   hints:
   - {after: 60s, text: "One component creates a Pod, another assigns it to a node, and a third starts it. How far did the fourth Pod get?"}
   - {after: 120s, text: "Run `kubectl get deployments,replicasets,pods -o wide`{run}. A ReplicaSet that wasn't scaled points to the controller manager. A Pending Pod with no events points to the scheduler."}

@@ -120,13 +120,10 @@ steps:
           spec:
             containers:
             - name: nginx
-              livenessProbe:
-                failureThreshold: {$atMost: 10}
-                initialDelaySeconds: {$not: {$atLeast: 301}}
-                $not: {exec: {$command: {$matches: "^(true|exit 0|echo[^|;&]*)$"}}}
+              livenessProbe: {successThreshold: 1, $not: {exec: {$command: {$matches: "^(true|exit 0|echo[^|;&]*)$"}}}}
     keep: true
     text: The nginx container has a liveness probe that can fail
-    why: The probe is missing, always succeeds or waits too long.
+    why: The probe is missing or always succeeds.
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{db.name}"}, spec: {replicas: 0}}
     keep: true
     text: The database stays down

@@ -179,9 +179,8 @@ steps:
 
     `RemoteAddr` in the response is the source address that the server saw. Compare it with the IP of `client`.
   checks:
-  - any:
-    - ran: kubectl exec client curl
-    - ran: kubectl exec pod/client curl
+  - ran: kubectl exec curl
+    succeeded: true
     text: You sent a request from the client Pod
     why: Run curl in the client Pod with a web Pod's IP address.
   hints:

@@ -80,13 +80,15 @@ steps:
     - `etcdctl endpoint status --cluster -w table`{run}
   checks:
   - ran: etcdctl endpoint status
+    succeeded: true
     text: You looked up the leader
     why: The status command hasn't been run yet.
   hints:
   - {after: 60s, text: "Run the command and read the IS LEADER column."}
   solution: [etcdctl endpoint status --cluster -w table]
   accepted:
-  - {change: "* action 1 *", reason: The step only reads. Every form of the status command shows whether a member leads.}
+  - {change: drop action 1 -*, reason: The step only reads. Every form of the status command shows whether a member leads.}
+  - {change: change action 1 table, reason: Every output format shows whether a member leads.}
 - name: one
   text: |
     # Lose the leader

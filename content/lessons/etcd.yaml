@@ -137,6 +137,8 @@ steps:
   - any:
     - ran: kubectl replace copy.yaml
     - ran: kubectl replace ./copy.yaml
+    - ran: kubectl replace ~/copy.yaml
+    - ran: kubectl replace -f=copy.yaml
     - ran: kubectl replace --filename=copy.yaml
     text: You sent the stale copy
     why: Send the copy after your colleague's change.

@@ -117,15 +117,16 @@ steps:
   checks:
   - any:
     - ran: kubectl get po -o
+      succeeded: true
     - ran: kubectl get po --output
+      succeeded: true
     - ran: kubectl get -o po
+      succeeded: true
     text: You've read the stored Pod
     why: Print the Pod with -o yaml or -o jsonpath.
   hints:
   - {after: 60s, text: "The output is long. Scroll to the unindented line `status:`. Kubernetes wrote everything below it."}
   solution: [kubectl get pod hello -o yaml]
-  accepted:
-  - {change: change action 1 *, reason: "The step only reads, and kubectl itself reports a mistyped name or format."}
   quiz:
     ask: You add a status with a different podIP to hello.yaml and apply it. What happens?
     options:
@@ -193,6 +194,8 @@ steps:
   - any:
     - ran: kubectl diff web.yaml
     - ran: kubectl diff .
+    - ran: kubectl diff ~
+    - ran: kubectl diff -f=web.yaml
     - ran: kubectl diff --filename=web.yaml
     text: You've run kubectl diff
     why: Preview the change in the Terminal.

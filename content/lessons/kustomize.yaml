@@ -141,13 +141,12 @@ steps:
     Compare the name under `configMapRef` in the file and in the output.
   checks:
   - ran: kubectl kustomize
+    succeeded: true
     text: You built the base
     why: Run kubectl kustomize on the base directory.
   hints:
   - {after: 90s, text: "`kubectl kustomize` takes a directory, not a file."}
   solution: [kubectl kustomize base]
-  accepted:
-  - {change: change action 1 base, reason: "The step only reads, and kubectl itself reports a mistyped directory."}
 - name: overlay
   text: |
     # Apply an overlay

@@ -314,14 +314,14 @@ steps:
     - `kubectl exec -n shop-dev deploy/web -- curl -sI http://web.shop/`{run}
   checks:
   - ran: kubectl exec http://web.shop
+    succeeded: true
     text: You've called production from a dev Pod
     why: Send a request to http://web.shop/ with kubectl exec.
   hints:
   - {after: 60s, text: "`web.shop` is short for `web.shop.svc.cluster.local`: the Service `web` in the namespace `shop`."}
   solution: ["kubectl exec -n shop-dev deploy/web -- curl -sI http://web.shop/"]
   accepted:
-  - change: "* action 1 *"
-    reason: The step only reads. The namespace may come from the context, and any Pod or HTTP client will do.
+  - {change: drop action 1 -sI, reason: The flags only shorten the output.}
   quiz:
     ask: The dev Pod reached production. What would block that connection?
     options:

@@ -512,6 +512,7 @@ steps:
   - {run: kubectl apply -f web-egress.yaml, hint: What does a client}
   accepted:
   - {change: "* spec.policyTypes", reason: default-deny already isolates web for ingress.}
+  - {change: "add * spec.egress[1].to", reason: DNS may be allowed to any destination.}
   quiz:
     ask: You add an egress rule from web to payments, and change nothing else. Can web connect?
     options:

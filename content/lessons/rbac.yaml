@@ -438,16 +438,9 @@ steps:
 
     `ci.yaml` has two mistakes. Fix both without granting any additional verbs.
   checks:
-  - script: "for v in get patch; do kubectl auth can-i $v deployments.apps -n prod --as=system:serviceaccount:dev:ci || exit 1; done"
-    text: The pipeline can get and patch Deployments in prod
-    why: The request is forbidden.
-  - access:
-      serviceAccount: dev/ci
-      cannot:
-      - {verbs: [list, watch, create, update, delete, deletecollection], resources: ["*"]}
-      - {verbs: ["*"], resources: ["*"], namespace: default}
-    keep: true
-    text: The pipeline has no additional permissions
+  - access: {serviceAccount: dev/ci, can: [{verbs: [get, patch], resources: [deployments.apps], namespace: prod}], exactly: true}
+    text: The pipeline can get and patch Deployments in prod, and nothing else
+    why: The pipeline has more than that, or less.
   - all:
     - expect:
         apiVersion: rbac.authorization.k8s.io/v1

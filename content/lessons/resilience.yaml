@@ -335,13 +335,18 @@ steps:
               labelSelector: {$pods: {$atLeast: 1, $every: {metadata: {labels: {app: cafe}}}}}
               maxSkew: 1
               whenUnsatisfiable: DoNotSchedule
-              nodeTaintsPolicy: Honor
-              matchLabelKeys: [pod-template-hash]
     text: The frontend is spread over zones
   - request: {get: "http://cafe/healthz", times: 24, distinctPods: 2}
     hold: 15s
     text: At least two frontend Pods receive traffic
     why: "Pods receiving traffic: {pods} of 2."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      spec: {template: {spec: {containers: [{lifecycle: {preStop: {$not: null}}}]}}}
+    keep: true
+    text: The frontend keeps its preStop hook
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, spec: {replicas: 2, template: {spec: {topologySpreadConstraints: null}}}}}
     text: The scheduler prefers to spread replicas, but without a constraint it may still put both in one zone.
@@ -398,6 +403,9 @@ steps:
   - {run: kubectl scale deployment cafe --replicas=2, hint: The scheduler prefers}
   accepted:
   - {change: change Deployment/cafe spec.replicas, reason: The text asks for at least two.}
+  - {change: drop *.nodeTaintsPolicy, reason: The Pods are spread over zones without this refinement.}
+  - {change: "*.matchLabelKeys*", reason: The Pods are spread over zones without this refinement.}
+  - {change: change *.sleep.seconds, reason: Any delay that outlasts the update of kube-proxy works.}
 - name: config
   text: |
     # Make configuration changes take effect

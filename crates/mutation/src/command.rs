@@ -137,7 +137,7 @@ impl<'a> CommandLine<'a> {
         let widened = match flag {
             "--verb" => format!("{text},patch"),
             "--resource" => format!("{text},serviceaccounts"),
-            "--clusterrole" => "cluster-admin".to_owned(),
+            "--clusterrole" if text != "cluster-admin" => "cluster-admin".to_owned(),
             "--user" | "--group" | "--serviceaccount" if self.line.contains("rolebinding") => {
                 format!("{text} --user=extra")
             }

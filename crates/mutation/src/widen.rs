@@ -12,9 +12,15 @@ use crate::{Expected, Mutant};
 pub fn mutants(document: &Document<'_>) -> Vec<Mutant<Json>> {
     let kind = text_at(document.root, &["kind"]);
     let mut mutants = Vec::new();
+    let mut api_group = "";
     for (path, value) in nodes(document.root) {
+        // A rule is visited before its lists.
+        if let Some(groups) = value.get("apiGroups") {
+            api_group = groups.items().first().and_then(Json::as_str).unwrap_or_default();
+        }
+
         let Some(items) = value.as_array() else { continue };
-        for addition in additions(kind, path.key()) {
+        for addition in additions(kind, path.key(), api_group) {
             let item = literal(addition);
             if items.contains(&item) {
                 continue;
@@ -42,10 +48,14 @@ pub fn mutants(document: &Document<'_>) -> Vec<Mutant<Json>> {
 }
 
 /// Returns the items to add to a list, as JSON. A patch has no kind.
-fn additions(kind: &str, list: &str) -> &'static [&'static str] {
+fn additions(kind: &str, list: &str, api_group: &str) -> &'static [&'static str] {
     match (kind, list) {
         ("Role" | "ClusterRole" | "", "verbs") => &[r#""delete""#, r#""patch""#],
-        ("Role" | "ClusterRole", "resources") => &[r#""secrets""#, r#""serviceaccounts""#],
+        ("Role" | "ClusterRole", "resources") => match api_group {
+            "" => &[r#""secrets""#, r#""serviceaccounts""#],
+            "apps" => &[r#""daemonsets""#],
+            _ => &[r#""*""#],
+        },
         ("Role" | "ClusterRole", "rules") => {
             &[r#"{"apiGroups":["batch"],"resources":["jobs"],"verbs":["create"]}"#]
         }

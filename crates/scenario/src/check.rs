@@ -96,6 +96,8 @@ pub enum Goal {
     Ran {
         /// Prefixes that words of the command must have, in order. Other words may come in between.
         words: Str,
+        /// Whether the command must have exited with code 0.
+        succeeded: bool,
     },
     /// A shell script exits with code 0. It runs on a copy of the cluster.
     Script {

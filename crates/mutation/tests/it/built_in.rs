@@ -4,16 +4,16 @@
 use mutation::{Scope, mutate};
 use scenario::catalog;
 
-fn check(all: impl Iterator<Item = &'static str>, sample: &'static str) {
+fn check(all: impl Iterator<Item = impl Into<String>>, sample: &str) {
     let is_full = std::env::var_os("ORRERY_FULL").is_some();
-    let names = if is_full { all.collect() } else { vec![sample] };
+    let names = if is_full { all.map(Into::into).collect() } else { vec![sample.to_owned()] };
 
     let mut changes = 0;
     let mut respellings = 0;
     let mut accepted = 0;
     let mut findings = Vec::new();
     for name in names {
-        let report = mutate(&catalog::lesson(name).expect("a built-in lesson"), Scope::Stated);
+        let report = mutate(&catalog::lesson(&name).expect("a built-in lesson"), Scope::Stated);
         changes += report.changes;
         respellings += report.respellings;
         accepted += report.accepted;
@@ -37,7 +37,9 @@ fn even_lessons() {
 
 #[test]
 fn incidents() {
-    check(catalog::incident_names(), "nobody-answers");
+    // An incident's variants often differ in the fault and the fix.
+    let variants = |name| (0..6).map(move |number| format!("{name}~{number}"));
+    check(catalog::incident_names().flat_map(variants), "nobody-answers");
 }
 
 #[test]

@@ -119,6 +119,16 @@ fn checks_of_spelling_are_findings() {
 }
 
 #[test]
+fn a_mistyped_command_passes_unless_it_must_succeed() {
+    let step = "
+  text: Read `cap`.
+  checks: [{ran: kubectl get}]
+  solution: [kubectl get quota cap]";
+    check(step, &["change action 1 cap"]);
+    check(&step.replace("get}", "get, succeeded: true}"), &[]);
+}
+
+#[test]
 fn malformed_actions_are_survived() {
     let step = r#"
   text: "Say ä ```"

@@ -74,6 +74,25 @@ fn a_directory_check_reports_a_lesson_with_a_no_break_space() {
 }
 
 #[test]
+fn mutation_finds_a_gap_in_a_valid_lesson() {
+    let steps = "steps:
+- name: label
+  text: Add the label `tier=front`.
+  checks: [{ran: kubectl label}]
+  solution: [kubectl label configmap a tier=front]
+";
+    let dir = directory("mutate", "a.yaml", &(SCENARIO.replace("Scenario", "Lesson") + steps));
+    let run = |line| orrery(line).current_dir(&dir).output().unwrap();
+    assert_eq!(run("lesson check a.yaml --quick").status.code(), Some(0));
+
+    let output = run("lesson check a.yaml --quick --mutate --json");
+    let results: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(output.status.code(), Some(1));
+    assert!(results[0]["flaws"].to_string().contains("change action 1 tier=front"), "{results}");
+    assert!(results[0]["mutation"]["changes"].as_u64() > Some(0));
+}
+
+#[test]
 fn older_names_are_hidden_aliases() {
     let codes = stdout("lesson students --students 2 --duration 30s --codes");
     assert_eq!(codes.lines().count(), 2);

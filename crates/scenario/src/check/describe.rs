@@ -34,7 +34,7 @@ impl Goal {
                 };
                 t!("check-request", request, status, pods = distinct_pods.max(&1))
             }
-            Goal::Ran { words } => t!("check-ran", command = words),
+            Goal::Ran { words, .. } => t!("check-ran", command = words),
             Goal::Script { text, output } => {
                 let mut lines = text.lines().map(str::trim);
                 let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'));

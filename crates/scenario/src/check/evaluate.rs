@@ -91,8 +91,8 @@ impl Goal {
             Goal::Request { url, from, host, times, status, distinct_pods } => {
                 return request(world, Ask { from, url, host }, *times, *status, *distinct_pods);
             }
-            Goal::Ran { words } => {
-                let typed = world.typed(opened);
+            Goal::Ran { words, succeeded } => {
+                let typed = if *succeeded { world.succeeded(opened) } else { world.typed(opened) };
                 let mut lines = typed.iter().flat_map(|typed| typed.lines());
                 (!lines.any(|line| matches_command(line, words))).then(|| {
                     Failure::new(words.to_string(), t!("check-no-command").into())

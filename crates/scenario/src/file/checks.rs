@@ -70,7 +70,11 @@ pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
     });
     let history = fields.object("history").and_then(history);
     let request = fields.object("request").and_then(request);
-    let ran = fields.text("ran").map(|words| Goal::Ran { words });
+    let succeeded = fields.flag("succeeded");
+    if succeeded && !fields.has("ran") {
+        fields.report_error("succeeded", "\"succeeded\" needs \"ran\"");
+    }
+    let ran = fields.text("ran").map(|words| Goal::Ran { words, succeeded });
     let output = pattern(&fields, "output");
     if output.is_some() && !fields.has("script") {
         fields.report_error("output", "\"output\" needs a \"script\"");

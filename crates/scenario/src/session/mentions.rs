@@ -80,7 +80,7 @@ pub(super) fn in_goal(goal: &Goal, known: &[Mention]) -> Vec<Mention> {
         Goal::Request { url, host, .. } => {
             behind_url(if host.is_empty() { url } else { host }, "", known).into_iter().collect()
         }
-        Goal::Ran { words: text } | Goal::Script { text, .. } => in_script(text, known),
+        Goal::Ran { words: text, .. } | Goal::Script { text, .. } => in_script(text, known),
         Goal::Component { name, .. } => vec![Mention::new(COMPONENT, "", name)],
         Goal::Access(access) => vec![Mention::new("RoleBinding", &access.subject.namespace, "")],
         Goal::Connections(connections) => {

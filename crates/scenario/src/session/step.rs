@@ -218,7 +218,11 @@ impl OpenStep {
             text: check.describe(),
             done: progress.done && (self.checked || !check.keep),
             kept: check.keep && progress.is_true() && !self.checked,
-            why: progress.feedback(check),
+            // In a diagnosis, the actual value is often the fault that the learner has to find.
+            why: match step.hide_diagnosis && check.why.is_some() {
+                true => progress.why.clone(),
+                false => progress.feedback(check),
+            },
         });
         let hints =
             self.hints(step, now).into_iter().map(|at| render::spans(lesson, &step.hints[at].text));

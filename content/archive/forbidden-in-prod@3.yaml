@@ -1,0 +1,106 @@
+apiVersion: orrery.dev/v1
+kind: Lesson
+metadata:
+  name: forbidden-in-prod
+  title: "I can delete Pods in dev, but in prod I get Forbidden. I thought I had the same role."
+  minutes: 5
+  concepts: [RBAC]
+opens: 25s
+view: {diagram: cluster}
+variants:
+  user: [ann, ben, eva, tom, zoe]
+  role: [edit, admin]
+cluster: {nodes: 1, provider: none, addons: []}
+seed: 1
+manifests: |
+  apiVersion: v1
+  kind: Namespace
+  metadata:
+    name: dev
+  ---
+  apiVersion: v1
+  kind: Namespace
+  metadata:
+    name: prod
+  ---
+  apiVersion: v1
+  kind: Namespace
+  metadata:
+    name: test
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata:
+    name: {user}-edits
+    namespace: dev
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {role}}
+  subjects:
+  - {apiGroup: rbac.authorization.k8s.io, kind: User, name: {user}}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRoleBinding
+  metadata:
+    name: {user}-looks
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+  subjects:
+  - {apiGroup: rbac.authorization.k8s.io, kind: User, name: {user}}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata:
+    name: ci-deploys
+    namespace: prod
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
+  subjects:
+  - {kind: ServiceAccount, name: ci-bot, namespace: prod}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRoleBinding
+  metadata:
+    name: olga-rules
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+  subjects:
+  - {apiGroup: rbac.authorization.k8s.io, kind: User, name: olga}
+symptom:
+- script: kubectl auth can-i delete pods -n dev --as={user}
+- script: kubectl delete pod web -n prod --as={user} 2>&1 | grep -q Forbidden
+steps:
+- name: repair
+  hideDiagnosis: true
+  text: |
+    The user `{user}` should have the same permissions in the namespace `prod` as in `dev`. Grant those, and nothing more.
+  checks:
+  - script: |
+      for action in 'delete pods' 'update deployments' 'get secrets' 'create rolebindings' 'update resourcequotas'; do
+        test "$(kubectl auth can-i $action -n prod --as={user})" = "$(kubectl auth can-i $action -n dev --as={user})" || exit 1
+      done
+      kubectl auth can-i delete pods -n prod --as={user}
+    text: "{user} has the same permissions in prod as in dev"
+    why: The permissions differ.
+  - script: "! kubectl auth can-i delete pods -n test --as={user}"
+    keep: true
+    text: "{user} can't delete Pods in other namespaces"
+    why: "{user} can delete Pods in the namespace test."
+  hints:
+  - {after: 60s, text: "A role lists permissions. What decides who has them, and in which namespace?"}
+  - {after: 120s, text: "Test with `kubectl auth can-i delete pods -n prod --as={user}`{run}, and list the bindings with `kubectl get rolebindings -A -o wide`{run}."}
+  - {after: 180s, text: "The RoleBinding for the ClusterRole `{role}` exists only in `dev`. Create one in `prod`: `kubectl create rolebinding --help`{run}"}
+  - when: {expect: {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, roleRef: {name: "{role}"}}}
+    text: A ClusterRoleBinding applies in every namespace, including `kube-system`. Delete it.
+  solution: ["kubectl create rolebinding {user}-edits -n prod --clusterrole={role} --user={user}"]
+  alternatives:
+  - - apply: |
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {name: developers, namespace: prod}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {role}}
+        subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: {user}}]
+  wrong:
+  - {run: "kubectl create clusterrolebinding {user}-edits --clusterrole={role} --user={user}", hint: A ClusterRoleBinding}
+next: |
+  **Cause:** `{user}` had the ClusterRole `{role}` through a RoleBinding in `dev`. A RoleBinding grants permissions only in its own
+  namespace, even when it refers to a ClusterRole.
+
+  **How to find it:** reproduce the error with `kubectl auth can-i --as`, then compare the RoleBindings of the two namespaces.
+
+  Read more: [Using RBAC authorization](https://kubernetes.io/docs/reference/access-authn-authz/rbac/)
