@@ -158,9 +158,6 @@ steps:
   - run: kubectl patch httproute site -n harbor --type=json -p '[{"op":"add","path":"/spec/rules/0/matches/0/path/value","value":"/"}]'
     afterSolution: true
     rejected: true
-  accepted:
-  - change: change Gateway/edge spec.listeners[0].name
-    reason: The text gives the listener's protocol, not its name.
 next: |
   The Gateway API splits an Ingress in two: the Gateway holds the listeners, and the HTTPRoute holds the hostnames,
   matches and backends. `parentRefs` attaches the route to the Gateway.

@@ -106,6 +106,8 @@ steps:
     - kubectl apply -f deployment.yaml
   wrong:
   - {run: "kubectl delete hpa {app}", hint: Without the HPA}
+  accepted:
+  - {change: drop action 2, reason: "Without it, the count drops once more, but later deploys leave it alone."}
 next: |
   **Cause:** the manifest had `replicas: {size}`, so every `kubectl apply` overwrote the count that the HPA had set. Leave `replicas` out when an
   HPA manages it. The first apply without the field resets the count to 1, unless you first remove it from the last-applied configuration too.

@@ -80,6 +80,8 @@ steps:
   wrong:
   - {run: "kubectl taint node {node} {key}-", hint: Removing a taint}
   - {run: "kubectl delete pod {app} --wait=false --grace-period=1", hint: No controller}
+  accepted:
+  - {change: drop action 2, reason: Only some variants have a taint to tolerate.}
 next: |
   **Cause:** a node must match the Pod's `nodeSelector` exactly, and the Pod must tolerate the node's `NoSchedule` taints. `{node}` failed
   one of those tests. A toleration only allows a Pod on a node, so dedicated nodes need both a taint and a label.

@@ -175,6 +175,7 @@ steps:
     Öffne sie dann erneut, versuche einen Wert zu ändern und lies die Fehlermeldung.
   checks:
   - {text: Die ConfigMap worker ist immutable, why: Die ConfigMap lässt sich noch ändern.}
+  - {text: Die ConfigMap hat noch ihre Daten}
   hints:
   - Du hast unter `data` einen Schlüssel namens `immutable` ergänzt. Entferne ihn und füge das Feld ohne Einrückung ein.
   - "`immutable` steht auf derselben Ebene wie `data` und `metadata`."

@@ -453,6 +453,9 @@ steps:
   - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: worker}, immutable: true}
     text: The worker ConfigMap is immutable
     why: The ConfigMap can still be changed.
+  - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: worker}, data: {$not: null}}
+    keep: true
+    text: The ConfigMap still has its data
   hints:
   - when: {expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: worker}, data: {immutable: "true"}}}
     text: You added a key named `immutable` under `data`. Remove it, and add the field without indentation.

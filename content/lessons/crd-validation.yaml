@@ -158,9 +158,12 @@ steps:
         versions:
         - schema:
             openAPIV3Schema:
-              properties: {spec: {required: [engine, sizeGi], x-kubernetes-validations: [{rule: {$matches: oldSelf.engine}}]}}
+              properties:
+                spec:
+                  required: [engine, sizeGi]
+                  x-kubernetes-validations: [{rule: {$matches: oldSelf.engine}}, {rule: {$matches: minAvailable}}]
     keep: true
-    text: engine and sizeGi are still required, and engine is immutable
+    text: The required fields and the existing rules remain
     why: Add your rule to the existing ones.
   hints:
   - when: {script: "kubectl get crd databases.example.com -o yaml | grep -q 'sizeGi > oldSelf'"}

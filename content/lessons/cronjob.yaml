@@ -406,6 +406,13 @@ steps:
       status: {succeeded: 1}
     text: A cleanup Job has succeeded
     why: No cleanup Job has succeeded yet.
+  - expect:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: cleanup}
+      spec: {jobTemplate: {spec: {template: {spec: {containers: [{$command: {$matches: Removed expired sessions}}]}}}}}
+    text: cleanup still does its work
+    why: The CronJob is missing, or no longer removes the sessions.
   hints:
   - {after: 60s, text: "Are any Jobs being created? If not, read the schedule one field at a time."}
   - {after: 150s, text: "Test the template without waiting: `kubectl create job test --from=cronjob/cleanup`{run}. Then read its logs."}

@@ -129,6 +129,9 @@ steps:
       metadata: {name: web, annotations: {service.beta.kubernetes.io/aws-load-balancer-internal: null}}
     text: The AWS annotation is gone
     why: The Service still has it.
+  - expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    keep: true
+    text: The Service keeps its selector and port
   hints:
   - {after: 60s, text: "Where in the manifest is the AWS option? The new one belongs in the same place."}
   - {after: 120s, text: "Under `metadata.annotations`, replace the AWS line with the new key and the value `shop.example`."}

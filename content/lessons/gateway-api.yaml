@@ -507,6 +507,10 @@ steps:
   - script: "r=$(curl -skv https://shop.example/ 2>&1); echo \"$r\" | grep -q 'subject: CN=shop.example' && echo \"$r\" | grep -q 'shop v'"
     text: The shop responds over HTTPS with your certificate
     why: The HTTPS request fails or gets another certificate.
+  - script: curl -s http://shop.example/ | grep -q 'shop v'
+    keep: true
+    text: The HTTP listener still serves the shop
+    why: Keep the first listener.
   hints:
   - when: {expect: {apiVersion: v1, kind: Secret, type: Opaque}}
     text: "Your Secret has the type `Opaque`. A listener expects `kubernetes.io/tls`."

@@ -305,9 +305,13 @@ steps:
   - request: {get: "http://web/", from: app=client, times: 4}
     keep: true
     text: Every request succeeds
-  - expect: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {$exactly: {app: web}}}}
+  - expect:
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {$exactly: {app: web}}, ports: [{port: 80, targetPort: 80}]}
     keep: true
-    text: The Service keeps its selector
+    text: The Service keeps its selector and port
   hints:
   - {after: 90s, text: "Two fields of the Service's spec start with `session`. What does each one take?"}
   - {after: 180s, text: "Set `sessionAffinity` to `ClientIP`, and set `sessionAffinityConfig.clientIP.timeoutSeconds`."}

@@ -310,6 +310,10 @@ steps:
   - connections: {from: {namespace: default, labels: {app: payments}}, allowed: [{}]}
     keep: true
     text: The egress of payments isn't restricted
+  - connections: {to: {namespace: default, labels: {app: web}}, denied: [{namespace: default, labels: {app: api}}]}
+    keep: true
+    text: api still can't reach web
+    why: Your policy selects more than payments.
   hints:
   - when: {expect: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, spec: {podSelector: {matchLabels: {app: payments}}, ingress: [{ports: [{port: 80}]}]}}}
     text: "Port 80 belongs to the Service, but policies apply to Pods. Check the `targetPort`: `kubectl describe service payments`{run}"

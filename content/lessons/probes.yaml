@@ -432,6 +432,14 @@ steps:
     keep: true
     text: The liveness probe is unchanged
     why: The liveness probe was changed or removed.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: search}
+      spec: {template: {spec: {containers: [{$command: {$matches: sleep 40}}]}}}
+    keep: true
+    text: search still loads its index
+    why: Don't change the command.
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: search}, spec: {template: {spec: {containers: [{startupProbe: {periodSeconds: 10, failureThreshold: 3}}]}}}}}
     text: With the default timing, your startup probe allows only about 30 seconds.

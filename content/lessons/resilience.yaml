@@ -222,6 +222,21 @@ steps:
         spec: {replicas: {$atLeast: 2}, template: {spec: {containers: [{readinessProbe: {$not: null}}]}}}
     keep: true
     text: The readiness probes and both API replicas remain
+  - all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe}
+        status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe-api}
+        status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    hold: 2s
+    keep: true
+    text: Both Deployments are fully rolled out
+    why: A rollout is in progress or stuck.
   hints:
   - {after: 90s, text: "Select the finding for `cafe-api`. Which field does its cause name?"}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe-api}, spec: {strategy: {type: RollingUpdate}, template: {spec: {containers: [{name: api, lifecycle: null}]}}}}}
@@ -297,7 +312,6 @@ steps:
     hint: The outage is gone
   accepted:
   - {change: change *.sleep.seconds, reason: Any delay that outlasts the update of kube-proxy works.}
-  - {change: change Deployment/cafe-api spec.replicas, reason: More replicas do no harm.}
 - name: nodes
   text: |
     # Survive the loss of a node
@@ -344,9 +358,22 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: cafe}
-      spec: {template: {spec: {containers: [{lifecycle: {preStop: {$not: null}}}]}}}
+      spec:
+        template:
+          spec:
+            containers:
+            - {lifecycle: {preStop: {$anyOf: [{sleep: {seconds: {$atLeast: 1}}}, {exec: {$command: {$matches: sleep}}}]}}}
     keep: true
     text: The frontend keeps its preStop hook
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    hold: 2s
+    keep: true
+    text: The frontend is fully rolled out
+    why: The rollout is in progress or stuck.
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, spec: {replicas: 2, template: {spec: {topologySpreadConstraints: null}}}}}
     text: The scheduler prefers to spread replicas, but without a constraint it may still put both in one zone.
@@ -425,6 +452,15 @@ steps:
         | [.envFrom[]?.configMapRef.name, .env[]?.valueFrom.configMapKeyRef.name] - [null] | unique == ["cafe-v1"]'
     text: The frontend uses it
     why: Its Pod template doesn't refer to cafe-v1, or still refers to another ConfigMap.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    hold: 2s
+    keep: true
+    text: The frontend is fully rolled out
+    why: The rollout is in progress or stuck.
   hints:
   - when: {script: "kubectl get configmap cafe-v1 && ! kubectl get deployment cafe -o yaml | grep cafe-v1"}
     text: "`cafe-v1` exists, but the Deployment doesn't refer to it yet."

@@ -320,6 +320,13 @@ steps:
     keep: true
     text: node-3 is still tainted
     why: The taint was removed.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: report}
+      spec: {template: {spec: {containers: [{resources: {requests: {cpu: "1"}}}]}}}
+    keep: true
+    text: Each Pod still requests one core
   hints:
   - {after: 90s, text: "What are the taint's key, value and effect? `kubectl describe node node-3 | grep Taints`{run}"}
   - {after: 180s, text: "Put `tolerations` in `spec.template.spec`, next to `containers`. Quote `\"true\"`, because the value must be a string."}

@@ -136,6 +136,14 @@ steps:
       status: {phase: Running}
     text: DB_PASSWORD comes from the Secret
     why: No running Pod loads it from db-login.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cart}
+      spec:
+        template: {spec: {containers: [{env: [{name: DB_USERNAME, valueFrom: {secretKeyRef: {name: db-login, key: username}}}]}]}}
+    keep: true
+    text: DB_USERNAME still comes from the Secret
   hints:
   - when: {expect: {apiVersion: v1, kind: Pod, spec: {containers: [{env: [{value: s3cret}]}]}}}
     text: "That puts the password in the Pod spec as plain text. Use `secretKeyRef` instead."

@@ -192,6 +192,7 @@ steps:
   checks:
   - {text: node-1 antwortet auf Port 30080, why: Noch benutzt kein Service diesen Node-Port.}
   - {text: Der Node-Port gehört zu storefront}
+  - {text: storefront antwortet weiterhin auf Port 8000}
   hints:
   - "Der Typ stimmt. Die Spalte PORT(S) zeigt, welchen Node-Port du bekommen hast: `kubectl get service storefront`{run}"
   - "Du brauchst zwei Felder: `spec.type` und `spec.ports[0].nodePort`. Die Adressen der Nodes zeigt `kubectl get nodes -o wide`{run}"
@@ -212,6 +213,7 @@ steps:
   predict: Welche Komponente fordert den Load Balancer beim Cloud-Provider an?
   checks:
   - {text: storefront hat eine externe IP-Adresse, why: Noch wurde keine externe IP-Adresse zugewiesen.}
+  - {text: storefront antwortet weiterhin auf Port 8000}
   hints:
   - "Dein Manifest stimmt. Der Provider richtet den Load Balancer noch ein: `kubectl events --for service/storefront`{run}"
   - Du hast den Service `web` geändert. Die externe Adresse braucht aber `storefront`.

@@ -405,8 +405,16 @@ steps:
   - request: {get: "http://172.18.0.11:30080/", from: outside, times: 3}
     text: node-1 responds on port 30080
     why: No Service is using that node port yet.
-  - expect: {apiVersion: v1, kind: Service, metadata: {name: storefront}, spec: {ports: [{nodePort: 30080}]}}
+  - expect:
+      apiVersion: v1
+      kind: Service
+      metadata: {name: storefront}
+      spec: {ports: [{nodePort: 30080, targetPort: 80}], selector: {app: web}}
     text: The node port belongs to storefront
+  - request: {get: "http://storefront:8000/"}
+    hold: 3s
+    keep: true
+    text: storefront still responds on port 8000
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: storefront}, spec: {type: NodePort}}}
     after: 10s
@@ -453,6 +461,9 @@ steps:
       status: {loadBalancer: {ingress: [{}]}}
     text: storefront has an external IP address
     why: No external IP address has been assigned yet.
+  - request: {get: "http://storefront:8000/"}
+    keep: true
+    text: storefront still responds on port 8000
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: storefront}, spec: {type: LoadBalancer}}}
     text: "Your manifest is right. The provider is still provisioning: `kubectl events --for service/storefront`{run}"

@@ -3,7 +3,7 @@
 //! A mutant is a step's solution with one change. It runs on a fork of the cluster, and must fail
 //! the checks if it contradicts the step's text, or pass them if it's only spelled differently.
 //! Whether the text states a value is decided by matching words, so a step can list exceptions
-//! under `accepted`. Only the variant that the file selects is tested.
+//! under `accepted`.
 
 mod command;
 mod document;
@@ -16,13 +16,26 @@ mod values;
 mod widen;
 
 use api::Json;
-use scenario::{Finding, Scenario, Step, TimelineEvent, catalog};
+use base::BTreeSet;
+use scenario::{Finding, Invalid, Scenario, Step, TimelineEvent, catalog};
 
 use statement::Statement;
 use trial::{Baseline, Fork, Grading, Outcome};
 
 /// The most mutants that run for one step.
 const MUTANTS_MAX: usize = 2_000;
+
+/// How many variants to test. More are tested if that's needed to cover every value once.
+const VARIANTS: u64 = 2;
+
+/// Which variants of a lesson to test.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variants {
+    /// The one that the file selects.
+    First,
+    /// Enough to cover every value of every variable.
+    Covering,
+}
 
 /// Which mutants to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +47,7 @@ pub enum Scope {
 }
 
 /// The result of mutating a lesson's solutions.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct Report {
     /// The number of changed solutions that ran.
     pub changes: usize,
@@ -46,11 +59,47 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// Changes that pass and that the text doesn't mention. Empty without [`Scope::All`].
     pub free: Vec<Finding>,
+    /// The step name and index of each `accepted` entry that has matched.
+    matched: BTreeSet<(base::Str, usize)>,
 }
 
-/// Runs the mutants of every step's solution.
-pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
+/// Runs the mutants of every step's solution in a lesson file, and stops after the first variant
+/// with findings. Fails if the file can't be parsed.
+pub fn mutate(text: &str, scope: Scope, variants: Variants) -> Result<Report, Invalid> {
+    let lesson = Scenario::parse(text)?;
     let mut report = Report::default();
+    mutate_variant(&lesson, scope, &mut report);
+
+    for number in lesson.variant.sample(VARIANTS) {
+        if variants == Variants::First || !report.findings.is_empty() {
+            // An `accepted` entry may be for a variant that didn't run, so none counts as stale.
+            return Ok(report);
+        }
+
+        let other = Scenario::parse_variant(text, number)?;
+        if other.variant != lesson.variant {
+            mutate_variant(&other, Scope::Stated, &mut report);
+        }
+        for finding in &mut report.findings {
+            finding.what.insert_str(0, &format!("in variant {number}, "));
+        }
+    }
+
+    for step in &lesson.steps {
+        for (index, entry) in step.accepted.iter().enumerate() {
+            if !report.matched.contains(&(step.name.clone(), index)) {
+                let what = format!(
+                    "the accepted change \"{}\" matches no finding: remove it",
+                    entry.change
+                );
+                report.findings.push(Finding { step: step.name.clone(), what });
+            }
+        }
+    }
+    Ok(report)
+}
+
+fn mutate_variant(lesson: &Scenario, scope: Scope, report: &mut Report) {
     let is_exam_task = catalog::task_names().any(|name| lesson.name == name);
     let grading = if is_exam_task { Grading::FinalState } else { Grading::FirstPass };
     let mut start = match Fork::start(lesson) {
@@ -58,7 +107,7 @@ pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
         Err(why) => {
             let what = format!("the manifests were rejected: {why}");
             report.findings.push(Finding { step: "".into(), what });
-            return report;
+            return;
         }
     };
 
@@ -78,7 +127,6 @@ pub fn mutate(lesson: &Scenario, scope: Scope) -> Report {
             }
         }
     }
-    report
 }
 
 impl Report {
@@ -93,7 +141,6 @@ impl Report {
             return;
         }
 
-        let mut stale: Vec<_> = step.accepted.iter().collect();
         let mut reported: Vec<&str> = Vec::new();
         for Mutant { name, detail, expected, result: actions } in &mutants {
             if reported.iter().any(|earlier| is_part_of(name, earlier)) {
@@ -119,20 +166,14 @@ impl Report {
             };
 
             reported.push(name);
-            stale.retain(|entry| !matches_pattern(&entry.change, name));
-            if step.accepted.iter().any(|entry| matches_pattern(&entry.change, name)) {
-                self.accepted += 1;
-            } else {
-                self.findings.push(finding(what));
+            match step.accepted.iter().position(|entry| matches_pattern(&entry.change, name)) {
+                Some(index) => {
+                    self.accepted += 1;
+                    self.matched.insert((step.name.clone(), index));
+                }
+                None => self.findings.push(finding(what)),
             }
         }
-
-        self.findings.extend(stale.iter().map(|entry| {
-            finding(format!(
-                "the accepted change \"{}\" matches no finding: remove it",
-                entry.change
-            ))
-        }));
     }
 }
 

@@ -13,7 +13,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, ensure};
 use api::Json;
 use clap::Subcommand;
-use mutation::Scope;
+use mutation::{Scope, Variants};
 use scenario::{Finding, Kind, Scenario, Validation, validate};
 
 use crate::files::{has_extension, read, text_of};
@@ -193,13 +193,14 @@ fn check_file(path: PathBuf, text: Result<String>, depth: Depth) -> Checked {
     };
 
     let mut validation = validate_file(&path, &text, depth.quick);
+    let variants = if depth.quick { Variants::First } else { Variants::Covering };
     let mut mutation = None;
     if let (Some(scope), Ok(validation)) = (depth.mutate, &mut validation)
         && validation.findings.is_empty()
-        && let Ok(lesson) = Scenario::parse(&text)
+        && let Ok(mut report) = mutation::mutate(&text, scope, variants)
     {
-        let report = mutation.insert(mutation::mutate(&lesson, scope));
         validation.findings.append(&mut report.findings);
+        mutation = Some(report);
     }
     Checked { path, validation, mutation }
 }

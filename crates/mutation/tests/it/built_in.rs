@@ -1,19 +1,24 @@
 //! Mutates the built-in lessons, incidents and exam tasks: a sample by default, and all of them with
 //! `ORRERY_FULL=1`.
 
-use mutation::{Scope, mutate};
+use mutation::{Scope, Variants, mutate};
 use scenario::catalog;
 
-fn check(all: impl Iterator<Item = impl Into<String>>, sample: &str) {
+fn check(all: impl Iterator<Item = &'static str>, sample: &'static str) {
     let is_full = std::env::var_os("ORRERY_FULL").is_some();
-    let names = if is_full { all.map(Into::into).collect() } else { vec![sample.to_owned()] };
+    let names = if is_full { all.collect() } else { vec![sample] };
 
     let mut changes = 0;
     let mut respellings = 0;
     let mut accepted = 0;
     let mut findings = Vec::new();
     for name in names {
-        let report = mutate(&catalog::lesson(&name).expect("a built-in lesson"), Scope::Stated);
+        let report = mutate(
+            &catalog::text(name).expect("a built-in lesson"),
+            Scope::Stated,
+            Variants::Covering,
+        )
+        .unwrap();
         changes += report.changes;
         respellings += report.respellings;
         accepted += report.accepted;
@@ -37,9 +42,7 @@ fn even_lessons() {
 
 #[test]
 fn incidents() {
-    // An incident's variants often differ in the fault and the fix.
-    let variants = |name| (0..6).map(move |number| format!("{name}~{number}"));
-    check(catalog::incident_names().flat_map(variants), "nobody-answers");
+    check(catalog::incident_names(), "nobody-answers");
 }
 
 #[test]

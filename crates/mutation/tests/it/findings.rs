@@ -1,7 +1,7 @@
 //! What mutation testing reports for small lessons with known gaps.
 
-use mutation::{Report, Scope, mutate};
-use scenario::{Finding, Scenario};
+use mutation::{Report, Scope, Variants, mutate};
+use scenario::Finding;
 
 const HEAD: &str = "\
 apiVersion: orrery.dev/v1
@@ -21,7 +21,7 @@ const MANIFEST: &str =
     "{apiVersion: v1, kind: ConfigMap, metadata: {name: menu}, data: {soup: leek}}";
 
 fn report(step: &str, scope: Scope) -> Report {
-    mutate(&Scenario::parse(&format!("{HEAD}{step}\n")).unwrap(), scope)
+    mutate(&format!("{HEAD}{step}\n"), scope, Variants::Covering).unwrap()
 }
 
 fn names(findings: &[Finding]) -> Vec<&str> {
@@ -73,6 +73,15 @@ fn an_accepted_change_must_match_a_finding() {
         "[{change: '* action *=leek', reason: Any soup.}, {change: 'add *', reason: Old.}]";
     let report = report(&format!("{MENU}{COMMAND}\n  accepted: {accepted}"), Scope::Stated);
     assert_eq!((report.accepted, names(&report.findings)), (2, vec!["add *"]));
+}
+
+#[test]
+fn a_finding_may_be_in_another_variant() {
+    let step = MENU.replace("leek", "{soup}") + COMMAND;
+    let variants = "\nvariants: {soup: [any, leek]}";
+    let report = report(&format!("{step}{variants}"), Scope::Stated);
+    assert!(report.findings[0].what.starts_with("in variant 1, a wrong solution passes"));
+    check(&format!("{step}\n  accepted: [{{change: '*=leek', reason: Any soup.}}]{variants}"), &[]);
 }
 
 #[test]

@@ -43,7 +43,7 @@ impl Variant {
 
     /// Returns variant numbers that cover every value of every variable, padded to `most` numbers
     /// if there are that many. The first is 0.
-    pub(crate) fn sample(&self, most: u64) -> Vec<u64> {
+    pub fn sample(&self, most: u64) -> Vec<u64> {
         let count = self.count();
         let mut seen = BTreeSet::new();
         let mut sample = BTreeSet::new();
