@@ -37,7 +37,7 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../..", "scenario", "scenario-checks");
+i18n::catalog!("../..", "scenario", "scenario-checks", "scenario-class");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
@@ -46,7 +46,9 @@ pub use check::{
     Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
     Subject, Verdict, equivalence,
 };
-pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
+pub use class::{
+    Assignment, Grader, HandIn, Rows, Unavailable, plain_name, seat, table, transcripts,
+};
 pub use file::parse_course;
 pub use file::{
     AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
