@@ -175,6 +175,7 @@ steps:
     Öffne sie dann erneut, versuche einen Wert zu ändern und lies die Fehlermeldung.
   checks:
   - {text: Die ConfigMap worker ist immutable, why: Die ConfigMap lässt sich noch ändern.}
+  - {text: Die ConfigMap hat noch ihre Daten}
   hints:
   - Du hast unter `data` einen Schlüssel namens `immutable` ergänzt. Entferne ihn und füge das Feld ohne Einrückung ein.
   - "`immutable` steht auf derselben Ebene wie `data` und `metadata`."
@@ -203,6 +204,7 @@ steps:
   checks:
   - {text: Im Banner steht Free refills, why: Die Seite zeigt dieses Banner noch nicht.}
   - {text: Die Überschrift lautet Good evening, why: Die Seite zeigt diese Überschrift noch nicht.}
+  - {text: Beide Werte stehen in der ConfigMap, why: Setze notice und greeting in der ConfigMap cafe.}
   hints:
   - Das Banner stammt aus einer eingebundenen Datei, die Überschrift aber aus einer Umgebungsvariable. Wann liest ein Container diese?
   - "Ändere beide Werte mit `kubectl edit configmap cafe`{run}"

@@ -115,7 +115,13 @@ steps:
 
     - `kubectl get pod hello -o jsonpath='{.status.podIP}'`{run}
   checks:
-  - ran: kubectl get po -o
+  - any:
+    - ran: kubectl get po -o
+      succeeded: true
+    - ran: kubectl get po --output
+      succeeded: true
+    - ran: kubectl get -o po
+      succeeded: true
     text: You've read the stored Pod
     why: Print the Pod with -o yaml or -o jsonpath.
   hints:
@@ -147,9 +153,15 @@ steps:
 
     So far, `web` is only a file. Create the Deployment from it.
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 2}}
+  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}, status: {readyReplicas: 2}}
     text: The web Deployment has two ready Pods
     why: "{readyReplicas} of 2 are ready."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    text: The Pods run nginx:1.27
   hints:
   - when: {ran: kubectl create --dry-run}
     after: 60s
@@ -162,6 +174,8 @@ steps:
   - ["kubectl create deployment web --image=nginx:1.27 --replicas=2 --dry-run=client -o yaml | kubectl apply -f -"]
   wrong:
   - {run: "kubectl create deployment web --image=nginx:1.27 --replicas=2 --dry-run=client", hint: Does}
+  accepted:
+  - {change: drop action 1 --dry-run=client, reason: The same Deployment and file exist afterward.}
 - name: diff
   text: |
     # Preview a change
@@ -177,7 +191,12 @@ steps:
 
     Diffing also reveals **drift**: changes that were made in the cluster but not in the file.
   checks:
-  - ran: kubectl diff
+  - any:
+    - ran: kubectl diff web.yaml
+    - ran: kubectl diff .
+    - ran: kubectl diff ~
+    - ran: kubectl diff -f=web.yaml
+    - ran: kubectl diff --filename=web.yaml
     text: You've run kubectl diff
     why: Preview the change in the Terminal.
   - expect:

@@ -137,7 +137,7 @@ impl<'a> CommandLine<'a> {
         let widened = match flag {
             "--verb" => format!("{text},patch"),
             "--resource" => format!("{text},serviceaccounts"),
-            "--clusterrole" => "cluster-admin".to_owned(),
+            "--clusterrole" if text != "cluster-admin" => "cluster-admin".to_owned(),
             "--user" | "--group" | "--serviceaccount" if self.line.contains("rolebinding") => {
                 format!("{text} --user=extra")
             }
@@ -249,7 +249,7 @@ fn splice(line: &str, range: &Range<usize>, new: &str) -> String {
 }
 
 /// Finds the body of the first here-document.
-fn here_document(line: &str) -> Option<Range<usize>> {
+pub fn here_document(line: &str) -> Option<Range<usize>> {
     let operator = line.find("<<")?;
     let delimiter = line[operator + 2..].split_whitespace().next()?.trim_matches(['\'', '"', '-']);
     let newline = operator + line[operator..].find('\n')?;

@@ -10,11 +10,12 @@ use api::wire::Trigger;
 use base::{BTreeMap, Duration, Instant};
 use cluster::{Cluster, Command};
 use scenario::{
-    CheckContext, HistoryRecorder, Query, RunningCommand, Scenario, Step, TimelineEvent, Verdict,
-    World,
+    Check, CheckContext, Goal, HistoryRecorder, Query, RunningCommand, Scenario, Step,
+    TimelineEvent, Verdict, World,
 };
 
 use crate::Expected;
+use crate::command::here_document;
 
 /// How long the checks may take to pass after a correct solution.
 const SOLVE_MAX: Duration = Duration::secs(600);
@@ -42,7 +43,7 @@ pub enum Grading {
 /// What became of a mutant.
 pub enum Outcome {
     Passed,
-    /// It passed, and stored the same objects as the solution, as when a default is dropped.
+    /// It stored the same objects as the solution, as when a default is dropped.
     Identical,
     /// It was rejected or didn't pass, for this reason.
     Failed(String),
@@ -187,6 +188,15 @@ impl<'a> Baseline<'a> {
             .is_some_and(|after| !after.written_since(&self.forks[action]).is_empty())
     }
 
+    /// Returns whether an action's effect shows in API objects: it writes them, or writes a manifest
+    /// for a later action.
+    fn shapes_objects(&self, action: usize) -> bool {
+        let solution = &self.step.solution;
+        let is_manifest = matches!(solution.get(action), Some(TimelineEvent::Run(line)) if here_document(line).is_some());
+        self.writes(action)
+            || (is_manifest && (action..solution.len()).any(|later| self.writes(later)))
+    }
+
     /// Returns the cluster on which the next step opens.
     pub fn into_next_step(mut self) -> Fork {
         self.solved.run_for(SETTLE);
@@ -211,17 +221,19 @@ impl<'a> Baseline<'a> {
             }
         }
 
-        let performed = fork.clone();
-        let limit = if expected == Expected::Pass { SOLVE_MAX } else { self.took + MARGIN };
-        if let Err(why) = self.grade(&mut fork, limit) {
-            return Outcome::Failed(why);
-        }
-
         let written = |fork: &Fork| fork.written_since(&self.forks[0]);
-        if self.writes(changed) && written(&performed) == written(&self.forks[solution.len()]) {
+        let mut goals = self.step.checks.iter().flat_map(Check::goals);
+        let spelling_matters =
+            expected == Expected::Pass && goals.any(|goal| matches!(goal, Goal::Ran { .. }));
+        if !spelling_matters
+            && self.shapes_objects(changed)
+            && written(&fork) == written(&self.forks[solution.len()])
+        {
             return Outcome::Identical;
         }
-        Outcome::Passed
+
+        let limit = if expected == Expected::Pass { SOLVE_MAX } else { self.took + MARGIN };
+        self.grade(&mut fork, limit).map_or_else(Outcome::Failed, |_| Outcome::Passed)
     }
 
     /// Runs until the step is solved, and returns how long the checks took to become true.
