@@ -53,6 +53,11 @@ steps:
     - podman tag site registry.example.com/{app}:{version} && podman push registry.example.com/{app}:{version}
     - podman save registry.example.com/{app}:{version} > ~/{app}.tar
     - podman run -dp 127.0.0.1:8080:80 --name=preview site
+  wrong:
+  - {afterSolution: true, rejected: true, run: 'docker build --push -t registry.example.com/{app}:{version} ~/site'}
+  - {afterSolution: true, rejected: true, run: 'docker save -o ~/{app}.tar $(docker images -q)'}
+  - {afterSolution: true, rejected: true, run: 'docker stop preview'}
+  - {afterSolution: true, rejected: true, run: 'docker rm -f preview; docker run -d --name preview -p 80:8080 registry.example.com/{app}:{version}'}
 next: |
   `--build-arg` sets an `ARG` for one build. `docker save` keeps an image's name only if you give the name instead of the ID.
   In `-p 8080:80`, the port of your machine comes first.

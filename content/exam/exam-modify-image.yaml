@@ -68,6 +68,10 @@ steps:
   - - printf 'RUN adduser -D -u {uid} worker\nUSER worker\nENV QUEUE orders\n' >> worker/Dockerfile
     - podman build -t new worker && podman push new registry.example.com/{app}:2
     - kubectl set image deployment/{app} '*=registry.example.com/{app}:2'
+  wrong:
+  - {afterSolution: true, rejected: true, run: 'docker build --push -t registry.example.com/{app}:1 ~/worker'}
+  - {afterSolution: true, rejected: true, run: 'sed -i s/ENV/ARG/ worker/Dockerfile; docker build --push -t registry.example.com/{app}:2 worker'}
+  - {afterSolution: true, rejected: true, run: 'kubectl rollout undo deployment/{app}'}
 next: |
   `ENV` and `USER` set an image's defaults, which a Pod can override. Prefer a numeric `USER`: with `runAsNonRoot`, the kubelet
   rejects a name, because it can't tell whether that user is root.

@@ -68,6 +68,10 @@ steps:
   alternatives:
   - - printf 'from docker.io/library/nginx:1.27-alpine\nworkdir /usr/share/nginx/html\ncopy --from=0 /usr/share/nginx/html .\n' >> docs/Dockerfile
     - docker build --push -t registry.example.com/{app}:slim docs
+  wrong:
+  - {afterSolution: true, rejected: true, run: 'sed -i s,/src/index.html,/src, docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
+  - {afterSolution: true, rejected: true, run: 'printf "COPY license.key /\nRUN rm /license.key\n" >> docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
+  - {afterSolution: true, rejected: true, run: 'sed -i s/-alpine// docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
 next: |
   Only the last stage becomes the image, and `COPY --from` takes files from an earlier one. Deleting a file in a later `RUN`
   isn't enough, because the layer that added it is still part of the image.

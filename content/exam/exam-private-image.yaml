@@ -58,6 +58,10 @@ steps:
     - >-
       kubectl patch serviceaccount default -n {team} -p '{"imagePullSecrets": [{"name": "registry"}]}'
     - kubectl rollout restart deployment {app} -n {team}
+  wrong:
+  - {afterSolution: true, rejected: true, run: 'kubectl rollout undo deployment {app} -n {team}'}
+  - {afterSolution: true, rejected: true, run: 'kubectl set image deployment/{app} -n {team} {app}=nginx:1.27'}
+  - {afterSolution: true, rejected: true, run: 'kubectl delete secret registry -n {team}; kubectl create secret docker-registry registry -n {team} --docker-username=deploy --docker-password=blue-heron'}
 next: |
   The Secret must be in the Pods' namespace. List it under `imagePullSecrets` in the Pod template, or in the ServiceAccount,
   which passes it only to Pods that are created afterward.

@@ -85,6 +85,12 @@ steps:
     keep: true
     text: At least five {app} Pods are ready for the current load
     why: "Ready: {count}."
+  - any:
+    - ran: kubectl apply -f
+    - ran: kubectl apply --filename
+    - ran: k apply -f
+    text: You deployed once
+    why: You haven't applied deployment.yaml yet.
   hints:
   - {after: 60s, text: "The HorizontalPodAutoscaler (HPA) scales a Deployment by writing one field. What else writes that field?"}
   - {after: 120s, text: "Preview the next deploy with `kubectl diff -f deployment.yaml`{run}."}
@@ -100,6 +106,8 @@ steps:
     - kubectl apply -f deployment.yaml
   wrong:
   - {run: "kubectl delete hpa {app}", hint: Without the HPA}
+  accepted:
+  - {change: drop action 2, reason: "Without it, the count drops once more, but later deploys leave it alone."}
 next: |
   **Cause:** the manifest had `replicas: {size}`, so every `kubectl apply` overwrote the count that the HPA had set. Leave `replicas` out when an
   HPA manages it. The first apply without the field resets the count to 1, unless you first remove it from the last-applied configuration too.

@@ -209,6 +209,34 @@ steps:
   - script: kubectl get deployment cafe-api -o jsonpath='{.spec.template.spec.containers[0].lifecycle.preStop}' | grep -q 'sleep[^0-9]*[1-9]'
     text: The cafe-api Pods sleep in a preStop hook
     why: The applied Pod template has no sleep in lifecycle.preStop.
+  - all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe}
+        spec: {template: {spec: {containers: [{readinessProbe: {$not: null}}]}}}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe-api}
+        spec: {replicas: {$atLeast: 2}, template: {spec: {containers: [{readinessProbe: {$not: null}}]}}}
+    keep: true
+    text: The readiness probes and both API replicas remain
+  - all:
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe}
+        status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    - expect:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: cafe-api}
+        status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    hold: 2s
+    keep: true
+    text: Both Deployments are fully rolled out
+    why: A rollout is in progress or stuck.
   hints:
   - {after: 90s, text: "Select the finding for `cafe-api`. Which field does its cause name?"}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe-api}, spec: {strategy: {type: RollingUpdate}, template: {spec: {containers: [{name: api, lifecycle: null}]}}}}}
@@ -282,6 +310,8 @@ steps:
   - run: |-
       sed 's/Recreate/RollingUpdate/; s/web:1.0/&\n        lifecycle: {preStop: {sleep: {seconds: 5}}}/' cafe.yaml | kubectl apply -f -
     hint: The outage is gone
+  accepted:
+  - {change: change *.sleep.seconds, reason: Any delay that outlasts the update of kube-proxy works.}
 - name: nodes
   text: |
     # Survive the loss of a node
@@ -311,13 +341,39 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: cafe}
-      spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {}}]}}}
+      spec:
+        template:
+          spec:
+            topologySpreadConstraints:
+            - topologyKey: topology.kubernetes.io/zone
+              labelSelector: {$pods: {$atLeast: 1, $every: {metadata: {labels: {app: cafe}}}}}
+              maxSkew: 1
+              whenUnsatisfiable: DoNotSchedule
     text: The frontend is spread over zones
-    why: Its Pod template has no constraint for topology.kubernetes.io/zone with a labelSelector.
   - request: {get: "http://cafe/healthz", times: 24, distinctPods: 2}
     hold: 15s
     text: At least two frontend Pods receive traffic
     why: "Pods receiving traffic: {pods} of 2."
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      spec:
+        template:
+          spec:
+            containers:
+            - {lifecycle: {preStop: {$anyOf: [{sleep: {seconds: {$atLeast: 1}}}, {exec: {$command: {$matches: sleep}}}]}}}
+    keep: true
+    text: The frontend keeps its preStop hook
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    hold: 2s
+    keep: true
+    text: The frontend is fully rolled out
+    why: The rollout is in progress or stuck.
   hints:
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: cafe}, spec: {replicas: 2, template: {spec: {topologySpreadConstraints: null}}}}}
     text: The scheduler prefers to spread replicas, but without a constraint it may still put both in one zone.
@@ -372,6 +428,11 @@ steps:
               labelSelector: {matchExpressions: [{key: app, operator: In, values: [cafe]}]}'
   wrong:
   - {run: kubectl scale deployment cafe --replicas=2, hint: The scheduler prefers}
+  accepted:
+  - {change: change Deployment/cafe spec.replicas, reason: The text asks for at least two.}
+  - {change: drop *.nodeTaintsPolicy, reason: The Pods are spread over zones without this refinement.}
+  - {change: "*.matchLabelKeys*", reason: The Pods are spread over zones without this refinement.}
+  - {change: change *.sleep.seconds, reason: Any delay that outlasts the update of kube-proxy works.}
 - name: config
   text: |
     # Make configuration changes take effect
@@ -384,14 +445,22 @@ steps:
 
     Give the frontend an immutable ConfigMap named `cafe-v1`, and apply the file.
   checks:
-  - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe-v1}, immutable: true}
+  - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: cafe-v1}, immutable: true, data: {GREETING: {$not: null}}}
     text: An immutable ConfigMap named cafe-v1 exists
-    why: There is no such ConfigMap, or it can still be edited.
   - script: |
       kubectl get deployment cafe -o json | jq -e '.spec.template.spec.containers[0]
         | [.envFrom[]?.configMapRef.name, .env[]?.valueFrom.configMapKeyRef.name] - [null] | unique == ["cafe-v1"]'
     text: The frontend uses it
     why: Its Pod template doesn't refer to cafe-v1, or still refers to another ConfigMap.
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cafe}
+      status: {conditions: [{type: Progressing, reason: NewReplicaSetAvailable}]}
+    hold: 2s
+    keep: true
+    text: The frontend is fully rolled out
+    why: The rollout is in progress or stuck.
   hints:
   - when: {script: "kubectl get configmap cafe-v1 && ! kubectl get deployment cafe -o yaml | grep cafe-v1"}
     text: "`cafe-v1` exists, but the Deployment doesn't refer to it yet."

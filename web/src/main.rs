@@ -41,7 +41,9 @@ mod worker_handle;
 i18n::catalog!(
     "..",
     "web-assumptions",
+    "web-author",
     "web-browser",
+    "web-class",
     "web-guide",
     "web-page",
     "web-panels",
@@ -57,8 +59,7 @@ i18n::catalog!(
 
 fn main() {
     if query::is_figure() {
-        // The host page chooses the theme.
-        deferred::run(|| yew::Renderer::<figure::Figure>::new().render());
+        deferred::run(figure::render);
         return;
     }
     autosave::migrate();

@@ -1,6 +1,8 @@
 //! The page state and the actions that change it.
 
+mod author;
 mod change;
+mod class;
 mod files;
 mod layout;
 mod notice;
@@ -13,8 +15,8 @@ use std::rc::Rc;
 
 use protocol::{
     AppliedLine, ClockState, Compared, FollowState, Found, GridOptions, Inspection, Item, Key,
-    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests,
-    Speed, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
+    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Requests, Speed,
+    Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
 };
 use yew::{AttrValue, Callback};
 
@@ -26,6 +28,8 @@ use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
 use crate::presentation::Presentation;
 use crate::track::{Filter, Track};
+pub use author::AuthorState;
+pub use class::ClassState;
 pub use layout::{Divider, Pane, PanelLayout, WindowSize, window_size};
 pub use notice::Notice;
 pub use side::{Diagnosis, Intent, SideState, SideTab};
@@ -127,6 +131,8 @@ pub struct ShareState {
     pub moment: Option<Moment>,
     /// The files and Secrets in the link.
     pub contents: Rc<protocol::LinkContents>,
+    /// The running lesson from its start, for a class link.
+    pub lesson: Option<Rc<class::LessonLink>>,
     /// Whether to copy the link as soon as it's ready.
     pub copies: bool,
     /// The diagram's items when the link was requested.
@@ -265,10 +271,10 @@ pub struct Page {
     pub lesson: Option<Rc<LessonState>>,
     /// The open tutorial.
     pub tutorial: Option<TutorialState>,
-    /// The results of the last exam.
-    pub exam_results: Rc<Vec<protocol::ExamSection>>,
-    /// The lesson being recorded.
-    pub recording: Option<Recording>,
+    /// The open assignment and the last exam.
+    pub class: ClassState,
+    /// The lesson being written.
+    pub author: Option<AuthorState>,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// The share link that a dialog requested.
@@ -354,12 +360,12 @@ impl Default for Page {
             written: None,
             requests: Requests::default(),
             lessons: Rc::default(),
-            exam_results: Rc::default(),
+            class: ClassState::default(),
             course: None,
             address: AttrValue::default(),
             lesson: None,
             tutorial: None,
-            recording: None,
+            author: None,
             submission: None,
             share: ShareState::default(),
             link: None,
@@ -441,6 +447,8 @@ pub enum Action {
     Dialog(Option<Dialog>),
     /// Opens the Open from address dialog, which starts downloading unless the address is empty.
     OpenAddress(AttrValue),
+    /// Opens the teacher's dialog to assign the lesson at this URL fragment.
+    Assign(String),
     /// Opens the Share dialog.
     Share {
         /// Whether the link opens at the start of the run instead of the current time.
@@ -456,6 +464,8 @@ pub enum Action {
     Guide(GuideState),
     /// Closes the list of a shared link's steps.
     CloseLinkSteps,
+    /// A draft's lesson file has been validated. Holds the file and its errors.
+    DraftValidated(String, Vec<protocol::DraftProblem>),
     /// Shows a notice.
     Notify(Notice),
     /// Dismisses the notice.

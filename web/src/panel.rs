@@ -2,6 +2,7 @@
 
 pub mod announce;
 pub mod assumptions;
+pub mod author;
 pub mod bookmarks;
 pub mod bottom_panel;
 pub mod browser;
@@ -11,6 +12,7 @@ pub mod count;
 pub mod crash;
 pub mod dialogs;
 pub mod editor;
+pub mod embed_code;
 pub mod events;
 pub mod faults;
 pub mod find;

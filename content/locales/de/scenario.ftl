@@ -1,7 +1,6 @@
 ## What a lesson check asks for
 
 check-exists = { $subject } existiert
-check-field-is = { $path } ist { $value }
 check-count-none = Kein Objekt { $subject }
 check-count-at-most = Höchstens { $max } × { $subject }
 check-count-between = { $min } bis { $max } × { $subject }
@@ -47,9 +46,6 @@ check-too-few = { $count } von { $min } gefunden.
 check-not-found = { $subject } nicht gefunden.
 check-requests-failed = { $good } von { $times } Anfragen lieferten { $status }; eine schlug mit { $result } fehl.
 check-too-few-pods = { $count } von { $min } Pods haben geantwortet.
-check-no-element = { $path } hat kein passendes Element.
-check-mismatch = { $path } ist { $found }, nicht { $expected }.
-check-field-unset = { $path } ist nicht gesetzt.
 check-value-unset = nicht gesetzt
 check-value-missing = nichts
 check-script-failed = Das Skript endete mit Exit-Code { $code }.
@@ -171,17 +167,7 @@ grade-step-failed = Der Schritt ließ sich nicht mehr abschließen.
 grade-step-unfinished = Der Schritt war bei der Abgabe noch nicht abgeschlossen.
 grade-quiz-wrong = Die Frage wurde nicht richtig beantwortet.
 
-exam-score = Dein Ergebnis: { $percent } %
-exam-time = Du hast { $time } von { $minutes } Min. gebraucht.
-exam-earlier = In einer früheren Version von Orrery gelöste Incidents: { $solved } von { $total }.
-exam-domain-score = { $title }: { $percent } %
-exam-task-score = Aufgabe { $number }: { $title } · { $percent } % (Gewicht { $weight })
 exam-unavailable = Diese Aufgabe konnte nicht geladen werden und ist deshalb nicht bewertet. Prüfe deine Verbindung und lade die Seite neu.
-exam-checks = Prüfpunkte
-exam-check-passed = Erfüllt:
-exam-check-failed = Nicht erfüllt:
-exam-check-violated = Musste erfüllt bleiben, daher 0 Punkte für die Aufgabe:
-exam-solution = Lösung
 grade-rebuilt = Der Cluster wurde bei Schritt { $step } neu aufgebaut. Die Befehle der früheren Schritte sind daher die Lösungen der Lektion.
 grade-steps-skipped = Übersprungene Schritte: { $steps }.
 

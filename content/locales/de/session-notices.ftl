@@ -35,7 +35,6 @@ download-reason = { $state ->
 }
 folder-cluster-in-use = Die orrery.yaml dieses Ordners beschreibt einen Cluster, aber der aktuelle ist in Gebrauch. Öffne den Ordner in einem neuen Cluster, um sie zu verwenden.
 open-long-run = { $hours } Stunden Clusterzeit werden wiederholt. Das kann einige Minuten dauern, und deine Befehle warten so lange.
-open-link-without-lesson = Dieser Link führt zu keiner Lektion. Frag deine Lehrkraft nach dem vollständigen Link.
 open-steps-completed =
     { $count ->
         [one] Der erste Schritt wurde schon für dich erledigt.
@@ -50,9 +49,8 @@ open-imported-with-skips = { open-imported } Übersprungen: { $skipped }.
 recovery-nothing-to-restore = Der Simulator ist beim Start abgestürzt, daher gibt es nichts wiederherzustellen.
 recovery-after-command = Der Simulator ist bei „{ $command }“ abgestürzt. Alles davor wurde wiederhergestellt, und die Uhr ist angehalten.
 recovery-after-internal-error = Der Simulator ist mit einem internen Fehler abgestürzt. Der Cluster wurde auf den Stand kurz davor zurückgesetzt, und die Uhr ist angehalten.
-recorder-default-title = Meine Lektion
-recorder-empty-step = Ändere zuerst etwas im Cluster. Die Prüfungen eines Schritts entstehen aus deinen Änderungen.
-recorder-different-lesson = Diese Datei beschreibt eine andere Lektion oder einen anderen Cluster als gerade läuft. Wende sie an, um sie zu starten.
+lesson-editor-rejected = Deine Änderung wurde nicht übernommen: { $reason }
+lesson-editor-different-lesson = Diese Datei beschreibt eine andere Lektion oder einen anderen Cluster als gerade läuft. Wende sie an, um sie zu starten.
 
 lesson-rebuilt = Eine frühere Änderung machte diesen Schritt unlösbar. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.
 lesson-skipped-rebuilt = Schritt { $number } übersprungen. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.

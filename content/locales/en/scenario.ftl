@@ -1,7 +1,6 @@
 ## What a lesson check asks for
 
 check-exists = { $subject } exists
-check-field-is = { $path } is { $value }
 check-count-none = No { $subject }
 check-count-at-most = At most { $max } × { $subject }
 check-count-between = { $min } to { $max } × { $subject }
@@ -47,9 +46,6 @@ check-too-few = Found { $count } of { $min }.
 check-not-found = { $subject } not found.
 check-requests-failed = { $good } of { $times } requests returned { $status }; one failed with { $result }.
 check-too-few-pods = { $count } of { $min } Pods responded.
-check-no-element = { $path } has no matching element.
-check-mismatch = { $path } is { $found }, not { $expected }.
-check-field-unset = { $path } is not set.
 check-value-unset = not set
 check-value-missing = nothing
 check-script-failed = The script exited with code { $code }.
@@ -159,17 +155,7 @@ grade-step-failed = The step could no longer be completed.
 grade-step-unfinished = The step wasn't complete when the student submitted.
 grade-quiz-wrong = The question wasn't answered correctly.
 
-exam-score = Your score: { $percent }%
-exam-time = You used { $time } of { $minutes } min.
-exam-earlier = Incidents solved in an earlier version of Orrery: { $solved } of { $total }.
-exam-domain-score = { $title }: { $percent }%
-exam-task-score = Task { $number }: { $title } · { $percent }% (weight { $weight })
 exam-unavailable = This task couldn't be downloaded, so it isn't scored. Check your connection and reload the page.
-exam-checks = Checks
-exam-check-passed = Passed:
-exam-check-failed = Failed:
-exam-check-violated = Had to stay true, so the task scores 0:
-exam-solution = Solution
 grade-rebuilt = The cluster was rebuilt at step { $step }, so the commands of earlier steps are the lesson's solutions.
 grade-steps-skipped = Skipped steps: { $steps }.
 

@@ -35,7 +35,6 @@ download-reason = { $state ->
 }
 folder-cluster-in-use = This folder's orrery.yaml describes a cluster, but the current one is in use. To use it, open the folder in a new cluster.
 open-long-run = Replaying { $hours } hours of cluster time. This can take a few minutes, and your commands wait until it's done.
-open-link-without-lesson = This link doesn't point to a lesson. Ask your teacher for the full link.
 open-steps-completed =
     { $count ->
         [one] The first step has been completed for you.
@@ -50,9 +49,8 @@ open-imported-with-skips = { open-imported } Skipped: { $skipped }.
 recovery-nothing-to-restore = The simulator crashed during startup, so there is nothing to restore.
 recovery-after-command = The simulator crashed at "{ $command }". Everything before that was restored, and the clock is paused.
 recovery-after-internal-error = The simulator crashed with an internal error. The cluster was restored to just before the crash, and the clock is paused.
-recorder-default-title = My lesson
-recorder-empty-step = Change something in the cluster first. A step's checks are generated from your changes.
-recorder-different-lesson = This file describes a different lesson or cluster than the running one. Apply it to start it.
+lesson-editor-rejected = Your change wasn't applied: { $reason }
+lesson-editor-different-lesson = This file describes a different lesson or cluster than the running one. Apply it to start it.
 
 lesson-rebuilt = An earlier change made this step unsolvable, so the cluster was rebuilt from the lesson's solutions.
 lesson-skipped-rebuilt = Skipped step { $number }. The cluster was rebuilt from the lesson's solutions.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     BrowserCommand, EditorCommand, FollowCommand, GridOptions, Key, LessonCommand, LinkCommand,
-    RecordCommand, Speed, TerminalCommand, TimeCommand, View,
+    Speed, TerminalCommand, TimeCommand, View,
 };
 
 /// The source of a new cluster.
@@ -22,7 +22,7 @@ pub enum Start {
     Lesson(String),
     /// A class lesson for one student. The student's name selects the lesson variant.
     Pupil {
-        /// The link to the lesson.
+        /// See [`ClassLink::lesson`](crate::ClassLink::lesson).
         lesson: String,
         /// The student's name.
         name: String,
@@ -177,10 +177,10 @@ pub enum Command {
         /// The start time in Unix seconds, which is also the seed.
         began: u32,
     },
-    /// Scores an [`Exam`](crate::Exam), given as text.
-    ScoreExam(String),
-    /// Controls the recording of a new lesson.
-    Record(RecordCommand),
+    /// Acts on an assignment or an exam.
+    Class(crate::ClassCommand),
+    /// Controls the lesson editor.
+    Author(crate::AuthorCommand),
     /// Replays and grades the submissions in a text. Needs no running cluster.
     Grade(String),
     /// Switches the interface language. Holds the language's concatenated Fluent catalogs, or is

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Answer, ClassReport, EditorMessage, ExamSection, FollowState, Found, Grid, Inspection, Key,
-    LessonCard, LessonState, LinkContents, Micros, Op, Recording, Requests, Subscription, Talk,
-    TerminalMessage, TimeMessage, Trace, View,
+    Answer, ClassReport, EditorMessage, FollowState, Found, Grid, Inspection, Key, LessonCard,
+    LessonState, LinkContents, Micros, Op, Requests, Subscription, Talk, TerminalMessage,
+    TimeMessage, Trace, View,
 };
 
 /// How fast virtual time passes.
@@ -172,8 +172,8 @@ pub enum Message {
     Course(Box<crate::Course>),
     /// A new [`Exam`](crate::Exam), as text.
     ExamDrawn(String),
-    /// The results of an exam: the summary, then one section per task.
-    ExamResults(Vec<ExamSection>),
+    /// A message about an assignment or an exam.
+    Class(crate::ClassMessage),
     /// The requested cluster could not be created, for example from a damaged link. The default
     /// cluster runs instead.
     Refused {
@@ -274,8 +274,8 @@ pub enum Message {
     Lesson(Option<Box<LessonState>>),
     /// The next [`Message::Ready`] replaces the learner's commands with the lesson's solutions.
     Rebuilding,
-    /// The lesson that is being recorded, if any.
-    Recording(Option<Recording>),
+    /// An update for the lesson editor.
+    Author(crate::AuthorMessage),
     /// A submission code for the teacher.
     HandIn {
         /// The code.

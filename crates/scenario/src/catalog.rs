@@ -17,7 +17,7 @@ use base::Str;
 use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
-pub(crate) use tasks::{Task, tasks};
+pub(crate) use tasks::{Task, task, tasks};
 
 /// Returns the names of all built-in lessons and incidents.
 pub fn names() -> impl Iterator<Item = &'static str> {
@@ -67,6 +67,8 @@ impl<'a> Address<'a> {
             Some(number) => Some(number.parse().ok()?),
             None => None,
         };
+        // The current edition has a number too, but no file in the archive.
+        let edition = edition.filter(|number| Some(*number) != editions(name).map(|last| last + 1));
         let fine = is_name(name) && language.is_none_or(is_name);
         fine.then_some(Address { name, edition, variant, language })
     }
@@ -303,7 +305,8 @@ mod tests {
         assert_eq!(resolve_edition("quota~17", "quota", Some(1)), "quota@1~17");
         assert_eq!(from_link("self-heal.de", true), "self-heal@0.de");
         assert!(is_address("quota@1~17.de") && !is_address("quota@x"));
-        assert_eq!(text("self-heal@7"), None);
+        assert_eq!(text("self-heal@70"), None);
+        assert_eq!(text(&for_link("exam-pod~3")), text("exam-pod~3"));
     }
 
     #[test]

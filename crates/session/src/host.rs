@@ -9,10 +9,10 @@ use std::collections::VecDeque;
 use base::{Duration, Instant};
 use cluster::Command as Input;
 use protocol::{
-    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message,
-    Recording, Start, Subscription, Talk,
+    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message, Start,
+    Subscription, Talk,
 };
-use scenario::{Grader, catalogue};
+use scenario::catalogue;
 
 use crate::apply;
 use crate::browser::Browser;
@@ -79,10 +79,7 @@ pub struct Host {
     pub(crate) progress_sent_ms: f64,
     /// The question or answer last sent to the page.
     pub(crate) sent_talk: Option<Talk>,
-    /// The recording state last sent to the page.
-    pub(crate) recorded: Option<Recording>,
-    /// The grading job, while one is in progress.
-    pub(crate) grader: Option<Grader>,
+    pub(crate) classroom: crate::classroom::Classroom,
     /// The run's drafts, opened folders and editor tabs.
     pub(crate) workspace: Workspace,
     pub(crate) downloads: Downloads,
@@ -137,8 +134,7 @@ impl Default for Host {
             browser: Browser::default(),
             progress_sent_ms: 0.0,
             sent_talk: None,
-            recorded: None,
-            grader: None,
+            classroom: Default::default(),
             workspace: Workspace::default(),
             downloads: Downloads::default(),
             waiting: VecDeque::new(),
@@ -219,20 +215,16 @@ impl Host {
                 let exam = scenario::exam::draw(&mix, minutes, began);
                 self.out.push(Message::ExamDrawn(exam.to_string()));
             }
-            Command::ScoreExam(text) => {
-                let results =
-                    protocol::Exam::parse(&text).map(|exam| scenario::exam::results(&exam));
-                self.out.push(Message::ExamResults(results.unwrap_or_default()));
-            }
+            Command::Class(command) => self.class(command),
             Command::Resilience(command) => self.resilience(&command),
             Command::Tutorial(command) => self.tutorial(command),
-            Command::Grade(text) => self.grade(&text),
+            Command::Grade(text) => self.grade(&text, None),
             Command::Translation(catalogs) => self.set_translation(&catalogs),
             Command::Browser(command) => self.browse(command),
             Command::Follow(command) => self.follow(command, wall),
             Command::Time(command) => self.time(command, wall),
             Command::Link(command) => self.link(command),
-            Command::Record(command) => self.record(command, wall),
+            Command::Author(command) => self.author(command, wall),
             other if self.hold_for_downloads(&other, wall) => {}
             other => self.execute_input(other, wall),
         }
@@ -282,7 +274,6 @@ impl Host {
             self.send_branches();
         }
         self.send_question();
-        self.send_recording();
         self.request_refresh();
     }
 
@@ -319,13 +310,19 @@ impl Host {
         self.send_branches();
         self.send_history_view();
         self.send_question();
-        self.send_recording();
+        self.invalidate_draft();
         self.request_refresh();
     }
 
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
         let expected = self.expected.take().filter(|_| *start == Start::Default);
-        let run = match expected.map_or_else(|| Run::new(start), Ok) {
+        let run = match start {
+            Start::Pupil { lesson, name } => {
+                Run::for_student(self.assignment(lesson), lesson, name)
+            }
+            _ => expected.map_or_else(|| Run::new(start), Ok),
+        };
+        let run = match run {
             Ok(run) => run,
             Err(reason) => {
                 self.out.push(Message::Refused { reason });
@@ -336,6 +333,11 @@ impl Host {
                 Run::default_cluster()
             }
         };
+        self.replace_run(run, wall);
+    }
+
+    /// Makes `run` the current one, and tells the page.
+    pub(crate) fn replace_run(&mut self, run: Run, wall: f64) {
         self.abandon_downloads();
         self.playback = Playback::new(wall, run.cluster.now());
         self.following = None;
@@ -358,6 +360,9 @@ impl Host {
             .as_ref()
             .map(|session| Box::new(session.state(run.cluster.now())));
         self.out.push(Message::Lesson(lesson));
+        if run.editor.is_none() && self.run.as_ref().is_some_and(|old| old.editor.is_some()) {
+            self.out.push(Message::Author(protocol::AuthorMessage::Draft(None)));
+        }
         self.inspection = None;
         (self.lesson, self.lesson_due) = (None, None);
         self.run = Some(run);
@@ -368,7 +373,7 @@ impl Host {
         self.context().iter_mut().for_each(CommandContext::send_prompt);
         self.send_branches();
         self.send_question();
-        self.send_recording();
+        self.update_draft();
         self.frame_needed = true;
     }
 

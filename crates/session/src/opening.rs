@@ -41,9 +41,10 @@ impl Host {
         if self.waiting.is_empty() {
             self.report_elapsed(clock());
             self.update_tutorial();
+            self.update_draft();
 
             let is_busy = self.advance_resilience_test(clock) | self.advance_course_check(clock);
-            return if is_busy { Next::Now } else { next };
+            return if is_busy || !self.waiting.is_empty() { Next::Now } else { next };
         }
         while !self.is_opening()
             && let Some(command) = self.waiting.pop_front()
@@ -78,7 +79,7 @@ fn needs_open_run(command: &Command) -> bool {
         | Command::Time(TimeCommand::Keep)
         | Command::Link(LinkCommand::Export(..))
         | Command::DrawExam { .. }
-        | Command::ScoreExam(_)
+        | Command::Class(_)
         | Command::Grade(_)
         | Command::Translation(_) => false,
         _ => true,

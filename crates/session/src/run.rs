@@ -11,14 +11,15 @@ use cluster::{Cluster, Entry, read_log};
 use history::{BranchId, RunHistory};
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
-    Fragment, History, InputKind, LessonProgress, LinkError, Origin, Recorder, Replayer, Report,
-    Scenario, Session, Share, ViewSpec, Way, catalogue, classify, copy, parse_fragment, way_to,
+    Fragment, History, InputKind, LessonProgress, LinkError, Origin, Replayer, Report, Scenario,
+    Session, Share, ViewSpec, Way, catalogue, classify, copy, parse_fragment, way_to,
 };
 use viewmodel::{HistorySnapshot, Views};
 
 use crate::actions;
 use crate::branch::{BranchState, SuspendedCluster};
 use crate::feed::{ClusterFacts, Feed};
+use crate::lesson_editor::LessonEditor;
 use crate::questions::QuestionThread;
 use crate::resume::PendingRestore;
 
@@ -57,8 +58,8 @@ pub struct Run {
     replayer: Option<Replayer>,
     /// The question or answer that came with the link.
     pub talk: Option<QuestionThread>,
-    /// The lesson recording in progress.
-    pub recorder: Option<Recorder>,
+    /// The lesson that is being written.
+    pub(crate) editor: Option<Box<LessonEditor>>,
     /// The run fast-forwards to this time before it follows the wall clock.
     pub fast_forward_to: Instant,
     /// Whether to tell the page how the replay compares with the recorded run.
@@ -67,6 +68,8 @@ pub struct Run {
     pub(crate) opening_link: Option<Box<Share>>,
     /// State to restore when the replay finishes.
     pub(crate) pending_restore: PendingRestore,
+    /// The help used in each lesson step. It belongs to no branch, so that Undo doesn't erase it.
+    pub(crate) help: Vec<protocol::HelpUsed>,
     /// The object that the inspector shows.
     pub inspected: Option<Key>,
     /// The seed of the random number generator.
@@ -124,7 +127,13 @@ impl Run {
             }
             Start::Largest => Run::file(assets::text("largest.yaml")),
             Start::Lesson(name) => Run::lesson(name, 1),
-            Start::Pupil { lesson, name } => Run::for_student(lesson, name),
+            Start::Pupil { lesson, name } => {
+                // Only a host can download.
+                let assignment = scenario::Assignment::resolve(lesson, &mut |_| {
+                    Err(scenario::Unavailable::Pending)
+                });
+                Run::for_student(assignment, lesson, name)
+            }
             Start::File(text) => Run::file(text),
             Start::Report(text) => Run::from_saved(text),
             Start::Share(text) if Report::is_saved(text) => Run::from_saved(text),
@@ -232,6 +241,7 @@ impl Run {
         let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
         let mut run = Run::of(&scenario, share.origin.clone())?;
         run.opening_link = Some(Box::new(share.clone()));
+        run.help.extend(share.standing.iter().flat_map(|progress| &progress.help));
         // A link to a lesson with no recorded actions opens it from scratch.
         let fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
         let step = share.step.unwrap_or(1).saturating_sub(1) as usize;
@@ -252,10 +262,11 @@ impl Run {
             run.show = Some(shown);
         }
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
-        run.expect(PendingRestore {
-            standing: share.standing.clone(),
-            recording: share.recording.clone(),
-        });
+        run.expect(PendingRestore { standing: share.standing.clone() });
+        if !share.recording.is_empty() {
+            run.editor = LessonEditor::restore(&share.recording);
+            run.branch_state.session.take_if(|_| run.editor.is_some());
+        }
         Ok(run)
     }
 
@@ -296,11 +307,12 @@ impl Run {
             replay: VecDeque::new(),
             replayer: None,
             talk: None,
-            recorder: None,
+            editor: None,
             fast_forward_to: Instant::START + scenario.opens,
             reports_replay: false,
             opening_link: None,
             pending_restore: PendingRestore::default(),
+            help: Vec::new(),
             inspected: None,
             seed: scenario.seed,
             title: scenario.title.clone(),

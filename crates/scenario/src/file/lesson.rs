@@ -35,6 +35,8 @@ pub struct Step {
     pub alternatives: Vec<Vec<TimelineEvent>>,
     /// Common mistakes, each with the feedback that it must trigger.
     pub wrong: Vec<WrongSolution>,
+    /// The findings of `orrery lesson check --mutate` that the author accepts.
+    pub accepted: Vec<AcceptedChange>,
     /// A multiple-choice question.
     pub quiz: Option<Quiz>,
     /// Whether to hide the summary under the diagram, which would name the fault.
@@ -106,8 +108,19 @@ pub struct Failed {
 pub struct WrongSolution {
     /// The mistaken action.
     pub what: TimelineEvent,
+    /// Whether the action follows the step's solution, and spoils it.
+    pub after_solution: bool,
     /// The feedback that it must trigger.
     pub feedback: Feedback,
+}
+
+/// A change to the solution that mutation testing shouldn't report.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AcceptedChange {
+    /// The name of the change, in which `*` stands for any text.
+    pub change: Str,
+    /// Why the checks are right as they are.
+    pub reason: Str,
 }
 
 /// The feedback that a wrong solution triggers.
@@ -117,6 +130,8 @@ pub enum Feedback {
     Hint(usize),
     /// The step's `failed` condition.
     Failed,
+    /// Only a check that fails once the cluster has settled.
+    Rejected,
 }
 
 /// A multiple-choice question with one correct answer.
@@ -147,6 +162,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let wrong = fields.objects("wrong").into_iter();
     let wrong =
         wrong.filter_map(|fields| wrong_solution(fields, &hints, failed.is_some())).collect();
+    let accepted = fields.objects("accepted").into_iter().filter_map(accepted_change).collect();
     let quiz = fields.object("quiz").and_then(quiz);
     let hide_diagnosis = fields.flag("hideDiagnosis");
     let unchecked = fields.flag("unchecked");
@@ -166,6 +182,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
         solution,
         alternatives,
         wrong,
+        accepted,
         quiz,
         hide_diagnosis,
         unchecked,
@@ -302,9 +319,15 @@ fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<
         }
     });
     let fails = fields.flag("failed");
+    let rejected = fields.flag("rejected");
+    let after_solution = fields.flag("afterSolution");
+    if after_solution && !rejected {
+        fields.report_error("afterSolution", "\"afterSolution\" needs \"rejected: true\"");
+    }
     match (hint.is_some(), fails) {
+        (false, false) if rejected => {}
         (true, true) | (false, false) => {
-            let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint) or \"failed: true\"";
+            let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint), \"failed: true\" or \"rejected: true\"";
             fields.report_error("", why);
         }
         (false, true) if !can_fail => {
@@ -316,8 +339,16 @@ fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<
         _ => {}
     }
     fields.finish();
-    let feedback = hint.unwrap_or(Some(Feedback::Failed))?;
-    Some(WrongSolution { what: what?, feedback })
+    let feedback =
+        hint.unwrap_or(Some(if fails { Feedback::Failed } else { Feedback::Rejected }))?;
+    Some(WrongSolution { what: what?, after_solution, feedback })
+}
+
+fn accepted_change(fields: Fields<'_>) -> Option<AcceptedChange> {
+    let change = fields.required_text("change");
+    let reason = fields.required_text("reason");
+    fields.finish();
+    Some(AcceptedChange { change: change?, reason: reason? })
 }
 
 fn quiz(fields: Fields<'_>) -> Option<Quiz> {

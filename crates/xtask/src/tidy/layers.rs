@@ -52,8 +52,10 @@ const LAYERS: &[(&str, u8)] = &[
     ("scenario", 6),
     ("history", 7),
     ("viewmodel", 7),
+    ("authoring", 8),
     ("bench", 8),
     ("drill", 7),
+    ("mutation", 7),
     ("course", 7),
     ("wasm-split", 9),
     ("guest-web", 9),
@@ -99,7 +101,17 @@ const FORMATS: &[(&str, &[&str])] = &[
     ("serde_yaml", &["manifest"]),
     (
         "serde_json",
-        &["api", "apiserver", "manifest", "kubectl", "scenario", "session", "orrery", "xtask"],
+        &[
+            "api",
+            "apiserver",
+            "manifest",
+            "kubectl",
+            "runtime",
+            "scenario",
+            "session",
+            "orrery",
+            "xtask",
+        ],
     ),
 ];
 

@@ -4,15 +4,16 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ExamSection, LessonCard};
+use protocol::{ExamResults, LessonCard};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::exam::{self, ExamPanel};
+use super::exam::{self, ExamSetup, Results, TaskBar};
+use super::progress;
 use super::tracks::LessonList;
-use super::{progress, record};
 use crate::language;
 use crate::page::{Action, Bus, Dialog};
+use crate::panel::author::{self, MyLessons};
 use crate::panel::dialogs::Copy;
 
 /// Properties of [`Course`].
@@ -23,7 +24,7 @@ pub struct CourseProps {
     /// An author's course, which comes first.
     pub own: Option<Rc<protocol::Course>>,
     /// The results of the last exam.
-    pub exam_results: Rc<Vec<ExamSection>>,
+    pub exam_results: Option<Rc<ExamResults>>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     #[prop_or_default]
     pub is_viewing: bool,
@@ -37,6 +38,9 @@ enum Tab {
     Lessons,
     Incidents,
     Exam,
+    Drafts,
+    /// The results of the last exam, which replace the whole list.
+    Results,
 }
 
 thread_local! {
@@ -44,9 +48,14 @@ thread_local! {
     static TAB: Cell<Tab> = Cell::new(if exam::unfinished().is_some() { Tab::Exam } else { Tab::Own });
 }
 
-/// Makes the lesson list open on the exam tab.
+/// Makes the lesson list open on the results of the exam, once that has ended.
 pub fn open_exam_tab() {
-    TAB.set(Tab::Exam);
+    TAB.set(Tab::Results);
+}
+
+/// Makes the lesson list open on the user's drafts.
+pub fn open_drafts_tab() {
+    TAB.set(Tab::Drafts);
 }
 
 /// Renders the lesson list.
@@ -55,6 +64,29 @@ pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
     let render = use_force_update();
+    let show = |tab: Tab| {
+        let render = render.clone();
+        Callback::from(move |()| {
+            TAB.set(tab);
+            render.force_update();
+        })
+    };
+    if TAB.get() == Tab::Results {
+        match exam::finished() {
+            // The results belong to the user's own worker, which is paused.
+            Some(_) if props.is_viewing => {}
+            Some(exam) => {
+                return html! {
+                    <div class="body course">
+                        <Results {exam} results={props.exam_results.clone()}
+                            navigation={exam::Navigation { learn: show(Tab::Own), setup: show(Tab::Exam), results: show(Tab::Results) }} />
+                    </div>
+                };
+            }
+            None => TAB.set(Tab::Exam),
+        }
+    }
+
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
     let custom_lessons: Vec<_> = props.own.iter().flat_map(|custom| &custom.lessons).collect();
@@ -64,11 +96,9 @@ pub fn Course(props: &CourseProps) -> Html {
     let next = featured.iter().copied().find(|card| !done.contains(&card.name));
     let list = LessonList { bus: &bus, done: &done, next, is_viewing: props.is_viewing };
     let tab = |tab: Tab, title: &str, cards: &[&LessonCard]| {
-        let (is_open, render) = (open == tab, render.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            TAB.set(tab);
-            render.force_update();
-        });
+        let is_open = open == tab;
+        let onclick =
+            show(if tab == Tab::Exam { Tab::Results } else { tab }).reform(|_: MouseEvent| ());
         html! {
             <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
                 { title }
@@ -82,11 +112,19 @@ pub fn Course(props: &CourseProps) -> Html {
         Tab::Own => {
             list.tracks(&custom_lessons, props.own.as_ref().map_or(&[], |custom| &custom.summaries))
         }
+        Tab::Drafts if props.is_viewing => Html::default(),
+        Tab::Drafts => html! { <MyLessons /> },
         Tab::Lessons => list.tracks(&course, &[]),
         Tab::Incidents => incident_lists(&list, &incidents),
-        Tab::Exam => {
-            html! { <section class="course-wide"><ExamPanel at={None::<usize>} results={props.exam_results.clone()} /></section> }
-        }
+        Tab::Exam | Tab::Results => html! {
+            <section class="course-wide">
+                if exam::unfinished().is_some() {
+                    <TaskBar at={None::<usize>} onend={show(Tab::Results)} />
+                } else {
+                    <ExamSetup onresults={exam::finished().map(|_| show(Tab::Results))} />
+                }
+            </section>
+        },
     };
     let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(Some(Dialog::Teach)));
     html! {
@@ -100,6 +138,7 @@ pub fn Course(props: &CourseProps) -> Html {
                     { tab(Tab::Lessons, t!("web-course-tab-lessons"), &course) }
                     { tab(Tab::Incidents, t!("web-course-tab-incidents"), &incidents) }
                     { tab(Tab::Exam, t!("web-course-exam"), &[]) }
+                    { tab(Tab::Drafts, t!("web-author-my-lessons"), &[]) }
                 </div>
                 <Languages lessons={props.lessons.clone()} />
             </div>
@@ -109,7 +148,7 @@ pub fn Course(props: &CourseProps) -> Html {
                 <section>
                     <h2>{ t!("web-course-create") }</h2>
                     <p>{ t!("web-course-create-note") }</p>
-                    <p><button type="button" class="button soft" onclick={record::begin(&bus)}>{ t!("web-course-record") }</button></p>
+                    <p><button type="button" class="button soft" disabled={props.is_viewing} onclick={author::open(&bus, protocol::DraftSource::Cluster)}>{ t!("web-course-record") }</button></p>
                 </section>
                 <section>
                     <h2>{ t!("web-course-teachers") }</h2>

@@ -9,10 +9,10 @@ use protocol::{
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use super::exam::{self, ExamPanel};
+use super::exam::{self, TaskBar};
 use super::step_menu::step_menu;
 use super::tracks::title_and_handler;
-use super::{checks, progress, prose, questions, tell};
+use super::{assignment, checks, progress, prose, questions, tell};
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, MobilePanel};
@@ -49,6 +49,10 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let shown = use_state(|| lesson.at);
     let shows_solution = use_state(|| false);
     let hints_left_when_asked = use_state(|| 0);
+    // On the way to the overview, the URL changes before the lesson closes.
+    let is_part = *use_memo(props.class.as_ref().map(ClassLink::whole), |_| {
+        props.class.as_ref().is_some_and(|link| link.part().is_some())
+    });
     use_progress_reports(props);
     use_scrolling(props, *shown, *shows_solution, *hints_left_when_asked);
 
@@ -56,8 +60,16 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
     let exam = exam::task_index(&lesson.card.name);
     let text = &lesson.steps.get(*shown as usize).unwrap_or(step).text;
-    let panel =
-        Panel { props, step, locks, bus: &bus, shown, shows_solution, hints_left_when_asked };
+    let panel = Panel {
+        props,
+        step,
+        locks,
+        is_part,
+        bus: &bus,
+        shown,
+        shows_solution,
+        hints_left_when_asked,
+    };
 
     html! {
         <>
@@ -83,7 +95,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </div>
             if exam.is_some() {
-                <div class="actions"><ExamPanel at={exam} results={Rc::new(Vec::new())} /></div>
+                <div class="actions"><TaskBar at={exam} /></div>
             } else {
                 { panel.task() }
                 { panel.navigation() }
@@ -104,6 +116,7 @@ fn use_progress_reports(props: &LessonProps) {
         move |&(earned, count, is_viewing)| {
             if is_assigned {
                 crate::lms::report_progress(earned, count);
+                assignment::save_progress(earned, count);
             }
             if earned == count && !is_viewing {
                 progress::add([super::address_or(&name)]);
@@ -173,6 +186,8 @@ struct Panel<'a> {
     /// The current step.
     step: &'a StepState,
     locks: Locks,
+    /// Whether the lesson is one of several that are submitted together.
+    is_part: bool,
     bus: &'a Bus,
     /// The index of the step whose text is on screen.
     shown: UseStateHandle<u32>,
@@ -249,7 +264,10 @@ impl Panel<'_> {
         }
 
         let shows_solution = self.shows_solution.clone();
-        let toggle = Callback::from(move |_: MouseEvent| shows_solution.set(!*shows_solution));
+        let toggle = bus.send.reform(move |_: MouseEvent| {
+            shows_solution.set(!*shows_solution);
+            protocol::Command::Class(protocol::ClassCommand::SolutionShown)
+        });
         let buttons = html! {
             <>
                 if !self.locks.solution && !step.solution.is_empty() {
@@ -297,7 +315,9 @@ impl Panel<'_> {
                     <span class="check-count quiet">{ checks::count(step) }</span>
                 }
                 { self.primary_button() }
-                if let Some(link) = &props.class {
+                if let Some(link) = props.class.as_ref().filter(|_| self.is_part) {
+                    { assignment::overview_button(link, is_over(&props.lesson)) }
+                } else if let Some(link) = &props.class {
                     <button type="button" class={classes!("button", should_submit.then_some("primary"))}
                         onclick={class::hand_in(bus, link)}>{ t!("web-lesson-submit") }</button>
                 }
