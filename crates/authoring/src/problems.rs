@@ -25,7 +25,7 @@ pub fn validate(file: &str) -> Vec<DraftProblem> {
                 .collect()
         }
         Err(invalid) => {
-            let step = |at: manifest::Position| step_at_line(file, at.line as usize);
+            let step = |at: manifest::Position| step_at_line(file, at.line);
             invalid
                 .0
                 .into_iter()
