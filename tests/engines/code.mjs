@@ -28,22 +28,26 @@ function assertSameNatively(link, answers) {
 
 /** `call(method, ...args)` calls a method of a figure that shows {@link codeScenario}. */
 export async function compareWithNative(call) {
-  const check = async (at, expected) => {
-    await call("seek", at);
+  const check = async (expected) => {
     const link = await call("link");
     const { text } = await call("run", ANSWERS);
     assert.match(text, expected);
     assertSameNatively(link, text.trim());
   };
 
-  await check(60, /^\{"number":1,"depth":\d{3},"nested":"RangeError"\S+\}\s*$/);
+  await call("seek", 60);
+  await check(/^\{"number":1,"depth":\d{3},"nested":"RangeError"\S+\}\s*$/);
 
   await call("seek", PENDING_AT);
   assert.equal((await call("run", ANSWERS)).text.trim(), "");
-  await check(50, /^\{"number":1,\S+\}\s*$/);
+  await call("seek", 50);
+  await check(/^\{"number":1,\S+\}\s*$/);
 
   // A command that writes in the past starts a branch, in which both requests are pending at once.
   await call("seek", PENDING_AT);
   await call("run", "kubectl create configmap second && kubectl label configmap second order=yes");
-  await check(70, /^\{"number":1,\S+\} \{"number":2,\S+\}\s*$/);
+  await call("play");
+  await call("run", "sleep 5");
+  await call("pause");
+  await check(/^\{"number":1,\S+\} \{"number":2,\S+\}\s*$/);
 }

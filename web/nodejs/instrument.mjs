@@ -29,6 +29,8 @@ const GLOBALS = { fuel: 1, pages: 2, pages_max: 3, exceeded: 4 };
 const EXCEEDED = { stack: 1, memory: 2 };
 
 const CALL_STACK_BYTES = 384;
+/** Once V8 has optimized the interpreter loop, its native frame takes about 1,440 bytes, and a worker has under 500 KiB of stack. */
+const INTERPRETER_CALL_STACK_BYTES = 1600;
 /** Stops recursion that QuickJS doesn't check. This is 64 KiB past its own limit, and allows about 1,500 frames. */
 const STACK_POINTER_MIN = 448 * 1024;
 /** One unit of fuel copies 2^5 bytes. */
@@ -47,8 +49,6 @@ const ARGUMENT = [OP.localGet, 0];
 const CHECK_FUEL = when([...get(GLOBALS.fuel), ...constant(0), OP.lessSigned], [OP.unreachable]);
 const CHARGE = [...subtract(GLOBALS.fuel, constant(1)), ...CHECK_FUEL];
 const CHECK_STACK = when([...get(STACK_POINTER), ...constant(STACK_POINTER_MIN), OP.lessSigned], trap(EXCEEDED.stack));
-const RESERVE_STACK = subtract(STACK_POINTER, constant(CALL_STACK_BYTES));
-const RELEASE_STACK = subtract(STACK_POINTER, constant(-CALL_STACK_BYTES));
 
 /**
  * Returns the module with its limits added.
@@ -65,7 +65,9 @@ export function instrument(wasm) {
   const isLeaf = [...Array(importCount).fill(true), ...bodies.map((body) => !body.instructions.some(isCall))];
   const helpers = { chargeBytes: isLeaf.length, grow: isLeaf.length + 1 };
 
-  const rewritten = bodies.map((body) => rewrite(body, isLeaf, helpers));
+  // The interpreter loop is the largest function.
+  const interpreter = bodies.reduce((largest, body) => (body.instructions.length > largest.instructions.length ? body : largest));
+  const rewritten = bodies.map((body) => rewrite(body, isLeaf, helpers, body === interpreter ? INTERPRETER_CALL_STACK_BYTES : CALL_STACK_BYTES));
   rewritten.push(chargeBytesBody(), growBody());
   sections.set(SECTION.code, new Uint8Array(1));
   appendEntries(sections, SECTION.code, rewritten.map((body) => unsigned(body.length).concat(body)));
@@ -91,8 +93,12 @@ function isCall({ opcode }) {
  * @param {import("./wasm-binary.mjs").FunctionBody} body
  * @param {boolean[]} isLeaf By function index. A leaf can't recurse, so calling it needs no checks.
  * @param {{chargeBytes: number, grow: number}} helpers The indices of the added functions.
+ * @param {number} stackBytes What each call in this function reserves.
  */
-function rewrite({ locals, instructions }, isLeaf, helpers) {
+function rewrite({ locals, instructions }, isLeaf, helpers, stackBytes) {
+  const reserveStack = subtract(STACK_POINTER, constant(stackBytes));
+  const releaseStack = subtract(STACK_POINTER, constant(-stackBytes));
+
   const code = [...locals];
   if (instructions.some(isCall)) code.push(...CHARGE, ...CHECK_STACK);
 
@@ -100,7 +106,7 @@ function rewrite({ locals, instructions }, isLeaf, helpers) {
     if (opcode === OP.loop) {
       code.push(...bytes, ...CHARGE);
     } else if (opcode === OP.callIndirect || (opcode === OP.call && !isLeaf[immediate])) {
-      code.push(...RESERVE_STACK, ...bytes, ...RELEASE_STACK);
+      code.push(...reserveStack, ...bytes, ...releaseStack);
     } else if (opcode === OP.memoryCopy || opcode === OP.memoryFill) {
       code.push(OP.call, ...unsigned(helpers.chargeBytes), ...bytes);
     } else if (opcode === OP.memorySize) {

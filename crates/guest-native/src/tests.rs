@@ -91,7 +91,7 @@ fn endless_recursion_never_overflows_the_host_stack() {
     check("(function again() { again() })()", overflow, None);
     check("(function again() { [1].forEach(again) })()", overflow, None);
     check("JSON.parse('['.repeat(1e5))", overflow, None);
-    check("(function sum(n) { return n && n + sum(n - 1) })(700)", "245350", None);
+    check("(function sum(n) { return n && n + sum(n - 1) })(250)", "31375", None);
 
     let through_host = "function again() { __evaluate('again()', 'a', false) } again()";
     check(through_host, "", Some(Stop::StackOverflow));
