@@ -5,7 +5,7 @@ use base::Str;
 use crate::imports::HOST_FUNCTIONS;
 use crate::{Export, Global, Instance, Stop, System, Trap, Turn};
 
-/// The stack use at which QuickJS throws a `RangeError`, after about 800 calls.
+/// The stack use at which QuickJS throws a `RangeError`, after about 270 calls.
 const STACK_BYTES: i32 = 512 << 10;
 
 /// The size of [`Handles::scratch`]: three arguments and a length.
