@@ -235,6 +235,10 @@ test("an article runs commands, goes through time and hears the state; nonsense 
     const frame = await live(page);
     await frame.waitForFunction((at) => document.querySelector(".plinth output").textContent === at, at === 60 ? "1:00.0" : "0:20.5");
   }
+  // This starts a branch, which hasn't reached 0:40 yet.
+  await figure("run", "kubectl create configmap branch");
+  assert.deepEqual(await figure("seek", 40), { at: 40 });
+  await (await live(page)).waitForFunction(() => document.querySelector(".plinth output").textContent === "0:40.0");
   const state = await page.evaluate(() => new Promise((resolve) => document.querySelector("orrery-cluster").watch((state) => state.objects.length && resolve(state))));
   assert.equal(state.show, "service");
   assert.match(state.says, /web/);

@@ -290,6 +290,8 @@ export function attend(started) {
     } else if (data.Terminal?.Printed) printed(data.Terminal.Printed);
     else if (data.Share) links.splice(0).forEach((done) => done(data.Share.fragment));
     else if (data.Time && "Look" in data.Time) looked(data.Time.Look);
+    // A command in the past starts a branch, which ends earlier than the one that it left.
+    else if (data.Time?.Branches) newest = data.Time.Branches.all.find(({ id }) => id === data.Time.Branches.runs).end;
     else if (data.Ready || data.Refused) loaded(data.Refused?.reason);
   });
 }
