@@ -41,7 +41,8 @@ pub fn script(text: &str) -> Result<String, String> {
         let command = ascii_punctuation(command);
         let below =
             lines.peek().is_some_and(|next| !is_command(next) && without_prompt(next).is_none());
-        if below && reads_input(&command) {
+        let is_piped = script.trim_end().ends_with('|');
+        if below && !is_piped && reads_input(&command) {
             push(&mut script, &format!("{command} <<'{END}'"));
             lines.by_ref().for_each(|line| push(&mut script, line));
             push(&mut script, END);
@@ -322,5 +323,11 @@ mod tests {
             "kubectl apply -f a.yaml\nkubectl get pods",
         );
         assert!(script("apiVersion: v1\nkind: Pod").is_err());
+    }
+
+    #[test]
+    fn a_pipe_on_the_line_above_is_the_input() {
+        let text = "cat pod.yaml |\n  kubectl apply -f -\nNAME=web";
+        check(text, text);
     }
 }
