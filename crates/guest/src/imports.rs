@@ -17,7 +17,7 @@ pub const HOST_FUNCTIONS: [(&str, HostFunction); 5] = [
 /// Each nested import uses the host's stack, which the guest's own limit doesn't cover.
 const NESTING_MAX: u32 = 16;
 
-/// The fuel for parsing one bundle.
+/// The fuel for loading one bundle's bytecode.
 const BUNDLE_FUEL: i32 = 500_000_000;
 
 /// WASI's `ENOSYS`.

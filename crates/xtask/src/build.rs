@@ -114,10 +114,15 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
 
     // The lesson editor downloads these for a SCORM package, which needs no archived lessons.
-    let names: Vec<_> = files.keys().filter(|name| !name.contains('@')).collect();
+    let names: Vec<_> = files.keys().filter(|name| !is_archived_lesson(name)).collect();
     files.insert("files.json".to_owned(), serde_json::to_vec(&names)?);
     println!("built {build_id}: {} files", files.len());
     Ok(files)
+}
+
+/// Returns whether a file is an earlier edition of a lesson (`NAME@1.yaml`), which only old links need.
+fn is_archived_lesson(name: &str) -> bool {
+    name.contains('@')
 }
 
 /// Returns the data files and lesson metadata that the worker needs before it starts.

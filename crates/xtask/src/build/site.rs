@@ -102,10 +102,9 @@ pub fn finish(
         &format!("name=\"orrery-build\" content=\"{build_id}\""),
     )?;
     check_self_contained(files, &page)?;
-    // Only old links need an archived lesson (`NAME@1.yaml`), so the service worker doesn't download those.
     let (on_first_use, mut precached): (Vec<_>, Vec<_>) =
         files.keys().partition(|name| name.contains(&format!("/{}", nodejs::PREFIX)));
-    precached.retain(|name| !name.contains('@'));
+    precached.retain(|name| !super::is_archived_lesson(name));
     let on_first_use = serde_json::to_string(&on_first_use)?;
     let names = serde_json::to_string(&precached)?;
     let service_worker = replace_once(SERVICE_WORKER, "\"BUILD_ID\"", &format!("\"{build_id}\""))?;
