@@ -127,7 +127,6 @@ fn any(checks: &[Check], matcher: Matcher<'_>) -> Option<Failure> {
         actual.push(failure.actual);
     }
 
-    expected.dedup();
     actual.dedup();
     Some(Failure::new(either(expected), actual.join("; ")))
 }

@@ -3,6 +3,7 @@
 //! Fields without a phrase of their own keep their API names, which learners can look up.
 
 use api::json::Json;
+use base::BTreeSet;
 use i18n::t;
 
 use super::pattern::{OPERATORS, scalar_text};
@@ -134,8 +135,11 @@ fn operator(key: &str, operator: &str, operand: &Json) -> String {
     }
 }
 
-/// Joins alternatives with "or".
-pub(super) fn either(choices: Vec<String>) -> String {
+/// Joins alternatives with "or". Those that read the same, such as `3` and `'3'`, appear once.
+pub(super) fn either(mut choices: Vec<String>) -> String {
+    let mut seen = BTreeSet::new();
+    choices.retain(|choice| seen.insert(choice.clone()));
+
     choices.into_iter().reduce(|first, second| t!("check-or", first, second)).unwrap_or_default()
 }
 

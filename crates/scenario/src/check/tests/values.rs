@@ -217,6 +217,22 @@ fn alternatives_and_ranges() {
 }
 
 #[test]
+fn alternatives_that_read_the_same_are_named_once() {
+    operator(
+        "size: {$anyOf: [3, '3']}",
+        "size: '3'",
+        "size: 2",
+        "Expected size 3, but found size 2.",
+    );
+    operator(
+        "size: {$anyOf: [3, 1, '3']}",
+        "size: 1",
+        "size: 2",
+        "Expected size 3 or 1, but found size 2.",
+    );
+}
+
+#[test]
 fn a_mount_leads_to_its_volume() {
     let mounting = |name| {
         format!(
