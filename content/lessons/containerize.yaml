@@ -109,14 +109,17 @@ steps:
     - `docker exec menu whoami`{run}
     - `docker exec menu ls`{run}
   checks:
-  - script: docker ps | grep -q ':8080->3000'
-    text: A container is published on port 8080
-    why: No running container has that port.
+  - script: docker ps | grep -q ':8080->3000.* menu$'
+    text: The container menu is published on port 8080
+    why: No running container has that name and that port.
   - ran: curl
+    succeeded: true
     text: You sent it a request
   hints:
   - {after: 60s, text: "If the name is already in use, remove that container first: `docker rm -f menu`{run}"}
   solution: ["docker run -d --name menu -p 8080:3000 menu:1", "curl localhost:8080"]
+  accepted:
+  - {change: drop action 1 -d, reason: The simulator leaves a server running in the background even without -d.}
 - name: harden
   file: menu/Dockerfile
   text: |
@@ -163,13 +166,16 @@ steps:
 
     `npm install` ran again, although it reads only `package.json`. In a large project, that takes minutes.
 
-    Change the Dockerfile so that an edit to `server.js` no longer repeats `npm install`, and build it.
+    Change the Dockerfile so that an edit to `server.js` no longer repeats `npm install`, and build `menu:1` with it.
   checks:
   - script: |
       echo '// edit' >> ~/menu/server.js && docker build -t edited ~/menu 2>&1 | grep -q 'CACHED.*npm' &&
       docker run edited sh -c 'test -d node_modules/express && grep -q "// edit" server.js'
     text: After an edit to server.js, npm install is cached
     why: The next build would install the packages again, or lack the code.
+  - script: docker history --no-trunc menu:1 | grep -E 'COPY|ADD|RUN.*npm' | head -1 | grep -qE 'COPY|ADD'
+    text: menu:1 adds the code after npm install
+    why: It hasn't been built from such a Dockerfile yet.
   hints:
   - {after: 90s, text: "Which instruction before `npm install` depends on `server.js`? A Dockerfile can have more than one `COPY`."}
   - {after: 180s, text: "Copy only `package.json`, then install, then copy the rest."}
@@ -192,6 +198,7 @@ steps:
   - ["sed -i -e 's|^COPY.*|COPY package*.json ./|' -e '/^RUN/a COPY . .' ~/menu/Dockerfile", "docker build -t menu:1 ~/menu"]
   wrong:
   - {run: "sed -i -e /^COPY/d -e '/^RUN/a COPY . .' ~/menu/Dockerfile; docker build -t menu:1 ~/menu", hint: The install now comes}
+  - {run: "sed -i -e 's|^COPY.*|COPY package.json .|' -e '/^RUN/a COPY . .' ~/menu/Dockerfile", rejected: true}
 - name: break
   file: ""
   text: |
@@ -207,10 +214,14 @@ steps:
     - `kubectl events --types=Warning`{run}
   predict: {ask: "Which component asks for an image to be pulled?", pick: component, answer: kubelet}
   checks:
-  - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: menu}}
+  - expect:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: menu}
+      spec: {replicas: 2, template: {spec: {containers: [{image: "menu:1"}]}}}
     hold: 5s
-    text: The menu Deployment exists
-    why: It hasn't been created yet.
+    text: The menu Deployment asks for two replicas of menu:1
+    why: The Deployment is missing, or has another image or replica count.
   hints:
   - {after: 60s, text: "Click the commands in order. The STATUS column shows ErrImagePull or ImagePullBackOff."}
   solution: ["kubectl create deployment menu --image=menu:1 --replicas=2"]

@@ -116,13 +116,18 @@ steps:
     - `Always`: at every start. This is the default for the tag `latest`, or with no tag.
     - `Never`: the image must be on the node already.
   checks:
-  - ran: docker images
-    text: You listed your images
+  - ran: docker image --digests
+    succeeded: true
+    text: You listed your images with their digests
   - ran: kubectl describe
+    succeeded: true
     text: You looked at the Pods' image
   hints:
   - {after: 60s, text: "Click both commands, and compare the first characters after `sha256:`."}
   solution: ["docker images --digests", "kubectl describe pods -l app=fares | grep -E 'Image ID|Pulled'"]
+  accepted:
+  - {change: drop action 2 -l=app=fares, reason: The namespace has no other Pods.}
+  - {change: "change action 2 Image ID|Pulled", reason: The Image ID line is enough to compare the digests.}
   quiz:
     ask: A new node joins and gets a third `fares` Pod. What do clients see?
     options:
@@ -198,6 +203,8 @@ steps:
   - sed -i s/createServer/createSever/ ~/fares/server.js
   - docker build --push -t registry.example.com/fares:3 ~/fares
   - kubectl set image deployment/fares fares=registry.example.com/fares:3
+  accepted:
+  - {change: change action 1 s/createServer/*, reason: "The text asks for a typo, and any typo there crashes the server."}
   quiz:
     ask: Why do clients still get a response?
     options:
@@ -246,7 +253,7 @@ steps:
     docker push registry.example.com/internal/fares:2
     ```
 
-    Your login stays on your machine. The kubelet needs an **image pull Secret**, which
+    Your login stays on your machine. The kubelet needs an **image pull Secret** with the same credentials, which
     `kubectl create secret docker-registry` creates. A Pod lists it next to `containers`:
 
     ```
@@ -264,6 +271,13 @@ steps:
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
     text: Both Pods run the private image
     why: The rollout of that image isn't complete.
+  - script: |
+      credentials() { jq -r '.auths | to_entries[] | select(.key | contains("registry.example.com")).value | .auth // (.username + ":" + .password | @base64)'; }
+      login=$(cat ~/.docker/config.json 2>/dev/null | credentials)
+      kubectl get secrets -o json | jq -r '.items[].data[".dockerconfigjson"] // empty | @base64d' | credentials |
+        grep -qxF "${login:-$(printf kim:example | base64)}"
+    text: An image pull Secret has the credentials of your login
+    why: No Secret has that user and password for registry.example.com.
   hints:
   - {after: 120s, text: "The Secret needs `--docker-server`, `--docker-username` and `--docker-password`, with the values of your login."}
   - when: {expect: {apiVersion: v1, kind: Pod, status: {containerStatuses: [{state: {waiting: {reason: ImagePullBackOff}}}]}}}
@@ -281,6 +295,7 @@ steps:
     - kubectl create secret docker-registry login --from-file=.dockerconfigjson=$HOME/.docker/config.json
     - "kubectl patch serviceaccount default -p '{\"imagePullSecrets\": [{\"name\": \"login\"}]}'"
     - kubectl set image deployment/fares fares=registry.example.com/internal/fares:2
+    - podman logout registry.example.com
   wrong:
   - {run: "kubectl set image deployment/fares fares=registry.example.com/internal/fares:2", hint: The pull fails}
 next: |

@@ -146,12 +146,23 @@ steps:
   - expect: {kind: Deployment, metadata: {name: webhook}, status: {readyReplicas: 1}}
     text: The webhook server is ready
     why: The webhook Deployment has no ready Pod.
+  - script: |
+      kubectl get secret webhook-tls -o jsonpath='{.data.tls\.crt}' | base64 -d | openssl x509 -noout -text |
+        grep -qE 'DNS:(webhook|[*])[.]default[.]svc(,|$)'
+    text: Its certificate is for webhook.default.svc
+    why: The Secret webhook-tls has no certificate with that subjectAltName.
   hints:
   - {after: 60s, text: "The Pod can't start without its Secret: `kubectl describe pod -l app=webhook`{run}"}
+  - {after: 120s, text: "To replace the certificate, run `kubectl delete secret/webhook-tls deployment/webhook`{run} and repeat the three commands."}
   solution:
   - openssl req -x509 -nodes -newkey rsa:2048 -keyout tls.key -out tls.crt -subj /CN=webhook -addext subjectAltName=DNS:webhook.default.svc
   - kubectl create secret tls webhook-tls --cert=tls.crt --key=tls.key
   - kubectl apply -k .
+  accepted:
+  - {change: drop action 1 -nodes, reason: The simulated openssl never encrypts a key.}
+  - {change: drop action 1 -newkey, reason: The text asks for no particular type of key.}
+  - {change: "change action 1 rsa:2048", reason: The text asks for no particular key size.}
+  - {change: change action 1 /CN=webhook, reason: The API server ignores the common name and reads subjectAltName.}
 - name: register
   view: {diagram: cluster}
   file: validating.yaml
