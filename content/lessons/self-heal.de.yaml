@@ -128,7 +128,7 @@ steps:
     Der Traffic ist zurückgegangen, zwei Pods reichen. Öffne die Datei mit `nano web.yaml`{run}, ändere sie im **Editor** und
     klicke auf **Anwenden**.
   checks:
-  - {text: Zwei Replicas sind gewünscht und bereit, why: "Gewünscht: {spec.replicas}. Bereit: {readyReplicas}."}
+  - {text: Zwei Replicas mit nginx:1.27 sind gewünscht und bereit, why: "Gewünscht: {spec.replicas}. Bereit: {readyReplicas}."}
   hints:
   - Der Controller hat gerade einen Pod erstellt. Pods zu löschen ändert den Sollzustand nicht. Ändere die Zahl im Manifest.
   - Welche Zeile des Manifests legt fest, wie viele Pods laufen sollen?
@@ -149,7 +149,7 @@ steps:
 
     Finde die Ursache und bring beide `shop`-Pods zum Laufen.
   checks:
-  - {text: Beide shop-Pods sind bereit, why: "Bereit sind {readyReplicas} von 2."}
+  - {text: Beide shop-Pods sind bereit und laufen mit nginx 1.27, why: "Bereit: {readyReplicas} von 2. Mit dieser Version: {updatedReplicas}."}
   hints:
   - Neue Pods entstehen aus dem Template des Deployments. Wenn sie genauso scheitern, steckt der Fehler im Template.
   - ErrImagePull und ImagePullBackOff bedeuten, dass der Node das Image nicht herunterladen kann. Welches Image versucht er zu laden?

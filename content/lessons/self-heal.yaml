@@ -253,10 +253,10 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
-      spec: {replicas: 2}
+      spec: {replicas: 2, template: {spec: {containers: [{image: "nginx:1.27"}]}}}
       status: {replicas: 2, readyReplicas: 2}
     hold: 2s
-    text: Two replicas are desired and ready
+    text: Two replicas of nginx:1.27 are desired and ready
     why: "Desired: {spec.replicas}. Ready: {readyReplicas}."
   hints:
   - when: {history: {event: Added, kind: Pod, selector: app=web}}
@@ -312,10 +312,11 @@ steps:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: shop}
+      spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
     hold: 2s
-    text: Both shop Pods are ready
-    why: "{readyReplicas} of 2 are ready."
+    text: Both shop Pods are ready and run nginx 1.27
+    why: "Ready: {readyReplicas} of 2. With that version: {updatedReplicas}."
   hints:
   - when: {history: {event: Added, kind: Pod, selector: app=shop, atLeast: 4}}
     text: Replacement Pods come from the Deployment's template. If they fail in the same way, the mistake is in the template.
@@ -345,6 +346,7 @@ steps:
   - [kubectl apply -f shop.yaml, kubectl set image deployment/shop nginx=nginx:1.27]
   wrong:
   - {run: "kubectl apply -f shop.yaml && sleep 5 && kubectl delete pod -l app=shop", hint: Replacement Pods come}
+  - {run: "kubectl apply -f shop.yaml && kubectl set image deployment/shop nginx=nginx:1.28", rejected: true}
   quiz:
     ask: Why didn't self-healing fix the shop Pods?
     options:
