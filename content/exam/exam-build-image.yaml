@@ -41,6 +41,7 @@ steps:
   - text: The container preview runs that image, and responds on port 8080
     why: No running container of that name has this image and this port.
     script: |
+      test "$(docker inspect preview | jq '.[0].State.Running')" = true &&
       docker port preview 80 | grep -q ':8080$' && curl -sf localhost:8080 | grep -q {app} &&
       test "$(docker run "$(docker inspect preview | jq -r '.[0].Image')" cat /usr/share/nginx/html/release.txt)" = {version}
   solution:
@@ -58,6 +59,11 @@ steps:
   - {afterSolution: true, rejected: true, run: 'docker save -o ~/{app}.tar $(docker images -q)'}
   - {afterSolution: true, rejected: true, run: 'docker stop preview'}
   - {afterSolution: true, rejected: true, run: 'docker rm -f preview; docker run -d --name preview -p 80:8080 registry.example.com/{app}:{version}'}
+  - {afterSolution: true, rejected: true, run: 'docker stop preview; docker run -d -p 8080:80 registry.example.com/{app}:{version}'}
+  - rejected: true
+    run: |
+      image=registry.example.com/{app}:{version}
+      docker build -t $image --build-arg RELEASE={version} ~/site && docker save -o ~/{app}.tar $image && docker run -d --name preview -p 8080:80 $image
 next: |
   `--build-arg` sets an `ARG` for one build. `docker save` keeps an image's name only if you give the name instead of the ID.
   In `-p 8080:80`, the port of your machine comes first.

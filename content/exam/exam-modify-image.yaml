@@ -31,14 +31,15 @@ steps:
   text: |
     The Deployment `{app}` runs the image `registry.example.com/{app}:1`, which was built from `~/worker`.
 
-    - Build a version whose program runs by default as the user ID `{uid}`, with the variable `QUEUE` set to `orders`.
+    - Build a version of the image whose default user ID is `{uid}`, and whose environment has `QUEUE` set to `orders`.
     - Push it with the tag `2`. The image with the tag `1` must stay as it is in the registry.
-    - Run both replicas of the Deployment on the new image.
+    - Run both replicas of the Deployment on the image with the tag `2`.
   checks:
   - text: The pushed image with the tag 2 runs the program as {uid}, on the queue orders
-    why: The tag wasn't pushed, or its program logs another user or queue.
+    why: The tag wasn't pushed, or its image has another user or queue.
     script: |
-      docker logs "$(docker run -d --pull=always registry.example.com/{app}:2)" | grep -qx 'user {uid} reads the queue orders'
+      docker logs "$(docker run -d --pull=always registry.example.com/{app}:2)" | grep -qx 'user {uid} reads the queue orders' &&
+      test "$(docker run --entrypoint sh registry.example.com/{app}:2 -c 'echo $(id -u) $QUEUE')" = '{uid} orders'
   - text: Two replicas with the tag 2 are ready
     expect:
       apiVersion: apps/v1
@@ -47,8 +48,7 @@ steps:
       spec:
         template:
           spec:
-            containers:
-            - {image: 'registry.example.com/{app}:2'}
+            containers: {$exactly: [{image: 'registry.example.com/{app}:2'}]}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   - text: The Pods run as {uid}, on the queue orders
     why: Their log shows another user or queue.
@@ -56,7 +56,8 @@ steps:
   - text: The image with the tag 1 is unchanged
     why: Another build was pushed with that tag.
     script: |
-      docker logs "$(docker run -d --pull=always registry.example.com/{app}:1)" | grep -qx 'user 0 reads the queue test'
+      docker logs "$(docker run -d --pull=always registry.example.com/{app}:1)" | grep -qx 'user 0 reads the queue test' &&
+      test "$(docker history -q registry.example.com/{app}:1 | wc -l)" -eq 4
     keep: true
   solution:
   - sed -i 's/QUEUE=test/QUEUE=orders/' ~/worker/Dockerfile
@@ -72,6 +73,8 @@ steps:
   - {afterSolution: true, rejected: true, run: 'docker build --push -t registry.example.com/{app}:1 ~/worker'}
   - {afterSolution: true, rejected: true, run: 'sed -i s/ENV/ARG/ worker/Dockerfile; docker build --push -t registry.example.com/{app}:2 worker'}
   - {afterSolution: true, rejected: true, run: 'kubectl rollout undo deployment/{app}'}
+  - {afterSolution: true, rejected: true, run: 'sed -i /USER/d worker/Dockerfile; sed -i "s/user .* reads/user {uid} reads/" worker/work.sh; docker build --push -t registry.example.com/{app}:2 worker'}
+  - {afterSolution: true, rejected: true, run: 'printf "USER 0\nENV QUEUE=test\n" >> worker/Dockerfile; docker build --push -t registry.example.com/{app}:1 worker'}
 next: |
   `ENV` and `USER` set an image's defaults, which a Pod can override. Prefer a numeric `USER`: with `runAsNonRoot`, the kubelet
   rejects a name, because it can't tell whether that user is root.

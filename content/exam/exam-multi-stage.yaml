@@ -36,10 +36,11 @@ steps:
     - Push the result as `registry.example.com/{app}:slim`.
   checks:
   - text: The Dockerfile has several stages, and builds the page
-    why: The Dockerfile has one stage, or doesn't render pages.txt.
+    why: The Dockerfile has one stage or another final base, or doesn't render pages.txt.
     script: |
       test "$(grep -ci '^ *FROM ' ~/docs/Dockerfile)" -ge 2 && echo Changed >> ~/docs/pages.txt &&
-      docker run "$(docker build -q ~/docs)" cat /usr/share/nginx/html/index.html | grep -q '<p>Changed</p>'
+      image=$(docker build -q ~/docs) && docker history "$image" | grep -q 'FROM nginx:1.27-alpine ' &&
+      docker run "$image" cat /usr/share/nginx/html/index.html | grep -q '<p>Changed</p>'
   - text: The pushed image is based on nginx:1.27-alpine, and serves the page
     why: The tag wasn't pushed, or its image has another base or page.
     script: |
@@ -47,11 +48,13 @@ steps:
       docker history registry.example.com/{app}:slim | grep -q 'FROM nginx:1.27-alpine ' &&
       test "$(curl -s localhost:49999 | xargs)" = '<h1>{app}</h1> <p>Installation</p> <p>Upgrades</p>'
   - text: The layers of the pushed image add only the page
-    why: The tag wasn't pushed, or docker history shows a layer with other files.
+    why: The tag wasn't pushed, or a layer adds other files or a second copy of the page.
     script: |
       docker pull -q registry.example.com/{app}:slim >/dev/null &&
       page=$(docker run registry.example.com/{app}:slim cat /usr/share/nginx/html/index.html | wc -c) &&
-      test "$(docker history --format json registry.example.com/{app}:slim | sed '$d' | jq -r .Size | grep -vx 0B | sort -u)" = "$page"B
+      test "$(docker history --format json registry.example.com/{app}:slim | sed '$d' | jq -r .Size | grep -vx 0B | sort -u)" = "$page"B &&
+      test "$(docker run -u 0 registry.example.com/{app}:slim find / -type f -size "$page"c | grep -v /usr/share/nginx/html/index.html)" = \
+        "$(docker run nginx:1.27-alpine find / -type f -size "$page"c)"
   solution:
   - |
     cat > ~/docs/Dockerfile <<EOF
@@ -72,6 +75,8 @@ steps:
   - {afterSolution: true, rejected: true, run: 'sed -i s,/src/index.html,/src, docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
   - {afterSolution: true, rejected: true, run: 'printf "COPY license.key /\nRUN rm /license.key\n" >> docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
   - {afterSolution: true, rejected: true, run: 'sed -i s/-alpine// docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
+  - {afterSolution: true, rejected: true, run: 'sed -i s/-alpine// docs/Dockerfile'}
+  - {afterSolution: true, rejected: true, run: 'echo COPY --from=build /src/index.html /srv/ >> docs/Dockerfile; docker build --push -t registry.example.com/{app}:slim docs'}
 next: |
   Only the last stage becomes the image, and `COPY --from` takes files from an earlier one. Deleting a file in a later `RUN`
   isn't enough, because the layer that added it is still part of the image.

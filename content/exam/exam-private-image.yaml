@@ -29,14 +29,15 @@ steps:
     script: |
       kubectl get secret registry -n {team} -o json |
         jq -r 'select(.type == "kubernetes.io/dockerconfigjson").data[".dockerconfigjson"]' | base64 -d |
-        jq -r '.auths | to_entries[] | select(.key | test("^(https?://)?registry.example.com(/|$)")).value | .auth // (.username + ":" + .password | @base64)' |
+        jq -r '.auths | to_entries[] | select(.key | test("^(https?://)?registry[.]example[.]com(/|$)")).value | .auth // (.username + ":" + .password | @base64)' |
         grep -qx "$(printf deploy:blue-heron | base64)"
-  - text: New Pods of the Deployment get that Secret
-    why: Neither the Pod template nor its ServiceAccount lists it.
+  - text: The Deployment's current and future Pods have that Secret
+    why: Neither the Pod template nor its ServiceAccount lists it, or the Pods were created before it did.
     script: |
       kubectl get deployment {app} -n {team} -o json |
         jq '.spec.template | .apiVersion = "v1" | .kind = "Pod" | .metadata.name = "new-pod"' |
-        kubectl create -n {team} --dry-run=server -o json -f - | jq -r '.spec.imagePullSecrets[]?.name' | grep -qx registry
+        kubectl create -n {team} --dry-run=server -o json -f - | jq -r '.spec.imagePullSecrets[]?.name' | grep -qx registry &&
+      test "$(kubectl get pods -n {team} -o json | jq -r '.items[].spec.imagePullSecrets[]?.name' | grep -cx registry)" -ge 2
   - text: Two replicas of the same image are ready
     expect:
       apiVersion: apps/v1
@@ -45,8 +46,7 @@ steps:
       spec:
         template:
           spec:
-            containers:
-            - {image: 'registry.example.com/{app}:1.0'}
+            containers: {$exactly: [{image: 'registry.example.com/{app}:1.0'}]}
       status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}
   solution:
   - kubectl create secret docker-registry registry -n {team} --docker-server=registry.example.com --docker-username=deploy --docker-password=blue-heron
@@ -62,6 +62,11 @@ steps:
   - {afterSolution: true, rejected: true, run: 'kubectl rollout undo deployment {app} -n {team}'}
   - {afterSolution: true, rejected: true, run: 'kubectl set image deployment/{app} -n {team} {app}=nginx:1.27'}
   - {afterSolution: true, rejected: true, run: 'kubectl delete secret registry -n {team}; kubectl create secret docker-registry registry -n {team} --docker-username=deploy --docker-password=blue-heron'}
+  - afterSolution: true
+    rejected: true
+    run: |
+      kubectl rollout status deployment {app} -n {team} && kubectl rollout undo deployment {app} -n {team} && sleep 20 &&
+      kubectl patch serviceaccount default -n {team} -p '{"imagePullSecrets": [{"name": "registry"}]}'
 next: |
   The Secret must be in the Pods' namespace. List it under `imagePullSecrets` in the Pod template, or in the ServiceAccount,
   which passes it only to Pods that are created afterward.
