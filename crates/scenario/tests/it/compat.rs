@@ -148,9 +148,9 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
     );
 }
 
-/// A hash of every published edition of each lesson, keyed by the address stored in links.
+/// A hash of every published edition of each lesson and exam task, keyed by the address in links.
 const TEXTS: &str = include_str!("../../../../tests/compat/texts.txt");
-/// The same for the exam tasks.
+/// The same for the exam tasks that were published before tasks had editions.
 const TASKS: &str = include_str!("../../../../tests/compat/8ddf9770/tasks.txt");
 
 /// Resolves an address from a link, and hashes the lesson's text in the address's language.
@@ -180,7 +180,7 @@ fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
         let languages = card.languages.into_iter();
         languages.map(move |(language, _)| format!("{}.{language}", card.name))
     });
-    let all = catalog::names().map(str::to_owned).chain(translated);
+    let all = catalog::names().chain(catalog::task_names()).map(str::to_owned).chain(translated);
     let missing = all.filter(|address| !known.iter().any(|candidate| **candidate == **address));
     let lines = missing.map(|address| {
         let link = catalog::for_link(&address);
