@@ -5,6 +5,8 @@ use mutation::{Scope, Variants, mutate};
 use scenario::catalog;
 
 fn check(all: impl Iterator<Item = &'static str>, sample: &'static str) {
+    guest_native::install();
+
     let is_full = std::env::var_os("ORRERY_FULL").is_some();
     let names = if is_full { all.collect() } else { vec![sample] };
 
