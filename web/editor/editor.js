@@ -72,6 +72,8 @@ export class Editor {
   messages = new Map();
   /** The number of the last edit, until the worker has confirmed it. */
   pendingEdit = 0;
+  /** Whether the file was saved before the worker confirmed the last edit. */
+  hasPendingSave = false;
   /** The keys and the lock that CodeMirror is configured with. */
   mode = "";
   /** The errors of the last apply, as JSON. */
@@ -138,7 +140,11 @@ export class Editor {
     if (this.pendingEdit > last_edit && !isOtherRun) return;
     this.pendingEdit = 0;
 
-    this.showFile(file, isOtherRun);
+    // The view that confirms an edit can be older than the save that followed it.
+    const keepsSave = this.hasPendingSave && !isOtherRun && file.path === this.file.path;
+    this.hasPendingSave = false;
+
+    this.showFile(keepsSave ? { ...file, saved: this.file.saved } : file, isOtherRun);
     for (const part of [this.header, this.banner, this.tree, this.rendering, this.programs]) part.draw();
 
     const problems = JSON.stringify(state.problems);

@@ -83,6 +83,7 @@ export class Programs {
     // As in Vim and nano, the last line ends with a newline.
     if (file.program && file.text && !file.text.endsWith("\n")) view.dispatch({ changes: { from: view.state.doc.length, insert: "\n" } });
     file.saved = file.text;
+    editor.hasPendingSave = editor.pendingEdit > 0;
 
     // If `kubectl edit` no longer waits, nothing else would apply the text.
     if (this.editsObject && !this.isAwaited) void editor.apply();
