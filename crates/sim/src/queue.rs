@@ -12,6 +12,9 @@ use std::collections::BinaryHeap;
 #[derive(Clone, Debug)]
 pub struct Queue<E> {
     heap: BinaryHeap<Reverse<Entry>>,
+    /// Live entries that come before all of the heap's, latest first. Most events are messages that
+    /// arrive before the next timer, and they would pass through every level of the heap twice.
+    imminent: Vec<Entry>,
     slots: Vec<Slot<E>>,
     free: Vec<u32>,
     sequence: u64,
@@ -41,10 +44,19 @@ struct Slot<E> {
 
 /// Minimum number of tombstones that justifies a sweep.
 const TOMBSTONES_MIN: usize = 64;
+/// The most entries kept outside the heap. A heap that is no larger than this takes all of them.
+const IMMINENT_MAX: usize = 8;
 
 impl<E> Default for Queue<E> {
     fn default() -> Queue<E> {
-        Queue { heap: BinaryHeap::new(), slots: Vec::new(), free: Vec::new(), sequence: 0, live: 0 }
+        Queue {
+            heap: BinaryHeap::new(),
+            imminent: Vec::new(),
+            slots: Vec::new(),
+            free: Vec::new(),
+            sequence: 0,
+            live: 0,
+        }
     }
 }
 
@@ -66,12 +78,12 @@ impl<E> Queue<E> {
 
     /// Returns the time of the next event.
     pub fn peek_time(&self) -> Option<Instant> {
-        self.heap.peek().map(|Reverse(entry)| entry.at)
+        self.first().map(|entry| entry.at)
     }
 
     /// Returns the next event and its time without removing it.
     pub fn peek(&self) -> Option<(Instant, &E)> {
-        let Reverse(entry) = self.heap.peek()?;
+        let entry = self.first()?;
         self.slots[entry.slot as usize].event.as_ref().map(|event| (entry.at, event))
     }
 
@@ -90,7 +102,7 @@ impl<E> Queue<E> {
                 u32::try_from(self.slots.len() - 1).expect("fewer than 2^32 waiting events")
             }
         };
-        self.heap.push(Reverse(Entry { at, sequence, slot }));
+        self.insert(Entry { at, sequence, slot });
         self.live += 1;
         Ticket { sequence, slot }
     }
@@ -102,13 +114,21 @@ impl<E> Queue<E> {
             .is_some_and(|slot| slot.sequence == ticket.sequence && slot.event.is_some())
     }
 
+    /// Returns a pending event, so that it can be replaced without losing its place in the order.
+    pub fn get_mut(&mut self, ticket: Ticket) -> Option<&mut E> {
+        let slot = self.slots.get_mut(ticket.slot as usize)?;
+        slot.event.as_mut().filter(|_| slot.sequence == ticket.sequence)
+    }
+
     /// Cancels an event and returns it, or `None` if it has already fired or been canceled.
     pub fn cancel(&mut self, ticket: Ticket) -> Option<E> {
         if !self.is_scheduled(ticket) {
             return None;
         }
         let event = self.vacate(ticket.slot);
-        let tombstones = self.heap.len() - self.live;
+        self.imminent.retain(|entry| entry.sequence != ticket.sequence);
+
+        let tombstones = self.tombstones();
         if tombstones > TOMBSTONES_MIN && tombstones > self.live {
             let slots = &self.slots;
             self.heap.retain(|Reverse(entry)| is_live(slots, entry));
@@ -120,7 +140,7 @@ impl<E> Queue<E> {
 
     /// Removes and returns the next event.
     pub fn pop(&mut self) -> Option<(Instant, E)> {
-        let Reverse(entry) = self.heap.pop()?;
+        let entry = self.imminent.pop().or_else(|| Some(self.heap.pop()?.0))?;
         let event = self.vacate(entry.slot).expect("the top of the heap is live");
         self.clear_top();
         Some((entry.at, event))
@@ -129,6 +149,28 @@ impl<E> Queue<E> {
     /// Removes and returns the next event if it is due at or before `until`.
     pub fn pop_until(&mut self, until: Instant) -> Option<(Instant, E)> {
         if self.peek_time()? <= until { self.pop() } else { None }
+    }
+
+    fn first(&self) -> Option<&Entry> {
+        self.imminent.last().or_else(|| Some(&self.heap.peek()?.0))
+    }
+
+    /// Adds the newest entry, which comes after all others with the same time.
+    fn insert(&mut self, entry: Entry) {
+        let is_small = self.imminent.is_empty() && self.heap.len() <= IMMINENT_MAX;
+        if is_small || self.heap.peek().is_some_and(|Reverse(top)| top.at <= entry.at) {
+            return self.heap.push(Reverse(entry));
+        }
+
+        let index = self.imminent.iter().take_while(|other| other.at > entry.at).count();
+        self.imminent.insert(index, entry);
+        if self.imminent.len() > IMMINENT_MAX {
+            self.heap.push(Reverse(self.imminent.remove(0)));
+        }
+    }
+
+    fn tombstones(&self) -> usize {
+        self.heap.len() + self.imminent.len() - self.live
     }
 
     fn vacate(&mut self, slot: u32) -> Option<E> {
@@ -140,7 +182,7 @@ impl<E> Queue<E> {
 
     /// Restores the invariant that the top of the heap, if any, is live.
     fn clear_top(&mut self) {
-        while self.heap.len() > self.live
+        while self.tombstones() > 0
             && self.heap.peek().is_some_and(|Reverse(entry)| !is_live(&self.slots, entry))
         {
             self.heap.pop();
