@@ -45,6 +45,11 @@ struct Due {
 }
 
 impl Expiry {
+    /// Returns whether a compaction is scheduled, so that a write needn't schedule one.
+    pub(crate) fn is_compacting(&self) -> bool {
+        self.compaction.is_some()
+    }
+
     /// Records that an object was deleted.
     pub(crate) fn record_deletion(&mut self, now: Instant, row: &Row, object: &Object) {
         self.compaction.get_or_insert(now + COMPACTION);

@@ -33,6 +33,7 @@ mod needs;
 mod object_fields;
 mod options;
 pub mod registry;
+mod renewals;
 mod reset;
 pub mod select;
 mod storage;

@@ -105,6 +105,18 @@ impl Hub {
         self.watchers.len()
     }
 
+    /// Returns the watches on the kind with registry index `row`, oldest first.
+    pub fn watches_on(&self, row: usize) -> Vec<WatchId> {
+        let Some(watched) = self.kinds.get(&row) else { return Vec::new() };
+
+        let mut ids = watched.all.clone();
+        for index in [&watched.by_namespace, &watched.by_name, &watched.by_node] {
+            ids.extend(index.values().flatten());
+        }
+        base::sort::naturally(&mut ids);
+        ids
+    }
+
     /// Returns the kind and selectors of a watch.
     pub fn interest(&self, id: WatchId) -> Option<&WatchSpec> {
         self.watchers.get(&id).map(|watcher| &watcher.interest)

@@ -170,6 +170,11 @@ impl Caches {
         }
     }
 
+    /// Replaces an object without reporting a change.
+    pub(crate) fn refresh(&mut self, object: Object) {
+        self.store_mut(object.info()).put(Key::of(object.meta()), object);
+    }
+
     /// Returns the highest revision seen for a kind, or 0 if it isn't watched.
     pub fn revision(&self, kind: &'static KindInfo) -> i64 {
         self.store(kind).map_or(0, |store| store.revision)

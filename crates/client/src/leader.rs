@@ -69,6 +69,11 @@ impl Elector {
         self.renewed.is_some_and(|at| now - at < RENEW_DEADLINE)
     }
 
+    /// Whether this candidate was the leader, and has missed the renew deadline.
+    pub fn has_lost(&self, now: Instant) -> bool {
+        self.renewed.is_some() && !self.leads(now)
+    }
+
     /// Returns the time of the next timer.
     pub fn next_wake(&self) -> Option<Instant> {
         let deadline = self.renewed.map(|at| at + RENEW_DEADLINE);
@@ -79,7 +84,7 @@ impl Elector {
     pub fn poll(&mut self, now: Instant) -> Option<Request> {
         // The renew deadline is shorter than the Lease duration, so a leader gives up before anyone
         // else can take over.
-        if self.renewed.is_some() && !self.leads(now) {
+        if self.has_lost(now) {
             self.renewed = None;
             self.busy = false;
         }

@@ -38,6 +38,10 @@ pub trait Reconcile: CloneReconcile {
     /// Enqueues the keys that a change affects.
     fn on_delta(&mut self, cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue);
 
+    /// Called instead of [`Reconcile::on_delta`] when the cluster skips a renewal of a node's Lease.
+    /// The cached Lease keeps its earlier `renewTime`.
+    fn on_heartbeat(&mut self, _now: Instant, _node: &str, _renewed: Instant) {}
+
     /// Decides what to write for a key.
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan;
 

@@ -202,6 +202,23 @@ impl Runner {
         self.caches.measured = measured;
     }
 
+    /// Tells the controllers that read a watch about a skipped renewal of a node's Lease.
+    pub fn note_heartbeat(&mut self, now: Instant, watch: usize, node: &str, renewed: Instant) {
+        for &slot_index in &self.readers[watch] {
+            self.slots[slot_index].logic.on_heartbeat(now, node, renewed);
+        }
+    }
+
+    /// Caches the result of skipped renewals, which the controllers already know about.
+    pub fn refresh_cache(&mut self, lease: Object) {
+        self.caches.refresh(lease);
+    }
+
+    /// Whether the next input will end this process's leadership.
+    pub fn has_lost_leadership(&self, now: Instant) -> bool {
+        self.elector.as_ref().is_some_and(|elector| elector.has_lost(now))
+    }
+
     /// Whether no key is queued, running or waiting on expectations. Delayed keys don't count.
     pub fn is_idle(&self) -> bool {
         self.expectations.is_empty()

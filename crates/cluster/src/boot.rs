@@ -92,6 +92,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         pagers: Default::default(),
         files: BTreeMap::new(),
         printed: Vec::new(),
+        renewals: Default::default(),
         config,
     };
     cluster.provide_kubeconfig();
@@ -269,7 +270,7 @@ impl Cluster {
 
         self.fabric.set_node(name.clone(), NodeLocation { ips: vec![ip], zone });
         let kubelet = kubelet::Kubelet::new(node, self.image_registry.clone(), config.seed);
-        let body = Body::Kubelet(Shared::new(kubelet));
+        let body = Body::Kubelet(crate::process::TrackedKubelet::new(kubelet));
         let pid = match self.retired.pop() {
             Some(pid) => self.replace(pid, name.clone(), body),
             None => self.add(ComponentKind::Kubelet, name.clone(), body),

@@ -62,6 +62,7 @@ impl Cluster {
     }
 
     fn follow(&mut self, change: Change) {
+        self.pause_skipping();
         match change {
             Change::Up(machine) => self.machine_up(*machine),
             Change::Down(node) => self.power_off(&node),

@@ -310,6 +310,7 @@ impl Cluster {
 
     /// Runs a command without logging it, as cluster startup and the timeline do.
     pub(crate) fn run(&mut self, command: &Command) {
+        self.pause_skipping();
         if self.skips(command) {
             return;
         }
@@ -366,6 +367,7 @@ impl Cluster {
     }
 
     pub(crate) fn apply_fault(&mut self, fault: &Fault) {
+        self.pause_skipping();
         if self.apply_etcd_fault(fault) {
             return;
         }

@@ -1,6 +1,6 @@
 //! The discrete-event loop, which delivers requests, responses and watch events in virtual time.
 
-use api::wire::{Reply, Request, WatchEvent, WatchSpec, failure};
+use api::wire::{Reply, Request, Verb, WatchEvent, WatchSpec, failure};
 use apiserver::{Needs, Probed};
 use base::{Duration, Instant};
 use client::{CloudReply, CloudRequest};
@@ -9,7 +9,7 @@ use network::{Call, Journey, Segment, Trace};
 
 use crate::command::TIMELINE;
 use crate::parked::ApiRequest;
-use crate::process::{Body, Pid};
+use crate::process::{Activity, Body, Pid};
 use crate::quorum::Waits;
 use crate::traffic::{Client, ExchangeEvent, ExchangeId, Socket};
 use crate::webhooks::Admission;
@@ -22,6 +22,10 @@ pub(crate) enum Event {
     Request { from: Pid, epoch: u32, id: u64, request: Box<Request> },
     /// An API response reaches the component that made the request.
     Reply { to: Pid, epoch: u32, id: u64, reply: Reply },
+    /// A kubelet's skipped renewal reaches the API server.
+    Renewal(Pid),
+    /// The response to a skipped renewal reaches the kubelet.
+    Renewed(Pid),
     /// A process receives its queued watch events.
     Deliver { to: Pid, epoch: u32 },
     /// A component's timer fires.
@@ -82,7 +86,7 @@ const BACKLOG_MAX: usize = 20_000;
 impl Cluster {
     /// Processes all events up to `until` and advances the clock to it.
     pub fn run_until(&mut self, until: Instant) {
-        while self.step_before(until) {}
+        while self.skip_before(until) {}
         self.now = self.now.max(until);
     }
 
@@ -93,11 +97,32 @@ impl Cluster {
 
     /// Processes the next event if it is due by `until`. Returns `false` if there is none.
     pub fn step_before(&mut self, until: Instant) -> bool {
-        let Some((at, event)) = self.queue.pop_until(until) else { return false };
-        self.now = self.now.max(at);
-        self.events_done += 1;
+        self.finish_skipping();
+        let Some(event) = self.take_event(until) else { return false };
         self.dispatch(event);
         true
+    }
+
+    /// Like [`Cluster::step_before`], with the same result, but skips the requests that renew the
+    /// Leases of idle nodes. [`Cluster::server`] has their earlier versions until this returns
+    /// `false`, or until [`Cluster::finish_skipping`]. Commands and API requests are never affected.
+    pub fn skip_before(&mut self, until: Instant) -> bool {
+        match self.take_event(until) {
+            Some(Event::Wake { pid, epoch }) if self.skip_renewal(pid, epoch, until) => {}
+            Some(event) => self.dispatch(event),
+            None => {
+                self.finish_skipping();
+                return false;
+            }
+        }
+        true
+    }
+
+    fn take_event(&mut self, until: Instant) -> Option<Event> {
+        let (at, event) = self.queue.pop_until(until)?;
+        self.now = self.now.max(at);
+        self.events_done += 1;
+        Some(event)
     }
 
     /// Returns the time of the next event.
@@ -106,7 +131,13 @@ impl Cluster {
     }
 
     fn dispatch(&mut self, event: Event) {
+        if self.may_involve_node_leases(&event) {
+            self.pause_skipping();
+        }
+
         match event {
+            Event::Renewal(pid) => self.accept_renewal(pid),
+            Event::Renewed(pid) => self.confirm_renewal(pid),
             Event::Request { from, epoch, id, request } => self.serve(from, epoch, id, *request),
             Event::Reply { to, epoch, id, reply } => self.input(to, epoch, Input::Reply(id, reply)),
             Event::Deliver { to, epoch } => self.deliver(to, epoch),
@@ -154,6 +185,36 @@ impl Cluster {
                 self.run(&command);
                 self.commands = last_command;
             }
+        }
+    }
+
+    /// Returns `false` for the events of a steady cluster. If one of those leads to an HTTP request,
+    /// a fault or a new watch, skipping pauses there.
+    fn may_involve_node_leases(&self, event: &Event) -> bool {
+        match event {
+            Event::Request { from, request, .. } => match request.kind.kind {
+                // A kubelet resumes before it sends a request for its own Lease.
+                "Lease" => {
+                    self.processes[*from].component != ComponentKind::Kubelet
+                        && request.namespace != "kube-system"
+                }
+                // Registering a Node renews its Lease at once.
+                "Node" => !matches!(request.verb, Verb::Update(_)),
+                _ => false,
+            },
+            Event::Renewal(_)
+            | Event::Renewed(_)
+            | Event::Reply { .. }
+            | Event::Deliver { .. }
+            | Event::Wake { .. }
+            | Event::Call { .. }
+            | Event::Called { .. }
+            | Event::Cloud { .. }
+            | Event::CloudReply { .. }
+            | Event::CloudTick
+            | Event::Measure
+            | Event::ServerTick => false,
+            _ => true,
         }
     }
 
@@ -237,6 +298,8 @@ impl Cluster {
     /// Delivers an input to a process, unless it has restarted since `epoch`, and schedules its
     /// output.
     pub(crate) fn input(&mut self, pid: Pid, epoch: u32, input: Input) {
+        self.resume_before_input(pid);
+
         let now = self.now;
         let process = &mut self.processes[pid];
         if process.epoch != epoch || !process.running {
@@ -249,6 +312,10 @@ impl Cluster {
         }
         let out = process.handle(now, input);
         self.schedule_output(pid, out);
+
+        if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
+            kubelet.activity = Activity::Settled;
+        }
     }
 
     pub(crate) fn schedule_output(&mut self, pid: Pid, out: Outbox) {
@@ -373,16 +440,7 @@ impl Cluster {
             return;
         }
         process.receive(watch_index, event);
-
-        // A delivery takes the whole inbox, so one scheduled delivery is enough.
-        if process.delivery.is_some() {
-            return;
-        }
-        let epoch = process.epoch;
-        if let Some(at) = process.arrival(now) {
-            let ticket = self.queue.schedule(at, Event::Deliver { to: pid, epoch });
-            self.processes[pid].delivery = Some(ticket);
-        }
+        process.schedule_delivery(pid, now, &mut self.queue);
     }
 
     fn deliver(&mut self, to: Pid, epoch: u32) {
@@ -391,7 +449,9 @@ impl Cluster {
             return;
         }
         process.delivery = None;
-        for (watch, events) in std::mem::take(&mut process.inbox) {
+
+        self.deliver_heartbeats(to);
+        for (watch, events) in std::mem::take(&mut self.processes[to].inbox) {
             self.input(to, epoch, Input::Watch { watch, events });
         }
     }
@@ -409,12 +469,8 @@ impl Cluster {
 
         let now = self.now;
         let process = &mut self.processes[pid];
-        if backlog > 0 && process.delivery.is_none() && process.running {
-            let epoch = process.epoch;
-            if let Some(at) = process.arrival(now) {
-                let ticket = self.queue.schedule(at, Event::Deliver { to: pid, epoch });
-                self.processes[pid].delivery = Some(ticket);
-            }
+        if backlog > 0 && process.running {
+            process.schedule_delivery(pid, now, &mut self.queue);
         }
     }
 
@@ -479,6 +535,7 @@ impl Cluster {
 
     /// Opens a watch for a process.
     fn open(&mut self, pid: Pid, interest: WatchSpec) {
+        self.pause_skipping();
         let revision = Some(self.server.revision());
         match self.server.watch(interest, revision) {
             Ok(watch) => {
@@ -515,6 +572,8 @@ impl Cluster {
 
     /// Stops a process, discarding its watches and in-flight messages.
     pub(crate) fn stop(&mut self, pid: Pid) {
+        self.pause_skipping();
+
         let process = &mut self.processes[pid];
         process.epoch += 1;
         if !process.running {
@@ -524,6 +583,7 @@ impl Cluster {
         process.running = false;
         let component = process.component;
         process.inbox.clear();
+        process.heartbeats.clear();
 
         let watches = std::mem::take(&mut process.watches);
         let pending = [process.delivery.take(), process.wake.take().map(|(_, ticket)| ticket)];

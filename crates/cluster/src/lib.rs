@@ -26,6 +26,7 @@ mod platform;
 pub mod process;
 mod proxy;
 mod quorum;
+mod renewals;
 mod streams;
 mod terminal;
 mod traffic;
@@ -89,6 +90,7 @@ pub struct Cluster {
     /// The CRD change count when discovery was last scheduled.
     definitions_known: u64,
     processes: Vec<Process>,
+    renewals: renewals::SkippedRenewals,
     /// The kubelet of each node.
     nodes: BTreeMap<Str, Pid>,
     /// The components whose static Pods are running, if there is a control plane node.
@@ -276,6 +278,7 @@ impl Cluster {
     /// Opens a watch for an external client, such as the UI or a test. Read its events with
     /// [`Cluster::take_watched`].
     pub fn watch(&mut self, interest: WatchSpec) -> Option<WatchId> {
+        self.pause_skipping();
         let id = self.server.watch(interest, None).ok()?;
         self.routes.insert(id, Route::Outside);
         self.pump();

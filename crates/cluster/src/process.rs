@@ -1,11 +1,15 @@
 //! A component as a simulated process, with its run state, API server link and pending messages.
 
+use std::ops::{Deref, DerefMut};
+
 use api::wire::WatchEvent;
 use base::{Duration, Instant, Rng, Shared, Str};
 use client::{Component, Input, Outbox};
-use sim::{Link, Ticket};
+use sim::{Link, Queue, Ticket};
 
+use crate::engine::Event;
 use crate::faults::ComponentKind;
+use crate::renewals::Heartbeat;
 
 /// The index of a process in the cluster.
 pub type Pid = usize;
@@ -32,6 +36,8 @@ pub struct Process {
     /// Whether the process has the wrong address for the API server.
     pub(crate) is_misdirected: bool,
     pub(crate) inbox: Vec<(usize, Vec<WatchEvent>)>,
+    /// The skipped renewals that arrive with the inbox.
+    pub(crate) heartbeats: Vec<Heartbeat>,
     pub(crate) delivery: Option<Ticket>,
     pub(crate) wake: Option<(Instant, Ticket)>,
     pub(crate) watches: Vec<apiserver::WatchId>,
@@ -47,13 +53,58 @@ pub enum Body {
     /// cloud-controller-manager
     CloudControllerManager(Shared<client::Runner>),
     /// One node's kubelet with its container runtime.
-    Kubelet(Shared<kubelet::Kubelet>),
+    Kubelet(TrackedKubelet),
     /// The kube-proxy instances of all nodes, which share one rule set.
     Proxy(Shared<kube_proxy::Proxy>),
     /// Cluster DNS.
     Dns(Shared<addons::Dns>),
     /// Another add-on: NetworkPolicy enforcement or the ingress controller.
     Addon(Shared<addons::Addon>),
+}
+
+/// A kubelet that notes every mutable access, so that its renewals are skipped only while nothing
+/// else has touched it.
+#[derive(Clone)]
+pub struct TrackedKubelet {
+    kubelet: Shared<kubelet::Kubelet>,
+    pub(crate) activity: Activity,
+}
+
+/// What is known about a kubelet's pending work.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Activity {
+    /// It may have changes to act on at its next input.
+    Changed,
+    /// Nothing has touched it since its last input.
+    Settled,
+    /// It's settled, and a renewal does nothing but renew its Lease.
+    Idle,
+}
+
+impl TrackedKubelet {
+    pub(crate) fn new(kubelet: kubelet::Kubelet) -> TrackedKubelet {
+        TrackedKubelet { kubelet: Shared::new(kubelet), activity: Activity::Changed }
+    }
+
+    /// Returns the kubelet for a change that leaves it no work.
+    pub(crate) fn untracked(&mut self) -> &mut kubelet::Kubelet {
+        &mut self.kubelet
+    }
+}
+
+impl Deref for TrackedKubelet {
+    type Target = kubelet::Kubelet;
+
+    fn deref(&self) -> &kubelet::Kubelet {
+        &self.kubelet
+    }
+}
+
+impl DerefMut for TrackedKubelet {
+    fn deref_mut(&mut self) -> &mut kubelet::Kubelet {
+        self.activity = Activity::Changed;
+        &mut self.kubelet
+    }
 }
 
 impl Body {
@@ -93,6 +144,7 @@ impl Process {
             body,
             is_misdirected: false,
             inbox: Vec::new(),
+            heartbeats: Vec::new(),
             delivery: None,
             wake: None,
             watches: Vec::new(),
@@ -109,6 +161,20 @@ impl Process {
         let mut out = Outbox::default();
         self.body.part().handle(now, input, &mut out);
         out
+    }
+
+    /// Returns whether the process's timer is due.
+    pub(crate) fn is_due(&self, now: Instant) -> bool {
+        self.wake.is_some_and(|(at, _)| at <= now)
+    }
+
+    /// Sends the queued watch events over the link. A delivery takes all of them, so one is enough.
+    pub(crate) fn schedule_delivery(&mut self, pid: Pid, now: Instant, queue: &mut Queue<Event>) {
+        if self.delivery.is_none()
+            && let Some(at) = self.arrival(now)
+        {
+            self.delivery = Some(queue.schedule(at, Event::Deliver { to: pid, epoch: self.epoch }));
+        }
     }
 
     /// Queues a watch event for delivery.

@@ -58,6 +58,8 @@ impl Cluster {
         admission: &mut Admission,
         submit: &mut dyn FnMut(&mut ApiServer) -> R,
     ) -> Option<R> {
+        self.pause_skipping();
+
         admission.calls.sends_reviews = self.has_run_code;
         while !admission.is_waiting() {
             std::mem::swap(self.server.webhook_calls(), &mut admission.calls);

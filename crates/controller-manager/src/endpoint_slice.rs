@@ -63,7 +63,7 @@ impl Reconcile for EndpointSlices {
                 let capacity = node.and_then(topology::share);
                 capacity.map(|capacity| capacity.map(|(zone, cpu)| (zone.clone(), cpu)))
             };
-            if share(delta.before()) != share(delta.after()) {
+            if !self.topology.is_empty() && share(delta.before()) != share(delta.after()) {
                 self.topology.iter().for_each(|key| queue.add(key.clone()));
             }
             return;

@@ -22,6 +22,9 @@ use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 pub const MONITOR_GRACE: Duration = Duration::secs(50);
 /// The default interval between checks of a node.
 const MONITOR_PERIOD: Duration = Duration::secs(5);
+/// The interval between scans for ready nodes whose grace period is about to expire. Nodes that
+/// renew their Leases on time need no timers of their own.
+const SCAN_PERIOD: Duration = Duration::secs(30);
 /// The grace period for a node that has never reported its status.
 const STARTUP_GRACE: Duration = Duration::secs(60);
 /// The minimum interval between NoExecute taints in one zone.
@@ -89,14 +92,19 @@ impl Reconcile for NodeLifecycle {
     fn on_delta(&mut self, cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
         if let Some(lease) = delta.after::<Lease>() {
             if lease.metadata.namespace == LEASE_NAMESPACE {
-                self.renewed(cx.now, lease);
+                self.renewed(cx.now, &lease.metadata.name, lease.spec.renew_time);
             }
         } else if delta.is::<Node>() {
             match delta.after::<Node>() {
                 Some(node) => self.observe(cx.now, node),
                 None => self.forget(delta.meta().name.as_str()),
             }
-            queue.add(delta.key());
+            if ![delta.before::<Node>(), delta.after::<Node>()]
+                .iter()
+                .all(|node| node.is_some_and(is_healthy))
+            {
+                queue.add(delta.key());
+            }
 
             // Entering or leaving a full disruption changes the taints that every node should have.
             let is_disrupted = self.is_full_disruption();
@@ -111,6 +119,28 @@ impl Reconcile for NodeLifecycle {
         }
     }
 
+    fn on_heartbeat(&mut self, now: Instant, node: &str, renewed: Instant) {
+        self.renewed(now, node, Some(MicroTime::from(renewed)));
+    }
+
+    fn resync(&self) -> Option<Duration> {
+        Some(SCAN_PERIOD)
+    }
+
+    fn on_start(&mut self, cx: &Cx<'_>, queue: &mut Enqueue) {
+        let mut late_nodes = BTreeMap::new();
+        for (name, health) in &self.health {
+            let grace_left = health.last_seen + MONITOR_GRACE - cx.now;
+            if health.ready && grace_left <= SCAN_PERIOD {
+                late_nodes.insert(name.clone(), grace_left.max(Duration::ZERO));
+            }
+        }
+
+        for (name, grace_left) in late_nodes {
+            queue.after(Key::new("", name), grace_left);
+        }
+    }
+
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan {
         let Some(node) = cx.nodes().get(key) else { return Plan::settled() };
         self.observe(cx.now, node);
@@ -121,7 +151,7 @@ impl Reconcile for NodeLifecycle {
         if grace_left <= Duration::ZERO {
             declare_unknown(cx.now, &mut new);
             self.observe(cx.now, &new);
-        } else {
+        } else if grace_left <= SCAN_PERIOD || !is_ready(node) {
             plan.again(grace_left);
         }
 
@@ -151,11 +181,11 @@ impl Reconcile for NodeLifecycle {
 }
 
 impl NodeLifecycle {
-    fn renewed(&mut self, now: Instant, lease: &Lease) {
-        if let Some(health) = self.health.get_mut(&lease.metadata.name)
-            && health.renewed != lease.spec.renew_time
+    fn renewed(&mut self, now: Instant, node: &str, renew_time: Option<MicroTime>) {
+        if let Some(health) = self.health.get_mut(node)
+            && health.renewed != renew_time
         {
-            health.renewed = lease.spec.renew_time;
+            health.renewed = renew_time;
 
             // Use the controller's clock, because the node's may be skewed.
             health.last_seen = now;
@@ -355,6 +385,16 @@ fn condition<'a>(node: &'a Node, type_: &str) -> Option<&'a NodeCondition> {
 
 fn is_ready(node: &Node) -> bool {
     condition(node, "Ready").is_some_and(|ready| ready.status == "True")
+}
+
+/// Whether a node is ready, and neither has nor needs a managed taint.
+fn is_healthy(node: &Node) -> bool {
+    let is_problem =
+        |condition: &NodeCondition| condition.status == "True" && condition.type_ != "Ready";
+    is_ready(node)
+        && !node.spec.unschedulable
+        && !node.spec.taints.iter().any(is_managed)
+        && !node.status.conditions.iter().any(is_problem)
 }
 
 /// Sets an unreachable node's conditions to Unknown.

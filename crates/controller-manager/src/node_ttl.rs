@@ -12,19 +12,25 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 const ANNOTATION: &str = "node.alpha.kubernetes.io/ttl";
 
 /// The TTL tiers: maximum node count when growing, minimum when shrinking, and TTL in seconds.
-const STEPS: [(usize, usize, u32); 6] = [
-    (100, 0, 0),
-    (500, 90, 15),
-    (1000, 450, 30),
-    (2000, 900, 60),
-    (10_000, 1800, 300),
-    (usize::MAX, 9000, 600),
+const STEPS: [(usize, usize, &str); 6] = [
+    (100, 0, "0"),
+    (500, 90, "15"),
+    (1000, 450, "30"),
+    (2000, 900, "60"),
+    (10_000, 1800, "300"),
+    (usize::MAX, 9000, "600"),
 ];
 
 /// The TTL controller.
 #[derive(Clone, Default)]
 pub struct NodeTtl {
     step: usize,
+}
+
+impl NodeTtl {
+    fn is_current(&self, node: &Node) -> bool {
+        node.metadata.annotations.text(ANNOTATION) == Some(STEPS[self.step].2)
+    }
 }
 
 impl Reconcile for NodeTtl {
@@ -41,7 +47,7 @@ impl Reconcile for NodeTtl {
     }
 
     fn on_delta(&mut self, cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
-        if !delta.deleted() {
+        if delta.after::<Node>().is_some_and(|node| delta.added() || !self.is_current(node)) {
             queue.add(delta.key());
         }
 
@@ -63,13 +69,12 @@ impl Reconcile for NodeTtl {
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan {
         let mut plan = Plan::settled();
         let Some(node) = cx.nodes().get(key) else { return plan };
-        let ttl = STEPS[self.step].2.to_string();
-        if node.metadata.annotations.text(ANNOTATION) == Some(&ttl) {
+        if self.is_current(node) {
             return plan;
         }
 
         let mut annotations = Json::object();
-        annotations.set(ANNOTATION, Json::str(ttl));
+        annotations.set(ANNOTATION, Json::str(STEPS[self.step].2));
         let mut meta = Json::object();
         meta.set("annotations", annotations);
         let mut body = Json::object();

@@ -105,6 +105,17 @@ impl<V: Clone> Etcd<V> {
         }
     }
 
+    /// Takes the next revision for a put whose value is supplied later. etcd has no such call.
+    pub fn reserve_revision(&mut self) -> i64 {
+        self.member.store_mut().reserve_revision()
+    }
+
+    /// Stores the last of `count` reserved puts to an existing key, and returns the stamped value.
+    /// Open watches aren't notified.
+    pub fn put_reserved(&mut self, key: Str, value: V, revision: i64, count: i64) -> V {
+        self.member.store_mut().put_reserved(key, value, revision, count)
+    }
+
     /// Deletes the keys of `range`.
     pub fn delete(&mut self, range: Range) -> Result<DeleteResponse<V>, Error> {
         match self.propose(Command::Delete(range))? {

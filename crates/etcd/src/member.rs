@@ -37,6 +37,10 @@ impl<V: Clone> Member<V> {
         &self.store
     }
 
+    pub(crate) fn store_mut(&mut self) -> &mut Store<V> {
+        &mut self.store
+    }
+
     /// Borrows the store immutably and the watches mutably.
     pub fn parts(&mut self) -> (&Store<V>, &mut Watches<V>) {
         (&self.store, &mut self.watches)

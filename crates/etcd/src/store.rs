@@ -212,7 +212,7 @@ impl<V: Clone> Store<V> {
 
     // Commands.
 
-    /// Applies a command. This is the only way to change a store.
+    /// Applies a command. This is the only way to change a replicated store.
     pub fn apply(&mut self, command: Command<V>) -> Outcome<V> {
         match command {
             Command::Put { key, value, lease } => {
@@ -270,6 +270,33 @@ impl<V: Clone> Store<V> {
         let prev_kv = replaced.head.clone();
         self.record(key, revision, Some(kv.clone()), replaced.head, replaced.last);
         PutResponse { revision, kv, prev_kv }
+    }
+
+    pub(crate) fn reserve_revision(&mut self) -> i64 {
+        self.revision += 1;
+        self.revision
+    }
+
+    pub(crate) fn put_reserved(&mut self, key: Str, mut value: V, revision: i64, count: i64) -> V {
+        (self.hooks.stamp)(&mut value, revision);
+
+        let mut put = None;
+        let replaced = self.tree.replace(&key, self.history.next(), self.revision, |prev| {
+            let prev = prev.expect("revisions are reserved only for existing keys");
+            put = Some(Arc::new(KeyValue {
+                key: key.clone(),
+                value: value.clone(),
+                create_revision: prev.create_revision,
+                mod_revision: revision,
+                version: prev.version + count,
+                lease: prev.lease,
+            }));
+            put.clone()
+        });
+
+        // The history must stay sorted, so the change is listed under the current revision.
+        self.record(key, self.revision, put, replaced.head, replaced.last);
+        value
     }
 
     fn delete(&mut self, range: &Range, revision: i64) -> DeleteResponse<V> {

@@ -20,7 +20,7 @@ pub use change::Change;
 pub use compare::{Comparison, Difference, Truncated, compare};
 pub use diagnosis::{FieldRef, FieldRefError, Observation, Path, PathError, Step};
 pub use retention::Limits;
-pub use seek::{Seek, progress, step};
+pub use seek::{Seek, progress, skip, step};
 pub use why::{CauseKind, Link, Replay, RootCause};
 
 use base::{BTreeMap, Instant, Str};

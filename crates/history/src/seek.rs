@@ -28,7 +28,7 @@ impl Seek {
     /// Replays up to `events` events. Returns true once the target is reached.
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
-            if !step(&mut self.cluster, &mut self.log, self.to) {
+            if !skip(&mut self.cluster, &mut self.log, self.to) {
                 self.cluster.run_until(self.to);
                 return true;
             }
@@ -67,10 +67,24 @@ pub fn progress(from: Instant, now: Instant, to: Instant) -> f64 {
 /// Runs the next simulator event or logged command that is due by `until`. Returns false if there
 /// is none.
 pub fn step(cluster: &mut Cluster, log: &mut VecDeque<Entry>, until: Instant) -> bool {
+    advance(cluster, log, until, Cluster::step_before)
+}
+
+/// Like [`step`], with [`Cluster::skip_before`].
+pub fn skip(cluster: &mut Cluster, log: &mut VecDeque<Entry>, until: Instant) -> bool {
+    advance(cluster, log, until, Cluster::skip_before)
+}
+
+fn advance(
+    cluster: &mut Cluster,
+    log: &mut VecDeque<Entry>,
+    until: Instant,
+    run_event: fn(&mut Cluster, Instant) -> bool,
+) -> bool {
     let Some(at) = log.front().map(|entry| entry.at).filter(|at| *at <= until) else {
-        return cluster.step_before(until);
+        return run_event(cluster, until);
     };
-    if cluster.step_before(at) {
+    if run_event(cluster, at) {
         return true;
     }
     cluster.run_until(at);

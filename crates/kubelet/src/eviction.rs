@@ -124,11 +124,9 @@ impl Kubelet {
             });
         self.agent.usage = Some(total);
 
-        let memory = self.config.memory.value();
-        let memory_available = memory - self.system_memory() - total.memory;
+        let memory_available = self.memory_available(total);
         let disk = self.config.ephemeral_storage.value();
-        let images = self.machine.images.values().map(|image| image.size).sum::<i64>();
-        let disk_available = disk / 100 * (100 - DISK_SYSTEM) - images - total.disk;
+        let disk_available = self.disk_available(total);
         let disk_available = disk_available + self.collect_images(disk, disk_available);
         self.machine.free = disk_available.max(0) as u64;
 
@@ -155,6 +153,29 @@ impl Kubelet {
             let usages = measured.unwrap_or_else(|| self.measure_pods());
             self.evict_for(starved, &usages, threshold, available);
         }
+    }
+
+    /// Returns whether eviction checks have no effect until a Pod or an image changes.
+    pub(crate) fn has_steady_headroom(&self) -> bool {
+        let versions = (self.agent.workers.version(), self.machine.pods_version());
+        let Some(total) = self.agent.usage.filter(|usage| usage.versions == versions) else {
+            return false;
+        };
+
+        // Image garbage collection starts before disk pressure does.
+        let disk_available = self.disk_available(total);
+        self.memory_available(total) >= MEMORY_MIN
+            && crate::image_gc::has_room(self.config.ephemeral_storage.value(), disk_available)
+            && self.machine.free == disk_available as u64
+    }
+
+    fn memory_available(&self, total: TotalUsage) -> i64 {
+        self.config.memory.value() - self.system_memory() - total.memory
+    }
+
+    fn disk_available(&self, total: TotalUsage) -> i64 {
+        let images = self.machine.images.values().map(|image| image.size).sum::<i64>();
+        self.config.ephemeral_storage.value() / 100 * (100 - DISK_SYSTEM) - images - total.disk
     }
 
     fn measure_pods(&self) -> Vec<PodUsage> {

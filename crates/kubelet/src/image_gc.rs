@@ -26,13 +26,18 @@ pub(crate) struct Collection {
     failed: bool,
 }
 
+/// Returns whether a disk's usage is below the threshold for collection.
+pub(crate) fn has_room(disk: i64, available: i64) -> bool {
+    available > disk / 100 * (100 - USED_MAX)
+}
+
 impl Kubelet {
     /// Removes unused images if disk usage is above the threshold and a collection is due. Returns
     /// the bytes freed.
     pub(crate) fn collect_images(&mut self, disk: i64, available: i64) -> i64 {
         let state = self.agent.collection;
         let last_run = state.last_run.unwrap_or(self.agent.started);
-        if available > disk / 100 * (100 - USED_MAX) || self.now.since(last_run) < EVERY {
+        if has_room(disk, available) || self.now.since(last_run) < EVERY {
             return 0;
         }
 

@@ -51,6 +51,7 @@ mod worker;
 
 pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
+pub use node::lease::renewed;
 pub use runtime::probe::{Kind as Probe, Probed};
 pub use runtime::{
     DefaultResponse, Image, ImageRegistry, LifecycleEvent, LogOptions, PodEvent, PodIpChange,

@@ -1,5 +1,4 @@
-//! Simulates the kubelet's node status and node lease controllers: registration, conditions and
-//! heartbeats.
+//! Simulates the kubelet's node status controller: registration, conditions and heartbeats.
 //!
 //! Upstream: `pkg/kubelet/kubelet_node_status.go` and `pkg/kubelet/nodestatus/setters.go`.
 //!
@@ -8,18 +7,20 @@
 //! - Runtime handlers are not reported.
 //! - A cordon that is undone before the next status check produces no Event.
 
+pub(crate) mod lease;
+
 use std::sync::Arc;
 
 use api::Map;
-use api::coordination::v1::{Lease, LeaseSpec};
+use api::coordination::v1::Lease;
 use api::core::v1::{
     ContainerImage, DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints,
     NodeSpec, NodeStatus, NodeSystemInfo, ObjectReference,
 };
-use api::meta::v1::{ObjectMeta, OwnerReference};
+use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, Object};
-use api::time::{MicroTime, Time};
-use api::wire::{Answer, Reply, Request, Verb};
+use api::time::Time;
+use api::wire::{Answer, Reply, Request};
 use base::{Duration, Instant, Rng, Str, intern};
 use client::EventSpec;
 
@@ -45,10 +46,14 @@ pub(crate) struct NodeState {
     pub node: Option<Arc<Node>>,
     pub registered: bool,
     registering: bool,
+    /// How often the Node was registered. Each registration starts a timer for the Lease.
+    registrations: u32,
     writing: bool,
     /// Whether there are changes that have not been written to the status yet.
     dirty: bool,
     written: Option<Instant>,
+    /// The status that the API server returned for the last write.
+    reported: Option<Arc<NodeStatus>>,
     /// The time of the pending refresh of `status.images`.
     images_listed: Option<Instant>,
     retries: u32,
@@ -62,13 +67,11 @@ pub(crate) struct NodeState {
     cordoned: bool,
 }
 
-const LEASE_EVERY: Duration = Duration::secs(10);
 const STATUS_EVERY: Duration = Duration::secs(10);
 const IMAGES_EVERY: Duration = Duration::secs(30);
 const REPORT_EVERY: Duration = Duration::secs(300);
 const REGISTER_RETRY_MAX: i64 = 7;
 const IMAGES_MAX: usize = 50;
-const LEASES: Str = base::lit!("kube-node-lease");
 
 /// Derives a node's machine ID from its name.
 pub(crate) fn machine_id(node: &str) -> Str {
@@ -232,6 +235,17 @@ impl Kubelet {
         let mut conditions: base::List<NodeCondition> =
             old.map(|status| status.conditions.clone()).unwrap_or_default();
         for (type_, status, reason, message) in current {
+            let existing = conditions.iter_mut().find(|condition| condition.type_ == type_);
+            let is_same = |condition: &&mut NodeCondition| {
+                condition.status == status
+                    && condition.reason == reason
+                    && condition.message == message
+            };
+            if let Some(existing) = existing.filter(is_same) {
+                existing.last_heartbeat_time = now;
+                continue;
+            }
+
             let mut condition = NodeCondition {
                 type_: intern(type_),
                 status: intern(status),
@@ -329,6 +343,7 @@ impl Kubelet {
                 self.agent.node.retries = 0;
                 self.agent.node.written = Some(self.now);
                 if let Some(node) = object.arc::<Node>() {
+                    self.agent.node.reported = Some(node.status.clone());
                     self.node_seen(node);
                 }
                 if self.agent.node.dirty {
@@ -373,6 +388,7 @@ impl Kubelet {
         let is_first = !std::mem::replace(&mut self.agent.node.registered, true);
         self.node_seen(node);
         if is_first {
+            self.agent.node.registrations += 1;
             self.announce();
             self.renew_lease();
         }
@@ -420,8 +436,8 @@ impl Kubelet {
         }
 
         // The node can't give Pods addresses, and so isn't ready, until it has a Pod CIDR.
-        if let Ok(cidr) = node.spec.pod_cidr.parse()
-            && !self.machine.has_network()
+        if !self.machine.has_network()
+            && let Ok(cidr) = node.spec.pod_cidr.parse()
         {
             self.machine.set_pod_cidr(cidr);
             self.agent.node.dirty = true;
@@ -460,9 +476,7 @@ impl Kubelet {
         // An extended resource was added to or removed from the capacity.
         let capacity = &node.status.capacity;
         let allocatable = &node.status.allocatable;
-        if capacity.iter().any(|(name, _)| !allocatable.contains_key(name))
-            || allocatable.iter().any(|(name, _)| !capacity.contains_key(name))
-        {
+        if !capacity.iter().map(|(name, _)| name).eq(allocatable.iter().map(|(name, _)| name)) {
             return true;
         }
 
@@ -541,6 +555,11 @@ impl Kubelet {
             state.dirty = true;
             return;
         }
+
+        let is_reported = |status| Arc::ptr_eq(status, &cached.status);
+        let is_unchanged = !state.dirty
+            && state.images_listed.is_none()
+            && state.reported.as_ref().is_some_and(is_reported);
         state.writing = true;
         state.dirty = false;
 
@@ -552,88 +571,21 @@ impl Kubelet {
             self.node_event("NodeReady", text);
         }
 
-        let status = Arc::new(self.node_status(Some(&cached.status)));
+        // A periodic report shares the other fields with the last one, so they're quick to compare.
+        let status = Arc::new(if is_unchanged {
+            NodeStatus {
+                conditions: self.node_conditions(Some(&cached.status)),
+                volumes_in_use: self.volumes_in_use(),
+                ..(*cached.status).clone()
+            }
+        } else {
+            self.node_status(Some(&cached.status))
+        });
         let node = Node { status, ..(*cached).clone() };
         self.send_request(
             PendingRequest::Node(Step::Write),
             Request::update_status(Object::new(node)),
         );
-    }
-
-    pub(crate) fn renew_lease(&mut self) {
-        let jitter = Duration::micros(self.rng.between(0, LEASE_EVERY.0 / 25));
-        self.later(LEASE_EVERY + jitter, Timer::Lease);
-
-        // This periodic work shares the Lease's timer.
-        self.make_csi_node();
-        self.share_cpu();
-        self.check_eviction();
-        self.report_ignored_settings();
-
-        if std::mem::replace(&mut self.agent.node.lease_in_flight, true) {
-            // The last renewal got no response. Stop waiting for it.
-            self.agent.node.lease_in_flight = false;
-            return;
-        }
-
-        // The Lease is the node's heartbeat, because it is much cheaper to write than the Node
-        // status.
-        let now = Some(MicroTime::from(self.now));
-        let request = match &self.agent.node.lease {
-            Some(lease) => {
-                let mut lease = (**lease).clone();
-                Arc::make_mut(&mut lease.spec).renew_time = now;
-                Request::update(Object::new(lease))
-            }
-            None => Request::create(Object::new(self.new_lease())),
-        };
-        self.send_request(PendingRequest::Lease, request);
-    }
-
-    fn new_lease(&self) -> Lease {
-        let name = self.config.name.clone();
-        let uid = self.agent.node.node.as_ref().map(|node| node.metadata.uid.clone());
-        let owner = OwnerReference {
-            api_version: base::lit!("v1"),
-            kind: base::lit!("Node"),
-            name: name.clone(),
-            uid: uid.unwrap_or_default(),
-            ..OwnerReference::default()
-        };
-
-        let mut lease = Lease {
-            metadata: Arc::new(ObjectMeta {
-                name: name.clone(),
-                namespace: LEASES,
-                owner_references: base::list![owner],
-                ..ObjectMeta::default()
-            }),
-            ..Lease::default()
-        };
-        *Arc::make_mut(&mut lease.spec) = LeaseSpec {
-            holder_identity: Some(name),
-            lease_duration_seconds: Some(40),
-            renew_time: Some(MicroTime::from(self.now)),
-            ..LeaseSpec::default()
-        };
-        lease
-    }
-
-    pub(crate) fn lease_answered(&mut self, reply: Reply) {
-        self.agent.node.lease_in_flight = false;
-        match reply {
-            Ok(Answer::Object(object, _)) => self.agent.node.lease = object.arc::<Lease>(),
-            Err(status) if matches!(status.reason.as_str(), "AlreadyExists" | "Conflict") => {
-                self.agent.node.lease_in_flight = true;
-                let key = Key::new(LEASES, self.config.name.clone());
-                self.send_request(
-                    PendingRequest::Lease,
-                    Request::new(Lease::INFO, &key, Verb::Get),
-                );
-            }
-            Err(status) if status.reason == "NotFound" => self.agent.node.lease = None,
-            _ => {}
-        }
     }
 
     fn node_event(&mut self, reason: &'static str, message: String) {

@@ -51,8 +51,16 @@ impl Kubelet {
 
     /// Shares the CPUs that the system leaves between the containers.
     pub(crate) fn share_cpu(&mut self) {
-        let capacity = self.config.cpu.milli_value() - self.system_use().cpu / 1_000_000;
-        self.machine.share_cpu(self.now, capacity.max(1));
+        self.machine.share_cpu(self.now, self.cpu_for_pods());
+    }
+
+    /// Returns whether sharing the CPU again would give the same result.
+    pub(crate) fn is_cpu_settled(&self) -> bool {
+        self.machine.is_cpu_settled(self.cpu_for_pods())
+    }
+
+    fn cpu_for_pods(&self) -> i64 {
+        (self.config.cpu.milli_value() - self.system_use().cpu / 1_000_000).max(1)
     }
 
     /// Charges CPU time to the Pod with this IP address, for work that a cluster add-on does in its name.

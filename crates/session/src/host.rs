@@ -399,6 +399,7 @@ impl Host {
             Clock::Step => {
                 let (until, before) = (now + STEP_MAX, run.cluster.server().revision());
                 while run.step_before(until) && run.cluster.server().revision() == before {}
+                run.cluster.finish_skipping();
                 self.playback.play(false, wall, run.cluster.now());
             }
         }

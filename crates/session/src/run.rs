@@ -430,14 +430,14 @@ impl Run {
     }
 
     /// Runs the next simulator event or replayed command that is due by `until`. Returns false if
-    /// there is none.
+    /// there is none. A caller that stops earlier must call [`Cluster::finish_skipping`].
     pub fn step_before(&mut self, until: Instant) -> bool {
         let next = self.replay.front().map(|entry| entry.at).filter(|at| *at <= until);
         let (Some(replayer), Some(at)) = (&mut self.replayer, next) else {
-            return history::step(&mut self.cluster, &mut self.replay, until);
+            return history::skip(&mut self.cluster, &mut self.replay, until);
         };
 
-        if !self.cluster.step_before(at)
+        if !self.cluster.skip_before(at)
             && let Some(entry) = self.replay.pop_front()
         {
             replayer.issue(entry, &mut self.cluster);

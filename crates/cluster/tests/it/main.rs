@@ -17,6 +17,7 @@ mod node_programs;
 mod platforms;
 mod runs;
 mod scripted_tools;
+mod skipping;
 mod storage;
 mod streams;
 mod terminal;

@@ -22,9 +22,8 @@ impl Machine {
     /// Measures what the containers demand, and limits each to its share if that exceeds
     /// `capacity` millicores.
     pub fn share_cpu(&mut self, now: Instant, capacity: i64) {
-        if let Some(idle) = &mut self.cpu_idle
-            && idle.pods_version == self.pods.version()
-            && idle.demand <= capacity
+        if self.is_cpu_settled(capacity)
+            && let Some(idle) = &mut self.cpu_idle
         {
             idle.skipped = now;
             return;
@@ -49,6 +48,12 @@ impl Machine {
             let pods_version = self.pods.version();
             self.cpu_idle = Some(Idle { pods_version, demand, measured: now, skipped: now });
         }
+    }
+
+    /// Returns whether all demands fit in `capacity`, and none has changed since it was measured.
+    pub fn is_cpu_settled(&self, capacity: i64) -> bool {
+        self.cpu_idle
+            .is_some_and(|idle| idle.pods_version == self.pods.version() && idle.demand <= capacity)
     }
 
     /// Returns the millicores that a container can use at present.

@@ -120,6 +120,7 @@ fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> boo
     while run.step_before(due) {
         count += 1;
         if count % EVENTS_PER_CLOCK_READ == 0 && clock() - begun >= slice_ms {
+            run.cluster.finish_skipping();
             return true;
         }
     }
