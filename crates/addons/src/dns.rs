@@ -18,7 +18,7 @@ use api::core::v1::{ConfigMap, Namespace, Service};
 use api::discovery::v1::EndpointSlice;
 use api::wire::{Change, Trigger, WatchEvent, WatchSpec};
 use api::{Key, Kind, Object};
-use base::{Instant, ShardedMap, lit};
+use base::{Instant, ShardedMap, Shared, Str, lit};
 use client::{Component, EventSpec, Input, Outbox, Recorder};
 use network::corefile::Corefile;
 use network::dns::{Answer, Code, Record, Type};
@@ -30,13 +30,15 @@ pub use zone::Zone;
 
 /// The label of an EndpointSlice that names its Service.
 const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
+/// The maximum number of lookups that are remembered.
+const LOOKUPS_MAX: usize = 128;
 
 /// The cluster DNS server. One instance represents all replicas.
 #[derive(Clone, Debug)]
 pub struct Dns {
-    /// The cluster's zone.
+    /// The cluster's zone. Set it only before the first lookup.
     pub zone: Zone,
-    /// The upstream resolver for all other names.
+    /// The upstream resolver for all other names. Set it only before the first lookup.
     pub outside: Outside,
     /// The configuration without a Corefile.
     fallback: Arc<Corefile>,
@@ -44,6 +46,17 @@ pub struct Dns {
     recorder: Recorder,
     listed: [bool; 3],
     turn: usize,
+    /// The lookups since the server's last input, which would give the same results again.
+    lookups: Shared<Vec<AddressLookup>>,
+}
+
+/// What one CoreDNS Pod answers for a name, before the addresses are rotated.
+#[derive(Clone, Debug)]
+struct AddressLookup {
+    pod: IpAddr,
+    name: Str,
+    /// The results of the A and AAAA queries.
+    results: [(Code, Vec<IpAddr>); 2],
 }
 
 impl Default for Dns {
@@ -64,9 +77,9 @@ impl Dns {
             zone.domain, zone.ttl
         );
         let fallback = Arc::new(Corefile::parse("", &text).unwrap_or_default());
-        let (outside, replicas) = Default::default();
+        let (outside, replicas, lookups) = Default::default();
         let recorder = Recorder::new("coredns", "", "coredns");
-        Dns { zone, outside, fallback, replicas, recorder, listed: [false; 3], turn: 0 }
+        Dns { zone, outside, fallback, replicas, recorder, listed: [false; 3], turn: 0, lookups }
     }
 
     /// Whether the initial sync is done. Until then, the server can't resolve cluster names.
@@ -76,11 +89,13 @@ impl Dns {
 
     /// Registers a CoreDNS Pod, which loads the current Corefile.
     pub fn pod_added(&mut self, pod: IpAddr) {
+        self.forget_lookups();
         self.replicas.pod_added(pod);
     }
 
     /// Unregisters a CoreDNS Pod.
     pub fn pod_removed(&mut self, pod: IpAddr) {
+        self.forget_lookups();
         self.replicas.pod_removed(pod);
     }
 
@@ -92,23 +107,47 @@ impl Dns {
 
     /// Resolves a name to all its addresses, rotating their order on each call.
     pub fn addresses(&mut self, pod: IpAddr, name: &str) -> DnsReply {
+        let index = self.look_up(pod, name);
+
         let mut found = Vec::new();
-        for kind in [Type::A, Type::Aaaa] {
-            let answer = self.query(pod, name, kind);
-            match answer.code {
+        for (code, ips) in &self.lookups[index].results {
+            match code {
                 Code::Success => {}
                 Code::NameError => return DnsReply::NoSuchName,
                 Code::ServerFailure | Code::Refused => return DnsReply::ServerFailure,
             }
-            let mut ips: Vec<IpAddr> = answer.answers.iter().filter_map(Record::ip).collect();
             if !ips.is_empty() {
                 self.turn = self.turn.wrapping_add(1);
                 let first = self.turn % ips.len();
-                ips.rotate_left(first);
+                found.extend_from_slice(&ips[first..]);
+                found.extend_from_slice(&ips[..first]);
             }
-            found.extend(ips);
         }
         DnsReply::Addresses(found)
+    }
+
+    /// Returns the index of a lookup in `lookups`, running its queries if it's new.
+    fn look_up(&mut self, pod: IpAddr, name: &str) -> usize {
+        let is_same = |lookup: &AddressLookup| lookup.name == name && lookup.pod == pod;
+        if let Some(index) = self.lookups.iter().position(is_same) {
+            return index;
+        }
+
+        let results = [Type::A, Type::Aaaa].map(|kind| {
+            let answer = self.query(pod, name, kind);
+            (answer.code, answer.answers.iter().filter_map(Record::ip).collect())
+        });
+        if self.lookups.len() == LOOKUPS_MAX {
+            self.forget_lookups();
+        }
+        self.lookups.push(AddressLookup { pod, name: name.into(), results });
+        self.lookups.len() - 1
+    }
+
+    fn forget_lookups(&mut self) {
+        if !self.lookups.is_empty() {
+            self.lookups = Shared::default();
+        }
     }
 
     fn apply(&mut self, now: Instant, watch: usize, event: WatchEvent) {
@@ -186,6 +225,8 @@ impl Component for Dns {
     }
 
     fn handle(&mut self, now: Instant, input: Input, out: &mut Outbox) {
+        self.forget_lookups();
+
         match input {
             Input::Start => self.listed = [false; 3],
             Input::Listed { watch, objects, revision } => {

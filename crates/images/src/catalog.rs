@@ -71,8 +71,8 @@ impl Catalog {
         loop {
             if let Some(position) = self.images.positions.get(suffix) {
                 // `calico/node` isn't Node.js, and `team/python` is probably an application.
-                let is_ambiguous = !suffix.contains('/')
-                    && self.images.entries[*position].yaml.contains("\n  language: true");
+                let is_ambiguous =
+                    !suffix.contains('/') && self.images.entries[*position].is_language();
                 let path = &repository[..repository.len() - suffix.len()];
                 return (!is_ambiguous || is_mirror(path)).then_some(*position);
             }
@@ -140,6 +140,13 @@ struct Entry {
     name: &'static str,
     /// A list with this entry as its only item.
     yaml: &'static str,
+    is_language: OnceLock<bool>,
+}
+
+impl Entry {
+    fn is_language(&self) -> bool {
+        *self.is_language.get_or_init(|| self.yaml.contains("\n  language: true"))
+    }
 }
 
 impl Index {
@@ -170,6 +177,6 @@ impl Index {
         if yaml.contains("\n  newestVersion: ") {
             self.versioned.push(position);
         }
-        self.entries.push(Entry { name, yaml });
+        self.entries.push(Entry { name, yaml, is_language: OnceLock::new() });
     }
 }

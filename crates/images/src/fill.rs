@@ -32,6 +32,8 @@ pub const PLACEHOLDERS: [&str; 23] = [
 
 /// The length in bytes after which the rest of a template is dropped.
 const OUTPUT_BYTES_MAX: usize = 256 << 10;
+/// The space that is reserved for values that are longer than their placeholders.
+const GROWTH_BYTES: usize = 64;
 /// How deeply defaults can be nested.
 const DEPTH_MAX: usize = 16;
 
@@ -63,9 +65,9 @@ pub(crate) fn unknown_placeholder(text: &str) -> Option<String> {
 }
 
 fn fill_nested(text: &str, know: &dyn Fn(&str) -> Known, depth: usize) -> String {
-    let mut out = String::with_capacity(text.len());
+    let mut out = String::with_capacity(text.len() + text.len().min(GROWTH_BYTES));
     let mut rest = text;
-    while let Some(at) = rest.as_bytes().windows(2).position(|pair| matches!(pair, [b'{', b'{'])) {
+    while let Some(at) = start(rest) {
         let Some(end) = end(&rest[at + 2..]) else { break };
         if out.len() > OUTPUT_BYTES_MAX || depth > DEPTH_MAX {
             return out;
@@ -91,6 +93,10 @@ fn fill_nested(text: &str, know: &dyn Fn(&str) -> Known, depth: usize) -> String
 
 /// Splits a placeholder into its name and its default. A nested placeholder keeps its own default.
 fn split_default(inner: &str) -> (&str, &str) {
+    if !inner.as_bytes().contains(&b'|') {
+        return (inner, "");
+    }
+
     let is_outermost = |at: &usize| {
         let name = &inner[..*at];
         name.matches("{{").count() <= name.matches("}}").count()
@@ -99,22 +105,36 @@ fn split_default(inner: &str) -> (&str, &str) {
     bar.map_or((inner, ""), |at| (&inner[..at], &inner[at + 1..]))
 }
 
+/// Returns the offset of the first `{{`.
+fn start(text: &str) -> Option<usize> {
+    let mut rest = text.as_bytes();
+    loop {
+        match rest {
+            [b'{', b'{', ..] => return Some(text.len() - rest.len()),
+            [_, tail @ ..] => rest = tail,
+            [] => return None,
+        }
+    }
+}
+
 /// Returns the offset of the `}}` that closes the current placeholder.
 fn end(text: &str) -> Option<usize> {
     let mut depth = 0;
-    let mut at = 0;
+    let mut rest = text.as_bytes();
     loop {
-        let next = at + text[at..].bytes().position(|byte| matches!(byte, b'{' | b'}'))?;
-        match text.get(next..next + 2) {
-            Some("{{") => depth += 1,
-            Some("}}") if depth == 0 => return Some(next),
-            Some("}}") => depth -= 1,
-            _ => {
-                at = next + 1;
-                continue;
+        rest = match rest {
+            [b'}', b'}', ..] if depth == 0 => return Some(text.len() - rest.len()),
+            [b'}', b'}', tail @ ..] => {
+                depth -= 1;
+                tail
             }
-        }
-        at = next + 2;
+            [b'{', b'{', tail @ ..] => {
+                depth += 1;
+                tail
+            }
+            [_, tail @ ..] => tail,
+            [] => return None,
+        };
     }
 }
 

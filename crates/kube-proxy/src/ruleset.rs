@@ -350,6 +350,10 @@ fn rules_in_chain<'a>(block: &'a Block, table: Table, chain: &str) -> &'a [Arc<R
 }
 
 impl Tables for NodeView<'_> {
+    fn fixed_rules(&self, table: Table, chain: &str, packet: &Packet) -> &[Arc<Rule>] {
+        self.fixed(table, chain, Family::of(packet.dst.ip()))
+    }
+
     fn rules(&self, table: Table, chain: &str, packet: &Packet, out: &mut Vec<Arc<Rule>>) {
         let family = Family::of(packet.dst.ip());
         let fixed = self.fixed(table, chain, family);

@@ -216,6 +216,11 @@ impl<'a> Walk<'a> {
     }
 
     fn named(&mut self, table: Table, chain: &Str, depth: usize) -> End {
+        let fixed = self.tables.fixed_rules(table, chain, &self.packet);
+        if !fixed.is_empty() {
+            return self.run(table, chain, fixed, depth);
+        }
+
         let mut rules = Vec::new();
         self.tables.rules(table, chain, &self.packet, &mut rules);
         self.run(table, chain, &rules, depth)
@@ -224,8 +229,13 @@ impl<'a> Walk<'a> {
     fn run(&mut self, table: Table, chain: &Str, rules: &[Arc<Rule>], depth: usize) -> End {
         assert!(depth < DEPTH_MAX, "chains of the {} table form a loop at {chain}", table.name());
         for rule in rules {
-            let matched = rule.matches.iter().all(|m| self.holds(m));
-            let by_chance = rule.matches.iter().any(|m| matches!(m, Match::OneIn(_)));
+            let mut matched = true;
+            let mut by_chance = false;
+            for condition in &rule.matches {
+                matched = matched && self.holds(condition);
+                by_chance |= matches!(condition, Match::OneIn(_));
+            }
+
             if self.detail && (matched || by_chance) {
                 self.steps.push(Step { table, chain: chain.clone(), rule: rule.clone(), matched });
             }

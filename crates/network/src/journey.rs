@@ -28,6 +28,8 @@ pub use waiting::Wait;
 const PASSAGES_MAX: usize = 4;
 /// The maximum number of proxies that forward a request.
 const FORWARDS_MAX: usize = 8;
+/// The number of hops of a request to a Service by name.
+const USUAL_HOPS: usize = 6;
 /// The processing time of a DNS server.
 const DNS_WORK: Duration = Duration::micros(150);
 /// The initial retransmission timeout, which doubles on each retry.
@@ -145,7 +147,7 @@ impl Journey {
             call,
             began: now,
             spent: Duration::ZERO,
-            hops: Vec::new(),
+            hops: Vec::with_capacity(USUAL_HOPS),
             place: None,
             arrival: None,
             first: None,

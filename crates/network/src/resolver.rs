@@ -57,22 +57,24 @@ impl ResolvConf {
     /// Returns the fully qualified names to try for `name`, in resolver order, each with a trailing
     /// dot.
     pub fn candidates(&self, name: &str) -> Vec<String> {
+        (0..=self.search.len()).map_while(|attempt| self.candidate(name, attempt)).collect()
+    }
+
+    /// Returns one of the [`Self::candidates`], or `None` after the last.
+    pub(crate) fn candidate(&self, name: &str, attempt: usize) -> Option<String> {
         if name.ends_with('.') {
-            return vec![name.to_string()];
+            return (attempt == 0).then(|| name.to_string());
         }
-        let bare = format!("{name}.");
-        let searched = self.search.iter().map(|domain| {
-            let domain = domain.trim_end_matches('.');
-            if domain.is_empty() { bare.clone() } else { format!("{name}.{domain}.") }
-        });
-        let dots = name.bytes().filter(|b| *b == b'.').count();
-        let mut full: Vec<String> = searched.collect();
-        if dots >= usize::from(self.ndots) {
-            full.insert(0, bare);
+
+        let dots = name.bytes().filter(|byte| *byte == b'.').count();
+        let is_absolute_first = dots >= usize::from(self.ndots);
+        let absolute_attempt = if is_absolute_first { 0 } else { self.search.len() };
+        let domain = if attempt == absolute_attempt {
+            ""
         } else {
-            full.push(bare);
-        }
-        full
+            self.search.get(attempt - usize::from(is_absolute_first))?.trim_end_matches('.')
+        };
+        Some([name, ".", domain, if domain.is_empty() { "" } else { "." }].concat())
     }
 }
 

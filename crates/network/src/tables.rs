@@ -137,6 +137,12 @@ pub enum Jump {
 /// which makes evaluation independent of the number of Services. All other chains are referenced
 /// directly by the rules that jump to them.
 pub trait Tables {
+    /// Borrows a chain that is the same for the packet's whole IP family. If this is empty, use
+    /// [`Tables::rules`].
+    fn fixed_rules(&self, _table: Table, _chain: &str, _packet: &Packet) -> &[Arc<Rule>] {
+        &[]
+    }
+
     /// Appends to `out` the rules of a fixed chain that can match the packet, in order.
     fn rules(&self, table: Table, chain: &str, packet: &Packet, out: &mut Vec<Arc<Rule>>);
     /// Returns whether the address belongs to this node, including loopback.

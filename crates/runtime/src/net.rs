@@ -7,6 +7,7 @@ mod nc;
 mod openssl;
 mod output;
 mod ping;
+mod recent_commands;
 mod wget;
 
 use std::sync::Arc;

@@ -297,11 +297,12 @@ impl shell::Host for ContainerHost<'_> {
     }
 
     fn lacks(&self, name: &str, files: &Files<'_>) -> bool {
-        if self.image_context.is_open || self.image_context.has(name) {
+        if self.image_context.is_open {
             return false;
         }
         let image_file = || files.own.contains_key(format!("usr/bin/{name}").as_str());
         (!self.image_context.image.shell || self.system.lacks(self.image_context, name))
+            && !self.image_context.has(name)
             && !image_file()
     }
 
@@ -341,7 +342,7 @@ impl shell::Host for ContainerHost<'_> {
     }
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<ProgramAction> {
-        let name = ask.words[0].rsplit('/').next().unwrap_or_default();
+        let name = images::base_name(&ask.words[0]);
         if node_tools::is_available(ask.words, self.image_context, &ask.process.cwd, files) {
             if let Some(action) = node_tools::etcdctl::prepare(ask) {
                 return Some(action);

@@ -367,7 +367,11 @@ impl Below for RootFs<'_> {
 
     fn asked(&self, path: &str) -> Option<Str> {
         // A server looks for files that needn't exist, such as the one that a URL names.
-        let text = self.set.image_context.file(path).filter(|_| !self.serves)?;
+        if self.serves {
+            return None;
+        }
+
+        let text = self.set.image_context.file(path)?;
         self.has_invented.set(true);
         self.has_new_invention.set(true);
         Some(text)

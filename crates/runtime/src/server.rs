@@ -596,10 +596,24 @@ impl RequestContext<'_> {
 fn clock(now: Instant) -> String {
     const MONTHS: [&str; 12] =
         ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
-    let c = Civil::from(now);
-    let month = MONTHS[(c.month as usize + 11) % 12];
-    let (day, year, hour, minute, second) = (c.day, c.year, c.hour, c.minute, c.second);
-    format!("{day:02}/{month}/{year}:{hour:02}:{minute:02}:{second:02} +0000")
+    let time = Civil::from(now);
+    let push_two_digits = |text: &mut String, number: u8| {
+        text.push(char::from(b'0' + number / 10));
+        text.push(char::from(b'0' + number % 10));
+    };
+
+    // Every request logs this, and padding with `format!` is slow.
+    let mut text = String::with_capacity(32);
+    push_two_digits(&mut text, time.day as u8);
+    text.push('/');
+    text.push_str(MONTHS[(time.month as usize + 11) % 12]);
+    text.push('/');
+    text.push_str(&time.year.to_string());
+    for number in [time.hour, time.minute, time.second] {
+        text.push(':');
+        push_two_digits(&mut text, number as u8);
+    }
+    text + " +0000"
 }
 
 #[cfg(test)]

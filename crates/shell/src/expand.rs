@@ -291,6 +291,10 @@ impl Process {
 
     /// Expands words to fields, with field splitting and globbing.
     pub(crate) fn fields(&mut self, words: &[Word], world: &mut World<'_>) -> Vec<String> {
+        if let Some(fields) = literal_fields(words) {
+            return fields;
+        }
+
         let (mut out, mut bytes) = (Vec::new(), 0);
         let separators = self.get("IFS").unwrap_or(base::lit!(" \t\n"));
         let bash = self.flags.bash;
@@ -529,6 +533,28 @@ impl Fields {
             }
         }
     }
+}
+
+/// Returns the fields of words that have nothing to expand and are within the limits.
+fn literal_fields(words: &[Word]) -> Option<Vec<String>> {
+    let mut fields = Vec::with_capacity(words.len());
+    let mut bytes = 0;
+    for word in words {
+        let [Piece::Text(text, is_quoted)] = word.as_slice() else { return None };
+        for byte in text.as_bytes() {
+            if !is_quoted && matches!(byte, b'*' | b'?' | b'[' | b'\\' | b'{' | b'~') {
+                return None;
+            }
+        }
+
+        // The size limit applies to patterns, in which every character may be escaped.
+        bytes += 2 * text.len();
+        if text.is_empty() || fields.len() >= WORDS_MAX || bytes > EXPANSION_BYTES_MAX {
+            return None;
+        }
+        fields.push(text.clone());
+    }
+    Some(fields)
 }
 
 fn is_quoted(piece: &Piece) -> bool {

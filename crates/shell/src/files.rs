@@ -17,7 +17,7 @@ use std::sync::Arc;
 use api::evidence::{Detail, FileError};
 use base::{BTreeMap, Instant, Str};
 
-pub use path::{clean, join};
+pub use path::{base_name, clean, join};
 
 /// A file, directory or symlink with its metadata, like an inode.
 #[derive(Clone, Debug, PartialEq)]
@@ -371,9 +371,13 @@ impl<'a> Files<'a> {
         if has("/var/run/") && !has("/run/") { format!("/var{path}") } else { path }
     }
 
-    /// Resolves the first symlink in a path. Returns `None` if there is none.
+    /// Resolves the first symlink in an absolute path. Returns `None` if there is none.
     fn resolve_first_link(&self, path: &str) -> Option<String> {
-        for (end, _) in path.match_indices('/').skip(1) {
+        for end in 1..path.len() {
+            if path.as_bytes()[end] != b'/' {
+                continue;
+            }
+
             let node = match self.mounted(&path[..end]) {
                 Some((mount, inner)) => {
                     self.volumes.get(mount.volume).and_then(|tree| tree.get(inner.as_str()))
@@ -529,12 +533,18 @@ impl<'a> Files<'a> {
 
     /// Returns the mount that contains a path, and the path inside its volume.
     pub fn mounted(&self, path: &str) -> Option<(&Mount, String)> {
-        let fits = |mount: &&Mount| {
-            path.strip_prefix(mount.path.as_str())
-                .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-        };
-        let mount =
-            self.visible_mounts().iter().filter(fits).max_by_key(|mount| mount.path.len())?;
+        let mut innermost: Option<&Mount> = None;
+        for mount in self.visible_mounts() {
+            let length = mount.path.len();
+            if matches!(path.as_bytes().get(length), None | Some(b'/'))
+                && path.starts_with(mount.path.as_str())
+                && innermost.is_none_or(|other| other.path.len() <= length)
+            {
+                innermost = Some(mount);
+            }
+        }
+
+        let mount = innermost?;
         let rest = path[mount.path.len()..].trim_start_matches('/');
         let inner = match (mount.sub_path.as_str(), rest) {
             ("", rest) => rest.to_string(),

@@ -38,7 +38,12 @@ type Args<'a, 'b> = std::iter::Copied<std::slice::Iter<'b, &'a str>>;
 impl<'a> Options<'a> {
     /// Parses the arguments of the command `name`. The error is the complete message for stderr.
     pub fn parse(name: &str, spec: &'static str, args: &[&'a str]) -> Result<Options<'a>, String> {
-        let has = |word| spec.split_whitespace().any(|known| known == word);
+        // Few specifications have a marker, and a byte search is much cheaper than splitting.
+        let has = |marker: u8| {
+            spec.as_bytes().contains(&marker)
+                && spec.split_whitespace().any(|word| word.as_bytes() == [marker])
+        };
+
         let (mut options, mut args) = (Options::default(), args.iter().copied());
         while let Some(arg) = args.next() {
             let parsed = match arg.strip_prefix('-').filter(|rest| !rest.is_empty()) {
@@ -46,12 +51,12 @@ impl<'a> Options<'a> {
                 Some(rest) if rest.starts_with('-') => {
                     options.long_option(spec, &rest[1..], &mut args)
                 }
-                Some(letters) if !has("!") || is_known_group(spec, letters) => {
+                Some(letters) if !has(b'!') || is_known_group(spec, letters) => {
                     options.short_options(spec, letters, &mut args)
                 }
                 _ => {
                     options.words.push(arg);
-                    if has("+") {
+                    if has(b'+') {
                         break;
                     }
                     Ok(())
@@ -87,8 +92,9 @@ impl<'a> Options<'a> {
     ) -> Result<(), String> {
         let mut rest = letters;
         while let Some(letter) = rest.chars().next() {
-            let numeric = spec.split_once('#').and_then(|(_, rest)| rest.chars().next());
-            if let Some(target) = numeric.filter(|_| letter.is_ascii_digit()) {
+            if letter.is_ascii_digit()
+                && let Some(target) = spec.split_once('#').and_then(|(_, rest)| rest.chars().next())
+            {
                 let end = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
                 self.flags.push((target, rest[..end].into()));
                 rest = &rest[end..];

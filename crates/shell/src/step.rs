@@ -355,8 +355,11 @@ impl Processes {
             matches!(word.as_str(), "export" | "local" | "readonly" | "declare" | "typeset")
         });
         let (declares, substituted) = (declares.is_some(), process.substituted.take());
-        let letters: String =
-            words.iter().filter_map(|word| word.strip_prefix('-')).filter(|_| declares).collect();
+        let letters: String = if declares {
+            words.iter().filter_map(|word| word.strip_prefix('-')).collect()
+        } else {
+            String::new()
+        };
         let (mut vars, mut added) = (Vec::<(Str, Str)>::new(), words.iter().map(String::len).sum());
         for assign in &simple.assign {
             let value = process.value(assign, world);
@@ -389,7 +392,7 @@ impl Processes {
             return self.list[at].shut();
         }
         let process = &mut self.list[at];
-        let Some(name) = words.first().cloned() else {
+        let Some(name) = words.first() else {
             process.status = substituted.unwrap_or(0);
             process.guesses.end_command(substituted.map_or(":", |_| ""), process.status);
             return process.shut();

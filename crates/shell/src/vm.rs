@@ -371,6 +371,10 @@ impl Processes {
 
     /// Reaps exited processes whose status is no longer needed.
     fn reap(&mut self) {
+        if self.pipes.is_empty() && self.list.iter().all(Process::lives) {
+            return;
+        }
+
         let living: Vec<u32> = self.all().map(|process| process.pid).collect();
         let awaited: Vec<u32> =
             self.list.iter().flat_map(|process| process.parts.iter().copied()).collect();

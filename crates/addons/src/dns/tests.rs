@@ -155,3 +155,18 @@ fn a_deleted_service_is_gone() {
     let reply = dns.addresses(POD, "web.default.svc.cluster.local.");
     assert_eq!(reply, DnsReply::NoSuchName);
 }
+
+#[test]
+fn a_repeated_lookup_sees_a_new_service() {
+    let name = "new.default.svc.cluster.local.";
+    let mut dns = server();
+    assert_eq!(dns.addresses(POD, name), DnsReply::NoSuchName);
+
+    let mut checkpoint = dns.clone();
+    let object = service("new", "10.96.0.7");
+    let events = vec![WatchEvent { change: Change::Added, object, revision: 2 }];
+    dns.handle(Instant::START, Input::Watch { watch: SERVICES, events }, &mut Outbox::default());
+
+    assert_eq!(dns.addresses(POD, name), DnsReply::Addresses(vec![[10, 96, 0, 7].into()]));
+    assert_eq!(checkpoint.addresses(POD, name), DnsReply::NoSuchName);
+}

@@ -2,7 +2,9 @@
 //!
 //! Upstream: `pkg/kubelet/network/dns/dns.go` and `pkg/kubelet/kubelet_pods.go`.
 
+use std::cell::RefCell;
 use std::fmt::Write as _;
+use std::sync::Arc;
 
 use api::core::v1::PodSpec;
 use base::Str;
@@ -19,6 +21,19 @@ const SERVERS_MAX: usize = 3;
 /// The standard localhost entries of a hosts file.
 const LOCAL: &str = "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\n\
                      fe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n";
+
+thread_local! {
+    /// The latest result of [`search_domains`], which every request by name needs.
+    static LAST_SEARCH: RefCell<Option<SearchDomains>> = const { RefCell::new(None) };
+}
+
+/// A search list, and what it was built from.
+struct SearchDomains {
+    namespace: Str,
+    cluster_domain: Str,
+    node_domains: Vec<Str>,
+    domains: Arc<[Str]>,
+}
 
 impl Kubelet {
     /// Returns the paths and contents of a Pod's `/etc/resolv.conf` and `/etc/hosts`. Both are
@@ -48,6 +63,11 @@ impl Kubelet {
 
     /// Looks up `name` in the hosts file of a Pod.
     pub fn known_hosts(&self, uid: &str, name: &str) -> Option<Vec<IpAddr>> {
+        let spec = &self.agent.workers.get(uid)?.pod.spec;
+        if !may_be_in_hosts_file(spec, &self.machine.pod(uid)?.hostname, name) {
+            return None;
+        }
+
         let [_, (_, hosts)] = self.etc(uid);
         let found = in_hosts_file(&hosts, name);
         (!found.is_empty()).then_some(found)
@@ -83,10 +103,7 @@ fn resolv_conf(
     let mut conf = match policy {
         "None" => ResolvConf { servers: Vec::new(), search: [].into(), ndots: 1 },
         "ClusterFirst" | "ClusterFirstWithHostNet" if !servers.is_empty() => {
-            let cluster_search =
-                [format!("{namespace}.svc.{domain}"), format!("svc.{domain}"), domain.into()];
-            let cluster_search = cluster_search.into_iter().map(Str::from);
-            let search = cluster_search.chain(node.search.iter().cloned()).collect();
+            let search = search_domains(namespace, domain, &node.search);
             ResolvConf { servers: servers.to_vec(), search, ndots: 5 }
         }
         _ => node.clone(),
@@ -107,7 +124,35 @@ fn resolv_conf(
     conf
 }
 
+/// Returns the search list of a Pod that uses cluster DNS.
+fn search_domains(namespace: &str, domain: &str, node_domains: &[Str]) -> Arc<[Str]> {
+    LAST_SEARCH.with_borrow_mut(|last| {
+        if let Some(last) = last
+            && last.namespace == namespace
+            && last.cluster_domain == domain
+            && last.node_domains == node_domains
+        {
+            return last.domains.clone();
+        }
+
+        let cluster_domains =
+            [format!("{namespace}.svc.{domain}"), format!("svc.{domain}"), domain.into()];
+        let cluster_domains = cluster_domains.into_iter().map(Str::from);
+        let search = SearchDomains {
+            namespace: namespace.into(),
+            cluster_domain: domain.into(),
+            node_domains: node_domains.to_vec(),
+            domains: cluster_domains.chain(node_domains.iter().cloned()).collect(),
+        };
+        last.insert(search).domains.clone()
+    })
+}
+
 fn unique<T: PartialEq>(items: Vec<T>, limit: usize) -> Vec<T> {
+    if items.len() <= 1 {
+        return items;
+    }
+
     let mut kept: Vec<T> = Vec::new();
     for item in items {
         if !kept.contains(&item) && kept.len() < limit {
@@ -131,6 +176,17 @@ fn text_of(conf: &ResolvConf, spec: &PodSpec) -> String {
         let _ = writeln!(text, " {}{colon}{}", option.name, option.value);
     }
     text
+}
+
+/// Rules out most names without rendering the [`hosts_file`].
+fn may_be_in_hosts_file(spec: &PodSpec, hostname: &str, name: &str) -> bool {
+    let has_prefix = |prefix: &str| {
+        name.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+    };
+    !spec.host_aliases.is_empty()
+        || has_prefix(hostname)
+        || has_prefix("localhost")
+        || has_prefix("ip6-")
 }
 
 /// Renders `/etc/hosts`. `domain` is the DNS suffix of the Pod's namespace.
@@ -178,6 +234,25 @@ mod tests {
         let want = "search shop.svc.cluster.local svc.cluster.local cluster.local example.com\n\
                     nameserver 10.96.0.10\noptions ndots:5\n";
         assert_eq!(conf(&policy("ClusterFirst", false)), want);
+    }
+
+    #[test]
+    fn the_search_list_follows_each_input() {
+        assert_eq!(search_domains("a", "x", &[]).join(" "), "a.svc.x svc.x x");
+        assert_eq!(search_domains("b", "x", &[]).join(" "), "b.svc.x svc.x x");
+        assert_eq!(search_domains("b", "y", &[]).join(" "), "b.svc.y svc.y y");
+        assert_eq!(search_domains("b", "y", &[lit!("z")]).join(" "), "b.svc.y svc.y y z");
+    }
+
+    #[test]
+    fn no_name_in_the_hosts_file_is_ruled_out() {
+        let mut spec = policy("", false);
+        spec.subdomain = "db".into();
+        let text = hosts_file(&spec, "db-0", GATEWAY, "shop.svc.cluster.local");
+
+        for name in text.lines().skip(1).flat_map(|line| line.split_whitespace().skip(1)) {
+            assert!(may_be_in_hosts_file(&spec, "db-0", &name.to_uppercase()), "{name}");
+        }
     }
 
     #[test]

@@ -64,7 +64,7 @@ impl Journey {
         none(self, failed.0, Vec::new(), failed.1)
     }
 
-    /// Queries each candidate name from the search list.
+    /// Queries each candidate name from the search list that isn't in `tried` yet.
     pub(super) fn ask(
         &mut self,
         world: &mut World<'_>,
@@ -73,7 +73,7 @@ impl Journey {
         at: &Arrival,
         tried: &mut Vec<(Str, bool)>,
     ) -> (Option<Vec<IpAddr>>, NoAddress) {
-        for full in conf.candidates(name) {
+        while let Some(full) = conf.candidate(name, tried.len()) {
             self.spent = self.spent + at.delay * 2 + DNS_WORK;
             match world.site.query(&at.place, &full) {
                 None => return (None, NoAddress::Refused),

@@ -124,14 +124,14 @@ impl Journey {
                 let port = ports.get(&to.port());
                 *to = ip.zip(port).map(|(ip, p)| SocketAddr::new(ip, *p)).ok_or(Failure::Lost)?;
             }
-            let delay = self.cross(world, "", &node)?;
+            let delay = self.cross(world, &Str::new(), &node)?;
             return Ok((node, delay));
         }
         let Some(node) = fabric.node_at(to.ip()).cloned() else {
             self.hop(Duration::ZERO, HopKind::Nowhere { to: *to });
             return Err(Failure::Lost);
         };
-        let delay = self.cross(world, "", &node)?;
+        let delay = self.cross(world, &Str::new(), &node)?;
         Ok((node, delay))
     }
 
@@ -166,8 +166,8 @@ impl Journey {
     pub(super) fn cross(
         &mut self,
         world: &mut World<'_>,
-        from: &str,
-        to: &str,
+        from: &Str,
+        to: &Str,
     ) -> Result<Duration, Failure> {
         let fabric = world.fabric;
         let cut = !fabric.links.open(from, to);
@@ -181,7 +181,7 @@ impl Journey {
         }
         let delay = fabric.delay(from, to);
         if from != to {
-            self.hop(delay, HopKind::Link { from: from.into(), to: to.into(), lost, cut });
+            self.hop(delay, HopKind::Link { from: from.clone(), to: to.clone(), lost, cut });
         }
         if cut { Err(Failure::Lost) } else { Ok(delay) }
     }

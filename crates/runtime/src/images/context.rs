@@ -533,7 +533,7 @@ pub fn ends(millis: i64, prints: impl Into<Str>, code: i32) -> ProgramAction {
 
 /// Returns the last component of a path.
 pub fn base_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or_default()
+    shell::files::base_name(path)
 }
 
 fn is_entrypoint(word: &str) -> bool {

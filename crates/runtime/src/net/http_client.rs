@@ -18,7 +18,7 @@ pub enum HttpClient {
     /// curl.
     Curl(Box<Curl>),
     /// wget.
-    Wget(Box<Wget>),
+    Wget(Arc<Wget>),
 }
 
 /// What a client is started with.
@@ -118,7 +118,8 @@ impl HttpClient {
     pub fn next(&mut self, trace: &Trace) -> Option<(Duration, Call)> {
         match self {
             HttpClient::Curl(curl) => curl.next(trace),
-            HttpClient::Wget(wget) => Some((PAUSE_MIN, *wget.next(trace)?)),
+            HttpClient::Wget(wget) if wget.is_done(trace) => None,
+            HttpClient::Wget(wget) => Some((PAUSE_MIN, *Arc::make_mut(wget).next(trace)?)),
         }
     }
 
@@ -211,7 +212,7 @@ pub(super) fn begin(
     let stdin = ask.stdin.unwrap_or_default();
     let invocation = Invocation { args, stdin, from, wget_trust: Trust::AnyCertificate };
     let folder = &ask.process.cwd;
-    match HttpClient::start(name, &invocation, &mut ContainerFiles { files, folder }) {
+    match recent_commands::start(name, &invocation, &mut ContainerFiles { files, folder }) {
         Ok((client, call)) => ToolStart::Calls(call, Tool::Http(client, folder.clone())),
         Err(output) => ToolStart::Said(output.out, output.err, output.status),
     }
@@ -274,7 +275,7 @@ impl HttpUrl {
 
     /// Returns the redirect target of a response to this URL, if any.
     pub fn next(&self, trace: &Trace) -> Option<HttpUrl> {
-        let response = trace.http()?;
+        let response = trace.http().filter(|response| matches!(response.status, 300..400))?;
         let target =
             shell::urls::redirected(&self.to_string(), response.status, &response.headers)?;
         Some(HttpUrl::new(&target))

@@ -73,7 +73,7 @@ pub(super) fn start(invocation: &Invocation<'_>) -> Result<(HttpClient, Box<Call
     }
 
     let call = wget.call_target(0).ok_or_else(|| Output::error("wget: missing URL\n", 1))?;
-    Ok((HttpClient::Wget(Box::new(wget)), call))
+    Ok((HttpClient::Wget(Arc::new(wget)), call))
 }
 
 impl Wget {
@@ -104,6 +104,11 @@ impl Wget {
         let mut call = call(self.from?, &self.url.host, self.url.port, payload, wait_seconds);
         call.trust = self.trust;
         Some(call)
+    }
+
+    /// Returns whether neither a redirect nor another URL follows a response.
+    pub(super) fn is_done(&self, trace: &Trace) -> bool {
+        self.index + 1 >= self.targets.len() && self.url.next(trace).is_none()
     }
 
     /// Returns the call for a redirect or for the next URL, if any.

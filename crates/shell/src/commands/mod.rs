@@ -27,7 +27,7 @@ use api::evidence::{Detail, FileError};
 use base::{Duration, Instant, Str};
 
 use crate::cause::Causes;
-use crate::files::{Kind, MISSING, Root, join};
+use crate::files::{Kind, MISSING, Root, base_name, join};
 use crate::getopt::{Options, supported};
 use crate::parse::{Script, command, compile};
 use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
@@ -401,7 +401,7 @@ impl Processes {
         let Some(full) = words.first() else {
             return (Step::Done(0), String::new(), String::new());
         };
-        let name = full.rsplit('/').next().unwrap_or_default();
+        let name = base_name(full);
         let args = words[1..].iter().map(String::as_str).collect();
         self.list[at].flags.tty = self.is_tty(at);
         let open = matches!(self.list[at].stream(0), Handle::Terminal(id, _)
@@ -603,7 +603,7 @@ impl Process {
         error: &str,
         world: &mut World<'_>,
     ) {
-        let name = words.first().and_then(|word| word.rsplit('/').next()).unwrap_or_default();
+        let name = words.first().map_or("", |word| base_name(word));
         let status = match (&running.later, step) {
             (Some((.., status)), _) | (_, Step::Done(status) | Step::Later(_, status)) => {
                 Some(*status)

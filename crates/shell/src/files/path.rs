@@ -5,10 +5,19 @@ pub fn join(dir: &str, path: &str) -> String {
     if path.starts_with('/') { clean(path) } else { clean(&format!("{dir}/{path}")) }
 }
 
+/// Returns what follows the last slash of a path.
+pub fn base_name(path: &str) -> &str {
+    // Every command needs this several times, and `rsplit` is slow to set up.
+    let mut start = path.len();
+    while start > 0 && path.as_bytes()[start - 1] != b'/' {
+        start -= 1;
+    }
+    &path[start..]
+}
+
 /// Normalizes an absolute path by resolving `.`, `..` and repeated slashes.
 pub fn clean(path: &str) -> String {
-    let odd = |pair: &[u8]| matches!(pair, [b'/', b'/' | b'.']);
-    if path.starts_with('/') && !path.ends_with('/') && !path.as_bytes().windows(2).any(odd) {
+    if is_plain(path) {
         return path.into();
     }
     let mut parts: Vec<&str> = Vec::new();
@@ -22,4 +31,18 @@ pub fn clean(path: &str) -> String {
         }
     }
     format!("/{}", parts.join("/"))
+}
+
+/// Returns whether a path is absolute, and has no segment that is empty or starts with a dot.
+fn is_plain(path: &str) -> bool {
+    let [b'/', rest @ ..] = path.as_bytes() else { return false };
+
+    let mut previous = b'/';
+    for &byte in rest {
+        if previous == b'/' && matches!(byte, b'/' | b'.') {
+            return false;
+        }
+        previous = byte;
+    }
+    previous != b'/'
 }
