@@ -13,7 +13,7 @@ pub struct Home {
     /// The kubeconfig.
     pub(crate) config: Json,
     /// The files behind the kubeconfig, or `None` if it exists only in memory.
-    pub(crate) loaded: Option<crate::kubeconfig::Loaded>,
+    pub(crate) loaded: Option<std::sync::Arc<crate::kubeconfig::Loaded>>,
     /// The kubeconfig's clusters that another one has replaced.
     pub stopped_clusters: Vec<Str>,
     /// The local ports that `port-forward` and `proxy` listen on.

@@ -6,7 +6,7 @@
 //! - Paths of certificates are relative to the working directory, not to the kubeconfig.
 //! - `exec` credential plugins don't run.
 
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use api::Json;
 use base::{Duration, Instant, Str};
@@ -77,6 +77,8 @@ impl Source {
 #[derive(Clone, Debug)]
 pub(crate) struct Loaded {
     source: Source,
+    /// The text of each of the source's paths, or `None` if the file is missing.
+    texts: Vec<Option<Str>>,
     /// The path and contents of each file that exists.
     files: Vec<(String, Json)>,
     /// Why a file couldn't be parsed.
@@ -86,10 +88,21 @@ pub(crate) struct Loaded {
 impl Home {
     /// Loads the kubeconfig from files. From then on, every command does so when it starts.
     pub fn load(&mut self, source: Source, mut read: impl FnMut(&str) -> Option<String>) {
+        let texts: Vec<_> = source.paths.iter().map(|path| read(path).map(Str::from)).collect();
+
+        // Every command loads the files, and they rarely change.
+        if let Some(loaded) = &self.loaded
+            && loaded.source == source
+            && loaded.texts == texts
+        {
+            self.config = merge(&loaded.files);
+            return;
+        }
+
         let mut files = Vec::new();
         let mut error = None;
-        for path in &source.paths {
-            match read(path).map(|text| parse(&text)) {
+        for (path, text) in source.paths.iter().zip(&texts) {
+            match text.as_deref().map(parse) {
                 Some(Ok(config)) => files.push((path.clone(), config)),
                 Some(Err(why)) => {
                     error = Some(format!("error loading config file \"{path}\": {why}"));
@@ -99,13 +112,15 @@ impl Home {
         }
 
         self.config = merge(&files);
-        self.loaded = Some(Loaded { source, files, error });
+        self.loaded = Some(Arc::new(Loaded { source, texts, files, error }));
     }
 
     /// Fails if a file is malformed, or if the one that `--kubeconfig` names is missing and the
     /// command doesn't create it.
     pub(crate) fn check_files(&self, may_create: bool) -> Result<()> {
-        let Some(Loaded { source, files, error }) = &self.loaded else { return Ok(()) };
+        let Some(Loaded { source, files, error, .. }) = self.loaded.as_deref() else {
+            return Ok(());
+        };
         if let Some(error) = error {
             return Err(Failure::Plain(error.clone()));
         }
@@ -124,7 +139,7 @@ impl Home {
     /// Writes the changes since [`Home::load`]. An entry stays in its file, and anything new goes to
     /// the first file that exists.
     pub(crate) fn save(&self, server: &mut dyn Server) -> Result<()> {
-        let Some(Loaded { source, files, .. }) = &self.loaded else { return Ok(()) };
+        let Some(Loaded { source, files, .. }) = self.loaded.as_deref() else { return Ok(()) };
         let before = merge(files);
         if before == self.config {
             return Ok(());
@@ -308,4 +323,21 @@ fn set_entry(config: &mut Json, list: &str, name: &str, entry: Option<&Json>) {
         (None, None) => return,
     }
     config.set(list, Json::Array(entries));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn loading_notices_another_text_or_path() {
+        let mut home = Home::default();
+        for (path, context) in [("/a", "dev"), ("/a", "dev"), ("/a", "prod"), ("/b", "prod")] {
+            home.config.set("current-context", "unsaved");
+            home.load(Source::new(Some(path), None), |_| {
+                Some(format!("current-context: {context}"))
+            });
+            assert_eq!((home.path(), home.config.text("current-context")), (path, context));
+        }
+    }
 }
