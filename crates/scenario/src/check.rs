@@ -160,6 +160,19 @@ pub enum Verdict {
     False(String),
 }
 
+/// The most expensive work that the evaluation of a check may need, cheapest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Cost {
+    /// Reading the cluster.
+    Lookup,
+    /// Sending HTTP requests in a copy of it.
+    Request,
+    /// Running commands in a copy.
+    Script,
+    /// Replacing Pods in a copy.
+    Replacement,
+}
+
 /// The state of one check over time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress {
@@ -263,6 +276,19 @@ impl Check {
             Some(why) => failure.saying(outcome.fill(why)),
             None => failure,
         })
+    }
+
+    /// Estimates the cost of an evaluation.
+    pub(crate) fn cost(&self) -> Cost {
+        match &self.goal {
+            _ if self.after_replacing_pods.is_some() => Cost::Replacement,
+            Goal::Script { .. } => Cost::Script,
+            Goal::Request { .. } => Cost::Request,
+            Goal::All(checks) | Goal::Any(checks) => {
+                checks.iter().map(Check::cost).max().unwrap_or(Cost::Lookup)
+            }
+            _ => Cost::Lookup,
+        }
     }
 
     /// Returns the check's goal or, for `all` and `any`, the goals within it.

@@ -201,6 +201,52 @@ pub struct CheckContext<'a> {
     pub history: &'a History,
 }
 
+impl CheckContext<'_> {
+    /// Like [`World::requests`], but sends no more after an immediate result that `is_last` accepts.
+    pub(crate) fn requests_until(
+        &self,
+        ask: Ask<'_>,
+        times: u32,
+        is_last: &dyn Fn(&Answer) -> bool,
+    ) -> Vec<Answer> {
+        let sender = match ask.from {
+            "" => find_client(self.cluster, &Selector::default()),
+            "outside" => Some(Str::new()),
+            labels if labels.contains('=') => {
+                Selector::parse(labels).ok().and_then(|labels| find_client(self.cluster, &labels))
+            }
+            name => Some(Str::from(name)),
+        };
+        let Some(sender) = sender else { return Vec::new() };
+
+        let mut copy = self.cluster.clone();
+        let call = match ask.host {
+            "" => copy.call_for(&sender, ask.url),
+            _ => call_with_host(&copy, &sender, ask),
+        };
+        let call = match call {
+            Ok(call) => call,
+            Err(why) => return vec![problem(why); times as usize],
+        };
+
+        // Send all requests before waiting for any, so that they all meet the cluster as it is now.
+        let mut requests = Vec::new();
+        for _ in 0..times {
+            let request = copy.begin_request(&call).map(|trace| answer(&trace));
+            let is_decided = request.as_ref().is_ok_and(is_last);
+            requests.push(request);
+            if is_decided {
+                break;
+            }
+        }
+
+        requests
+            .into_iter()
+            .map(|request| request.unwrap_or_else(|id| answer(&copy.await_response(id))))
+            .collect()
+    }
+}
+
 impl World for CheckContext<'_> {
     fn now(&self) -> Instant {
         self.cluster.now()
@@ -230,29 +276,7 @@ impl World for CheckContext<'_> {
     }
 
     fn requests(&self, ask: Ask<'_>, times: u32) -> Vec<Answer> {
-        let mut copy = self.cluster.clone();
-        let sender = match ask.from {
-            "" => find_client(&copy, &Selector::default()),
-            "outside" => Some(Str::new()),
-            labels if labels.contains('=') => {
-                Selector::parse(labels).ok().and_then(|labels| find_client(&copy, &labels))
-            }
-            name => Some(Str::from(name)),
-        };
-        let Some(sender) = sender else { return Vec::new() };
-        let call = match ask.host {
-            "" => copy.call_for(&sender, ask.url),
-            _ => call_with_host(&copy, &sender, ask),
-        };
-
-        // Send all requests before waiting for any, so that they all meet the cluster as it is now.
-        let begun: Vec<_> =
-            (0..times).map(|_| call.clone().map(|call| copy.begin_request(&call))).collect();
-        begun
-            .into_iter()
-            .map(|begun| begun.map(|sent| sent.unwrap_or_else(|id| copy.await_response(id))))
-            .map(|sent| sent.map_or_else(problem, |trace| answer(&trace)))
-            .collect()
+        self.requests_until(ask, times, &|_| false)
     }
 
     fn cluster(&self) -> Option<&Cluster> {

@@ -120,6 +120,11 @@ pub trait World {
     /// Sends the same GET request `times` times in sequence, and returns each result.
     fn requests(&self, ask: Ask<'_>, times: u32) -> Vec<Answer>;
 
+    /// Like [`Self::requests`], but may stop after the first result that lacks the given status.
+    fn requests_expecting(&self, ask: Ask<'_>, times: u32, _status: u16) -> Vec<Answer> {
+        self.requests(ask, times)
+    }
+
     /// Runs a shell script and returns its output. On failure, returns its last line of output, or
     /// else its exit code or timeout as a message.
     fn script(&self, text: &str) -> Result<String, String>;

@@ -222,7 +222,7 @@ fn request(
     status: u16,
     distinct_pods: u32,
 ) -> Outcome {
-    let answers = world.requests(ask, times);
+    let answers = world.requests_expecting(ask, times, status);
     let good = answers.iter().filter(|answer| answer.status == Some(status)).count();
     let pods: BTreeSet<&Str> = answers.iter().filter_map(|answer| answer.pod.as_ref()).collect();
     let all_good = good == answers.len() && good as u32 == times;

@@ -44,7 +44,7 @@ impl StartState {
     }
 }
 
-/// A cheaper [`World`] for intermediate evaluations: if a check's first request gets no response,
+/// A cheaper [`World`] for intermediate evaluations: once one of a check's requests has failed,
 /// the rest are skipped.
 struct QuickWorld<'a>(CheckContext<'a>);
 
@@ -62,11 +62,11 @@ impl World for QuickWorld<'_> {
     }
 
     fn requests(&self, ask: Ask<'_>, times: u32) -> Vec<Answer> {
-        let first = self.0.requests(ask, times.min(1));
-        match first.iter().any(|answer| answer.status.is_some()) && times > 1 {
-            true => self.0.requests(ask, times),
-            false => first,
-        }
+        self.0.requests(ask, times)
+    }
+
+    fn requests_expecting(&self, ask: Ask<'_>, times: u32, status: u16) -> Vec<Answer> {
+        self.0.requests_until(ask, times, &|answer| answer.status != Some(status))
     }
 
     fn cluster(&self) -> Option<&Cluster> {
@@ -223,7 +223,9 @@ impl Replay {
             (self.look_at, self.gap) = (now + INTERVAL_MIN, INTERVAL_MIN);
         }
 
-        // Always take the output, or every copy of the cluster would include it.
+        // Take what the page would take, or every copy of the cluster would include it.
+        self.cluster.take_request_records();
+        self.cluster.take_pod_events();
         let printed = self.cluster.take_printed();
         if let Some(transcript) = &mut self.transcript {
             printed.iter().for_each(|output| transcript.print(output));
@@ -346,10 +348,11 @@ impl Replay {
         if self.evaluates_checks && !self.session.is_step_done() {
             let world = CheckContext { cluster: &self.cluster, history: &self.recorder.history };
             // Only the final evaluation's messages are reported, so earlier ones can be cheaper.
-            match now < self.plan.end {
-                true => self.session.look(&QuickWorld(world)),
-                false => self.session.look(&world),
-            };
+            if now < self.plan.end {
+                self.session.update_completion(&QuickWorld(world));
+            } else {
+                self.session.look(&world);
+            }
         }
         // Earlier steps open as soon as the previous one is complete. The link records when the
         // final step opened.

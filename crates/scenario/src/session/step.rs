@@ -129,7 +129,38 @@ impl OpenStep {
         for (progress, check) in self.progress.iter_mut().zip(&step.checks) {
             progress.look(check, world, self.at);
         }
-        let now = world.now();
+        self.update_hold(step, world.now());
+
+        let opened = self.at;
+        let is_true = |check: &Check| check.verdict(world, opened) == Verdict::True;
+        self.fitting = step.hints.iter().map(|h| h.when.as_ref().is_none_or(is_true)).collect();
+        self.failed = !self.checked && step.failed.as_ref().is_some_and(|f| is_true(&f.when));
+    }
+
+    /// See [`Session::update_completion`](super::Session::update_completion).
+    pub fn update_completion(&mut self, step: &Step, world: &dyn World) {
+        if world.now() < self.at || self.checked {
+            return;
+        }
+
+        // Among checks of the same cost, one that was false probably still is.
+        let mut checks: Vec<_> = self.progress.iter_mut().zip(&step.checks).collect();
+        base::sort::by_key(&mut checks, |(progress, check)| (check.cost(), progress.is_true()));
+
+        let mut is_any_false = false;
+        for (progress, check) in checks {
+            // The message of a check with a hold time says for how long it has been true.
+            if !is_any_false || check.hold > Duration::ZERO {
+                progress.look(check, world, self.at);
+                is_any_false |= !progress.is_true();
+            }
+        }
+        self.update_hold(step, world.now());
+        self.failed &= !self.checked;
+    }
+
+    /// Starts, resets or completes the time for which all checks must be true together.
+    fn update_hold(&mut self, step: &Step, now: Instant) {
         self.all_true_since = match self.progress.iter().all(Progress::is_true) {
             true => self.all_true_since.or(Some(now)),
             false => None,
@@ -138,10 +169,6 @@ impl OpenStep {
         if self.checked {
             self.progress.iter_mut().for_each(|progress| progress.done = true);
         }
-        let opened = self.at;
-        let is_true = |check: &Check| check.verdict(world, opened) == Verdict::True;
-        self.fitting = step.hints.iter().map(|h| h.when.as_ref().is_none_or(is_true)).collect();
-        self.failed = !self.checked && step.failed.as_ref().is_some_and(|f| is_true(&f.when));
     }
 
     /// Treats the checks as having become true `by` earlier.

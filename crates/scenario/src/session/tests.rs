@@ -55,6 +55,26 @@ fn session() -> Session {
 }
 
 #[test]
+fn updating_only_completion_keeps_the_timing_and_the_final_messages() {
+    let ready_replicas = [2, 3, 3, 3, 2, 3, 3, 3];
+    let mut full = session();
+    let mut quick = session();
+
+    for (second, ready) in (0..).zip(ready_replicas) {
+        let world = world(second, ready, (second >= 3).then_some(3));
+        full.look(&world);
+        quick.update_completion(&world);
+        assert_eq!(quick.is_checked(), full.is_checked());
+        assert_eq!(quick.next_look(at(second)), full.next_look(at(second)));
+
+        let mut submitted = quick.clone();
+        submitted.look(&world);
+        assert_eq!(submitted.missing(), full.missing());
+    }
+    assert!(quick.is_checked());
+}
+
+#[test]
 fn a_step_is_not_done_by_what_was_true_before() {
     let mut session = session();
     for second in 0..10 {
