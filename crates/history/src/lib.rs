@@ -74,6 +74,15 @@ impl RunHistory {
         }
     }
 
+    /// Like [`Self::keep`], for a cluster that is fast-forwarding to `end`. Takes no checkpoints that
+    /// would be too dense for their age by then.
+    pub fn keep_on_way_to(&mut self, cluster: &Cluster, end: Instant) {
+        let last = self.branches.get(&self.live).and_then(|live| live.checkpoints().next_back());
+        if last.is_none_or(|last| retention::lasts_until(last.now(), cluster.now(), end)) {
+            self.keep(cluster);
+        }
+    }
+
     /// Returns the estimated memory use of all checkpoints. This is within the budget, unless the
     /// first and last checkpoints of each branch alone exceed that.
     pub fn bytes(&self) -> usize {

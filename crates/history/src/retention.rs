@@ -63,6 +63,14 @@ impl Limits {
     }
 }
 
+/// Returns whether a checkpoint at `at`, after one at `previous`, is still worth keeping at `end`.
+pub(crate) fn lasts_until(previous: Instant, at: Instant, end: Instant) -> bool {
+    let age = end - at;
+
+    // Dropping a checkpoint joins two gaps.
+    age < RECENT || 2.0 * (at - previous).as_secs_f64() >= GAP * age.as_secs_f64()
+}
+
 /// Returns the index and value of the least valuable checkpoint in sorted `moments`. The value is
 /// the gap that dropping it would leave, divided by its age. Never picks the first or last.
 pub(crate) fn least_valuable(moments: &[Instant], now: Instant) -> Option<(usize, f64)> {
@@ -77,6 +85,14 @@ pub(crate) fn least_valuable(moments: &[Instant], now: Instant) -> Option<(usize
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_fast_forward_skips_only_old_and_dense_checkpoints() {
+        let at = |minute| Instant::START + Duration::mins(minute);
+        assert!(!lasts_until(at(0), at(1), at(600)));
+        assert!(lasts_until(at(0), at(40), at(600)));
+        assert!(lasts_until(at(595), at(595), at(600)));
+    }
 
     #[test]
     fn older_checkpoints_are_sparser() {

@@ -112,7 +112,10 @@ impl Run {
 
     /// Takes a checkpoint of the live cluster if one is due.
     pub fn keep(&mut self) {
-        if self.suspended.is_none() {
+        // In a large cluster, how far rewinding reaches depends on the writes between checkpoints.
+        if self.is_fast_forwarding() && !self.is_large() {
+            self.past.keep_on_way_to(&self.cluster, self.fast_forward_to);
+        } else if self.suspended.is_none() {
             self.past.keep(&self.cluster);
         }
     }

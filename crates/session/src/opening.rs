@@ -55,7 +55,8 @@ impl Host {
         Next::Now
     }
 
-    fn is_opening(&self) -> bool {
+    /// Returns whether the run is on its way to its opening time.
+    pub(crate) fn is_opening(&self) -> bool {
         self.following.is_none() && self.run.as_ref().is_some_and(Run::is_fast_forwarding)
     }
 }
@@ -83,5 +84,70 @@ fn needs_open_run(command: &Command) -> bool {
         | Command::Grade(_)
         | Command::Translation(_) => false,
         _ => true,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use protocol::{Frame, Message, Start, Subscription, View};
+
+    use super::*;
+
+    const SCENARIO: &str = "
+apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: a}
+cluster: {nodes: 1, addons: []}
+opens: 2m
+manifests: |
+  apiVersion: v1
+  kind: Pod
+  metadata: {name: web}
+  spec: {containers: [{name: web, image: nginx}]}
+";
+
+    /// Returns the frames until the run has opened. Each read of the wall clock takes `tick_ms`.
+    fn opening_frames(tick_ms: f64) -> Vec<Frame> {
+        let wall = Cell::new(0.0);
+        let clock = || wall.replace(wall.get() + tick_ms);
+        let views = vec![Subscription::new(View::Cluster, None)];
+        let mut host = Host::default();
+        host.handle(Command::Boot { start: Start::File(SCENARIO.into()) }, &clock, &|| 0.0);
+        host.handle(Command::Subscribe(views), &clock, &|| 0.0);
+
+        let mut frames = Vec::new();
+        while host.is_opening() {
+            host.slice(&clock);
+            for message in host.take() {
+                if let Message::Frame(frame) = message {
+                    host.handle(Command::Ack { seq: frame.seq }, &clock, &|| 0.0);
+                    frames.push(*frame);
+                }
+            }
+        }
+        frames
+    }
+
+    #[test]
+    fn a_slow_opening_shows_progress_and_draws_only_its_end() {
+        let frames = opening_frames(600.0);
+        let (last, earlier) = frames.split_last().unwrap();
+
+        assert!(earlier.iter().all(|frame| frame.views.is_empty()));
+        assert!(earlier[0].progress.as_ref().is_some_and(|progress| progress.is_opening));
+        assert!(last.progress.is_none() && !last.views.is_empty());
+    }
+
+    #[test]
+    fn skipped_frames_lose_no_log_lines() {
+        let [instant, quick, slow] = [0.0, 8.0, 600.0].map(|tick_ms| {
+            opening_frames(tick_ms).into_iter().flat_map(|frame| frame.log).collect::<Vec<_>>()
+        });
+
+        assert!(!instant.is_empty());
+        assert_eq!(quick, instant);
+        assert_eq!(slow, instant);
     }
 }

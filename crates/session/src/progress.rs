@@ -11,7 +11,7 @@ const LARGE_OBJECTS: usize = 5_000;
 /// The replay of a longer run takes noticeable time, even in a small cluster.
 const LONG_RUN: Duration = Duration::mins(60);
 /// After this much real time, any replay shows its progress. A short run can have slow programs.
-const SLOW_OPENING_MS: f64 = 2_000.0;
+const SLOW_OPENING_MS: f64 = 1_000.0;
 
 impl Run {
     /// Returns whether the displayed cluster is so large that updating the page takes noticeable

@@ -82,6 +82,8 @@ pub struct Run {
     pub pause_on_open: bool,
     /// The real time spent so far on reaching the opening time.
     pub opening_ms: f64,
+    /// The event log lines of skipped frames, which the page hasn't received yet.
+    pub(crate) unsent_log: Vec<LogLine>,
     /// A notice to show when the run opens.
     pub notice: Option<String>,
     pub(crate) feed: Feed,
@@ -320,6 +322,7 @@ impl Run {
             // A finding's link shows the moment of the failure.
             pause_on_open: scenario.name == drill::SCENARIO_NAME,
             opening_ms: 0.0,
+            unsent_log: Vec::new(),
             notice,
             feed,
             origin,
@@ -360,7 +363,15 @@ impl Run {
 
     /// Returns the pending diagram updates and event log lines.
     pub fn frame(&mut self) -> (Vec<ViewFrame>, Vec<LogLine>) {
-        self.views.frame(&ClusterFacts(&self.feed, &self.cluster))
+        let (views, log) = self.views.frame(&ClusterFacts(&self.feed, &self.cluster));
+        self.unsent_log.extend(log);
+        (views, std::mem::take(&mut self.unsent_log))
+    }
+
+    /// Collects the pending event log lines for a later frame, without drawing the diagrams.
+    pub(crate) fn skip_frame(&mut self) {
+        let log = self.views.skip_frame(&ClusterFacts(&self.feed, &self.cluster));
+        self.unsent_log.extend(log);
     }
 
     /// Returns the share link data for this run at `cluster`'s time.

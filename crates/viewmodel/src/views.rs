@@ -366,6 +366,16 @@ impl Views {
         self.choices_changed = true;
     }
 
+    /// Keeps the records that [`Views::frame`] keeps, but draws nothing and looks for no problems.
+    /// Returns the new activity log entries.
+    pub fn skip_frame(&mut self, facts: &dyn Facts) -> Vec<LogLine> {
+        if self.traffic.forget(self.now) {
+            self.refresh(View::Service);
+        }
+        self.pod_lifecycles.follow(self.now, &self.world, facts);
+        self.activity.take()
+    }
+
     /// Returns the diagram changes and activity log entries since the last frame.
     pub fn frame(&mut self, facts: &dyn Facts) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let fewer = self.traffic.forget(self.now);

@@ -42,6 +42,8 @@ impl Host {
         let (mut behind, holds) = (false, self.following.is_some());
         if let Some(due) = due {
             behind = work(run, due, begun, clock);
+            // A slice can end exactly at the opening time, and the next wouldn't finish opening.
+            behind &= !ahead || run.is_fast_forwarding();
             let wall = clock();
             if !behind && due.0 < i64::MAX {
                 run.cluster.run_until(due);

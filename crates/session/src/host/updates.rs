@@ -14,6 +14,8 @@ use crate::{actions, comparison, feed};
 pub(super) const REFRESH_MS: f64 = 120.0;
 /// Minimum milliseconds between frames that only advance the clock.
 const CLOCK_MS: f64 = 80.0;
+/// Minimum milliseconds before and between the frames of a run that is still opening.
+const OPENING_FRAME_MS: f64 = 250.0;
 /// After an update of a running large cluster, the next one waits this many times as long as that
 /// took, but at most `THROTTLE_MS_MAX`.
 const THROTTLE_FACTOR: f64 = 12.0;
@@ -24,7 +26,13 @@ impl Host {
     /// they are spaced out, which leaves most of the time to the simulator. The response to a
     /// command never waits.
     pub(super) fn send_updates(&mut self, wall: f64, is_running: bool, clock: &dyn Fn() -> f64) {
-        let is_throttled = is_running && self.run.as_ref().is_some_and(Run::is_large);
+        // A large cluster can take minutes to open, so the page shows its start-up.
+        let is_large = self.run.as_ref().is_some_and(Run::is_large);
+        if self.is_opening() && !is_large {
+            return self.send_opening_updates(wall);
+        }
+
+        let is_throttled = is_running && is_large;
         if is_throttled && !self.frame_needed && wall < self.throttled_until_ms {
             return;
         }
@@ -39,6 +47,39 @@ impl Host {
             let now = clock();
             self.throttled_until_ms = now + (THROTTLE_FACTOR * (now - wall)).min(THROTTLE_MS_MAX);
         }
+    }
+
+    /// Sends only the lesson, the clock, the event log and the progress of a run that is opening.
+    fn send_opening_updates(&mut self, wall: f64) {
+        // A step stays complete even if its checks were true only on the way, and rewinding needs
+        // the lesson's earlier states.
+        if wall - self.refreshed_ms >= REFRESH_MS {
+            self.refreshed_ms = wall;
+            self.refresh_lesson();
+        }
+
+        let Some(run) = &mut self.run else { return };
+        run.skip_frame();
+
+        let is_due = run.opening_ms.min(wall - self.sent) >= OPENING_FRAME_MS;
+        if !is_due || self.in_flight || self.views.is_empty() {
+            return;
+        }
+
+        let mut log = std::mem::take(&mut run.unsent_log);
+        log.append(&mut self.announced);
+        base::sort::by_key(&mut log, |line| line.at);
+        let frame = Frame {
+            seq: self.seq.wrapping_add(1),
+            at: feed::micros(run.cluster.now()),
+            clock: self.playback.state(),
+            views: Vec::new(),
+            log,
+            requests: comparison::requests(&run.cluster),
+            beside: Vec::new(),
+            progress: run.progress(),
+        };
+        self.send_frame(frame, wall);
     }
 
     /// Refreshes the lesson and the inspector if they may have changed.
@@ -136,12 +177,16 @@ impl Host {
         if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
             return;
         }
-        self.sent = wall;
-        self.seq = self.seq.wrapping_add(1);
-        self.in_flight = true;
         self.frame_needed = false;
-        let (seq, beside) = (self.seq, comparison);
-        let frame = Frame { seq, at, clock, views, log, requests, beside, progress };
+        let seq = self.seq.wrapping_add(1);
+        let frame = Frame { seq, at, clock, views, log, requests, beside: comparison, progress };
+        self.send_frame(frame, wall);
+    }
+
+    fn send_frame(&mut self, frame: Frame, wall: f64) {
+        self.sent = wall;
+        self.seq = frame.seq;
+        self.in_flight = true;
         self.out.push(Message::Frame(Box::new(frame)));
     }
 }
