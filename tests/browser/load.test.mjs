@@ -6,8 +6,10 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { needsRelease } from "./build.mjs";
+import { advanceUntil } from "./clock.mjs";
 import { elapse } from "./hands.mjs";
 import { alive, assertQuiet, baseUrl, close, newProfile, open, press, type, waitForOutline } from "./harness.mjs";
+import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
 
@@ -126,6 +128,79 @@ test("a module is fetched again if its download breaks off", SPLIT, async (t) =>
   for (const half of halves) assert.ok(asked.filter((name) => name.startsWith(half)).length >= 2, half);
   await context.close();
 });
+
+/** Counts the modules that a document decompresses. Runs in the page. */
+function countDecompressions() {
+  const { postMessage } = Worker.prototype;
+  globalThis.decompressions = 0;
+  Worker.prototype.postMessage = function (message, transfer) {
+    if (message.loader?.chunk === null) globalThis.decompressions++;
+    postMessage.call(this, message, transfer);
+  };
+}
+
+/** Returns the size of each stored module by its name without the hash. Runs in the page. */
+async function storedModules() {
+  const cache = await caches.open(`orrery-modules ${new URL(".", location)}`);
+  const sizes = {};
+  for (const request of await cache.keys()) {
+    const blob = await (await cache.match(request))?.blob();
+    sizes[request.url.split("/").pop().split("-")[0]] = blob?.size;
+  }
+  return sizes;
+}
+
+test("a repeat visit decompresses only a corrupt module, and drops those of other builds", SPLIT, async () => {
+  const { page, errors } = await open("", { fullLoad: true, reducedMotion: "reduce", init: countDecompressions });
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  const modules = await page.evaluate(storedModules);
+  assert.equal(Object.keys(modules).length, 4);
+
+  await page.evaluate(async () => {
+    const cache = await caches.open(`orrery-modules ${new URL(".", location)}`);
+    const request = (await cache.keys()).find(({ url }) => url.includes("web_bg-"));
+    await cache.put(request, new Response("corrupt", { headers: { "Content-Type": "application/wasm" } }));
+    await cache.put("old-0000000000000000.bin.wasm", new Response("old"));
+  });
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await page.goto(`${await baseUrl()}?again#lesson/job`);
+  await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
+  await advanceUntil(page, async () => (await page.evaluate(storedModules)).web_bg === modules.web_bg);
+
+  assert.deepEqual(await page.evaluate(storedModules), modules);
+  assert.equal(await page.evaluate(() => globalThis.decompressions), 1);
+  assert.deepEqual(requests.filter((url) => url.includes("_rest-")), []);
+  assert.deepEqual(errors, []);
+});
+
+test("figures that start together decompress each module once", SPLIT, async () => {
+  const context = await newProfile({ fullLoad: true, reducedMotion: "reduce" });
+  await context.addInitScript(countDecompressions);
+  const page = await context.newPage();
+  const url = `${await baseUrl()}article.html`;
+  await page.route(url, (route) => route.fulfill({ contentType: "text/html", body: '<iframe src="./?embed"></iframe>'.repeat(2) }));
+  await page.goto(url);
+
+  const figures = page.frames().slice(1);
+  for (const figure of figures) await figure.locator("#still").waitFor({ state: "detached" });
+  await advanceUntil(page, async () => (await page.evaluate(storedModules)).worker_rest);
+  const [first, second] = await Promise.all(figures.map((figure) => figure.evaluate(() => globalThis.decompressions)));
+  assert.equal(first + second, 4);
+});
+
+const STORAGE_FAULTS = {
+  missing: () => delete globalThis.caches && delete Navigator.prototype.locks,
+  full: () => (Cache.prototype.put = () => Promise.reject(new DOMException("full", "QuotaExceededError"))),
+};
+
+for (const [fault, init] of Object.entries(STORAGE_FAULTS)) {
+  test(`a figure starts if Cache Storage is ${fault}`, SPLIT, async () => {
+    const opened = await open("?embed", { fullLoad: true, reducedMotion: "reduce", init });
+    await opened.page.waitForFunction(() => document.querySelector('[data-key^="pod/default/web-"]'));
+    assertQuiet(opened);
+  });
+}
 
 /** A slow telephone: 1.6 Mbit/s, and 150 ms there and back. */
 const SLOW = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };

@@ -1,7 +1,7 @@
 // The loader's decoder for compressed modules. Each release build also checks the round trip of its own modules.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decompress } from "../../web/loader/lzma.js";
+import { Decompressor, decompress } from "../../web/loader/lzma.js";
 import { fromStreams, toStreams } from "../../web/loader/streams.js";
 
 const TEXT = Array.from({ length: 160 }, (_, i) => `pod-${(i * i) % 23} ${i % 5 ? "Running" : "Pending"} node-${i % 3}\n`).join("");
@@ -17,6 +17,14 @@ const moduleWith = (code) => Uint8Array.from([...HEADER, 10, code.length + 3, 1,
 
 test("an LZMA file is decompressed", () => {
   assert.equal(new TextDecoder().decode(decompress(PACKED)), TEXT);
+});
+
+test("a file can arrive in chunks of any size", () => {
+  for (let size = 1; size < PACKED.length; size++) {
+    const decompressor = new Decompressor();
+    for (let at = 0; at < PACKED.length; at += size) decompressor.write(PACKED.subarray(at, at + size));
+    assert.equal(new TextDecoder().decode(decompressor.finish()), TEXT);
+  }
 });
 
 test("a truncated file and an error page are rejected", () => {

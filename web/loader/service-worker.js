@@ -76,6 +76,8 @@ addEventListener("fetch", (event) => {
     const fetching = fetch(request).then((response) => (response.status < 500 ? store(response) : response));
     event.respondWith(orStored(fetching, () => caches.match(request)).catch(none));
   } else {
-    event.respondWith(caches.match(request, { ignoreSearch: true }).then((response) => response ?? fetch(request)));
+    // With `ignoreSearch`, Chromium would scan the whole cache for every request.
+    const [url] = request.url.split("?");
+    event.respondWith(caches.match(url, { ignoreVary: true }).then((response) => response ?? fetch(request)));
   }
 });

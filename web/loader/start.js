@@ -1,5 +1,7 @@
 // Starts the page and its worker. Both are fetched at once, each once, and what has arrived of them is told on the
 // still picture that index.html shows meanwhile. `cargo xtask build` puts the names and sizes in.
+import { ModuleCache } from "./module-cache.js";
+
 const FILES = "FILES";
 
 const unsupported = document.getElementById("unsupported");
@@ -21,6 +23,30 @@ const figure = isFigure ? script(FILES.figure) : Promise.resolve();
 const total = FILES.page.bytes + FILES.worker.bytes;
 /** The bytes that have arrived of each module. */
 const arrived = { [FILES.page.wasm]: 0, [FILES.worker.wasm]: 0 };
+/** The modules in the order of their downloads. The worker's is first, so that it builds its cluster while the page's arrives. */
+const MODULES = [FILES.worker.wasm, FILES.page.wasm, FILES.page.rest, FILES.worker.rest].filter(Boolean);
+const isCompressed = FILES.worker.wasm.endsWith(".bin");
+const moduleCache = isCompressed && !inside ? new ModuleCache(here("."), MODULES) : undefined;
+/** The writes to that cache. */
+const cacheWrites = [];
+/** Set for each module once it needs little or nothing more from the network. */
+const received = Object.fromEntries(MODULES.map((name) => [name, latch()]));
+/** Set once the cluster is on screen. Work that it doesn't need waits for this. */
+const live = latch();
+/** How long background work waits for that, which never happens in a hidden tab. */
+const LIVE_WAIT_MS = 2_000;
+
+/** Returns a flag with a promise that resolves once it's set. */
+function latch() {
+  const flag = { isSet: false };
+  flag.promise = new Promise((resolve) => {
+    flag.set = () => {
+      flag.isSet = true;
+      resolve();
+    };
+  });
+  return flag;
+}
 
 async function retried(attempt, left = ATTEMPTS, pause = RETRY_MS) {
   try {
@@ -58,11 +84,22 @@ function tell() {
 function cleared({ type, data, currentTarget }) {
   if (type === "message" && ["Loaded", "Ready", "Lesson"].some((first) => first in data)) return;
   for (const event of ["message", "error"]) currentTarget.removeEventListener(event, cleared);
-  requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById("still")?.remove()));
-  font ??= loadFont().catch(() => {});
+  afterPaint(() => document.getElementById("still")?.remove());
+  setTimeout(live.set, LIVE_WAIT_MS);
 }
 
-let font;
+function afterPaint(callback) {
+  requestAnimationFrame(() => requestAnimationFrame(callback));
+}
+
+function onFirstFrame({ data, currentTarget }) {
+  if (!data.Frame) return;
+  currentTarget.removeEventListener("message", onFirstFrame);
+  afterPaint(live.set);
+}
+
+live.promise.then(loadFont).catch(() => {});
+
 /** Adds Inter once the cluster is live, so that it doesn't delay the start. Until then, text uses a system font. */
 async function loadFont() {
   const bytes = await (await fetched(FILES.font)).arrayBuffer();
@@ -84,40 +121,82 @@ function newWorker() {
   return inside?.worker() ?? new Worker(here(FILES.worker.start), { type: "module" });
 }
 
-/** Downloads and compiles a module. A broken download is repeated from its start. */
-function compiled(name) {
-  const download = async () => new Response((await fetchedOnce(name)).body.pipeThrough(counted(name))).arrayBuffer();
-  return retried(async () => WebAssembly.compile(await (name.endsWith(".bin") ? unpacked(download()) : download())));
+/** Compiles a module from the cache, or else downloads it once `turn` resolves. A broken download is repeated from its start. */
+async function compiled(name, turn) {
+  try {
+    const module = await moduleCache?.load(name, received[name].set);
+    if (module) {
+      // index.html preloads this file, and browsers warn about a preload that nothing requests.
+      if (name === FILES.worker.wasm) fetchedOnce(name).then(({ body }) => body.cancel()).catch(() => {});
+      return module;
+    }
+
+    await turn;
+    return await retried(() => (isFigure && moduleCache ? compiledForFigures(name) : compiledFromNetwork(name)));
+  } finally {
+    received[name].set();
+  }
 }
 
-/** Decompresses a release's module in a temporary worker, which starts while the module downloads. */
-function unpacked(download) {
+async function compiledFromNetwork(name) {
+  if (!isCompressed) return WebAssembly.compile(await new Response(await download(name)).arrayBuffer());
+
+  const wasm = await unpacked(download(name));
+  const module = await WebAssembly.compile(wasm);
+  cacheWrites.push(live.promise.then(() => store(name, wasm)));
+  return module;
+}
+
+/** An article's figures can start together. The first one decompresses a module, and the others find it in the cache. */
+async function compiledForFigures(name) {
+  // The browser shares the download, so no lock has to wait for the network.
+  const file = await new Response(await download(name)).arrayBuffer();
+  const unlock = await moduleCache.lock(name);
+  try {
+    const module = await moduleCache.load(name);
+    if (module) return module;
+
+    const wasm = await unpacked(Promise.resolve(new Response(file).body));
+    const [compiledModule] = await Promise.all([WebAssembly.compile(wasm), store(name, wasm)]);
+    return compiledModule;
+  } finally {
+    unlock();
+  }
+}
+
+/** Stores a module, unless the server sent it decompressed. */
+function store(name, wasm) {
+  return wasm.length !== arrived[name] && moduleCache?.store(name, wasm);
+}
+
+/** Decompresses a release's module in a temporary worker as it arrives. `body` resolves to its stream. */
+function unpacked(body) {
   const worker = newWorker();
+  const send = (chunk) => worker.postMessage({ loader: { chunk } });
+  const transfer = body.then((stream) => stream.pipeTo(new WritableStream({ write: send, close: () => send(null) })));
+
   return new Promise((resolve, reject) => {
     worker.onmessage = ({ data }) => resolve(data);
     worker.onerror = (event) => {
       event.preventDefault();
-      download.finally(() => reject(new Error(event.message ?? `${FILES.worker.start} did not arrive`))).catch(() => {});
+      transfer.finally(() => reject(new Error(event.message ?? `${FILES.worker.start} did not arrive`))).catch(() => {});
     };
-    download.then((packed) => worker.postMessage({ loader: { packed } }, [packed]), reject);
+    transfer.catch(reject);
   }).finally(() => worker.terminate());
 }
 
-let nearly;
-/** Little of the model is left to come. The page comes behind it, as the model has a cluster to build meanwhile. */
-const nearlyThere = new Promise((resolve) => (nearly = resolve));
-
-/** Tells what arrives of the two that a visitor waits for. */
-function counted(name) {
+/** Resolves to the stream of a module's file, and shows its progress. */
+async function download(name) {
+  const { body } = await fetchedOnce(name);
   arrived[name] = 0;
-  return new TransformStream({
-    transform(chunk, out) {
-      arrived[name] += chunk.length;
-      if (arrived[FILES.worker.wasm] > 0.9 * FILES.worker.bytes) nearly();
-      tell();
-      out.enqueue(chunk);
-    },
-  });
+  const transform = (chunk, out) => {
+    arrived[name] += chunk.length;
+    // The next request starts early, so that the connection is never idle.
+    if (arrived[FILES.worker.wasm] > 0.9 * FILES.worker.bytes) received[FILES.worker.wasm].set();
+    tell();
+    out.enqueue(chunk);
+  };
+  return body.pipeThrough(new TransformStream({ transform, flush: received[name].set }));
 }
 
 function downloadFailed(error) {
@@ -128,47 +207,63 @@ function downloadFailed(error) {
 }
 
 const model = Promise.all([compiled(FILES.worker.wasm), fetched(FILES.texts).then((response) => response.text())]);
-model.catch(nearly);
-const page = nearlyThere.then(() => compiled(FILES.page.wasm));
-/** The page's second module. A failed download is reported and repeated, because much of the page needs it. */
-const restOfPage = Promise.allSettled([page, model]).then(
-  () => FILES.page.rest && retried(() => compiled(FILES.page.rest).catch(downloadFailed), Infinity),
-);
-/** The worker's second module loads in the background. If that fails, the worker fetches it when it needs it. */
-const restOfModel = Promise.all([restOfPage, model])
-  .then(() => FILES.worker.rest && compiled(FILES.worker.rest))
-  .catch(() => undefined);
+const page = compiled(FILES.page.wasm, received[FILES.worker.wasm].promise);
 
 /** The saved runs, which the page reads as soon as it starts. A figure has none. */
 const runs = isFigure ? Promise.resolve() : script(FILES.runs).then((module) => (globalThis.orreryRuns = module).load());
 
 /** Whoever was here before, or follows a link, gets another cluster than the first one. */
 const isFirstVisit = () => runs.then(() => !location.hash && !location.search && !globalThis.orreryRuns.find("")).catch(() => false);
+const isFirst = isFirstVisit();
+
+/** The page's second module. A failed download is reported and repeated, because much of the page needs it. */
+const restOfPage = isFirst.then(async (isDefaultCluster) => {
+  if (isDefaultCluster) await Promise.allSettled([page, model]);
+  const attempt = () => compiled(FILES.page.rest, received[FILES.page.wasm].promise).catch(downloadFailed);
+  return FILES.page.rest && retried(attempt, Infinity);
+});
+
+/** The worker's second module, which the default cluster doesn't need. If it fails, the worker fetches it when it needs it. */
+const restOfModel = isFirst
+  .then(async (isDefaultCluster) => {
+    if (isDefaultCluster && !inside) await live.promise;
+    return FILES.worker.rest && compiled(FILES.worker.rest, received[FILES.page.rest].promise);
+  })
+  .catch(() => undefined);
 
 /** A worker that starts the model. What it says before the page listens is kept. */
 function start(expects = false) {
   const worker = newWorker();
   const said = [];
-  const keep = (event) => said.push(event);
+  const started = latch();
+  const keep = (event) => {
+    event.stopImmediatePropagation();
+    said.push(event);
+    started.set();
+  };
   const listen = (how) => ["message", "error"].forEach((type) => worker[`${how}EventListener`](type, keep));
   listen("add");
-  model.then(
+  const linked = model.then(
     async ([module, texts]) => {
       const late = inside?.late ?? here(FILES.late).href;
       const rest = inside ? { module: await restOfModel } : { url: here(FILES.worker.rest).href };
       worker.postMessage({ loader: { module, texts, late, expects: await expects, rest } });
-      restOfModel.then((rest) => rest && worker.postMessage({ loader: { rest } }));
+      await restOfModel.then((rest) => rest && worker.postMessage({ loader: { rest } }));
     },
     ({ message }) => worker.dispatchEvent(new ErrorEvent("error", { message })),
   );
-  const attend = () => {
+  const attend = async () => {
+    // The page sends nothing until it hears from the worker, which would decompress its own copy of a missing second module.
+    // Only a lesson is sure to need that module, so nothing else waits for its download.
+    if (received[FILES.worker.rest]?.isSet || location.hash.startsWith("#lesson/")) await linked;
     listen("remove");
     said.forEach((event) => worker.dispatchEvent(new event.constructor(event.type, event)));
   };
-  return { worker, attend };
+  return { worker, attend, started };
 }
-const isFirst = isFirstVisit();
-let waiting = start(isFirst);
+
+// Even if another cluster opens, building the default one compiles the simulator's functions while the page renders.
+let waiting = start((isCompressed && !isFigure) || isFirst);
 
 /** The worker that runs now. */
 let running;
@@ -180,6 +275,7 @@ globalThis.orreryWorker = (aside) => {
   if (!aside) [waiting, running] = [undefined, worker];
   if (!aside) figure.then((own) => own?.attend(worker));
   if (!aside) worker.addEventListener("message", paged);
+  worker.addEventListener("message", onFirstFrame);
   worker.addEventListener("message", cleared);
   worker.addEventListener("error", cleared);
   queueMicrotask(attend);
@@ -251,10 +347,16 @@ const completed = restOfPage.then(async (rest) => {
 });
 // A link or a saved run can open any panel at once.
 if (!(await isFirst) || !FILES.page.rest) await completed;
+// The worker needs this thread until it has started. After that, it builds its cluster during the page's first render.
+if (!isFigure) await waiting.started.promise;
 document.documentElement.append(still);
 bindings.start(instance, module);
 
 // What was loaded here is kept for days without a network, so that comes last. Who reads an article has not asked for it.
 if (!isFigure && !inside) {
-  restOfModel.then(() => import(here(FILES.update))).then(({ keep }) => keep(here("sw.js"))).catch(() => {});
+  Promise.all([restOfPage, restOfModel, live.promise])
+    .then(() => Promise.all(cacheWrites))
+    .then(() => import(here(FILES.update)))
+    .then(({ keep }) => keep(here("sw.js")))
+    .catch(() => {});
 }

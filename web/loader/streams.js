@@ -7,17 +7,31 @@ const STREAMS = 10;
 /** The output starts with the length of each stream. */
 const INDEX_BYTES = 4 * STREAMS;
 const CODE_SECTION = 10;
+const BR_TABLE = 0x0e;
+
+/** The stream of each opcode's immediate, or `OTHER` if it has none. */
+const IMMEDIATES = Uint8Array.from({ length: 256 }, (_, opcode) => {
+  if (opcode === 0x20) return GETS;
+  if (opcode === 0x21 || opcode === 0x22) return SETS;
+  if (opcode === 0x41) return CONSTANTS;
+  if (opcode === 0x42) return WIDE_CONSTANTS;
+  if (opcode >= 0x28 && opcode <= 0x3e) return OFFSETS;
+  if (opcode === 0x10) return CALLS;
+  if (opcode >= 0x0c && opcode <= BR_TABLE) return LABELS;
+  // The immediates of block, loop, if, call_indirect, global.get, global.set and the 0xfc prefix stay with their opcodes.
+  return [0x02, 0x03, 0x04, 0x11, 0x23, 0x24, 0xfc].includes(opcode) ? OPCODES : OTHER;
+});
 
 /**
  * Parses a module from start to end, and calls `next` once for each byte.
  * @param {number} size
- * @param {(stream: number) => number} next Transfers the next byte, which belongs to `stream`, and returns it.
+ * @param {(stream: number, at: number) => number} next Transfers the byte at `at`, which belongs to `stream`, and returns it.
  */
 function walk(size, next) {
   let at = 0;
   // No read passes this limit, so an unknown instruction affects only its own function.
   let end = size;
-  const byte = (/** @type {number} */ stream) => (at < end ? (at++, next(stream)) : 0);
+  const byte = (/** @type {number} */ stream) => (at < end ? next(stream, at++) : 0);
   /** Reads a LEB128 number, and returns its low 30 bits. */
   const number = (/** @type {number} */ stream) => {
     for (let value = 0, shift = 0; ; shift += 7) {
@@ -28,18 +42,19 @@ function walk(size, next) {
   };
   const instruction = () => {
     const opcode = byte(OPCODES);
-    if (opcode === 0x20) number(GETS);
-    else if (opcode === 0x21 || opcode === 0x22) number(SETS);
-    else if (opcode === 0x41) number(CONSTANTS);
-    else if (opcode >= 0x28 && opcode <= 0x3e) {
-      byte(OPCODES);
-      number(OFFSETS);
-    } else if (opcode === 0x10) number(CALLS);
-    else if (opcode === 0x0c || opcode === 0x0d) number(LABELS);
-    else if (opcode === 0x42) number(WIDE_CONSTANTS);
-    else if (opcode === 0x0e) for (let left = number(LABELS); left >= 0 && at < end; left--) number(LABELS);
-    // The immediates of block, loop, if, call_indirect, global.get, global.set and the 0xfc prefix stay with their opcodes.
-    else if ((opcode >= 0x02 && opcode <= 0x04) || opcode === 0x11 || opcode === 0x23 || opcode === 0x24 || opcode === 0xfc) number(OPCODES);
+    const stream = IMMEDIATES[opcode];
+    if (stream === OTHER) return;
+
+    // A load or store has its alignment before its offset.
+    if (stream === OFFSETS) byte(OPCODES);
+    const value = number(stream);
+    if (opcode === BR_TABLE) for (let left = value; left >= 0 && at < end; left--) number(LABELS);
+  };
+  const functionBody = () => {
+    end = Math.min(number(SIZES) + at, size);
+    for (let locals = 2 * number(OPCODES); locals > 0 && at < end; locals--) number(OPCODES);
+    while (at < end) instruction();
+    end = size;
   };
 
   while (at < Math.min(8, size)) byte(OTHER);
@@ -48,12 +63,7 @@ function walk(size, next) {
     const sectionEnd = Math.min(number(OTHER) + at, size);
     if (id === CODE_SECTION) number(OTHER);
     else while (at < sectionEnd) byte(OTHER);
-    while (at < sectionEnd) {
-      end = Math.min(number(SIZES) + at, size);
-      for (let locals = 2 * number(OPCODES); locals > 0 && at < end; locals--) number(OPCODES);
-      while (at < end) instruction();
-      end = size;
-    }
+    while (at < sectionEnd) functionBody();
   }
 }
 
@@ -64,8 +74,7 @@ function walk(size, next) {
 export function toStreams(wasm) {
   const streamOf = new Uint8Array(wasm.length);
   const lengths = new Uint32Array(STREAMS);
-  let at = 0;
-  walk(wasm.length, (stream) => (lengths[(streamOf[at] = stream)]++, wasm[at++]));
+  walk(wasm.length, (stream, at) => (lengths[(streamOf[at] = stream)]++, wasm[at]));
   const streams = new Uint8Array(INDEX_BYTES + wasm.length);
   lengths.forEach((length, stream) => new DataView(streams.buffer).setUint32(4 * stream, length));
   const cursors = starts(streams);
@@ -80,8 +89,7 @@ export function toStreams(wasm) {
 export function fromStreams(streams) {
   const wasm = new Uint8Array(streams.length - INDEX_BYTES);
   const cursors = starts(streams);
-  let at = 0;
-  walk(wasm.length, (stream) => (wasm[at++] = streams[cursors[stream]++]));
+  walk(wasm.length, (stream, at) => (wasm[at] = streams[cursors[stream]++]));
   return wasm;
 }
 

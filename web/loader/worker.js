@@ -1,13 +1,44 @@
 // Starts the simulator in its worker, with the compiled binary and the data files that the page fetched for it.
 // The page also starts this script to decompress a module. The build inlines the decoder.
 import { imports, start } from "./worker.js";
-import { decompress } from "./lzma.js";
+import { Decompressor } from "./lzma.js";
 import { fromStreams } from "./streams.js";
 
 const WASM_MAGIC = 0x0061736d;
-/** Returns a module's bytes. The test server may send a module that is already decompressed. */
-const unpack = (packed) =>
-  new DataView(packed).getUint32(0) === WASM_MAGIC ? new Uint8Array(packed) : fromStreams(decompress(new Uint8Array(packed)));
+/** The test server may send a module that is already decompressed. */
+const isWasm = (bytes) => bytes.length >= 4 && new DataView(bytes.buffer, bytes.byteOffset).getUint32(0) === WASM_MAGIC;
+
+/** Returns the module in a downloaded file. */
+function unpack(file) {
+  if (isWasm(file)) return file;
+  const decompressor = new Decompressor();
+  decompressor.write(file);
+  return fromStreams(decompressor.finish());
+}
+
+const chunks = [];
+const chunkDecompressor = new Decompressor();
+
+/** Decompresses the next chunk of the page's download. After the last one comes `null`, and the page gets the module. */
+function unpackChunk(chunk) {
+  if (chunk) {
+    chunks.push(chunk);
+    if (!isWasm(chunks[0])) chunkDecompressor.write(chunk);
+  } else {
+    const wasm = isWasm(chunks[0]) ? concatenated(chunks) : fromStreams(chunkDecompressor.finish());
+    postMessage(wasm, [wasm.buffer]);
+  }
+}
+
+function concatenated(parts) {
+  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  let offset = 0;
+  for (const part of parts) {
+    bytes.set(part, offset);
+    offset += part.length;
+  }
+  return bytes;
+}
 
 /** How often a lesson is requested before its download counts as failed. */
 const ATTEMPTS = 2;
@@ -57,7 +88,7 @@ function link(rest) {
 /** The imports that fill those slots until then: each loads the second module and repeats the call. */
 function placeholders(url) {
   const placeholder = (_, slot) => (...values) => {
-    if (!linked) link(new WebAssembly.Module(unpack(fetchNow(url, "arraybuffer", true))));
+    if (!linked) link(new WebAssembly.Module(unpack(new Uint8Array(fetchNow(url, "arraybuffer", true)))));
     return first.table.get(parseInt(slot, 36))(...values);
   };
   return new Proxy({}, { get: placeholder });
@@ -79,9 +110,6 @@ addEventListener("message", (event) => {
   const { loader } = event.data;
   if (!loader) return;
   event.stopImmediatePropagation();
-  if (loader.packed) {
-    const wasm = unpack(loader.packed);
-    return postMessage(wasm, [wasm.buffer]);
-  }
+  if ("chunk" in loader) return unpackChunk(loader.chunk);
   started = (started ? started.then(() => link(loader.rest)) : begin(loader)).catch(reportError);
 });

@@ -18,12 +18,17 @@ const START: &str = include_str!("../../../../web/loader/start.js");
 const WORKER: &str = include_str!("../../../../web/loader/worker.js");
 /// The modules that the worker's start script imports, as (import statement, source). They are inlined.
 const DECODER: [(&str, &str); 2] = [
-    ("import { decompress } from \"./lzma.js\";", include_str!("../../../../web/loader/lzma.js")),
+    ("import { Decompressor } from \"./lzma.js\";", include_str!("../../../../web/loader/lzma.js")),
     (
         "import { fromStreams } from \"./streams.js\";",
         include_str!("../../../../web/loader/streams.js"),
     ),
 ];
+/// The module that the page's start script imports, in the same form.
+const MODULE_CACHE: (&str, &str) = (
+    "import { ModuleCache } from \"./module-cache.js\";",
+    include_str!("../../../../web/loader/module-cache.js"),
+);
 const UPDATE: &str = include_str!("../../../../web/loader/update.js");
 const SERVICE_WORKER: &str = include_str!("../../../../web/loader/service-worker.js");
 
@@ -154,8 +159,8 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let (page, mut worker) = (binary("web")?, binary("worker")?);
     let script = worker["script"].as_str().unwrap_or_default();
     let mut start = replace_once(WORKER, "./worker.js", &format!("./{script}"))?;
-    for (import, source) in DECODER {
-        start = replace_once(&start, import, &source.replace("\nexport ", "\n"))?;
+    for module in DECODER {
+        start = inline_module(&start, module)?;
     }
     worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
     let texts = add(files, "texts.txt", texts.as_bytes().to_vec());
@@ -183,7 +188,13 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
         "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
     let script = replace_once(START, "\"FILES\"", &names.to_string())?;
+    let script = inline_module(&script, MODULE_CACHE)?;
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
+}
+
+/// Replaces an import statement with the module's source, which saves a round trip.
+fn inline_module(script: &str, (import, source): (&str, &str)) -> Result<String> {
+    replace_once(script, import, &source.replace("\nexport ", "\n"))
 }
 
 /// Adds the lazily loaded files to a content-hashed directory and returns its name. The files keep
