@@ -1,8 +1,10 @@
-// node tests/browser/bench-driver.mjs URL
-// The browser side of `cargo xtask bench --against`. Opens the page, then reads one JSON job per line and prints one JSON
-// result per line. Each job gets a new worker, with no diagram attached. It sends only messages that older builds know too.
+// node tests/browser/bench-driver.mjs URL [BINARY]
+// The browser side of `cargo xtask bench --against`. Reads one JSON job per line and prints one JSON result per line.
+// A simulator job gets a new worker, with no diagram attached. It sends only messages that older builds know too.
 
 import { createInterface } from "node:readline";
+import { rolloutFrameRate } from "./bench-frames.mjs";
+import { Build, WAITS } from "./bench-waits.mjs";
 import { close, open } from "./harness.mjs";
 
 /**
@@ -94,17 +96,39 @@ async function runJob(job) {
   }
 }
 
-// With `?bench`, the page runs no cluster of its own.
-const { page } = await open("", { url: `${process.argv[2]}?bench=1/1` });
-await page.waitForFunction(() => globalThis.__bench !== undefined);
-// Keeps the page's own drawing out of the measurements.
-await page.evaluate(() => (document.documentElement.style.display = "none"));
-// A first job gives the page time to load and compile the rest of its code.
-await page.evaluate(runJob, { kind: "scale", nodes: 1, pods: 1 });
-console.log("{}");
+/** Opens the page in which simulator jobs run. */
+async function openHost(url) {
+  // With `?bench`, the page runs no cluster of its own.
+  const { page } = await open("", { url: `${url}?bench=1/1` });
+  await page.waitForFunction(() => globalThis.__bench !== undefined);
+  // Keeps the page's own drawing out of the measurements.
+  await page.evaluate(() => (document.documentElement.style.display = "none"));
+  // A first job gives the page time to load and compile the rest of its code.
+  await page.evaluate(runJob, { kind: "scale", nodes: 1, pods: 1 });
+  return page;
+}
+
+const build = new Build(...process.argv.slice(2));
+let host;
+
+async function dispatch(job) {
+  if (job.kind === "prepare" && job.needsHost) {
+    host ??= await openHost(build.url);
+    return {};
+  }
+  if (job.kind === "prepare") {
+    await host?.context().close();
+    host = undefined;
+    return {};
+  }
+
+  if (job.kind === "frames") return rolloutFrameRate(build.url, job.slowdown);
+  return job.kind in WAITS ? WAITS[job.kind](build, job.slowdown) : host.evaluate(runJob, job);
+}
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const result = await page.evaluate(runJob, JSON.parse(line)).catch((error) => ({ error: error.message.split("\n")[0] }));
+  const result = await dispatch(JSON.parse(line)).catch((error) => ({ error: error.message.split("\n")[0] }));
   console.log(JSON.stringify(result));
 }
+await build.close();
 await close();

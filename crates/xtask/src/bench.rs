@@ -86,8 +86,14 @@ fn page(parts: &[OsString]) -> Result<()> {
     tools::node_packages()?;
     let mut node = process::command("node");
     node.env("CHROME", tools::chromium()?).arg("tests/browser/figures.mjs");
-    let (plain, compressed) = (Server::for_tests(false)?, Server::for_tests(true)?);
-    node.args([&plain.url, &compressed.url]).args(parts);
+
+    // The binary generates the submissions to grade.
+    let has_grading =
+        parts.is_empty() || parts.iter().any(|part| part == "grading" || part == "waits");
+    let binary = has_grading.then(builds::current_binary).transpose()?;
+
+    let server = Server::for_tests(false)?;
+    node.arg(&server.url).arg(binary.unwrap_or_default()).args(parts);
     process::run(&mut node)
 }
 

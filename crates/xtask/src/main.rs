@@ -81,7 +81,7 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "bench",
-        options: "[--browser] [--nodes N] [--pods M] [--json] [--against COMMIT]",
+        options: "[--browser] [--nodes N] [--pods M] [--json] [--against COMMIT] [--page [NAME…]]",
         about: "benchmark starting M Pods on N nodes, natively or in Chromium, or compare with a commit",
         run: bench::run,
     },

@@ -24,28 +24,22 @@ pub struct Browser {
 }
 
 impl Browser {
-    /// Serves `dist` and opens it.
-    pub fn open(dist: PathBuf) -> Result<Browser> {
+    /// Serves `dist` and starts the driver. Grading takes its submissions from `binary`.
+    pub fn open(dist: PathBuf, binary: Option<PathBuf>) -> Result<Browser> {
         ensure!(dist.join("index.html").is_file(), "{} has no index.html", dist.display());
         let site = Site { dir: dist, prefix: String::new(), csp: false, compress: false };
         let server = Server::start(&site, 0)?;
         let mut node = process::command("node");
-        node.args(["tests/browser/bench-driver.mjs", &server.url]);
+        node.args(["tests/browser/bench-driver.mjs", &server.url]).args(binary);
         node.env("CHROME", tools::chromium()?).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut node = node.spawn().context("starting node")?;
         let replies = BufReader::new(node.stdout.take().context("node has no output")?);
-        let mut browser = Browser { node, replies, _server: server };
-        // Waiting for the page keeps its startup out of the other build's measurements.
-        browser.reply()?;
-        Ok(browser)
+        Ok(Browser { node, replies, _server: server })
     }
 
     fn ask(&mut self, job: &Value) -> Result<Value> {
         writeln!(self.node.stdin.as_mut().context("node has no input")?, "{job}")?;
-        self.reply()
-    }
 
-    fn reply(&mut self) -> Result<Value> {
         let mut line = String::new();
         self.replies.read_line(&mut line)?;
         let reply: Value = serde_json::from_str(&line).context("the browser driver stopped")?;
@@ -64,6 +58,15 @@ impl Drop for Browser {
 }
 
 impl Driver for Browser {
+    fn prepare(&mut self, case: &Case) -> Result<()> {
+        self.ask(&json!({"kind": "prepare", "needsHost": !case.benchmark.uses_page()}))?;
+        Ok(())
+    }
+
+    fn interaction(&mut self, case: &Case) -> Result<Value> {
+        self.ask(&json!({"kind": case.benchmark.name(), "slowdown": case.slowdown}))
+    }
+
     fn scale(&mut self, case: &Case) -> Result<Value> {
         self.ask(&json!({"kind": "scale", "nodes": case.nodes, "pods": case.pods}))
     }

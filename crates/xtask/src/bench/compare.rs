@@ -18,49 +18,50 @@ const OLD_PODS_MAX: usize = 30_000;
 /// A case is repeated, up to [`RUNS_MAX`] times, until it has taken this long on both builds
 /// together. The best result counts.
 const CASE_BUDGET: Duration = Duration::from_secs(3);
-const RUNS_MAX: usize = 5;
+const RUNS_MAX: u32 = 5;
 
 /// Builds both versions, runs the selected cases on the given platforms and prints the results.
 pub fn run(against: &str, options: &Options, platforms: &[Platform], json: bool) -> Result<()> {
     let cases = plan::cases(options);
-    let applies = |platform: Platform, case: &Case| {
-        // Only the page seeks.
-        platform == Platform::Chromium || case.benchmark != Benchmark::Seek
-    };
     let platforms: Vec<Platform> = (platforms.iter().copied())
-        .filter(|platform| cases.iter().any(|case| applies(*platform, case)))
+        .filter(|platform| cases.iter().any(|case| case.runs_on(*platform)))
         .collect();
     ensure!(
         !platforms.is_empty(),
         "these options select no benchmark; see docs/development/contributing.md"
     );
+
     let mut commit = Commit::resolve(against)?;
-    let mut builds = Vec::new();
-    for platform in platforms {
-        let (old, new) = (&options.old, &options.new);
-        let paths = match platform {
-            Platform::Native => [
-                old.binary.clone().map_or_else(|| commit.binary(), Ok)?,
-                new.binary.clone().map_or_else(builds::current_binary, Ok)?,
-            ],
-            Platform::Chromium => [
-                old.dist.clone().map_or_else(|| commit.dist(), Ok)?,
-                new.dist.clone().map_or_else(builds::current_dist, Ok)?,
-            ],
-        };
-        builds.push((platform, paths));
+    let (old, new) = (&options.old, &options.new);
+    let mut builds: Vec<(Platform, [Box<dyn Driver>; 2])> = Vec::new();
+    let mut binaries = [None, None];
+
+    // Each page grades submissions from the binary of its own version.
+    let has_grading = cases.iter().any(|case| case.benchmark == Benchmark::Grading);
+    if has_grading || platforms.contains(&Platform::Native) {
+        binaries = [
+            Some(old.binary.clone().map_or_else(|| commit.binary(), Ok)?),
+            Some(new.binary.clone().map_or_else(builds::current_binary, Ok)?),
+        ];
+    }
+    if platforms.contains(&Platform::Native)
+        && let [Some(old), Some(new)] = binaries.clone()
+    {
+        builds.push((Platform::Native, [Box::new(Native::new(old)), Box::new(Native::new(new))]));
+    }
+    if platforms.contains(&Platform::Chromium) {
+        let [old_binary, new_binary] = binaries;
+        let old = Browser::open(old.dist.clone().map_or_else(|| commit.dist(), Ok)?, old_binary)?;
+        let new =
+            Browser::open(new.dist.clone().map_or_else(builds::current_dist, Ok)?, new_binary)?;
+        builds.push((Platform::Chromium, [Box::new(old), Box::new(new)]));
     }
     drop(commit);
 
     let mut report = Report::start(against, json);
-    for (platform, [old, new]) in builds {
-        let mut drivers: [Box<dyn Driver>; 2] = match platform {
-            Platform::Native => [Box::new(Native::new(old)), Box::new(Native::new(new))],
-            Platform::Chromium => [Box::new(Browser::open(old)?), Box::new(Browser::open(new)?)],
-        };
-        for case in cases.iter().filter(|case| applies(platform, case)) {
-            let skips_old = case.pods > options.old_max_pods.unwrap_or(OLD_PODS_MAX);
-            for row in compare(platform, case, &mut drivers, skips_old) {
+    for (platform, mut drivers) in builds {
+        for case in cases.iter().filter(|case| case.runs_on(platform)) {
+            for row in compare(platform, case, &mut drivers, options) {
                 report.add(row);
             }
         }
@@ -73,12 +74,21 @@ fn compare(
     platform: Platform,
     case: &Case,
     drivers: &mut [Box<dyn Driver>; 2],
-    skips_old: bool,
+    options: &Options,
 ) -> Vec<Row> {
     let new_row = |metric| Row { platform, case: *case, metric, cells: [Cell::Skipped; 2] };
     let mut rows: Vec<Row> = driver::metrics(case).into_iter().map(new_row).collect();
+    let skips_old = case.pods > options.old_max_pods.unwrap_or(OLD_PODS_MAX);
+
+    for driver in drivers.iter_mut() {
+        // The measurement then fails too, which marks the rows.
+        if let Err(error) = driver.prepare(case) {
+            eprintln!("error preparing {}: {error:#}", case.benchmark.name());
+        }
+    }
+
     let begun = Instant::now();
-    for _ in 0..RUNS_MAX {
+    for _ in 0..options.runs.map_or(RUNS_MAX, u32::from) {
         for side in usize::from(skips_old)..2 {
             let result = driver::measure(&mut *drivers[side], case);
             if let Err(error) = &result {
@@ -93,7 +103,9 @@ fn compare(
                 row.record(side, cell);
             }
         }
-        if begun.elapsed() >= CASE_BUDGET || rows.iter().any(Row::has_failed) {
+
+        let is_over_budget = options.runs.is_none() && begun.elapsed() >= CASE_BUDGET;
+        if is_over_budget || rows.iter().any(Row::has_failed) {
             break;
         }
     }

@@ -8,6 +8,12 @@ use super::scenario;
 
 /// Runs benchmarks on one build, through interfaces that older builds have too.
 pub trait Driver {
+    /// Does the setup that shouldn't count toward the time in which a case is repeated.
+    fn prepare(&mut self, _case: &Case) -> Result<()> {
+        Ok(())
+    }
+    /// Runs a wait or the frame rate benchmark as a user would, and returns its JSON.
+    fn interaction(&mut self, case: &Case) -> Result<Value>;
     /// Runs the built-in scale benchmark and returns its JSON, with the peak in `memory_bytes`.
     fn scale(&mut self, case: &Case) -> Result<Value>;
     /// Runs the built-in traffic benchmark and returns its JSON.
@@ -37,12 +43,20 @@ pub fn metrics(case: &Case) -> Vec<Metric> {
     let cost = |name, unit| Metric { name, unit, is_rate: false };
     let rate = |name, unit| Metric { name, unit, is_rate: true };
     let name = case.benchmark.name();
+    let visit = |command_name| vec![cost(name, "s"), cost(command_name, "s")];
+
     match (case.benchmark, case.workload) {
         (Benchmark::Startup, Workload::Plain) => vec![cost(name, PER_POD), cost("memory", "MiB")],
         (Benchmark::Startup | Benchmark::Rollout, _) => vec![cost(name, PER_POD)],
         (Benchmark::NodeLoss | Benchmark::Resilience, _) => vec![cost(name, "s")],
-        (Benchmark::Idle, _) => vec![rate(name, "virtual s per s")],
+        (Benchmark::Idle | Benchmark::LongIdle, _) => vec![rate(name, "virtual s per s")],
         (Benchmark::Seek, _) => vec![cost(name, "ms")],
+        (Benchmark::FirstVisit, _) => visit("first-visit, first command"),
+        (Benchmark::SlowVisit, _) => visit("slow-visit, first command"),
+        (Benchmark::RepeatVisit, _) => visit("repeat-visit, first command"),
+        (Benchmark::Reload, _) => visit("reload, first command"),
+        (Benchmark::Lesson | Benchmark::Figures | Benchmark::Grading, _) => vec![cost(name, "s")],
+        (Benchmark::Frames, _) => vec![rate(name, "frames per s"), cost("frames, p95", "ms")],
         (Benchmark::Traffic, _) => {
             vec![rate(name, "requests per s"), rate("traced traffic", "requests per s")]
         }
@@ -61,8 +75,27 @@ pub fn measure(driver: &mut dyn Driver, case: &Case) -> Result<Option<Vec<f64>>>
         (Benchmark::Startup | Benchmark::Rollout, _) => vec![per_pod(driver.scenario(case)?)],
         (Benchmark::NodeLoss, _) => vec![driver.scenario(case)?],
         (Benchmark::Idle, Workload::Plain) => vec![number(&driver.scale(case)?, "idle_speed")?],
-        (Benchmark::Idle, _) => vec![scenario::phase_s(case) as f64 / driver.scenario(case)?],
+        (Benchmark::Idle | Benchmark::LongIdle, _) => {
+            vec![scenario::phase_s(case) as f64 / driver.scenario(case)?]
+        }
         (Benchmark::Seek, _) => vec![driver.scenario(case)? * 1e3],
+        (
+            Benchmark::FirstVisit
+            | Benchmark::SlowVisit
+            | Benchmark::RepeatVisit
+            | Benchmark::Reload,
+            _,
+        ) => {
+            let result = driver.interaction(case)?;
+            vec![number(&result, "wait_s")?, number(&result, "command_s")?]
+        }
+        (Benchmark::Lesson | Benchmark::Figures | Benchmark::Grading, _) => {
+            vec![number(&driver.interaction(case)?, "wait_s")?]
+        }
+        (Benchmark::Frames, _) => {
+            let result = driver.interaction(case)?;
+            vec![number(&result, "frames_per_s")?, number(&result, "p95_ms")?]
+        }
         (Benchmark::Traffic, _) => {
             let result = driver.traffic()?;
             vec![number(&result, "requests_per_s")?, number(&result, "traced_per_s")?]

@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use std::process::Output;
 use std::time::Instant;
 
-use anyhow::{Context, Result, bail};
-use serde_json::Value;
+use anyhow::{Context, Result, bail, ensure};
+use serde_json::{Value, json};
 
 use super::driver::Driver;
 use super::plan::{Benchmark, Case};
@@ -75,6 +75,20 @@ impl Native {
 }
 
 impl Driver for Native {
+    fn interaction(&mut self, case: &Case) -> Result<Value> {
+        ensure!(case.benchmark == Benchmark::Grading, "{} needs the page", case.benchmark.name());
+        let (output, _) = self.run(&["lesson", "students"])?;
+        ensure!(output.status.success(), failure(&output));
+
+        // The printed time leaves out generating the submissions.
+        let summary = String::from_utf8_lossy(&output.stdout);
+        let (_, time) = summary
+            .split_once(": 30 solved, graded in ")
+            .with_context(|| format!("not every submission passed: {summary}"))?;
+        let seconds: f64 = time.trim().trim_end_matches(" s").parse()?;
+        Ok(json!({"wait_s": seconds}))
+    }
+
     fn scale(&mut self, case: &Case) -> Result<Value> {
         let (nodes, pods) = (case.nodes.to_string(), case.pods.to_string());
         let mut result =

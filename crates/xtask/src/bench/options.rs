@@ -1,5 +1,6 @@
 //! The options of `cargo xtask bench --against`.
 
+use std::num::NonZeroU32;
 use std::path::PathBuf;
 
 use anyhow::{Result, bail};
@@ -22,6 +23,10 @@ pub struct Options {
     pub max_pods: Option<usize>,
     /// The largest size that the old build runs.
     pub old_max_pods: Option<usize>,
+    /// The only CPU slowdown of the page's benchmarks, instead of 1 and 4.
+    pub slowdown: Option<NonZeroU32>,
+    /// How often each case runs, however long it takes.
+    pub runs: Option<NonZeroU32>,
     /// Existing builds of the commit.
     pub old: Prebuilt,
     /// Existing builds of the working tree.
@@ -44,7 +49,10 @@ impl Options {
             "against" => self.against = Some(args.value()?.string()?),
             "only" => {
                 for word in args.value()?.string()?.split(',') {
-                    self.only.push(one_of(name, word, &Benchmark::ALL)?);
+                    match word {
+                        "waits" => self.only.extend(Benchmark::WAITS),
+                        _ => self.only.push(one_of(name, word, &Benchmark::ALL)?),
+                    }
                 }
             }
             "workload" => {
@@ -53,6 +61,8 @@ impl Options {
             "min-pods" => self.min_pods = Some(args.value()?.parse()?),
             "max-pods" => self.max_pods = Some(args.value()?.parse()?),
             "old-max-pods" => self.old_max_pods = Some(args.value()?.parse()?),
+            "slowdown" => self.slowdown = Some(args.value()?.parse()?),
+            "runs" => self.runs = Some(args.value()?.parse()?),
             "old-binary" => self.old.binary = Some(existing_path(name, args)?),
             "old-dist" => self.old.dist = Some(existing_path(name, args)?),
             "new-binary" => self.new.binary = Some(existing_path(name, args)?),

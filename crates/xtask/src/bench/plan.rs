@@ -1,6 +1,7 @@
 //! The benchmarks of a comparison, and the sizes at which they run.
 
 use super::options::Options;
+use super::report::Platform;
 use super::workload;
 
 /// The cluster sizes as (nodes, Pods).
@@ -8,11 +9,12 @@ const SIZES: [(usize, usize); 5] =
     [(10, 100), (50, 1_000), (500, 5_000), (1_000, 30_000), (5_000, 150_000)];
 
 /// Each benchmark and workload, with its default smallest and largest number of Pods.
-const SCALED: [(Benchmark, Workload, usize, usize); 9] = [
+const SCALED: [(Benchmark, Workload, usize, usize); 10] = [
     (Benchmark::Startup, Workload::Plain, 100, 30_000),
     (Benchmark::Rollout, Workload::Plain, 100, 5_000),
     (Benchmark::NodeLoss, Workload::Plain, 1_000, 5_000),
     (Benchmark::Idle, Workload::Plain, 1_000, 5_000),
+    (Benchmark::LongIdle, Workload::Plain, 5_000, 5_000),
     (Benchmark::Seek, Workload::Plain, 1_000, 1_000),
     (Benchmark::Startup, Workload::Mixed, 1_000, 1_000),
     (Benchmark::Rollout, Workload::Mixed, 1_000, 1_000),
@@ -23,6 +25,9 @@ const SCALED: [(Benchmark, Workload, usize, usize); 9] = [
 /// The benchmarks that have one size, with their nodes and Pods.
 const FIXED: [(Benchmark, Workload, usize, usize); 2] =
     [(Benchmark::Traffic, Workload::Plain, 3, 10), (Benchmark::Resilience, Workload::Mixed, 3, 8)];
+
+/// The default CPU slowdowns of the benchmarks that use the whole page.
+const SLOWDOWNS: [u32; 2] = [1, 4];
 
 /// What is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,25 +40,68 @@ pub enum Benchmark {
     NodeLoss,
     /// A cluster in which nothing changes.
     Idle,
+    /// The same for a fixed four hours, in which the Events of startup expire.
+    LongIdle,
     /// Seeking to moments of a run with a rollout.
     Seek,
     /// Requests through a Service.
     Traffic,
     /// The resilience test of one application.
     Resilience,
+    /// A visit with an empty profile, from a local server.
+    FirstVisit,
+    /// A visit with an empty profile, at 1.6 Mbit/s.
+    SlowVisit,
+    /// A visit with a profile that has stored the page.
+    RepeatVisit,
+    /// Opening a lesson's link.
+    Lesson,
+    /// Restoring a run of 45 minutes with traffic.
+    Reload,
+    /// Opening an article with ten live figures.
+    Figures,
+    /// Grading 30 submissions.
+    Grading,
+    /// The frame rate during a rolling restart.
+    Frames,
 }
 
 impl Benchmark {
     /// Every benchmark with its name.
-    pub const ALL: [(&str, Benchmark); 7] = [
+    pub const ALL: [(&str, Benchmark); 16] = [
         ("startup", Benchmark::Startup),
         ("rollout", Benchmark::Rollout),
         ("node-loss", Benchmark::NodeLoss),
         ("idle", Benchmark::Idle),
+        ("long-idle", Benchmark::LongIdle),
         ("seek", Benchmark::Seek),
         ("traffic", Benchmark::Traffic),
         ("resilience", Benchmark::Resilience),
+        ("first-visit", Benchmark::FirstVisit),
+        ("slow-visit", Benchmark::SlowVisit),
+        ("repeat-visit", Benchmark::RepeatVisit),
+        ("lesson", Benchmark::Lesson),
+        ("reload", Benchmark::Reload),
+        ("figures", Benchmark::Figures),
+        ("grading", Benchmark::Grading),
+        ("frames", Benchmark::Frames),
     ];
+
+    /// The group `waits`: what a visitor or a teacher waits for.
+    pub const WAITS: [Benchmark; 7] = [
+        Benchmark::FirstVisit,
+        Benchmark::SlowVisit,
+        Benchmark::RepeatVisit,
+        Benchmark::Lesson,
+        Benchmark::Reload,
+        Benchmark::Figures,
+        Benchmark::Grading,
+    ];
+
+    /// Returns whether it uses the whole page in Chromium, instead of only the worker.
+    pub fn uses_page(self) -> bool {
+        self == Benchmark::Frames || Benchmark::WAITS.contains(&self)
+    }
 
     /// Returns the name that `--only` takes.
     pub fn name(self) -> &'static str {
@@ -91,9 +139,20 @@ pub struct Case {
     pub nodes: usize,
     /// The number of Pods.
     pub pods: usize,
+    /// The factor by which Chromium slows the page's main thread.
+    pub slowdown: u32,
 }
 
 impl Case {
+    /// Returns whether the platform can run this case.
+    pub fn runs_on(&self, platform: Platform) -> bool {
+        match (platform, self.benchmark) {
+            (Platform::Chromium, _) => true,
+            (Platform::Native, Benchmark::Grading) => self.slowdown == 1,
+            (Platform::Native, benchmark) => benchmark != Benchmark::Seek && !benchmark.uses_page(),
+        }
+    }
+
     /// Returns the workload as one YAML stream.
     pub fn manifests(&self) -> String {
         match self.workload {
@@ -111,9 +170,28 @@ pub fn cases(options: &Options) -> Vec<Case> {
         let sizes = SIZES.into_iter().filter(move |(_, pods)| (min..=max).contains(pods));
         sizes.map(move |(nodes, pods)| (benchmark, workload, nodes, pods))
     });
+
+    let slowdowns = options.slowdown.map_or(SLOWDOWNS.to_vec(), |slowdown| vec![slowdown.get()]);
+    let page_cases = slowdowns.into_iter().flat_map(|slowdown| {
+        let workload = Workload::Plain;
+        let frames =
+            Case { benchmark: Benchmark::Frames, workload, nodes: 20, pods: 1_000, slowdown };
+        // A wait brings its own cluster, so it has no size.
+        let waits =
+            Benchmark::WAITS.map(|benchmark| Case { benchmark, nodes: 0, pods: 0, ..frames });
+        waits.into_iter().chain([frames])
+    });
+
     scaled
         .chain(FIXED)
-        .map(|(benchmark, workload, nodes, pods)| Case { benchmark, workload, nodes, pods })
+        .map(|(benchmark, workload, nodes, pods)| Case {
+            benchmark,
+            workload,
+            nodes,
+            pods,
+            slowdown: 1,
+        })
+        .chain(page_cases)
         .filter(|case| options.only.is_empty() || options.only.contains(&case.benchmark))
         .filter(|case| options.workload.is_none_or(|workload| workload == case.workload))
         .collect()

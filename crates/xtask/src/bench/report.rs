@@ -14,7 +14,7 @@ const GROWTH_BASE_PODS: usize = 1_000;
 pub enum Platform {
     /// The `orrery` binary.
     Native,
-    /// The page's worker.
+    /// The page, or only its worker.
     Chromium,
 }
 
@@ -101,22 +101,26 @@ impl Report<'_> {
 
     /// Prints a row.
     pub fn add(&mut self, row: Row) {
-        let Case { workload, nodes, pods, .. } = row.case;
+        let Case { workload, nodes, pods, slowdown, .. } = row.case;
         let (Metric { name, unit, .. }, workload) = (row.metric, workload.name());
         let platform = format!("{:?}", row.platform);
         if self.json {
             let line = json!({
                 "benchmark": name, "workload": workload, "platform": platform.to_lowercase(),
-                "nodes": nodes, "pods": pods, "unit": unit,
+                "nodes": nodes, "pods": pods, "slowdown": slowdown, "unit": unit,
                 "old": row.cells[0].value(), "new": row.cells[1].value(), "ratio": row.ratio(),
             });
             println!("{line}");
         } else {
             let (old, new) = (text(row.cells[0], self.against), text(row.cells[1], "this build"));
             let ratio = factor(row.ratio());
-            println!(
-                "| {name} | {workload} | {platform} | {nodes} | {pods} | {unit} | {old} | {new} | {ratio} |"
-            );
+            let platform =
+                if slowdown > 1 { format!("{platform}, {slowdown}× slowdown") } else { platform };
+            let conditions = match pods {
+                0 => format!("| {platform} | |"),
+                _ => format!("{workload} | {platform} | {nodes} | {pods}"),
+            };
+            println!("| {name} | {conditions} | {unit} | {old} | {new} | {ratio} |");
         }
         self.rows.push(row);
     }
@@ -174,7 +178,7 @@ mod tests {
     use crate::bench::plan::{Benchmark, Workload};
 
     fn row(benchmark: Benchmark, pods: usize, runs: &[[f64; 2]]) -> Row {
-        let case = Case { benchmark, workload: Workload::Plain, nodes: 1, pods };
+        let case = Case { benchmark, workload: Workload::Plain, nodes: 1, pods, slowdown: 1 };
         let (platform, metric) = (Platform::Native, metrics(&case)[0]);
         let mut row = Row { platform, case, metric, cells: [Cell::Skipped; 2] };
         for (side, value) in runs.iter().flat_map(|run| run.iter().enumerate()) {

@@ -34,8 +34,9 @@ pub fn phase_s(case: &Case) -> usize {
         // Detection, the default toleration, and one node tainted every ten seconds.
         Benchmark::NodeLoss => MARGIN_S + 60 + 300 + 10 * case.nodes.div_ceil(10) + 30,
         // Long enough to outweigh startup, which is subtracted from a native run.
-        Benchmark::Idle => 1_800,
-        Benchmark::Startup | Benchmark::Traffic | Benchmark::Resilience => 0,
+        Benchmark::Idle => 7_200,
+        Benchmark::LongIdle => 14_400,
+        _ => 0,
     }
 }
 
@@ -84,8 +85,9 @@ mod tests {
     #[test]
     fn only_a_finished_rollout_passes_the_check() {
         let (benchmark, workload) = (Benchmark::Rollout, Workload::Plain);
-        let passes =
-            |status| check(&Case { benchmark, workload, nodes: 1, pods: 5 }, status).is_ok();
+        let passes = |status| {
+            check(&Case { benchmark, workload, nodes: 1, pods: 5, slowdown: 1 }, status).is_ok()
+        };
         assert!(passes("a  2  5  5  5  5\nb  2  3  3  3  3\n"));
         assert!(!passes("a  1  5  5  5  5\n"), "never restarted");
         assert!(!passes("a  2  5  5  5  5\nb  2  3  4  3  3\n"), "an old Pod is left");

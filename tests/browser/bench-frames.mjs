@@ -1,0 +1,106 @@
+// Measures the page's frame rate, for `cargo xtask bench --page` and `--against`.
+
+import { launch, open, type } from "./harness.mjs";
+
+/** How long a measurement lasts. */
+export const LOOK_MS = 10_000;
+/** How long a large cluster may take to start. */
+export const WAIT_MS_MAX = 5 * 60 * 1000;
+
+/** Measures the frame rate during a rolling restart of 1,000 Pods. */
+export async function rolloutFrameRate(url, slowdown) {
+  try {
+    const { page } = await filled(url, 20, 1000);
+    await restart(page);
+    return await frameRate(page, slowdown);
+  } finally {
+    await closePages();
+  }
+}
+
+/** Closes the harness's pages. One that a failure left open would slow the later benchmarks. */
+export async function closePages() {
+  await Promise.all((await launch()).contexts().map((context) => context.close()));
+}
+
+/** Returns a scenario with one Deployment, `many`. */
+export const cluster = (nodes, pods) => `apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: figures, title: Figures}
+cluster: {nodes: ${nodes}, cpu: '64', memory: 256Gi}
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: many}
+  spec:
+    replicas: ${pods}
+    selector: {matchLabels: {app: many}}
+    template:
+      metadata: {labels: {app: many}}
+      spec: {containers: [{name: c, image: nginx:1.27}]}
+`;
+
+/** Starts a rolling restart of `many`. */
+export const restart = (page) => type(page, "kubectl rollout restart deployment many");
+
+/** Returns a percentile of sorted numbers. */
+export const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
+/** Returns the numbers in ascending order. */
+export const sorted = (numbers) => numbers.toSorted((left, right) => left - right);
+
+/** A page that runs a scenario. */
+export async function running(url, scenario) {
+  const { page, context } = await open("", { url });
+  await page.locator("#more > summary").click();
+  await page.getByText("New cluster").first().click();
+  const file = { name: "figures.yaml", mimeType: "text/yaml", buffer: Buffer.from(scenario) };
+  await page.locator(".fileline input").setInputFiles(file);
+  return { page, context };
+}
+
+/** Opens a cluster of this size, and waits until its Pods are ready. */
+export async function filled(url, nodes, pods) {
+  const { page, context } = await running(url, cluster(nodes, pods));
+  await type(page, `kubectl rollout status deployment many`);
+  await page.getByText("successfully rolled out").first().waitFor({ timeout: WAIT_MS_MAX });
+  return { page, context };
+}
+
+/** The time that a page's thread has worked, in milliseconds. Other programs of the machine do not count. */
+async function worked(session) {
+  const { metrics } = await session.send("Performance.getMetrics");
+  return 1000 * metrics.find(({ name }) => name === "TaskDuration").value;
+}
+
+/** Measures the gaps between frames, and the main thread's CPU time per frame. */
+export async function frameRate(page, slowdown = 1) {
+  const session = await page.context().newCDPSession(page);
+  await session.send("Performance.enable", { timeDomain: "threadTicks" });
+  await session.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
+  const before = await worked(session);
+
+  const pauses = await page.evaluate(
+    (ms) =>
+      new Promise((resolve) => {
+        const pauses = [];
+        let last = performance.now();
+        const end = last + ms;
+        const frame = () => {
+          const now = performance.now();
+          pauses.push(now - last);
+          last = now;
+          if (now < end) requestAnimationFrame(frame);
+          else resolve(pauses);
+        };
+        requestAnimationFrame(frame);
+      }),
+    LOOK_MS,
+  );
+
+  const work = (await worked(session)) - before;
+  await session.send("Emulation.setCPUThrottlingRate", { rate: 1 });
+
+  const all = sorted(pauses);
+  const rate = (1000 * pauses.length) / pauses.reduce((sum, pause) => sum + pause, 0);
+  return { frames_per_s: rate, p95_ms: at(all, 0.95), longest_ms: at(all, 1), work_ms: work / pauses.length };
+}
