@@ -69,9 +69,10 @@ impl Scale {
         Ok(self.cluster.now() - start)
     }
 
-    /// Measures virtual seconds per wall-clock second, for half a second.
+    /// Measures virtual seconds per wall-clock second, for at least half a second.
     pub fn idle_speed(&mut self, clock: Clock<'_>) -> f64 {
-        const STEP_S: u32 = 10;
+        // Each step ends by storing every Lease, so short steps would leave nothing to skip.
+        const STEP_S: u32 = 600;
 
         rate(0.5, clock, || {
             self.cluster.run_for(Duration::secs(STEP_S.into()));

@@ -15,6 +15,6 @@ fn reports_measurements_for_a_small_cluster() {
     let json = run(3, 30, &clock, &|| 0.0);
     assert!(json.contains("\"running\":30"), "{json}");
     assert!(json.contains("\"pods_per_s\":60.0"), "{json}");
-    assert!(json.contains("\"idle_speed\":20"), "{json}");
+    assert!(json.contains("\"idle_speed\":1200"), "{json}");
     assert!(json.contains("\"requests_per_s\":40000,\"traced_per_s\":200}"), "{json}");
 }
