@@ -168,8 +168,11 @@ function grading(build, slowdown) {
       setTimeout(() => button.click());
       return performance.now();
     });
-    const graded = () => document.body.textContent.includes("30 of 30 completed") && performance.now();
+    const graded = () => document.body.textContent.includes(" of 30 completed") && performance.now();
     const endedMs = await (await page.waitForFunction(graded, undefined, { polling: 25 })).jsonValue();
+
+    const isSolved = await page.evaluate(() => document.body.textContent.includes("30 of 30 completed"));
+    assert.ok(isSolved, "not every submission passed; check that the binary and the page are of the same version");
     return { wait_s: (endedMs - begunMs) / 1000 };
   });
 }
