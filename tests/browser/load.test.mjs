@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { needsRelease } from "./build.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { elapse } from "./hands.mjs";
+import { autosaved, elapse } from "./hands.mjs";
 import { alive, assertQuiet, baseUrl, close, newProfile, open, press, type, waitForOutline } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
@@ -74,11 +74,20 @@ test("each file is fetched once, whatever the server says of caching, and the co
   await context.close();
 });
 
+test("a style sheet that hasn't loaded isn't taken for an unsupported browser", async () => {
+  const context = await newProfile({ fullLoad: true });
+  await context.route(/\.css$/, (route) => route.abort());
+  const page = await context.newPage();
+  await page.goto(await baseUrl());
+  assert.equal(await page.locator("#unsupported").count(), 0);
+  await context.close();
+});
+
 const SPLIT = needsRelease("split modules");
 
 test("the first halves are enough for a cluster that lives", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true });
-  await context.route(/_rest-/, (route) => route.abort());
+  await context.route(/_(common|rest)-/, (route) => route.abort());
   const page = await context.newPage();
   const errors = [];
   page.on("pageerror", (error) => errors.push(error.message));
@@ -89,6 +98,25 @@ test("the first halves are enough for a cluster that lives", SPLIT, async () => 
   await elapse(page, 2).catch(still);
   assert.deepEqual(errors, []);
   await context.close();
+});
+
+test("lessons, common commands and a reload work without the worker's last module", SPLIT, async () => {
+  const context = await newProfile({ fullLoad: true, serviceWorkers: "block" });
+  await context.route(/worker_rest-/, (route) => route.abort());
+  const page = await context.newPage();
+  await page.goto(await baseUrl());
+  await waitForOutline(page, "the cluster is live", alive);
+  await type(page, "kubectl create deployment own --image=nginx");
+  await autosaved(page, "kubectl create deployment own --image=nginx");
+
+  await page.reload();
+  await waitForOutline(page, "the cluster is back", alive);
+  await type(page, "kubectl get pods");
+  await page.locator(".terminal pre", { hasText: /own-\w+-/ }).waitFor();
+
+  await page.goto(`${await baseUrl()}?again#lesson/self-heal`);
+  await type(page, "kubectl get nodes");
+  await page.locator(".terminal pre", { hasText: "ROLES" }).waitFor();
 });
 
 test("a panel waits for the page's second module, which is fetched until it arrives", SPLIT, async () => {
@@ -105,9 +133,9 @@ test("a panel waits for the page's second module, which is fetched until it arri
   await page.locator(".terminal pre", { hasText: "node/node-1" }).waitFor();
 });
 
-test("the worker fetches its second module itself if the background download fails", SPLIT, async () => {
+test("the worker fetches its later modules itself if the background download fails", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true });
-  await context.route(/worker_rest-/, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue()));
+  await context.route(/worker_(common|rest)-/, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue()));
   const page = await context.newPage();
   await page.goto(await baseUrl());
   await waitForOutline(page, "the cluster is live", alive);
@@ -154,7 +182,7 @@ test("a repeat visit decompresses only a corrupt module, and drops those of othe
   const { page, errors } = await open("", { fullLoad: true, reducedMotion: "reduce", init: countDecompressions });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   const modules = await page.evaluate(storedModules);
-  assert.equal(Object.keys(modules).length, 4);
+  assert.equal(Object.keys(modules).length, 5);
 
   await page.evaluate(async () => {
     const cache = await caches.open(`orrery-modules ${new URL(".", location)}`);
@@ -170,7 +198,7 @@ test("a repeat visit decompresses only a corrupt module, and drops those of othe
 
   assert.deepEqual(await page.evaluate(storedModules), modules);
   assert.equal(await page.evaluate(() => globalThis.decompressions), 1);
-  assert.deepEqual(requests.filter((url) => url.includes("_rest-")), []);
+  assert.deepEqual(requests.filter((url) => /_(common|rest)-/.test(url)), []);
   assert.deepEqual(errors, []);
 });
 
@@ -186,7 +214,7 @@ test("figures that start together decompress each module once", SPLIT, async () 
   for (const figure of figures) await figure.locator("#still").waitFor({ state: "detached" });
   await advanceUntil(page, async () => (await page.evaluate(storedModules)).worker_rest);
   const [first, second] = await Promise.all(figures.map((figure) => figure.evaluate(() => globalThis.decompressions)));
-  assert.equal(first + second, 4);
+  assert.equal(first + second, 5);
 });
 
 const STORAGE_FAULTS = {

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Decompressor, decompress } from "../../web/loader/lzma.js";
-import { fromStreams, toStreams } from "../../web/loader/streams.js";
+import { fromStreams } from "../../web/loader/streams.js";
+import { toStreams } from "../../web/tools/to-streams.js";
 
 const TEXT = Array.from({ length: 160 }, (_, i) => `pod-${(i * i) % 23} ${i % 5 ? "Running" : "Pending"} node-${i % 3}\n`).join("");
 /** The text as a `.lzma` file, which `xz -d` also accepts. */
@@ -35,6 +36,14 @@ test("a truncated file and an error page are rejected", () => {
 test("opcodes and their immediates go into separate streams", () => {
   const streams = toStreams(moduleWith([0x20, 5, 0x41, 7, 0x20, 6, 0x41, 8, 0x0b]));
   assert.deepEqual([...streams.slice(-9)], [0x20, 0x41, 0x20, 0x41, 0x0b, 5, 6, 7, 8]);
+});
+
+test("a common sequence takes one opcode", () => {
+  const frameAddress = [0x20, 3, 0x41, 16, 0x6a];
+  const wasm = moduleWith([0x22, 3, ...frameAddress, 0x21, 4, 0x20, 4, 0x20, 3, 0x41, 9, 0x11, 1, 0]);
+  const streams = toStreams(wasm);
+  assert.deepEqual([...streams.slice(-13)], [0x22, 0xe4, 0x21, 0xe3, 0xe2, 0xe6, 0x11, 1, 0, 3, 4, 16, 9]);
+  assert.deepEqual(fromStreams(streams), wasm);
 });
 
 test("unknown instructions and truncated modules survive the round trip", () => {

@@ -7,7 +7,7 @@ const HEADER_BYTES = 13;
 const AFTER_MATCH = 7;
 /** The offsets of the probability tables in one array. */
 const IS_MATCH = 0, IS_REP = 12, IS_REP0 = 24, IS_REP1 = 36, IS_REP2 = 48, IS_LONG_REP0 = 60;
-const SLOTS = 72, SHORT_DISTANCES = 328, ALIGN = 444, LENGTHS = 460, REP_LENGTHS = 734, LITERALS = 1008;
+const DISTANCE_SLOTS = 72, SHORT_DISTANCES = 328, ALIGN = 444, LENGTHS = 460, REP_LENGTHS = 734, LITERALS = 1008;
 
 /** The largest number of context bits (`lc`). */
 const CONTEXT_BITS_MAX = 8;
@@ -145,7 +145,7 @@ class RangeDecoder {
    * @param {number} length
    */
   distance(length) {
-    const slot = this.tree(SLOTS + (Math.min(length - 2, 3) << 6), 6);
+    const slot = this.tree(DISTANCE_SLOTS + (Math.min(length - 2, 3) << 6), 6);
     if (slot < 4) return slot;
     const bits = (slot >> 1) - 1;
     const distance = (2 | (slot & 1)) << bits;

@@ -1,13 +1,18 @@
 // Starts the page and its worker. Both are fetched at once, each once, and what has arrived of them is told on the
 // still picture that index.html shows meanwhile. `cargo xtask build` puts the names and sizes in.
 import { ModuleCache } from "./module-cache.js";
+import { Unpacker } from "./unpacker.js";
 
 const FILES = "FILES";
 
 const unsupported = document.getElementById("unsupported");
-if (!globalThis.WebAssembly?.compileStreaming || !("adoptedStyleSheets" in document)) unsupported.style.display = "block";
-// Leave the message on the screen, and never start.
-if (getComputedStyle(unsupported).display !== "none") await new Promise(() => {});
+// still.css has the same condition, but WebKit can run this script before that has loaded.
+const supportsStyles = CSS.supports("selector(:has(a)) and (color: color-mix(in srgb, red, red)) and (container-type: size)");
+if (!supportsStyles || !globalThis.WebAssembly?.compileStreaming || !("adoptedStyleSheets" in document)) {
+  // Leave the message on the screen, and never start.
+  unsupported.style.display = "block";
+  await new Promise(() => {});
+}
 unsupported.remove();
 
 const here = (name) => new URL(name, import.meta.url);
@@ -24,11 +29,14 @@ const total = FILES.page.bytes + FILES.worker.bytes;
 /** The bytes that have arrived of each module. */
 const arrived = { [FILES.page.wasm]: 0, [FILES.worker.wasm]: 0 };
 /** The modules in the order of their downloads. The worker's is first, so that it builds its cluster while the page's arrives. */
-const MODULES = [FILES.worker.wasm, FILES.page.wasm, FILES.page.rest, FILES.worker.rest].filter(Boolean);
+const MODULES = [FILES.worker.wasm, FILES.page.wasm, FILES.page.rest, FILES.worker.common, FILES.worker.rest].filter(Boolean);
 const isCompressed = FILES.worker.wasm.endsWith(".bin");
 const moduleCache = isCompressed && !inside ? new ModuleCache(here("."), MODULES) : undefined;
 /** The writes to that cache. */
 const cacheWrites = [];
+const unpacker = new Unpacker(newWorker);
+// Without a service worker, this is probably a first visit, so don't wait for the cache to say so.
+if (isCompressed && !isFigure && !navigator.serviceWorker?.controller) unpacker.start();
 /** Set for each module once it needs little or nothing more from the network. */
 const received = Object.fromEntries(MODULES.map((name) => [name, latch()]));
 /** Set once the cluster is on screen. Work that it doesn't need waits for this. */
@@ -76,8 +84,12 @@ function tell() {
   if (!still) return;
   const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
   const sum = arrived[FILES.page.wasm] + arrived[FILES.worker.wasm];
-  still.style.setProperty("--arrived", (sum / total).toFixed(3));
-  still.querySelector("output").textContent = `${megabytes(sum)} of ${megabytes(total)} MB`;
+  const text = `${megabytes(sum)} of ${megabytes(total)} MB`;
+
+  // This runs for every chunk, so it changes as little as it can.
+  still.querySelector(".api").style.setProperty("--arrived", (sum / total).toFixed(2));
+  const output = still.querySelector("output");
+  if (output.textContent !== text) output.textContent = text;
 }
 
 /** The live cluster takes the place of the picture, as soon as it is drawn; so does what went wrong. */
@@ -141,7 +153,7 @@ async function compiled(name, turn) {
 async function compiledFromNetwork(name) {
   if (!isCompressed) return WebAssembly.compile(await new Response(await download(name)).arrayBuffer());
 
-  const wasm = await unpacked(download(name));
+  const wasm = await unpacker.unpack(download(name));
   const module = await WebAssembly.compile(wasm);
   cacheWrites.push(live.promise.then(() => store(name, wasm)));
   return module;
@@ -156,7 +168,7 @@ async function compiledForFigures(name) {
     const module = await moduleCache.load(name);
     if (module) return module;
 
-    const wasm = await unpacked(Promise.resolve(new Response(file).body));
+    const wasm = await unpacker.unpack(Promise.resolve(new Response(file).body));
     const [compiledModule] = await Promise.all([WebAssembly.compile(wasm), store(name, wasm)]);
     return compiledModule;
   } finally {
@@ -167,22 +179,6 @@ async function compiledForFigures(name) {
 /** Stores a module, unless the server sent it decompressed. */
 function store(name, wasm) {
   return wasm.length !== arrived[name] && moduleCache?.store(name, wasm);
-}
-
-/** Decompresses a release's module in a temporary worker as it arrives. `body` resolves to its stream. */
-function unpacked(body) {
-  const worker = newWorker();
-  const send = (chunk) => worker.postMessage({ loader: { chunk } });
-  const transfer = body.then((stream) => stream.pipeTo(new WritableStream({ write: send, close: () => send(null) })));
-
-  return new Promise((resolve, reject) => {
-    worker.onmessage = ({ data }) => resolve(data);
-    worker.onerror = (event) => {
-      event.preventDefault();
-      transfer.finally(() => reject(new Error(event.message ?? `${FILES.worker.start} did not arrive`))).catch(() => {});
-    };
-    transfer.catch(reject);
-  }).finally(() => worker.terminate());
 }
 
 /** Resolves to the stream of a module's file, and shows its progress. */
@@ -218,18 +214,24 @@ const isFirst = isFirstVisit();
 
 /** The page's second module. A failed download is reported and repeated, because much of the page needs it. */
 const restOfPage = isFirst.then(async (isDefaultCluster) => {
-  if (isDefaultCluster) await Promise.allSettled([page, model]);
+  if (isDefaultCluster && isCompressed && !inside) await live.promise;
   const attempt = () => compiled(FILES.page.rest, received[FILES.page.wasm].promise).catch(downloadFailed);
   return FILES.page.rest && retried(attempt, Infinity);
 });
 
-/** The worker's second module, which the default cluster doesn't need. If it fails, the worker fetches it when it needs it. */
-const restOfModel = isFirst
-  .then(async (isDefaultCluster) => {
-    if (isDefaultCluster && !inside) await live.promise;
-    return FILES.worker.rest && compiled(FILES.worker.rest, received[FILES.page.rest].promise);
-  })
-  .catch(() => undefined);
+/** Loads one of the worker's later modules after the module `previous`. If that fails, the worker fetches it when it needs it. */
+async function laterModule(name, previous) {
+  if ((await isFirst) && !inside) await live.promise;
+
+  // Few runs need the last module to open. But each of an article's figures that did would decompress its own copy.
+  const canWait = name === FILES.worker.rest && !isFigure && !inside;
+  const turn = Promise.all([received[previous].promise, canWait && live.promise]);
+  return { url: here(name).href, module: await compiled(name, turn).catch(() => undefined) };
+}
+
+const LATER_MODULES = [FILES.worker.common, FILES.worker.rest].filter(Boolean);
+const laterModules = LATER_MODULES.map((name) => laterModule(name, MODULES[MODULES.indexOf(name) - 1]));
+const allModules = Promise.allSettled([model, page, restOfPage, ...laterModules]).then(() => unpacker.stop());
 
 /** A worker that starts the model. What it says before the page listens is kept. */
 function start(expects = false) {
@@ -243,19 +245,19 @@ function start(expects = false) {
   };
   const listen = (how) => ["message", "error"].forEach((type) => worker[`${how}EventListener`](type, keep));
   listen("add");
-  const linked = model.then(
-    async ([module, texts]) => {
-      const late = inside?.late ?? here(FILES.late).href;
-      const rest = inside ? { module: await restOfModel } : { url: here(FILES.worker.rest).href };
-      worker.postMessage({ loader: { module, texts, late, expects: await expects, rest } });
-      await restOfModel.then((rest) => rest && worker.postMessage({ loader: { rest } }));
-    },
-    ({ message }) => worker.dispatchEvent(new ErrorEvent("error", { message })),
-  );
+  let sent = model.then(async ([module, texts]) => {
+    const late = inside?.late ?? here(FILES.late).href;
+    const later = inside ? await Promise.all(laterModules) : LATER_MODULES.map((name) => ({ url: here(name).href }));
+    worker.postMessage({ loader: { module, texts, late, expects: await expects, later } });
+  });
+  const linked = laterModules.map((loading) => (sent = sent.then(() => loading).then((loader) => loader.module && worker.postMessage({ loader }))));
+  sent.catch(({ message }) => worker.dispatchEvent(new ErrorEvent("error", { message })));
+
   const attend = async () => {
-    // The page sends nothing until it hears from the worker, which would decompress its own copy of a missing second module.
-    // Only a lesson is sure to need that module, so nothing else waits for its download.
-    if (received[FILES.worker.rest]?.isSet || location.hash.startsWith("#lesson/")) await linked;
+    // The page sends nothing until it hears from the worker, which would decompress its own copy of a missing module.
+    // Only a lesson is sure to need one, so nothing else waits for a download.
+    const isWanted = (name) => received[name].isSet || (name === FILES.worker.common && location.hash.startsWith("#lesson/"));
+    await Promise.allSettled(linked.filter((_, index) => isWanted(LATER_MODULES[index])));
     listen("remove");
     said.forEach((event) => worker.dispatchEvent(new event.constructor(event.type, event)));
   };
@@ -336,8 +338,7 @@ globalThis.orreryLoadLanguage = async (code) => {
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
 const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch(downloadFailed);
-// Nothing calls the placeholders for the second module's functions: the page asks `orreryIsComplete` first.
-const instance = await WebAssembly.instantiate(module, { ...bindings.imports(), late: new Proxy({}, { get: () => () => {} }) });
+const instance = await WebAssembly.instantiate(module, bindings.imports());
 let isComplete = false;
 globalThis.orreryIsComplete = () => isComplete;
 const completed = restOfPage.then(async (rest) => {
@@ -354,7 +355,7 @@ bindings.start(instance, module);
 
 // What was loaded here is kept for days without a network, so that comes last. Who reads an article has not asked for it.
 if (!isFigure && !inside) {
-  Promise.all([restOfPage, restOfModel, live.promise])
+  Promise.all([allModules, live.promise])
     .then(() => Promise.all(cacheWrites))
     .then(() => import(here(FILES.update)))
     .then(({ keep }) => keep(here("sw.js")))

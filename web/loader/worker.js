@@ -1,5 +1,5 @@
 // Starts the simulator in its worker, with the compiled binary and the data files that the page fetched for it.
-// The page also starts this script to decompress a module. The build inlines the decoder.
+// The page also starts this script to decompress modules. The build inlines the decoder.
 import { imports, start } from "./worker.js";
 import { Decompressor } from "./lzma.js";
 import { fromStreams } from "./streams.js";
@@ -16,17 +16,21 @@ function unpack(file) {
   return fromStreams(decompressor.finish());
 }
 
-const chunks = [];
-const chunkDecompressor = new Decompressor();
+/** The page's downloads that are being decompressed, by number. */
+const downloads = new Map();
 
-/** Decompresses the next chunk of the page's download. After the last one comes `null`, and the page gets the module. */
-function unpackChunk(chunk) {
+/** Decompresses the next chunk of a download. After the last one comes `null`, and the page gets the module. */
+function unpackChunk({ file, chunk }) {
+  if (!downloads.has(file)) downloads.set(file, { chunks: [], decompressor: new Decompressor() });
+  const { chunks, decompressor } = downloads.get(file);
+
   if (chunk) {
     chunks.push(chunk);
-    if (!isWasm(chunks[0])) chunkDecompressor.write(chunk);
+    if (!isWasm(chunks[0])) decompressor.write(chunk);
   } else {
-    const wasm = isWasm(chunks[0]) ? concatenated(chunks) : fromStreams(chunkDecompressor.finish());
-    postMessage(wasm, [wasm.buffer]);
+    downloads.delete(file);
+    const wasm = isWasm(chunks[0]) ? concatenated(chunks) : fromStreams(decompressor.finish());
+    postMessage({ file, wasm }, [wasm.buffer]);
   }
 }
 
@@ -77,30 +81,34 @@ function fetchNow(url, responseType, isRequired) {
   }
 }
 
-let first;
-let linked;
+/** The exports of the modules that are linked, and the URLs of the others in their order. */
+const linked = {};
+let missing;
 
-/** Links the second module, whose functions fill their slots in the first module's table. */
-function link(rest) {
-  linked ??= new WebAssembly.Instance(rest, { first });
+/** Links a module, unless a stub already has. Its functions fill their slots in the first module's table. */
+function link({ url, module }) {
+  if (url !== missing[0]) return;
+  missing.shift();
+  Object.assign(linked, new WebAssembly.Instance(module, { first: linked, late: stubs }).exports);
 }
 
-/** The imports that fill those slots until then: each loads the second module and repeats the call. */
-function placeholders(url) {
-  const placeholder = (_, slot) => (...values) => {
-    if (!linked) link(new WebAssembly.Module(unpack(new Uint8Array(fetchNow(url, "arraybuffer", true)))));
-    return first.table.get(parseInt(slot, 36))(...values);
-  };
-  return new Proxy({}, { get: placeholder });
-}
+/** The imports that fill those slots until then: each links the next module and repeats the call. */
+const stubs = new Proxy({}, {
+  get: (_, slot) => (...values) => {
+    const [url] = missing;
+    link({ url, module: new WebAssembly.Module(unpack(new Uint8Array(fetchNow(url, "arraybuffer", true)))) });
+    return linked.table.get(parseInt(slot, 36))(...values);
+  },
+});
 
-async function begin({ module, texts, late, expects, rest }) {
+async function begin({ module, texts, late, expects, later }) {
   globalThis.texts = texts;
   globalThis.expects = expects;
   globalThis.late = (name, isRequired) => (typeof late === "string" ? fetchNow(`${late}${name}.yaml`, "text", isRequired) : late[`${name}.yaml`]);
-  const instance = await WebAssembly.instantiate(module, { ...imports(), late: placeholders(rest.url) });
-  first = instance.exports;
-  if (rest.module) link(rest.module);
+  const instance = await WebAssembly.instantiate(module, { ...imports(), late: stubs });
+  Object.assign(linked, instance.exports);
+  missing = later.map(({ url }) => url);
+  later.filter(({ module }) => module).forEach(link);
   start(instance, module);
 }
 
@@ -110,6 +118,6 @@ addEventListener("message", (event) => {
   const { loader } = event.data;
   if (!loader) return;
   event.stopImmediatePropagation();
-  if ("chunk" in loader) return unpackChunk(loader.chunk);
-  started = (started ? started.then(() => link(loader.rest)) : begin(loader)).catch(reportError);
+  if ("chunk" in loader) return unpackChunk(loader);
+  started = (started ? started.then(() => link(loader)) : begin(loader)).catch(reportError);
 });

@@ -4,7 +4,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { decompress } from "../loader/lzma.js";
-import { fromStreams, toStreams } from "../loader/streams.js";
+import { fromStreams } from "../loader/streams.js";
+import { toStreams } from "./to-streams.js";
 
 const [tool, file] = process.argv.slice(2);
 const wasm = readFileSync(file);

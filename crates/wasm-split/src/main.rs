@@ -5,15 +5,16 @@
 //!   binary, so the caller passes a compiled module.
 //! - `instrument FILE OUT` writes a binary that records which of its functions are called.
 //! - `lzma FILE OUT` compresses a file for `web/loader/lzma.js`.
-//! - `reachable FILE LINKED OUT` lists the functions that can run before a deferred entry point.
 //! - `strip FILE OUT` removes the linker's metadata.
-//! - `split FILE LINKED CALLED FIRST REST` splits a binary into two modules. `LINKED` is the linker
-//!   output that it was made from, with relocations. `CALLED` lists the function indexes for the
-//!   first module, from an instrumented binary or from `reachable`.
+//! - `split FILE LINKED DIR PROFILE…` splits a binary into `DIR/0.wasm`, `DIR/1.wasm` and so on.
+//!   `LINKED` is the linker output that it was made from, with relocations. Each `PROFILE` lists the
+//!   function indexes for one module, from an instrumented binary, and the last module has the rest.
+//!   Without a profile, the binary is split in two at its deferred entry points.
 
 mod binary;
 mod instrument;
 mod marker;
+mod plan;
 mod reachable;
 mod split;
 mod statics;
@@ -37,25 +38,36 @@ fn main() -> Result<()> {
         }),
         (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
         (Some("lzma"), [file, out]) => write(out, &lzma(&read(file)?)?),
-        (Some("reachable"), [file, linked, out]) => {
-            let statics = statics::Statics::read(&read(linked)?)?;
-            let functions = reachable::before_entry_points(&read(file)?, &statics)?;
-            let functions: Vec<_> = functions.iter().map(u32::to_string).collect();
-            write(out, functions.join(" ").as_bytes())
-        }
         (Some("strip"), [file, out]) => write(out, &without_relocations(&read(file)?)?),
-        (Some("split"), [file, linked, called, first, rest]) => {
-            let called = String::from_utf8(read(called)?)?;
-            let called = called.split_whitespace().map(str::parse).collect::<Result<_, _>>()?;
-            let statics = statics::Statics::read(&read(linked)?)?;
-            let modules = split::split(&read(file)?, &called, &statics)?;
-            write(first, &modules[0])?;
-            write(rest, &modules[1])
+        (Some("split"), [file, linked, dir, profiles @ ..]) => {
+            split_file(file, linked, dir, profiles)
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | lzma FILE OUT | reachable FILE LINKED OUT | strip FILE OUT | split FILE LINKED CALLED FIRST REST"
+            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | lzma FILE OUT | strip FILE OUT | split FILE LINKED DIR PROFILE…"
         ),
     }
+}
+
+fn split_file(file: &Path, linked: &Path, dir: &Path, profile_files: &[PathBuf]) -> Result<()> {
+    let wasm = read(file)?;
+    let statics = statics::Statics::read(&read(linked)?)?;
+    let mut profiles = Vec::new();
+    for profile_file in profile_files {
+        let text = String::from_utf8(read(profile_file)?)?;
+        profiles.push(text.split_whitespace().map(str::parse).collect::<Result<_, _>>()?);
+    }
+
+    let modules = if profiles.is_empty() {
+        let reachable = reachable::before_entry_points(&wasm, &statics)?;
+        split::split(&wasm, &[reachable], &statics, split::Placeholder::Null)?
+    } else {
+        split::split(&wasm, &profiles, &statics, split::Placeholder::Stub)?
+    };
+
+    for (number, module) in modules.iter().enumerate() {
+        write(&dir.join(format!("{number}.wasm")), module)?;
+    }
+    Ok(())
 }
 
 fn bindgen(file: &Path, dir: &Path) -> Result<()> {

@@ -1,16 +1,14 @@
-//! Splits a wasm module into a primary module, needed at startup, and a secondary one that loads
-//! later.
+//! Splits a wasm module into a primary module, needed at startup, and others that load later, in
+//! order.
 //!
-//! The two share their memory, globals and function table. The primary module calls secondary
-//! functions indirectly through that table. Until the secondary module is loaded, those slots hold
-//! host stubs that load it and repeat the call, so results don't depend on when it arrives.
-//! Read-only data that only secondary functions can reach loads with them.
+//! They share their memory, globals and function table. A module imports functions from earlier
+//! ones, and calls those of later ones through the table. Until a function has loaded, its slot
+//! holds a host stub that loads the next module and repeats the call, so results don't depend on
+//! when it arrives. Read-only data loads with the first module that can reach it.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
     CodeSection, ConstExpr, CustomSection, DataSection, ElementSection, Elements, EntityType,
@@ -24,130 +22,44 @@ use wasmparser::{
 };
 
 use crate::binary::{Binary, Outcome, encoded};
-use crate::statics::{Deferred, Statics};
+use crate::plan::{Plan, Slot};
+use crate::statics::Statics;
 
-/// The import module for the primary module's stubs, which are named after their table slots.
+/// The import module for stubs, which are named after their table slots.
 const LATE: &str = "late";
-/// The import module through which the secondary module accesses the primary one.
-const FIRST: &str = "first";
-/// The approximate extra bytes for an indirect call, and for its table slot.
-const CALL_BYTES: usize = 4;
-const PLACE_BYTES: usize = 8;
+/// The import module for the exports of all earlier modules.
+const EARLIER: &str = "first";
 
-/// Returns the primary and secondary modules. `called` lists the functions needed at startup.
-pub fn split(wasm: &[u8], called: &BTreeSet<u32>, statics: &Statics) -> Result<[Vec<u8>; 2]> {
+/// What the table slot of a function holds until that has loaded.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Placeholder {
+    /// A stub that the host provides.
+    Stub,
+    /// Nothing, for a program that never calls such a function.
+    Null,
+}
+
+/// Returns one module for each set of functions in `profiles`, and one for the rest.
+pub fn split(
+    wasm: &[u8],
+    profiles: &[BTreeSet<u32>],
+    statics: &Statics,
+    placeholder: Placeholder,
+) -> Result<Vec<Vec<u8>>> {
     let binary = Binary::read(wasm)?;
-    ensure!(binary.imports_only_functions, "only function imports are supported");
-    let cut = Cut::new(&binary, called, statics)?;
-    let half = |is_first| encoded(&mut Half { cut: &cut, is_first }, wasm);
-    Ok([half(true)?, half(false)?])
+    let plan = Plan::new(&binary, profiles, statics)?;
+
+    let shared: BTreeSet<u32> = plan.imports.iter().flatten().copied().collect();
+    let mut shared = Vec::from_iter(shared);
+    shared.sort_by_key(|function| plan.module_of[*function as usize]);
+    let export_names = shared.into_iter().zip((0..).map(|number| name("", number))).collect();
+
+    (0..=profiles.len())
+        .map(|module| encoded(&mut Writer::new(&plan, module, placeholder, &export_names), wasm))
+        .collect()
 }
 
-/// The split plan: which module each function goes in, and how calls cross between them.
-struct Cut<'a> {
-    binary: &'a Binary<'a>,
-    /// For each function, whether it is in the primary module.
-    first: Vec<bool>,
-    /// The table slot of each secondary function that the primary module references.
-    places: BTreeMap<u32, u32>,
-    /// The keys of `places`, in slot order.
-    late: Vec<u32>,
-    /// The secondary functions that need a new table slot, in order.
-    placed: Vec<u32>,
-    /// The primary functions that the secondary module calls.
-    shared: Vec<u32>,
-    /// For each of the two modules, a map from original function indices to new ones.
-    numbers: [BTreeMap<u32, u32>; 2],
-    /// The data and the table slots that the primary module leaves empty.
-    deferred: Deferred,
-}
-
-impl<'a> Cut<'a> {
-    fn new(binary: &'a Binary<'a>, called: &BTreeSet<u32>, statics: &Statics) -> Result<Self> {
-        let all = 0..binary.types.len() as u32;
-        let calls = all.clone().map(|one| binary.calls(one)).collect::<Result<Vec<_>>>()?;
-        let first = first(binary, &calls, called);
-        let constants = binary.constants(binary.defined().filter(|one| first[*one as usize]))?;
-        let deferred = statics.deferred(&constants);
-        let mut places = BTreeMap::new();
-        for (place, function) in &binary.places {
-            if !first[*function as usize] && !deferred.slots.contains(place) {
-                places.entry(*function).or_insert(*place);
-            }
-        }
-        let (mut placed, mut shared) = (BTreeSet::new(), BTreeSet::new());
-        for caller in all.clone() {
-            for other in calls[caller as usize].keys() {
-                match (first[caller as usize], first[*other as usize]) {
-                    (true, false) if !places.contains_key(other) => drop(placed.insert(*other)),
-                    (false, true) => drop(shared.insert(*other)),
-                    _ => {}
-                }
-            }
-        }
-        let table = &binary.tables[binary.pointers as usize];
-        let grows = table.maximum.is_some_and(|most| most != table.initial);
-        ensure!(!grows, "a growable function table is not supported");
-        places.extend(placed.iter().copied().zip(table.initial as u32..));
-
-        let defined_in =
-            |half| binary.defined().filter(|one| first[*one as usize] == half).collect::<Vec<_>>();
-        // In slot order, so that names and indices ascend together, which compresses well.
-        let mut late: Vec<u32> = places.keys().copied().collect();
-        late.sort_unstable_by_key(|function| places[function]);
-        let in_first = (0..binary.imported).chain(late.iter().copied()).chain(defined_in(true));
-        let in_rest = shared.iter().copied().chain(defined_in(false));
-        let numbers = [in_first.zip(0..).collect(), in_rest.zip(0..).collect()];
-        let (placed, shared) = (placed.into_iter().collect(), shared.into_iter().collect());
-        Ok(Self { binary, places, late, placed, shared, numbers, first, deferred })
-    }
-
-    /// Returns the deferred data, as the index of an original segment and a range of its bytes.
-    fn deferred_segments(&self) -> impl Iterator<Item = (usize, Range<usize>)> {
-        self.binary.data.iter().enumerate().flat_map(|(index, (start, bytes))| {
-            let within = |address: u32| (address.saturating_sub(*start) as usize).min(bytes.len());
-            let ranges = self.deferred.data.iter();
-            let ranges = ranges.map(move |range| within(range.start)..within(range.end));
-            ranges.filter(|range| !range.is_empty()).map(move |range| (index, range))
-        })
-    }
-
-    /// Returns the export name of a primary function, which is derived from its new index.
-    fn shared_name(&self, function: u32) -> String {
-        name("", self.numbers[0][&function])
-    }
-
-    /// Returns a table's type, enlarged for the new slots if it is the function table.
-    fn table(&self, table: u32) -> wasmparser::TableType {
-        let mut kind = self.binary.tables[table as usize];
-        if table == self.binary.pointers {
-            kind.initial += self.placed.len() as u64;
-            kind.maximum = kind.maximum.map(|_| kind.initial);
-        }
-        kind
-    }
-}
-
-/// Selects the primary module's functions: imports, exports, those called at startup, and those
-/// smaller than the overhead of calling them indirectly.
-fn first(binary: &Binary, calls: &[BTreeMap<u32, usize>], called: &BTreeSet<u32>) -> Vec<bool> {
-    let all = 0..binary.types.len() as u32;
-    let at_once =
-        |one: u32| one < binary.imported || called.contains(&one) || binary.exported.contains(&one);
-    let mut first: Vec<bool> = all.map(at_once).collect();
-    let mut times = vec![0; first.len()];
-    for (_, calls) in first.iter().zip(calls).filter(|(first, _)| **first) {
-        calls.iter().for_each(|(other, said)| times[*other as usize] += said);
-    }
-    for (function, body) in binary.defined().zip(&binary.bodies) {
-        let times = times[function as usize];
-        let far = times * CALL_BYTES + PLACE_BYTES;
-        first[function as usize] |= times > 0 && body.range().len() <= far;
-    }
-    first
-}
-
-/// Returns the export name for an item shared with the secondary module. The number is in base 36,
+/// Returns the export name for an item shared with a later module. The number is in base 36,
 /// so it doesn't collide with the module's existing exports.
 fn name(kind: &str, mut number: u32) -> String {
     let mut digits = Vec::new();
@@ -160,20 +72,58 @@ fn name(kind: &str, mut number: u32) -> String {
     }
 }
 
-struct Half<'a> {
-    cut: &'a Cut<'a>,
-    is_first: bool,
+/// Re-encodes the binary as one of its modules.
+struct Writer<'a> {
+    plan: &'a Plan<'a>,
+    module: usize,
+    /// The name of each function that a later module imports.
+    export_names: &'a BTreeMap<u32, String>,
+    /// The table slots that this module fills.
+    slots: Vec<&'a Slot>,
+    /// One of those slots for each function that needs a stub.
+    stubs: Vec<&'a Slot>,
+    /// A map from original function indices to new ones.
+    indices: BTreeMap<u32, u32>,
 }
 
-impl Half<'_> {
-    fn has(&self, function: u32) -> bool {
-        self.cut.first[function as usize] == self.is_first
+impl<'a> Writer<'a> {
+    fn new(
+        plan: &'a Plan<'a>,
+        module: usize,
+        placeholder: Placeholder,
+        export_names: &'a BTreeMap<u32, String>,
+    ) -> Self {
+        let owner = |slot: &Slot| plan.module_of[slot.function as usize];
+        let needs_stub = |slot: &Slot| {
+            placeholder == Placeholder::Stub && slot.first_user == module && owner(slot) > module
+        };
+        let slots = plan.slots.iter().filter(|slot| owner(slot) == module || needs_stub(slot));
+
+        // In slot order, so that names and indices ascend together, which compresses well.
+        let mut seen = BTreeSet::new();
+        let stubs: Vec<_> =
+            slots.clone().filter(|slot| needs_stub(slot) && seen.insert(slot.function)).collect();
+
+        let host_imports = if module == 0 { plan.binary.imported } else { 0 };
+        let functions = (0..host_imports)
+            .chain(plan.imports[module].iter().copied())
+            .chain(stubs.iter().map(|slot| slot.function))
+            .chain(plan.functions_in(module));
+        let indices = functions.zip(0..).collect();
+        Writer { plan, module, export_names, slots: slots.collect(), stubs, indices }
     }
 
-    /// Lists the tables, memory and globals that the primary module exports and the secondary one
-    /// imports.
+    fn is_primary(&self) -> bool {
+        self.module == 0
+    }
+
+    fn owner(&self, function: u32) -> usize {
+        self.plan.module_of[function as usize]
+    }
+
+    /// Lists the tables, memory and globals that the primary module exports and the others import.
     fn common(&self) -> Vec<(String, ExportKind, u32)> {
-        let binary = self.cut.binary;
+        let binary = self.plan.binary;
         let table = |at| if at == binary.pointers { "table".to_owned() } else { name("T", at) };
         let tables = (0..binary.tables.len() as u32).map(|at| (table(at), ExportKind::Table, at));
         let memories = [(name("M", 0), ExportKind::Memory, 0)];
@@ -183,15 +133,14 @@ impl Half<'_> {
     }
 }
 
-impl Reencode for Half<'_> {
+impl Reencode for Writer<'_> {
     type Error = anyhow::Error;
 
     fn function_index(&mut self, function: u32) -> std::result::Result<u32, Error<Self::Error>> {
-        let numbers = &self.cut.numbers[usize::from(!self.is_first)];
         let unknown = || {
             Error::UserError(anyhow::anyhow!("function {function} is not available in this module"))
         };
-        numbers.get(&function).copied().ok_or_else(unknown)
+        self.indices.get(&function).copied().ok_or_else(unknown)
     }
 
     /// Keeps only the `target_features` section, which wasm-opt reads.
@@ -214,25 +163,28 @@ impl Reencode for Half<'_> {
         imports: &mut ImportSection,
         section: ImportSectionReader<'_>,
     ) -> Outcome {
-        let Cut { binary, places, late, shared, .. } = self.cut;
-        let kind = |function: &u32| EntityType::Function(binary.types[*function as usize]);
-        if self.is_first {
+        let binary = self.plan.binary;
+        let kind = |function: u32| EntityType::Function(binary.types[function as usize]);
+        if self.is_primary() {
             utils::parse_import_section(self, imports, section)?;
-            for function in late {
-                imports.import(LATE, &name("", places[function]), kind(function));
-            }
+        }
+        for function in &self.plan.imports[self.module] {
+            imports.import(EARLIER, &self.export_names[function], kind(*function));
+        }
+        for slot in &self.stubs {
+            imports.import(LATE, &name("", slot.index), kind(slot.function));
+        }
+        if self.is_primary() {
             return Ok(());
         }
-        for function in shared {
-            imports.import(FIRST, &self.cut.shared_name(*function), kind(function));
-        }
+
         for (name, what, at) in self.common() {
             let kind = match what {
-                ExportKind::Table => EntityType::Table(self.table_type(self.cut.table(at))?),
+                ExportKind::Table => EntityType::Table(self.table_type(self.plan.table(at))?),
                 ExportKind::Memory => EntityType::Memory(self.memory_type(binary.memory)?),
                 _ => EntityType::Global(self.global_type(binary.globals[at as usize])?),
             };
-            imports.import(FIRST, &name, kind);
+            imports.import(EARLIER, &name, kind);
         }
         Ok(())
     }
@@ -242,8 +194,8 @@ impl Reencode for Half<'_> {
         functions: &mut FunctionSection,
         _: FunctionSectionReader<'_>,
     ) -> Outcome {
-        for function in self.cut.binary.defined().filter(|function| self.has(*function)) {
-            functions.function(self.cut.binary.types[function as usize]);
+        for function in self.plan.functions_in(self.module) {
+            functions.function(self.plan.binary.types[function as usize]);
         }
         Ok(())
     }
@@ -253,9 +205,9 @@ impl Reencode for Half<'_> {
         tables: &mut TableSection,
         _: TableSectionReader<'_>,
     ) -> Outcome {
-        let count = if self.is_first { self.cut.binary.tables.len() } else { 0 };
+        let count = if self.is_primary() { self.plan.binary.tables.len() } else { 0 };
         for table in 0..count as u32 {
-            let kind: TableType = self.table_type(self.cut.table(table))?;
+            let kind: TableType = self.table_type(self.plan.table(table))?;
             tables.table(kind);
         }
         Ok(())
@@ -266,7 +218,11 @@ impl Reencode for Half<'_> {
         memories: &mut MemorySection,
         section: MemorySectionReader<'_>,
     ) -> Outcome {
-        if self.is_first { utils::parse_memory_section(self, memories, section) } else { Ok(()) }
+        if self.is_primary() {
+            utils::parse_memory_section(self, memories, section)
+        } else {
+            Ok(())
+        }
     }
 
     fn parse_global_section(
@@ -274,7 +230,7 @@ impl Reencode for Half<'_> {
         globals: &mut GlobalSection,
         section: GlobalSectionReader<'_>,
     ) -> Outcome {
-        if self.is_first { utils::parse_global_section(self, globals, section) } else { Ok(()) }
+        if self.is_primary() { utils::parse_global_section(self, globals, section) } else { Ok(()) }
     }
 
     fn parse_export_section(
@@ -282,93 +238,56 @@ impl Reencode for Half<'_> {
         exports: &mut ExportSection,
         section: ExportSectionReader<'_>,
     ) -> Outcome {
-        if !self.is_first {
-            return Ok(());
+        if self.is_primary() {
+            utils::parse_export_section(self, exports, section)?;
+            for (name, kind, at) in self.common() {
+                exports.export(&name, kind, at);
+            }
         }
-        utils::parse_export_section(self, exports, section)?;
-        for function in &self.cut.shared {
-            let name = self.cut.shared_name(*function);
-            exports.export(&name, ExportKind::Func, self.function_index(*function)?);
-        }
-        for (name, kind, at) in self.common() {
-            exports.export(&name, kind, at);
+
+        for (function, name) in self.export_names {
+            if self.owner(*function) == self.module {
+                exports.export(name, ExportKind::Func, self.indices[function]);
+            }
         }
         Ok(())
     }
 
-    /// The primary module fills the slots of its own functions, and those that it can reach with
-    /// stubs. The secondary one fills the slots of its functions.
     fn parse_element_section(
         &mut self,
         elements: &mut ElementSection,
         _: ElementSectionReader<'_>,
     ) -> Outcome {
-        let Cut { binary, places, placed, deferred, .. } = self.cut;
-        let new = placed.iter().map(|function| (places[function], *function));
-        let mut run: Vec<u32> = Vec::new();
-        let mut next = None;
-        let mut write = |run: &mut Vec<u32>, end: u32| {
-            if !run.is_empty() {
-                let start = ConstExpr::i32_const((end - run.len() as u32) as i32);
-                let table = (binary.pointers > 0).then_some(binary.pointers);
-                elements.active(
-                    table,
-                    &start,
-                    Elements::Functions(Cow::Owned(std::mem::take(run))),
-                );
-            }
-        };
-        for (place, function) in binary.places.iter().copied().chain(new) {
-            let has_stub = self.is_first && !deferred.slots.contains(&place);
-            if !self.has(function) && !has_stub {
-                continue;
-            }
-            if let Some(end) = next.filter(|next| *next != place) {
-                write(&mut run, end);
-            }
-            run.push(self.function_index(function)?);
-            next = Some(place + 1);
+        let table = Some(self.plan.binary.pointers).filter(|table| *table > 0);
+        for run in self.slots.chunk_by(|slot, next| slot.index + 1 == next.index) {
+            let start = ConstExpr::i32_const(run[0].index as i32);
+            let functions = run.iter().map(|slot| self.indices[&slot.function]).collect();
+            elements.active(table, &start, Elements::Functions(functions));
         }
-        write(&mut run, next.unwrap_or_default());
         Ok(())
     }
 
-    fn data_count(&mut self, count: u32) -> std::result::Result<u32, Error<Self::Error>> {
-        Ok(if self.is_first { count } else { self.cut.deferred_segments().count() as u32 })
+    fn data_count(&mut self, _: u32) -> std::result::Result<u32, Error<Self::Error>> {
+        Ok(self.plan.data(self.module).len() as u32)
     }
 
-    /// The primary module has zeros in place of the deferred data, which the secondary one writes.
     fn parse_data_section(&mut self, data: &mut DataSection, _: DataSectionReader<'_>) -> Outcome {
-        let mut segments =
-            self.cut.binary.data.iter().map(|(_, bytes)| bytes.to_vec()).collect::<Vec<_>>();
-        let offset = |address: u32| ConstExpr::i32_const(address as i32);
-        for (index, range) in self.cut.deferred_segments() {
-            let bytes = &mut segments[index][range.clone()];
-            if !self.is_first {
-                let start = self.cut.binary.data[index].0 + range.start as u32;
-                data.active(0, &offset(start), bytes.iter().copied());
-            }
-            bytes.fill(0);
-        }
-        if self.is_first {
-            for ((start, _), bytes) in self.cut.binary.data.iter().zip(segments) {
-                data.active(0, &offset(*start), bytes);
-            }
+        for (address, bytes) in self.plan.data(self.module) {
+            data.active(0, &ConstExpr::i32_const(address as i32), bytes);
         }
         Ok(())
     }
 
     fn parse_code_section(&mut self, code: &mut CodeSection, _: CodeSectionReader<'_>) -> Outcome {
-        let binary = self.cut.binary;
-        for (caller, body) in binary.defined().zip(&binary.bodies) {
-            if !self.has(caller) {
-                continue;
-            }
+        let binary = self.plan.binary;
+        for caller in self.plan.functions_in(self.module) {
+            let body = &binary.bodies[(caller - binary.imported) as usize];
             let mut function = self.new_function_with_parsed_locals(body)?;
             for operator in body.get_operators_reader()? {
                 match operator? {
-                    Operator::Call { function_index: far } if self.is_first && !self.has(far) => {
-                        function.instruction(&Instruction::I32Const(self.cut.places[&far] as i32));
+                    Operator::Call { function_index: far } if self.owner(far) > self.module => {
+                        function
+                            .instruction(&Instruction::I32Const(self.plan.call_slots[&far] as i32));
                         function.instruction(&Instruction::CallIndirect {
                             type_index: binary.types[far as usize],
                             table_index: binary.pointers,
@@ -385,6 +304,8 @@ impl Reencode for Half<'_> {
 
 #[cfg(test)]
 mod tests {
+    use std::borrow::Cow;
+
     use wasm_encoder::{Function, MemoryType, RefType, TypeSection, ValType};
     use wasmparser::Validator;
 
@@ -467,6 +388,36 @@ mod tests {
         module.finish()
     }
 
+    fn split_in_two(called: BTreeSet<u32>, statics: &Statics) -> [Vec<u8>; 2] {
+        split(&program(), &[called], statics, Placeholder::Stub).unwrap().try_into().unwrap()
+    }
+
+    /// Splits the program in three, and checks the slots that each module fills.
+    fn check_slots(second: u32, placeholder: Placeholder, expected: [&[u32]; 3]) {
+        let profiles = [[MAIN].into(), [second].into()];
+        let modules = split(&program(), &profiles, &statics(), placeholder).unwrap();
+        let slots = modules.iter().map(|module| {
+            Validator::new().validate_all(module).unwrap();
+            Vec::from_iter(Binary::read(module).unwrap().places.iter().map(|(slot, _)| *slot))
+        });
+        assert_eq!(Vec::from_iter(slots), expected);
+    }
+
+    #[test]
+    fn the_second_module_has_stubs_for_its_calls_to_the_third() {
+        check_slots(LARGE, Placeholder::Stub, [&[2], &[2, 3], &[1, 3]]);
+    }
+
+    #[test]
+    fn the_third_module_imports_from_the_second() {
+        check_slots(POINTED, Placeholder::Stub, [&[2], &[1], &[2]]);
+    }
+
+    #[test]
+    fn without_stubs_each_slot_is_filled_once() {
+        check_slots(LARGE, Placeholder::Null, [&[], &[2], &[1, 3]]);
+    }
+
     #[test]
     fn both_modules_are_valid_and_partition_the_functions() {
         for called in [
@@ -476,7 +427,7 @@ mod tests {
             vec![POINTED],
             vec![MAIN, LARGE, POINTED, SMALL],
         ] {
-            let halves = split(&program(), &called.iter().copied().collect(), &statics()).unwrap();
+            let halves = split_in_two(called.iter().copied().collect(), &statics());
             halves.iter().for_each(|half| drop(Validator::new().validate_all(half).unwrap()));
             let [first, rest] =
                 halves.each_ref().map(|half| wasmparser::Parser::new(0).parse_all(half));
@@ -492,16 +443,16 @@ mod tests {
     fn startup_and_tiny_functions_stay_in_the_primary_module() {
         let program = program();
         let binary = Binary::read(&program).unwrap();
-        let cut = Cut::new(&binary, &[MAIN].into(), &Statics::default()).unwrap();
-        assert_eq!(cut.first, [true, true, false, false, true]);
-        assert_eq!(cut.places, [(LARGE, 2), (POINTED, 1)].into());
-        assert_eq!(cut.shared, [LOG]);
-        assert_eq!(cut.table(0).initial, 3);
+        let plan = Plan::new(&binary, &[[MAIN].into()], &Statics::default()).unwrap();
+        assert_eq!(plan.module_of, [0, 0, 1, 1, 0]);
+        assert_eq!(plan.call_slots, [(LARGE, 2)].into());
+        assert_eq!(plan.imports[1], [LOG].into());
+        assert_eq!(plan.table(0).initial, 3);
     }
 
     #[test]
     fn secondary_functions_are_imported_as_stubs() {
-        let [first, rest] = split(&program(), &[MAIN].into(), &Statics::default()).unwrap();
+        let [first, rest] = split_in_two([MAIN].into(), &Statics::default());
         let first = Binary::read(&first).unwrap();
         let late = |function: &u32| (1..first.imported).contains(function);
         assert!(first.places.iter().all(|(_, function)| late(function)), "{:?}", first.places);
@@ -517,7 +468,7 @@ mod tests {
             names.collect::<Result<Vec<_>, _>>().unwrap()
         };
         assert_eq!(
-            names(&split(&program(), &[MAIN].into(), &Statics::default()).unwrap()[0]),
+            names(&split_in_two([MAIN].into(), &Statics::default())[0]),
             ["host.log", "late.1", "late.2"]
         );
         assert_eq!(names(&rest), ["first.0", "first.table", "first.M0", "first.G0"]);
@@ -525,7 +476,7 @@ mod tests {
 
     #[test]
     fn data_and_slots_that_startup_cannot_reach_load_with_the_secondary_module() {
-        let [first, rest] = split(&program(), &[MAIN].into(), &statics()).unwrap();
+        let [first, rest] = split_in_two([MAIN].into(), &statics());
         let (first, rest) = (Binary::read(&first).unwrap(), Binary::read(&rest).unwrap());
         assert_eq!(first.data, [(1000, &[[0; 100], [7; 100], [0; 100], [0; 100]].concat()[..])]);
         assert_eq!(rest.data, [(1000, &[7; 100][..]), (1200, &[7; 200])]);

@@ -28,8 +28,8 @@ const WASM_OPT_FLAGS: &[&str] = &[
     "--reorder-functions",
 ];
 
-/// Returns `NAME.js` and `NAME_bg.wasm` for `web` and `worker`. A release has the compressed modules
-/// `NAME_bg.bin` and `NAME_rest.bin` instead of the latter. `prebuilt` is a directory in which Trunk
+/// Returns `NAME.js` and `NAME_bg.wasm` for `web` and `worker`. A release has the compressed
+/// [`split::MODULES`] as `.bin` files instead of the latter. `prebuilt` is a directory in which Trunk
 /// has already put the files for `web`.
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
@@ -151,11 +151,9 @@ fn shrink(files: &mut Files, linked: &Path, splitter: &split::Splitter) -> Resul
     transform(files, "optimized", ["web_bg.wasm", "worker_bg.wasm"], optimize)?;
     let page = splitter.page(files, &linked.join("web.wasm"))?;
     let worker = splitter.worker(files, &linked.join("worker.wasm"))?;
-    for (name, split::Modules { first, rest }) in [("web", page), ("worker", worker)] {
-        files.insert(format!("{name}_bg.wasm"), first);
-        files.insert(format!("{name}_rest.wasm"), rest);
-    }
-    let modules = ["web_bg.wasm", "web_rest.wasm", "worker_bg.wasm", "worker_rest.wasm"];
+    let modules = split::MODULES;
+    files.extend(modules.map(str::to_owned).into_iter().zip(page.into_iter().chain(worker)));
+
     transform(files, "ordered", modules, order::for_compression)?;
     transform(files, "compressed", modules, |name, wasm| splitter.compress(name, wasm))?;
     for name in modules {
@@ -199,6 +197,7 @@ fn cached(
         include_bytes!("order.rs"),
         include_bytes!("../../../wasm-split/src/main.rs"),
         include_bytes!("../../../../web/loader/streams.js"),
+        include_bytes!("../../../../web/tools/to-streams.js"),
     ];
     let hash = super::content_hash(inputs.iter().copied().chain(code));
     let dir = process::target_dir().join("optimized").join(name);

@@ -24,11 +24,17 @@ const DECODER: [(&str, &str); 2] = [
         include_str!("../../../../web/loader/streams.js"),
     ),
 ];
-/// The module that the page's start script imports, in the same form.
-const MODULE_CACHE: (&str, &str) = (
-    "import { ModuleCache } from \"./module-cache.js\";",
-    include_str!("../../../../web/loader/module-cache.js"),
-);
+/// The modules that the page's start script imports, in the same form.
+const START_MODULES: [(&str, &str); 2] = [
+    (
+        "import { ModuleCache } from \"./module-cache.js\";",
+        include_str!("../../../../web/loader/module-cache.js"),
+    ),
+    (
+        "import { Unpacker } from \"./unpacker.js\";",
+        include_str!("../../../../web/loader/unpacker.js"),
+    ),
+];
 const UPDATE: &str = include_str!("../../../../web/loader/update.js");
 const SERVICE_WORKER: &str = include_str!("../../../../web/loader/service-worker.js");
 
@@ -150,11 +156,17 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let mut binary = |name: &str| -> Result<serde_json::Value> {
         let script = rename(files, &format!("{name}.js"))?;
         // Only a release is split and compressed.
-        let rest = format!("{name}_rest.bin");
-        let rest = files.contains_key(&rest).then(|| rename(files, &rest)).transpose()?;
+        let mut later_module = |part: &str| {
+            let file = format!("{name}_{part}.bin");
+            files.contains_key(&file).then(|| rename(files, &file)).transpose()
+        };
+        let common = later_module("common")?;
+        let rest = later_module("rest")?;
+
         let extension = if rest.is_some() { "bin" } else { "wasm" };
         let wasm = rename(files, &format!("{name}_bg.{extension}"))?;
-        Ok(json!({"script": script, "bytes": files[&wasm].len(), "wasm": wasm, "rest": rest}))
+        let bytes = files[&wasm].len();
+        Ok(json!({"script": script, "bytes": bytes, "wasm": wasm, "common": common, "rest": rest}))
     };
     let (page, mut worker) = (binary("web")?, binary("worker")?);
     let script = worker["script"].as_str().unwrap_or_default();
@@ -187,8 +199,10 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
         "runs": runs, "remote": remote,
         "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
-    let script = replace_once(START, "\"FILES\"", &names.to_string())?;
-    let script = inline_module(&script, MODULE_CACHE)?;
+    let mut script = replace_once(START, "\"FILES\"", &names.to_string())?;
+    for module in START_MODULES {
+        script = inline_module(&script, module)?;
+    }
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
 }
 

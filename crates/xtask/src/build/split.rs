@@ -1,8 +1,9 @@
-//! Splits the page and the worker into a module for startup and one that loads in the background.
+//! Splits the page and the worker into a module for startup and others that load in the background.
 //!
-//! The worker is split by a profile: `wasm-split` instruments every function, and
-//! `web/tools/rehearse.js` runs a first visit on a virtual clock. The page is split by static
-//! analysis, at the entry points of `web/src/deferred.rs`. The same binaries always give the same split.
+//! The worker is split by two profiles: `wasm-split` instruments every function, and the scripts
+//! `rehearse.js` and `profile-common.js` in `web/tools` run a first visit and common first actions on
+//! a virtual clock. The page is split by static analysis, at the entry points of
+//! `web/src/deferred.rs`. The same binaries always give the same split.
 
 use std::path::{Path, PathBuf};
 
@@ -11,13 +12,9 @@ use anyhow::Result;
 use super::Files;
 use crate::process;
 
-/// The two modules of a split binary.
-pub struct Modules {
-    /// The module with the code that a cluster needs to start and run.
-    pub first: Vec<u8>,
-    /// The module with the remaining code, which loads in the background.
-    pub rest: Vec<u8>,
-}
+/// The modules of the page and then of the worker, each in the order in which they load.
+pub const MODULES: [&str; 5] =
+    ["web_bg.wasm", "web_rest.wasm", "worker_bg.wasm", "worker_common.wasm", "worker_rest.wasm"];
 
 /// Runs `wasm-split` on files in a scratch directory.
 pub struct Splitter<'a> {
@@ -39,21 +36,26 @@ impl<'a> Splitter<'a> {
     }
 
     /// Splits `worker_bg.wasm`. `linked` is the linker's output for it.
-    pub fn worker(&self, files: &Files, linked: &Path) -> Result<Modules> {
+    pub fn worker(&self, files: &Files, linked: &Path) -> Result<Vec<Vec<u8>>> {
         println!("profiling the worker's start-up");
         self.prepare(files, linked)?;
         std::fs::write(self.dir.join("texts.txt"), super::startup_data())?;
         std::fs::write(self.dir.join("package.json"), r#"{"type": "module"}"#)?;
+        let late = super::late_data(&[]).into_iter();
+        let late = late.map(|(name, text)| (name.to_owned(), text.into())).collect();
+        super::write_dir(&late, &self.dir.join("late"))?;
+
         self.run("instrument", &["worker_bg.wasm", "instrumented.wasm"])?;
-        process::run(process::command("node").arg("web/tools/rehearse.js").arg(&self.dir))?;
-        self.split("worker_bg.wasm")
+        for script in ["web/tools/rehearse.js", "web/tools/profile-common.js"] {
+            process::run(process::command("node").arg(script).arg(&self.dir))?;
+        }
+        self.split("worker_bg.wasm", &["called.txt", "common.txt"], 3)
     }
 
     /// Splits `web_bg.wasm`. `linked` is the linker's output for it.
-    pub fn page(&self, files: &Files, linked: &Path) -> Result<Modules> {
+    pub fn page(&self, files: &Files, linked: &Path) -> Result<Vec<Vec<u8>>> {
         self.prepare(files, linked)?;
-        self.run("reachable", &["web_bg.wasm", "linked.wasm", "called.txt"])?;
-        self.split("web_bg.wasm")
+        self.split("web_bg.wasm", &[], 2)
     }
 
     /// Compresses a module into the format that the page's loader unpacks.
@@ -73,10 +75,11 @@ impl<'a> Splitter<'a> {
         Ok(())
     }
 
-    fn split(&self, name: &str) -> Result<Modules> {
-        self.run("split", &[name, "linked.wasm", "called.txt", "first.wasm", "rest.wasm"])?;
-        let read = |name| std::fs::read(self.dir.join(name));
-        Ok(Modules { first: read("first.wasm")?, rest: read("rest.wasm")? })
+    fn split(&self, name: &str, profiles: &[&str], count: usize) -> Result<Vec<Vec<u8>>> {
+        self.run("split", &[&[name, "linked.wasm", "."], profiles].concat())?;
+        (0..count)
+            .map(|number| Ok(std::fs::read(self.dir.join(format!("{number}.wasm")))?))
+            .collect()
     }
 
     fn run(&self, command: &str, names: &[&str]) -> Result<()> {

@@ -1,0 +1,155 @@
+// @ts-check
+// node profile-common.js FOLDER
+// Does what visitors commonly do in their first seconds, and writes the worker functions that it calls to FOLDER/common.txt.
+// FOLDER is as for rehearse.js, with the lazily loaded files in `late/`. Anything else works too, but on a first visit
+// it waits for the worker's last module.
+
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+const COMMANDS = [
+  "help",
+  "ls",
+  "kubectl",
+  "kubectl version",
+  "kubectl cluster-info",
+  "kubectl get pods",
+  "kubectl get pods -A -o wide --show-labels",
+  "kubectl get nodes,namespaces,events,endpointslices,configmaps -o wide",
+  "kubectl get all",
+  "kubectl get deployment web -o yaml",
+  "kubectl get pods -o name | grep web",
+  "kubectl get pod missing",
+  "kubectl describe pods,deployments,services,nodes",
+  "kubectl logs deployment/web --tail=5",
+  "kubectl run try --image=nginx",
+  "kubectl create deployment api --image=nginx",
+  "kubectl expose deployment api --port=80",
+  "kubectl scale deployment web --replicas=5",
+  "kubectl set image deployment/api nginx=nginx:1.28",
+  "kubectl rollout status deployment api",
+  "kubectl delete pods -l app=api",
+];
+const VIEWS = [
+  "Shelf", "Dense", "Pod", "Labels", "Deployment", "DaemonSet", "StatefulSet", "Autoscaler", "Service", "Ingress", "Storage",
+  "ConfigMap", "Secret", "Job", "CronJob", "Namespace", "Reach", "Race", "Rights", "Application", "Cluster",
+];
+const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web", "part/kube-apiserver"];
+/** The tracks whose lessons and incidents are opened. */
+const TRACKS = ["fundamentals", "workloads", "networking"];
+/** The time that passes whenever the worker reads the clock. */
+const CLOCK_READ_MS = 0.1;
+const WAIT_MS = 4_000;
+
+const [folder] = process.argv.slice(2);
+let nowMs = 0;
+/** @type {{ dueMs: number, tick: () => void } | undefined} The worker ignores all but its latest timer. */
+let timer;
+/** @type {any[]} The messages that haven't been handled yet. */
+const inbox = [];
+/** @type {Record<string, any>} The latest message of each kind. */
+const latest = {};
+
+/** @param {() => void} tick */
+function schedule(tick, delayMs = 0) {
+  timer = { dueMs: nowMs + delayMs, tick };
+  return 0;
+}
+
+/** @type {Record<string, unknown>} */
+const scope = {
+  performance: { now: () => (nowMs += CLOCK_READ_MS) },
+  setTimeout: schedule,
+  postMessage: (/** @type {unknown} */ message) => inbox.push(message),
+  MessageChannel: class {
+    port1 = { postMessage: (/** @type {unknown} */ data) => schedule(() => this.port2.onmessage({ data })) };
+    /** @type {any} */
+    port2 = {};
+  },
+  texts: readFileSync(join(folder, "texts.txt"), "utf8"),
+  late(/** @type {string} */ name) {
+    const file = join(folder, "late", name);
+    return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  },
+  expects: true,
+};
+
+/** @param {object} command */
+function post(command) {
+  Reflect.get(globalThis, "onmessage")({ data: command });
+}
+
+/** Answers the worker's messages as the page does. */
+function handleMessages() {
+  while (inbox.length > 0) {
+    const message = inbox.shift();
+    if (message.Crashed || message.Refused) throw new Error(message.Crashed?.message ?? message.Refused.reason);
+
+    Object.assign(latest, message, message.Time, message.Files);
+    if (message.Frame) post({ Ack: { seq: message.Frame.seq } });
+    if (message.Files?.Load !== undefined) post({ Files: { Restore: [message.Files.Load, { editor: latest.StoreEditor ?? {} }] } });
+  }
+}
+
+/**
+ * Sends a command, and lets the worker run for a while.
+ * @param {object} command
+ */
+function send(command) {
+  const endMs = nowMs + WAIT_MS;
+  post(command);
+  handleMessages();
+
+  while (timer && timer.dueMs < endMs) {
+    const { dueMs, tick } = timer;
+    timer = undefined;
+    nowMs = Math.max(nowMs, dueMs);
+    tick();
+    handleMessages();
+  }
+}
+
+/** @param {string} view */
+function subscription(view) {
+  return { view, grid_options: { colour: "Status", group: "Zone" } };
+}
+
+function saveAndReload() {
+  send({ Time: "Keep" });
+  send({ Boot: { start: { Share: latest.Kept.fragment } } });
+}
+
+function useDefaultCluster() {
+  send({ Boot: { start: "Default" } });
+  for (const view of VIEWS) send({ Subscribe: [subscription(view)] });
+  for (const [id, line] of COMMANDS.entries()) send({ Terminal: { Run: { id, line } } });
+  send({ Terminal: { Complete: { id: 0, line: "kubectl get po" } } });
+
+  for (const key of [...OBJECTS, "pod/default/try", undefined]) send({ Inspect: key });
+  send({ Fault: { KillPod: "pod/default/try" } });
+  for (const Clock of ["Pause", { Speed: { Times: 10 } }, "Play"]) send({ Clock });
+  send({ Share: { from_start: false } });
+  saveAndReload();
+}
+
+/** @param {string} name */
+function openLesson(name) {
+  delete latest.StoreEditor;
+  send({ Boot: { start: { Share: `#lesson/${name}` } } });
+  send({ Subscribe: [subscription("Cluster"), latest.Lesson.show ?? latest.Ready.show].filter(Boolean) });
+  send({ Terminal: { Run: { id: 0, line: "kubectl get pods" } } });
+  saveAndReload();
+}
+
+const bindings = await import(pathToFileURL(join(folder, "worker.js")).href);
+for (const [name, value] of Object.entries(scope)) Object.defineProperty(globalThis, name, { value, configurable: true });
+const flags = bindings.initSync({ module: readFileSync(join(folder, "instrumented.wasm")) });
+
+useDefaultCluster();
+for (const { name, track } of latest.Ready.lessons) {
+  if (TRACKS.includes(track)) openLesson(name);
+}
+
+const called = Object.keys(flags).filter((name) => name.startsWith("called ") && flags[name].value === 1);
+writeFileSync(join(folder, "common.txt"), called.map((name) => name.slice("called ".length)).join("\n"));
