@@ -315,12 +315,12 @@ impl Host {
     }
 
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
-        let expected = self.expected.take().filter(|_| *start == Start::Default);
+        let expected = self.expected.take();
         let run = match start {
             Start::Pupil { lesson, name } => {
                 Run::for_student(self.assignment(lesson), lesson, name)
             }
-            _ => expected.map_or_else(|| Run::new(start), Ok),
+            _ => expected.map_or_else(|| Run::new(start), |run| run.reuse_for(start)),
         };
         let run = match run {
             Ok(run) => run,

@@ -130,6 +130,34 @@ manifests: |
         frames
     }
 
+    /// Checks that a link to the default cluster, with a command at `command_secs`, opens in the
+    /// same state whether or not that cluster was preloaded.
+    fn check_preloaded_link(command_secs: i64) {
+        let mut author = Run::default_cluster();
+        author.cluster.run_for(base::Duration::secs(command_secs));
+        author.cluster.command(cluster::Command::Terminal("kubectl create cm own".into()));
+        author.cluster.run_for(base::Duration::secs(60));
+        let link = author.share_at(&author.cluster).to_fragment();
+
+        let mut host = Host::default();
+        host.expect();
+        while host.slice(&|| 0.0) == Next::Now {}
+        host.handle(Command::Boot { start: Start::Share(link) }, &|| 0.0, &|| 0.0);
+        while host.slice(&|| 0.0) == Next::Now {}
+
+        assert_eq!(host.run().unwrap().moment(), author.moment());
+    }
+
+    #[test]
+    fn a_link_continues_the_preloaded_cluster() {
+        check_preloaded_link(90);
+    }
+
+    #[test]
+    fn a_link_with_an_earlier_command_starts_over() {
+        check_preloaded_link(1);
+    }
+
     #[test]
     fn a_slow_opening_shows_progress_and_draws_only_its_end() {
         let frames = opening_frames(600.0);

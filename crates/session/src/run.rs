@@ -148,6 +148,19 @@ impl Run {
         }
     }
 
+    /// Like [`Run::new`], but continues this default run, which hasn't opened yet, if `start` begins
+    /// the same way.
+    pub(crate) fn reuse_for(self, start: &Start) -> Result<Run, StartError> {
+        match start {
+            Start::Default => Ok(self),
+            Start::Share(fragment) => match parse_fragment(fragment) {
+                Ok(Fragment::Share(share)) => Run::share_within(&share, Share::RUN_MAX, Some(self)),
+                _ => Run::new(start),
+            },
+            _ => Run::new(start),
+        }
+    }
+
     /// Creates the default run.
     pub fn default_cluster() -> Run {
         let scenario = Scenario::parse(DEFAULT).expect("the default scenario is valid");
@@ -204,7 +217,7 @@ impl Run {
             false => t!("open-file-incomplete"),
         })?;
 
-        let mut run = Run::share_within(&report.to_share(), FILE_RUN_MAX)?;
+        let mut run = Run::share_within(&report.to_share(), FILE_RUN_MAX, None)?;
         if has_crashed {
             run.reports_replay = false;
             run.pause_on_open = true;
@@ -235,13 +248,25 @@ impl Run {
     }
 
     pub(crate) fn share(share: &Share) -> Result<Run, StartError> {
-        Run::share_within(share, Share::RUN_MAX)
+        Run::share_within(share, Share::RUN_MAX, None)
     }
 
-    fn share_within(share: &Share, max: Duration) -> Result<Run, StartError> {
+    fn share_within(
+        share: &Share,
+        max: Duration,
+        preloaded: Option<Run>,
+    ) -> Result<Run, StartError> {
         let scenario = share.scenario().map_err(|error| t!("open-link-error", error))?;
         let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
-        let mut run = Run::of(&scenario, share.origin.clone())?;
+
+        let first_stop = log.first().map_or(end, |entry| entry.at.min(end));
+        let mut run = match preloaded {
+            Some(run) if run.origin == share.origin && run.cluster.now() < first_stop => {
+                Run { title: scenario.title.clone(), ..run }
+            }
+            _ => Run::of(&scenario, share.origin.clone())?,
+        };
+
         run.opening_link = Some(Box::new(share.clone()));
         run.help.extend(share.standing.iter().flat_map(|progress| &progress.help));
         // A link to a lesson with no recorded actions opens it from scratch.
