@@ -5,13 +5,15 @@
 //! [`Bus`](crate::page::Bus) render again when the module arrives.
 
 use i18n::t;
-use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::prelude::{Closure, JsCast, wasm_bindgen};
 use yew::prelude::*;
 
 use crate::app::use_window_event_while;
 
 #[path = "../../crates/wasm-split/src/marker.rs"]
 mod marker;
+
+const LOADED_EVENT: &str = "orrery-complete";
 
 #[wasm_bindgen]
 extern "C" {
@@ -35,6 +37,16 @@ fn entry<T>(code: impl FnOnce() -> T) -> T {
     code()
 }
 
+/// Calls `code` when the second module arrives, which must not have happened yet. Calls keep their
+/// order.
+pub fn when_loaded(code: impl FnOnce() + 'static) {
+    let listener = Closure::once_into_js(code);
+    if let Some(window) = web_sys::window() {
+        // Adding a window listener can't fail, and the event fires only once.
+        let _ = window.add_event_listener_with_callback(LOADED_EVENT, listener.unchecked_ref());
+    }
+}
+
 /// Renders something that can appear later without a placeholder.
 pub fn html(render: impl FnOnce() -> Html) -> Html {
     run(render).unwrap_or_default()
@@ -53,7 +65,7 @@ fn loading() -> Html {
 #[hook]
 pub fn use_is_loaded() -> bool {
     let (update, loaded) = (use_force_update(), is_loaded());
-    use_window_event_while(!loaded, "orrery-complete", move |_| update.force_update());
+    use_window_event_while(!loaded, LOADED_EVENT, move |_| update.force_update());
     // The event could have fired between this render and the effect that adds the listener.
     let update = use_force_update();
     use_effect_with(loaded, move |loaded| {

@@ -13,6 +13,7 @@ mod clipboard;
 mod connection;
 mod deferred;
 mod display;
+mod early_message;
 mod field;
 mod figure;
 mod frame_pacing;

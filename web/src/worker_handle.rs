@@ -12,7 +12,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ErrorEvent, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
-use crate::language;
+use crate::{deferred, early_message, language};
 
 /// A handle to a running worker. Dropping it terminates the worker.
 pub struct WorkerHandle {
@@ -69,8 +69,8 @@ impl WorkerHandle {
             let on_error = on_error.clone();
             Closure::new(move |event: MessageEvent| match read(&event) {
                 // The editor script handles these messages, so the page doesn't need to render.
-                Ok(Message::Editor(_)) => {}
-                Ok(message) => {
+                Some(Ok(Message::Editor(_))) => {}
+                Some(Ok(message)) => {
                     if matches!(message, Message::Loaded { .. }) {
                         for command in waiting.take().unwrap_or_default() {
                             post(&worker, &command);
@@ -81,9 +81,10 @@ impl WorkerHandle {
                         .into_iter()
                         .for_each(|message| on_message.emit(message));
                 }
-                Err(error) => {
+                Some(Err(error)) => {
                     on_error.emit(t!("web-worker-bad-message", error));
                 }
+                None => deliver_later(worker.clone(), event),
             })
         };
         let onerror = Closure::new(move |event: ErrorEvent| {
@@ -161,8 +162,20 @@ fn worker(aside: bool) -> Result<Worker, JsValue> {
     Worker::new_with_options("./worker_loader.js", &options)
 }
 
-fn read(event: &MessageEvent) -> Result<Message, serde_wasm_bindgen::Error> {
-    Message::deserialize(serde_wasm_bindgen::Deserializer::from(event.data()))
+/// Returns `None` if the code that reads this message hasn't loaded yet.
+fn read(event: &MessageEvent) -> Option<Result<Message, serde_wasm_bindgen::Error>> {
+    deferred::run(|| Message::deserialize(serde_wasm_bindgen::Deserializer::from(event.data())))
+        .or_else(|| early_message::read(event.data()).map(Ok))
+}
+
+/// Handles a message again once it can be read, unless its worker has been dropped by then.
+fn deliver_later(worker: Worker, event: MessageEvent) {
+    deferred::when_loaded(move || {
+        if let Some(handler) = worker.onmessage() {
+            // The handler reports its own errors.
+            let _ = handler.call1(&worker, &event);
+        }
+    });
 }
 
 fn post(worker: &Worker, command: &Command) {

@@ -20,7 +20,7 @@ use bundle::Bundle;
 #[macro_export]
 macro_rules! catalog {
     ($root:literal, $($file:literal),+ $(,)?) => {
-        static CATALOG: $crate::Catalog = $crate::Catalog::new(concat!($(
+        static CATALOG: $crate::Catalog = $crate::Catalog::new(|| concat!($(
             include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/", $root, "/content/locales/en/", $file, ".ftl")),
             "\n"
         ),+));
@@ -98,18 +98,19 @@ impl std::fmt::Debug for Message {
 
 /// The English messages of one crate, parsed on first use. Created by [`catalog!`].
 pub struct Catalog {
-    source: &'static str,
+    /// A function, so that a split wasm binary loads the text only with the code that reads it.
+    source: fn() -> &'static str,
     bundle: OnceLock<Bundle>,
 }
 
 impl Catalog {
     #[doc(hidden)]
-    pub const fn new(source: &'static str) -> Catalog {
+    pub const fn new(source: fn() -> &'static str) -> Catalog {
         Catalog { source, bundle: OnceLock::new() }
     }
 
     fn bundle(&self) -> &Bundle {
-        self.bundle.get_or_init(|| Bundle::parse(self.source))
+        self.bundle.get_or_init(|| Bundle::parse((self.source)()))
     }
 }
 
@@ -130,7 +131,7 @@ pub fn set_translation(source: &str) {
 mod tests {
     use super::*;
 
-    static CATALOG: Catalog = Catalog::new("share = Share\nfind = Find\n");
+    static CATALOG: Catalog = Catalog::new(|| "share = Share\nfind = Find\n");
 
     #[test]
     fn a_translation_falls_back_to_english() {

@@ -1,0 +1,37 @@
+//! Reads the worker's messages before the page's second module has loaded.
+//!
+//! The code that deserializes every [`Message`] is large, so the first module has only that for
+//! the messages that the first screen needs. The others wait.
+
+use protocol::{Download, Frame, LessonCard, Message, ProblemList, Subscription, TimeMessage};
+use serde::Deserialize;
+use wasm_bindgen::JsValue;
+
+/// A subset of [`Message`], with the same names and fields.
+#[derive(Deserialize)]
+enum EarlyMessage {
+    Loaded { build: String },
+    Ready { version: String, seed: String, lessons: Vec<LessonCard>, show: Option<Subscription> },
+    Refused { reason: String },
+    Download(Download),
+    Frame(Box<Frame>),
+    Problems(ProblemList),
+    Time(TimeMessage),
+    Crashed { message: String, seed: String, log: String },
+}
+
+/// Returns `None` if the message has to wait for the second module.
+pub fn read(value: JsValue) -> Option<Message> {
+    Some(match serde_wasm_bindgen::from_value(value).ok()? {
+        EarlyMessage::Loaded { build } => Message::Loaded { build },
+        EarlyMessage::Ready { version, seed, lessons, show } => {
+            Message::Ready { version, seed, lessons, show }
+        }
+        EarlyMessage::Refused { reason } => Message::Refused { reason },
+        EarlyMessage::Download(download) => Message::Download(download),
+        EarlyMessage::Frame(frame) => Message::Frame(frame),
+        EarlyMessage::Problems(problems) => Message::Problems(problems),
+        EarlyMessage::Time(message) => Message::Time(message),
+        EarlyMessage::Crashed { message, seed, log } => Message::Crashed { message, seed, log },
+    })
+}
