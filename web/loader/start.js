@@ -202,7 +202,7 @@ function downloadFailed(error) {
   throw error;
 }
 
-const model = Promise.all([compiled(FILES.worker.wasm), fetched(FILES.texts).then((response) => response.text())]);
+const model = Promise.all([compiled(FILES.worker.wasm), FILES.texts && fetched(FILES.texts).then((response) => response.text())]);
 const page = compiled(FILES.page.wasm, received[FILES.worker.wasm].promise);
 
 /** The saved runs, which the page reads as soon as it starts. A figure has none. */
@@ -264,8 +264,8 @@ function start(expects = false) {
   return { worker, attend, started };
 }
 
-// Even if another cluster opens, building the default one compiles the simulator's functions while the page renders.
-let waiting = start((isCompressed && !isFigure) || isFirst);
+// A release's worker starts from a snapshot with the default cluster.
+let waiting = start(!isCompressed && isFirst);
 
 /** The worker that runs now. */
 let running;

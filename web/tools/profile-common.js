@@ -43,6 +43,9 @@ const CLOCK_READ_MS = 0.1;
 const WAIT_MS = 4_000;
 
 const [folder] = process.argv.slice(2);
+const module = new WebAssembly.Module(readFileSync(join(folder, "instrumented.wasm")));
+/** @type {Record<string, any>[]} The exports of each instance. */
+const workers = [];
 let nowMs = 0;
 /** @type {{ dueMs: number, tick: () => void } | undefined} The worker ignores all but its latest timer. */
 let timer;
@@ -67,12 +70,10 @@ const scope = {
     /** @type {any} */
     port2 = {};
   },
-  texts: readFileSync(join(folder, "texts.txt"), "utf8"),
   late(/** @type {string} */ name) {
     const file = join(folder, "late", name);
     return existsSync(file) ? readFileSync(file, "utf8") : undefined;
   },
-  expects: true,
 };
 
 /** @param {object} command */
@@ -115,13 +116,22 @@ function subscription(view) {
   return { view, grid_options: { colour: "Status", group: "Zone" } };
 }
 
+/** @param {object | string} start */
+async function openInNewWorker(start) {
+  // The bindings keep their instance, so each worker imports its own.
+  const bindings = await import(`${pathToFileURL(join(folder, "worker.js"))}?${workers.length}`);
+  workers.push(bindings.initSync({ module }));
+  post({ Subscribe: [subscription("Cluster")] });
+  send({ Boot: { start } });
+}
+
 function saveAndReload() {
   send({ Time: "Keep" });
   send({ Boot: { start: { Share: latest.Kept.fragment } } });
 }
 
-function useDefaultCluster() {
-  send({ Boot: { start: "Default" } });
+async function useDefaultCluster() {
+  await openInNewWorker("Default");
   for (const view of VIEWS) send({ Subscribe: [subscription(view)] });
   for (const [id, line] of COMMANDS.entries()) send({ Terminal: { Run: { id, line } } });
   send({ Terminal: { Complete: { id: 0, line: "kubectl get po" } } });
@@ -131,6 +141,8 @@ function useDefaultCluster() {
   for (const Clock of ["Pause", { Speed: { Times: 10 } }, "Play"]) send({ Clock });
   send({ Share: { from_start: false } });
   saveAndReload();
+  await openInNewWorker({ Share: latest.Kept.fragment });
+  send({ Boot: { start: "Default" } });
 }
 
 /** @param {string} name */
@@ -142,14 +154,13 @@ function openLesson(name) {
   saveAndReload();
 }
 
-const bindings = await import(pathToFileURL(join(folder, "worker.js")).href);
 for (const [name, value] of Object.entries(scope)) Object.defineProperty(globalThis, name, { value, configurable: true });
-const flags = bindings.initSync({ module: readFileSync(join(folder, "instrumented.wasm")) });
 
-useDefaultCluster();
+await useDefaultCluster();
+await openInNewWorker({ Share: `#lesson/${latest.Ready.lessons[0].name}` });
 for (const { name, track } of latest.Ready.lessons) {
   if (TRACKS.includes(track)) openLesson(name);
 }
 
-const called = Object.keys(flags).filter((name) => name.startsWith("called ") && flags[name].value === 1);
+const called = Object.keys(workers[0]).filter((name) => name.startsWith("called ") && workers.some((flags) => flags[name].value === 1));
 writeFileSync(join(folder, "common.txt"), called.map((name) => name.slice("called ".length)).join("\n"));

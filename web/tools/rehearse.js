@@ -1,6 +1,6 @@
 // node rehearse.js FOLDER
 // Runs a first visit and writes the worker functions that it calls to FOLDER/called.txt. FOLDER holds the page, the
-// instrumented worker, their bindings and the data files.
+// instrumented worker and their bindings.
 // The page is the real one, on a document that is never painted; only we move the clock, so the same binaries always
 // give the same lists.
 import { readFileSync, writeFileSync } from "node:fs";
@@ -17,28 +17,17 @@ const VISIT_MS = 30_000;
 const [LONG_VISIT_MS, SLOW_FRAME_MS] = [180_000, 200];
 const SIZE_MS = 8_000;
 const FRAME_MS = 2;
-/** So long the page of a first visit still loads while the model builds its cluster. */
-const LOAD_MS = 50;
-/** What has passed whenever somebody looks at the clock: on slower machines the cluster is seen half built. */
+/** The time that passes whenever the clock is read. Slower machines take other paths. */
 const PACES_MS = [0.01, 1, 8, 32];
-/** The page can arrive after any time slice of the cluster's start-up, and each state can need other code. At this pace, a
- * slice ends at the first look at the clock. */
-const ARRIVALS = { pace: 8, count: 50, stepMs: 16, visitMs: 4_000 };
-const VISITS = [
-  { pace: PACES_MS[0], loadMs: LOAD_MS, visitMs: LONG_VISIT_MS },
-  ...PACES_MS.slice(1).map((pace) => ({ pace, visitMs: VISIT_MS })),
-  ...Array.from({ length: ARRIVALS.count }, (_, at) => ({ ...ARRIVALS, loadMs: at * ARRIVALS.stepMs })),
-];
+const VISITS = PACES_MS.map((pace, index) => ({ pace, visitMs: index === 0 ? LONG_VISIT_MS : VISIT_MS }));
 /** What the stage measures, one after the other: on a desk, above an open terminal, on a telephone. */
 const SIZES = [{ w: 900, h: 480 }, { w: 900, h: 240 }, { w: 390, h: 300 }];
 
-const texts = readFileSync(join(folder, "texts.txt"), "utf8");
 const modules = ["web_bg.wasm", "instrumented.wasm"].map((name) => new WebAssembly.Module(readFileSync(join(folder, name))));
 const turn = globalThis.setImmediate;
 
 /** A visit on a machine of this pace; returns what both binaries export. */
-async function visit({ pace, loadMs, visitMs }) {
-  const expects = loadMs !== undefined;
+async function visit({ pace, visitMs }) {
   let now = 0;
   let count = 0;
   let size = SIZES[0];
@@ -73,7 +62,7 @@ async function visit({ pace, loadMs, visitMs }) {
   }
 
   // Scripts keep their program, so each visit has its own.
-  const programs = await Promise.all(scripts.map((script) => import(`${pathToFileURL(script)}?${pace}-${loadMs}`)));
+  const programs = await Promise.all(scripts.map((script) => import(`${pathToFileURL(script)}?${pace}`)));
   const exports = [];
   const begin = (at) => (exports[at] = programs[at].initSync({ module: modules[at] }));
   const page = new Window();
@@ -101,13 +90,11 @@ async function visit({ pace, loadMs, visitMs }) {
     },
     MessageChannel,
     postMessage(data) {
-      send(() => model, data, expects && data.Loaded ? loadMs : 0);
+      send(() => model, data);
     },
-    texts,
     late(name) {
       throw new Error(`a first visit reads ${name}, which comes late`);
     },
-    expects,
   };
   for (const [name, value] of Object.entries(world)) {
     Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });

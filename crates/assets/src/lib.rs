@@ -2,8 +2,8 @@
 //! build packs into one data file each.
 //!
 //! Native builds embed them. The browser worker is built with the `external-assets` feature and
-//! fetches them as one bundle instead, which keeps them out of the wasm module and lets them
-//! download while it compiles. The host passes the bundle to [`provide`] before the simulator
+//! gets them as one bundle instead: a release when the build takes its snapshot, and other builds as
+//! a download. The host passes the bundle to [`provide`] before the simulator
 //! starts, so runs are identical on every platform. Files that only some commands and the editor
 //! need ([`LATER`]) are not in the bundle and are fetched on first use.
 

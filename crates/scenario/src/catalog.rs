@@ -12,6 +12,8 @@
 mod course;
 mod tasks;
 
+use std::sync::LazyLock;
+
 use api::json::Json;
 use base::Str;
 use protocol::LessonCard;
@@ -194,6 +196,11 @@ pub fn text(address: &str) -> Option<String> {
 
 /// Returns the summary cards of all lessons: the course first, then the incidents.
 pub fn cards() -> Vec<LessonCard> {
+    static CARDS: LazyLock<Vec<LessonCard>> = LazyLock::new(read_cards);
+    CARDS.clone()
+}
+
+fn read_cards() -> Vec<LessonCard> {
     let heads = manifest::parse(lessons::cards()).unwrap_or_default();
     let heads: Vec<&Json> = heads.iter().filter_map(|head| head.value.get("metadata")).collect();
     course::entries().iter().filter_map(|entry| card(entry, &heads)).collect()

@@ -171,6 +171,13 @@ impl Host {
         self.expected = Some(Run::default_cluster());
     }
 
+    /// Does all the work of opening the default cluster that doesn't depend on the page.
+    pub fn preload(&mut self) {
+        catalogue::cards();
+        self.expect();
+        while self.slice(&|| 0.0) == Next::Now {}
+    }
+
     /// Executes a command at once. See [`Host::handle`].
     pub(crate) fn execute(
         &mut self,

@@ -140,8 +140,7 @@ manifests: |
         let link = author.share_at(&author.cluster).to_fragment();
 
         let mut host = Host::default();
-        host.expect();
-        while host.slice(&|| 0.0) == Next::Now {}
+        host.preload();
         host.handle(Command::Boot { start: Start::Share(link) }, &|| 0.0, &|| 0.0);
         while host.slice(&|| 0.0) == Next::Now {}
 

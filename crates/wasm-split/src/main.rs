@@ -5,6 +5,7 @@
 //!   binary, so the caller passes a compiled module.
 //! - `instrument FILE OUT` writes a binary that records which of its functions are called.
 //! - `lzma FILE OUT` compresses a file for `web/loader/lzma.js`.
+//! - `snapshot FILE MEMORY OUT` writes a binary that starts with the given contents of its memory.
 //! - `strip FILE OUT` removes the linker's metadata.
 //! - `split FILE LINKED DIR PROFILE…` splits a binary into `DIR/0.wasm`, `DIR/1.wasm` and so on.
 //!   `LINKED` is the linker output that it was made from, with relocations. Each `PROFILE` lists the
@@ -16,6 +17,7 @@ mod instrument;
 mod marker;
 mod plan;
 mod reachable;
+mod snapshot;
 mod split;
 mod statics;
 
@@ -38,12 +40,15 @@ fn main() -> Result<()> {
         }),
         (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
         (Some("lzma"), [file, out]) => write(out, &lzma(&read(file)?)?),
+        (Some("snapshot"), [file, memory, out]) => {
+            write(out, &snapshot::with_memory(&read(file)?, &read(memory)?)?)
+        }
         (Some("strip"), [file, out]) => write(out, &without_relocations(&read(file)?)?),
         (Some("split"), [file, linked, dir, profiles @ ..]) => {
             split_file(file, linked, dir, profiles)
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | lzma FILE OUT | strip FILE OUT | split FILE LINKED DIR PROFILE…"
+            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | lzma FILE OUT | snapshot FILE MEMORY OUT | strip FILE OUT | split FILE LINKED DIR PROFILE…"
         ),
     }
 }

@@ -61,7 +61,7 @@ impl<'a> Plan<'a> {
             deferred: Vec::new(),
         };
 
-        let mut constants = BTreeSet::new();
+        let mut constants = statics.mutable_words(&binary.data);
         for module in 0..profiles.len() {
             constants.extend(binary.constants(plan.functions_in(module))?);
             plan.deferred.push(statics.deferred(&constants));

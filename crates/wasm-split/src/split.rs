@@ -486,6 +486,24 @@ mod tests {
     }
 
     #[test]
+    fn data_and_slots_that_the_heap_of_a_snapshot_points_to_load_first() {
+        let mut memory = vec![0; 2 << 16];
+        memory[..1400].fill(7);
+        memory[70_000..70_004].copy_from_slice(&1250_u32.to_le_bytes());
+        let wasm = crate::snapshot::with_memory(&program(), &memory).unwrap();
+
+        let modules = split(&wasm, &[[MAIN].into()], &statics(), Placeholder::Stub).unwrap();
+        Validator::new().validate_all(&modules[0]).unwrap();
+        let first = Binary::read(&modules[0]).unwrap();
+
+        memory[1000..1100].fill(0);
+        memory[1300..1400].fill(0);
+        assert_eq!(first.memory.initial, 2);
+        assert_eq!(first.data, [(1000, &memory[1000..])]);
+        assert_eq!(first.places[0].0, 1);
+    }
+
+    #[test]
     fn an_instrumented_module_is_valid_and_has_a_flag_per_function() {
         let marked = crate::instrument::instrument(&program()).unwrap();
         Validator::new().validate_all(&marked).unwrap();

@@ -45,7 +45,7 @@ pub struct Statics {
     slots_in_code: BTreeSet<u32>,
 }
 
-/// The parts of a module that only its secondary half needs.
+/// The parts of a module that only the later modules need.
 pub struct Deferred {
     /// The address ranges, in ascending order.
     pub data: Vec<Range<u32>>,
@@ -115,6 +115,19 @@ impl Statics {
             statics.pointers.extend(pointer.map(|pointer| (at, pointer)));
         }
         Ok(statics)
+    }
+
+    /// Returns the aligned words of these data segments that lie after the read-only statics. In a
+    /// snapshot, they include the heap, whose pointers have no relocations.
+    pub fn mutable_words(&self, segments: &[(u32, &[u8])]) -> BTreeSet<u32> {
+        let read_only_end = self.ranges.last().map_or(0, |range| range.end);
+        let mut words = BTreeSet::new();
+        for (start, bytes) in segments {
+            let offset = read_only_end.max(*start).next_multiple_of(4) - start;
+            let (chunks, _) = bytes.get(offset as usize..).unwrap_or_default().as_chunks();
+            words.extend(chunks.iter().copied().map(u32::from_le_bytes));
+        }
+        words
     }
 
     /// Returns the table slots that code with these constants can call.

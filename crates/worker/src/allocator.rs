@@ -24,6 +24,8 @@ pub struct SizeClasses<A> {
     free: [Cell<*mut u8>; CLASSES],
     /// The start of the current region's unused part, and its length.
     unused: Cell<(*mut u8, usize)>,
+    /// Whether freed blocks are filled with zeros, which makes a memory snapshot compress better.
+    pub clears_freed_blocks: Cell<bool>,
 }
 
 // SAFETY: without atomics, WebAssembly has only one thread.
@@ -34,7 +36,12 @@ impl<A: GlobalAlloc> SizeClasses<A> {
     /// Creates an allocator that gets its memory from `inner`.
     pub const fn new(inner: A) -> SizeClasses<A> {
         let free = [const { Cell::new(null_mut()) }; CLASSES];
-        SizeClasses { inner, free, unused: Cell::new((null_mut(), 0)) }
+        SizeClasses {
+            inner,
+            free,
+            unused: Cell::new((null_mut(), 0)),
+            clears_freed_blocks: Cell::new(false),
+        }
     }
 
     /// Returns a block that has never been used, or null if there is no memory left.
@@ -77,6 +84,11 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for SizeClasses<A> {
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
+        if self.clears_freed_blocks.get() {
+            // SAFETY: the block has this size, and is no longer in use.
+            unsafe { block.write_bytes(0, layout.size()) };
+        }
+
         match class_of(layout.size(), layout.align()) {
             // SAFETY: the block is no longer in use, and has the size and alignment for a pointer.
             Some(class) => unsafe {

@@ -69,7 +69,7 @@ fn main() {
     // Benchmarks read the memory's size from here. Setting a global property can't fail.
     let _ = js_sys::Reflect::set(&js_sys::global(), &"memory".into(), &wasm_bindgen::memory());
     send(&Message::Loaded { build: VERSION.into() });
-    // The loader script sets this on a first visit, when the page will open the default cluster.
+    // The loader script sets this on a first visit, unless the snapshot has the default cluster.
     let expects = js_sys::Reflect::get(&js_sys::global(), &"expects".into());
     if expects.is_ok_and(|expects| expects.is_truthy()) {
         HOST.with_borrow_mut(Host::expect);
@@ -77,8 +77,21 @@ fn main() {
     }
 }
 
-/// Returns the data files for [`assets`] that the loader script downloaded, if they aren't compiled
-/// in.
+/// Starts the default cluster. A release build calls this instead of `main`, and makes the resulting
+/// memory that of every new worker. So this must not call JavaScript.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen::prelude::wasm_bindgen]
+pub fn prepare_snapshot(texts: String) {
+    ALLOCATOR.clears_freed_blocks.set(true);
+    assets::provide(&texts).expect("the build passes its own bundle");
+    drop(texts);
+
+    HOST.with_borrow_mut(Host::preload);
+    ALLOCATOR.clears_freed_blocks.set(false);
+}
+
+/// Returns the data files for [`assets`] that the loader script downloaded, if they are neither
+/// compiled in nor part of the snapshot.
 fn texts(scope: &DedicatedWorkerGlobalScope) -> Option<String> {
     js_sys::Reflect::get(scope, &"texts".into()).ok()?.as_string()
 }

@@ -175,7 +175,8 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
         start = inline_module(&start, module)?;
     }
     worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
-    let texts = add(files, "texts.txt", texts.as_bytes().to_vec());
+    // A split worker has the texts in its snapshot.
+    let texts = worker["rest"].is_null().then(|| add(files, "texts.txt", texts.into()));
     let editor = rename(files, "editor.js")?;
     let figure = rename(files, "figure.js")?;
     let font = rename(files, "inter.woff2")?;

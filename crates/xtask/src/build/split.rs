@@ -35,7 +35,8 @@ impl<'a> Splitter<'a> {
         Ok(std::fs::read(self.dir.join("out.wasm"))?)
     }
 
-    /// Splits `worker_bg.wasm`. `linked` is the linker's output for it.
+    /// Starts the default cluster in `worker_bg.wasm`, and splits the result. `linked` is the
+    /// linker's output for it.
     pub fn worker(&self, files: &Files, linked: &Path) -> Result<Vec<Vec<u8>>> {
         println!("profiling the worker's start-up");
         self.prepare(files, linked)?;
@@ -45,10 +46,12 @@ impl<'a> Splitter<'a> {
         let late = late.map(|(name, text)| (name.to_owned(), text.into())).collect();
         super::write_dir(&late, &self.dir.join("late"))?;
 
+        self.run_script("web/tools/snapshot.js")?;
+        self.run("snapshot", &["worker_bg.wasm", "memory.bin", "worker_bg.wasm"])?;
+
         self.run("instrument", &["worker_bg.wasm", "instrumented.wasm"])?;
-        for script in ["web/tools/rehearse.js", "web/tools/profile-common.js"] {
-            process::run(process::command("node").arg(script).arg(&self.dir))?;
-        }
+        self.run_script("web/tools/rehearse.js")?;
+        self.run_script("web/tools/profile-common.js")?;
         self.split("worker_bg.wasm", &["called.txt", "common.txt"], 3)
     }
 
@@ -80,6 +83,10 @@ impl<'a> Splitter<'a> {
         (0..count)
             .map(|number| Ok(std::fs::read(self.dir.join(format!("{number}.wasm")))?))
             .collect()
+    }
+
+    fn run_script(&self, script: &str) -> Result<()> {
+        process::run(process::command("node").arg(script).arg(&self.dir))
     }
 
     fn run(&self, command: &str, names: &[&str]) -> Result<()> {
