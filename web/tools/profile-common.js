@@ -3,8 +3,10 @@
 // Does what visitors commonly do in their first seconds, and writes the worker functions that it calls to FOLDER/common.txt.
 // FOLDER is as for rehearse.js, with the lazily loaded files in `late/`. Anything else works too, but on a first visit
 // it waits for the worker's last module.
+// Engines don't inline calls between modules, so this also adds the most frequently called functions to the first module's list
+// in FOLDER/called.txt. Without that, a large cluster starts about 15% more slowly.
 
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -38,8 +40,10 @@ const VIEWS = [
 const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web", "part/kube-apiserver"];
 /** The tracks whose lessons and incidents are opened. */
 const TRACKS = ["fundamentals", "workloads", "networking"];
-/** The time that passes whenever the worker reads the clock. */
-const CLOCK_READ_MS = 0.1;
+/** The number of calls during all of this from which a function counts as hot. */
+const HOT_CALLS_MIN = 50_000;
+const BENCH = { nodes: 100, pods: 1_000 };
+const BENCH_CLOCK_READ_MS = 200;
 const WAIT_MS = 4_000;
 
 const [folder] = process.argv.slice(2);
@@ -47,6 +51,8 @@ const module = new WebAssembly.Module(readFileSync(join(folder, "instrumented.wa
 /** @type {Record<string, any>[]} The exports of each instance. */
 const workers = [];
 let nowMs = 0;
+/** The time that passes whenever the worker reads the clock. */
+let clockReadMs = 0.1;
 /** @type {{ dueMs: number, tick: () => void } | undefined} The worker ignores all but its latest timer. */
 let timer;
 /** @type {any[]} The messages that haven't been handled yet. */
@@ -62,7 +68,7 @@ function schedule(tick, delayMs = 0) {
 
 /** @type {Record<string, unknown>} */
 const scope = {
-  performance: { now: () => (nowMs += CLOCK_READ_MS) },
+  performance: { now: () => (nowMs += clockReadMs) },
   setTimeout: schedule,
   postMessage: (/** @type {unknown} */ message) => inbox.push(message),
   MessageChannel: class {
@@ -78,7 +84,7 @@ const scope = {
 
 /** @param {object} command */
 function post(command) {
-  Reflect.get(globalThis, "onmessage")({ data: command });
+  /** @type {any} */ (globalThis).onmessage({ data: command });
 }
 
 /** Answers the worker's messages as the page does. */
@@ -154,6 +160,17 @@ function openLesson(name) {
   saveAndReload();
 }
 
+/**
+ * Returns the indices of the functions that these workers have called at least `callsMin` times.
+ * @param {Record<string, any>[]} instances
+ * @param {number} callsMin
+ */
+function functionsCalled(instances, callsMin) {
+  const calls = (/** @type {string} */ name) => instances.reduce((sum, counters) => sum + (counters[name].value >>> 0), 0);
+  const names = Object.keys(instances[0]).filter((name) => name.startsWith("called ") && calls(name) >= callsMin);
+  return names.map((name) => name.slice("called ".length));
+}
+
 for (const [name, value] of Object.entries(scope)) Object.defineProperty(globalThis, name, { value, configurable: true });
 
 await useDefaultCluster();
@@ -162,5 +179,11 @@ for (const { name, track } of latest.Ready.lessons) {
   if (TRACKS.includes(track)) openLesson(name);
 }
 
-const called = Object.keys(workers[0]).filter((name) => name.startsWith("called ") && workers.some((flags) => flags[name].value === 1));
-writeFileSync(join(folder, "common.txt"), called.map((name) => name.slice("called ".length)).join("\n"));
+const commonWorkers = [...workers];
+writeFileSync(join(folder, "common.txt"), functionsCalled(commonWorkers, 1).join("\n"));
+
+// The benchmark repeats its work for a fixed time.
+clockReadMs = BENCH_CLOCK_READ_MS;
+await openInNewWorker({ Bench: BENCH });
+const hot = [...functionsCalled(workers.slice(-1), BENCH.pods / 2), ...functionsCalled(commonWorkers, HOT_CALLS_MIN)];
+appendFileSync(join(folder, "called.txt"), `\n${hot.join("\n")}`);

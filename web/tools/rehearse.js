@@ -120,7 +120,7 @@ async function visit({ pace, visitMs }) {
 const called = new Set();
 for (const plan of VISITS) {
   const marks = (await visit(plan))[WORKER];
-  const names = Object.keys(marks).filter((name) => name.startsWith("called ") && marks[name].value === 1);
+  const names = Object.keys(marks).filter((name) => name.startsWith("called ") && marks[name].value !== 0);
   names.forEach((name) => called.add(name.slice("called ".length)));
 }
 writeFileSync(join(folder, "called.txt"), [...called].join("\n"));

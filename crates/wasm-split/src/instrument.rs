@@ -1,17 +1,15 @@
-//! Instruments a module to record which functions are called.
+//! Instruments a module to count the calls of its functions.
 
 use anyhow::Result;
 use wasm_encoder::reencode::{Reencode, utils};
 use wasm_encoder::{
-    CodeSection, ConstExpr, ExportKind, ExportSection, GlobalSection, GlobalType, Instruction,
-    ValType,
+    CodeSection, ConstExpr, ExportKind, ExportSection, GlobalSection, GlobalType, ValType,
 };
 use wasmparser::{ExportSectionReader, FunctionBody, GlobalSectionReader};
 
 use crate::binary::{Binary, Outcome, encoded};
 
-/// Adds an exported global `called INDEX` for each function, which is set to 1 when the function is
-/// called.
+/// Adds an exported global `called INDEX` for each function, which counts its calls.
 pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     let binary = Binary::read(wasm)?;
     encoded(&mut Marked { binary: &binary, done: 0 }, wasm)
@@ -61,7 +59,7 @@ impl Reencode for Marked<'_> {
         let mark = self.mark(self.binary.imported + self.done);
         self.done += 1;
         let mut function = self.new_function_with_parsed_locals(&body)?;
-        function.instruction(&Instruction::I32Const(1)).instruction(&Instruction::GlobalSet(mark));
+        function.instructions().global_get(mark).i32_const(1).i32_add().global_set(mark);
         for operator in body.get_operators_reader()? {
             function.instruction(&self.instruction(operator?)?);
         }

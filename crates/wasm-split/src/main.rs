@@ -3,7 +3,7 @@
 //! - `bindgen DIR FILE…` does what `wasm-bindgen --target web` does, without installing its CLI. It
 //!   writes `NAME.js` and `NAME_bg.wasm` for each file. The script has no default URL for its
 //!   binary, so the caller passes a compiled module.
-//! - `instrument FILE OUT` writes a binary that records which of its functions are called.
+//! - `instrument FILE OUT` writes a binary that counts the calls of each function.
 //! - `lzma FILE OUT` compresses a file for `web/loader/lzma.js`.
 //! - `snapshot FILE MEMORY OUT` writes a binary that starts with the given contents of its memory.
 //! - `strip FILE OUT` removes the linker's metadata.
