@@ -74,12 +74,16 @@ test("each file is fetched once, whatever the server says of caching, and the co
   await context.close();
 });
 
-test("a style sheet that hasn't loaded isn't taken for an unsupported browser", async () => {
+test("the page starts if its style sheet loads after its script has run", async () => {
   const context = await newProfile({ fullLoad: true });
-  await context.route(/\.css$/, (route) => route.abort());
+  const url = await baseUrl();
+  const html = await (await fetch(url)).text();
+  await context.route(url, (route) => route.fulfill({ contentType: "text/html", body: html.replace('"stylesheet" href', '"stylesheet" data-href') }));
   const page = await context.newPage();
-  await page.goto(await baseUrl());
-  assert.equal(await page.locator("#unsupported").count(), 0);
+  await page.goto(url);
+
+  await page.locator("link[data-href]").evaluate((link) => (link.href = link.dataset.href));
+  await page.locator("#unsupported").waitFor({ state: "detached" });
   await context.close();
 });
 

@@ -6,12 +6,10 @@ import { Unpacker } from "./unpacker.js";
 const FILES = "FILES";
 
 const unsupported = document.getElementById("unsupported");
-// still.css has the same condition, but WebKit can run this script before that has loaded.
-const supportsStyles = CSS.supports("selector(:has(a)) and (color: color-mix(in srgb, red, red)) and (container-type: size)");
-if (!supportsStyles || !globalThis.WebAssembly?.compileStreaming || !("adoptedStyleSheets" in document)) {
-  // Leave the message on the screen, and never start.
-  unsupported.style.display = "block";
-  await new Promise(() => {});
+if (!globalThis.WebAssembly?.compileStreaming || !("adoptedStyleSheets" in document)) unsupported.style.display = "block";
+// Never start while the message is on the screen. WebKit can run this script before the style sheet has hidden it.
+while (getComputedStyle(unsupported).display !== "none") {
+  await new Promise((resolve) => document.querySelector("link[rel=stylesheet]")?.addEventListener("load", resolve));
 }
 unsupported.remove();
 
