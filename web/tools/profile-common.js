@@ -38,6 +38,7 @@ const VIEWS = [
   "ConfigMap", "Secret", "Job", "CronJob", "Namespace", "Reach", "Race", "Rights", "Application", "Cluster",
 ];
 const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web", "part/kube-apiserver"];
+const MANIFEST = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: own\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
 /** The tracks whose lessons and incidents are opened. */
 const TRACKS = ["fundamentals", "workloads", "networking"];
 /** The number of calls during all of this from which a function counts as hot. */
@@ -141,6 +142,9 @@ async function useDefaultCluster() {
   for (const view of VIEWS) send({ Subscribe: [subscription(view)] });
   for (const [id, line] of COMMANDS.entries()) send({ Terminal: { Run: { id, line } } });
   send({ Terminal: { Complete: { id: 0, line: "kubectl get po" } } });
+  send({ Editor: { number: 1, ask: { Check: { text: MANIFEST } } } });
+  send({ Apply: { yaml: MANIFEST } });
+  send({ Translation: "view-cluster-title = Cluster" });
 
   for (const key of [...OBJECTS, "pod/default/try", undefined]) send({ Inspect: key });
   send({ Fault: { KillPod: "pod/default/try" } });
@@ -174,7 +178,10 @@ function functionsCalled(instances, callsMin) {
 for (const [name, value] of Object.entries(scope)) Object.defineProperty(globalThis, name, { value, configurable: true });
 
 await useDefaultCluster();
-await openInNewWorker({ Share: `#lesson/${latest.Ready.lessons[0].name}` });
+const lesson = `lesson/${latest.Ready.lessons[0].name}`;
+await openInNewWorker({ Share: `#${lesson}` });
+send({ Class: { Outline: lesson } });
+send({ Boot: { start: { Pupil: { lesson, name: "Student 1" } } } });
 for (const { name, track } of latest.Ready.lessons) {
   if (TRACKS.includes(track)) openLesson(name);
 }
