@@ -123,6 +123,31 @@ test("lessons, common commands and a reload work without the worker's last modul
   await page.locator(".terminal pre", { hasText: "ROLES" }).waitFor();
 });
 
+/** The welcome panel's actions, each with a selector that matches once the worker has answered. */
+const WELCOME_ACTIONS = {
+  "kubectl delete pod": 'button:text-is("Next")',
+  "Take the first lesson": '.lesson :text("Step 1 of")',
+  "Troubleshoot an incident": ".lesson button",
+  "Apply your own YAML": ':text("not in the cluster yet")',
+};
+
+for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
+  test(`"${action}" works without the worker's last module`, SPLIT, async () => {
+    const context = await newProfile({ fullLoad: true, serviceWorkers: "block" });
+    await context.route(/worker_rest-/, (route) => route.abort());
+    const page = await context.newPage();
+    await page.goto(await baseUrl());
+
+    await page.getByText(action).click();
+    await advanceUntil(page, page.locator(result));
+    if (result.startsWith(".lesson")) {
+      await type(page, "kubectl get nodes");
+      await page.locator(".terminal pre", { hasText: "ROLES" }).waitFor();
+    }
+    await context.close();
+  });
+}
+
 test("a panel waits for the page's second module, which is fetched until it arrives", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true });
   await context.route(/web_rest-/, (route) => route.abort());

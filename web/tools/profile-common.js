@@ -39,6 +39,8 @@ const VIEWS = [
 ];
 const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web", "part/kube-apiserver"];
 const MANIFEST = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: own\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
+const STARTER = readFileSync(new URL("../../crates/session/src/workspace/starter.yaml", import.meta.url), "utf8");
+const NO_FILES = { editor: { tabs: [], front: "", drafts: [] }, folders: [], downloads: [], legacy_files: [] };
 /** The tracks whose lessons and incidents are opened. */
 const TRACKS = ["fundamentals", "workloads", "networking"];
 /** The number of calls during all of this from which a function counts as hot. */
@@ -46,6 +48,8 @@ const HOT_CALLS_MIN = 50_000;
 const BENCH = { nodes: 100, pods: 1_000 };
 const BENCH_CLOCK_READ_MS = 200;
 const WAIT_MS = 4_000;
+/** The virtual time until the Pods of a failed node have been replaced. */
+const EVICTION_US = 370_000_000;
 
 const [folder] = process.argv.slice(2);
 const module = new WebAssembly.Module(readFileSync(join(folder, "instrumented.wasm")));
@@ -96,8 +100,13 @@ function handleMessages() {
 
     Object.assign(latest, message, message.Time, message.Files);
     if (message.Frame) post({ Ack: { seq: message.Frame.seq } });
-    if (message.Files?.Load !== undefined) post({ Files: { Restore: [message.Files.Load, { editor: latest.StoreEditor ?? {} }] } });
+    if (message.Files?.Load !== undefined) restoreFiles(message.Files.Load);
   }
+}
+
+/** @param {number} runNumber */
+function restoreFiles(runNumber) {
+  post({ Files: { Restore: [runNumber, { ...NO_FILES, editor: latest.StoreEditor ?? NO_FILES.editor }] } });
 }
 
 /**
@@ -155,6 +164,31 @@ async function useDefaultCluster() {
   send({ Boot: { start: "Default" } });
 }
 
+/** Takes the welcome panel's tour, and applies the editor's first file. */
+async function useWelcomePanel() {
+  await openInNewWorker("Default");
+  send({ Inspect: "service/default/web" });
+  const pod = /pod\/default\/(web-[\w-]+)/.exec(JSON.stringify(latest))?.[1];
+  if (!pod) throw new Error("the default cluster has no web Pod");
+
+  post({ Terminal: { Run: { id: 1, line: `kubectl delete pod ${pod} --wait=false` } } });
+  send({ Follow: { Change: undefined } });
+  for (const index of latest.Follow.stops.keys()) send({ Follow: { Go: index + 1 } });
+
+  post({ Fault: { NodeOff: "node/node-1" } });
+  send({ Clock: { SpeedFor: [{ Times: 200 }, EVICTION_US] } });
+
+  send({ Editor: { number: 1, ask: { Check: { text: STARTER } } } });
+  send({ Editor: { number: 2, ask: { Compare: { text: STARTER } } } });
+  send({ Apply: { yaml: STARTER } });
+  send({ Editor: { number: 3, ask: { Compare: { text: STARTER } } } });
+  send({ Time: "Keep" });
+
+  // If a visitor leaves the first run early, its files arrive during the next one.
+  openLesson(latest.Ready.lessons[0].name);
+  restoreFiles(1);
+}
+
 /** @param {string} name */
 function openLesson(name) {
   delete latest.StoreEditor;
@@ -177,6 +211,7 @@ function functionsCalled(instances, callsMin) {
 
 for (const [name, value] of Object.entries(scope)) Object.defineProperty(globalThis, name, { value, configurable: true });
 
+await useWelcomePanel();
 await useDefaultCluster();
 const lesson = `lesson/${latest.Ready.lessons[0].name}`;
 await openInNewWorker({ Share: `#${lesson}` });
