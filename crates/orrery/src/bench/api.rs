@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Instant as WallInstant;
 
 use anyhow::{Context as _, Result};
-use api::core::v1::{Container, ContainerPort, Pod, PodSpec, ServiceAccount};
+use api::core::v1::{Container, ContainerPort, Node, Pod, PodSpec, ServiceAccount};
 use api::meta::v1::ObjectMeta;
 use api::wire::Request;
 use api::{PlacedSpec, Quantity};
@@ -35,6 +35,8 @@ pub struct Args {
 const CONNECTIONS: usize = 8;
 /// The number of LIST requests. The median time is reported.
 const LISTS: usize = 5;
+/// The kubelet's default `maxPods`.
+const PODS_PER_NODE: usize = 110;
 
 /// Runs the benchmark and prints the results.
 pub fn main(args: &Args) -> Result<()> {
@@ -88,6 +90,15 @@ fn pod(number: usize) -> Pod {
     Pod { metadata: Arc::new(metadata), spec: PlacedSpec::new(Arc::new(spec)), ..Pod::default() }
 }
 
+/// Returns enough Nodes for `pods` Pods, because the API server limits Pods by the cluster's size.
+fn nodes_for(pods: usize) -> impl Iterator<Item = api::Object> {
+    (0..pods.div_ceil(PODS_PER_NODE)).map(|number| {
+        let name = Str::from(format!("bench-{number}"));
+        let metadata = Arc::new(ObjectMeta { name, ..ObjectMeta::default() });
+        Node { metadata, ..Node::default() }.into()
+    })
+}
+
 /// Measures creates per second through the typed in-process API that cluster components use.
 fn typed_creates(count: usize) -> Result<f64> {
     let mut server = ApiServer::new(1);
@@ -100,6 +111,10 @@ fn typed_creates(count: usize) -> Result<f64> {
         Err(status) => Err(anyhow::anyhow!("{}", status.message)),
     };
     ask(Request::create(account.into()))?;
+    for node in nodes_for(count) {
+        ask(Request::create(node))?;
+    }
+
     let pods: Vec<Pod> = (0..count).map(pod).collect();
     let begun = WallInstant::now();
     for pod in pods {
@@ -160,6 +175,13 @@ impl Server {
     /// Creates Pods over HTTP and returns the rate per second.
     fn fill(&self, count: usize) -> Result<f64> {
         let mut connection = self.connect()?;
+        for node in nodes_for(count) {
+            let mut body = Vec::new();
+            node.to_json().write(&mut body);
+            let (code, _) = connection.ask("POST", "/api/v1/nodes", &body)?;
+            anyhow::ensure!(code == 201, "{}", String::from_utf8_lossy(&connection.body));
+        }
+
         let bodies: Vec<Vec<u8>> = (0..count)
             .map(|number| {
                 let mut body = Vec::new();

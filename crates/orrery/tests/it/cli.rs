@@ -49,6 +49,12 @@ fn a_closed_pipe_does_not_change_the_result() {
 }
 
 #[test]
+fn the_api_benchmark_creates_more_pods_than_a_cluster_without_nodes_allows() {
+    let result = stdout("bench api --json --creates 10001 --pods 10 --gets 8");
+    assert!(result.contains(r#""list_pods":10"#), "{result}");
+}
+
+#[test]
 fn a_script_runs_whatever_its_file_name() {
     let script = "```console\n$ echo hi\nhi\n```\n";
     for name in ["README.md", "my_test.md", "yes.md", "NOTES.MD", "a.markdown"] {
