@@ -43,10 +43,12 @@ async function runJob(job) {
     return JSON.parse(await request([{ Boot: { start: { Bench: { nodes, pods } } } }], (message) => message.Bench?.json));
   }
 
-  /** Runs a scenario at full speed. A terminal command prints a marker at the end of each phase. */
+  /** Runs a scenario. A terminal command prints a marker at the end of each phase. */
   async function scenario({ file, startupSeconds, phaseSeconds, statusCommand, seeks }) {
     const line = `sleep ${startupSeconds}; echo @; sleep ${phaseSeconds}; echo @; sleep 1; ${statusCommand}`;
-    const commands = [{ Boot: { start: { File: file } } }, { Terminal: { Run: { id: 1, line } } }, { Clock: { Speed: "Max" } }];
+    // Older history has fewer checkpoints, so before seeks, a faster build must not run further past the phase.
+    const Speed = seeks > 0 ? { Times: 50 } : "Max";
+    const commands = [{ Boot: { start: { File: file } } }, { Terminal: { Run: { id: 1, line } } }, { Clock: { Speed } }];
     const times = [seconds()];
     let output = "";
     await request(commands, (message) => {
@@ -71,7 +73,22 @@ async function runJob(job) {
     return (seconds() - begun) / count;
   }
 
+  /** Opens a file in the editor. The workers of earlier releases have no files, and read the command's `file` instead. */
+  async function openInEditor(name, text) {
+    let hasFiles = false;
+    await request([{ Boot: { start: "Default" } }], (message) => {
+      hasFiles ||= Boolean(message.Files);
+      return message.Terminal?.Prompt;
+    });
+
+    // The terminal answers after the cluster has started and the file is open.
+    const commands = hasFiles ? [{ Files: { Add: { name, text } } }] : [];
+    await request([...commands, { Terminal: { Run: { id: 1, line: "ls" } } }], (message) => message.Terminal?.Printed, 60);
+  }
+
   async function resilience({ manifests }) {
+    await openInEditor("app.yaml", manifests);
+
     const command = { Resilience: { action: "test-file", fields: [], file: ["app.yaml", manifests] } };
     const isRunning = (view) => view.some((part) => part.includes("<progress"));
     const begun = seconds();
@@ -88,7 +105,7 @@ async function runJob(job) {
 
   try {
     await request([], (message) => message.Loaded, 60);
-    // The worker's second module arrives just after it has loaded.
+    // The worker's later modules arrive just after it has loaded.
     await new Promise((resolve) => setTimeout(resolve, 100));
     return await { scale, scenario, resilience }[job.kind](job);
   } finally {

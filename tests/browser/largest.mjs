@@ -11,6 +11,7 @@ const SCENARIO = new URL("../../content/data/largest.yaml", import.meta.url);
 const DEPLOYMENTS = 300;
 const FULL_SIZE = "5000/150000";
 const START_MS_MAX = 30 * 60 * 1000;
+const PANEL_MS_MAX = 60_000;
 const SCROLL_MS = 10_000;
 const SCROLL_PX_PER_FRAME = 120;
 
@@ -33,6 +34,8 @@ export async function largest(url, size, report) {
   report(`${nodes} nodes, until ${replicas * DEPLOYMENTS} Pods run`, `${((Date.now() - begun) / 1000).toFixed(1)} s`);
   report("the node grid during start-up", await stopCounting());
   report("wasm memory after start-up", await workerMemory(page));
+
+  context.setDefaultTimeout(PANEL_MS_MAX);
   report("scrolling through Resources", await scrollResources(page));
   report("wasm memory at the end", await workerMemory(page));
   await context.close();
