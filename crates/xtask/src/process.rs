@@ -113,12 +113,6 @@ pub fn find(names: &[&str]) -> Option<PathBuf> {
     candidates.into_iter().find(|file| file.is_file())
 }
 
-/// Returns `true` if both files exist and `file` was modified more recently.
-pub fn is_newer(file: &Path, than: &Path) -> bool {
-    let time = |path: &Path| path.metadata().and_then(|data| data.modified()).ok();
-    time(file).zip(time(than)).is_some_and(|(modified, other)| modified > other)
-}
-
 fn search_path() -> OsString {
     let tool_dirs =
         [tools_dir().join("bin"), tools_dir().join("conda/bin"), root().join("node_modules/.bin")];

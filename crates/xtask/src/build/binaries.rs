@@ -73,15 +73,24 @@ pub fn for_node(mode: Mode, name: &str) -> Result<Files> {
 fn bind(mode: Mode, names: &[&str], tool: &Path) -> Result<Files> {
     let (compiled, bound) = output_dirs(mode);
     let mut stale = Vec::new();
+    let mut stamps = Vec::new();
     for name in names {
         let wasm = compiled.join(format!("{name}.wasm"));
-        if !process::is_newer(&bound.join(format!("{name}.js")), &wasm) {
+        let stamp_file = bound.join(format!("{name}.stamp"));
+
+        // When the settings change back, Cargo restores an older binary, so "newer" isn't enough.
+        let stamp = format!("{:?}", wasm.metadata()?.modified()?);
+        if !std::fs::read_to_string(&stamp_file).is_ok_and(|stored| stored == stamp) {
             stale.push(wasm);
+            stamps.push((stamp_file, stamp));
         }
     }
 
     if !stale.is_empty() {
         process::run(process::command(tool).arg("bindgen").arg(&bound).args(stale))?;
+    }
+    for (file, stamp) in stamps {
+        std::fs::write(file, stamp)?;
     }
 
     let mut files = Files::new();
