@@ -22,6 +22,12 @@ web-notice-download-failed = Ein Teil von Orrery konnte nicht heruntergeladen we
 web-notice-download-retrying = Ein Teil des Simulators konnte nicht heruntergeladen werden, daher wartet der Cluster. Orrery versucht es weiter. Prüfe deine Verbindung oder lade die Seite neu.
 web-notice-download-done = Der Download ist abgeschlossen, und der Cluster läuft wieder.
 
+web-outdated-title = Orrery muss neu geladen werden
+web-outdated-explanation = Auf dieser Website fehlt eine Datei, die dieser Tab braucht, meist weil Orrery aktualisiert wurde. Dein Cluster bleibt beim Neuladen erhalten.
+web-outdated-repeat = Deinen letzten Befehl musst du eventuell wiederholen.
+web-outdated-reload = Jetzt neu laden
+web-outdated-later = Später
+
 web-remote = Von Adresse öffnen
 web-remote-address = Adresse der Datei
 web-remote-intro = Gib die HTTPS-Adresse eines Repositorys oder Ordners auf GitHub, eines Archivs, einer Markdown-Datei, einer Lektion, eines Szenarios, eines Kurses oder eines Kubernetes-Manifests ein.

@@ -22,6 +22,12 @@ web-notice-download-failed = Part of Orrery couldn't be downloaded. Check your c
 web-notice-download-retrying = Part of the simulator couldn't be downloaded, so the cluster is waiting. Orrery keeps trying. Check your connection, or reload the page.
 web-notice-download-done = The download has finished, and the cluster is running again.
 
+web-outdated-title = Orrery needs a reload
+web-outdated-explanation = This site no longer has a file that this tab needs, usually because Orrery was updated. Reloading keeps your cluster.
+web-outdated-repeat = You may have to repeat your last command.
+web-outdated-reload = Reload now
+web-outdated-later = Later
+
 web-remote = Open from address
 web-remote-address = Address of the file
 web-remote-intro = Enter the HTTPS address of a GitHub repository or folder, an archive, a Markdown file, a lesson, a scenario, a course or a Kubernetes manifest.
