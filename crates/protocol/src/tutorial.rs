@@ -150,6 +150,8 @@ pub struct ChapterReport {
     pub commands: Vec<CommandReport>,
     /// What the simulator guessed during this chapter.
     pub assumptions: Vec<String>,
+    /// What the check couldn't read, and because of which limit. With any, the check doesn't pass.
+    pub omissions: Vec<String>,
 }
 
 /// What happened to one command of a course.
