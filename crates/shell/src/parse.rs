@@ -22,8 +22,14 @@ pub(crate) const TOO_DEEP: &str = "sh: commands are nested too deeply";
 /// Compiles a script. The error is a syntax error as a shell would print it.
 pub fn compile(text: &str) -> Result<Arc<Script>, String> {
     let mut out = Script::default();
-    compile_into(text, &mut out, 0)?;
+    compile_into(without_byte_order_mark(text), &mut out, 0)?;
     Ok(Arc::new(out))
+}
+
+/// Removes the mark that Windows editors put at the start of a file. Left in place, it would turn
+/// `#!/bin/bash` from a comment into a command that starts an interactive shell.
+pub(crate) fn without_byte_order_mark(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}')
 }
 
 /// Returns a script that runs one command, without expanding its words.

@@ -569,7 +569,7 @@ fn program(path: &str, words: &[String], cx: &mut Cx<'_, '_>) -> Option<Step> {
         return Some(Step::Done(126));
     }
 
-    let first = text.lines().next().unwrap_or_default();
+    let first = crate::parse::without_byte_order_mark(text).lines().next().unwrap_or_default();
     let mut line: Vec<String> = match first.strip_prefix("#!") {
         Some(rest) => rest.split_whitespace().map(str::to_string).collect(),
         None => vec!["sh".into()],

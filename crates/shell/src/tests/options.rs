@@ -36,6 +36,15 @@ fn parameter_zero_names_the_script() {
 }
 
 #[test]
+fn a_byte_order_mark_before_the_shebang_is_skipped() {
+    let save = "cd /tmp; printf '\u{feff}#!/bin/bash\\necho ran\\n' > s; chmod +x s";
+    for line in ["bash s", "./s", ". ./s", "cat s | bash", "bash -c \"$(cat s)\""] {
+        bash(&format!("{save}; {line}"), "ran\n");
+    }
+    bash("printf '\u{feff}#!/bin/sh -x\\ntrue' > /tmp/s; chmod +x /tmp/s; /tmp/s", "+ true\n");
+}
+
+#[test]
 fn hosts_can_compile_command_lines() {
     let words = |line: &str| line.split(' ').map(String::from).collect::<Vec<_>>();
     let (script, args) =
