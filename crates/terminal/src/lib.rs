@@ -6,6 +6,7 @@
 pub mod download;
 mod git;
 mod helm;
+pub mod hidden_files;
 mod http;
 pub mod paste;
 mod unavailable;
