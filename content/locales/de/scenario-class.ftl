@@ -2,6 +2,7 @@
 
 assignment-empty = Dieser Link führt zu keiner Lektion. Bitte deine Lehrkraft um den vollständigen Link.
 assignment-invalid-link = Dieser Link lässt sich nicht öffnen: { $error }.
+assignment-too-many-tasks = Der Link enthält mehr als { $max } Prüfungsaufgaben. Bitte deine Lehrkraft um einen neuen Link.
 assignment-unknown-task = Es gibt keine Prüfungsaufgabe „{ $name }“. Bitte deine Lehrkraft um den vollständigen Link.
 assignment-unknown-part = Diese Lektion gehört nicht zur Aufgabe. Öffne den Link deiner Lehrkraft erneut.
 assignment-invalid-file = { $url } lässt sich nicht öffnen: { $why }

@@ -139,6 +139,7 @@ replay-error-order = die Befehle stehen nicht in zeitlicher Reihenfolge
 ## Student submissions
 
 submission-bad-checksum = Der Code wurde verändert oder beschädigt: Die Prüfsumme stimmt nicht.
+submission-too-many-lessons = Der Code enthält mehr als { $max } Lektionen.
 submission-too-long = Der Code ist länger als { $max } Zeichen.
 submission-truncated = Der Code ist abgeschnitten: Nur { $arrived } von { $expected } Zeichen sind vorhanden.
 submission-too-expensive = Der Lauf hat zu viele Ereignisse, um ihn abzuspielen.

@@ -2,6 +2,7 @@
 
 assignment-empty = This link doesn't point to a lesson. Ask your teacher for the full link.
 assignment-invalid-link = Can't open this link: { $error }.
+assignment-too-many-tasks = The link has more than { $max } exam tasks. Ask your teacher for a new link.
 assignment-unknown-task = There is no exam task "{ $name }". Ask your teacher for the full link.
 assignment-unknown-part = This lesson isn't part of the assignment. Open your teacher's link again.
 assignment-invalid-file = Can't open { $url }: { $why }

@@ -127,6 +127,7 @@ replay-error-order = the commands aren't in chronological order
 ## Student submissions
 
 submission-bad-checksum = The code was edited or corrupted: its checksum doesn't match.
+submission-too-many-lessons = The code has more than { $max } lessons.
 submission-too-long = The code is longer than { $max } characters.
 submission-truncated = The code is truncated: only { $arrived } of { $expected } characters are present.
 submission-too-expensive = The run has too many events to replay.

@@ -141,8 +141,9 @@ pub fn load(path: &Path) -> Result<Chart> {
     let mut files = Files::new();
     if path.is_dir() {
         ensure!(path.join("Chart.yaml").exists(), "{} has no Chart.yaml", path.display());
-        let ignore =
-            Ignore::parse(&crate::files::read(&path.join(".helmignore")).unwrap_or_default());
+        let ignore_file = path.join(".helmignore");
+        let rules = ignore_file.exists().then(|| crate::files::read(&ignore_file)).transpose()?;
+        let ignore = Ignore::parse(&rules.unwrap_or_default());
         read_folder(path, "", &ignore, &mut files, &mut { UNPACKED_BYTES_MAX })?;
     } else {
         let bytes = fs::read(path).with_context(|| format!("reading {}", path.display()))?;

@@ -49,7 +49,8 @@ fn add(path: &Path, values: &Values, sources: &mut Vec<Source>) -> Result<()> {
         sources.push(Source { name: format!("{name} (rendered)"), text, rendered: true });
     } else if path.is_dir() {
         let entries = std::fs::read_dir(path).with_context(|| format!("reading {name}"))?;
-        let mut entries: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+        let paths: std::io::Result<Vec<PathBuf>> = entries.map(|entry| Ok(entry?.path())).collect();
+        let mut entries = paths.with_context(|| format!("reading {name}"))?;
         entries.sort();
         for entry in entries {
             let is_hidden =

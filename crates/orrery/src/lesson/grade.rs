@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use anyhow::{Result, anyhow, ensure};
 use cluster::download::Request;
 use protocol::{ClassReport, FROM};
-use scenario::{Assignment, Grader, Rows, Unavailable, catalog, table, transcripts};
+use scenario::{Assignment, Grader, HandIn, Rows, Unavailable, catalog, table, transcripts};
 
 /// Arguments of `orrery lesson grade`.
 #[derive(clap::Args)]
@@ -34,8 +34,11 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let mut text = String::new();
     for file in &args.files {
         // Codes have their own checksums, and may be in a binary file such as a saved email.
-        text += &manifest::decode(&crate::files::read_bytes(file)?);
-        text.push('\n');
+        let contents = manifest::decode(&crate::files::read_bytes(file)?);
+        if args.files.len() > 1 && HandIn::read_all(&contents).is_empty() {
+            eprintln!("warning: {} has no submission code", file.display());
+        }
+        text.extend([&contents, "\n"]);
     }
 
     let assignment =

@@ -4,6 +4,7 @@ mod cli;
 mod course;
 mod download;
 mod drill;
+mod grade;
 mod helm;
 mod kube_client;
 mod real_kubectl;

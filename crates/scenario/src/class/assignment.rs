@@ -86,7 +86,7 @@ impl Assignment {
 
     fn list(parts: Vec<Part>) -> Assignment {
         let mut list = Assignment { is_list: true, ..Assignment::default() };
-        for part in parts.into_iter().take(PARTS_MAX) {
+        for part in parts {
             if list.parts.iter().all(|other| other.key != part.key) {
                 list.parts.push(part);
             }
@@ -108,6 +108,9 @@ impl Assignment {
     }
 
     fn of_tasks(tasks: &[&str]) -> Result<Assignment, String> {
+        if tasks.len() > PARTS_MAX {
+            return Err(t!("assignment-too-many-tasks", max = PARTS_MAX));
+        }
         if let Some(name) = tasks.iter().find(|address| catalog::task(&name_in(address)).is_none())
         {
             return Err(t!("assignment-unknown-task", name));

@@ -1,5 +1,10 @@
 //! Undoes the encodings that email and chat clients apply to a submission code.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+
+use super::submission::MARK;
+
 /// Invisible characters that can appear inside a word. NULs come from UTF-16 that was read as
 /// UTF-8.
 const INVISIBLE: [char; 7] =
@@ -8,10 +13,56 @@ const INVISIBLE: [char; 7] =
 const TAG_MAX: usize = 400;
 /// Maximum length of an HTML entity.
 const ENTITY_MAX: usize = 8;
+/// Minimum length of the first line of a base64 body. Mail programs wrap at 60 to 76 characters.
+const BASE64_LINE_MIN: usize = 40;
 
-/// Removes quoted-printable encoding, HTML and invisible characters. Characters that can't be part
-/// of a code may become spaces.
+/// Removes base64 and quoted-printable encoding, HTML and invisible characters. Characters that can't
+/// be part of a code may become spaces.
 pub(super) fn plain(text: &str) -> String {
+    without_escapes(&decode_bodies(text))
+}
+
+/// Decodes each block of base64 that has a code in it.
+///
+/// A pasted body may lack the header that names its encoding, and the lines of a wrapped code can look
+/// like base64. So the content decides.
+fn decode_bodies(text: &str) -> String {
+    let mut out = String::new();
+    let mut lines = text.split_inclusive('\n').peekable();
+    while let Some(first) = lines.next() {
+        let Some(start) = base64_line(first).filter(|line| line.len() >= BASE64_LINE_MIN) else {
+            out.push_str(first);
+            continue;
+        };
+
+        // A block ends with a shorter line or with padding.
+        let mut block = first.to_owned();
+        let mut encoded = start.to_owned();
+        let mut is_open = !start.ends_with('=');
+        while is_open && let Some(more) = lines.peek().and_then(|line| base64_line(line)) {
+            is_open = more.len() >= start.len() && !more.ends_with('=');
+            encoded.push_str(more);
+            block.extend(lines.next());
+        }
+
+        // A truncated body still has the student's name, and a forwarded email has bodies of its own.
+        let bytes = STANDARD.decode(&encoded[..encoded.len() / 4 * 4]).unwrap_or_default();
+        let body = decode_bodies(&manifest::decode(&bytes)) + "\n";
+        let has_code = without_escapes(&body).to_ascii_lowercase().contains(MARK);
+        out.push_str(if has_code { &body } else { &block });
+    }
+    out
+}
+
+/// Returns a line without its quotation marks, if the rest is base64.
+fn base64_line(line: &str) -> Option<&str> {
+    let line = line.trim_start_matches(['>', ' ', '\t']).trim_end();
+    let digits = line.trim_end_matches('=');
+    let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'+' || byte == b'/';
+    (!line.is_empty() && digits.bytes().all(is_digit)).then_some(line)
+}
+
+fn without_escapes(text: &str) -> String {
     let text = text.replace("=\r\n", "").replace("=\n", "").replace(INVISIBLE, "");
     let text = unescape(&text, printable);
     unescape(&text, |rest| tag(rest).or_else(|| entity(rest)))

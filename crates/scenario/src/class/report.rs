@@ -113,7 +113,11 @@ impl Row {
     /// Returns whether both submissions have the same nonempty name, ignoring case.
     fn has_name_of(&self, other: &Row) -> bool {
         let (name, other) = (&self.graded.name, &other.graded.name);
-        !name.is_empty() && name.to_lowercase() == other.to_lowercase()
+        // Every pair of a class is compared, so avoid allocating where that is possible.
+        if name.is_ascii() && other.is_ascii() {
+            return !name.is_empty() && name.eq_ignore_ascii_case(other);
+        }
+        name.to_lowercase() == other.to_lowercase()
     }
 }
 

@@ -5,6 +5,7 @@
 //! email: characters outside the code's alphabet are skipped, and the checksum verifies the rest.
 //! The code for a track, a course or an exam has one link per lesson, separated by `..`.
 
+use base::BTreeSet;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use i18n::t;
@@ -15,7 +16,7 @@ use super::{mail, plain_name};
 use crate::link::{CHECKSUM_CHARS, checksum};
 
 /// The prefix of every code.
-const MARK: &str = "handin:";
+pub(super) const MARK: &str = "handin:";
 /// Separates the links of a code. No link contains it.
 const LINK_SEPARATOR: &str = "..";
 /// The line of the metadata that legacy codes lack.
@@ -28,8 +29,6 @@ const DIGITS_MAX: usize = 6;
 const LENGTH_MIN: usize = 32;
 /// A word at least this long is taken to be a wrapped line of a code rather than ordinary text.
 const LINE_MIN: usize = 20;
-/// Maximum number of codes read from one text.
-const CODES_MAX: usize = 500;
 
 /// A student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -85,10 +84,22 @@ impl HandIn {
         let marks: Vec<usize> =
             text.to_ascii_lowercase().match_indices(MARK).map(|(at, _)| at).collect();
         let ends = marks.iter().copied().skip(1).chain([text.len()]);
+
         let mut all = Vec::new();
-        for code in marks.iter().zip(ends).filter_map(|(at, end)| read(&text[at + MARK.len()..end]))
-        {
-            if all.len() < CODES_MAX && !all.contains(&code) {
+        let mut seen = BTreeSet::new();
+        for (at, end) in marks.iter().zip(ends) {
+            let rest = &text[at + MARK.len()..end];
+            let Some(code) = read(rest) else { continue };
+            let identity = match &code {
+                Ok(submission) => submission.to_code(),
+                // Without a name, only its characters tell one student's damaged code from another's.
+                Err(DecodeError { name, why }) if name.is_empty() => {
+                    let start = words(rest).flat_map(str::chars).take(LENGTH_MIN);
+                    why.chars().chain(start).collect()
+                }
+                Err(DecodeError { name, why }) => format!("{name}\n{why}"),
+            };
+            if seen.insert(identity) {
                 all.push(code);
             }
         }
@@ -128,6 +139,10 @@ fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
     }
 
     let links = rest.get(..rest.len().checked_sub(1 + CHECKSUM_CHARS)?)?;
+    if links.split(LINK_SEPARATOR).count() > PARTS_MAX {
+        return unread(name, t!("submission-too-many-lessons", max = PARTS_MAX));
+    }
+
     let mut links = links.split(LINK_SEPARATOR).map(|link| format!("#{link}"));
     let (locks, _) = Locks::read(lines.next().unwrap_or_default());
     Some(Ok(HandIn {
@@ -137,7 +152,7 @@ fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
         answer: lines.next().and_then(|answer| answer.parse().ok()),
         is_legacy: lines.next().is_none(),
         link: links.next()?,
-        other_links: links.take(PARTS_MAX).collect(),
+        other_links: links.collect(),
     }))
 }
 
@@ -251,6 +266,77 @@ mod tests {
                 "{text}"
             );
         }
+    }
+
+    /// Encodes a text as the body of an email.
+    fn base64_body(bytes: &[u8], width: usize, line_break: &str) -> String {
+        let encoded = base64::engine::general_purpose::STANDARD.encode(bytes);
+        let lines = encoded.as_bytes().chunks(width).map(|line| str::from_utf8(line).unwrap());
+        lines.collect::<Vec<_>>().join(line_break)
+    }
+
+    #[test]
+    fn codes_in_base64_bodies_are_found() {
+        let (anna, ben) = (submission("Anna"), submission("Ben"));
+        // The greeting's length decides the padding.
+        for greeting in ["Grüße", "Grüße!", "Grüße!!"] {
+            let text = format!("{greeting}\r\n<div>{}</div>", anna.to_code());
+            let body = base64_body(text.as_bytes(), 76, "\r\n");
+            let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+
+            for body in [
+                base64_body(text.as_bytes(), 64, "\n> "),
+                base64_body(text.as_bytes(), 1_000, ""),
+                base64_body(&utf16, 76, "\n"),
+                base64_body(format!("Subject: Fwd\r\n\r\n{body}").as_bytes(), 76, "\r\n"),
+                format!("{body}\r\n\r\n--boundary\r\n\r\n{body}"),
+                body,
+            ] {
+                let email =
+                    format!("Content-Transfer-Encoding: base64\r\n\r\n{body}\r\n{}", ben.to_code());
+                assert_eq!(
+                    HandIn::read_all(&email),
+                    [Ok(anna.clone()), Ok(ben.clone())],
+                    "{email}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_truncated_base64_body_is_reported_with_its_name() {
+        let body = base64_body(submission("Anna").to_code().as_bytes(), 76, "\n");
+        let (name, reason) = why(&body[..body.len() - 15]);
+        assert_eq!((&*name, &reason[..22]), ("Anna", "The code is truncated:"));
+    }
+
+    #[test]
+    fn a_wrapped_code_that_looks_like_base64_is_left_alone() {
+        let anna = HandIn { link: format!("#1.{}", "QUJD".repeat(60)), ..submission("Anna") };
+        let code = anna.to_code();
+        let lines = code.as_bytes().chunks(76).map(|line| str::from_utf8(line).unwrap());
+        assert_eq!(HandIn::read_all(&lines.collect::<Vec<_>>().join("\n")), [Ok(anna)]);
+    }
+
+    #[test]
+    fn every_code_of_a_large_class_is_read() {
+        let class: Vec<_> = (0..1_200).map(|number| submission(&format!("S{number}"))).collect();
+        let text: String = class.iter().map(|student| student.to_code() + "\n").collect();
+        assert_eq!(HandIn::read_all(&text), class.into_iter().map(Ok).collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn damaged_codes_without_a_name_are_counted_separately() {
+        assert_eq!(
+            HandIn::read_all("handin:999999.abc handin:999999.def handin:999999.abc").len(),
+            2
+        );
+    }
+
+    #[test]
+    fn a_code_with_too_many_lessons_is_refused() {
+        let anna = HandIn { other_links: vec!["#1.a".into(); PARTS_MAX], ..submission("Anna") };
+        assert_eq!(why(&anna.to_code()).1, "The code has more than 500 lessons.");
     }
 
     #[test]
