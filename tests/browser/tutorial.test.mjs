@@ -76,3 +76,15 @@ test("the course check reports each chapter and offers a starter file", async ()
   await page.locator("#dock-editor .cm-content", { hasText: "Settings for Orrery" }).first().waitFor();
   assertQuiet(opened);
 });
+
+test("a course check that couldn't read everything doesn't pass, and names the limit", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await drop(page, { ...COURSE, "3-long.md": `# Long\n\n${"word ".repeat(110_000)}` });
+
+  await press(page, "Check course");
+  await page.getByRole("alert").getByText("The check didn't pass").waitFor();
+  await page.getByText("3-long.md is too long, so the text after its first 512 KiB was left out.").waitFor();
+  await page.locator("summary").filter({ hasText: "Long" }).getByText("Incomplete").waitFor();
+  assertQuiet(opened);
+});

@@ -114,11 +114,13 @@ test("a fence's settings add panels or a whole lesson", () => {
 });
 
 test("the command builds a course's site without ignored files", () => {
-  mkdirSync(join(project, "shop"));
-  const files = { "README.md": "# Shop", ".gitignore": "*.key", "tls.key": "secret" };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, "shop", name), text);
+  mkdirSync(join(project, "repository/.git"), { recursive: true });
+  mkdirSync(join(project, "repository/shop"));
+  const files = { "README.md": "# Shop", ".gitignore": "*.key", "tls.key": "secret", "../.gitignore": "/shop/.env", ".env": "secret" };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, "repository/shop", name), text);
 
-  run(bin("orrery-playground"), ["course", "build", "shop", "--out", "shop-site"]);
+  run(bin("orrery-playground"), ["course", "build", "repository/shop", "--out", "shop-site"]);
+  assert.equal(readFileSync(join(project, "shop-site/course/dot-.gitignore"), "utf8"), "*.key");
   const listing = JSON.parse(readFileSync(join(project, "shop-site/course/orrery-files.json"), "utf8"));
   assert.deepEqual(listing.files, [{ path: ".gitignore", size: 5 }, { path: "README.md", size: 6 }]);
   assert.match(readFileSync(join(project, "shop-site/index.html"), "utf8"), /open-course\.js/);
