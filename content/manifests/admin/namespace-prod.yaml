@@ -1,3 +1,7 @@
+# A namespace that keeps production workloads apart from the others.
 apiVersion: v1
 kind: Namespace
-metadata: {name: production, labels: {name: production}}
+metadata:
+  name: production
+  labels:
+    name: production

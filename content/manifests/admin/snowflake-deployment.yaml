@@ -1,9 +1,20 @@
+# Two Pods that respond with their own names. They go into the current context's namespace.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: snowflake, labels: {app: snowflake}}
+metadata:
+  name: snowflake
+  labels:
+    app: snowflake
 spec:
   replicas: 2
-  selector: {matchLabels: {app: snowflake}}
+  selector:
+    matchLabels:
+      app: snowflake
   template:
-    metadata: {labels: {app: snowflake}}
-    spec: {containers: [{name: snowflake, image: "registry.k8s.io/serve_hostname", imagePullPolicy: Always}]}
+    metadata:
+      labels:
+        app: snowflake
+    spec:
+      containers:
+      - name: snowflake
+        image: registry.k8s.io/serve_hostname

@@ -1,11 +1,22 @@
+# Has two lists to patch. A strategic merge patch merges containers by name, but replaces
+# tolerations as a whole.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: patch-demo}
+metadata:
+  name: patch-demo
 spec:
   replicas: 2
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
+    metadata:
+      labels:
+        app: nginx
     spec:
-      containers: [{name: patch-demo-ctr, image: nginx}]
-      tolerations: [{key: dedicated, value: test-team, effect: NoSchedule}]
+      containers:
+      - name: patch-demo-ctr
+        image: nginx
+      tolerations:
+      - key: example.com/before-patch
+        operator: Exists

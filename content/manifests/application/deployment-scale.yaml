@@ -1,9 +1,20 @@
+# Apply after deployment-update.yaml: only replicas differs, so the existing Pods keep running.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: nginx-deployment}
+metadata:
+  name: nginx-deployment
 spec:
   replicas: 4
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
-    spec: {containers: [{name: nginx, image: "nginx:1.16.1", ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: nginx
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.16.1
+        ports:
+        - containerPort: 80

@@ -1,9 +1,20 @@
+# Keeps two nginx Pods running. deployment-update.yaml and deployment-scale.yaml change it.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: nginx-deployment}
+metadata:
+  name: nginx-deployment
 spec:
   replicas: 2
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
-    spec: {containers: [{name: nginx, image: "nginx:1.14.2", ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: nginx
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.14.2
+        ports:
+        - containerPort: 80

@@ -1,18 +1,37 @@
+# A CPU-heavy web server to autoscale. An HPA measures utilization as a percentage of the CPU
+# request.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: php-apache}
+metadata:
+  name: php-apache
 spec:
-  selector: {matchLabels: {run: php-apache}}
+  selector:
+    matchLabels:
+      run: php-apache
   template:
-    metadata: {labels: {run: php-apache}}
+    metadata:
+      labels:
+        run: php-apache
     spec:
       containers:
       - name: php-apache
         image: registry.k8s.io/hpa-example
-        ports: [{containerPort: 80}]
-        resources: {limits: {cpu: 500m}, requests: {cpu: 200m}}
+        ports:
+        - containerPort: 80
+        resources:
+          requests:
+            cpu: 200m
+          limits:
+            cpu: 500m
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: php-apache, labels: {run: php-apache}}
-spec: {selector: {run: php-apache}, ports: [{port: 80}]}
+metadata:
+  name: php-apache
+  labels:
+    run: php-apache
+spec:
+  selector:
+    run: php-apache
+  ports:
+  - port: 80

@@ -1,9 +1,15 @@
+# A web server with an empty document root. Open a shell with kubectl exec and write an index.html.
 apiVersion: v1
 kind: Pod
-metadata: {name: shell-demo}
+metadata:
+  name: shell-demo
 spec:
-  volumes: [{name: shared-data, emptyDir: {}}]
   containers:
-  - {name: nginx, image: nginx, volumeMounts: [{name: shared-data, mountPath: /usr/share/nginx/html}]}
-  hostNetwork: true
-  dnsPolicy: Default
+  - name: nginx
+    image: nginx
+    volumeMounts:
+    - name: site
+      mountPath: /usr/share/nginx/html
+  volumes:
+  - name: site
+    emptyDir: {}

@@ -1,9 +1,20 @@
+# Omits replicas, so that a later kubectl apply doesn't undo kubectl scale.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: nginx-deployment}
+metadata:
+  name: nginx-deployment
 spec:
   minReadySeconds: 5
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
-    spec: {containers: [{name: nginx, image: "nginx:1.14.2", ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: nginx
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.14.2
+        ports:
+        - containerPort: 80

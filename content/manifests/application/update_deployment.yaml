@@ -1,8 +1,20 @@
+# Apply after simple_deployment.yaml: kubectl changes the image, clears minReadySeconds and leaves
+# replicas alone.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: nginx-deployment}
+metadata:
+  name: nginx-deployment
 spec:
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
-    spec: {containers: [{name: nginx, image: "nginx:1.16.1", ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: nginx
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.16.1
+        ports:
+        - containerPort: 80

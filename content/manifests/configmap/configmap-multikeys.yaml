@@ -1,4 +1,9 @@
+# Two keys that are valid environment variable names, so envFrom can import both.
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: special-config, namespace: default}
-data: {SPECIAL_LEVEL: very, SPECIAL_TYPE: charm}
+metadata:
+  name: special-config
+  namespace: default
+data:
+  SPECIAL_LEVEL: gold
+  SPECIAL_TYPE: member

@@ -1,18 +1,33 @@
+# One log collector per node, with access to that node's /var/log. The toleration includes control
+# plane nodes.
 apiVersion: apps/v1
 kind: DaemonSet
-metadata: {name: fluentd-elasticsearch, namespace: kube-system, labels: {k8s-app: fluentd-logging}}
+metadata:
+  name: fluentd-elasticsearch
+  namespace: kube-system
+  labels:
+    k8s-app: fluentd-logging
 spec:
-  selector: {matchLabels: {name: fluentd-elasticsearch}}
-  updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1}}
+  updateStrategy:
+    type: RollingUpdate
+  selector:
+    matchLabels:
+      name: fluentd-elasticsearch
   template:
-    metadata: {labels: {name: fluentd-elasticsearch}}
+    metadata:
+      labels:
+        name: fluentd-elasticsearch
     spec:
-      tolerations:
-      - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
-      - {key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule}
       containers:
       - name: fluentd-elasticsearch
         image: quay.io/fluentd_elasticsearch/fluentd:v5.0.1
-        volumeMounts: [{name: varlog, mountPath: /var/log}]
-      terminationGracePeriodSeconds: 30
-      volumes: [{name: varlog, hostPath: {path: /var/log}}]
+        volumeMounts:
+        - name: node-logs
+          mountPath: /var/log
+      volumes:
+      - name: node-logs
+        hostPath:
+          path: /var/log
+      tolerations:
+      - key: node-role.kubernetes.io/control-plane
+        operator: Exists

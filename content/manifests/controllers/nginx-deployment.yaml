@@ -1,9 +1,22 @@
+# Three replicas for practicing rollouts: kubectl set image, rollout history and rollout undo.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: nginx-deployment, labels: {app: nginx}}
+metadata:
+  name: nginx-deployment
+  labels:
+    app: nginx
 spec:
   replicas: 3
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
-    spec: {containers: [{name: nginx, image: "nginx:1.14.2", ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: nginx
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.14.2
+        ports:
+        - containerPort: 80

@@ -1,9 +1,20 @@
+# The predecessor of ReplicaSet. Its selector is a plain map of labels. Use a Deployment for new
+# work.
 apiVersion: v1
 kind: ReplicationController
-metadata: {name: nginx}
+metadata:
+  name: nginx
 spec:
   replicas: 3
-  selector: {app: nginx}
+  selector:
+    app: nginx
   template:
-    metadata: {name: nginx, labels: {app: nginx}}
-    spec: {containers: [{name: nginx, image: nginx, ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: nginx
+    spec:
+      containers:
+      - name: nginx
+        image: nginx
+        ports:
+        - containerPort: 80

@@ -1,6 +1,18 @@
+# command replaces the image's entrypoint, and args its arguments. This prints two variables and
+# exits.
 apiVersion: v1
 kind: Pod
-metadata: {name: command-demo, labels: {purpose: demonstrate-command}}
+metadata:
+  name: command-demo
+  labels:
+    purpose: demonstrate-command
 spec:
-  containers: [{name: command-demo-container, image: debian, command: [printenv], args: [HOSTNAME, KUBERNETES_PORT]}]
   restartPolicy: OnFailure
+  containers:
+  - name: print
+    image: debian
+    command:
+    - printenv
+    args:
+    - HOSTNAME
+    - KUBERNETES_PORT

@@ -1,10 +1,29 @@
+# The init container downloads a page into a shared volume, using the node's DNS. nginx starts only
+# after that succeeds.
 apiVersion: v1
 kind: Pod
-metadata: {name: init-demo}
+metadata:
+  name: init-demo
 spec:
-  initContainers:
-  - {name: install, image: "busybox:1.28", command: [wget, -O, /work-dir/index.html, "http://info.cern.ch"], volumeMounts: [{name: workdir, mountPath: /work-dir}]}
-  containers:
-  - {name: nginx, image: nginx, ports: [{containerPort: 80}], volumeMounts: [{name: workdir, mountPath: /usr/share/nginx/html}]}
   dnsPolicy: Default
-  volumes: [{name: workdir, emptyDir: {}}]
+  initContainers:
+  - name: install
+    image: busybox:1.28
+    command:
+    - sh
+    - -c
+    - wget -O /site/index.html http://info.cern.ch
+    volumeMounts:
+    - name: site
+      mountPath: /site
+  containers:
+  - name: nginx
+    image: nginx
+    ports:
+    - containerPort: 80
+    volumeMounts:
+    - name: site
+      mountPath: /usr/share/nginx/html
+  volumes:
+  - name: site
+    emptyDir: {}

@@ -1,10 +1,23 @@
+# The kubelet runs postStart right after it starts the container, and preStop before it sends
+# SIGTERM.
 apiVersion: v1
 kind: Pod
-metadata: {name: lifecycle-demo}
+metadata:
+  name: lifecycle-demo
 spec:
   containers:
-  - name: lifecycle-demo-container
+  - name: web
     image: nginx
     lifecycle:
-      postStart: {exec: {command: [/bin/sh, -c, echo Hello from the postStart handler > /usr/share/message]}}
-      preStop: {exec: {command: [/bin/sh, -c, nginx -s quit; while killall -0 nginx; do sleep 1; done]}}
+      postStart:
+        exec:
+          command:
+          - sh
+          - -c
+          - echo "The postStart hook ran in $HOSTNAME" > /usr/share/message
+      preStop:
+        exec:
+          command:
+          - nginx
+          - -s
+          - quit

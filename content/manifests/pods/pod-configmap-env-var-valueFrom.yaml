@@ -1,12 +1,26 @@
+# The kubelet expands $(NAME) in args, so a command can use ConfigMap values without a shell.
 apiVersion: v1
 kind: Pod
-metadata: {name: dapi-test-pod}
+metadata:
+  name: dapi-test-pod
 spec:
-  containers:
-  - name: test-container
-    image: registry.k8s.io/busybox:1.27.2
-    command: [/bin/echo, $(SPECIAL_LEVEL_KEY) $(SPECIAL_TYPE_KEY)]
-    env:
-    - {name: SPECIAL_LEVEL_KEY, valueFrom: {configMapKeyRef: {name: special-config, key: SPECIAL_LEVEL}}}
-    - {name: SPECIAL_TYPE_KEY, valueFrom: {configMapKeyRef: {name: special-config, key: SPECIAL_TYPE}}}
   restartPolicy: Never
+  containers:
+  - name: print
+    image: registry.k8s.io/busybox:1.27.2
+    command:
+    - echo
+    args:
+    - level=$(SPECIAL_LEVEL_KEY)
+    - type=$(SPECIAL_TYPE_KEY)
+    env:
+    - name: SPECIAL_LEVEL_KEY
+      valueFrom:
+        configMapKeyRef:
+          name: special-config
+          key: SPECIAL_LEVEL
+    - name: SPECIAL_TYPE_KEY
+      valueFrom:
+        configMapKeyRef:
+          name: special-config
+          key: SPECIAL_TYPE

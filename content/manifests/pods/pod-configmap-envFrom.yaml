@@ -1,6 +1,15 @@
+# envFrom turns every key of a ConfigMap into an environment variable.
 apiVersion: v1
 kind: Pod
-metadata: {name: dapi-test-pod}
+metadata:
+  name: dapi-test-pod
 spec:
-  containers: [{name: test-container, image: "registry.k8s.io/busybox:1.27.2", command: [/bin/sh, -c, env], envFrom: [{configMapRef: {name: special-config}}]}]
   restartPolicy: Never
+  containers:
+  - name: print
+    image: registry.k8s.io/busybox:1.27.2
+    command:
+    - printenv
+    envFrom:
+    - configMapRef:
+        name: special-config

@@ -1,7 +1,20 @@
+# Mounts a ConfigMap as a directory with one file per key, then lists the files.
 apiVersion: v1
 kind: Pod
-metadata: {name: dapi-test-pod}
+metadata:
+  name: dapi-test-pod
 spec:
-  containers: [{name: test-container, image: "registry.k8s.io/busybox:1.27.2", command: [/bin/sh, -c, ls /etc/config/], volumeMounts: [{name: config-volume, mountPath: /etc/config}]}]
-  volumes: [{name: config-volume, configMap: {name: special-config}}]
   restartPolicy: Never
+  containers:
+  - name: print
+    image: registry.k8s.io/busybox:1.27.2
+    command:
+    - ls
+    - /etc/config
+    volumeMounts:
+    - name: settings
+      mountPath: /etc/config
+  volumes:
+  - name: settings
+    configMap:
+      name: special-config

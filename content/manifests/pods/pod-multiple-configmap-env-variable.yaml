@@ -1,12 +1,23 @@
+# Sets environment variables from two different ConfigMaps, then logs the environment.
 apiVersion: v1
 kind: Pod
-metadata: {name: dapi-test-pod}
+metadata:
+  name: dapi-test-pod
 spec:
-  containers:
-  - name: test-container
-    image: registry.k8s.io/busybox:1.27.2
-    command: [/bin/sh, -c, env]
-    env:
-    - {name: SPECIAL_LEVEL_KEY, valueFrom: {configMapKeyRef: {name: special-config, key: special.how}}}
-    - {name: LOG_LEVEL, valueFrom: {configMapKeyRef: {name: env-config, key: log_level}}}
   restartPolicy: Never
+  containers:
+  - name: print
+    image: registry.k8s.io/busybox:1.27.2
+    command:
+    - printenv
+    env:
+    - name: LOG_LEVEL
+      valueFrom:
+        configMapKeyRef:
+          name: env-config
+          key: log_level
+    - name: SPECIAL_LEVEL_KEY
+      valueFrom:
+        configMapKeyRef:
+          name: special-config
+          key: special.how

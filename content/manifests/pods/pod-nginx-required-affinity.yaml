@@ -1,6 +1,18 @@
+# Required node affinity: the scheduler considers only nodes with the label disktype=ssd.
 apiVersion: v1
 kind: Pod
-metadata: {name: nginx}
+metadata:
+  name: nginx
 spec:
-  affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disktype, operator: In, values: [ssd]}]}]}}}
-  containers: [{name: nginx, image: nginx, imagePullPolicy: IfNotPresent}]
+  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+        - matchExpressions:
+          - key: disktype
+            operator: In
+            values:
+            - ssd
+  containers:
+  - name: nginx
+    image: nginx

@@ -1,4 +1,13 @@
+# Stays Pending until some node has the label disktype=ssd.
 apiVersion: v1
 kind: Pod
-metadata: {name: nginx, labels: {env: test}}
-spec: {containers: [{name: nginx, image: nginx, imagePullPolicy: IfNotPresent}], nodeSelector: {disktype: ssd}}
+metadata:
+  name: nginx
+  labels:
+    env: test
+spec:
+  nodeSelector:
+    disktype: ssd
+  containers:
+  - name: nginx
+    image: nginx

@@ -1,9 +1,23 @@
+# Two unmanaged Pods whose label matches the ReplicaSet in controllers/frontend.yaml, which adopts
+# them.
 apiVersion: v1
 kind: Pod
-metadata: {name: pod1, labels: {tier: frontend}}
-spec: {containers: [{name: hello1, image: "gcr.io/google-samples/hello-app:2.0"}]}
+metadata:
+  name: pod1
+  labels:
+    tier: frontend
+spec:
+  containers:
+  - name: app
+    image: gcr.io/google-samples/hello-app:2.0
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: pod2, labels: {tier: frontend}}
-spec: {containers: [{name: hello2, image: "gcr.io/google-samples/hello-app:1.0"}]}
+metadata:
+  name: pod2
+  labels:
+    tier: frontend
+spec:
+  containers:
+  - name: app
+    image: gcr.io/google-samples/hello-app:1.0

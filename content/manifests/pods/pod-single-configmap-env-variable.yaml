@@ -1,7 +1,18 @@
+# Sets one environment variable from a ConfigMap key, then logs the environment.
 apiVersion: v1
 kind: Pod
-metadata: {name: dapi-test-pod}
+metadata:
+  name: dapi-test-pod
 spec:
-  containers:
-  - {name: test-container, image: "registry.k8s.io/busybox:1.27.2", command: [/bin/sh, -c, env], env: [{name: SPECIAL_LEVEL_KEY, valueFrom: {configMapKeyRef: {name: special-config, key: special.how}}}]}
   restartPolicy: Never
+  containers:
+  - name: print
+    image: registry.k8s.io/busybox:1.27.2
+    command:
+    - printenv
+    env:
+    - name: SPECIAL_LEVEL_KEY
+      valueFrom:
+        configMapKeyRef:
+          name: special-config
+          key: special.how

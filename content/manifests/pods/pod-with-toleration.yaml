@@ -1,4 +1,15 @@
+# May run on nodes with a NoSchedule taint whose key is example-key, whatever its value.
 apiVersion: v1
 kind: Pod
-metadata: {name: nginx, labels: {env: test}}
-spec: {containers: [{name: nginx, image: nginx, imagePullPolicy: IfNotPresent}], tolerations: [{key: example-key, operator: Exists, effect: NoSchedule}]}
+metadata:
+  name: nginx
+  labels:
+    env: test
+spec:
+  tolerations:
+  - key: example-key
+    operator: Exists
+    effect: NoSchedule
+  containers:
+  - name: nginx
+    image: nginx

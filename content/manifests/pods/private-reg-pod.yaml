@@ -1,4 +1,11 @@
+# The Secret regcred holds the registry login. Replace the image with your own.
 apiVersion: v1
 kind: Pod
-metadata: {name: private-reg}
-spec: {containers: [{name: private-reg-container, image: <your-private-image>}], imagePullSecrets: [{name: regcred}]}
+metadata:
+  name: private-reg
+spec:
+  imagePullSecrets:
+  - name: regcred
+  containers:
+  - name: app
+    image: <your-private-image>

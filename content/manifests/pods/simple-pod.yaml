@@ -1,4 +1,11 @@
+# A minimal Pod: one container, and no controller to replace it.
 apiVersion: v1
 kind: Pod
-metadata: {name: nginx}
-spec: {containers: [{name: nginx, image: "nginx:1.14.2", ports: [{containerPort: 80}]}]}
+metadata:
+  name: nginx
+spec:
+  containers:
+  - name: nginx
+    image: nginx:1.14.2
+    ports:
+    - containerPort: 80

@@ -1,13 +1,25 @@
+# Two containers share a volume. One writes a page and exits, and the other keeps serving that page.
 apiVersion: v1
 kind: Pod
-metadata: {name: two-containers}
+metadata:
+  name: two-containers
 spec:
   restartPolicy: Never
-  volumes: [{name: shared-data, emptyDir: {}}]
   containers:
-  - {name: nginx-container, image: nginx, volumeMounts: [{name: shared-data, mountPath: /usr/share/nginx/html}]}
+  - name: nginx-container
+    image: nginx
+    volumeMounts:
+    - name: site
+      mountPath: /usr/share/nginx/html
   - name: debian-container
     image: debian
-    volumeMounts: [{name: shared-data, mountPath: /pod-data}]
-    command: [/bin/sh]
-    args: [-c, echo Hello from the debian container > /pod-data/index.html]
+    command:
+    - sh
+    - -c
+    - echo "This page came through a shared volume" > /site/index.html
+    volumeMounts:
+    - name: site
+      mountPath: /site
+  volumes:
+  - name: site
+    emptyDir: {}

@@ -1,4 +1,10 @@
+# Evictions may take down only one ZooKeeper Pod at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: {name: zk-pdb}
-spec: {maxUnavailable: 1, selector: {matchLabels: {app: zookeeper}}}
+metadata:
+  name: zk-pdb
+spec:
+  selector:
+    matchLabels:
+      app: zookeeper
+  maxUnavailable: 1

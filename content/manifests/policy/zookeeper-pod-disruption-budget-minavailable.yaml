@@ -1,4 +1,10 @@
+# An eviction is rejected if it would leave fewer than two ZooKeeper Pods available.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: {name: zk-pdb}
-spec: {minAvailable: 2, selector: {matchLabels: {app: zookeeper}}}
+metadata:
+  name: zk-pdb
+spec:
+  selector:
+    matchLabels:
+      app: zookeeper
+  minAvailable: 2

@@ -1,4 +1,10 @@
+# An idle Pod with nslookup and dig, for testing cluster DNS from the inside.
 apiVersion: v1
 kind: Pod
-metadata: {name: dnsutils, namespace: default}
-spec: {containers: [{name: dnsutils, image: "registry.k8s.io/e2e-test-images/agnhost:2.39", imagePullPolicy: IfNotPresent}], restartPolicy: Always}
+metadata:
+  name: dnsutils
+  namespace: default
+spec:
+  containers:
+  - name: tools
+    image: registry.k8s.io/e2e-test-images/agnhost:2.39

@@ -1,4 +1,14 @@
+# Rejected: the CPU limit is above the LimitRange's maximum.
 apiVersion: v1
 kind: Pod
-metadata: {name: constraints-cpu-demo-2}
-spec: {containers: [{name: constraints-cpu-demo-2-ctr, image: nginx, resources: {limits: {cpu: "1.5"}, requests: {cpu: 500m}}}]}
+metadata:
+  name: constraints-cpu-demo-2
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        cpu: 500m
+      limits:
+        cpu: 1500m

@@ -1,4 +1,14 @@
+# Rejected: the CPU request is below the LimitRange's minimum.
 apiVersion: v1
 kind: Pod
-metadata: {name: constraints-cpu-demo-3}
-spec: {containers: [{name: constraints-cpu-demo-3-ctr, image: nginx, resources: {limits: {cpu: 800m}, requests: {cpu: 100m}}}]}
+metadata:
+  name: constraints-cpu-demo-3
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        cpu: 100m
+      limits:
+        cpu: 800m

@@ -1,4 +1,14 @@
+# Accepted: the CPU request and limit are both within the LimitRange.
 apiVersion: v1
 kind: Pod
-metadata: {name: constraints-cpu-demo}
-spec: {containers: [{name: constraints-cpu-demo-ctr, image: nginx, resources: {limits: {cpu: 800m}, requests: {cpu: 500m}}}]}
+metadata:
+  name: constraints-cpu-demo
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        cpu: 500m
+      limits:
+        cpu: 800m

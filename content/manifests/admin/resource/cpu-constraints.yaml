@@ -1,4 +1,12 @@
+# Admission rejects containers whose CPU request or limit is outside 200m to 800m.
 apiVersion: v1
 kind: LimitRange
-metadata: {name: cpu-min-max-demo-lr}
-spec: {limits: [{max: {cpu: 800m}, min: {cpu: 200m}, type: Container}]}
+metadata:
+  name: cpu-min-max-demo-lr
+spec:
+  limits:
+  - type: Container
+    min:
+      cpu: 200m
+    max:
+      cpu: 800m

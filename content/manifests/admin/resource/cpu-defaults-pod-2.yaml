@@ -1,4 +1,12 @@
+# Sets only a CPU limit. The request then equals that limit, not the LimitRange's default.
 apiVersion: v1
 kind: Pod
-metadata: {name: default-cpu-demo-2}
-spec: {containers: [{name: default-cpu-demo-2-ctr, image: nginx, resources: {limits: {cpu: "1"}}}]}
+metadata:
+  name: default-cpu-demo-2
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      limits:
+        cpu: "1"

@@ -1,4 +1,12 @@
+# Sets only a CPU request. The limit comes from the LimitRange.
 apiVersion: v1
 kind: Pod
-metadata: {name: default-cpu-demo-3}
-spec: {containers: [{name: default-cpu-demo-3-ctr, image: nginx, resources: {requests: {cpu: "0.75"}}}]}
+metadata:
+  name: default-cpu-demo-3
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        cpu: 750m

@@ -1,4 +1,9 @@
+# Sets no resources, so the LimitRange's maximum becomes its memory request and limit.
 apiVersion: v1
 kind: Pod
-metadata: {name: constraints-mem-demo-4}
-spec: {containers: [{name: constraints-mem-demo-4-ctr, image: nginx}]}
+metadata:
+  name: constraints-mem-demo-4
+spec:
+  containers:
+  - name: web
+    image: nginx

@@ -1,4 +1,14 @@
+# Accepted: the memory request and limit are both within the LimitRange.
 apiVersion: v1
 kind: Pod
-metadata: {name: constraints-mem-demo}
-spec: {containers: [{name: constraints-mem-demo-ctr, image: nginx, resources: {limits: {memory: 800Mi}, requests: {memory: 600Mi}}}]}
+metadata:
+  name: constraints-mem-demo
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        memory: 600Mi
+      limits:
+        memory: 800Mi

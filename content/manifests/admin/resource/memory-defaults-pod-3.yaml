@@ -1,4 +1,12 @@
+# Sets only a memory request. The limit comes from the LimitRange.
 apiVersion: v1
 kind: Pod
-metadata: {name: default-mem-demo-3}
-spec: {containers: [{name: default-mem-demo-3-ctr, image: nginx, resources: {requests: {memory: 128Mi}}}]}
+metadata:
+  name: default-mem-demo-3
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        memory: 128Mi

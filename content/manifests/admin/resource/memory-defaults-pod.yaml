@@ -1,4 +1,9 @@
+# Sets no resources, so it gets both memory defaults of the LimitRange.
 apiVersion: v1
 kind: Pod
-metadata: {name: default-mem-demo}
-spec: {containers: [{name: default-mem-demo-ctr, image: nginx}]}
+metadata:
+  name: default-mem-demo
+spec:
+  containers:
+  - name: web
+    image: nginx

@@ -1,4 +1,16 @@
+# Accepted: uses 600Mi of the quota's 1Gi of memory requests.
 apiVersion: v1
 kind: Pod
-metadata: {name: quota-mem-cpu-demo}
-spec: {containers: [{name: quota-mem-cpu-demo-ctr, image: nginx, resources: {limits: {memory: 800Mi, cpu: 800m}, requests: {memory: 600Mi, cpu: 400m}}}]}
+metadata:
+  name: quota-mem-cpu-demo
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        cpu: 400m
+        memory: 600Mi
+      limits:
+        cpu: 800m
+        memory: 800Mi

@@ -1,4 +1,10 @@
+# Caps object counts in a namespace: one PVC, two LoadBalancer Services and no node ports.
 apiVersion: v1
 kind: ResourceQuota
-metadata: {name: object-quota-demo}
-spec: {hard: {persistentvolumeclaims: "1", services.loadbalancers: "2", services.nodeports: "0"}}
+metadata:
+  name: object-quota-demo
+spec:
+  hard:
+    persistentvolumeclaims: "1"
+    services.loadbalancers: "2"
+    services.nodeports: "0"

@@ -1,9 +1,18 @@
+# Has one more replica than the quota allows. The Deployment's conditions report the rejected Pod.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: pod-quota-demo}
+metadata:
+  name: pod-quota-demo
 spec:
   replicas: 3
-  selector: {matchLabels: {purpose: quota-demo}}
+  selector:
+    matchLabels:
+      purpose: quota-demo
   template:
-    metadata: {labels: {purpose: quota-demo}}
-    spec: {containers: [{name: pod-quota-demo, image: nginx}]}
+    metadata:
+      labels:
+        purpose: quota-demo
+    spec:
+      containers:
+      - name: pod-quota-demo
+        image: nginx

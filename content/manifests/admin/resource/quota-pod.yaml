@@ -1,4 +1,8 @@
+# Allows at most two Pods in a namespace.
 apiVersion: v1
 kind: ResourceQuota
-metadata: {name: pod-demo}
-spec: {hard: {pods: "2"}}
+metadata:
+  name: pod-demo
+spec:
+  hard:
+    pods: "2"

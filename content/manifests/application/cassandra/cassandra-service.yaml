@@ -1,4 +1,13 @@
+# A headless Service: DNS returns the Cassandra Pods' own IP addresses, so they can find each other.
 apiVersion: v1
 kind: Service
-metadata: {name: cassandra, labels: {app: cassandra}}
-spec: {clusterIP: None, selector: {app: cassandra}, ports: [{port: 9042}]}
+metadata:
+  name: cassandra
+  labels:
+    app: cassandra
+spec:
+  clusterIP: None
+  selector:
+    app: cassandra
+  ports:
+  - port: 9042

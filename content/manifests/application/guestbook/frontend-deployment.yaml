@@ -1,15 +1,29 @@
+# The guestbook's web tier. It stores nothing itself, so it can scale freely.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: frontend}
+metadata:
+  name: frontend
 spec:
   replicas: 3
-  selector: {matchLabels: {app: guestbook, tier: frontend}}
+  selector:
+    matchLabels:
+      app: guestbook
+      tier: frontend
   template:
-    metadata: {labels: {app: guestbook, tier: frontend}}
+    metadata:
+      labels:
+        app: guestbook
+        tier: frontend
     spec:
       containers:
       - name: php-redis
         image: us-docker.pkg.dev/google-samples/containers/gke/gb-frontend:v5
-        env: [{name: GET_HOSTS_FROM, value: dns}]
-        resources: {requests: {cpu: 100m, memory: 100Mi}}
-        ports: [{containerPort: 80}]
+        ports:
+        - containerPort: 80
+        env:
+        - name: GET_HOSTS_FROM
+          value: dns
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi

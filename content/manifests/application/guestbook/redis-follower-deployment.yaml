@@ -1,14 +1,30 @@
+# Redis replicas that serve the guestbook's reads.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: redis-follower, labels: {app: redis, role: follower, tier: backend}}
+metadata:
+  name: redis-follower
+  labels:
+    app: redis
+    tier: backend
+    role: follower
 spec:
   replicas: 2
-  selector: {matchLabels: {app: redis}}
+  selector:
+    matchLabels:
+      app: redis
   template:
-    metadata: {labels: {app: redis, role: follower, tier: backend}}
+    metadata:
+      labels:
+        app: redis
+        tier: backend
+        role: follower
     spec:
       containers:
       - name: follower
         image: us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower:v2
-        resources: {requests: {cpu: 100m, memory: 100Mi}}
-        ports: [{containerPort: 6379}]
+        ports:
+        - containerPort: 6379
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi

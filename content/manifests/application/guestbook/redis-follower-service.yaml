@@ -1,4 +1,16 @@
+# Balances reads across the Redis followers.
 apiVersion: v1
 kind: Service
-metadata: {name: redis-follower, labels: {app: redis, role: follower, tier: backend}}
-spec: {selector: {app: redis, role: follower, tier: backend}, ports: [{port: 6379}]}
+metadata:
+  name: redis-follower
+  labels:
+    app: redis
+    tier: backend
+    role: follower
+spec:
+  selector:
+    app: redis
+    tier: backend
+    role: follower
+  ports:
+  - port: 6379

@@ -1,12 +1,21 @@
+# Starts a Job every minute. Each one logs a line and completes.
 apiVersion: batch/v1
 kind: CronJob
-metadata: {name: hello}
+metadata:
+  name: hello
 spec:
   schedule: "* * * * *"
   jobTemplate:
     spec:
       template:
         spec:
-          containers:
-          - {name: hello, image: "busybox:1.28", imagePullPolicy: IfNotPresent, command: [/bin/sh, -c, date; echo Hello from the Kubernetes cluster]}
           restartPolicy: OnFailure
+          containers:
+          - name: hello
+            image: busybox:1.28
+            command:
+            - sh
+            - -c
+            - |
+              echo "Started at $(date)"
+              echo "Hello from a scheduled Job"

@@ -1,24 +1,49 @@
+# Like web.yaml, but Parallel creates and deletes Pods without waiting for the previous one.
 apiVersion: v1
 kind: Service
-metadata: {name: nginx, labels: {app: nginx}}
-spec: {clusterIP: None, selector: {app: nginx}, ports: [{port: 80, name: web}]}
+metadata:
+  name: nginx
+  labels:
+    app: nginx
+spec:
+  clusterIP: None
+  selector:
+    app: nginx
+  ports:
+  - name: web
+    port: 80
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: web}
+metadata:
+  name: web
 spec:
+  replicas: 2
   serviceName: nginx
   podManagementPolicy: Parallel
-  replicas: 2
-  selector: {matchLabels: {app: nginx}}
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
+    metadata:
+      labels:
+        app: nginx
     spec:
       containers:
       - name: nginx
         image: registry.k8s.io/nginx-slim:0.24
-        ports: [{containerPort: 80, name: web}]
-        volumeMounts: [{name: www, mountPath: /usr/share/nginx/html}]
+        ports:
+        - name: web
+          containerPort: 80
+        volumeMounts:
+        - name: www
+          mountPath: /usr/share/nginx/html
   volumeClaimTemplates:
-  - metadata: {name: www}
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  - metadata:
+      name: www
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi

@@ -1,23 +1,49 @@
+# Two Pods with stable names (web-0, web-1) and one PVC each. They start in order, and the headless
+# Service gives each a DNS name.
 apiVersion: v1
 kind: Service
-metadata: {name: nginx, labels: {app: nginx}}
-spec: {clusterIP: None, selector: {app: nginx}, ports: [{port: 80, name: web}]}
+metadata:
+  name: nginx
+  labels:
+    app: nginx
+spec:
+  clusterIP: None
+  selector:
+    app: nginx
+  ports:
+  - name: web
+    port: 80
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: web}
+metadata:
+  name: web
 spec:
-  serviceName: nginx
   replicas: 2
-  selector: {matchLabels: {app: nginx}}
+  serviceName: nginx
+  selector:
+    matchLabels:
+      app: nginx
   template:
-    metadata: {labels: {app: nginx}}
+    metadata:
+      labels:
+        app: nginx
     spec:
       containers:
       - name: nginx
         image: registry.k8s.io/nginx-slim:0.21
-        ports: [{containerPort: 80, name: web}]
-        volumeMounts: [{name: www, mountPath: /usr/share/nginx/html}]
+        ports:
+        - name: web
+          containerPort: 80
+        volumeMounts:
+        - name: www
+          mountPath: /usr/share/nginx/html
   volumeClaimTemplates:
-  - metadata: {name: www}
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  - metadata:
+      name: www
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi

@@ -1,30 +1,76 @@
+# WordPress's database, with its files on a PVC. The Pod can't start until the Secret mysql-pass
+# exists.
 apiVersion: v1
 kind: Service
-metadata: {name: wordpress-mysql, labels: {app: wordpress}}
-spec: {clusterIP: None, selector: {app: wordpress, tier: mysql}, ports: [{port: 3306}]}
+metadata:
+  name: wordpress-mysql
+  labels:
+    app: wordpress
+spec:
+  clusterIP: None
+  selector:
+    app: wordpress
+    tier: mysql
+  ports:
+  - port: 3306
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: mysql-pv-claim, labels: {app: wordpress}}
-spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
+metadata:
+  name: mysql-pv-claim
+  labels:
+    app: wordpress
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 20Gi
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: wordpress-mysql, labels: {app: wordpress}}
+metadata:
+  name: wordpress-mysql
+  labels:
+    app: wordpress
 spec:
-  selector: {matchLabels: {app: wordpress, tier: mysql}}
-  strategy: {type: Recreate}
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app: wordpress
+      tier: mysql
   template:
-    metadata: {labels: {app: wordpress, tier: mysql}}
+    metadata:
+      labels:
+        app: wordpress
+        tier: mysql
     spec:
       containers:
       - name: mysql
         image: mysql:8.0
+        ports:
+        - name: mysql
+          containerPort: 3306
         env:
-        - {name: MYSQL_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: mysql-pass, key: password}}}
-        - {name: MYSQL_DATABASE, value: wordpress}
-        - {name: MYSQL_USER, value: wordpress}
-        - {name: MYSQL_PASSWORD, valueFrom: {secretKeyRef: {name: mysql-pass, key: password}}}
-        ports: [{containerPort: 3306, name: mysql}]
-        volumeMounts: [{name: mysql-persistent-storage, mountPath: /var/lib/mysql}]
-      volumes: [{name: mysql-persistent-storage, persistentVolumeClaim: {claimName: mysql-pv-claim}}]
+        - name: MYSQL_DATABASE
+          value: wordpress
+        - name: MYSQL_USER
+          value: wordpress
+        - name: MYSQL_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: mysql-pass
+              key: password
+        - name: MYSQL_ROOT_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: mysql-pass
+              key: password
+        volumeMounts:
+        - name: data
+          mountPath: /var/lib/mysql
+      volumes:
+      - name: data
+        persistentVolumeClaim:
+          claimName: mysql-pv-claim

@@ -1,4 +1,10 @@
+# Turns Redis into a 2 MB cache. Redis reads this only at startup, so recreate the Pod afterward.
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: example-redis-config}
-data: {redis-config: "maxmemory 2mb\nmaxmemory-policy allkeys-lru\n"}
+metadata:
+  name: example-redis-config
+data:
+  redis-config: |
+    # When memory is full, evict the least recently used key.
+    maxmemory-policy allkeys-lru
+    maxmemory 2mb

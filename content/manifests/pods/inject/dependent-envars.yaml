@@ -1,16 +1,28 @@
+# $(NAME) expands only if NAME comes earlier in the list. A doubled $ prevents the expansion.
 apiVersion: v1
 kind: Pod
-metadata: {name: dependent-envars-demo}
+metadata:
+  name: dependent-envars-demo
 spec:
   containers:
-  - name: dependent-envars-demo
+  - name: print
     image: busybox:1.28
-    command: [sh, -c]
-    args: ['while true; do echo -en "\n"; printf "UNCHANGED_REFERENCE=%s\n" "$UNCHANGED_REFERENCE"; printf "SERVICE_ADDRESS=%s\n" "$SERVICE_ADDRESS"; printf "ESCAPED_REFERENCE=%s\n" "$ESCAPED_REFERENCE"; sleep 30; done']
+    command:
+    - sh
+    - -c
+    - |
+      printenv | grep -E '_(REFERENCE|ADDRESS)=' | sort
+      sleep 1d
     env:
-    - {name: SERVICE_PORT, value: "80"}
-    - {name: SERVICE_IP, value: 172.17.0.1}
-    - {name: UNCHANGED_REFERENCE, value: "$(PROTOCOL)://$(SERVICE_IP):$(SERVICE_PORT)"}
-    - {name: PROTOCOL, value: https}
-    - {name: SERVICE_ADDRESS, value: "$(PROTOCOL)://$(SERVICE_IP):$(SERVICE_PORT)"}
-    - {name: ESCAPED_REFERENCE, value: "$$(PROTOCOL)://$(SERVICE_IP):$(SERVICE_PORT)"}
+    - name: SERVICE_IP
+      value: 192.0.2.10
+    - name: SERVICE_PORT
+      value: "8443"
+    - name: UNCHANGED_REFERENCE
+      value: $(SERVICE_IP) speaks $(PROTOCOL)
+    - name: PROTOCOL
+      value: grpc
+    - name: SERVICE_ADDRESS
+      value: $(SERVICE_IP):$(SERVICE_PORT) over $(PROTOCOL)
+    - name: ESCAPED_REFERENCE
+      value: $$(PROTOCOL) expands to $(PROTOCOL)

@@ -1,8 +1,16 @@
+# Sets two environment variables. Try: kubectl exec envar-demo -- printenv
 apiVersion: v1
 kind: Pod
-metadata: {name: envar-demo, labels: {purpose: demonstrate-envars}}
+metadata:
+  name: envar-demo
+  labels:
+    purpose: demonstrate-envars
 spec:
   containers:
-  - name: envar-demo-container
+  - name: app
     image: gcr.io/google-samples/hello-app:2.0
-    env: [{name: DEMO_GREETING, value: Hello from the environment}, {name: DEMO_FAREWELL, value: Such a sweet sorrow}]
+    env:
+    - name: DEMO_GREETING
+      value: Welcome aboard
+    - name: DEMO_FAREWELL
+      value: See you next orbit

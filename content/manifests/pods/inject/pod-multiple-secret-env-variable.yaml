@@ -1,10 +1,20 @@
+# Sets environment variables from two Secrets. The container can't start until both exist.
 apiVersion: v1
 kind: Pod
-metadata: {name: envvars-multiple-secrets}
+metadata:
+  name: envvars-multiple-secrets
 spec:
   containers:
-  - name: envars-test-container
+  - name: web
     image: nginx
     env:
-    - {name: BACKEND_USERNAME, valueFrom: {secretKeyRef: {name: backend-user, key: backend-username}}}
-    - {name: DB_USERNAME, valueFrom: {secretKeyRef: {name: db-user, key: db-username}}}
+    - name: BACKEND_USERNAME
+      valueFrom:
+        secretKeyRef:
+          name: backend-user
+          key: backend-username
+    - name: DB_USERNAME
+      valueFrom:
+        secretKeyRef:
+          name: db-user
+          key: db-username

@@ -1,5 +1,15 @@
+# Sets one environment variable from a key of a Secret.
 apiVersion: v1
 kind: Pod
-metadata: {name: env-single-secret}
+metadata:
+  name: env-single-secret
 spec:
-  containers: [{name: envars-test-container, image: nginx, env: [{name: SECRET_USERNAME, valueFrom: {secretKeyRef: {name: backend-user, key: backend-username}}}]}]
+  containers:
+  - name: web
+    image: nginx
+    env:
+    - name: SECRET_USERNAME
+      valueFrom:
+        secretKeyRef:
+          name: backend-user
+          key: backend-username

@@ -1,4 +1,15 @@
+# Burstable: the memory request is below the limit.
 apiVersion: v1
 kind: Pod
-metadata: {name: qos-demo-2, namespace: qos-example}
-spec: {containers: [{name: qos-demo-2-ctr, image: nginx, resources: {limits: {memory: 200Mi}, requests: {memory: 100Mi}}}]}
+metadata:
+  name: qos-demo-2
+  namespace: qos-example
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        memory: 100Mi
+      limits:
+        memory: 200Mi

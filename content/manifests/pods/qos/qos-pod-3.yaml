@@ -1,4 +1,10 @@
+# BestEffort: no container has a request or a limit.
 apiVersion: v1
 kind: Pod
-metadata: {name: qos-demo-3, namespace: qos-example}
-spec: {containers: [{name: qos-demo-3-ctr, image: nginx}]}
+metadata:
+  name: qos-demo-3
+  namespace: qos-example
+spec:
+  containers:
+  - name: web
+    image: nginx

@@ -1,4 +1,15 @@
+# Burstable: the class applies to the whole Pod, and one request is enough to leave BestEffort.
 apiVersion: v1
 kind: Pod
-metadata: {name: qos-demo-4, namespace: qos-example}
-spec: {containers: [{name: qos-demo-4-ctr-1, image: nginx, resources: {requests: {memory: 200Mi}}}, {name: qos-demo-4-ctr-2, image: redis}]}
+metadata:
+  name: qos-demo-4
+  namespace: qos-example
+spec:
+  containers:
+  - name: qos-demo-4-ctr-1
+    image: nginx
+    resources:
+      requests:
+        memory: 200Mi
+  - name: qos-demo-4-ctr-2
+    image: redis

@@ -1,4 +1,17 @@
+# Guaranteed: the CPU and memory requests match their limits.
 apiVersion: v1
 kind: Pod
-metadata: {name: qos-demo, namespace: qos-example}
-spec: {containers: [{name: qos-demo-ctr, image: nginx, resources: {limits: {memory: 200Mi, cpu: 700m}, requests: {memory: 200Mi, cpu: 700m}}}]}
+metadata:
+  name: qos-demo
+  namespace: qos-example
+spec:
+  containers:
+  - name: web
+    image: nginx
+    resources:
+      requests:
+        cpu: 700m
+        memory: 200Mi
+      limits:
+        cpu: 700m
+        memory: 200Mi

@@ -1,4 +1,18 @@
+# Requests 100 cores, so it stays Pending with "Insufficient cpu".
 apiVersion: v1
 kind: Pod
-metadata: {name: cpu-demo-2, namespace: cpu-example}
-spec: {containers: [{name: cpu-demo-ctr-2, image: vish/stress, resources: {limits: {cpu: "100"}, requests: {cpu: "100"}}, args: [-cpus, "2"]}]}
+metadata:
+  name: cpu-demo-2
+  namespace: cpu-example
+spec:
+  containers:
+  - name: load
+    image: vish/stress
+    args:
+    - -cpus
+    - "2"
+    resources:
+      requests:
+        cpu: "100"
+      limits:
+        cpu: "100"

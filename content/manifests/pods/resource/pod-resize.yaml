@@ -1,9 +1,22 @@
+# For in-place resizing: a CPU change applies to the running container, and a memory change restarts
+# it.
 apiVersion: v1
 kind: Pod
-metadata: {name: resize-demo}
+metadata:
+  name: resize-demo
 spec:
   containers:
   - name: pause
     image: registry.k8s.io/pause:3.8
-    resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}, {resourceName: memory, restartPolicy: RestartContainer}]
-    resources: {limits: {memory: 200Mi, cpu: 700m}, requests: {memory: 200Mi, cpu: 700m}}
+    resources:
+      requests:
+        cpu: 700m
+        memory: 200Mi
+      limits:
+        cpu: 700m
+        memory: 200Mi
+    resizePolicy:
+    - resourceName: cpu
+      restartPolicy: NotRequired
+    - resourceName: memory
+      restartPolicy: RestartContainer

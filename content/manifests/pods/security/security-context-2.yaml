@@ -1,6 +1,13 @@
+# The container's runAsUser overrides the Pod's, so the process runs as user 2000.
 apiVersion: v1
 kind: Pod
-metadata: {name: security-context-demo-2}
+metadata:
+  name: security-context-demo-2
 spec:
-  securityContext: {runAsUser: 1000}
-  containers: [{name: sec-ctx-demo-2, image: "gcr.io/google-samples/hello-app:2.0", securityContext: {runAsUser: 2000, allowPrivilegeEscalation: false}}]
+  securityContext:
+    runAsUser: 1000
+  containers:
+  - name: app
+    image: gcr.io/google-samples/hello-app:2.0
+    securityContext:
+      runAsUser: 2000

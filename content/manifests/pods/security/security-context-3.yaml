@@ -1,4 +1,9 @@
+# Has the container runtime's default capabilities. See CapEff in /proc/1/status.
 apiVersion: v1
 kind: Pod
-metadata: {name: security-context-demo-3}
-spec: {containers: [{name: sec-ctx-3, image: "gcr.io/google-samples/hello-app:2.0"}]}
+metadata:
+  name: security-context-demo-3
+spec:
+  containers:
+  - name: app
+    image: gcr.io/google-samples/hello-app:2.0

@@ -1,6 +1,19 @@
+# Serves the files of a PersistentVolume. A Pod names the PVC, never the volume itself.
 apiVersion: v1
 kind: Pod
-metadata: {name: task-pv-pod}
+metadata:
+  name: task-pv-pod
 spec:
-  volumes: [{name: task-pv-storage, persistentVolumeClaim: {claimName: task-pv-claim}}]
-  containers: [{name: task-pv-container, image: nginx, ports: [{containerPort: 80, name: http-server}], volumeMounts: [{mountPath: /usr/share/nginx/html, name: task-pv-storage}]}]
+  containers:
+  - name: web
+    image: nginx
+    ports:
+    - name: http-server
+      containerPort: 80
+    volumeMounts:
+    - name: data
+      mountPath: /usr/share/nginx/html
+  volumes:
+  - name: data
+    persistentVolumeClaim:
+      claimName: task-pv-claim

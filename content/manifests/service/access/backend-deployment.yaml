@@ -1,9 +1,25 @@
+# Three backend Pods. Their port has a name, which the Service refers to.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: backend}
+metadata:
+  name: backend
 spec:
   replicas: 3
-  selector: {matchLabels: {app: hello, tier: backend, track: stable}}
+  selector:
+    matchLabels:
+      app: hello
+      tier: backend
+      track: stable
   template:
-    metadata: {labels: {app: hello, tier: backend, track: stable}}
-    spec: {containers: [{name: hello, image: "gcr.io/google-samples/hello-go-gke:1.0", ports: [{name: http, containerPort: 80}]}]}
+    metadata:
+      labels:
+        app: hello
+        tier: backend
+        track: stable
+    spec:
+      containers:
+      - name: hello
+        image: gcr.io/google-samples/hello-go-gke:1.0
+        ports:
+        - name: http
+          containerPort: 80

@@ -1,4 +1,12 @@
+# Gives the backend Pods the DNS name hello, which the frontend image expects.
 apiVersion: v1
 kind: Service
-metadata: {name: hello}
-spec: {selector: {app: hello, tier: backend}, ports: [{protocol: TCP, port: 80, targetPort: http}]}
+metadata:
+  name: hello
+spec:
+  selector:
+    app: hello
+    tier: backend
+  ports:
+  - port: 80
+    targetPort: http

@@ -1,9 +1,20 @@
+# Two Pods that respond with their own names. Expose them with a NodePort Service.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: hello-world}
+metadata:
+  name: hello-world
 spec:
   replicas: 2
-  selector: {matchLabels: {run: load-balancer-example}}
+  selector:
+    matchLabels:
+      run: load-balancer-example
   template:
-    metadata: {labels: {run: load-balancer-example}}
-    spec: {containers: [{name: hello-world, image: "us-docker.pkg.dev/google-samples/containers/gke/hello-app:2.0", ports: [{containerPort: 8080, protocol: TCP}]}]}
+    metadata:
+      labels:
+        run: load-balancer-example
+    spec:
+      containers:
+      - name: hello-world
+        image: us-docker.pkg.dev/google-samples/containers/gke/hello-app:2.0
+        ports:
+        - containerPort: 8080

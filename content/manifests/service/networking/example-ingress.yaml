@@ -1,6 +1,18 @@
+# Routes every request for one hostname to the Service web.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: example-ingress}
+metadata:
+  name: example-ingress
 spec:
   ingressClassName: nginx
-  rules: [{host: hello-world.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 8080}}}}]}}]
+  rules:
+  - host: hello-world.example
+    http:
+      paths:
+      - path: /
+        pathType: Prefix
+        backend:
+          service:
+            name: web
+            port:
+              number: 8080

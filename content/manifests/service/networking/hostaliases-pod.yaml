@@ -1,7 +1,22 @@
+# The kubelet appends hostAliases to the Pod's /etc/hosts, which this container prints.
 apiVersion: v1
 kind: Pod
-metadata: {name: hostaliases-pod}
+metadata:
+  name: hostaliases-pod
 spec:
   restartPolicy: Never
-  hostAliases: [{ip: 127.0.0.1, hostnames: [foo.local, bar.local]}, {ip: 10.1.2.3, hostnames: [foo.remote, bar.remote]}]
-  containers: [{name: cat-hosts, image: "busybox:1.28", command: [cat], args: [/etc/hosts]}]
+  hostAliases:
+  - ip: 127.0.0.1
+    hostnames:
+    - foo.local
+    - bar.local
+  - ip: 10.1.2.3
+    hostnames:
+    - foo.remote
+    - bar.remote
+  containers:
+  - name: print
+    image: busybox:1.28
+    command:
+    - cat
+    - /etc/hosts

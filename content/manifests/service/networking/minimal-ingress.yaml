@@ -1,6 +1,20 @@
+# Routes /testpath on any hostname to the Service test, as /. It needs an IngressClass named
+# nginx-example.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: minimal-ingress, annotations: {nginx.ingress.kubernetes.io/rewrite-target: /}}
+metadata:
+  name: minimal-ingress
+  annotations:
+    nginx.ingress.kubernetes.io/rewrite-target: /
 spec:
   ingressClassName: nginx-example
-  rules: [{http: {paths: [{path: /testpath, pathType: Prefix, backend: {service: {name: test, port: {number: 80}}}}]}}]
+  rules:
+  - http:
+      paths:
+      - path: /testpath
+        pathType: Prefix
+        backend:
+          service:
+            name: test
+            port:
+              number: 80

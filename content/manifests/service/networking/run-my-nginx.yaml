@@ -1,9 +1,20 @@
+# Two web servers, each reachable at its own Pod IP address. nginx-svc.yaml adds a Service.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: my-nginx}
+metadata:
+  name: my-nginx
 spec:
   replicas: 2
-  selector: {matchLabels: {run: my-nginx}}
+  selector:
+    matchLabels:
+      run: my-nginx
   template:
-    metadata: {labels: {run: my-nginx}}
-    spec: {containers: [{name: my-nginx, image: nginx, ports: [{containerPort: 80}]}]}
+    metadata:
+      labels:
+        run: my-nginx
+    spec:
+      containers:
+      - name: my-nginx
+        image: nginx
+        ports:
+        - containerPort: 80

@@ -1,4 +1,11 @@
+# Has no rules, so every request goes to the default backend.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: test-ingress}
-spec: {defaultBackend: {service: {name: test, port: {number: 80}}}}
+metadata:
+  name: test-ingress
+spec:
+  defaultBackend:
+    service:
+      name: test
+      port:
+        number: 80

@@ -19,7 +19,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("admin/namespace-prod.json", "admin/namespace-prod.yaml"),
 ];
 
-/// Returns the bundled equivalent of the manifest at a URL: an example from the Kubernetes
+/// Returns the bundled stand-in for the manifest at a URL: an example from the Kubernetes
 /// documentation (under any of its URLs) or a popular add-on.
 pub fn example(url: &str) -> Option<&'static str> {
     let url = url.split(['?', '#']).next()?.trim_end_matches('/');
@@ -67,6 +67,30 @@ mod tests {
                     field("kind")
                 );
             }
+        }
+    }
+
+    /// Saved runs record only the URL, and their later commands name the objects.
+    #[test]
+    fn released_urls_still_create_the_same_objects() {
+        let released = include_str!("../../../../tests/compat/f2b31c35/example-urls.txt");
+        let lines: Vec<&str> = released.lines().filter(|line| !line.starts_with('#')).collect();
+        assert_eq!(lines.len(), 152);
+
+        for line in lines {
+            let (path, expected) = line.split_once(' ').expect(line);
+            let yaml = example(&format!("https://k8s.io/examples/{path}")).expect(path);
+            let documents =
+                manifest::parse_strict(yaml).unwrap_or_else(|error| panic!("{path}: {error}"));
+
+            let mut objects = Vec::new();
+            for document in documents {
+                let kind = document.value.get("kind").and_then(api::Json::as_str).expect(path);
+                let metadata = document.value.get("metadata").expect(path);
+                let name = metadata.get("name").and_then(api::Json::as_str).expect(path);
+                objects.push(format!("{kind}/{name}"));
+            }
+            assert_eq!(objects.join(" "), expected, "{path}");
         }
     }
 }
