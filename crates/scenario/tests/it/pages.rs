@@ -1,8 +1,8 @@
 //! Runs the scripts in `tests/k8s-docs`, which follow pages of the Kubernetes documentation, and
 //! checks their output.
 //!
-//! Each script does what the page at the same path describes, in our own words and manifests. A
-//! script that covers only part of its page says so in its header: `Not whole: …`.
+//! Each script does what the page at the same path describes (see the folder's README). A script
+//! that covers only part of its page says so in its header: `Not whole: …`.
 //!
 //! `UPDATE_EXPECT=1` rewrites the scripts whose output differs. `PAGE=word` runs only those with
 //! that word in their path.
@@ -34,6 +34,7 @@ fn the_pages_of_the_documentation_run() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/k8s-docs");
     let mut paths = Vec::new();
     gather(&root, &mut paths);
+    paths.retain(|path| !path.ends_with("README.md"));
     paths.sort();
     let wanted = std::env::var("PAGE").unwrap_or_default();
     paths.retain(|path| path.to_string_lossy().contains(&wanted));
