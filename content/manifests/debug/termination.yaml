@@ -5,7 +5,7 @@ metadata:
   name: termination-demo
 spec:
   containers:
-  - name: task
+  - name: termination-demo-container
     image: debian
     command:
     - sh

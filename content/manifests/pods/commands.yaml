@@ -9,7 +9,7 @@ metadata:
 spec:
   restartPolicy: OnFailure
   containers:
-  - name: print
+  - name: command-demo-container
     image: debian
     command:
     - printenv

@@ -6,7 +6,7 @@ metadata:
   name: lifecycle-demo
 spec:
   containers:
-  - name: web
+  - name: lifecycle-demo-container
     image: nginx
     lifecycle:
       postStart:

@@ -8,7 +8,7 @@ metadata:
     tier: frontend
 spec:
   containers:
-  - name: app
+  - name: hello1
     image: gcr.io/google-samples/hello-app:2.0
 ---
 apiVersion: v1
@@ -19,5 +19,5 @@ metadata:
     tier: frontend
 spec:
   containers:
-  - name: app
+  - name: hello2
     image: gcr.io/google-samples/hello-app:1.0

@@ -23,5 +23,5 @@ spec:
             values:
             - another-node-label-value
   containers:
-  - name: pause
+  - name: with-node-affinity
     image: registry.k8s.io/pause:3.8

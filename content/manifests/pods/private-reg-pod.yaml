@@ -7,5 +7,5 @@ spec:
   imagePullSecrets:
   - name: regcred
   containers:
-  - name: app
+  - name: private-reg-container
     image: <your-private-image>

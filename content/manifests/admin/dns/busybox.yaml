@@ -6,7 +6,7 @@ metadata:
   namespace: default
 spec:
   containers:
-  - name: shell
+  - name: busybox
     image: busybox:1.28
     command:
     - sleep

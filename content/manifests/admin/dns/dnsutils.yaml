@@ -6,5 +6,5 @@ metadata:
   namespace: default
 spec:
   containers:
-  - name: tools
+  - name: dnsutils
     image: registry.k8s.io/e2e-test-images/agnhost:2.39

@@ -5,7 +5,7 @@ metadata:
   name: constraints-cpu-demo-2
 spec:
   containers:
-  - name: web
+  - name: constraints-cpu-demo-2-ctr
     image: nginx
     resources:
       requests:

@@ -5,7 +5,7 @@ metadata:
   name: constraints-cpu-demo-3
 spec:
   containers:
-  - name: web
+  - name: constraints-cpu-demo-3-ctr
     image: nginx
     resources:
       requests:

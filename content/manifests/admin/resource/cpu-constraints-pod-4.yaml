@@ -5,5 +5,5 @@ metadata:
   name: constraints-cpu-demo-4
 spec:
   containers:
-  - name: load
+  - name: constraints-cpu-demo-4-ctr
     image: vish/stress

@@ -5,7 +5,7 @@ metadata:
   name: constraints-cpu-demo
 spec:
   containers:
-  - name: web
+  - name: constraints-cpu-demo-ctr
     image: nginx
     resources:
       requests:

@@ -5,5 +5,5 @@ metadata:
   name: default-cpu-demo
 spec:
   containers:
-  - name: web
+  - name: default-cpu-demo-ctr
     image: nginx

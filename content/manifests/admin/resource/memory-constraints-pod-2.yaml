@@ -5,7 +5,7 @@ metadata:
   name: constraints-mem-demo-2
 spec:
   containers:
-  - name: web
+  - name: constraints-mem-demo-2-ctr
     image: nginx
     resources:
       requests:

@@ -5,7 +5,7 @@ metadata:
   name: constraints-mem-demo-3
 spec:
   containers:
-  - name: web
+  - name: constraints-mem-demo-3-ctr
     image: nginx
     resources:
       requests:

@@ -5,5 +5,5 @@ metadata:
   name: constraints-mem-demo-4
 spec:
   containers:
-  - name: web
+  - name: constraints-mem-demo-4-ctr
     image: nginx

@@ -5,7 +5,7 @@ metadata:
   name: constraints-mem-demo
 spec:
   containers:
-  - name: web
+  - name: constraints-mem-demo-ctr
     image: nginx
     resources:
       requests:

@@ -5,7 +5,7 @@ metadata:
   name: default-mem-demo-2
 spec:
   containers:
-  - name: web
+  - name: default-mem-demo-2-ctr
     image: nginx
     resources:
       limits:

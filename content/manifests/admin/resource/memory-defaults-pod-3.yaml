@@ -5,7 +5,7 @@ metadata:
   name: default-mem-demo-3
 spec:
   containers:
-  - name: web
+  - name: default-mem-demo-3-ctr
     image: nginx
     resources:
       requests:

@@ -5,5 +5,5 @@ metadata:
   name: default-mem-demo
 spec:
   containers:
-  - name: web
+  - name: default-mem-demo-ctr
     image: nginx

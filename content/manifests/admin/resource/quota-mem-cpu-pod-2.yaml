@@ -5,7 +5,7 @@ metadata:
   name: quota-mem-cpu-demo-2
 spec:
   containers:
-  - name: cache
+  - name: quota-mem-cpu-demo-2-ctr
     image: redis
     resources:
       requests:

@@ -5,7 +5,7 @@ metadata:
   name: quota-mem-cpu-demo
 spec:
   containers:
-  - name: web
+  - name: quota-mem-cpu-demo-ctr
     image: nginx
     resources:
       requests:

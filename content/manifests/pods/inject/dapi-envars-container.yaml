@@ -7,7 +7,7 @@ metadata:
 spec:
   restartPolicy: Never
   containers:
-  - name: print
+  - name: test-container
     image: registry.k8s.io/busybox:1.27.2
     command:
     - sh

@@ -13,7 +13,7 @@ metadata:
     builder: ci
 spec:
   containers:
-  - name: print
+  - name: client-container
     image: registry.k8s.io/busybox:1.27.2
     command:
     - sh

@@ -5,7 +5,7 @@ metadata:
   name: dependent-envars-demo
 spec:
   containers:
-  - name: print
+  - name: dependent-envars-demo
     image: busybox:1.28
     command:
     - sh

@@ -7,7 +7,7 @@ metadata:
     purpose: demonstrate-envars
 spec:
   containers:
-  - name: app
+  - name: envar-demo-container
     image: gcr.io/google-samples/hello-app:2.0
     env:
     - name: DEMO_GREETING

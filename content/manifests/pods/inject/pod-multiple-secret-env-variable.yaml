@@ -5,7 +5,7 @@ metadata:
   name: envvars-multiple-secrets
 spec:
   containers:
-  - name: web
+  - name: envars-test-container
     image: nginx
     env:
     - name: BACKEND_USERNAME

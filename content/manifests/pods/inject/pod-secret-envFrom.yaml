@@ -5,7 +5,7 @@ metadata:
   name: envfrom-secret
 spec:
   containers:
-  - name: web
+  - name: envars-test-container
     image: nginx
     envFrom:
     - secretRef:

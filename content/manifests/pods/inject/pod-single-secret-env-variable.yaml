@@ -5,7 +5,7 @@ metadata:
   name: env-single-secret
 spec:
   containers:
-  - name: web
+  - name: envars-test-container
     image: nginx
     env:
     - name: SECRET_USERNAME

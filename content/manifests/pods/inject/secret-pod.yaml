@@ -5,7 +5,7 @@ metadata:
   name: secret-test-pod
 spec:
   containers:
-  - name: web
+  - name: test-container
     image: nginx
     volumeMounts:
     - name: credentials

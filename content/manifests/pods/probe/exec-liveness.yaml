@@ -8,7 +8,7 @@ metadata:
     test: liveness
 spec:
   containers:
-  - name: app
+  - name: liveness
     image: registry.k8s.io/busybox:1.27.2
     command:
     - sh

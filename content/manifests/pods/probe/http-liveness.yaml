@@ -8,7 +8,7 @@ metadata:
     test: liveness
 spec:
   containers:
-  - name: app
+  - name: liveness
     image: registry.k8s.io/e2e-test-images/agnhost:2.40
     args:
     - liveness

@@ -6,5 +6,5 @@ metadata:
   namespace: qos-example
 spec:
   containers:
-  - name: web
+  - name: qos-demo-3-ctr
     image: nginx

@@ -6,7 +6,7 @@ metadata:
   namespace: qos-example
 spec:
   containers:
-  - name: web
+  - name: qos-demo-ctr
     image: nginx
     resources:
       requests:

@@ -6,7 +6,7 @@ metadata:
   namespace: cpu-example
 spec:
   containers:
-  - name: load
+  - name: cpu-demo-ctr-2
     image: vish/stress
     args:
     - -cpus

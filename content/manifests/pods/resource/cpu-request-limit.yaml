@@ -6,7 +6,7 @@ metadata:
   namespace: cpu-example
 spec:
   containers:
-  - name: load
+  - name: cpu-demo-ctr
     image: vish/stress
     args:
     - -cpus

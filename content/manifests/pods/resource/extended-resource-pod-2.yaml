@@ -5,7 +5,7 @@ metadata:
   name: extended-resource-demo-2
 spec:
   containers:
-  - name: web
+  - name: extended-resource-demo-2-ctr
     image: nginx
     resources:
       limits:

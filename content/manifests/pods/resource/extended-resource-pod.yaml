@@ -6,7 +6,7 @@ metadata:
   name: extended-resource-demo
 spec:
   containers:
-  - name: web
+  - name: extended-resource-demo-ctr
     image: nginx
     resources:
       limits:

@@ -6,7 +6,7 @@ metadata:
   namespace: mem-example
 spec:
   containers:
-  - name: load
+  - name: memory-demo-2-ctr
     image: polinux/stress
     command:
     - stress

@@ -7,7 +7,7 @@ metadata:
   namespace: mem-example
 spec:
   containers:
-  - name: load
+  - name: memory-demo-3-ctr
     image: polinux/stress
     command:
     - stress

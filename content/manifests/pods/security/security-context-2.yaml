@@ -7,7 +7,7 @@ spec:
   securityContext:
     runAsUser: 1000
   containers:
-  - name: app
+  - name: sec-ctx-demo-2
     image: gcr.io/google-samples/hello-app:2.0
     securityContext:
       runAsUser: 2000

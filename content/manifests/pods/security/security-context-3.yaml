@@ -5,5 +5,5 @@ metadata:
   name: security-context-demo-3
 spec:
   containers:
-  - name: app
+  - name: sec-ctx-3
     image: gcr.io/google-samples/hello-app:2.0

@@ -5,7 +5,7 @@ metadata:
   name: security-context-demo-4
 spec:
   containers:
-  - name: app
+  - name: sec-ctx-4
     image: gcr.io/google-samples/hello-app:2.0
     securityContext:
       capabilities:

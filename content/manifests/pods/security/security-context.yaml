@@ -12,7 +12,7 @@ spec:
     - 4000
     fsGroup: 2000
   containers:
-  - name: shell
+  - name: sec-ctx-demo
     image: busybox:1.28
     command:
     - sleep

@@ -5,7 +5,7 @@ metadata:
   name: test-projected-volume
 spec:
   containers:
-  - name: shell
+  - name: test-projected-volume
     image: busybox:1.28
     command:
     - sleep

@@ -5,7 +5,7 @@ metadata:
   name: task-pv-pod
 spec:
   containers:
-  - name: web
+  - name: task-pv-container
     image: nginx
     ports:
     - name: http-server

@@ -15,7 +15,7 @@ spec:
     - foo.remote
     - bar.remote
   containers:
-  - name: print
+  - name: cat-hosts
     image: busybox:1.28
     command:
     - cat
