@@ -1,161 +1,107 @@
-# Default values for <CHARTNAME>.
-# This is a YAML-formatted file.
-# Declare variables to be passed into your templates.
+# The templates read these settings as .Values. Override them with --set or -f:
+#   helm install demo ./<CHARTNAME> --set replicaCount=2
 
-# This will set the replicaset count more information can be found here: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/
+# The number of Pods. Ignored while autoscaling is on.
 replicaCount: 1
 
-# This sets the container image more information can be found here: https://kubernetes.io/docs/concepts/containers/images/
 image:
   repository: nginx
-  # This sets the pull policy for images.
   pullPolicy: IfNotPresent
-  # Overrides the image tag whose default is the chart appVersion.
+  # If empty, the appVersion in Chart.yaml is used.
   tag: ""
 
-# This is for the secrets for pulling an image from a private repository more information can be found here: https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/
+# Secrets with registry credentials, such as [{name: registry-login}].
 imagePullSecrets: []
-# This is to override the chart name.
+
+# Objects are named RELEASE-CHART. The first setting replaces CHART, and the second the whole name.
 nameOverride: ""
 fullnameOverride: ""
 
-# This section builds out the service account more information can be found here: https://kubernetes.io/docs/concepts/security/service-accounts/
 serviceAccount:
-  # Specifies whether a service account should be created.
+  # Turn this off to run the Pods as an existing ServiceAccount.
   create: true
-  # Automatically mount a ServiceAccount's API credentials?
+  # Whether the Pods get a token for the API server.
   automount: true
-  # Annotations to add to the service account.
   annotations: {}
-  # The name of the service account to use.
-  # If not set and create is true, a name is generated using the fullname template.
+  # If empty, a new ServiceAccount is named like the other objects, and the existing one is `default`.
   name: ""
 
-# This is for setting Kubernetes Annotations to a Pod.
-# For more information checkout: https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
+# Extra metadata for each Pod. A change here replaces the Pods.
 podAnnotations: {}
-# This is for setting Kubernetes Labels to a Pod.
-# For more information checkout: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 podLabels: {}
 
+# For the whole Pod, such as {seccompProfile: {type: RuntimeDefault}}.
 podSecurityContext: {}
-  # fsGroup: 2000
 
+# For the container, such as {allowPrivilegeEscalation: false}.
 securityContext: {}
-  # capabilities:
-  #   drop:
-  #   - ALL
-  # readOnlyRootFilesystem: true
-  # runAsNonRoot: true
-  # runAsUser: 1000
 
-# This is for setting up a service more information can be found here: https://kubernetes.io/docs/concepts/services-networking/service/
 service:
-  # This sets the service type more information can be found here: https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
+  # NodePort and LoadBalancer make the Service reachable from outside the cluster.
   type: ClusterIP
-  # This sets the ports more information can be found here: https://kubernetes.io/docs/concepts/services-networking/service/#field-spec-ports
+  # Also the containerPort, so the application must listen on it.
   port: 80
 
-# This block is for setting up the ingress for more information can be found here: https://kubernetes.io/docs/concepts/services-networking/ingress/
+# Routes HTTP requests to the Service. Needs an Ingress controller.
 ingress:
   enabled: false
+  # If empty, the cluster's default IngressClass is used.
   className: ""
   annotations: {}
-    # kubernetes.io/ingress.class: nginx
-    # kubernetes.io/tls-acme: "true"
   hosts:
     - host: chart-example.local
       paths:
         - path: /
           pathType: ImplementationSpecific
+  # Certificates, such as [{hosts: [shop.example], secretName: shop-tls}].
   tls: []
-    # - secretName: chart-example-tls
-    #   hosts:
-    #     - chart-example.local
 
-# -- Expose the service via gateway-api HTTPRoute
-# Requires Gateway API resources and suitable controller installed within the cluster
-# (see: https://gateway-api.sigs.k8s.io/guides/)
+# An alternative to the Ingress. Needs the Gateway API's CRDs and a Gateway.
 httpRoute:
-  # HTTPRoute enabled.
   enabled: false
-  # HTTPRoute annotations.
   annotations: {}
-  # Which Gateways this Route is attached to.
+  # sectionName selects one listener of the Gateway.
   parentRefs:
   - name: gateway
     sectionName: http
-    # namespace: default
-  # Hostnames matching HTTP header.
   hostnames:
   - chart-example.local
-  # List of rules and filters applied.
+  # A rule can have matches and filters. Its backend is always the chart's Service.
   rules:
   - matches:
     - path:
         type: PathPrefix
         value: /headers
-  #   filters:
-  #   - type: RequestHeaderModifier
-  #     requestHeaderModifier:
-  #       set:
-  #       - name: My-Overwrite-Header
-  #         value: this-is-the-only-value
-  #       remove:
-  #       - User-Agent
-  # - matches:
-  #   - path:
-  #       type: PathPrefix
-  #       value: /echo
-  #     headers:
-  #     - name: version
-  #       value: v2
 
+# The container's requests and limits, such as {requests: {cpu: 50m}, limits: {memory: 64Mi}}.
 resources: {}
-  # We usually recommend not to specify default resources and to leave this as a conscious
-  # choice for the user. This also increases chances charts run on environments with little
-  # resources, such as Minikube. If you do want to specify resources, uncomment the following
-  # lines, adjust them as necessary, and remove the curly braces after 'resources:'.
-  # limits:
-  #   cpu: 100m
-  #   memory: 128Mi
-  # requests:
-  #   cpu: 100m
-  #   memory: 128Mi
 
-# This is to setup the liveness and readiness probes more information can be found here: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
+# If this probe keeps failing, the kubelet restarts the container.
 livenessProbe:
   httpGet:
     path: /
     port: http
+# While this probe fails, the Service sends the Pod no traffic.
 readinessProbe:
   httpGet:
     path: /
     port: http
 
-# This section is for setting up autoscaling more information can be found here: https://kubernetes.io/docs/concepts/workloads/autoscaling/
+# Adds a HorizontalPodAutoscaler. A target is a percentage of the container's request, so set
+# resources.requests too. To scale on memory, add targetMemoryUtilizationPercentage.
 autoscaling:
   enabled: false
   minReplicas: 1
   maxReplicas: 100
   targetCPUUtilizationPercentage: 80
-  # targetMemoryUtilizationPercentage: 80
 
-# Additional volumes on the output Deployment definition.
+# The Pod's volumes, such as [{name: cache, emptyDir: {}}].
 volumes: []
-  # - name: foo
-  #   secret:
-  #     secretName: mysecret
-  #     optional: false
 
-# Additional volumeMounts on the output Deployment definition.
+# Where the container sees them, such as [{name: cache, mountPath: /cache}].
 volumeMounts: []
-  # - name: foo
-  #   mountPath: "/etc/foo"
-  #   readOnly: true
 
+# These three control which nodes the scheduler may choose.
 nodeSelector: {}
-
 tolerations: []
-
 affinity: {}

@@ -1,62 +1,55 @@
-{{/*
-Expand the name of the chart.
-*/}}
-{{- define "<CHARTNAME>.name" -}}
-{{- default .Chart.Name .Values.nameOverride | trunc 63 | trimSuffix "-" }}
+{{- /* Named templates for `include`. Helm renders no object from a file whose name starts with _. */}}
+
+{{- /* The name of the release's objects: RELEASE-CHART, or only RELEASE if that has CHART in it. */}}
+{{- define "<CHARTNAME>.fullname" }}
+  {{- $application := coalesce .Values.nameOverride .Chart.Name }}
+  {{- $name := .Release.Name }}
+  {{- if not (contains $application $name) }}
+    {{- $name = print $name "-" $application }}
+  {{- end }}
+  {{- coalesce .Values.fullnameOverride $name | include "<CHARTNAME>.shorten" }}
 {{- end }}
 
-{{/*
-Create a default fully qualified app name.
-We truncate at 63 chars because some Kubernetes name fields are limited to this (by the DNS naming spec).
-If release name contains chart name it will be used as a full name.
-*/}}
-{{- define "<CHARTNAME>.fullname" -}}
-{{- if .Values.fullnameOverride }}
-{{- .Values.fullnameOverride | trunc 63 | trimSuffix "-" }}
-{{- else }}
-{{- $name := default .Chart.Name .Values.nameOverride }}
-{{- if contains $name .Release.Name }}
-{{- .Release.Name | trunc 63 | trimSuffix "-" }}
-{{- else }}
-{{- printf "%s-%s" .Release.Name $name | trunc 63 | trimSuffix "-" }}
-{{- end }}
-{{- end }}
+{{- /* The application's name, which is the same in every release. */}}
+{{- define "<CHARTNAME>.name" }}
+  {{- coalesce .Values.nameOverride .Chart.Name | include "<CHARTNAME>.shorten" }}
 {{- end }}
 
-{{/*
-Create chart name and version as used by the chart label.
-*/}}
-{{- define "<CHARTNAME>.chart" -}}
-{{- printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" }}
+{{- /* CHART-VERSION. A version may contain +, but a label value may not. */}}
+{{- define "<CHARTNAME>.chart" }}
+  {{- $version := replace "+" "_" .Chart.Version }}
+  {{- print .Chart.Name "-" $version | include "<CHARTNAME>.shorten" }}
 {{- end }}
 
-{{/*
-Common labels
-*/}}
-{{- define "<CHARTNAME>.labels" -}}
-helm.sh/chart: {{ include "<CHARTNAME>.chart" . }}
-{{ include "<CHARTNAME>.selectorLabels" . }}
-{{- if .Chart.AppVersion }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-{{- end }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- /* The ServiceAccount that the Pods run as. */}}
+{{- define "<CHARTNAME>.serviceAccountName" }}
+  {{- $account := .Values.serviceAccount }}
+  {{- if $account.name }}
+    {{- $account.name }}
+  {{- else if $account.create }}
+    {{- include "<CHARTNAME>.fullname" . }}
+  {{- else }}
+    {{- "default" }}
+  {{- end }}
 {{- end }}
 
-{{/*
-Selector labels
-*/}}
+{{- /* The labels that select the Pods. A Deployment's selector is immutable, so they have no version. */}}
 {{- define "<CHARTNAME>.selectorLabels" -}}
-app.kubernetes.io/name: {{ include "<CHARTNAME>.name" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/name: {{ include "<CHARTNAME>.name" . }}
 {{- end }}
 
-{{/*
-Create the name of the service account to use
-*/}}
-{{- define "<CHARTNAME>.serviceAccountName" -}}
-{{- if .Values.serviceAccount.create }}
-{{- default (include "<CHARTNAME>.fullname" .) .Values.serviceAccount.name }}
-{{- else }}
-{{- default "default" .Values.serviceAccount.name }}
+{{- /* The labels of every object. */}}
+{{- define "<CHARTNAME>.labels" -}}
+{{ include "<CHARTNAME>.selectorLabels" . }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- with .Chart.AppVersion }}
+app.kubernetes.io/version: {{ quote . }}
 {{- end }}
+helm.sh/chart: {{ include "<CHARTNAME>.chart" . }}
+{{- end }}
+
+{{- /* Fits a string into a label value or a Service name: at most 63 characters, and no final dash. */}}
+{{- define "<CHARTNAME>.shorten" }}
+  {{- trimSuffix "-" (trunc 63 .) }}
 {{- end }}

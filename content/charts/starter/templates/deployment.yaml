@@ -1,78 +1,49 @@
+{{- $labels := include "<CHARTNAME>.labels" . }}
+{{- $tag := coalesce .Values.image.tag .Chart.AppVersion }}
+
+{{- /* Values that are copied unchanged into the container or the Pod, unless they are empty. */}}
+{{- $containerFields := pick .Values "livenessProbe" "readinessProbe" "resources" "securityContext" "volumeMounts" }}
+{{- $podFields := pick .Values "affinity" "imagePullSecrets" "nodeSelector" "tolerations" "volumes" }}
+{{- $_ := set $podFields "securityContext" .Values.podSecurityContext -}}
+
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  labels: {{- nindent 4 $labels }}
 spec:
-  {{- if not .Values.autoscaling.enabled }}
+  {{- /* With an autoscaler, a fixed count would undo its work at each upgrade. */}}
+  {{- if empty .Values.autoscaling.enabled }}
   replicas: {{ .Values.replicaCount }}
   {{- end }}
   selector:
-    matchLabels:
-      {{- include "<CHARTNAME>.selectorLabels" . | nindent 6 }}
+    matchLabels: {{- include "<CHARTNAME>.selectorLabels" . | nindent 6 }}
   template:
     metadata:
-      {{- with .Values.podAnnotations }}
-      annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      labels:
-        {{- include "<CHARTNAME>.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
+      labels: {{- nindent 8 $labels }}
+        {{- range $key, $value := .Values.podLabels }}
+        {{- dict $key $value | toYaml | nindent 8 }}
         {{- end }}
+      {{- if .Values.podAnnotations }}
+      annotations: {{- toYaml .Values.podAnnotations | nindent 8 }}
+      {{- end }}
     spec:
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       serviceAccountName: {{ include "<CHARTNAME>.serviceAccountName" . }}
-      {{- with .Values.podSecurityContext }}
-      securityContext:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       containers:
         - name: {{ .Chart.Name }}
-          {{- with .Values.securityContext }}
-          securityContext:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ $tag }}"
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           ports:
             - name: http
-              containerPort: {{ .Values.service.port }}
               protocol: TCP
-          {{- with .Values.livenessProbe }}
-          livenessProbe:
-            {{- toYaml . | nindent 12 }}
+              containerPort: {{ .Values.service.port }}
+          {{- range $field, $value := $containerFields }}
+          {{- if $value }}
+          {{ $field }}: {{- toYaml $value | nindent 12 }}
           {{- end }}
-          {{- with .Values.readinessProbe }}
-          readinessProbe:
-            {{- toYaml . | nindent 12 }}
           {{- end }}
-          {{- with .Values.resources }}
-          resources:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with .Values.volumeMounts }}
-          volumeMounts:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-      {{- with .Values.volumes }}
-      volumes:
-        {{- toYaml . | nindent 8 }}
+      {{- range $field, $value := $podFields }}
+      {{- if $value }}
+      {{ $field }}: {{- toYaml $value | nindent 8 }}
       {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.affinity }}
-      affinity:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
       {{- end }}

@@ -1,38 +1,31 @@
-{{- if .Values.httpRoute.enabled -}}
-{{- $fullName := include "<CHARTNAME>.fullname" . -}}
-{{- $svcPort := .Values.service.port -}}
+{{- $route := .Values.httpRoute }}
+{{- if $route.enabled }}
+{{- $name := include "<CHARTNAME>.fullname" . -}}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
-  name: {{ $fullName }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
-  {{- with .Values.httpRoute.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  {{- if $route.annotations }}
+  annotations: {{- toYaml $route.annotations | nindent 4 }}
   {{- end }}
 spec:
-  parentRefs:
-    {{- with .Values.httpRoute.parentRefs }}
-      {{- toYaml . | nindent 4 }}
-    {{- end }}
-  {{- with .Values.httpRoute.hostnames }}
-  hostnames:
-    {{- toYaml . | nindent 4 }}
+  {{- range $field, $value := pick $route "hostnames" "parentRefs" }}
+  {{- if $value }}
+  {{ $field }}: {{- toYaml $value | nindent 4 }}
   {{- end }}
+  {{- end }}
+  {{- /* Every rule routes to the chart's Service. One without matches gets all requests. */}}
   rules:
-    {{- range .Values.httpRoute.rules }}
-    {{- with .matches }}
-    - matches:
-      {{- toYaml . | nindent 8 }}
-    {{- end }}
-    {{- with .filters }}
-      filters:
-      {{- toYaml . | nindent 8 }}
-    {{- end }}
-      backendRefs:
-        - name: {{ $fullName }}
-          port: {{ $svcPort }}
+    {{- range $rule := $route.rules }}
+    - backendRefs:
+        - name: {{ $name }}
+          port: {{ $.Values.service.port }}
           weight: 1
+      {{- range $field, $value := pick $rule "filters" "matches" }}
+      {{- if $value }}
+      {{ $field }}: {{- toYaml $value | nindent 8 }}
+      {{- end }}
+      {{- end }}
     {{- end }}
 {{- end }}

@@ -1,43 +1,42 @@
-{{- if .Values.ingress.enabled -}}
+{{- $ingress := .Values.ingress }}
+{{- if $ingress.enabled }}
+{{- $name := include "<CHARTNAME>.fullname" . }}
+{{- $port := .Values.service.port -}}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
-  {{- with .Values.ingress.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  {{- if $ingress.annotations }}
+  annotations: {{- toYaml $ingress.annotations | nindent 4 }}
   {{- end }}
 spec:
-  {{- with .Values.ingress.className }}
-  ingressClassName: {{ . }}
+  {{- if $ingress.className }}
+  ingressClassName: {{ $ingress.className }}
   {{- end }}
-  {{- if .Values.ingress.tls }}
-  tls:
-    {{- range .Values.ingress.tls }}
-    - hosts:
-        {{- range .hosts }}
-        - {{ . | quote }}
-        {{- end }}
-      secretName: {{ .secretName }}
-    {{- end }}
-  {{- end }}
+  {{- /* Every path of every host routes to the chart's Service. */}}
   rules:
-    {{- range .Values.ingress.hosts }}
-    - host: {{ .host | quote }}
+    {{- range $rule := $ingress.hosts }}
+    - host: {{ quote $rule.host }}
       http:
         paths:
-          {{- range .paths }}
-          - path: {{ .path }}
-            {{- with .pathType }}
-            pathType: {{ . }}
-            {{- end }}
-            backend:
+          {{- range $path := $rule.paths }}
+          - backend:
               service:
-                name: {{ include "<CHARTNAME>.fullname" $ }}
+                name: {{ $name }}
                 port:
-                  number: {{ $.Values.service.port }}
+                  number: {{ $port }}
+            path: {{ $path.path }}
+            {{- if $path.pathType }}
+            pathType: {{ $path.pathType }}
+            {{- end }}
           {{- end }}
     {{- end }}
+  {{- if $ingress.tls }}
+  tls:
+    {{- range $certificate := $ingress.tls }}
+    - secretName: {{ $certificate.secretName }}
+      hosts: {{ toJson $certificate.hosts }}
+    {{- end }}
+  {{- end }}
 {{- end }}

@@ -1,15 +1,15 @@
+{{- $service := .Values.service -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
 spec:
-  type: {{ .Values.service.type }}
+  selector: {{- include "<CHARTNAME>.selectorLabels" . | nindent 4 }}
+  type: {{ $service.type }}
   ports:
-    - port: {{ .Values.service.port }}
-      targetPort: http
+    - name: http
       protocol: TCP
-      name: http
-  selector:
-    {{- include "<CHARTNAME>.selectorLabels" . | nindent 4 }}
+      port: {{ $service.port }}
+      {{- /* The name of the container's port in deployment.yaml. */}}
+      targetPort: http

@@ -1,13 +1,12 @@
-{{- if .Values.serviceAccount.create -}}
+{{- $account := .Values.serviceAccount }}
+{{- if $account.create -}}
 apiVersion: v1
 kind: ServiceAccount
+automountServiceAccountToken: {{ $account.automount }}
 metadata:
   name: {{ include "<CHARTNAME>.serviceAccountName" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
-  {{- with .Values.serviceAccount.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  {{- if $account.annotations }}
+  annotations: {{- toYaml $account.annotations | nindent 4 }}
   {{- end }}
-automountServiceAccountToken: {{ .Values.serviceAccount.automount }}
 {{- end }}

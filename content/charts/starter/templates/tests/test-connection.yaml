@@ -1,15 +1,16 @@
+{{- /* Only `helm test` creates this Pod. The test passes if wget gets a page from the Service. */}}
+{{- $service := include "<CHARTNAME>.fullname" . -}}
 apiVersion: v1
 kind: Pod
 metadata:
-  name: "{{ include "<CHARTNAME>.fullname" . }}-test-connection"
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  name: {{ $service }}-test-connection
   annotations:
-    "helm.sh/hook": test
+    helm.sh/hook: test
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
 spec:
+  restartPolicy: Never
   containers:
     - name: wget
       image: busybox
-      command: ['wget']
-      args: ['{{ include "<CHARTNAME>.fullname" . }}:{{ .Values.service.port }}']
-  restartPolicy: Never
+      command: [wget]
+      args: ["{{ $service }}:{{ .Values.service.port }}"]
