@@ -356,18 +356,18 @@ fn requests_cost_cpu_time() {
 
 #[test]
 fn a_volume_follows_its_config_map_within_two_minutes() {
-    let container = r#"{"name":"c","image":"busybox","command":["sh","-c","while true; do cat /etc/cfg/sport; echo; sleep 10; done"],
+    let container = r#"{"name":"c","image":"busybox","command":["sh","-c","while true; do cat /etc/cfg/theme; echo; sleep 10; done"],
         "volumeMounts":[{"name":"v","mountPath":"/etc/cfg"}]}"#;
     let mut bench = Bench::new();
-    bench.put(r#"{"kind":"ConfigMap","metadata":{"name":"sport"},"data":{"sport":"football"}}"#);
-    bench.put(&pod("web", container, r#","volumes":[{"name":"v","configMap":{"name":"sport"}}]"#));
+    bench.put(r#"{"kind":"ConfigMap","metadata":{"name":"theme"},"data":{"theme":"cream"}}"#);
+    bench.put(&pod("web", container, r#","volumes":[{"name":"v","configMap":{"name":"theme"}}]"#));
     bench.run(15.0);
-    bench.edit::<api::core::v1::ConfigMap>("sport", |map| {
-        map.data.insert("sport", base::lit!("cricket"));
+    bench.edit::<api::core::v1::ConfigMap>("theme", |map| {
+        map.data.insert("theme", base::lit!("night"));
     });
     bench.run(120.0);
     let log = bench.kubelet.logs("default", "web", "c", &LogOptions::default()).unwrap();
-    assert!(log.starts_with("football\nfootball\n") && log.ends_with("cricket\n"), "{log}");
+    assert!(log.starts_with("cream\ncream\n") && log.ends_with("night\n"), "{log}");
 }
 
 #[test]

@@ -61,13 +61,13 @@ fn an_exec_probe_shows_what_the_command_printed() {
 
 #[test]
 fn a_failing_liveness_probe_restarts_the_container() {
-    let script = "touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600";
+    let script = "echo up > /tmp/alive && sleep 30 && rm /tmp/alive && sleep 3600";
     let container = sh("c", script).trim_end_matches('}').to_string()
-        + r#","livenessProbe":{"exec":{"command":["cat","/tmp/healthy"]},"initialDelaySeconds":5,"periodSeconds":5}}"#;
+        + r#","livenessProbe":{"exec":{"command":["cat","/tmp/alive"]},"initialDelaySeconds":5,"periodSeconds":5}}"#;
     let json = pod("web", &container, r#","terminationGracePeriodSeconds":1"#);
     let killing = "Killing Container c failed liveness probe, will be restarted";
     let bench = check(&json, 55.0, "Running c+#1=running<Error:137 SICR", killing);
-    let text = "Unhealthy Liveness probe failed: cat: can't open '/tmp/healthy': No such file or directory\n x3";
+    let text = "Unhealthy Liveness probe failed: cat: can't open '/tmp/alive': No such file or directory\n x3";
     assert!(bench.events("web").contains(&text.to_string()));
 }
 

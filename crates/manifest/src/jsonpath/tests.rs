@@ -4,10 +4,10 @@ use api::Json;
 
 use super::Template;
 
-const DOCUMENT: &str = r#"{"kind":"List","items":[
-  {"kind":"None","metadata":{"name":"127.0.0.1","labels":{"a.b/c":"x"}},"status":{"capacity":{"cpu":"4"},"n":1}},
-  {"kind":"None","metadata":{"name":"127.0.0.2"},"status":{"capacity":{"cpu":"8"},"n":2}}],
-  "users":[{"name":"myself","user":{}},{"name":"e2e","user":{"username":"admin","password":"secret"}}]}"#;
+const DOCUMENT: &str = r#"{"kind":"Shelf","items":[
+  {"metadata":{"name":"green.tea","labels":{"a.b/c":"x"}},"status":{"stock":{"tins":"3"},"n":1}},
+  {"metadata":{"name":"black.tea"},"status":{"stock":{"tins":"12"},"n":2}}],
+  "vendors":[{"name":"ann","contact":{}},{"name":"bob","contact":{"city":"Oslo","phone":"555"}}]}"#;
 
 fn check(template: &str, text: &str) {
     let document = Json::parse(DOCUMENT.as_bytes()).expect("JSON");
@@ -17,39 +17,39 @@ fn check(template: &str, text: &str) {
 
 #[test]
 fn paths_find_fields_and_items() {
-    check("kind is {.kind}", "kind is List");
-    check("{.items[*].metadata.name}", "127.0.0.1 127.0.0.2");
+    check("kind is {.kind}", "kind is Shelf");
+    check("{.items[*].metadata.name}", "green.tea black.tea");
     check("{.items[0].status.n}", "1");
-    check("{.items[-1].metadata['name']}", "127.0.0.2");
+    check("{.items[-1].metadata['name']}", "black.tea");
     check("{.items[0:1].status.n}", "1");
-    check("{.users[0,1].name}", "myself e2e");
+    check("{.vendors[0,1].name}", "ann bob");
     check(r"{.items[0].metadata.labels.a\.b/c}", "x");
 }
 
 #[test]
 fn whole_objects_print_as_json() {
-    check("{.items[*]['status'].capacity}", r#"{"cpu":"4"} {"cpu":"8"}"#);
+    check("{.items[*]['status'].stock}", r#"{"tins":"3"} {"tins":"12"}"#);
 }
 
 #[test]
 fn filters_compare_texts_and_numbers() {
-    check(r#"{.users[?(@.name=="e2e")].user.password}"#, "secret");
-    check("{.items[?(@.status.n>1)].metadata.name}", "127.0.0.2");
-    check("{.users[?(@.user.username)].name}", "e2e");
+    check(r#"{.vendors[?(@.name=="bob")].contact.phone}"#, "555");
+    check("{.items[?(@.status.n>1)].metadata.name}", "black.tea");
+    check("{.vendors[?(@.contact.city)].name}", "bob");
 }
 
 #[test]
 fn ranges_repeat_their_text_for_each_value() {
     check(
-        r#"{range .items[*]}{.metadata.name}{"\t"}{.status.capacity.cpu}{"\n"}{end}"#,
-        "127.0.0.1\t4\n127.0.0.2\t8\n",
+        r#"{range .items[*]}{.metadata.name}{"\t"}{.status.stock.tins}{"\n"}{end}"#,
+        "green.tea\t3\nblack.tea\t12\n",
     );
 }
 
 #[test]
 fn two_dots_search_everywhere() {
-    check("{..cpu}", "4 8");
-    check("{..name}", "127.0.0.1 127.0.0.2 myself e2e");
+    check("{..tins}", "3 12");
+    check("{..name}", "green.tea black.tea ann bob");
     check("{..nope}", "!nope is not found");
 }
 
@@ -64,8 +64,8 @@ fn what_is_missing_or_malformed_is_said() {
 #[test]
 fn a_relaxed_path_can_start_with_recursion() {
     let document = Json::parse(DOCUMENT.as_bytes()).expect("JSON");
-    let found = Template::relaxed("..cpu").and_then(|template| template.find(&document));
-    assert_eq!(found, Ok(vec!["4".into(), "8".into()]));
+    let found = Template::relaxed("..tins").and_then(|template| template.find(&document));
+    assert_eq!(found, Ok(vec!["3".into(), "12".into()]));
 }
 
 #[test]

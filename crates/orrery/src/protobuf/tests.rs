@@ -112,7 +112,7 @@ fn options_use_the_api_version_of_their_resource() {
 
 #[test]
 fn kinds_without_a_protobuf_form_are_left_alone() {
-    assert_eq!(decode(&envelope("stable.example.com/v1", "CronTab", &[])), Ok(None));
+    assert_eq!(decode(&envelope("garden.example/v1", "Sprinkler", &[])), Ok(None));
 }
 
 #[test]

@@ -8,26 +8,26 @@ use apiserver::http::HttpRequest;
 use crate::http::{ask, get, post, send, text};
 
 const DEFINITIONS: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-const TABS: &str = "/apis/stable.example.com/v1/namespaces/default/crontabs";
+const SPRINKLERS: &str = "/apis/garden.example/v1/namespaces/default/sprinklers";
 const DEFINITION: &str = r#"{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
-    "metadata":{"name":"crontabs.stable.example.com"},
-    "spec":{"group":"stable.example.com","scope":"Namespaced",
-      "names":{"plural":"crontabs","singular":"crontab","kind":"CronTab","shortNames":["ct"]},
+    "metadata":{"name":"sprinklers.garden.example"},
+    "spec":{"group":"garden.example","scope":"Namespaced",
+      "names":{"plural":"sprinklers","singular":"sprinkler","kind":"Sprinkler","shortNames":["spr"]},
       "versions":[
         {"name":"v1","served":true,"storage":true,
          "schema":{"openAPIV3Schema":{"type":"object","properties":{
-            "spec":{"type":"object","required":["cronSpec"],"properties":{
-              "cronSpec":{"type":"string","pattern":"^(\\d+|\\*)(/\\d+)?(\\s+(\\d+|\\*)(/\\d+)?){4}$"},
-              "replicas":{"type":"integer","minimum":1,"maximum":10,"default":1},
+            "spec":{"type":"object","required":["beginsAt"],"properties":{
+              "beginsAt":{"type":"string","pattern":"^[0-2]\\d(:\\d{2}){1,2}$"},
+              "replicas":{"type":"integer","minimum":1,"maximum":8,"default":1},
               "hosts":{"type":"array","x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":["name"],
                 "items":{"type":"object","required":["name"],"properties":{"name":{"type":"string"},"port":{"type":"integer"}}}}}},
             "status":{"type":"object","properties":{"replicas":{"type":"integer"},"selector":{"type":"string"}}}}}},
          "subresources":{"status":{},"scale":{"specReplicasPath":".spec.replicas","statusReplicasPath":".status.replicas","labelSelectorPath":".status.selector"}},
-         "additionalPrinterColumns":[{"name":"Spec","type":"string","jsonPath":".spec.cronSpec"},{"name":"Replicas","type":"integer","jsonPath":".spec.replicas"}]},
+         "additionalPrinterColumns":[{"name":"Start","type":"string","jsonPath":".spec.beginsAt"},{"name":"Replicas","type":"integer","jsonPath":".spec.replicas"}]},
         {"name":"v1beta1","served":true,"storage":false,
          "schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true,"properties":{"spec":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}}}]}}"#;
 
-/// Creates a server with the CronTab CRD.
+/// Creates a server with the Sprinkler CRD.
 fn server() -> ApiServer {
     let mut server = crate::http::server();
     let (code, made) = post(&mut server, DEFINITIONS, DEFINITION);
@@ -35,23 +35,22 @@ fn server() -> ApiServer {
     server
 }
 
-fn tab(name: &str, spec: &str) -> String {
+fn sprinkler(name: &str, spec: &str) -> String {
     format!(
-        r#"{{"apiVersion":"stable.example.com/v1","kind":"CronTab","metadata":{{"name":"{name}"}},"spec":{spec}}}"#
+        r#"{{"apiVersion":"garden.example/v1","kind":"Sprinkler","metadata":{{"name":"{name}"}},"spec":{spec}}}"#
     )
 }
 
-const GOOD: &str = r#"{"cronSpec":"* * * * */5"}"#;
+const GOOD: &str = r#"{"beginsAt":"06:30"}"#;
 
 #[test]
 fn a_deprecated_version_names_the_one_to_use() {
     let mut server = crate::http::server();
     let text = DEFINITION.replace(r#""storage":false"#, r#""storage":false,"deprecated":true"#);
     assert_eq!(post(&mut server, DEFINITIONS, &text).0, 201);
-    let request = HttpRequest::local("GET", &TABS.replace("/v1/", "/v1beta1/"));
+    let request = HttpRequest::local("GET", &SPRINKLERS.replace("/v1/", "/v1beta1/"));
     let (_, _, response) = ask(&mut server, request);
-    let warning =
-        "stable.example.com/v1beta1 CronTab is deprecated; use stable.example.com/v1 CronTab";
+    let warning = "garden.example/v1beta1 Sprinkler is deprecated; use garden.example/v1 Sprinkler";
     let warned = response.headers.iter().any(|(_, value)| value.contains(warning));
     assert!(warned, "{:?}", response.headers);
 }
@@ -59,12 +58,12 @@ fn a_deprecated_version_names_the_one_to_use() {
 #[test]
 fn a_definition_is_established_and_its_kind_is_discovered() {
     let mut server = server();
-    let (_, definition) = get(&mut server, &format!("{DEFINITIONS}/crontabs.stable.example.com"));
+    let (_, definition) = get(&mut server, &format!("{DEFINITIONS}/sprinklers.garden.example"));
     let conditions = definition.at(&["status", "conditions"]).expect("conditions").items();
     let kinds: Vec<&str> = conditions.iter().map(|c| text(c, &["type"])).collect();
     assert_eq!(kinds, ["NamesAccepted", "Established"]);
-    assert_eq!(text(&definition, &["status", "acceptedNames", "listKind"]), "CronTabList");
-    let (code, list) = get(&mut server, "/apis/stable.example.com/v1");
+    assert_eq!(text(&definition, &["status", "acceptedNames", "listKind"]), "SprinklerList");
+    let (code, list) = get(&mut server, "/apis/garden.example/v1");
     assert_eq!(code, 200);
     let names: Vec<&str> = list
         .get("resources")
@@ -73,51 +72,51 @@ fn a_definition_is_established_and_its_kind_is_discovered() {
         .iter()
         .map(|r| text(r, &["name"]))
         .collect();
-    assert_eq!(names, ["crontabs", "crontabs/scale", "crontabs/status"]);
+    assert_eq!(names, ["sprinklers", "sprinklers/scale", "sprinklers/status"]);
 }
 
 #[test]
 fn objects_are_defaulted_pruned_and_get_a_generation() {
     let mut server = server();
-    let spec = r#"{"cronSpec":"* * * * */5","bogus":1}"#;
-    let (code, made) = post(&mut server, TABS, &tab("a", spec));
+    let spec = r#"{"beginsAt":"06:30","bogus":1}"#;
+    let (code, made) = post(&mut server, SPRINKLERS, &sprinkler("a", spec));
     assert_eq!(code, 201, "{made}");
-    assert_eq!(made.get("spec").unwrap().to_string(), r#"{"cronSpec":"* * * * */5","replicas":1}"#);
+    assert_eq!(made.get("spec").unwrap().to_string(), r#"{"beginsAt":"06:30","replicas":1}"#);
     assert_eq!(made.at(&["metadata", "generation"]), Some(&Json::Int(1)));
-    let strict = format!("{TABS}?fieldValidation=Strict");
-    let (code, refused) = post(&mut server, &strict, &tab("b", spec));
+    let strict = format!("{SPRINKLERS}?fieldValidation=Strict");
+    let (code, refused) = post(&mut server, &strict, &sprinkler("b", spec));
     assert_eq!(code, 400);
     assert_eq!(
         text(&refused, &["message"]),
-        "CronTab in version \"v1\" cannot be handled as a CronTab: strict decoding error: unknown \
+        "Sprinkler in version \"v1\" cannot be handled as a Sprinkler: strict decoding error: unknown \
          field \"spec.bogus\""
     );
 }
 
 fn check(spec: &str, message: &str) {
     let mut server = server();
-    let (code, refused) = post(&mut server, TABS, &tab("a", spec));
+    let (code, refused) = post(&mut server, SPRINKLERS, &sprinkler("a", spec));
     assert_eq!((code, text(&refused, &["message"])), (422, message), "{spec}");
 }
 
 #[test]
 fn the_schema_is_enforced() {
-    let of = |what: &str| format!("CronTab.stable.example.com \"a\" is invalid: {what}");
-    check("{}", &of("spec.cronSpec: Required value"));
+    let of = |what: &str| format!("Sprinkler.garden.example \"a\" is invalid: {what}");
+    check("{}", &of("spec.beginsAt: Required value"));
     check(
-        r#"{"cronSpec":"* * * *"}"#,
+        r#"{"beginsAt":"6:30"}"#,
         &of(
-            "spec.cronSpec: Invalid value: \"* * * *\": spec.cronSpec in body should match '^(\\d+|\\*)(/\\d+)?(\\s+(\\d+|\\*)(/\\d+)?){4}$'",
+            "spec.beginsAt: Invalid value: \"6:30\": spec.beginsAt in body should match '^[0-2]\\d(:\\d{2}){1,2}$'",
         ),
     );
     check(
-        r#"{"cronSpec":"* * * * *","replicas":15}"#,
+        r#"{"beginsAt":"18:00","replicas":9}"#,
         &of(
-            "spec.replicas: Invalid value: 15: spec.replicas in body should be less than or equal to 10",
+            "spec.replicas: Invalid value: 9: spec.replicas in body should be less than or equal to 8",
         ),
     );
     check(
-        r#"{"cronSpec":"* * * * *","replicas":"x"}"#,
+        r#"{"beginsAt":"18:00","replicas":"x"}"#,
         &of(
             "[spec.replicas: Invalid value: \"string\": spec.replicas in body must be of type integer: \"string\", \
              .spec.replicas: Invalid value: 0: .spec.replicas accessor error: x is of the type string, expected int64]",
@@ -128,9 +127,9 @@ fn the_schema_is_enforced() {
 #[test]
 fn status_and_scale_are_subresources() {
     let mut server = server();
-    post(&mut server, TABS, &tab("a", GOOD));
+    post(&mut server, SPRINKLERS, &sprinkler("a", GOOD));
     let patch = |server: &mut ApiServer, path: &str, body: &str| {
-        let path = format!("{TABS}/a{path}");
+        let path = format!("{SPRINKLERS}/a{path}");
         let request = HttpRequest::local("PATCH", &path)
             .header("Content-Type", "application/merge-patch+json")
             .body(body);
@@ -144,7 +143,7 @@ fn status_and_scale_are_subresources() {
     assert_eq!(changed.at(&["metadata", "generation"]), Some(&Json::Int(1)));
     let (code, scale) = patch(&mut server, "/scale", r#"{"spec":{"replicas":4}}"#);
     assert_eq!((code, text(&scale, &["kind"])), (200, "Scale"), "{scale}");
-    let (_, now) = get(&mut server, &format!("{TABS}/a"));
+    let (_, now) = get(&mut server, &format!("{SPRINKLERS}/a"));
     assert_eq!(now.at(&["spec", "replicas"]), Some(&Json::Int(4)));
     assert_eq!(now.at(&["metadata", "generation"]), Some(&Json::Int(2)));
 }
@@ -152,9 +151,9 @@ fn status_and_scale_are_subresources() {
 #[test]
 fn another_version_shows_the_same_object() {
     let mut server = server();
-    let (_, made) = post(&mut server, TABS, &tab("a", GOOD));
-    let (code, shown) = get(&mut server, &format!("{}/a", TABS.replace("/v1/", "/v1beta1/")));
-    assert_eq!((code, text(&shown, &["apiVersion"])), (200, "stable.example.com/v1beta1"));
+    let (_, made) = post(&mut server, SPRINKLERS, &sprinkler("a", GOOD));
+    let (code, shown) = get(&mut server, &format!("{}/a", SPRINKLERS.replace("/v1/", "/v1beta1/")));
+    assert_eq!((code, text(&shown, &["apiVersion"])), (200, "garden.example/v1beta1"));
     assert_eq!(text(&shown, &["metadata", "uid"]), text(&made, &["metadata", "uid"]));
     assert_eq!(shown.get("spec"), made.get("spec"));
 }
@@ -163,11 +162,11 @@ fn another_version_shows_the_same_object() {
 fn lists_are_applied_item_by_item() {
     let mut server = server();
     let apply = |server: &mut ApiServer, manager: &str, hosts: &str| {
-        let spec = format!(r#"{{"cronSpec":"* * * * *","hosts":{hosts}}}"#);
-        let path = format!("{TABS}/a?fieldManager={manager}");
+        let spec = format!(r#"{{"beginsAt":"18:00","hosts":{hosts}}}"#);
+        let path = format!("{SPRINKLERS}/a?fieldManager={manager}");
         let request = HttpRequest::local("PATCH", &path)
             .header("Content-Type", "application/apply-patch+yaml")
-            .body(tab("a", &spec));
+            .body(sprinkler("a", &spec));
         send(server, request)
     };
     assert_eq!(apply(&mut server, "one", r#"[{"name":"x","port":1}]"#).0, 201);
@@ -185,30 +184,31 @@ fn lists_are_applied_item_by_item() {
 #[test]
 fn a_table_has_the_definitions_columns() {
     let mut server = server();
-    post(&mut server, TABS, &tab("a", GOOD));
+    post(&mut server, SPRINKLERS, &sprinkler("a", GOOD));
     let accept = "application/json;as=Table;v=v1;g=meta.k8s.io";
-    let (_, table) = send(&mut server, HttpRequest::local("GET", TABS).header("Accept", accept));
+    let (_, table) =
+        send(&mut server, HttpRequest::local("GET", SPRINKLERS).header("Accept", accept));
     let row = &table.get("rows").unwrap().items()[0];
-    assert_eq!(row.get("cells").unwrap().to_string(), r#"["a","* * * * */5",1]"#);
+    assert_eq!(row.get("cells").unwrap().to_string(), r#"["a","06:30",1]"#);
 }
 
 #[test]
 fn deleting_a_crd_deletes_its_objects_and_notifies_watches() {
     let mut server = server();
-    post(&mut server, TABS, &tab("a", GOOD));
-    let kind = server.kinds().into_iter().find(|kind| kind.kind == "CronTab").expect("served");
+    post(&mut server, SPRINKLERS, &sprinkler("a", GOOD));
+    let kind = server.kinds().into_iter().find(|kind| kind.kind == "Sprinkler").expect("served");
     let watch = server.watch(WatchSpec::all(kind), Some(server.revision())).expect("a watch");
     server.take_events();
     let (code, going) = send(
         &mut server,
-        HttpRequest::local("DELETE", &format!("{DEFINITIONS}/crontabs.stable.example.com")),
+        HttpRequest::local("DELETE", &format!("{DEFINITIONS}/sprinklers.garden.example")),
     );
     assert_eq!(code, 200, "{going}");
     assert!(server.take_events().iter().any(|(id, _)| *id == watch));
-    assert_eq!(get(&mut server, &format!("{DEFINITIONS}/crontabs.stable.example.com")).0, 404);
-    assert_eq!(get(&mut server, TABS).0, 404);
+    assert_eq!(get(&mut server, &format!("{DEFINITIONS}/sprinklers.garden.example")).0, 404);
+    assert_eq!(get(&mut server, SPRINKLERS).0, 404);
     assert_eq!(post(&mut server, DEFINITIONS, DEFINITION).0, 201);
-    assert!(get(&mut server, TABS).1.get("items").unwrap().items().is_empty());
+    assert!(get(&mut server, SPRINKLERS).1.get("items").unwrap().items().is_empty());
 }
 
 /// Creates a CRD in its own group. `schema` is the full schema, and `more` adds fields to the
@@ -338,8 +338,9 @@ fn deleting_a_crd_collection_removes_its_kinds() {
 #[test]
 fn finalizers_of_custom_objects_need_no_domain() {
     let mut server = server();
-    let tab = tab("a", GOOD).replacen(r#""name":"a""#, r#""name":"a","finalizers":["plain"]"#, 1);
-    assert_eq!(post(&mut server, TABS, &tab).0, 201);
+    let body =
+        sprinkler("a", GOOD).replacen(r#""name":"a""#, r#""name":"a","finalizers":["plain"]"#, 1);
+    assert_eq!(post(&mut server, SPRINKLERS, &body).0, 201);
 }
 
 #[test]

@@ -70,8 +70,8 @@ fn redis_reports_config_and_forwards_to_its_primary() {
         let question = Question { pretty: true, text: text.into(), ..Question::default() };
         ask(&mut disk, DbProtocol::Keys, set, &question)
     };
-    let set = ["maxmemory 2mb", "maxmemory-policy allkeys-lru"];
-    assert_eq!(run(&set, "CONFIG GET maxmemory"), "1) \"maxmemory\"\n2) \"2097152\"\n");
+    let set = ["maxmemory 3mb", "maxmemory-policy volatile-ttl"];
+    assert_eq!(run(&set, "CONFIG GET maxmemory"), "1) \"maxmemory\"\n2) \"3145728\"\n");
     assert_eq!(
         run(&[], "config get maxmemory-policy"),
         "1) \"maxmemory-policy\"\n2) \"noeviction\"\n"
