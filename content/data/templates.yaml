@@ -475,7 +475,7 @@ handler: sandbox
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
-  name: few-replicas
+  name: no-host-network
 spec:
   matchConstraints:
     resourceRules:
@@ -489,15 +489,15 @@ spec:
       resources:
       - deployments
   validations:
-  - expression: object.spec.replicas <= 5
+  - expression: "!object.spec.template.spec.?hostNetwork.orValue(false)"
 ---
 # Applies a ValidatingAdmissionPolicy to resources.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
-  name: few-replicas
+  name: no-host-network
 spec:
-  policyName: few-replicas
+  policyName: no-host-network
   validationActions:
   - Deny
 ---

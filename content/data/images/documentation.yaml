@@ -248,12 +248,11 @@
       Hello Kubernetes bootcamp! | Running on: {{host}} | v={{version|1}}
   files:
     /server.js: |
-      var http = require('http');
-      var handleRequest = function(request, response) {
-        response.writeHead(200);
-        response.end("Hello Kubernetes bootcamp! | Running on: " + process.env.HOSTNAME + "\n");
-      };
-      http.createServer(handleRequest).listen(8080);
+      // Answers every http request with the name of the Pod.
+      const { createServer } = require("node:http");
+
+      const greeting = `Hello Kubernetes bootcamp! | Running on: ${process.env.HOSTNAME}\n`;
+      createServer((_, response) => response.end(greeting)).listen(8080);
 
 - name: google-samples/hello-app
   aliases: [google_samples/hello-app, containers/gke/hello-app]
@@ -313,15 +312,10 @@
     root: /var/www/html
     server: Apache/2.4.66 (Debian)
     index: |
-      <html ng-app="redis">
-        <head>
-          <title>Guestbook</title>
-        </head>
-        <body ng-controller="RedisCtrl">
-          <h2>Guestbook</h2>
-          <button type="button" class="btn btn-primary">Submit</button>
-        </body>
-      </html>
+      <!DOCTYPE html>
+      <title>Guestbook</title>
+      <h1>Guestbook</h1>
+      <p>The frontend is running. In the simulator, it stores no entries.</p>
 
 - name: nfs-subdir-external-provisioner
   aliases: [sig-storage/nfs-subdir-external-provisioner]
