@@ -105,6 +105,7 @@ web-dialog-share = Diesen Zeitpunkt teilen
 web-dialog-answer = Deine Antwort
 web-dialog-crashed = Der Simulator ist abgestürzt
 web-fidelity-intro = Orrery simuliert Kubernetes { $version }. Es läuft vollständig in diesem Tab und sendet keine Daten an einen Server.
+web-fidelity-licenses = Lizenzen von Drittanbietern
 web-fidelity-simulated = Simuliert
 web-fidelity-simulated-list = Die API mit ihren Standardwerten und Antworten, etcd mit Revisionen und Watches, die Controller, der Scheduler, die kubelets, die iptables-Regeln von kube-proxy und das Cluster-DNS.
 web-fidelity-simplified = Vereinfacht

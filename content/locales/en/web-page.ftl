@@ -105,6 +105,7 @@ web-dialog-share = Share this moment
 web-dialog-answer = Your answer
 web-dialog-crashed = The simulator crashed
 web-fidelity-intro = Orrery simulates Kubernetes { $version }. It runs entirely in this tab and sends no data to a server.
+web-fidelity-licenses = Third-party licenses
 web-fidelity-simulated = Simulated
 web-fidelity-simulated-list = The API with its defaults and responses, etcd with revisions and watches, the controllers, the scheduler, the kubelets, kube-proxy's iptables rules and cluster DNS.
 web-fidelity-simplified = Simplified
