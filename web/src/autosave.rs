@@ -302,9 +302,9 @@ impl Autosave {
         }
     }
 
-    /// Stores a run that the worker serialized. Returns false the first time that it's too long for
-    /// the LMS.
-    pub fn keep(&self, text: &str, title: &str, detail: &str) -> bool {
+    /// Stores a run that the worker serialized. The LMS gets only its `actions`, if there are any.
+    /// Returns false the first time that it's too long for the LMS.
+    pub fn keep(&self, text: &str, actions: Option<&str>, title: &str, detail: &str) -> bool {
         let mut state = self.state.borrow_mut();
         if !state.is_edited {
             return true;
@@ -312,7 +312,7 @@ impl Autosave {
         call("save", &[text.into(), title.into(), detail.into()]);
         let is_due = std::mem::take(&mut state.is_lms_due) && class::link().is_some();
         !(is_due && is_open(&key()))
-            || lms::save_run(text)
+            || lms::save_run(actions.unwrap_or(text))
             || std::mem::replace(&mut state.has_warned_of_lms, true)
     }
 }
@@ -342,7 +342,7 @@ fn next_run(start: &Start) -> NextRun {
 pub fn saved_run() -> Option<String> {
     let local = find(&key());
     match class::link().and_then(|_| lms::saved_run()) {
-        Some(saved) if saved.is_newer || local.is_none() => Some(saved.fragment),
+        Some(saved) if saved.is_newer || local.is_none() => Some(saved.text),
         _ => local,
     }
 }
@@ -444,7 +444,7 @@ fn fragment_of(key: &str) -> &str {
 ///
 /// Those releases stored one name, for the class link that was opened last. That link's run is
 /// assigned to that name, and all others stay [`unclaimed`]. An LMS student gets the run saved
-/// under their name only if the LMS has an earlier attempt by them, because names aren't unique.
+/// under their name only if they continue an attempt from back then, because names aren't unique.
 pub fn migrate() {
     if storage::get(MIGRATED).is_none() {
         if let Some((hash, name)) = student::last_entered() {
@@ -452,7 +452,7 @@ pub fn migrate() {
         }
         storage::set(MIGRATED, "true");
     }
-    if let Some(student) = lms::student().filter(|student| student.is_returning)
+    if let Some(student) = lms::student().filter(|student| student.attempt.is_empty())
         && saved_run().is_none()
     {
         rekey(&student_key(&hash(), &student::owner_named(&student.name)), &key());

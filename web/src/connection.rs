@@ -24,7 +24,7 @@ use crate::panel::{bookmarks, class, editor};
 use crate::presentation;
 use crate::query::{self, is_figure};
 use crate::worker_handle::WorkerHandle;
-use crate::{saved_runs, stored_files};
+use crate::{lms, saved_runs, stored_files};
 
 type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
 
@@ -204,8 +204,8 @@ fn start(
                 }
                 // A worker also saves unasked, and a student's run must not replace the teacher's.
                 Message::Time(TimeMessage::Kept { .. }) if is_guest => return,
-                Message::Time(TimeMessage::Kept { fragment, title, detail }) => {
-                    let fits = autosave.keep(fragment, title, detail);
+                Message::Time(TimeMessage::Kept { fragment, actions, title, detail }) => {
+                    let fits = autosave.keep(fragment, actions.as_deref(), title, detail);
                     follow_up = (!fits).then(|| Notice::bad(t!("web-notice-too-long-for-lms")));
                 }
                 Message::Time(TimeMessage::Elapsed { unsaved_until }) => {
@@ -276,6 +276,9 @@ fn start(
             }
             let start = requested.or(left.map(Start::Share)).unwrap_or_else(start_from_url);
             autosave.begin(&start);
+            if let Some(package) = lms::package_command() {
+                link.send(package);
+            }
             link.send(Command::Boot { start });
             *worker.borrow_mut() = Some(link);
         }

@@ -32,10 +32,11 @@ pub fn last_entered() -> Option<(String, String)> {
     Some((hash.to_owned(), name.to_owned()))
 }
 
-/// Returns the identity under which the student's work is saved.
+/// Returns the identity under which the student's work is saved. In an LMS, each attempt has its own.
 pub fn owner() -> String {
     match lms::student() {
-        Some(student) => format!("id:{}", student.id),
+        Some(student) if student.attempt.is_empty() => format!("id:{}", student.id),
+        Some(student) => format!("attempt:{} id:{}", student.attempt, student.id),
         None => owner_named(&name().unwrap_or_default()),
     }
 }

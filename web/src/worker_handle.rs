@@ -194,6 +194,7 @@ mod tests {
         let kept = || {
             Message::Time(TimeMessage::Kept {
                 fragment: "#1".into(),
+                actions: None,
                 title: String::new(),
                 detail: String::new(),
             })

@@ -10,6 +10,7 @@ open-file-too-large = Diese Datei ist zu groß. Die Grenze für YAML und JSON li
 open-local-course = Diese Datei ist ein Kurs, der seine Lektionen über ihre Adressen findet. Veröffentliche ihn und öffne dann seine Adresse.
 open-import-error = Diese Objekte lassen sich nicht importieren: { $error }.
 open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: { $error }
+open-lms-work-mismatch = Der Arbeitsstand auf der Lernplattform ist beschädigt oder gehört zu einer anderen Version dieser Lektion. Sie beginnt deshalb von vorn. Die Punkte bleiben erhalten.
 open-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
 open-remote-unknown = Diese Datei lässt sich nicht öffnen, weil sie weder Szenario noch Lektion, Kurs, gespeicherter Lauf oder Kubernetes-Manifest ist.
 download-opening = { $url } wird geöffnet …

@@ -1,6 +1,7 @@
 web-class-title = Gib deinen Namen ein
 web-class-name-note = Deine Lehrkraft sieht diesen Namen bei deiner Abgabe. Bis dahin bleibt er in diesem Browser.
 web-class-start = Lektion starten
+web-class-lms-failing = Die Lernplattform hat den letzten Fortschritt nicht gespeichert. Orrery versucht es weiter. Falls diese Meldung bleibt, bitte neu im Kurs anmelden und die Lektion in diesem Browser erneut öffnen.
 web-class-no-lms = Die Ergebnisse werden nicht erfasst, weil diese Seite keine Verbindung zur Lernplattform hat. Bitte die Lektion schließen und erneut aus dem Kurs öffnen.
 web-class-switch = Person wechseln
 web-class-send = Schicke diesen Code an deine Lehrkraft

@@ -10,6 +10,7 @@ open-file-too-large = This file is too large to open. The limit for YAML and JSO
 open-local-course = This file is a course, which finds its lessons by their addresses. Publish it, then choose Open from address.
 open-import-error = Can't import these objects: { $error }.
 open-manifests-error = Can't apply the scenario's manifests: { $error }
+open-lms-work-mismatch = The work saved on your learning platform is damaged or belongs to another version of this lesson, so the lesson starts from the beginning. Your score is kept.
 open-unknown-lesson = There is no lesson named "{ $name }".
 open-remote-unknown = Can't open this file because it isn't a scenario, lesson, course, saved run or Kubernetes manifest.
 download-opening = Opening { $url }…

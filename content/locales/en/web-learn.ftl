@@ -1,6 +1,7 @@
 web-class-title = Enter your name
 web-class-name-note = Your teacher sees this name on your submission. Until you submit, it stays in this browser.
 web-class-start = Start lesson
+web-class-lms-failing = Your learning platform hasn't saved your latest progress. Orrery keeps trying. If this message stays, sign in to your course again and reopen the lesson in this browser.
 web-class-no-lms = Your results aren't being recorded, because this page has no connection to your learning platform. Close the lesson and open it again from your course.
 web-class-switch = Switch student
 web-class-send = Send this code to your teacher

@@ -3,6 +3,7 @@
 //! The optional XSD schema files are omitted, because an LMS has its own copies.
 
 use api::json::Json;
+use drill::formats::escape;
 use i18n::t;
 use protocol::NamedBytes;
 use scenario::Scenario;
@@ -36,6 +37,7 @@ pub fn package(
 }
 
 fn manifest(name: &str, title: &str, files: &[&str]) -> String {
+    let name = escape(name);
     let title = escape(title);
     let files: String =
         files.iter().map(|file| format!("      <file href=\"{}\"/>\n", address(file))).collect();
@@ -66,9 +68,4 @@ fn address(file: &str) -> String {
         false => format!("%{byte:02X}"),
     };
     file.bytes().map(part).collect()
-}
-
-fn escape(text: &str) -> String {
-    let escapes = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"), ("\"", "&quot;")];
-    escapes.iter().fold(text.to_owned(), |text, (from, to)| text.replace(from, to))
 }

@@ -146,6 +146,7 @@ fn escaped(text: &str) -> String {
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
             // XML cannot represent these characters.
+            '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
             c if c.is_control() && !matches!(c, '\t' | '\n' | '\r') => out.push('\u{fffd}'),
             c => out.push(c),
         }
@@ -183,6 +184,7 @@ mod tests {
         assert!(!text.contains("<script") && !text.contains('\u{1}'));
         assert!(text.contains("aria-label=\"a &quot;b&quot; &amp; &lt;c&gt;\""));
         assert!(text.contains("&lt;script&gt;alert(1)&lt;/script&gt;\u{fffd}"));
+        assert_eq!(escaped("\u{fffe}\u{ffff}"), "\u{fffd}\u{fffd}");
         assert_eq!(markup("</title><script>", &[]), "<title>&lt;/title&gt;&lt;script&gt;</title>");
     }
 }

@@ -168,6 +168,14 @@ pub enum ClassCommand {
     },
     /// Records that the current step's solution was opened.
     SolutionShown,
+    /// Says that the page runs in a SCORM package, so that saved runs can leave out its lesson. Send
+    /// it before the first boot.
+    Package {
+        /// See [`ClassLink::lesson`].
+        lesson: String,
+        /// The student's name.
+        name: String,
+    },
 }
 
 /// Messages about assignments and exams.

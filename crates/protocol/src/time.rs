@@ -227,6 +227,9 @@ pub enum TimeMessage {
         /// The fragment, with its `#`, or a run file if the run is too long for a link.
         /// [`Start::Share`](crate::Start::Share) opens both.
         fragment: String,
+        /// In a [SCORM package](crate::ClassCommand::Package) of a lesson file, the run without that
+        /// file. There, `Start::Share` opens this too.
+        actions: Option<String>,
         /// The title of the run's scenario.
         title: String,
         /// A description of the last action.

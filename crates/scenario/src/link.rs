@@ -10,6 +10,7 @@
 //! [`Share`] and call [`Share::to_fragment`]. [`parse_fragment`] reads it back, with or without the
 //! `#`. The `by` field names the author, and [`Share::done_since`] returns their actions.
 
+mod actions;
 mod compress;
 pub(crate) mod fields;
 mod question;
@@ -252,10 +253,15 @@ impl Share {
 
     /// Like [`Share::to_fragment`], but returns `None` if the link would be too long to open.
     pub fn to_link(&self) -> Option<String> {
+        Some(encode(&self.fields_within_limits()?)).filter(|link| link.len() <= LINK_CHARS_MAX)
+    }
+
+    /// Returns the uncompressed payload, or `None` if a link with it wouldn't open.
+    fn fields_within_limits(&self) -> Option<Vec<u8>> {
         let fields = fields::write(self);
         let fits =
             self.moment.unwrap_or_default() <= Share::RUN_MAX && fields.len() <= UNPACKED_BYTES_MAX;
-        fits.then(|| encode(&fields)).filter(|fragment| fragment.len() <= LINK_CHARS_MAX)
+        fits.then_some(fields)
     }
 
     /// Returns the commands to replay and the time at which the replay ends.

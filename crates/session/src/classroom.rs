@@ -9,6 +9,7 @@ use scenario::{Assignment, Grader, HandIn, Share, Unavailable};
 
 use crate::Host;
 use crate::run::{Run, StartError};
+use crate::suspend_data::Package;
 
 /// Milliseconds of grading between message checks. This can be long because no live cluster is
 /// on screen meanwhile.
@@ -23,6 +24,8 @@ pub(crate) struct Classroom {
     exam_grader: Option<ExamGrader>,
     /// The commands that wait for an assignment's files.
     waiting: Vec<ClassCommand>,
+    /// The SCORM package, if the page runs in one.
+    pub package: Option<Package>,
 }
 
 impl Run {
@@ -133,6 +136,9 @@ impl Host {
                 let exam = Exam::parse(exam).unwrap_or_default();
                 self.classroom.exam_grader =
                     Some(ExamGrader::new(exam, runs.clone(), student.clone()));
+            }
+            ClassCommand::Package { lesson, name } => {
+                self.classroom.package = Some(Package::new(lesson, name));
             }
             ClassCommand::SolutionShown => {
                 if let Some(help) = self.run.as_mut().and_then(Run::help_used) {

@@ -191,7 +191,7 @@ impl Host {
                 self.out
                     .push(Message::Bench { json: bench::page::run(nodes, pods, clock, memory) });
             }
-            Command::Boot { start } => self.open_start(&start, wall),
+            Command::Boot { start } => self.open_or_resume(&start, wall),
             Command::Fetched(result) => self.receive_download(result, wall),
             Command::Open(file) => self.open_remote(&file, wall),
             Command::Import { name, bytes } => self.open_local(name, &bytes, wall),

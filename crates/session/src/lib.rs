@@ -68,6 +68,7 @@ mod saving_tests;
 mod sliced_seek;
 mod source;
 pub mod still;
+mod suspend_data;
 mod terminal;
 mod time_travel;
 #[cfg(test)]

@@ -38,6 +38,7 @@ impl Host {
         let Ok(fragment) = link.map_or_else(|| run_file(&share, self.version), Ok) else { return };
         self.out.push(Message::Time(TimeMessage::Kept {
             fragment,
+            actions: self.classroom.package.as_ref().and_then(|package| package.actions(&share)),
             title: run.title.to_string(),
             detail: last.unwrap_or_default().chars().take(DETAIL_CHARS_MAX).collect(),
         }));

@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::app::use_window_event;
 use crate::canvas::focus;
 use crate::page::{Action, Bus};
 use crate::panel::dialogs::Copy;
@@ -91,10 +92,13 @@ pub struct StudentBadgeProps {
     pub onleave: Callback<()>,
 }
 
-/// Shows the student's name above the lesson.
+/// Shows the student's name above the lesson, and a warning while an LMS doesn't get their results.
 #[component]
 pub fn StudentBadge(props: &StudentBadgeProps) -> Html {
     crate::language::use_language();
+    let rerender = use_force_update();
+    use_window_event(lms::STATUS_EVENT, move |_| rerender.force_update());
+
     let onleave = props.onleave.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         student::set_name("");
@@ -108,7 +112,9 @@ pub fn StudentBadge(props: &StudentBadgeProps) -> Html {
             }
         </p>
         if lms::is_missing() {
-            <p class="row pupil" role="alert">{ t!("web-class-no-lms") }</p>
+            <p class="pupil lms-warning" role="alert">{ t!("web-class-no-lms") }</p>
+        } else if lms::is_failing() {
+            <p class="pupil lms-warning" role="alert">{ t!("web-class-lms-failing") }</p>
         }
         </>
     }

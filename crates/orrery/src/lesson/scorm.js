@@ -18,76 +18,221 @@
     globalThis.orreryLmsMissing = true;
     return;
   }
-  const get = (name) => String(api.LMSGetValue(`cmi.core.${name}`) ?? "");
-  const set = (name, value) => api.LMSSetValue(`cmi.core.${name}`, String(value));
 
   /** The size limit of `cmi.suspend_data` in SCORM 1.2, in characters. */
   const SUSPEND_DATA_MAX = 4096;
-  const id = get("student_id") || get("student_name");
-  // `cmi.suspend_data` holds the time of the save and the run's share link. This browser records when it last saved a
-  // run, so that the page resumes whichever copy is newer.
-  const [, savedAt = "0", run = ""] = /^(\d+) (.*)$/s.exec(String(api.LMSGetValue("cmi.suspend_data") ?? "")) ?? [];
-  const SAVED_AT_KEY = `scorm-saved-at\t${id}\t${LESSON}`;
-  let savedHereAt = 0;
-  try {
-    savedHereAt = Number(localStorage.getItem(SAVED_AT_KEY)) || 0;
-  } catch {
-    // Without local storage, the LMS has the only copy.
+  const RETRY_MS_MIN = 2_000;
+  const RETRY_MS_MAX = 30_000;
+
+  const get = (name) => String(api.LMSGetValue(`cmi.${name}`) ?? "");
+  const set = (name, value) => succeeds(() => api.LMSSetValue(`cmi.${name}`, String(value)));
+  const commit = () => succeeds(() => api.LMSCommit(""));
+  const isPass = (status) => ["passed", "completed"].includes(status);
+
+  /** Makes an API call. Besides returning "false", an LMS may throw, as Moodle does without a network. */
+  function succeeds(call) {
+    try {
+      return String(call()) !== "false";
+    } catch {
+      return false;
+    }
   }
+
+  const id = get("core.student_id") || get("core.student_name");
+  const ATTEMPTS_KEY = `scorm-attempts\t${id}\t${LESSON}`;
+  /** Where release f2b31c35 and earlier kept `savedAt`. */
+  const SAVED_AT_KEY = `scorm-saved-at\t${id}\t${LESSON}`;
+
+  /**
+   * What this browser knows about one of the student's attempts.
+   * @typedef {object} Attempt
+   * @property {string} id Also stored in `cmi.core.lesson_location`. Empty if an earlier release began the attempt.
+   * @property {number} savedAt When this browser last saved the run. The page resumes whichever copy is newer.
+   * @property {string} suspendData The last value of `cmi.suspend_data` that fit.
+   * @property {number} score
+   * @property {string} status
+   * @property {string[]} unsent The elements whose commit failed.
+   * @property {boolean} isRecorded Whether a commit has ever succeeded.
+   * @property {boolean} isOpen Whether the page hasn't been closed in an orderly way.
+   */
+
+  /** Reads a JSON value. Without an identity, nothing in this browser can be attributed to the student. */
+  function readStored(key) {
+    try {
+      return id ? JSON.parse(localStorage.getItem(key)) : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** @returns {Attempt[]} The student's attempts, most recently used first. */
+  function storedAttempts() {
+    const attempts = readStored(ATTEMPTS_KEY);
+    return Array.isArray(attempts) ? attempts : [];
+  }
+
+  function storeAttempt() {
+    const others = storedAttempts().filter((other) => other.id !== attempt.id);
+    try {
+      if (id) localStorage.setItem(ATTEMPTS_KEY, JSON.stringify([attempt, ...others]));
+    } catch {
+      // Without local storage, the LMS has the only copy.
+    }
+  }
+
+  /** The values that the LMS is known to have, by element. */
+  const confirmed = Object.fromEntries(["core.lesson_status", "core.score.raw", "core.lesson_location", "suspend_data"].map((name) => [name, get(name)]));
+
+  /** Returns whether the LMS presents this launch as a new attempt. */
+  function isNewInLms() {
+    const entry = get("core.entry");
+    const isStarted = !["", "not attempted"].includes(confirmed["core.lesson_status"]);
+
+    // An LMS may still say "ab-initio" after a crash, and Moodle does when only the lesson's frame is reloaded.
+    if (confirmed["core.lesson_location"] || confirmed.suspend_data) return entry === "ab-initio" && !isStarted;
+    return entry === "ab-initio" || (entry !== "resume" && !isStarted);
+  }
+
+  /** @returns {Attempt} */
+  function findAttempt(isNew) {
+    const attempts = storedAttempts();
+    const [last] = attempts;
+    const empty = { savedAt: 0, suspendData: "", score: 0, status: "incomplete", unsent: [], isRecorded: false, isOpen: true };
+
+    if (isNew) {
+      // The LMS has no record of an attempt whose commits all failed, and may have dropped one that ended in a crash.
+      const isLost = last && (!last.isRecorded || (last.isOpen && !isPass(last.status)));
+      return isLost ? last : { ...empty, id: `${Date.now()}-${attempts.length + 1}` };
+    }
+
+    const attemptId = confirmed["core.lesson_location"] || (last?.id ?? "");
+    const savedAt = attemptId ? 0 : Number(readStored(SAVED_AT_KEY)) || 0;
+    return attempts.find((known) => known.id === attemptId) ?? { ...empty, id: attemptId, savedAt };
+  }
+
+  /** `cmi.suspend_data` holds the time of the save and the run: its actions, or else its share link. */
+  function parseSuspendData(data) {
+    const [, savedAt = "0", run = ""] = /^(\d+) (.*)$/s.exec(data) ?? [];
+    return { savedAt: Number(savedAt), run };
+  }
+
+  const isNew = isNewInLms();
+  const attempt = findAttempt(isNew);
+  attempt.isOpen = true;
+  if (!isNew) {
+    attempt.isRecorded = true;
+    attempt.score = Math.max(attempt.score, Number(confirmed["core.score.raw"]) || 0);
+    if (isPass(confirmed["core.lesson_status"]) && !isPass(attempt.status)) attempt.status = confirmed["core.lesson_status"];
+    if (parseSuspendData(confirmed.suspend_data).savedAt >= parseSuspendData(attempt.suspendData).savedAt) attempt.suspendData = confirmed.suspend_data;
+  }
+  // In a reloaded frame, Moodle returns the values that it failed to send.
+  for (const name of attempt.unsent) delete confirmed[name];
+  storeAttempt();
+
+  const { savedAt, run } = parseSuspendData(attempt.suspendData);
 
   /** The signed-in student and their saved run. Read by `web/src/lms.rs`. */
   const student = {
     id,
-    name: get("student_name") || id,
-    isReturning: !["", "not attempted"].includes(get("lesson_status")),
+    name: get("core.student_name") || id,
+    attempt: attempt.id,
     run,
-    isNewer: Number(savedAt) > savedHereAt,
+    isNewer: savedAt > attempt.savedAt,
+    /** Whether the last run was too long to save. The LMS then keeps the last one that fit. */
+    isTooLong: false,
+    /** Whether the LMS has failed to store something. An `orrery-lms-status` event follows each change. */
+    isFailing: false,
     /**
-     * Saves the run in the LMS. If it's too long, the LMS keeps the last run that fit.
-     * @param {string} fragment The run's share link, or "" to clear it.
-     * @returns {boolean} Whether it fit.
+     * Saves the run in the LMS.
+     * @param {string} text The run, or "" to clear it.
+     * @returns {boolean} Whether the LMS has it.
      */
-    save(fragment) {
+    save(text) {
       // Always later than both copies, even if the computers' clocks differ.
-      savedHereAt = Math.max(Date.now(), savedHereAt + 1, Number(savedAt) + 1);
+      attempt.savedAt = Math.max(Date.now(), attempt.savedAt + 1, savedAt + 1);
+      storeAttempt();
       student.isNewer = false;
-      try {
-        localStorage.setItem(SAVED_AT_KEY, String(savedHereAt));
-      } catch {
-        // Without local storage, the LMS has the only copy.
-      }
-      const data = `${savedHereAt} ${fragment}`;
-      if (data.length > SUSPEND_DATA_MAX) return false;
-      student.run = fragment;
-      api.LMSSetValue("cmi.suspend_data", data);
-      api.LMSCommit("");
-      return true;
+
+      const data = `${attempt.savedAt} ${text}`;
+      student.isTooLong = data.length > SUSPEND_DATA_MAX;
+      if (student.isTooLong) return false;
+
+      student.run = text;
+      attempt.suspendData = data;
+      return synchronize();
     },
   };
   // Without an identity, no work in this browser can be attributed to the student, so only the LMS copy is resumed.
   if (!id) Object.assign(student, { id: `anonymous-${Date.now()}`, name: "?", isNewer: true });
   globalThis.orreryStudent = student;
 
-  const begun = Date.now();
-  let best = Number(get("score.raw")) || 0;
-  let passed = ["passed", "completed"].includes(get("lesson_status"));
-  if (!passed) set("lesson_status", "incomplete");
-  set("exit", passed ? "" : "suspend");
-  set("score.min", 0);
-  set("score.max", 100);
+  /** Returns each element that the LMS lacks, with its value and another valid one that claims no more progress. */
+  function changes() {
+    const isPassed = isPass(attempt.status);
+    const elements = [
+      { name: "core.lesson_location", value: attempt.id, interim: "" },
+      { name: "suspend_data", value: attempt.suspendData, interim: `0 ${student.run}` },
+      { name: "core.score.raw", value: String(attempt.score), interim: String(Math.max(attempt.score - 1, 0)) },
+      { name: "core.lesson_status", value: attempt.status, interim: isPassed ? "incomplete" : "browsed" },
+      { name: "core.exit", value: isPassed ? "" : "suspend", interim: isPassed ? "suspend" : "" },
+    ];
+    return elements.filter(({ name, value }) => confirmed[name] !== value);
+  }
 
-  /** The page calls this whenever a step is done. What was reached once stays. */
-  globalThis.orreryLesson = (done, count) => {
-    const score = Math.round((100 * done) / count);
-    if (score <= best && passed) return;
-    best = Math.max(best, score);
-    set("score.raw", best);
-    if (done === count) {
-      passed = true;
-      set("lesson_status", "passed");
-      set("exit", "");
+  /** The elements that may be marked as sent, although the LMS's server doesn't have them. */
+  const isInDoubt = ({ name }) => attempt.unsent.includes(name);
+
+  /** Commits all changes, and returns whether the LMS has them. */
+  function send() {
+    const pending = changes();
+    if (pending.length === 0) return true;
+
+    // Moodle sends only changed values, and marks them as sent before the request. Repeating a failed commit would succeed
+    // without sending anything, so commit other values first.
+    const inDoubt = pending.filter(isInDoubt);
+    for (const { name, interim } of inDoubt) set(name, interim);
+    const isReachable = inDoubt.length === 0 || commit();
+
+    // Set the values in any case, because the LMS may commit on its own.
+    const accepted = pending.filter(({ name, value }) => set(name, value));
+    const isCommitted = isReachable && commit();
+
+    for (const { name } of pending) delete confirmed[name];
+    if (isCommitted) for (const { name, value } of accepted) confirmed[name] = value;
+    attempt.unsent = changes().map(({ name }) => name);
+    attempt.isRecorded ||= isCommitted && accepted.length > 0;
+    storeAttempt();
+    return attempt.unsent.length === 0;
+  }
+
+  let retryMs = RETRY_MS_MIN;
+  let retryTimer;
+
+  /** Like `send`, but after a failure it tells the page, and tries again until it succeeds. */
+  function synchronize() {
+    const isSent = send();
+    if (student.isFailing) clearTimeout(retryTimer);
+    if (!isSent) retryTimer = setTimeout(synchronize, retryMs);
+    retryMs = isSent ? RETRY_MS_MIN : Math.min(2 * retryMs, RETRY_MS_MAX);
+
+    if (student.isFailing === isSent) {
+      student.isFailing = !isSent;
+      dispatchEvent(new Event("orrery-lms-status"));
     }
-    api.LMSCommit("");
+    return isSent;
+  }
+
+  // A commit blocks the page, so the first one waits until the lesson has opened. An LMS needn't support the score's range.
+  const begun = Date.now();
+  for (const { name, value } of changes()) set(name, value);
+  set("core.score.min", 0);
+  set("core.score.max", 100);
+
+  /** The page calls this when the lesson opens, and whenever a step is done. What was reached once stays. */
+  globalThis.orreryLesson = (done, count) => {
+    attempt.score = Math.max(attempt.score, Math.round((100 * done) / count));
+    if (done === count) attempt.status = "passed";
+    synchronize();
   };
 
   addEventListener(
@@ -95,9 +240,17 @@
     () => {
       const seconds = Math.round((Date.now() - begun) / 1000);
       const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((part) => String(Math.floor(part)).padStart(2, "0"));
-      set("session_time", parts.join(":"));
-      api.LMSCommit("");
-      api.LMSFinish("");
+      set("core.session_time", parts.join(":"));
+
+      // A closing page can't wait for the server, so an LMS only guesses whether a commit worked. The next launch repeats it.
+      const { unsent, isRecorded } = attempt;
+      send();
+      Object.assign(attempt, { unsent: [...new Set([...unsent, ...attempt.unsent])], isRecorded, isOpen: false });
+      storeAttempt();
+
+      if (student.isFailing) clearTimeout(retryTimer);
+      commit();
+      succeeds(() => api.LMSFinish(""));
     },
     { once: true },
   );

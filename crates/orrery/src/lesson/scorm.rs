@@ -166,7 +166,7 @@ mod tests {
     #[test]
     fn manifest_escapes_titles_and_paths() {
         let (mut lesson, link) = lesson("self-heal").unwrap();
-        lesson.title = "</title><x a=\"&\">".into();
+        lesson.title = "</title><x a=\"&\">\u{1}\u{ffff}".into();
         let files = ["index.html", "ä?.js"]
             .map(|name| NamedBytes { name: name.into(), bytes: PAGE.into() });
         let text = unzipped(package(&lesson, &link, files.into()).unwrap())
@@ -175,7 +175,7 @@ mod tests {
         let document = roxmltree::Document::parse(&text).unwrap();
         let titles = document.descendants().filter(|node| node.tag_name().name() == "title");
         let titles: Vec<_> = titles.map(|title| title.text()).collect();
-        assert_eq!(titles, [Some("</title><x a=\"&\">"); 2]);
+        assert_eq!(titles, [Some("</title><x a=\"&\">\u{fffd}"); 2]);
         assert!(text.contains("<file href=\"%C3%A4%3F.js\"/>"), "{text}");
     }
 

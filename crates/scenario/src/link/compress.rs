@@ -21,9 +21,15 @@ const WINDOW_BITS: i32 = -15;
 
 /// Compresses `data`.
 pub(super) fn deflate(data: &[u8]) -> Vec<u8> {
+    deflate_after("", data)
+}
+
+/// Compresses `data`, with the `known` text appended to the dictionary.
+pub(super) fn deflate_after(known: &str, data: &[u8]) -> Vec<u8> {
+    let dictionary = [DICTIONARY, known.as_bytes()].concat();
     let flags = create_comp_flags_from_zip_params(LEVEL, WINDOW_BITS, 0);
     let mut compressor = CompressorOxide::new(flags);
-    let (status, _) = compress_to_output(&mut compressor, DICTIONARY, TDEFLFlush::Sync, |_| true);
+    let (status, _) = compress_to_output(&mut compressor, &dictionary, TDEFLFlush::Sync, |_| true);
     assert_eq!(status, TDEFLStatus::Okay, "the compressor must consume the whole dictionary");
     let mut out = Vec::new();
     let (status, _) = compress_to_output(&mut compressor, data, TDEFLFlush::Finish, |bytes| {
@@ -36,8 +42,17 @@ pub(super) fn deflate(data: &[u8]) -> Vec<u8> {
 
 /// Decompresses the output of [`deflate`]. Fails if the result exceeds `max` bytes.
 pub(super) fn inflate(packed: &[u8], max: usize) -> Result<Vec<u8>, &'static str> {
-    let start = DICTIONARY.len();
-    let mut out = DICTIONARY.to_vec();
+    inflate_after("", packed, max)
+}
+
+/// Like [`inflate`], for the output of [`deflate_after`] with the same `known` text.
+pub(super) fn inflate_after(
+    known: &str,
+    packed: &[u8],
+    max: usize,
+) -> Result<Vec<u8>, &'static str> {
+    let mut out = [DICTIONARY, known.as_bytes()].concat();
+    let start = out.len();
     let (mut read, mut written) = (0, start);
     let mut decompressor = DecompressorOxide::new();
     loop {
