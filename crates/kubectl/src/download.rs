@@ -29,8 +29,19 @@ pub enum DownloadError {
     NotAFile,
     /// The address isn't one of a repository, or the response isn't an archive or listing.
     NotARepository,
-    /// GitHub's API has had too many requests from this IP address.
-    RateLimited,
+    /// The request to GitHub got no response that the browser may read. A refusal without a CORS
+    /// header looks the same as a lost connection.
+    Unanswered,
+    /// This IP address has used up its hourly requests to GitHub's API.
+    RateLimited {
+        /// The time until the limit resets, if the response states it.
+        minutes: Option<u16>,
+    },
+    /// The host has refused the request because of any other rate limit.
+    Throttled {
+        /// The time to wait, if the response states it.
+        minutes: Option<u16>,
+    },
     /// The repository has too many files, or GitHub has truncated its listing.
     TooManyFiles,
     /// A path in an archive or listing leaves its folder.
@@ -39,8 +50,8 @@ pub enum DownloadError {
     Changed,
 }
 
-/// The codes of all errors except `Status`. `web/storage/remote.js` reports the same words.
-const CODES: [(&str, DownloadError); 15] = [
+/// The codes of the errors that have no number. `web/storage/remote.js` reports the same words.
+const CODES: [(&str, DownloadError); 17] = [
     ("no-network", DownloadError::NoNetwork),
     ("not-requested", DownloadError::NotRequested),
     ("declined", DownloadError::Declined),
@@ -52,29 +63,49 @@ const CODES: [(&str, DownloadError); 15] = [
     ("unreachable", DownloadError::Unreachable),
     ("raw", DownloadError::NotAFile),
     ("repository", DownloadError::NotARepository),
-    ("limited", DownloadError::RateLimited),
+    ("unanswered", DownloadError::Unanswered),
+    ("limited", DownloadError::RateLimited { minutes: None }),
+    ("throttled", DownloadError::Throttled { minutes: None }),
     ("truncated", DownloadError::TooManyFiles),
     ("path", DownloadError::UnsafePath),
     ("changed", DownloadError::Changed),
 ];
 
 impl DownloadError {
-    /// Returns the error as one word, which for `Status` is the number.
+    /// Returns the error as one word. For `Status`, that is the number. A rate limit's minutes follow
+    /// a hyphen, as in `limited-12`.
     pub fn code(self) -> String {
-        if let DownloadError::Status(status) = self {
-            return status.to_string();
+        match self {
+            DownloadError::Status(status) => status.to_string(),
+            DownloadError::RateLimited { minutes: Some(minutes) } => format!("limited-{minutes}"),
+            DownloadError::Throttled { minutes: Some(minutes) } => format!("throttled-{minutes}"),
+            _ => {
+                let row = CODES.iter().find(|(_, error)| *error == self);
+                row.map_or("", |(code, _)| code).into()
+            }
         }
-
-        let row = CODES.iter().find(|(_, error)| *error == self);
-        row.map_or("", |(code, _)| code).into()
     }
 
     /// Parses a [code](DownloadError::code). An unknown one is `Unreachable`.
     pub fn from_code(code: &str) -> DownloadError {
-        match CODES.iter().find(|(known, _)| *known == code) {
-            Some((_, error)) => *error,
-            None => code.parse().map_or(DownloadError::Unreachable, DownloadError::Status),
+        if let Some((_, error)) = CODES.iter().find(|(known, _)| *known == code) {
+            return *error;
         }
+
+        match code.split_once('-') {
+            Some(("limited", wait)) => DownloadError::RateLimited { minutes: wait.parse().ok() },
+            Some(("throttled", wait)) => DownloadError::Throttled { minutes: wait.parse().ok() },
+            _ => code.parse().map_or(DownloadError::Unreachable, DownloadError::Status),
+        }
+    }
+}
+
+/// Says when to try again.
+fn retry_time(minutes: Option<u16>) -> String {
+    match minutes {
+        None => "later".into(),
+        Some(1) => "in 1 minute".into(),
+        Some(minutes) => format!("in {minutes} minutes"),
     }
 }
 
@@ -116,9 +147,25 @@ impl fmt::Display for DownloadError {
                 "the address isn't a GitHub repository, a zip or tar.gz archive, or an \
                  orrery-files.json listing"
             }
-            DownloadError::RateLimited => {
-                "GitHub's limit of 60 API requests an hour for your network's IP address is used \
-                 up; try again later, or download the repository as a ZIP file and drop it on the page"
+            DownloadError::Unanswered => {
+                "GitHub is unreachable, or is limiting requests from your network, and the browser \
+                 doesn't say which; check your connection, or try again later"
+            }
+            DownloadError::RateLimited { minutes } => {
+                return write!(
+                    formatter,
+                    "GitHub's limit of 60 API requests an hour for your network's IP address is \
+                     used up; try again {}, or download the repository as a ZIP file and drop it on \
+                     the page",
+                    retry_time(*minutes)
+                );
+            }
+            DownloadError::Throttled { minutes } => {
+                return write!(
+                    formatter,
+                    "the host is limiting requests from your network; try again {}",
+                    retry_time(*minutes)
+                );
             }
             DownloadError::TooManyFiles => {
                 "the repository has too many files to list; use the address of one of its folders"

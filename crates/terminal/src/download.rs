@@ -11,7 +11,7 @@ use std::fmt;
 
 use sha2::{Digest as _, Sha256};
 
-pub use address::is_folder_address;
+pub use address::{is_folder_address, is_pinned_address};
 pub use kubectl::DownloadError;
 pub use listing::Listing;
 pub use resolver::{Request, Resolver, Unresolved};

@@ -32,6 +32,11 @@ pub fn is_folder_address(address: &str) -> bool {
     Address::parse(address).is_some()
 }
 
+/// Returns whether an address names a commit on GitHub, so that it always lists the same files.
+pub fn is_pinned_address(address: &str) -> bool {
+    GitHubAddress::pinned(address).is_some()
+}
+
 impl<'a> Address<'a> {
     pub fn parse(address: &'a str) -> Option<Address<'a>> {
         let address = address.split('#').next()?;
@@ -53,6 +58,12 @@ impl<'a> Address<'a> {
 }
 
 impl<'a> GitHubAddress<'a> {
+    /// Parses an address whose first segment is a commit.
+    pub fn pinned(address: &'a str) -> Option<GitHubAddress<'a>> {
+        let address = GitHubAddress::parse(&Url::parse(address))?;
+        is_commit(address.segments.first()?).then_some(address)
+    }
+
     fn parse(url: &Url<'a>) -> Option<GitHubAddress<'a>> {
         let segments: Vec<&str> = url.path.split('/').filter(|part| !part.is_empty()).collect();
         let [owner, repository, rest @ ..] = &segments[..] else { return None };

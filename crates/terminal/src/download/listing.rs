@@ -8,6 +8,8 @@ use super::{DownloadError, Resource};
 /// The most files in a listing. The terminal's disk holds 20,000 files and directories.
 pub(super) const FILES_MAX: usize = 10_000;
 const HEADER_LINES: usize = 5;
+/// Starts the optional last line of the header. The line of a file starts with a digit.
+const INFERENCES_PREFIX: &str = "inferences ";
 
 /// A folder on another host. Saved runs and links contain its text form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,6 +24,8 @@ pub struct Listing {
     pub base: String,
     /// The Markdown file that the address named, or empty.
     pub start: String,
+    /// The text form of `course::Inferences`, if the folder was opened as a course that has some.
+    pub inferences: String,
     /// The size of each file in bytes, by relative path.
     pub files: BTreeMap<String, u64>,
 }
@@ -52,7 +56,14 @@ impl Listing {
     /// Returns the lines of the text form that precede the files.
     pub fn header(&self) -> String {
         let fields = [&self.name, &self.label, &self.address, &self.base, &self.start];
-        fields.map(|field| field.replace(char::is_control, "") + "\n").concat()
+        let line = |field: &String| field.replace(char::is_control, "") + "\n";
+
+        let mut header = fields.map(line).concat();
+        if !self.inferences.is_empty() {
+            header += INFERENCES_PREFIX;
+            header += &line(&self.inferences);
+        }
+        header
     }
 
     /// Returns the text form: the header, then a size and a path on each line.
@@ -66,13 +77,17 @@ impl Listing {
 
     /// Parses the text form, which may come from an untrusted link.
     pub fn parse(text: &str) -> Result<Listing, DownloadError> {
-        let mut lines = text.lines();
+        let mut lines = text.lines().peekable();
         let header: [String; HEADER_LINES] =
             std::array::from_fn(|_| lines.next().unwrap_or_default().into());
         let [name, label, address, base, start] = header;
 
         let name = directory_name(&name);
-        let mut listing = Listing { name, label, address, base, start, files: BTreeMap::new() };
+        let mut listing = Listing { name, label, address, base, start, ..Listing::default() };
+        if let Some(line) = lines.next_if(|line| line.starts_with(INFERENCES_PREFIX)) {
+            listing.inferences = line[INFERENCES_PREFIX.len()..].into();
+        }
+
         for line in lines {
             let (size, path) = line.split_once(' ').ok_or(DownloadError::NotARepository)?;
             listing.add(path, size.parse().map_err(|_| DownloadError::NotARepository)?)?;

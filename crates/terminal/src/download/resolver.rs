@@ -2,7 +2,7 @@
 //!
 //! GitHub's API allows 60 anonymous requests an hour per IP address, which a classroom shares. So
 //! an address with a commit costs one request, for the recursive tree, and any other costs a second
-//! one to find the commit. Files come from `raw.githubusercontent.com`, which isn't part of the API.
+//! one to find the commit. Files come from `raw.githubusercontent.com`, which has a limit of its own.
 
 use api::Json;
 use base::url::percent_encode;
@@ -18,11 +18,12 @@ use super::listing::{FILES_MAX, directory_name};
 use super::{DownloadError, Listing, Resource};
 
 const FILE_BYTES_MAX: u32 = 3_000_000;
-/// GitHub truncates a tree at 7 MB.
+/// Enough for about three times [`FILES_MAX`] entries. A tree that GitHub truncates is larger.
 const LISTING_BYTES_MAX: u32 = 8 << 20;
 const ARCHIVE_BYTES_MAX: u32 = helm::archive::UNPACKED_BYTES_MAX as u32;
 /// The most slash-separated parts of a branch's name. Each costs an API request.
 const REF_SEGMENTS_MAX: usize = 3;
+const API_ORIGIN: &str = "https://api.github.com/";
 const RAW_ORIGIN: &str = "https://raw.githubusercontent.com/";
 
 /// A GET request without credentials.
@@ -70,19 +71,32 @@ struct Response {
 impl Resolver {
     /// Returns the contents of the [`Resource`] with this name, encoded by [`bytes::text`].
     pub fn resolve(&mut self, name: &str) -> Result<Str> {
+        self.resolve_in_course(name, None)
+    }
+
+    /// Like [`Resolver::resolve`], but the repository of an open course stays at that course's commit
+    /// unless the address names a branch or tag.
+    pub fn resolve_in_course(&mut self, name: &str, course: Option<&Listing>) -> Result<Str> {
         match Resource::parse(name) {
             Resource::Url(url) => Ok(bytes::text(self.get(url, FILE_BYTES_MAX, false)?).into()),
-            Resource::Listing(address) => Ok(self.listing(address)?.write().into()),
+            Resource::Listing(address) => Ok(self.listing(address, course)?.write().into()),
             Resource::File { size, url } => self.file(size, url),
         }
     }
 
     /// Stores the result of a request.
     pub fn receive(&mut self, request: Request, body: std::result::Result<Vec<u8>, DownloadError>) {
-        let body = body.and_then(|body| match body.len() > request.bytes_max as usize {
-            true => Err(DownloadError::TooLarge),
-            false => Ok(body),
-        });
+        let body = match body {
+            Ok(body) if body.len() > request.bytes_max as usize => Err(DownloadError::TooLarge),
+            // The binary reports only a status. GitHub answers 404 for what isn't public.
+            Err(DownloadError::Status(403 | 429)) if request.url.starts_with(API_ORIGIN) => {
+                Err(DownloadError::RateLimited { minutes: None })
+            }
+            Err(DownloadError::Status(403 | 429)) if request.url.starts_with(RAW_ORIGIN) => {
+                Err(DownloadError::Throttled { minutes: None })
+            }
+            other => other,
+        };
 
         if body.is_ok() {
             self.archives.remove(&request.url);
@@ -136,9 +150,9 @@ impl Resolver {
         Ok(&self.archives[url])
     }
 
-    fn listing(&mut self, address: &str) -> Result<Listing> {
+    fn listing(&mut self, address: &str, course: Option<&Listing>) -> Result<Listing> {
         match Address::parse(address).ok_or(DownloadError::NotARepository)? {
-            Address::GitHub(repository) => self.github_listing(&repository),
+            Address::GitHub(repository) => self.github_listing(&repository, course),
             Address::Archive(url) => self.archive_listing(url),
             Address::Listing(url) => self.static_listing(url),
             Address::Markdown(url) => self.markdown_listing(url),
@@ -168,6 +182,7 @@ impl Resolver {
             listing.label += &format!(" · {commit}");
         }
 
+        listing.inferences = json.text("inferences").into();
         for file in files {
             listing.add(file.text("path"), file.int("size").max(0) as u64)?;
         }
@@ -184,33 +199,36 @@ impl Resolver {
         Ok(Listing { start, ..listing })
     }
 
-    fn github_listing(&self, address: &GitHubAddress<'_>) -> Result<Listing> {
-        let GitHubAddress { owner, repository, segments } = address;
-        let api = format!("https://api.github.com/repos/{owner}/{repository}");
-        let (commit, reference_length) = self.commit(&api, segments)?;
+    fn github_listing(
+        &self,
+        address: &GitHubAddress<'_>,
+        course: Option<&Listing>,
+    ) -> Result<Listing> {
+        let is_same_repository = |open: &GitHubAddress<'_>| {
+            open.owner.eq_ignore_ascii_case(address.owner)
+                && open.repository.eq_ignore_ascii_case(address.repository)
+        };
+        let open = course.and_then(|course| GitHubAddress::pinned(&course.address));
+        let open = open.filter(is_same_repository);
+
+        // With the course's spelling, the files have the URLs that may already be downloaded.
+        let GitHubAddress { owner, repository, .. } = open.as_ref().unwrap_or(address);
+        let api = format!("{API_ORIGIN}repos/{owner}/{repository}");
+        let segments = &address.segments;
+        let (commit, reference_length) = match &open {
+            Some(open) if segments.is_empty() => (open.segments[0].to_owned(), 0),
+            _ => self.commit(&api, segments)?,
+        };
         let reference = percent_decode(&segments[..reference_length].join("/"));
         let path = percent_decode(&segments[reference_length..].join("/"));
 
-        // A chapter refers to files all over its repository, so it opens with all of them.
+        let raw_root = format!("{RAW_ORIGIN}{owner}/{repository}/{commit}/");
+        let (folder, contents) = match course {
+            Some(course) if course.base == raw_root && path.is_empty() => ("", course.clone()),
+            _ => self.github_files(&api, &commit, &path)?,
+        };
+
         let has_start = is_markdown(&path);
-        let mut folder = if has_start { "" } else { &path };
-        let mut tree = self.api(&format!("{api}/git/trees/{commit}?recursive=1"), true)?;
-        let mut prefix = directory_prefix(folder);
-
-        let is_too_large = has_start && tree.list("tree").len() > FILES_MAX;
-        if tree.is("truncated") || is_too_large {
-            folder = if has_start { path.rsplit_once('/').unwrap_or_default().0 } else { folder };
-            if folder.is_empty() {
-                return Err(DownloadError::TooManyFiles.into());
-            }
-            let subtree = format!("{commit}:{}", percent_encode(folder.as_bytes()));
-            tree = self.api(&format!("{api}/git/trees/{subtree}?recursive=1"), true)?;
-            prefix.clear();
-        }
-        if tree.is("truncated") {
-            return Err(DownloadError::TooManyFiles.into());
-        }
-
         let root = directory_prefix(folder);
         let source = format!("github.com/{owner}/{repository}");
         let view = if has_start { "blob" } else { "tree" };
@@ -219,15 +237,47 @@ impl Resolver {
             true => commit[..7].to_owned(),
             false => format!("{reference} at {}", &commit[..7]),
         };
-        let mut listing = Listing {
-            name: directory_name(if folder.is_empty() { repository } else { file_name(folder) }),
+        let name = if folder.is_empty() { address.repository } else { file_name(folder) };
+        let listing = Listing {
+            name: directory_name(name),
             label: format!("{} · {version}", format!("{source}/{folder}").trim_end_matches('/')),
             address: pinned.trim_end_matches('/').into(),
-            base: format!("{RAW_ORIGIN}{owner}/{repository}/{commit}/{}", encode_path(&root)),
+            base: raw_root + &encode_path(&root),
             start: path.strip_prefix(&root).filter(|_| has_start).unwrap_or_default().into(),
-            files: BTreeMap::new(),
+            ..contents
         };
 
+        if listing.files.is_empty() || has_start && !listing.files.contains_key(&listing.start) {
+            return Err(DownloadError::Status(404).into());
+        }
+        Ok(listing)
+    }
+
+    /// Returns the folder that opens for a path of a commit, and a listing that has only its files.
+    fn github_files<'a>(
+        &self,
+        api: &str,
+        commit: &str,
+        path: &'a str,
+    ) -> Result<(&'a str, Listing)> {
+        // A chapter refers to files all over its repository, so it opens with all of them.
+        let has_start = is_markdown(path);
+        let mut folder = if has_start { "" } else { path };
+        let mut prefix = directory_prefix(folder);
+
+        let is_usable = |tree: &Json| !has_start || tree.list("tree").len() <= FILES_MAX;
+        let mut tree = self.complete_tree(api, commit)?.filter(is_usable);
+        if tree.is_none() {
+            folder = if has_start { path.rsplit_once('/').unwrap_or_default().0 } else { folder };
+            if !folder.is_empty() {
+                let subtree = format!("{commit}:{}", percent_encode(folder.as_bytes()));
+                tree = self.complete_tree(api, &subtree)?;
+                prefix.clear();
+            }
+        }
+        let tree = tree.ok_or(DownloadError::TooManyFiles)?;
+
+        let mut listing = Listing::default();
         // Submodules and symlinks are left out.
         for entry in tree.list("tree").iter().filter(|entry| entry.text("mode").starts_with("100"))
         {
@@ -235,10 +285,16 @@ impl Resolver {
                 listing.add(path, entry.int("size").max(0) as u64)?;
             }
         }
-        if listing.files.is_empty() || has_start && !listing.files.contains_key(&listing.start) {
-            return Err(DownloadError::Status(404).into());
+        Ok((folder, listing))
+    }
+
+    /// Returns a recursive tree, or `None` if it's too large for GitHub or for a download.
+    fn complete_tree(&self, api: &str, name: &str) -> Result<Option<Json>> {
+        match self.json(&format!("{api}/git/trees/{name}?recursive=1"), true) {
+            Ok(tree) => Ok((!tree.is("truncated")).then_some(tree)),
+            Err(Unresolved::Failed(DownloadError::TooLarge)) => Ok(None),
+            Err(other) => Err(other),
         }
-        Ok(listing)
     }
 
     /// Returns the commit that an address refers to, and how many of its segments name it.
@@ -254,7 +310,7 @@ impl Resolver {
                 url += &format!("&sha={}", percent_encode(reference.as_bytes()));
             }
 
-            let commits = match self.api(&url, false) {
+            let commits = match self.json(&url, false) {
                 Err(Unresolved::Failed(DownloadError::Status(404 | 422))) => continue,
                 result => result?,
             };
@@ -264,15 +320,6 @@ impl Resolver {
             return Ok((commit.into(), length));
         }
         Err(DownloadError::Status(404).into())
-    }
-
-    fn api(&self, url: &str, is_immutable: bool) -> Result<Json> {
-        self.json(url, is_immutable).map_err(|unresolved| match unresolved {
-            Unresolved::Failed(DownloadError::Status(403 | 429)) => {
-                DownloadError::RateLimited.into()
-            }
-            other => other,
-        })
     }
 }
 
