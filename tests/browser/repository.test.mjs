@@ -18,14 +18,22 @@ const FILES = {
 };
 const CORS = { "Access-Control-Allow-Origin": "*" };
 
-/** Serves a course with its listing under `/course/`. Other paths have no CORS header. */
-async function serve(t) {
+/**
+ * Serves a course with its listing under `/course/`. Other paths have no CORS header.
+ * While `limits` has a path, it's refused with a 429 that asks to wait that many seconds.
+ */
+async function serve(t, limits = new Map()) {
   const listing = { commit: "0123456789abcdef", files: Object.entries(FILES).map(([path, text]) => ({ path, size: text.length })) };
   const files = { ...FILES, "orrery-files.json": JSON.stringify(listing) };
   const requests = [];
   const server = createServer((request, response) => {
     requests.push(request);
-    const text = files[request.url.replace("/course/", "")];
+    const path = request.url.replace("/course/", "");
+    if (limits.has(path)) {
+      return response.writeHead(429, { ...CORS, "Access-Control-Expose-Headers": "Retry-After", "Retry-After": limits.get(path) }).end();
+    }
+
+    const text = files[path];
     response.writeHead(200, text ? CORS : {}).end(text ?? POD);
   }).listen(0, "127.0.0.1");
 
@@ -94,4 +102,51 @@ test("a terminal command asks before its first request, sends no credentials and
 
   await type(page, `kubectl apply -f http://${host}/no-cors`);
   await prints(page, "Access-Control-Allow-Origin");
+});
+
+test("a rate limit is named, a short one is retried, and a long one says when to try again", async (t) => {
+  const limits = new Map([["README.md", 1], ["labs/pod.yaml", 1500]]);
+  const { host } = await serve(t, limits);
+  const { page } = await open(`#from/http://${host}/course/orrery-files.json`);
+  await press(page, `Download from ${host}`);
+
+  await page.getByText(`${host} is limiting requests from your network. Trying again in`).waitFor();
+  limits.delete("README.md");
+  await page.getByRole("heading", { name: "Pods", level: 3 }).waitFor();
+
+  await press(page, "Run");
+  await page.getByText(`${host} is limiting requests from your network. Try again in 25 minutes.`).waitFor();
+
+  await page.evaluate((host) => (location.hash = `#from/http://${host}/course/labs/pod.yaml`), host);
+  await page.getByRole("dialog").getByText("Try again in 25 minutes.").waitFor();
+  limits.set("labs/pod.yaml", 1);
+  await page.getByRole("dialog").getByRole("button", { name: "Open", exact: true }).click();
+  await page.getByRole("dialog").getByText("Trying again in").waitFor();
+  limits.clear();
+  await waitForOutline(page, "the Pod from the retried file", hasPod);
+});
+
+test("the browser's cache serves a file that never changes, but not its refusal", async (t) => {
+  const limits = new Map([["README.md", 1500]]);
+  const { host, requests } = await serve(t, limits);
+  const { page } = await play();
+
+  // The worker takes only GitHub's files for immutable, so this calls the script as the page does.
+  const call = (name, ...args) => page.evaluate(([name, args]) => new Promise((done) => globalThis.orreryRemote(name, args, done)), [name, args]);
+  const url = `http://${host}/course/README.md`;
+  const get = async () => {
+    await call("download", url, true);
+    return (await call("fetchFile", url, 1000, true, [])).state;
+  };
+  assert.equal(await get(), "throttled");
+
+  // As in a new tab, only the cache is left from the refusal.
+  await page.evaluate(() => sessionStorage.clear());
+  limits.clear();
+  assert.equal(await get(), "done");
+
+  await page.evaluate(() => sessionStorage.clear());
+  const count = requests.length;
+  assert.equal(await get(), "done");
+  assert.equal(requests.length, count);
 });

@@ -215,7 +215,8 @@ fn start(
                 Message::OpenLink(fragment) => crate::import::open_link(fragment),
                 Message::Course(_) => crate::panel::remote::keep_course(),
                 Message::Fetch(request) => {
-                    return crate::panel::remote::fetch(request, send_download.clone());
+                    let notify = act.reform(|text| Action::Notify(Notice::of(text)));
+                    return crate::panel::remote::fetch(request, notify, send_download.clone());
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
                 Message::Refused { .. } => autosave.refused(),

@@ -8,12 +8,24 @@
  * @property {string} [url] The file's URL, after any redirects.
  * @property {Uint8Array} [bytes] The file, which the worker decodes and classifies.
  * @property {number} [status] The HTTP status of a failed request.
+ * @property {number} [seconds] The time to wait before another request, if the host has stated it.
+ */
+
+/**
+ * Reports that a request will be repeated. It's called every few seconds until then.
+ * @typedef {(wait: { state: string, host: string, seconds: number }) => void} OnWait
  */
 
 const BYTES_MAX = 3_000_000;
 /** A saved run holds the files that its commands used, so it has the same limit as when it is dropped on the page. */
 const RUN_BYTES_MAX = 256 * 1024 * 1024;
 const DURATION_MS_MAX = 20_000;
+/** The shortest wait before each retry. Together they outlast a limit that counts requests per minute. */
+const BACKOFF_SECONDS = [1, 2, 4, 8, 16, 32];
+/** The most that one request waits in all, before jitter. For a longer limit, the user is told when to try again. */
+const WAIT_SECONDS_MAX = 120;
+/** A little less than the page shows a notice. */
+const REPORT_INTERVAL_SECONDS = 5;
 const LOOPBACK = ["localhost", "127.0.0.1"];
 /** The hosts that serve a repository. One consent covers all of them. */
 const GITHUB_HOSTS = ["github.com", "www.github.com", "codeload.github.com", "api.github.com", "raw.githubusercontent.com"];
@@ -26,6 +38,8 @@ let pending;
 let lastDownload;
 /** @type {Map<string, Promise<boolean>>} The open questions for consent, by host. */
 const questions = new Map();
+/** @type {Map<string, Promise<void>>} The waits before a retry, by host. */
+const pauses = new Map();
 /** @type {Set<string>} The origins that the user has allowed, in case session storage is disabled. */
 const allowed = new Set();
 
@@ -47,9 +61,11 @@ function session(name, value) {
  * Returns the URL of the raw file that a GitHub file page or gist shows. Other URLs only lose their fragment.
  * @param {URL} url
  */
-function rawUrl({ href, hostname, pathname, hash }) {
+function rawUrl({ href, hostname, pathname, search, hash }) {
   const file = /^(www\.)?github\.com$/.test(hostname) && /^(\/[^/]+\/[^/]+)\/(?:blob|raw)(\/.+)$/.exec(pathname);
-  if (file) return new URL(`https://raw.githubusercontent.com${file[1]}${file[2]}`);
+  // The class link of a course that starts at a chapter has a query for the worker.
+  const query = /\.(md|markdown)$/i.test(pathname) ? search : "";
+  if (file) return new URL(`https://raw.githubusercontent.com${file[1]}${file[2]}${query}`);
   // A fragment such as `#file-a-b-yaml` doesn't say how the file's name is spelled.
   const gist = hostname === "gist.github.com" && !hash.startsWith("#file-") && /^(\/[^/]+\/[0-9a-f]+)(?:\/raw)?(\/.*)?$/.exec(pathname);
   if (gist) return new URL(`https://gist.githubusercontent.com${gist[1]}/raw${gist[2] ?? "/"}`);
@@ -152,30 +168,131 @@ async function readBody({ body }, bytesMax) {
 }
 
 /**
+ * Returns whether a URL is on one of GitHub's hosts, which all send a CORS header with a file and limit anonymous requests.
  * @param {URL} url
- * @param {AbortController} controller
- * @param {{ bytesMax?: number, cache?: RequestCache }} [options]
+ */
+const isGitHub = ({ host }) => GITHUB_HOSTS.includes(host) || host === "gist.githubusercontent.com";
+
+/**
+ * Describes an error response. A header is readable only if the host exposes it, as GitHub's API does.
+ * @param {URL} url
+ * @param {Response} response
+ * @returns {Result}
+ */
+function describeError(url, { status, headers }) {
+  // GitHub answers 404 for what isn't public.
+  const isLimit = status === 429 || (status === 403 && isGitHub(url));
+  const isHourlyLimit = isLimit && url.host === "api.github.com" && headers.get("x-ratelimit-remaining") === "0";
+  const state = isHourlyLimit ? "limited" : isLimit ? "throttled" : "status";
+
+  const now = Date.now() / 1000;
+  const retryAfter = headers.get("retry-after") ?? "";
+  const stated = /^\d+$/.test(retryAfter) ? Number(retryAfter) : Date.parse(retryAfter) / 1000 - now;
+  const untilReset = isHourlyLimit ? Number(headers.get("x-ratelimit-reset")) - now : 0;
+
+  // The computer's clock may be wrong, and the API's limit never lasts longer than an hour.
+  const seconds = Math.ceil(Math.max(stated || 0, Math.min(untilReset || 0, 3600)));
+  return seconds > 0 ? { state, status, seconds } : { state, status };
+}
+
+/**
+ * Sends a request once.
+ * @param {URL} url
+ * @param {{ bytesMax?: number, cache: RequestCache, signal?: AbortSignal }} options
  * @returns {Promise<Result>}
  */
-async function request(url, controller, { bytesMax, cache = "no-cache" } = {}) {
-  const timer = setTimeout(() => controller.abort(), DURATION_MS_MAX);
+async function send(url, { bytesMax, cache, signal }) {
+  const controller = new AbortController();
+  const abort = () => controller.abort();
+  const timer = setTimeout(abort, DURATION_MS_MAX);
+  signal?.addEventListener("abort", abort);
+
   let isBlocked = false;
   const blocked = (/** @type {SecurityPolicyViolationEvent} */ event) => (isBlocked ||= event.effectiveDirective === "connect-src");
   document.addEventListener("securitypolicyviolation", blocked);
   try {
     const response = await fetch(url, { credentials: "omit", referrerPolicy: "no-referrer", cache, signal: controller.signal });
-    const result = response.ok ? await readBody(response, bytesMax) : { state: "status", status: response.status };
-    if (result.state !== "done") controller.abort();
+    const result = response.ok ? await readBody(response, bytesMax) : describeError(url, response);
+    if (result.state !== "done") abort();
     return { ...result, url: response.url || url.href };
   } catch {
     if (controller.signal.aborted) return { state: "slow" };
     // The browser reports a violation of the policy in a later task, and hides whether anything else was a CORS failure.
-    await new Promise((resolve) => setTimeout(resolve, 100));
-    return { state: isBlocked ? "off" : "cors" };
+    await sleep(0.1);
+    return { state: isBlocked ? "off" : isGitHub(url) ? "unanswered" : "cors" };
   } finally {
     clearTimeout(timer);
+    signal?.removeEventListener("abort", abort);
     document.removeEventListener("securitypolicyviolation", blocked);
-    if (pending === controller) pending = undefined;
+  }
+}
+
+/** @param {number} seconds */
+const sleep = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+
+/**
+ * Returns whether the same request may succeed a little later.
+ * @param {URL} url
+ * @param {Result} result
+ */
+function isTemporary(url, { state, status = 0, seconds }) {
+  // A refusal without a CORS header can't be told from a lost connection.
+  if (state === "unanswered") return navigator.onLine;
+  if (state === "status") return status >= 502 && status <= 504 && (isGitHub(url) || seconds !== undefined);
+  return state === "limited" || state === "throttled";
+}
+
+/**
+ * Waits before a retry. The requests to one host share the wait, so that the user sees one countdown.
+ * @param {Parameters<OnWait>[0]} wait
+ * @param {OnWait} onWait
+ */
+async function pause({ state, host, seconds }, onWait) {
+  const end = Date.now() + seconds * 1000;
+  const countDown = async (/** @type {number} */ total) => {
+    for (let left = total; left > 0; left -= REPORT_INTERVAL_SECONDS) {
+      onWait({ state, host, seconds: Math.ceil(left) });
+      await sleep(Math.min(left, REPORT_INTERVAL_SECONDS));
+    }
+  };
+
+  while (pauses.has(host)) await pauses.get(host);
+  const own = countDown((end - Date.now()) / 1000).finally(() => pauses.delete(host));
+  pauses.set(host, own);
+  await own;
+}
+
+/**
+ * Sends a request, and repeats it while the host refuses it for a short time.
+ * @param {URL} url
+ * @param {OnWait} onWait
+ * @param {{ bytesMax?: number, isImmutable?: boolean, signal?: AbortSignal }} options
+ * @returns {Promise<Result>}
+ */
+async function request(url, onWait, { bytesMax, isImmutable = false, signal }) {
+  // Even a request that only revalidates counts toward GitHub's rate limit, so any stored copy is preferred.
+  // But the browser stores errors too, and only `reload` replaces them.
+  const failedKey = `failed ${url.href}`;
+  /** @type {RequestCache} */
+  let cache = !isImmutable ? "no-cache" : session(failedKey) ? "reload" : "force-cache";
+  let waitedSeconds = 0;
+
+  for (let retries = 0; ; retries++) {
+    const result = await send(url, { bytesMax, cache, signal });
+    if (!["status", "limited", "throttled", "unanswered", "cors"].includes(result.state)) return result;
+    if (isImmutable) session(failedKey, "yes");
+
+    const seconds = Math.max(result.seconds ?? 0, BACKOFF_SECONDS[retries] ?? Infinity);
+    waitedSeconds += seconds;
+    if (isTemporary(url, result) && waitedSeconds <= WAIT_SECONDS_MAX) {
+      // The jitter keeps a class from retrying all at once.
+      await pause({ state: result.state, host: url.host, seconds: seconds * (1 + Math.random() / 2) }, onWait);
+    } else if (cache !== "force-cache") {
+      return result;
+    }
+
+    if (signal?.aborted) return result;
+    cache = "reload";
   }
 }
 
@@ -184,9 +301,10 @@ async function request(url, controller, { bytesMax, cache = "no-cache" } = {}) {
  * For a folder, the result has no bytes.
  * @param {string} address
  * @param {boolean} isAllowed
+ * @param {OnWait} onWait
  * @returns {Promise<Result>}
  */
-export async function download(address, isAllowed) {
+export async function download(address, isAllowed, onWait) {
   const url = parse(address);
   if (!url) return { state: "address" };
   const { host, origin, href } = url;
@@ -196,8 +314,11 @@ export async function download(address, isAllowed) {
 
   cancel();
   if (isFolder(url)) return { state: "done", host, url: href };
-  lastDownload = { ...(await request(url, (pending = new AbortController()))), host };
-  return lastDownload;
+
+  const { signal } = (pending = new AbortController());
+  const result = { ...(await request(url, onWait, { signal })), host };
+  if (!signal.aborted) lastDownload = result;
+  return result;
 }
 
 /**
@@ -206,9 +327,10 @@ export async function download(address, isAllowed) {
  * @param {number} bytesMax
  * @param {boolean} isImmutable
  * @param {string[]} texts The texts for `ask`.
+ * @param {OnWait} onWait
  * @returns {Promise<Result>}
  */
-export async function fetchFile(address, bytesMax, isImmutable, texts) {
+export async function fetchFile(address, bytesMax, isImmutable, texts, onWait) {
   const url = parse(address);
   if (!url) return { state: "address" };
   if (isGitHubPage(url)) return { state: "raw" };
@@ -221,8 +343,7 @@ export async function fetchFile(address, bytesMax, isImmutable, texts) {
     if (!hasConsent(url, await question)) return { state: "declined" };
   }
 
-  // Even a request that only revalidates counts toward GitHub's rate limit.
-  return request(url, new AbortController(), { bytesMax, cache: isImmutable ? "force-cache" : "no-cache" });
+  return request(url, onWait, { bytesMax, isImmutable });
 }
 
 /** Keeps the last download as this tab's course. */

@@ -37,7 +37,22 @@ web-remote-loading = Wird heruntergeladen …
 web-remote-open = Datei öffnen
 web-remote-allow = Von { $host } herunterladen
 web-remote-badge = Badge kopieren
+web-remote-waiting =
+    { $state ->
+        [unanswered] { $host } ist nicht erreichbar oder begrenzt die Anfragen aus deinem Netzwerk.
+        [status] { $host } ist vorübergehend nicht verfügbar.
+       *[other] { $host } begrenzt die Anfragen aus deinem Netzwerk.
+    } Neuer Versuch in { $seconds } s …
+web-remote-retry-in =
+    { $minutes ->
+        [one] Versuche es in 1 Minute erneut.
+       *[other] Versuche es in { $minutes } Minuten erneut.
+    }
+web-remote-retry-later = Versuche es später erneut.
 web-remote-error = { $state ->
+    [limited] GitHub erlaubt 60 API-Anfragen pro Stunde und IP-Adresse, und dein Netzwerk hat sie aufgebraucht. { $retry }
+    [throttled] { $host } begrenzt die Anfragen aus deinem Netzwerk. { $retry }
+    [unanswered] Entweder ist { $host } nicht erreichbar, oder der Host begrenzt die Anfragen aus deinem Netzwerk. Der Browser unterscheidet das nicht. Prüfe deine Verbindung oder versuche es später erneut.
     [address] Die Adresse muss mit https:// beginnen und darf keinen Benutzernamen und kein Passwort enthalten.
     [off] Diese Website öffnet keine Dateien von { $host }. Lade die Datei selbst herunter und zieh sie auf die Seite.
     [status] { $host } hat mit Status { $status } geantwortet. Prüfe die Adresse und ob die Datei öffentlich ist.

@@ -37,7 +37,22 @@ web-remote-loading = Downloading…
 web-remote-open = Open file
 web-remote-allow = Download from { $host }
 web-remote-badge = Copy badge
+web-remote-waiting =
+    { $state ->
+        [unanswered] { $host } is unreachable, or is limiting requests from your network.
+        [status] { $host } is temporarily unavailable.
+       *[other] { $host } is limiting requests from your network.
+    } Trying again in { $seconds } s…
+web-remote-retry-in =
+    { $minutes ->
+        [one] Try again in 1 minute.
+       *[other] Try again in { $minutes } minutes.
+    }
+web-remote-retry-later = Try again later.
 web-remote-error = { $state ->
+    [limited] GitHub allows 60 API requests an hour per IP address, and your network has used them up. { $retry }
+    [throttled] { $host } is limiting requests from your network. { $retry }
+    [unanswered] Either { $host } is unreachable, or it's limiting requests from your network. The browser doesn't say which. Check your connection, or try again later.
     [address] The address must start with https:// and can't contain a user name or password.
     [off] This site doesn't open files from { $host }. Download the file yourself and drop it on the page.
     [status] { $host } answered with status { $status }. Check the address, and that the file is public.

@@ -23,13 +23,21 @@ pub struct OpenAddressProps {
     pub address: AttrValue,
 }
 
+/// The last attempt to open an address.
+enum Attempt {
+    /// It's in progress. Holds the reason while it waits for a retry.
+    Running(Option<String>),
+    /// It needs consent, or has failed.
+    Stopped(JsRecord),
+}
+
 /// Renders the address field, and the request for consent, the progress or the error.
 #[component]
 pub fn OpenAddress(props: &OpenAddressProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let address = use_state(|| props.address.to_string());
-    // The result of the last attempt, which is empty while that is in progress.
-    let result = use_state(|| None::<JsRecord>);
+    let result = use_state(|| None::<Attempt>);
+    let attempts = use_mut_ref(|| 0_u32);
     // Cleared when the dialog closes or the address changes, so that a late result is ignored.
     let wanted = use_mut_ref(|| props.address.to_string());
     let download = {
@@ -37,13 +45,31 @@ pub fn OpenAddress(props: &OpenAddressProps) -> Html {
         move |is_allowed: bool| {
             let (bus, result, wanted) = (bus.clone(), result.clone(), wanted.clone());
             let address = wanted.borrow().clone();
-            result.set(Some(JsRecord(JsValue::NULL)));
-            call("download", &[address.trim().into(), is_allowed.into()], move |found| {
-                if *wanted.borrow() != address {
+            result.set(Some(Attempt::Running(None)));
+
+            // A download that waits for a retry can outlast the next one for the same address.
+            *attempts.borrow_mut() += 1;
+            let is_current = {
+                let (attempts, attempt) = (attempts.clone(), *attempts.borrow());
+                let address = address.clone();
+                move || *wanted.borrow() == address && *attempts.borrow() == attempt
+            };
+            let on_wait = {
+                let (result, is_current) = (result.clone(), is_current.clone());
+                move |wait| {
+                    if is_current() {
+                        result.set(Some(Attempt::Running(Some(wait_text(&wait)))));
+                    }
+                }
+            };
+
+            let arguments = [address.trim().into(), is_allowed.into()];
+            call_with_retries("download", &arguments, on_wait, move |found| {
+                if !is_current() {
                     return;
                 }
                 if found.text("state") != "done" {
-                    return result.set(Some(found));
+                    return result.set(Some(Attempt::Stopped(found)));
                 }
                 bus.act.emit(Action::Dialog(None));
                 open(&bus, address.trim(), &found);
@@ -71,20 +97,24 @@ pub fn OpenAddress(props: &OpenAddressProps) -> Html {
             result.set(None);
         })
     };
-    let field = |name| result.as_ref().map(|result| result.text(name)).unwrap_or_default();
+    let field = |name| match result.as_ref() {
+        Some(Attempt::Stopped(result)) => result.text(name),
+        _ => String::new(),
+    };
     let (state, host) = (field("state"), field("host"));
     let is_asking = state == "ask";
     let message = match result.as_ref() {
         None => t!("web-remote-intro").to_owned(),
-        Some(_) if state.is_empty() => t!("web-remote-loading").to_owned(),
-        Some(_) if is_asking => t!("web-remote-consent", host = &host),
-        Some(result) => {
-            t!(
-                "web-remote-error",
-                state = &state,
-                host = &host,
-                status = result.number("status") as u32
-            )
+        Some(Attempt::Running(None)) => t!("web-remote-loading").to_owned(),
+        Some(Attempt::Running(Some(reason))) => reason.clone(),
+        Some(Attempt::Stopped(_)) if is_asking => t!("web-remote-consent", host = &host),
+        Some(Attempt::Stopped(result)) => {
+            let status = result.number("status") as u32;
+            let retry = match minutes_to_wait(result) {
+                Some(minutes) => t!("web-remote-retry-in", minutes = u32::from(minutes)),
+                None => t!("web-remote-retry-later").into(),
+            };
+            t!("web-remote-error", state = &state, host = &host, status, retry)
         }
     };
     let onsubmit = Callback::from(move |event: SubmitEvent| {
@@ -125,8 +155,9 @@ pub fn keep_course() {
     call("keepCourse", &[], drop);
 }
 
-/// Sends a request of the worker, after asking the user about a new host.
-pub fn fetch(request: &FetchRequest, reply: Callback<FetchResult>) {
+/// Sends a request of the worker, after asking the user about a new host. `notify` gets a message
+/// every few seconds while the request waits for a retry.
+pub fn fetch(request: &FetchRequest, notify: Callback<String>, reply: Callback<FetchResult>) {
     let url = request.url.clone();
     if crate::query::is_figure() {
         return reply.emit(FetchResult { url, error: Some("off".into()), bytes: Vec::new() });
@@ -148,14 +179,27 @@ pub fn fetch(request: &FetchRequest, reply: Callback<FetchResult>) {
         request.is_immutable.into(),
         question.into(),
     ];
-    call("fetchFile", &arguments, move |found| {
-        let error = match found.text("state").as_str() {
-            "done" => None,
-            "status" => Some((found.number("status") as u32).to_string()),
-            state => Some(state.to_owned()),
+    let on_wait = move |wait| notify.emit(wait_text(&wait));
+    call_with_retries("fetchFile", &arguments, on_wait, move |found| {
+        let error = match (found.text("state").as_str(), minutes_to_wait(&found)) {
+            ("done", _) => None,
+            ("status", _) => Some((found.number("status") as u32).to_string()),
+            (state, Some(minutes)) => Some(format!("{state}-{minutes}")),
+            (state, None) => Some(state.to_owned()),
         };
         reply.emit(FetchResult { url, error, bytes: bytes_of(&found) });
     });
+}
+
+/// Returns the wait that a host has stated with its refusal.
+fn minutes_to_wait(result: &JsRecord) -> Option<u16> {
+    let minutes = (result.number("seconds") / 60.0).ceil() as u16;
+    (minutes > 0).then_some(minutes)
+}
+
+fn wait_text(wait: &JsRecord) -> String {
+    let (state, host) = (wait.text("state"), wait.text("host"));
+    t!("web-remote-waiting", state, host, seconds = wait.number("seconds") as u32)
 }
 
 fn bytes_of(found: &JsRecord) -> Vec<u8> {
@@ -169,6 +213,21 @@ fn open(bus: &Bus, address: &str, found: &JsRecord) {
         url: found.text("url"),
         bytes: bytes_of(found),
     }));
+}
+
+/// Calls a function of `remote.js` whose last parameter is an `OnWait`.
+fn call_with_retries(
+    name: &str,
+    args: &[JsValue],
+    on_wait: impl Fn(JsRecord) + 'static,
+    done: impl FnOnce(JsRecord) + 'static,
+) {
+    let on_wait = Closure::<dyn Fn(JsValue)>::new(move |wait| on_wait(JsRecord(wait)));
+    let args = [args, &[on_wait.as_ref().clone()]].concat();
+    call(name, &args, move |result| {
+        drop(on_wait);
+        done(result);
+    });
 }
 
 /// Calls a function of `remote.js` through `orreryRemote`, which `web/loader/start.js` defines.

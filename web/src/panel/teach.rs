@@ -128,7 +128,7 @@ pub fn run_job(
                     worker.send(Command::Fetched(result));
                 }
             };
-            remote::fetch(request, reply.into());
+            remote::fetch(request, Callback::noop(), reply.into());
         } else if hear.emit(message) {
             // The handle owns this message handler, which has to return first.
             let finished = worker.take();
