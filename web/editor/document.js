@@ -6,9 +6,13 @@
  * @param {import("@codemirror/state").EditorState} state
  * @param {string} text
  */
-export function changeTo(state, text) {
-  const old = state.doc.toString();
-  const next = state.toText(text).toString();
+export const changeTo = (state, text) => smallestChange(state.doc.toString(), state.toText(text).toString());
+
+/**
+ * @param {string} old
+ * @param {string} next
+ */
+function smallestChange(old, next) {
   if (old === next) return undefined;
 
   let from = 0;
@@ -19,8 +23,26 @@ export function changeTo(state, text) {
 }
 
 /**
- * Returns the document with the line endings of `original`.
+ * Returns `original` after the edit that led to the document. Its lines keep their endings, and new ones get that of the first line.
  * @param {import("@codemirror/state").EditorState} state
  * @param {string} original
  */
-export const textLike = ({ doc }, original) => doc.sliceString(0, doc.length, original.includes("\r\n") ? "\r\n" : "\n");
+export function textLike(state, original) {
+  const change = smallestChange(state.toText(original).toString(), state.doc.toString());
+  if (!change) return original;
+
+  const [lineEnding] = /\r\n?|\n/.exec(original) ?? ["\n"];
+  const inserted = change.insert.replaceAll("\n", lineEnding);
+  return original.slice(0, offsetIn(original, change.from)) + inserted + original.slice(offsetIn(original, change.to));
+}
+
+/**
+ * Converts an offset in the document, where a CRLF is one character, to one in the file's text.
+ * @param {string} text
+ * @param {number} documentOffset
+ */
+function offsetIn(text, documentOffset) {
+  let offset = documentOffset;
+  for (let at = text.indexOf("\r\n"); at >= 0 && at < offset; at = text.indexOf("\r\n", at + 2)) offset++;
+  return offset;
+}

@@ -1,6 +1,6 @@
 // @ts-check
 // The editor's two sets of keys: Vim's, and ordinary ones with nano's shortcuts.
-import { acceptCompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
+import { acceptCompletion, closeBrackets, closeBracketsKeymap, completionKeymap, selectedCompletion } from "@codemirror/autocomplete";
 import { indentLess, indentMore } from "@codemirror/commands";
 import { Facet } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
@@ -57,6 +57,9 @@ defineEx("qall", "qa", quit);
 Vim.map("ZZ", ":x<CR>", "normal");
 Vim.map("ZQ", ":q!<CR>", "normal");
 
+/** The keys that open, close and move in the list of completions. */
+const completionListKeys = completionKeymap.filter(({ key }) => key !== "Enter");
+
 /**
  * Returns whether keys are Vim commands right now, instead of text.
  * @param {EditorView} view
@@ -72,7 +75,7 @@ export const vimKeys = (file) => [
   fileCommands.of(file),
   vim(),
   keymap.of([
-    ...completionKeymap.filter(({ key }) => key !== "Enter"),
+    ...completionListKeys,
     {
       key: "Tab",
       run: (view) => !takesCommands(view) && (acceptCompletion(view) || insertIndent(view)),
@@ -95,8 +98,25 @@ function insertIndent(view) {
 export const ordinaryKeys = (file, isNano) => [
   isNano ? nanoKeys(file) : [],
   closeBrackets(),
-  keymap.of([...completionKeymap, ...closeBracketsKeymap, { key: "Tab", run: indentMore, shift: indentLess }]),
+  keymap.of([
+    ...completionListKeys,
+    { key: "Enter", run: acceptUnlessTyped },
+    ...closeBracketsKeymap,
+    { key: "Tab", run: indentMore, shift: indentLess },
+  ]),
 ];
+
+/**
+ * Accepts the selected completion. If the user has typed all of it, Enter starts a line instead.
+ * @param {EditorView} view
+ */
+function acceptUnlessTyped(view) {
+  const { state } = view;
+  const { head } = state.selection.main;
+  const text = selectedCompletion(state)?.apply;
+  const isTyped = typeof text === "string" && state.sliceDoc(state.doc.lineAt(head).from, head).endsWith(` ${text}`);
+  return !isTyped && acceptCompletion(view);
+}
 
 /** @param {FileCommands} file */
 function nanoKeys(file) {

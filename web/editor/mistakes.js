@@ -72,6 +72,20 @@ const mistakes = StateField.define({
   },
 });
 
+/**
+ * Places a widget below a line, by attaching it to the start of the next one.
+ *
+ * CodeMirror learns what was typed by reading the changed lines back from the DOM, and it misses a line break that follows a
+ * block widget. With the widget at the end of its own line, typing there would join two lines.
+ * @param {import("@codemirror/state").Text} doc
+ * @param {import("@codemirror/state").Line} line
+ * @param {WidgetType} widget
+ */
+function blockBelow(doc, line, widget) {
+  if (line.number === doc.lines) return Decoration.widget({ widget, block: true, side: 1 }).range(line.to);
+  return Decoration.widget({ widget, block: true, side: -1 }).range(line.to + 1);
+}
+
 export const explanations = [
   mistakes,
   EditorView.focusChangeEffect.of((_, hasFocus) => focused.of(hasFocus)),
@@ -79,9 +93,8 @@ export const explanations = [
     const { shown } = state.field(mistakes);
     if (!shown) return Decoration.none;
 
-    const { from, to } = state.doc.line(shown.line);
-    const below = Decoration.widget({ widget: new Explanation(shown), block: true, side: 2 });
-    return Decoration.set([Decoration.line({ class: "mistaken" }).range(from), below.range(to)]);
+    const line = state.doc.line(shown.line);
+    return Decoration.set([Decoration.line({ class: "mistaken" }).range(line.from), blockBelow(state.doc, line, new Explanation(shown))]);
   }),
   gutterLineClass.compute([mistakes], (state) => {
     const { shown } = state.field(mistakes);

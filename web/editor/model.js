@@ -34,6 +34,8 @@ function placeOf(doc, at) {
 /** Offers what could stand where one types. */
 export const completing = (ask) => async (context) => {
   const { doc } = context.state;
+  // Inside a word, Enter would insert a completion in front of the word's remainder.
+  if (!context.explicit && /\S/.test(doc.sliceString(context.pos, context.pos + 1))) return null;
   const { Place } = await ask({ Look: { text: doc.toString(), ...placeOf(doc, context.pos) } });
   const from = offsetOf(doc, doc.lineAt(context.pos).number, Place.from);
   // Nothing typed and nothing asked for: stay out of the way, but for a value, whose choice is short.

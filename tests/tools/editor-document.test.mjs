@@ -1,0 +1,17 @@
+// An edit changes no line ending but those that it covers.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { EditorState } from "@codemirror/state";
+import { textLike } from "../../web/editor/document.js";
+
+function check(text, changes, expected) {
+  const { state } = EditorState.create({ doc: text }).update({ changes });
+  assert.equal(textLike(state, text), expected);
+}
+
+test("typing keeps mixed line endings", () => check("a\r\nb\nc\rd", { from: 3, insert: "x" }, "a\r\nbx\nc\rd"));
+test("a new line ends as the first one does", () => check("a\r\nb", { from: 3, insert: "\nc" }, "a\r\nb\r\nc"));
+test("the first line ending of a file is a line feed", () => check("", { from: 0, insert: "a\n" }, "a\n"));
+test("joining two lines removes the whole CRLF", () => check("a\r\nb\r\n", { from: 1, to: 2 }, "ab\r\n"));
+test("several changes apply at once", () => check("a\r\nb\r\nc", [{ from: 0, insert: "#" }, { from: 4, to: 5, insert: "d" }], "#a\r\nb\r\nd"));
