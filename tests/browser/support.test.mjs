@@ -1,9 +1,10 @@
 // @ts-check
-// The message that the page shows in a browser that can't run it.
+// Older and other browsers: the message in one that can't run the page, and the features that a supported one may lack.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { baseUrl, close, newProfile } from "./harness.mjs";
+import { storedRun } from "./hands.mjs";
+import { baseUrl, close, newProfile, play, press } from "./harness.mjs";
 
 after(close);
 
@@ -29,3 +30,37 @@ for (const [feature, remove] of Object.entries(LIMITATIONS)) {
     assert.deepEqual([errors, page.workers()], [[], []]);
   });
 }
+
+test("the file menu works in a browser without the Popover API", async () => {
+  const init = () => {
+    for (const name of ["popover", "showPopover", "hidePopover", "togglePopover"]) Reflect.deleteProperty(HTMLElement.prototype, name);
+    Reflect.deleteProperty(HTMLButtonElement.prototype, "popoverTargetElement");
+  };
+  const { page, errors } = await play("", { init });
+  const item = page.getByRole("button", { name: "Vim keys" });
+  await press(page, "Editor");
+
+  for (const dismiss of [() => page.keyboard.press("Escape"), () => page.mouse.click(5, 5), () => item.click()]) {
+    await press(page, "File menu");
+    await item.waitFor();
+    await dismiss();
+    assert.equal(await item.isVisible(), false);
+  }
+  await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a draft opens no permission prompt in Firefox", async () => {
+  const init = () => {
+    const prompts = Object.assign(globalThis, { storagePrompts: 0 });
+    Object.defineProperty(navigator, "userAgent", { value: "Mozilla/5.0 (X11; Linux x86_64; rv:121.0) Gecko/20100101 Firefox/121.0" });
+    Object.assign(navigator.permissions, { query: async () => ({ state: "prompt" }) });
+    navigator.storage.persist = async () => (prompts.storagePrompts++, true);
+  };
+  const { page } = await play("", { init });
+  await press(page, "Editor");
+  await page.getByLabel("YAML", { exact: true }).fill("first: draft");
+
+  await storedRun(page, ({ editor }) => editor?.drafts.some(({ text }) => text === "first: draft"));
+  assert.equal(await page.evaluate("storagePrompts"), 0);
+});

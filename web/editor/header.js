@@ -12,7 +12,8 @@ const fileName = (path) => path.slice(path.lastIndexOf("/") + 1);
 
 export class Header {
   tabs = make("div", { className: "tabs", role: "tablist" });
-  menu = make("div", { className: "menu", popover: "auto" });
+  /** A dialog, because the oldest supported browsers have no other way into the top layer. */
+  menu = make("dialog", { className: "menu", tabIndex: -1 });
   /** What the header shows, as JSON. Redrawing it needlessly would swallow clicks. */
   drawn = "";
 
@@ -21,8 +22,13 @@ export class Header {
     this.editor = editor;
     this.apply = button("", () => editor.apply(), { className: "primary" });
     this.exit = button("", () => editor.programs.finish());
-    this.more = button("⋯", () => this.drawMenu(), { className: "more", popoverTargetElement: this.menu });
+    this.more = button("⋯", () => this.openMenu(), { className: "more", ariaHasPopup: "dialog" });
     this.dom = make("div", { className: "files" }, this.tabs, this.exit, this.apply, this.more, this.menu);
+
+    // A click on the backdrop has the dialog as its target.
+    this.menu.onclick = ({ target }) => target === this.menu && this.menu.close();
+    // The page's shortcuts, such as Escape, don't apply in the menu.
+    this.menu.onkeydown = (event) => event.stopPropagation();
   }
 
   draw() {
@@ -38,7 +44,7 @@ export class Header {
 
     this.tabs.ariaLabel = editor.message("web-editor-files");
     this.exit.textContent = editor.message("editor-exit");
-    this.more.ariaLabel = this.more.title = editor.message("editor-menu");
+    this.menu.ariaLabel = this.more.ariaLabel = this.more.title = editor.message("editor-menu");
     this.apply.replaceChildren(editor.message("web-editor-apply"), make("kbd", { ariaHidden: "true" }, SHORTCUT));
 
     const hadFocus = this.tabs.matches(":focus-within");
@@ -64,7 +70,7 @@ export class Header {
     return tab;
   }
 
-  drawMenu() {
+  openMenu() {
     const { editor } = this;
     const { file, programs, tree } = editor;
     const { path, folder } = file;
@@ -95,10 +101,13 @@ export class Header {
     const left = `${Math.max(right - MENU_WIDTH, 4)}px`;
     this.menu.style.width = `${MENU_WIDTH}px`;
     this.menu.style.inset = top > innerHeight / 2 ? `auto auto ${innerHeight - top}px ${left}` : `${bottom}px auto auto ${left}`;
+    this.menu.showModal();
+    // In the list of templates, which would get focus, an arrow key starts a new file.
+    this.menu.focus();
   }
 
   closeMenu() {
-    this.menu.hidePopover();
+    this.menu.close();
     this.editor.view.focus();
   }
 

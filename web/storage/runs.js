@@ -307,7 +307,17 @@ export function saveEditor(editor) {
   // Drafts exist nowhere else, so the browser shouldn't evict them when it runs short of space.
   if (hasAskedToPersist || editor.drafts.length === 0) return;
   hasAskedToPersist = true;
-  navigator.storage?.persist?.().catch(() => {});
+  persistSilently().catch(() => {});
+}
+
+/** Asks for persistent storage, unless that would interrupt the user with a prompt that they can't relate to anything. */
+async function persistSilently() {
+  // Firefox asks the user, and other browsers decide by themselves. No API tells them apart: Chromium's state is "prompt" too.
+  if (navigator.userAgent.includes("Firefox/")) {
+    const { state } = await navigator.permissions.query({ name: "persistent-storage" });
+    if (state !== "granted") return;
+  }
+  await navigator.storage?.persist?.();
 }
 
 /** @param {object[]} folders */
