@@ -2,8 +2,9 @@
 // `orrery-playground course build`: writes the page and a course's files as one static site.
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { CourseListing, publishedPaths, validateCourse } from "./headless.js";
+import { CourseListing, CourseSelection, validateCourse } from "./headless.js";
 import { copySite, siteDirectory } from "./index.js";
+import { outerRules } from "./repository.js";
 import { call } from "./wasm.js";
 
 const SKIPPED_FOLDERS = [".git", "node_modules"];
@@ -11,7 +12,7 @@ const SKIPPED_FOLDERS = [".git", "node_modules"];
 const TEXT_FILE = /\.(md|markdown|mdx|ya?ml|toml|json)$/i;
 
 /**
- * Builds a site that opens a course, and returns the number of the course's files in it.
+ * Builds a site that opens a course, and returns the number of the course's files in it. Prints what it left out, and warnings.
  * @param {string} directory The course's directory.
  * @param {string} out The site's directory. A site from an earlier build is replaced.
  */
@@ -20,9 +21,15 @@ export function buildCourse(directory, out) {
   /** @type {(paths: string[], pattern: RegExp) => string[]} */
   const texts = (paths, pattern) => paths.map((path) => (pattern.test(path) ? readFileSync(join(source, path), "utf8") : ""));
 
-  const allPaths = listFiles(source, "");
-  const published = call(() => publishedPaths(allPaths, texts(allPaths, /ignore$/)));
-  call(() => validateCourse(published, texts(published, TEXT_FILE)));
+  const { files, irregular } = listEntries(source);
+  const outer = outerRules(source);
+  const selection = call(() => new CourseSelection(files, texts(files, /ignore$/), outer.map(({ prefix }) => prefix), outer.map(({ text }) => text)));
+  const published = selection.published();
+  for (const note of selection.notes(irregular)) console.error(note);
+  selection.free();
+
+  const warning = call(() => validateCourse(published, texts(published, TEXT_FILE)));
+  if (warning) console.error(warning);
 
   const site = prepare(out, source);
   copySite(site);
@@ -32,9 +39,9 @@ export function buildCourse(directory, out) {
   const listing = new CourseListing();
   for (const path of paths) {
     const content = readFileSync(join(source, path));
-    listing.add(path, content);
-    write(join(site, "course", path), content);
+    for (const copy of listing.add(path, content)) write(join(site, copy), content);
   }
+  for (const line of listing.warnings()) console.error(line);
 
   const siteFiles = call(() => listing.siteFiles(readFileSync(join(siteDirectory, "index.html"), "utf8")));
   listing.free();
@@ -43,16 +50,22 @@ export function buildCourse(directory, out) {
 }
 
 /**
- * Lists the regular files below a folder. Symbolic links are left out, because they can lead to private files outside it.
+ * Lists the regular files below a directory, and separately the other entries. Symbolic links are among those, because they can lead to
+ * private files outside it.
  * @param {string} root
- * @param {string} prefix The folder's path in `root`, with a trailing slash.
- * @returns {string[]}
  */
-function listFiles(root, prefix) {
-  return readdirSync(join(root, prefix), { withFileTypes: true }).flatMap((entry) => {
-    if (entry.isFile()) return [prefix + entry.name];
-    return entry.isDirectory() && !SKIPPED_FOLDERS.includes(entry.name) ? listFiles(root, `${prefix}${entry.name}/`) : [];
-  });
+function listEntries(root) {
+  /** @type {{ files: string[], irregular: string[] }} */
+  const entries = { files: [], irregular: [] };
+  const prefixes = [""];
+  for (const prefix of prefixes) {
+    for (const entry of readdirSync(join(root, prefix), { withFileTypes: true })) {
+      if (SKIPPED_FOLDERS.includes(entry.name)) continue;
+      if (entry.isDirectory()) prefixes.push(`${prefix}${entry.name}/`);
+      else (entry.isFile() ? entries.files : entries.irregular).push(prefix + entry.name);
+    }
+  }
+  return entries;
 }
 
 /**

@@ -3,12 +3,19 @@ export function initSync(options: { module: Uint8Array }): unknown;
 export function readDataWith(reader: (name: string) => string): void;
 
 export function lessonLink(source: string): string;
-export function publishedPaths(paths: string[], texts: string[]): string[];
-export function validateCourse(paths: string[], texts: string[]): void;
+export function validateCourse(paths: string[], texts: string[]): string | undefined;
+
+export class CourseSelection {
+  constructor(paths: string[], texts: string[], outerPrefixes: string[], outerTexts: string[]);
+  published(): string[];
+  notes(irregular: string[]): string[];
+  free(): void;
+}
 
 export class CourseListing {
   constructor();
-  add(path: string, content: Uint8Array): void;
+  add(path: string, content: Uint8Array): string[];
+  warnings(): string[];
   siteFiles(page: string): string[];
   free(): void;
 }

@@ -3,12 +3,17 @@
 course-no-chapters = Der Kurs enthält keine Markdown-Dateien.
 course-details = Details
 course-overview = Überblick
-course-chapter-truncated = Dieses Kapitel ist zu lang, um es vollständig anzuzeigen. Der Rest steht in seiner Datei.
+course-chapter-truncated = { $path } ist zu lang, deshalb wurde der Text nach den ersten { $max } KiB ausgelassen. Teile die Datei in mehrere Kapitel auf oder öffne sie, um den Rest zu lesen.
+course-chapters-too-many = Der Kurs hat { $count } Kapitel, erlaubt sind { $max }. Die Kapitel ab { $path } wurden deshalb ausgelassen. Teile den Kurs auf oder wähle seine Kapitel in orrery.yaml aus.
+course-includes-too-many = { $path } bindet mehr als { $max } Dateien ein, deshalb wurden die weiteren ausgelassen. Teile die Datei in mehrere Kapitel auf.
+course-includes-too-deep = { $file } wurde ausgelassen, weil Einbindungen höchstens { $max } Ebenen tief verschachtelt sein können. Binde die Datei direkt im Kapitel ein.
+course-file-unread = { $path } wurde nicht gelesen. { $reason }
 
 course-settings-not-mapping = die Datei muss genau ein YAML-Mapping enthalten
 course-settings-steps = ein Kurs kann keine "steps" haben; seine Kapitel sind Markdown-Dateien
 course-settings-field = "{ $name }" ist unbekannt oder hat den falschen Typ; "course" hat den String "title", die Liste "chapters" und das Mapping "variables"
 course-settings-variable = die Variable "{ $name }" muss ein String, eine Zahl oder ein Wahrheitswert sein
+course-settings-quote = setze den Wert von "{ $name }" in Anführungszeichen, damit seine Schreibweise erhalten bleibt
 course-settings-chapter = das Kapitel { $path } ist keine Markdown-Datei des Kurses; der Pfad muss relativ zum Kursordner sein
 
 course-check-placeholder = Die Lernenden müssen einen Platzhalter ausfüllen.
@@ -23,3 +28,7 @@ course-check-missing-image = Das Image oder der Container stammt von einem früh
 course-check-missing-file = Der Kurs enthält { $name } nicht, und kein früherer Schritt hat die Datei angelegt.
 course-check-context-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung ist deshalb zum Kontext { $name } zurückgewechselt.
 course-check-cluster-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung hat deshalb Cluster und Dateien auf den Stand seines letzten Starts zurückgesetzt.
+course-check-missing-include = Das Kapitel bindet { $name } ein, aber der Kurs enthält diese Datei nicht. Die Prüfung lief ohne sie weiter.
+course-check-empty-media = Die Prüfung liest keine Bilder und anderen Medien, deshalb ist { $name } eine leere Datei.
+course-check-two-settings = Der Kurs enthält orrery.yaml und orrery.yml. Gelesen wird nur orrery.yaml.
+course-check-output-cut = [Die Ausgabe nach den ersten { $max } KiB wurde ausgelassen.]

@@ -30,6 +30,8 @@ web-tutorial-check-progress = { $done } von { $count } Kapiteln abgespielt…
 web-tutorial-check-done = Die Kapitel wurden der Reihe nach in einem eigenen Cluster abgespielt. Die Ausgabe wird nicht mit dem Text verglichen, und manche Befehle sollen laut Kurs fehlschlagen.
 web-tutorial-check-starter-hint = Eine orrery.yaml im Ordner des Kurses kann Plattform und Kapitel festlegen und die eigenen Images des Kurses beschreiben.
 web-tutorial-check-starter = Vorlage für orrery.yaml öffnen
+web-tutorial-check-incomplete = Die Prüfung ist nicht bestanden, weil sie nicht den ganzen Kurs lesen konnte.
+web-tutorial-check-partial = Unvollständig
 web-tutorial-check-assumed = Angenommen
 web-tutorial-check-assumptions = { $count ->
     [one] 1 Annahme

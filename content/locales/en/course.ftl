@@ -3,12 +3,17 @@
 course-no-chapters = The course has no Markdown files.
 course-details = Details
 course-overview = Overview
-course-chapter-truncated = This chapter is too long to show in full. Open its file to read the rest.
+course-chapter-truncated = { $path } is too long, so the text after its first { $max } KiB was left out. Split it into several chapters, or open the file to read the rest.
+course-chapters-too-many = The course has { $count } chapters and the limit is { $max }, so those from { $path } on were left out. Split the course, or choose its chapters in orrery.yaml.
+course-includes-too-many = { $path } includes more than { $max } files, so the later ones were left out. Split it into several chapters.
+course-includes-too-deep = { $file } was left out, because includes can be nested only { $max } deep. Include it from the chapter itself.
+course-file-unread = { $path } wasn't read. { $reason }
 
 course-settings-not-mapping = the file must be one YAML mapping
 course-settings-steps = a course can't have "steps"; its chapters are Markdown files
 course-settings-field = "{ $name }" is unknown or has the wrong type; "course" has a "title" string, a "chapters" list and a "variables" mapping
 course-settings-variable = the variable "{ $name }" must be a string, a number or a boolean
+course-settings-quote = put the value of "{ $name }" in quotes, so that it keeps its spelling
 course-settings-chapter = the chapter { $path } isn't a Markdown file of the course; use a path relative to the course's folder
 
 course-check-placeholder = The student has to fill in a placeholder.
@@ -23,3 +28,7 @@ course-check-missing-image = The image or container comes from an earlier comman
 course-check-missing-file = The course doesn't have { $name }, and no earlier step created it.
 course-check-context-restored = kubectl couldn't use the cluster after the previous chapter, so the check switched back to the context { $name }.
 course-check-cluster-restored = kubectl couldn't use the cluster after the previous chapter, so the check reset the cluster and the files to when it was last started.
+course-check-missing-include = The chapter includes { $name }, which the course doesn't have, so the check went on without it.
+course-check-empty-media = The check doesn't read images and other media, so { $name } is an empty file.
+course-check-two-settings = The course has both orrery.yaml and orrery.yml, and only orrery.yaml is read.
+course-check-output-cut = [The output after the first { $max } KiB was left out.]

@@ -30,6 +30,8 @@ web-tutorial-check-progress = Played { $done } of { $count } chapters…
 web-tutorial-check-done = The chapters were played in order on a separate cluster. Output isn't compared with the text, and a course may intend a command to fail.
 web-tutorial-check-starter-hint = An orrery.yaml in the course's folder can choose the platform and the chapters, and describe the course's own images.
 web-tutorial-check-starter = Open a starter orrery.yaml
+web-tutorial-check-incomplete = The check didn't pass, because it couldn't read the whole course.
+web-tutorial-check-partial = Incomplete
 web-tutorial-check-assumed = Assumed
 web-tutorial-check-assumptions = { $count ->
     [one] 1 assumption

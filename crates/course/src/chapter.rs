@@ -10,7 +10,7 @@ use crate::outline::title_from_path;
 use crate::settings::Settings;
 use crate::{commands, folder, front_matter};
 
-/// The most Markdown that a chapter shows.
+/// The most Markdown that a chapter shows, not counting inline images.
 const BYTES_MAX: usize = 512 << 10;
 const TITLE_CHARS_MAX: usize = 120;
 
@@ -25,6 +25,10 @@ pub struct Chapter {
     pub folder: String,
     /// The unread files that the text needs, such as those that it includes. Download them and ask again.
     pub wanted: Vec<String>,
+    /// What was left out of the text, and because of which limit. The text ends with these messages.
+    pub omissions: Vec<String>,
+    /// The files that the text includes and the course doesn't have, such as those of a site's theme.
+    pub missing_includes: Vec<String>,
 }
 
 /// Reads any Markdown file of a course as a chapter.
@@ -35,8 +39,11 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     let text = index.require(path).unwrap_or_default();
     let (fields, body) = front_matter::split(&text);
 
-    let mut source = templates.expand(truncate(body), path);
-    let is_truncated = body.len() > BYTES_MAX || source.len() > BYTES_MAX;
+    let body = markdown::without_image_data(body);
+    let mut source = templates.expand(truncate(&body), path);
+    if body.len() > BYTES_MAX || source.len() > BYTES_MAX {
+        index.omit(t!("course-chapter-truncated", path, max = BYTES_MAX >> 10));
+    }
     source.truncate(truncate(&source).len());
 
     // A site generator would show the front matter's title above the text.
@@ -45,10 +52,8 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     let heading = Some(&*title).filter(|_| fields.get("title").is_some() && !has_own_title);
 
     let mut nodes = markdown::parse(&source, heading, path, &index);
-    if is_truncated {
-        let notice = TextNode::Text(t!("course-chapter-truncated").into());
-        nodes.push(TextNode::Element(TextElement::Quote, vec![notice]));
-    }
+    let omissions = index.omissions();
+    nodes.extend(omissions.iter().map(|message| notice(message)));
 
     // The readers of a website copy its manifests into one folder, and use them in later chapters.
     let is_manifest =
@@ -57,7 +62,14 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     let folder =
         if is_copied { String::new() } else { folder::working_folder(&index, path, &mut nodes) };
     complete_blocks(&mut nodes, |name| join(&folder, name).is_some_and(|to| index.has_file(&to)));
-    Chapter { title, nodes, folder, wanted: index.wanted() }
+
+    let missing_includes = templates.missing_includes.take();
+    Chapter { title, nodes, folder, wanted: index.wanted(), omissions, missing_includes }
+}
+
+/// Returns a block that tells the reader of a chapter what was left out.
+pub fn notice(message: &str) -> TextNode {
+    TextNode::Element(TextElement::Quote, vec![TextNode::Text(message.into())])
 }
 
 fn truncate(text: &str) -> &str {
@@ -68,7 +80,7 @@ fn truncate(text: &str) -> &str {
 pub(crate) fn title(text: &str, templates: &Templates<'_>) -> Option<String> {
     let (fields, body) = front_matter::split(text);
     let heading = || {
-        let headings = markdown::headings(truncate(body));
+        let headings = markdown::headings(truncate(&markdown::without_image_data(body)));
         let level = headings.iter().map(|(level, _)| *level).min()?;
         let is_only_one = headings.iter().filter(|(other, _)| *other == level).count() == 1;
         let (first_level, first) = headings.into_iter().next()?;

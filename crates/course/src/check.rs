@@ -20,10 +20,11 @@ use scenario::Scenario;
 use crate::commands::{self, Interaction};
 use crate::files::{Files, MemoryFiles, file_name, has_extension};
 use crate::markdown::has_exercises;
+use crate::settings::has_both_files;
 use actions::Action;
 use player::Player;
 
-/// Files that no command reads, and that would fill the terminal's disk.
+/// Files that commands rarely read, and that would fill the terminal's disk. They are empty there.
 const MEDIA_EXTENSIONS: [&str; 10] =
     ["png", "jpg", "jpeg", "gif", "svg", "webp", "pdf", "mp4", "pptx", "woff2"];
 
@@ -32,6 +33,8 @@ pub struct Check {
     files: MemoryFiles,
     title: String,
     chapters: Vec<ChapterEntry>,
+    /// The message about the chapters past the limit.
+    omitted_chapters: Option<String>,
     /// Whether the course is a slide deck that marks its exercises, so that other commands are examples.
     marks_exercises: bool,
     player: Player,
@@ -48,14 +51,17 @@ pub struct Check {
 }
 
 impl Check {
-    /// Starts the course's cluster. Every file must have been downloaded.
-    pub fn new(files: &dyn Files) -> Result<Check, String> {
-        let read = |path: &String| {
-            let is_media = has_extension(path, &MEDIA_EXTENSIONS);
-            let text = if is_media { None } else { files.read(path) };
-            (path.clone(), text.unwrap_or_default())
-        };
-        let files: MemoryFiles = files.paths().iter().map(read).collect();
+    /// Starts the course's cluster. Every file must have been downloaded, or have a [`Files::failure`].
+    pub fn new(source: &dyn Files) -> Result<Check, String> {
+        let mut files = MemoryFiles::default();
+        for path in source.paths() {
+            let text = match source.failure(path) {
+                _ if has_extension(path, &MEDIA_EXTENSIONS) => Ok(String::new()),
+                Some(reason) => Err(reason),
+                None => Ok(source.read(path).unwrap_or_default()),
+            };
+            files.add(path, text);
+        }
 
         let outline = crate::outline(&files);
         if outline.chapters.is_empty() {
@@ -75,6 +81,7 @@ impl Check {
             marks_exercises: marked_count * 4 >= outline.chapters.len(),
             title: outline.title,
             chapters: outline.chapters,
+            omitted_chapters: None,
             actions: VecDeque::new(),
             reports: Vec::new(),
             output: String::new(),
@@ -92,6 +99,7 @@ impl Check {
     /// Replaces the chapters to play. Call this before the first step.
     pub fn select(&mut self, chapters: Vec<ChapterEntry>) {
         self.chapters = chapters;
+        self.omitted_chapters = None;
     }
 
     /// Plays the next command, or opens the next chapter. Returns false when the check has finished.
@@ -102,11 +110,15 @@ impl Check {
                 Action::Save { name, text } => self.save(&name, &text),
                 Action::Apply(command) if !self.can_apply(&command) => {}
                 Action::Run(command) | Action::Apply(command) => {
-                    let command_report = self.play(command);
-                    let assumptions = self.player.take_assumptions();
+                    let unread_inputs = self.player.unread_inputs(&command);
+                    let mut assumptions = self.media_assumptions(&command);
+                    let command_report = self.play(command, unread_inputs.first());
+                    assumptions.extend(self.player.take_assumptions());
+
                     if let Some(report) = self.reports.last_mut() {
                         report.commands.push(command_report);
-                        report.assumptions.extend(assumptions);
+                        add_new(&mut report.assumptions, assumptions);
+                        add_new(&mut report.omissions, unread_inputs);
                     }
                     return true;
                 }
@@ -149,11 +161,33 @@ impl Check {
         }
         self.actions = actions::of(&mut chapter.nodes).into();
 
-        let mut report = ChapterReport { chapter: entry, ..ChapterReport::default() };
+        let omissions = chapter.omissions;
+        let mut report = ChapterReport { chapter: entry, omissions, ..ChapterReport::default() };
+        if self.reports.len() + 1 == self.chapters.len() {
+            report.omissions.extend(self.omitted_chapters.take());
+        }
+
+        if self.reports.is_empty() && has_both_files(&self.files) {
+            report.assumptions.push(t!("course-check-two-settings").into());
+        }
+        let describe = |name: &String| t!("course-check-missing-include", name);
+        add_new(&mut report.assumptions, chapter.missing_includes.iter().map(describe).collect());
+
         if self.actions.iter().any(|action| *action != Action::BeginSection) {
             report.assumptions.extend(self.player.begin_chapter(&chapter.folder));
         }
         self.reports.push(report);
+    }
+
+    /// Returns a note for each image or other media file that a command names.
+    fn media_assumptions(&self, command: &str) -> Vec<String> {
+        let words = command.split(|c: char| c.is_whitespace() || "='\"<@".contains(c));
+        let mut names: Vec<&str> = words.map(file_name).collect();
+        names.retain(|name| {
+            has_extension(name, &MEDIA_EXTENSIONS)
+                && self.files.paths().iter().any(|path| file_name(path) == *name)
+        });
+        names.into_iter().map(|name| t!("course-check-empty-media", name)).collect()
     }
 
     fn can_apply(&self, command: &str) -> bool {
@@ -177,7 +211,8 @@ impl Check {
         names.len()
     }
 
-    fn play(&mut self, command: String) -> CommandReport {
+    /// Runs a command, unless it needs the student or a file that couldn't be read.
+    fn play(&mut self, command: String, unread_input: Option<&String>) -> CommandReport {
         self.output.clear();
         self.count_placeholders(&command);
         if let Some(name) = commands::edited_file(&command) {
@@ -190,6 +225,7 @@ impl Check {
         });
         let is_dropped = terminal::paste::script(&command).is_ok_and(|script| script.is_empty());
         let obstacle = match interaction {
+            _ if unread_input.is_some() => unread_input.cloned(),
             Some(Interaction::Placeholder) => Some(t!("course-check-placeholder").into()),
             Some(Interaction::Editor) => Some(t!("course-check-editor").into()),
             _ if command.starts_with("read ") && !command.contains('<') => {
@@ -240,5 +276,14 @@ impl Check {
                         ["docker" | "podman" | "docker-compose", ..]
                     )
             })
+    }
+}
+
+/// Appends the messages that a list doesn't have yet.
+fn add_new(list: &mut Vec<String>, messages: Vec<String>) {
+    for message in messages {
+        if !list.contains(&message) {
+            list.push(message);
+        }
     }
 }

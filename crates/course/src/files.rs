@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use base::BTreeMap;
+use i18n::t;
 
 /// The names of a folder's own page, without the extension, in lowercase.
 const INDEX_NAMES: [&str; 3] = ["readme", "index", "_index"];
@@ -14,6 +15,11 @@ pub trait Files {
 
     /// Returns a file's text, or `None` if it doesn't exist or hasn't been downloaded yet.
     fn read(&self, path: &str) -> Option<String>;
+
+    /// Returns why a listed file can't be read, such as the limit that it exceeds.
+    fn failure(&self, _path: &str) -> Option<String> {
+        None
+    }
 }
 
 /// Files that are all in memory.
@@ -21,12 +27,24 @@ pub trait Files {
 pub struct MemoryFiles {
     paths: Vec<String>,
     texts: BTreeMap<String, String>,
+    failures: BTreeMap<String, String>,
+}
+
+impl MemoryFiles {
+    /// Adds a file with its text, or with the reason why it can't be read.
+    pub fn add(&mut self, path: &str, text: Result<String, String>) {
+        self.paths.push(path.into());
+        match text {
+            Ok(text) => self.texts.insert(path.into(), text),
+            Err(reason) => self.failures.insert(path.into(), reason),
+        };
+    }
 }
 
 impl FromIterator<(String, String)> for MemoryFiles {
     fn from_iter<I: IntoIterator<Item = (String, String)>>(files: I) -> MemoryFiles {
         let texts: BTreeMap<String, String> = files.into_iter().collect();
-        MemoryFiles { paths: texts.keys().cloned().collect(), texts }
+        MemoryFiles { paths: texts.keys().cloned().collect(), texts, failures: BTreeMap::new() }
     }
 }
 
@@ -38,20 +56,30 @@ impl Files for MemoryFiles {
     fn read(&self, path: &str) -> Option<String> {
         self.texts.get(path).cloned()
     }
+
+    fn failure(&self, path: &str) -> Option<String> {
+        self.failures.get(path).cloned()
+    }
 }
 
-/// A searchable view of [`Files`], which remembers the reads that failed for lack of a download.
+/// Returns a message that names a file and why it can't be read, if that is so.
+pub(crate) fn describe_failure(files: &dyn Files, path: &str) -> Option<String> {
+    files.failure(path).map(|reason| t!("course-file-unread", path, reason))
+}
+
+/// A searchable view of [`Files`], which remembers what is still to download and what was left out.
 pub(crate) struct FileIndex<'a> {
     files: &'a dyn Files,
     paths: Vec<&'a str>,
     wanted: RefCell<Vec<String>>,
+    omissions: RefCell<Vec<String>>,
 }
 
 impl<'a> FileIndex<'a> {
     pub fn new(files: &'a dyn Files) -> FileIndex<'a> {
         let mut paths: Vec<&str> = files.paths().iter().map(String::as_str).collect();
         base::sort::naturally(&mut paths);
-        FileIndex { files, paths, wanted: RefCell::default() }
+        FileIndex { files, paths, wanted: RefCell::default(), omissions: RefCell::default() }
     }
 
     /// Returns all paths, sorted.
@@ -85,8 +113,24 @@ impl<'a> FileIndex<'a> {
         let mut wanted = self.wanted.borrow_mut();
         if text.is_none() && self.has_file(path) && !wanted.iter().any(|known| known == path) {
             wanted.push(path.to_owned());
+            if let Some(message) = describe_failure(self.files, path) {
+                self.omit(message);
+            }
         }
         text
+    }
+
+    /// Records that a part of the course was left out, with a message that names it and the limit.
+    pub fn omit(&self, message: String) {
+        let mut omissions = self.omissions.borrow_mut();
+        if !omissions.contains(&message) {
+            omissions.push(message);
+        }
+    }
+
+    /// Returns the messages about what was left out.
+    pub fn omissions(&self) -> Vec<String> {
+        self.omissions.borrow().clone()
     }
 
     /// Reads a file if it has been downloaded, with Unix line endings.

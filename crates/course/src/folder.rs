@@ -100,7 +100,8 @@ fn candidates(index: &FileIndex<'_>, path: &str, mentions: &[String]) -> Vec<Str
 fn has_manifests(index: &FileIndex<'_>, folder: &str) -> bool {
     let is_manifest = |path: &&str| {
         let is_configuration = file_name(path).starts_with(['.', '_'])
-            || ["mkdocs.yml", crate::SETTINGS_FILE].contains(path);
+            || *path == "mkdocs.yml"
+            || crate::SETTINGS_FILES.contains(path);
         parent(path) == folder && is_yaml(path) && !is_configuration
     };
     index.below(folder).iter().any(is_manifest)

@@ -21,10 +21,13 @@ pub mod site;
 
 i18n::catalog!("../..", "course");
 
-pub use chapter::{Chapter, chapter};
+pub use chapter::{Chapter, chapter, notice};
 pub use check::Check;
 pub use files::{Files, MemoryFiles, is_markdown};
 pub use folder::home_folder;
 pub use markdown::{announces_output, killercoda_action};
 pub use outline::{Outline, outline};
-pub use settings::{SETTINGS_FILE, scenario};
+pub use settings::{SETTINGS_FILES, scenario};
+
+/// The usual name of the settings file.
+pub const SETTINGS_FILE: &str = SETTINGS_FILES[0];

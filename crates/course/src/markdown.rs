@@ -16,6 +16,7 @@ mod fence;
 mod file_names;
 mod html;
 mod inline;
+mod inline_images;
 mod links;
 mod templates;
 mod tree;
@@ -27,6 +28,7 @@ pub use code::announces_output;
 pub(crate) use exercises::{has_exercises, only_exercises};
 pub(crate) use html::is_html_element;
 pub use inline::killercoda_action;
+pub(crate) use inline_images::without_image_data;
 pub(crate) use links::{is_local_host, resolve_link};
 pub(crate) use templates::Templates;
 

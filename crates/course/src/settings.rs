@@ -2,15 +2,18 @@
 
 use api::Json;
 use i18n::t;
+use manifest::Document;
 use protocol::ChapterEntry;
 use scenario::{Addon, Scenario};
 
-use crate::files::{FileIndex, Files, is_markdown, join};
-use crate::front_matter::scalar;
+use crate::files::{FileIndex, Files, describe_failure, is_markdown, join};
+use crate::front_matter::{parse_yaml, scalar};
 use crate::platform;
 
-/// The name of the optional file that configures a course.
-pub const SETTINGS_FILE: &str = "orrery.yaml";
+/// The names of the optional file that configures a course. The first that exists is read.
+pub const SETTINGS_FILES: [&str; 2] = ["orrery.yaml", "orrery.yml"];
+/// The most numbers and booleans whose spelling is looked up. Each lookup parses the file again.
+const UNQUOTED_MAX: usize = 100;
 
 /// Returns the text of the scenario file that starts a course's cluster.
 ///
@@ -24,21 +27,25 @@ pub fn scenario(files: &dyn Files) -> Result<String, String> {
     let text = manifest::to_yaml(&file);
     match Scenario::parse(&text) {
         Ok(scenario) if scenario.steps.is_empty() => Ok(text),
-        Ok(_) => Err(describe(&[t!("course-settings-steps").into()])),
+        Ok(_) => Err(describe(files, &[t!("course-settings-steps").into()])),
         Err(invalid) => {
             // The positions are those of the generated text, so they would mislead.
             let messages = invalid.0.into_iter().map(|problem| problem.message);
-            Err(describe(&messages.collect::<Vec<_>>()))
+            Err(describe(files, &messages.collect::<Vec<_>>()))
         }
     }
 }
 
 /// Returns the fields of `orrery.yaml` other than `course`, with a cluster if it has none.
 pub(crate) fn scenario_fields(files: &dyn Files) -> Result<Json, String> {
+    if let Some(message) = describe_failure(files, file_name(files)) {
+        return Err(message);
+    }
+
     let index = FileIndex::new(files);
     let Settings { mut scenario, mistakes, .. } = Settings::read(&index);
     if !mistakes.is_empty() {
-        return Err(describe(&mistakes));
+        return Err(describe(files, &mistakes));
     }
 
     if scenario.get("cluster").is_none()
@@ -68,10 +75,37 @@ fn set_default(mapping: &mut Json, key: &str, value: Json) {
     }
 }
 
-fn describe(mistakes: &[String]) -> String {
-    let lines: Vec<String> =
-        mistakes.iter().map(|mistake| format!("{SETTINGS_FILE}: {mistake}")).collect();
+fn describe(files: &dyn Files, mistakes: &[String]) -> String {
+    let name = file_name(files);
+    let lines: Vec<String> = mistakes.iter().map(|mistake| format!("{name}: {mistake}")).collect();
     lines.join("\n")
+}
+
+/// Returns the name of the file that has the settings.
+fn file_name(files: &dyn Files) -> &'static str {
+    let [usual, other] = SETTINGS_FILES;
+    if files.paths().iter().any(|path| path == other) && !has_both_files(files) {
+        other
+    } else {
+        usual
+    }
+}
+
+/// Returns whether a course has settings under both names, so that one file isn't read.
+pub(crate) fn has_both_files(files: &dyn Files) -> bool {
+    SETTINGS_FILES.iter().all(|name| files.paths().iter().any(|path| path == name))
+}
+
+/// Returns how the number or boolean at a field path is spelled, such as `1.30` or `007`.
+fn spelling(document: &Document, text: &str, field: &str, value: &Json) -> Option<String> {
+    let position = document.locate(field).filter(|located| located.exact)?.value;
+    let line = text.lines().nth(position.line - 1)?;
+    let rest: String = line.chars().skip(position.column - 1).collect();
+
+    // An anchor or a tag may come first.
+    let mut words = rest.split([' ', '\t', ',', ']', '}']);
+    let word = words.find(|word| !word.is_empty() && !word.starts_with(['&', '!']))?;
+    (parse_yaml(word).as_ref() == Some(value)).then(|| word.to_owned())
 }
 
 /// The contents of `orrery.yaml`. Whatever has a mistake is left out.
@@ -94,11 +128,13 @@ impl Settings {
             mistakes: Vec::new(),
         };
 
-        let text = index.require(SETTINGS_FILE).unwrap_or_default();
+        let name = SETTINGS_FILES.into_iter().find(|name| index.has_file(name));
+        let text = name.and_then(|name| index.require(name)).unwrap_or_default();
         match manifest::parse(&text).as_deref() {
             Ok([]) => {}
             Ok([document]) if document.value.is_object() => {
                 settings.scenario = document.value.clone();
+                settings.restore_spellings(document, &text);
             }
             Ok(_) => settings.mistakes.push(t!("course-settings-not-mapping").into()),
             Err(error) => settings.mistakes.push(error.explained(&text)),
@@ -114,6 +150,46 @@ impl Settings {
             Some(_) => settings.mistakes.push(t!("course-settings-field", name = "course")),
         }
         settings
+    }
+
+    /// Replaces the variables and titles that YAML reads as numbers or booleans with their text.
+    fn restore_spellings(&mut self, document: &Document, text: &str) {
+        let Some(course) = self.scenario.get_mut("course") else { return };
+        let mut count = 0;
+        let mut restore = |field: String, value: &mut Json| {
+            if value.as_str().is_some() || scalar(value).is_none() {
+                return;
+            }
+
+            count += 1;
+            let written = (count <= UNQUOTED_MAX).then(|| spelling(document, text, &field, value));
+            match written.flatten() {
+                Some(written) => *value = written.as_str().into(),
+                None => self.mistakes.push(t!("course-settings-quote", name = field)),
+            }
+        };
+
+        if let Some(title) = course.get_mut("title") {
+            restore("course.title".into(), title);
+        }
+        if let Some(Json::Object(variables)) = course.get_mut("variables") {
+            for (name, value) in variables.iter_mut().filter(|(name, _)| !name.is_empty()) {
+                restore(format!("course.variables.{name}"), value);
+            }
+        }
+        if let Some(Json::Array(chapters)) = course.get_mut("chapters") {
+            for (position, chapter) in chapters.iter_mut().enumerate() {
+                let field = format!("course.chapters[{position}]");
+                if let Some(title) = chapter.get_mut("title") {
+                    restore(format!("{field}.title"), title);
+                }
+                // A chapter's folder may be named `01`.
+                match chapter.get_mut("path") {
+                    Some(path) => restore(format!("{field}.path"), path),
+                    None => restore(field, chapter),
+                }
+            }
+        }
     }
 
     pub fn has_cluster(&self) -> bool {

@@ -1,11 +1,15 @@
 //! The parts of a course's static site that the binary and the npm package both need: which files are
 //! published, their listing, and a start page that opens it.
 
-use api::Json;
-use helm::Ignore;
-use sha2::{Digest as _, Sha256};
+mod selection;
 
-use crate::files::{FileIndex, Files, ancestors, file_name, parent};
+use api::Json;
+use scenario::credentials::is_credential_file;
+use sha2::{Digest as _, Sha256};
+use terminal::hidden_files::visible_copy;
+
+use crate::files::Files;
+pub use selection::{OuterRules, Selection};
 
 /// The site's folder for the course's files.
 pub const COURSE_FOLDER: &str = "course";
@@ -23,58 +27,15 @@ const PAGE_SCRIPT: &str = "<script type=\"module\"";
 /// The length of a Git commit's hash, which the content hash stands in for.
 const HASH_BYTES: usize = 20;
 
-/// Checks that a course has chapters, and that its `orrery.yaml` has no mistakes.
-pub fn validate(files: &dyn Files) -> Result<(), String> {
-    if crate::outline(files).chapters.is_empty() {
+/// Checks that a course has chapters, and that its `orrery.yaml` has no mistakes. Returns a warning if
+/// it has more chapters than the page lists.
+pub fn validate(files: &dyn Files) -> Result<Option<String>, String> {
+    let outline = crate::outline(files);
+    if outline.chapters.is_empty() {
         return Err(i18n::t!("course-no-chapters").into());
     }
-    crate::scenario(files).map(drop)
-}
-
-/// Returns the sorted paths that no `.gitignore` or `.helmignore` excludes. Only those files are read.
-pub fn published_paths(files: &dyn Files) -> Vec<String> {
-    let index = FileIndex::new(files);
-    let git_rules = rules(&index, ".gitignore");
-    let helm_rules = rules(&index, ".helmignore");
-
-    let is_published = |path: &&&str| {
-        let folders = ancestors(path).filter(|folder| !folder.is_empty());
-        let mut entries = folders.map(|folder| (folder, true)).chain([(**path, false)]);
-        let is_excluded = |(entry, is_folder): (&str, bool)| {
-            SKIPPED_FOLDERS.contains(&file_name(entry))
-                || is_ignored(&helm_rules, entry, is_folder) && file_name(entry) != ".helmignore"
-                || is_ignored(&git_rules, entry, is_folder) && !is_dependency(&index, entry, path)
-        };
-        **path != LISTING_FILE && !entries.any(is_excluded)
-    };
-    index.paths().iter().filter(is_published).map(|path| path.to_string()).collect()
-}
-
-/// Returns the rules of the ignore files with this name and their folders, the deepest first.
-fn rules(index: &FileIndex<'_>, name: &str) -> Vec<(String, Ignore)> {
-    let mut rules = Vec::new();
-    for path in index.paths().iter().filter(|path| file_name(path) == name) {
-        let prefix = path[..path.len() - name.len()].to_owned();
-        rules.push((prefix, Ignore::parse_git(&index.peek(path).unwrap_or_default())));
-    }
-    base::sort::by_key(&mut rules, |(prefix, _)| usize::MAX - prefix.len());
-    rules
-}
-
-fn is_ignored(rules: &[(String, Ignore)], entry: &str, is_folder: bool) -> bool {
-    let verdict = |(prefix, ignore): &(String, Ignore)| {
-        ignore.last_match(entry.strip_prefix(prefix.as_str())?, is_folder)
-    };
-    rules.iter().find_map(verdict) == Some(true)
-}
-
-/// Returns whether `path` is a packed dependency of a chart, and `entry` is it or its folder. Git
-/// usually ignores these, but Helm can't render without them.
-fn is_dependency(index: &FileIndex<'_>, entry: &str, path: &str) -> bool {
-    let Some(chart) = parent(path).strip_suffix("charts") else { return false };
-    path.ends_with(".tgz")
-        && (entry == path || entry == parent(path))
-        && index.has_file(&format!("{chart}Chart.yaml"))
+    crate::scenario(files)?;
+    Ok(None::<String>.map(|message| format!("warning: {message}")))
 }
 
 /// The list of a site's course files, which the page reads in place of a repository's.
@@ -85,8 +46,8 @@ pub struct Listing {
 }
 
 impl Listing {
-    /// Adds a file. The order counts for the hash.
-    pub fn add(&mut self, path: &str, content: &[u8]) {
+    /// Adds a file, and returns the paths in the site to write it to. The order counts for the hash.
+    pub fn add(&mut self, path: &str, content: &[u8]) -> Vec<String> {
         self.hash.update(format!("{path}\0{}\0", content.len()));
         self.hash.update(content);
 
@@ -94,6 +55,22 @@ impl Listing {
         file.set("path", path);
         file.set("size", Json::Int(content.len() as i64));
         self.files.push(file);
+
+        // The pages of earlier releases ask only for the hidden name.
+        let copies = [path.to_owned()].into_iter().chain(visible_copy(path));
+        copies.map(|copy| format!("{COURSE_FOLDER}/{copy}")).collect()
+    }
+
+    /// Returns a line for the command line about each file whose name suggests credentials.
+    pub fn warnings(&self) -> Vec<String> {
+        let paths = self.files.iter().filter_map(|file| file.get("path")?.as_str());
+        let warn = |path: &str| {
+            format!(
+                "warning: {path} is published, and such files often hold credentials; \
+                 to leave it out, add it to .gitignore"
+            )
+        };
+        paths.filter(|path| is_credential_file(path)).map(warn).collect()
     }
 
     /// Returns the paths and texts of the files to add to the built page, whose `index.html` is `page`.

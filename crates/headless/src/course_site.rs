@@ -1,19 +1,45 @@
 //! Bindings for `web/package/course.js`, which does the file operations of `course build`.
 
 use course::MemoryFiles;
-use course::site::{Listing, published_paths};
+use course::site::{Listing, OuterRules, Selection};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Returns the paths that aren't ignored. `texts` has an entry for each path, which may be empty
-/// unless it's an ignore file.
-#[wasm_bindgen(js_name = publishedPaths)]
-pub fn published(paths: Vec<String>, texts: Vec<String>) -> Vec<String> {
-    published_paths(&paths.into_iter().zip(texts).collect::<MemoryFiles>())
+/// The files of a directory that belong to its course.
+#[wasm_bindgen]
+pub struct CourseSelection(Selection);
+
+#[wasm_bindgen]
+impl CourseSelection {
+    /// Applies the ignore files. `texts` has an entry for each path, which may be empty unless it's an
+    /// ignore file. The other two lists have the fields of each [`OuterRules`].
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        paths: Vec<String>,
+        texts: Vec<String>,
+        outer_prefixes: Vec<String>,
+        outer_texts: Vec<String>,
+    ) -> CourseSelection {
+        let files: MemoryFiles = paths.into_iter().zip(texts).collect();
+        let outer = outer_prefixes.into_iter().zip(outer_texts);
+        let outer: Vec<_> =
+            outer.map(|(course_prefix, text)| OuterRules { course_prefix, text }).collect();
+        CourseSelection(Selection::new(&files, &outer))
+    }
+
+    /// Returns the paths that aren't ignored.
+    pub fn published(&self) -> Vec<String> {
+        self.0.published.clone()
+    }
+
+    /// Returns lines that say what was left out.
+    pub fn notes(&self, irregular: Vec<String>) -> Vec<String> {
+        self.0.notes(&irregular)
+    }
 }
 
-/// Throws if a course has no chapters, or mistakes in its `orrery.yaml`.
+/// Throws if a course has no chapters, or mistakes in its `orrery.yaml`. May return a warning.
 #[wasm_bindgen(js_name = validateCourse)]
-pub fn validate(paths: Vec<String>, texts: Vec<String>) -> Result<(), String> {
+pub fn validate(paths: Vec<String>, texts: Vec<String>) -> Result<Option<String>, String> {
     course::site::validate(&paths.into_iter().zip(texts).collect::<MemoryFiles>())
 }
 
@@ -30,9 +56,14 @@ impl CourseListing {
         CourseListing::default()
     }
 
-    /// Adds a file.
-    pub fn add(&mut self, path: &str, content: &[u8]) {
-        self.0.add(path, content);
+    /// Adds a file, and returns the paths in the site to write it to.
+    pub fn add(&mut self, path: &str, content: &[u8]) -> Vec<String> {
+        self.0.add(path, content)
+    }
+
+    /// Returns a line about each file whose name suggests credentials.
+    pub fn warnings(&self) -> Vec<String> {
+        self.0.warnings()
     }
 
     /// Returns the files to add to the built page, as alternating paths and texts.

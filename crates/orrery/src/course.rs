@@ -2,6 +2,7 @@
 
 mod build;
 mod check;
+mod repository;
 mod source;
 
 use std::process::ExitCode;
@@ -19,7 +20,7 @@ pub struct Args {
 #[derive(Subcommand)]
 enum Action {
     /// Run a course's commands on a simulated cluster, and report the results by chapter. Exits with
-    /// code 1 if a command fails.
+    /// code 1 if a command fails, or if a part of the course exceeds a limit.
     Check(check::Args),
     /// Build a static site that opens a course as a tutorial.
     Build(build::Args),

@@ -5,12 +5,13 @@ use api::core::v1::Pod;
 use api::wire::WatchSpec;
 use base::words::shell_quote;
 use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
-use cluster::{Cluster, Command};
+use cluster::{Cluster, Command, FileUse};
 use i18n::t;
 use scenario::Scenario;
+use shell::files::placeholder;
 
 use crate::commands::{self, Interaction};
-use crate::files::{Files, is_among};
+use crate::files::{Files, describe_failure, is_among};
 
 /// How long a command may take. This is longer than the default timeouts of Helm and kubectl.
 pub(super) const COMMAND_MAX: Duration = Duration::secs(330);
@@ -65,6 +66,8 @@ pub(super) struct Player {
     context: String,
     /// The course's directory in the terminal.
     directory: String,
+    /// The course's files that couldn't be read: each one's name in the home directory, and why.
+    unread_files: Vec<(Str, String)>,
     place: Place,
     /// The session of the open tunnel.
     tunnel: Option<usize>,
@@ -83,12 +86,13 @@ impl Player {
         cluster.run_until(Instant::START + scenario.opens);
 
         let name = crate::home_folder(files).unwrap_or("course".into());
+        let mut unread_files = Vec::new();
         for path in files.paths() {
-            let text = files.read(path).unwrap_or_default();
-            cluster.command(Command::File {
-                name: format!("{name}/{path}").into(),
-                text: text.into(),
-            });
+            let name = Str::from(format!("{name}/{path}"));
+            let text = files.read(path).unwrap_or_else(|| placeholder(""));
+            unread_files
+                .extend(describe_failure(files, path).map(|message| (name.clone(), message)));
+            cluster.command(Command::File { name, text: text.into() });
         }
 
         let mut player = Player {
@@ -96,6 +100,7 @@ impl Player {
             fresh_cluster: cluster.clone(),
             context: String::new(),
             cluster,
+            unread_files,
             place: Place::Terminal,
             tunnel: None,
             unsettled_since: BTreeMap::new(),
@@ -178,6 +183,23 @@ impl Player {
         let is_inside =
             |path: &Str| self.cluster.terminal_path(&format!("~/{path}")).starts_with(&prefix);
         self.has_file(name) || self.cluster.home_files().keys().any(is_inside)
+    }
+
+    /// Returns the messages about the unread files whose contents a command needs.
+    pub fn unread_inputs(&self, command: &str) -> Vec<String> {
+        // A file that a command has replaced is readable.
+        let is_unread = |(name, _): &&(Str, String)| self.cluster.read_file(name).is_none();
+        let unread: Vec<_> = self.unread_files.iter().filter(is_unread).collect();
+        if unread.is_empty() {
+            return Vec::new();
+        }
+
+        // The trial tells files apart by their contents, and YAML readers skip a comment.
+        let stand_ins: Vec<(Str, Str)> =
+            unread.iter().map(|(name, _)| (name.clone(), format!("# {name}\n").into())).collect();
+        let uses = self.cluster.try_files(Some(Command::Terminal(command.into())), &stand_ins).uses;
+        let read = unread.into_iter().zip(uses).filter(|(_, usage)| *usage == FileUse::Read);
+        read.map(|((_, message), _)| message.clone()).collect()
     }
 
     /// Takes note of a command that isn't run, because the next ones may be meant for its shell.
@@ -341,6 +363,7 @@ impl Player {
         let deadline = self.cluster.now() + limit;
         let mut prompt_deadline = None;
         let mut output = String::new();
+        let mut is_cut = false;
 
         let end = loop {
             let mut end = None;
@@ -349,6 +372,9 @@ impl Player {
                 let has_status = printed.text.contains(STATUS_MARKER);
                 if output.len() < OUTPUT_BYTES_MAX || has_status {
                     output.push_str(&printed.text);
+                } else if !printed.text.is_empty() && !std::mem::replace(&mut is_cut, true) {
+                    let note = t!("course-check-output-cut", max = OUTPUT_BYTES_MAX >> 10);
+                    output.extend(["\n", &note, "\n"]);
                 }
 
                 end =

@@ -3,12 +3,16 @@
 //!
 //! Every site defines its own shortcodes, so their meaning is guessed from their names and arguments.
 
+use std::cell::RefCell;
+
 use api::Json;
+use i18n::t;
 
 use super::dialects::{Container, MARGIN_MAX, is_admonition};
 use super::fence::indentation;
 use super::html::Arguments;
 use super::links::find_file;
+use super::without_image_data;
 use crate::files::{FileIndex, is_among, is_markdown};
 use crate::front_matter;
 use crate::generator::Generator;
@@ -34,6 +38,8 @@ pub(crate) struct Templates<'a> {
     variables: Vec<(String, String)>,
     /// From the generator's configuration.
     parameters: Vec<(String, String)>,
+    /// The names in the includes so far that lead to no file of the course.
+    pub missing_includes: RefCell<Vec<String>>,
 }
 
 /// The state of one expansion.
@@ -70,6 +76,7 @@ impl<'a> Templates<'a> {
             index,
             variables: settings.variables.clone(),
             parameters: generator.parameters.clone(),
+            missing_includes: RefCell::default(),
         }
     }
 
@@ -201,21 +208,32 @@ impl<'a> Templates<'a> {
         path: &str,
         depth: usize,
     ) {
-        if !output.is_shown() || depth >= INCLUDE_DEPTH_MAX || output.includes >= INCLUDES_MAX {
+        if !output.is_shown() {
             return;
+        }
+        if output.includes >= INCLUDES_MAX {
+            return self.index.omit(t!("course-includes-too-many", path, max = INCLUDES_MAX));
         }
         output.includes += 1;
 
         // A suffix selects lines, which isn't supported.
-        let file = find_file(self.index, path, file.split(':').next().unwrap_or_default());
-        let Some((text, file)) = file.and_then(|file| Some((self.index.require(&file)?, file)))
-        else {
-            return;
+        let name = file.split(':').next().unwrap_or_default();
+        let Some(file) = find_file(self.index, path, name) else {
+            return self.missing_includes.borrow_mut().push(file.into());
         };
+        if depth >= INCLUDE_DEPTH_MAX {
+            // A chapter that includes itself has been read already.
+            if file != path {
+                self.index.omit(t!("course-includes-too-deep", file, max = INCLUDE_DEPTH_MAX));
+            }
+            return;
+        }
+        let Some(text) = self.index.require(&file) else { return };
 
         // A shortcode adds its own fence. Other includes are written inside one.
         if is_markdown(&file) {
-            self.expand_into(output, front_matter::split(&text).1, path, depth + 1);
+            let body = without_image_data(front_matter::split(&text).1);
+            self.expand_into(output, &body, path, depth + 1);
         } else if arguments.named.is_empty() {
             output.push_indented(text.trim_end());
         } else {
@@ -232,8 +250,10 @@ impl<'a> Templates<'a> {
     /// Returns whether any of these variants of the course is turned on: by a value of `true`, or in
     /// a list of what is enabled.
     fn is_enabled<'n>(&self, mut names: impl Iterator<Item = &'n str>) -> bool {
-        names.any(|name| match self.value(name) {
-            Some(value @ ("true" | "false")) => value == "true",
+        names.any(|name| match self.value(name).map(str::to_lowercase) {
+            // Variables keep their spelling, and YAML has several for each boolean.
+            Some(value) if is_among(&value, "true yes y on") => true,
+            Some(value) if is_among(&value, "false no n off") => false,
             _ => {
                 let mut lists = self.parameters.iter().filter(|(key, _)| key.contains("enabled"));
                 lists.any(|(_, list)| is_among(name, list))

@@ -2,6 +2,7 @@
 
 mod blocks;
 mod check;
+mod limits;
 mod outline;
 mod settings;
 mod site;

@@ -43,3 +43,35 @@ fn mistakes_are_named() {
         assert!(error.starts_with("orrery.yaml: ") && error.contains(expected), "{error}");
     }
 }
+
+#[test]
+fn variables_keep_their_spelling() {
+    let text = "```sh\necho <version> <id> <flag> <size>\n```";
+    for settings in [
+        "course: {variables: {version: 1.30, id: 007, flag: yes, size: 1e3}}",
+        "# Größe\n---\ncourse:\n  variables:\n    version: &v 1.30 # a\n    id: 007\n    flag: yes\n    size: 1e3\n",
+        "course: {title: Größe, variables: {a.b: &v 1.30, version: *v, id: '007', flag: yes, size: 1e3}}",
+    ] {
+        let course = files(&[("orrery.yaml", settings), ("a.md", text)]);
+        assert_eq!(course::scenario(&course).err(), None, "{settings}");
+        let rendered = crate::render(&course::chapter("a.md", &course).nodes);
+        assert_eq!(rendered, "Run(echo 1.30 007 yes 1e3)", "{settings}");
+    }
+}
+
+#[test]
+fn titles_and_folders_keep_their_spelling() {
+    let settings = "course: {title: 1.30, chapters: [01, {path: 02, title: 2.10}]}";
+    let course = files(&[("orrery.yaml", settings), ("01/README.md", "# A"), ("02/README.md", "")]);
+
+    let outline = course::outline(&course);
+    let titles: Vec<_> = outline.chapters.iter().map(|entry| entry.title.as_str()).collect();
+    assert_eq!((outline.title.as_str(), titles), ("1.30", vec!["A", "2.10"]));
+}
+
+#[test]
+fn the_file_may_end_with_yml() {
+    let read = |settings| course::scenario(&files(&[("orrery.yml", settings), ("a.md", "")]));
+    assert_eq!(Scenario::parse(&read("cluster: {nodes: 7}").unwrap()).unwrap().cluster.nodes, 7);
+    assert!(read("- a").unwrap_err().starts_with("orrery.yml: "));
+}

@@ -32,10 +32,11 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     Listing::default().site_files(&start_page).ok_or_else(not_built)?;
 
     let mut paths = source::published_files(&args.dir)?;
-    validate(&source::read(&args.dir)?).map_err(|mistakes| anyhow!(mistakes))?;
+    let files = source::read_files(&args.dir, &paths)?;
+    let warning = validate(&files).map_err(|mistakes| anyhow!(mistakes))?;
 
     let site = prepare(&args.out, &args.dir, &args.page)?;
-    for name in source::list(&args.page)? {
+    for name in source::list(&args.page)?.files {
         write(&site.join(&name), &read_bytes(&args.page.join(&name))?)?;
     }
 
@@ -50,13 +51,17 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let mut listing = Listing::default();
     for name in &paths {
         let content = read_bytes(&directory.join(name))?;
-        listing.add(name, &content);
-        write(&site.join(COURSE_FOLDER).join(name), &content)?;
+        for copy in listing.add(name, &content) {
+            write(&site.join(copy), &content)?;
+        }
     }
     for (name, text) in listing.site_files(&start_page).ok_or_else(not_built)? {
         write(&site.join(name), text.as_bytes())?;
     }
 
+    for line in warning.into_iter().chain(listing.warnings()) {
+        eprintln!("{line}");
+    }
     println!("{}: the page and {} course files", args.out.display(), paths.len());
     Ok(ExitCode::SUCCESS)
 }

@@ -66,17 +66,23 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     }
 
     let commands = || check.reports().iter().flat_map(|report| &report.commands);
+    let omissions: Vec<&String> =
+        check.reports().iter().flat_map(|report| &report.omissions).collect();
     if args.starter {
+        omissions.iter().for_each(|omission| eprintln!("not checked: {omission}"));
         print!("{}", check.starter());
         return Ok(ExitCode::SUCCESS);
     } else if args.json {
         println!("{}", Json::Array(check.reports().iter().map(to_json).collect()).pretty());
     } else {
         println!("Total: {}", tally(&commands().collect::<Vec<_>>()));
+        if !omissions.is_empty() {
+            println!("The check is incomplete: see \"not checked\" above.");
+        }
     }
 
     let has_failure = commands().any(|command| command.result == CommandResult::Failed);
-    Ok(ExitCode::from(u8::from(has_failure)))
+    Ok(ExitCode::from(u8::from(has_failure || !omissions.is_empty())))
 }
 
 /// Finds a chapter by its number, its folder or its path. It needn't be in the table of contents.
@@ -88,7 +94,7 @@ fn select(name: &str, chapters: &[ChapterEntry], files: &dyn Files) -> Result<Ch
         chapters.iter().find(|entry| entry.path == path).or_else(numbered).or_else(in_folder);
 
     let unlisted = || {
-        let exists = course::is_markdown(path) && files.read(path).is_some();
+        let exists = course::is_markdown(path) && files.paths().iter().any(|known| known == path);
         exists
             .then(|| ChapterEntry { path: path.into(), title: course::chapter(path, files).title })
     };
@@ -125,6 +131,9 @@ fn print_summary(report: &ChapterReport, has_transcript: bool) {
             println!("  {}: {first_line}\n    {}", names(command.result).1, command.detail);
         }
     }
+    for omission in &report.omissions {
+        println!("  not checked: {omission}");
+    }
     for assumption in &report.assumptions {
         println!("  assumed: {assumption}");
     }
@@ -159,12 +168,14 @@ fn to_json(report: &ChapterReport) -> Json {
         json.set("detail", command.detail.as_str());
         json
     };
-    let assumptions = report.assumptions.iter().map(|text| Json::from(text.as_str()));
+    let list =
+        |texts: &[String]| Json::Array(texts.iter().map(|text| text.as_str().into()).collect());
 
     let mut json = Json::object();
     json.set("path", report.chapter.path.as_str());
     json.set("title", report.chapter.title.as_str());
     json.set("commands", Json::Array(report.commands.iter().map(command_json).collect()));
-    json.set("assumptions", Json::Array(assumptions.collect()));
+    json.set("assumptions", list(&report.assumptions));
+    json.set("omissions", list(&report.omissions));
     json
 }

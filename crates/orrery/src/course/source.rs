@@ -3,27 +3,23 @@
 use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
-use course::site::{SKIPPED_FOLDERS, published_paths};
-use course::{MemoryFiles, SETTINGS_FILE, is_markdown};
+use course::site::{SKIPPED_FOLDERS, Selection};
+use course::{MemoryFiles, SETTINGS_FILES, is_markdown};
 
+use super::repository;
 use crate::files::read_bytes;
 
 /// A directory with more files than this is probably not the one that was meant.
 const FILES_MAX: usize = 100_000;
-/// Larger files are read as empty, because the terminal's disk couldn't hold many of them.
-const FILE_BYTES_MAX: u64 = 4 << 20;
+/// Larger files aren't read, because the terminal's disk couldn't hold many of them.
+const FILE_MIB_MAX: u64 = 4;
+/// The same for Markdown, most of which may be inline images.
+const MARKDOWN_MIB_MAX: u64 = 32;
 
 /// Reads the files that a student would get.
 pub fn read(path: &Path) -> Result<MemoryFiles> {
     if path.is_dir() {
-        let read_file = |name: String| {
-            let file = path.join(&name);
-            let is_small = file.metadata().is_ok_and(|metadata| metadata.len() <= FILE_BYTES_MAX);
-            let bytes = if is_small { read_bytes(&file)? } else { Vec::new() };
-            let text = decode(&name, &bytes);
-            Ok((name, text))
-        };
-        return published_files(path)?.into_iter().map(read_file).collect();
+        return read_files(path, &published_files(path)?);
     }
 
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -39,30 +35,61 @@ pub fn read(path: &Path) -> Result<MemoryFiles> {
     Ok(entries.map(|(name, bytes)| (name.clone(), decode(&name, &bytes))).collect())
 }
 
+/// Reads files by their paths in a directory. One that is too large is listed with the limit.
+pub fn read_files(directory: &Path, names: &[String]) -> Result<MemoryFiles> {
+    let mut files = MemoryFiles::default();
+    for name in names {
+        let path = directory.join(name);
+        let size = path.metadata().with_context(|| format!("reading {}", path.display()))?.len();
+        let mib_max = if is_markdown(name) { MARKDOWN_MIB_MAX } else { FILE_MIB_MAX };
+
+        if size <= mib_max << 20 {
+            files.add(name, Ok(decode(name, &read_bytes(&path)?)));
+        } else {
+            files.add(name, Err(format!("The file is larger than the limit of {mib_max} MiB.")));
+        }
+    }
+    Ok(files)
+}
+
 /// Converts the files that Orrery reads from any encoding, and keeps the bytes of the others.
 fn decode(name: &str, bytes: &[u8]) -> String {
-    if is_markdown(name) || name == SETTINGS_FILE {
+    if is_markdown(name) || SETTINGS_FILES.contains(&name) {
         manifest::decode(bytes)
     } else {
         base::bytes::text(bytes)
     }
 }
 
-/// Returns the paths of a directory's files, other than the ignored ones.
+/// Returns the paths of a directory's files that aren't ignored, and prints what it left out.
 pub fn published_files(directory: &Path) -> Result<Vec<String>> {
     let with_rules = |name: String| {
         let is_rules = name.ends_with("ignore");
         let bytes = if is_rules { read_bytes(&directory.join(&name))? } else { Vec::new() };
         Ok((name, manifest::decode(&bytes)))
     };
-    let files: Result<MemoryFiles> = list(directory)?.into_iter().map(with_rules).collect();
-    Ok(published_paths(&files?))
+    let Entries { files, irregular } = list(directory)?;
+    let files: MemoryFiles = files.into_iter().map(with_rules).collect::<Result<_>>()?;
+
+    let selection = Selection::new(&files, &repository::outer_rules(directory)?);
+    for note in selection.notes(&irregular) {
+        eprintln!("{note}");
+    }
+    Ok(selection.published)
 }
 
-/// Returns the paths of the regular files below a directory. Symbolic links are left out, because they
-/// can lead to private files outside it.
-pub fn list(directory: &Path) -> Result<Vec<String>> {
-    let mut paths = Vec::new();
+/// What is below a directory, by relative path.
+#[derive(Default)]
+pub struct Entries {
+    /// The regular files.
+    pub files: Vec<String>,
+    /// Special files, names that aren't UTF-8, and symbolic links, which can lead to private files.
+    irregular: Vec<String>,
+}
+
+/// Lists a directory and those below it.
+pub fn list(directory: &Path) -> Result<Entries> {
+    let mut entries = Entries::default();
     let mut pending = vec![String::new()];
     while let Some(prefix) = pending.pop() {
         let folder = directory.join(&prefix);
@@ -70,19 +97,23 @@ pub fn list(directory: &Path) -> Result<Vec<String>> {
         for entry in std::fs::read_dir(&folder).with_context(reading)? {
             let entry = entry.with_context(reading)?;
             let kind = entry.file_type().with_context(reading)?;
-            let Ok(name) = entry.file_name().into_string() else { continue };
+            let name = entry.file_name();
+            let path = format!("{prefix}{}", name.display());
 
-            if kind.is_file() {
-                paths.push(format!("{prefix}{name}"));
-            } else if kind.is_dir() && !SKIPPED_FOLDERS.contains(&name.as_str()) {
-                pending.push(format!("{prefix}{name}/"));
+            match name.to_str() {
+                Some(name) if SKIPPED_FOLDERS.contains(&name) => {}
+                Some(_) if kind.is_file() => entries.files.push(path),
+                Some(_) if kind.is_dir() => pending.push(path + "/"),
+                _ => entries.irregular.push(path),
             }
         }
         ensure!(
-            paths.len() <= FILES_MAX,
+            entries.files.len() <= FILES_MAX,
             "{} has more than {FILES_MAX} files",
             directory.display()
         );
     }
-    Ok(paths)
+
+    entries.irregular.sort();
+    Ok(entries)
 }

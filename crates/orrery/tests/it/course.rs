@@ -17,10 +17,14 @@ fn directory(test: &str) -> PathBuf {
         ("shop/1.md", "# Namespaces\n```\nkubectl get ns default -o name\n```"),
         ("shop/labs/2.md", "# Pods\n```\nkubectl get pod web\n```"),
     ] {
-        std::fs::create_dir_all(dir.join(name).parent().unwrap()).unwrap();
-        std::fs::write(dir.join(name), text).unwrap();
+        write(&dir, name, text);
     }
     dir
+}
+
+fn write(dir: &Path, name: &str, text: &str) {
+    std::fs::create_dir_all(dir.join(name).parent().unwrap()).unwrap();
+    std::fs::write(dir.join(name), text).unwrap();
 }
 
 /// Runs `orrery`, and checks its exit code and a part of what it prints.
@@ -87,4 +91,56 @@ fn build_deletes_nothing_that_it_did_not_write() {
     std::fs::create_dir_all(dir.join("site/course")).unwrap();
     check(&dir, "course build shop --out site", 2, "isn't from an earlier build");
     check(&dir, "course build shop --out .", 2, "contains the course");
+}
+
+#[test]
+fn check_does_not_pass_what_it_did_not_read() {
+    let dir = directory("limits");
+    write(&dir, "big/a.md", "```sh\nwc -c big.yaml\n```");
+    write(&dir, "big/big.yaml", &"# comment\n".repeat(440_000));
+    let message = "big.yaml wasn't read. The file is larger than the limit of 4 MiB.";
+    check(&dir, "course check big", 1, &format!("  not checked: {message}\n"));
+    check(&dir, "course check big --json", 1, "\"omissions\": [\n");
+
+    write(&dir, "long/a.md", &"word ".repeat(1_000_000));
+    check(&dir, "course check long", 1, "not checked: a.md is too long");
+
+    let image = format!("![](data:image/png;base64,{})", "A".repeat(5_000_000));
+    write(&dir, "image/a.md", &format!("{image}\n\n```sh\nkubectl get ns\n```"));
+    check(&dir, "course check image", 0, "Total: 1 ran");
+}
+
+#[test]
+fn check_runs_a_script_with_a_byte_order_mark() {
+    let dir = directory("mark");
+    write(&dir, "lab/a.md", "```sh\nbash s.sh\n```");
+    write(&dir, "lab/s.sh", "\u{feff}#!/bin/bash\r\necho from the script\r\n");
+    check(&dir, "course check lab --transcript", 0, "$ bash s.sh\nfrom the script\n");
+}
+
+#[test]
+fn build_applies_the_ignore_files_up_to_the_repositorys_root() {
+    let dir = directory("repository");
+    for (name, text) in [
+        (".gitignore", "a.md"),
+        ("main/.git/info/exclude", "notes.txt"),
+        ("main/.git/worktrees/tree/commondir", "../..\n"),
+        ("tree/.git", "gitdir: ../main/.git/worktrees/tree\n"),
+        ("tree/.gitignore", ".env\n*.log\n/a.md"),
+        ("tree/docs/.gitignore", "!kept.log\n/course/answers"),
+    ] {
+        write(&dir, name, text);
+    }
+    for name in [".env", ".npmrc", "a.md", "answers/1.md", "kept.log", "notes.txt", "run.log"] {
+        write(&dir, &format!("tree/docs/course/{name}"), "text");
+    }
+
+    let line = "course build tree/docs/course --out site";
+    check(&dir, line, 0, "left out (ignored): .env, answers/, notes.txt, run.log\n");
+    check(&dir, line, 0, "warning: .npmrc is published");
+
+    let entries = std::fs::read_dir(dir.join("site/course")).unwrap();
+    let mut names: Vec<_> = entries.map(|entry| entry.unwrap().file_name()).collect();
+    names.sort();
+    assert_eq!(names, [".npmrc", "a.md", "dot-.npmrc", "kept.log", "orrery-files.json"]);
 }

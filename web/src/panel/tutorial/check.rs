@@ -27,6 +27,7 @@ pub fn report(check: &CourseCheck, folder: &str, onnavigate: &Callback<Place>, b
         }
         Some(_) => t!("web-tutorial-check-done").into(),
     };
+    let omissions: Vec<_> = check.reports.iter().flat_map(|report| &report.omissions).collect();
     let commands: Vec<_> = check.reports.iter().flat_map(|report| &report.commands).collect();
     let open_starter = check
         .starter
@@ -38,6 +39,10 @@ pub fn report(check: &CourseCheck, folder: &str, onnavigate: &Callback<Place>, b
             <h3>{ t!("web-tutorial-check-title") }</h3>
             <p role="status">{ status }</p>
             <p>{ counts(&commands) }</p>
+            if !omissions.is_empty() {
+                <p class="hint failed" role="alert">{ t!("web-tutorial-check-incomplete") }</p>
+                <ul>{ for omissions.iter().map(|text| html! { <li>{ *text }</li> }) }</ul>
+            }
             if let Some(onclick) = open_starter {
                 <p>{ t!("web-tutorial-check-starter-hint") }</p>
                 <p><button type="button" class="button outlined" {onclick}>{ t!("web-tutorial-check-starter") }</button></p>
@@ -67,6 +72,9 @@ fn chapter(report: &ChapterReport, onnavigate: &Callback<Place>) -> Html {
                 <span>{ &report.chapter.title }</span>
                 <small>
                     { counts(&report.commands.iter().collect::<Vec<_>>()) }
+                    if !report.omissions.is_empty() {
+                        <span class="outcome failed">{ t!("web-tutorial-check-partial") }</span>
+                    }
                     if !report.assumptions.is_empty() {
                         <span class="outcome">{ t!("web-tutorial-check-assumptions", count = report.assumptions.len()) }</span>
                     }
