@@ -126,6 +126,15 @@ impl Resolver {
             return Err(DownloadError::TooLarge.into());
         }
 
+        // Only a site that `course build` wrote has the copy, and not one from an earlier release.
+        let is_on_site = !url.contains('#') && !url.starts_with(RAW_ORIGIN);
+        if is_on_site && let Some(copy) = crate::hidden_files::visible_copy(url) {
+            match self.file(size, &copy) {
+                Err(Unresolved::Failed(_)) => {}
+                result => return result,
+            }
+        }
+
         let text = match url.split_once('#') {
             Some((archive, path)) => {
                 let file = self.archive(archive)?.get(percent_decode(path).as_str());
