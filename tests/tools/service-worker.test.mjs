@@ -1,4 +1,4 @@
-// The service worker's choice between the network and its cache. Its timer is replaced, so nothing waits.
+// The service worker's choice between the network and its cache, and what it stores. Its timer is replaced, so nothing waits.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -39,6 +39,7 @@ for (const [name, request] of Object.entries(REQUESTS)) {
     assert.equal(await respond(request, () => new Promise(() => {}), "cache"), "cache");
     assert.equal(await respond(request, () => Promise.reject(new TypeError()), "cache"), "cache");
     assert.equal(await respond(request, answer(503), "cache"), "cache");
+    assert.equal(await respond(request, answer(429), "cache"), "cache");
   });
 
   test(`otherwise the ${name} comes from the server`, async () => {
@@ -47,3 +48,39 @@ for (const [name, request] of Object.entries(REQUESTS)) {
     assert.equal(await respond(request, answer(503), undefined), "network");
   });
 }
+
+/** Runs one of the worker's lifecycle events to its end. */
+function dispatch(type, globals) {
+  const listeners = {};
+  const addEventListener = (type, listener) => (listeners[type] = listener);
+  runInNewContext(SOURCE, { addEventListener, registration: { scope: SCOPE }, ...globals });
+  return new Promise((waitUntil) => listeners[type]({ waitUntil }));
+}
+
+test("a refusal in the browser's cache doesn't keep a file from being stored", async () => {
+  const stored = [];
+  const add = async (request) => {
+    if (request.cache === "force-cache") throw new TypeError("status 429");
+    stored.push(request.url ?? request);
+  };
+  const caches = { open: async () => ({ add }), delete: async () => {}, keys: async () => [] };
+  function Request(url, { cache }) {
+    return { url, cache };
+  }
+
+  await dispatch("install", { caches, Request });
+  assert.deepEqual(stored, ["./", "FILES"]);
+});
+
+test("earlier builds stay stored while other tabs are open", async () => {
+  const deletedWith = async (tabUrls) => {
+    const deleted = [];
+    const caches = { keys: async () => ["a", "b", "c"].map((build) => `orrery ${SCOPE} ${build}`), delete: (name) => deleted.push(name.at(-1)) };
+    const clients = { matchAll: async () => tabUrls.map((url) => ({ url })), claim() {} };
+    await dispatch("activate", { caches, clients });
+    return deleted;
+  };
+
+  assert.deepEqual(await deletedWith([SCOPE]), ["a"]);
+  assert.deepEqual(await deletedWith([SCOPE, `${SCOPE}#lesson/job`]), []);
+});

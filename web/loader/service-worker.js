@@ -10,13 +10,19 @@ const NODEJS_FILES = ["NODEJS_FILES"];
 const PREFIX = `orrery ${registration.scope} `;
 const CACHE = PREFIX + BUILD;
 const NETWORK_WAIT_MS = 3000;
+// How many builds stay. Other open tabs can be several builds behind.
+const [BUILDS_KEPT, BUILDS_KEPT_FOR_TABS] = [2, 8];
 
 const isNodejsIndex = (url) => url.includes("/nodejs.index.");
 
+// The browser's copy of a file can be a refusal, which `force-cache` would return for ever.
+async function storeFile(cache, name) {
+  await cache.add(new Request(name, { cache: "force-cache" })).catch(() => cache.add(new Request(name, { cache: "reload" })));
+}
+
 async function storeNodejsFiles() {
   const cache = await caches.open(CACHE);
-  if (await cache.match(NODEJS_FILES[0])) return;
-  await cache.addAll(NODEJS_FILES.map((name) => new Request(name, { cache: "force-cache" })));
+  await Promise.all(NODEJS_FILES.map(async (name) => (await cache.match(name)) ?? storeFile(cache, name)));
 }
 
 // A program may have run with the previous build, or before this worker took control of the page.
@@ -29,11 +35,11 @@ async function hasUsedNodejs() {
 }
 
 addEventListener("install", (event) => {
-  const files = FILES.map((name) => new Request(name, { cache: "force-cache" }));
   const keep = async () => {
     // The newest is the last one.
     await caches.delete(CACHE);
-    await (await caches.open(CACHE)).addAll(["./", ...files]);
+    const cache = await caches.open(CACHE);
+    await Promise.all([cache.add("./"), ...FILES.map((name) => storeFile(cache, name))]);
     await hasUsedNodejs().then((hasUsed) => hasUsed && storeNodejsFiles()).catch(() => {});
   };
   event.waitUntil(keep());
@@ -42,7 +48,8 @@ addEventListener("install", (event) => {
 addEventListener("activate", (event) => {
   const dropOld = async () => {
     const all = (await caches.keys()).filter((name) => name.startsWith(PREFIX));
-    await Promise.all(all.slice(0, -2).map((name) => caches.delete(name)));
+    const tabs = (await clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => url.startsWith(registration.scope));
+    await Promise.all(all.slice(0, tabs.length > 1 ? -BUILDS_KEPT_FOR_TABS : -BUILDS_KEPT).map((name) => caches.delete(name)));
     await clients.claim();
   };
   event.waitUntil(dropOld());
@@ -54,11 +61,11 @@ addEventListener("message", ({ data, ports: [page] }) => {
   else page.postMessage("another build");
 });
 
-// Uses the stored copy if the network fails, stalls or returns a server error. Without a copy, the network decides.
+// Uses the stored copy if the network fails, stalls, limits the rate or returns a server error. Without a copy, the network decides.
 async function orStored(fetching, stored) {
   const stalled = new Promise((resolve) => setTimeout(resolve, NETWORK_WAIT_MS));
   const response = await Promise.race([fetching.catch(() => undefined), stalled]);
-  if (response && response.status < 500) return response;
+  if (response && response.status < 500 && response.status !== 429) return response;
   return (await stored()) ?? fetching;
 }
 
@@ -73,7 +80,7 @@ addEventListener("fetch", (event) => {
     // The site's own course and lessons have no hash in their names, so the cache is only their fallback.
     const store = async (response) => (await (await caches.open(CACHE)).put(request, response.clone()).catch(() => {}), response);
     const none = () => (request.url.endsWith("/course.yaml") ? new Response("") : Response.error());
-    const fetching = fetch(request).then((response) => (response.status < 500 ? store(response) : response));
+    const fetching = fetch(request).then((response) => (response.ok || response.status === 404 ? store(response) : response));
     event.respondWith(orStored(fetching, () => caches.match(request)).catch(none));
   } else {
     // With `ignoreSearch`, Chromium would scan the whole cache for every request.

@@ -1,5 +1,6 @@
 // Starts the page and its worker. Both are fetched at once, each once, and what has arrived of them is told on the
 // still picture that index.html shows meanwhile. `cargo xtask build` puts the names and sizes in.
+import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, watchForGoneFiles } from "./deployment.js";
 import { ModuleCache } from "./module-cache.js";
 import { Unpacker } from "./unpacker.js";
 
@@ -22,6 +23,8 @@ const inside = globalThis.orreryInside;
 const [ATTEMPTS, RETRY_MS, RETRY_MS_MAX] = [3, 500, 10_000];
 /** The number of failed imports of each script. Browsers remember a failed URL, so a retry needs another one. */
 const failures = {};
+/** The files that the server has refused. The browser may have cached that answer. */
+const refused = new Set();
 const figure = isFigure ? script(FILES.figure) : Promise.resolve();
 const total = FILES.page.bytes + FILES.worker.bytes;
 /** The bytes that have arrived of each module. */
@@ -58,7 +61,8 @@ async function retried(attempt, left = ATTEMPTS, pause = RETRY_MS) {
   try {
     return await attempt();
   } catch (error) {
-    if (left === 1) throw error;
+    // Waiting brings back no file that is gone.
+    if (left === 1 || (left === Infinity && error.isGone)) throw error;
     await new Promise((resolve) => setTimeout(resolve, pause));
     return retried(attempt, left - 1, Math.min(2 * pause, RETRY_MS_MAX));
   }
@@ -71,10 +75,16 @@ function script(name) {
       failures[name] = (failures[name] ?? 0) + 1;
       throw error;
     });
-  return retried(attempt).catch((error) => {
-    dispatchEvent(new Event("orrery-download-failed"));
+  return retried(attempt).catch(async (error) => {
+    error.isGone = await isScriptGone(here(name));
+    reportFailure(error);
     throw error;
   });
+}
+
+function reportFailure({ isGone }) {
+  if (isGone) reportOutdated();
+  else dispatchEvent(new Event("orrery-download-failed"));
 }
 
 function tell() {
@@ -118,9 +128,12 @@ async function loadFont() {
 
 /** Names hold a hash: what the browser has is right, whatever the server says, and ten figures of an article ask once. */
 async function fetchedOnce(name) {
-  const response = await (inside?.fetch ?? fetch)(here(name), isFigure ? { cache: "force-cache" } : undefined);
-  if (!response.ok) throw new Error(`${name} did not arrive: ${response.status}`);
-  return response;
+  const cache = refused.has(name) ? "reload" : isFigure ? "force-cache" : "default";
+  const response = await (inside?.fetch ?? fetch)(here(name), { cache });
+  if (response.ok) return response;
+
+  refused.add(name);
+  throw Object.assign(new Error(`${name} did not arrive: ${response.status}`), { isGone: isGone(response) });
 }
 
 function fetched(name) {
@@ -196,7 +209,7 @@ async function download(name) {
 function downloadFailed(error) {
   const status = document.querySelector("#still strong");
   if (status) status.textContent = "Orrery couldn't be downloaded. Check your connection and reload the page.";
-  dispatchEvent(new Event("orrery-download-failed"));
+  reportFailure(error);
   throw error;
 }
 
@@ -244,7 +257,7 @@ function start(expects = false) {
   const listen = (how) => ["message", "error"].forEach((type) => worker[`${how}EventListener`](type, keep));
   listen("add");
   let sent = model.then(async ([module, texts]) => {
-    const late = inside?.late ?? here(FILES.late).href;
+    const late = inside ? { texts: inside.late } : { folder: here(FILES.late.folder).href, hashes: FILES.late.hashes };
     const later = inside ? await Promise.all(laterModules) : LATER_MODULES.map((name) => ({ url: here(name).href }));
     worker.postMessage({ loader: { module, texts, late, expects: await expects, later } });
   });
@@ -272,6 +285,8 @@ let running;
  * one of the cluster that the page shows. */
 globalThis.orreryWorker = (aside) => {
   const { worker, attend } = (!aside && waiting) || start();
+  watchForGoneFiles(worker, [FILES.worker.start, FILES.worker.script].map(here));
+  if (!aside && isFigure) rememberFigureRun(worker);
   if (!aside) [waiting, running] = [undefined, worker];
   if (!aside) figure.then((own) => own?.attend(worker));
   if (!aside) worker.addEventListener("message", paged);
@@ -281,6 +296,8 @@ globalThis.orreryWorker = (aside) => {
   queueMicrotask(attend);
   return worker;
 };
+
+globalThis.orreryReload = reloadWithRun;
 
 /** Shows the output of `less`. The pager is part of the editor's bundle; without it, the text is only printed. */
 function paged({ data }) {
@@ -330,7 +347,11 @@ globalThis.orreryRemote = (name, args, done) => void script(FILES.remote).then((
 /** Resolves to the Fluent catalog of a language other than English. */
 globalThis.orreryLoadLanguage = async (code) => {
   if (!Object.hasOwn(FILES.languages, code)) throw new Error(`there is no translation into ${code}`);
-  return (await fetched(FILES.languages[code])).text();
+  const response = await fetched(FILES.languages[code]).catch((error) => {
+    if (error.isGone) reportOutdated();
+    throw error;
+  });
+  return response.text();
 };
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.

@@ -59,12 +59,14 @@ function sleep(ms) {
 }
 
 /** Fetches a file while the simulator waits. Only the worker blocks; the page stays responsive. The simulator can't continue
- * without a required file, so that is retried until it arrives. */
+ * without a required file, so that is retried until it arrives, unless the site no longer has it. */
 function fetchNow(url, responseType, isRequired) {
   for (let attempt = 1; ; attempt++) {
     const request = new XMLHttpRequest();
     request.open("GET", url, false);
     request.responseType = responseType;
+    // The browser may have cached a refusal.
+    if (attempt > 1) request.setRequestHeader("Cache-Control", "no-cache");
     try {
       request.send();
     } catch {
@@ -74,7 +76,12 @@ function fetchNow(url, responseType, isRequired) {
       if (attempt > ATTEMPTS) postMessage({ Download: "Done" });
       return request.response;
     }
-    if (request.status === 404 && !isRequired) return undefined;
+    if (attempt >= ATTEMPTS && [404, 410].includes(request.status)) {
+      postMessage({ gone: { url, isRequired } });
+      // Going on would change the run, so wait until the page ends this worker. See `deployment.js`.
+      while (isRequired) sleep(RETRY_MS);
+      return undefined;
+    }
     if (attempt === ATTEMPTS) postMessage({ Download: isRequired ? "Retrying" : "Failed" });
     if (attempt === ATTEMPTS && !isRequired) return undefined;
     sleep(RETRY_MS);
@@ -101,10 +108,16 @@ const stubs = new Proxy({}, {
   },
 });
 
+/** Returns the text of a lazily loaded file, or `undefined` if this build has none of that name. */
+function lateFile({ texts, folder, hashes }, name, isRequired) {
+  if (!Object.hasOwn(texts ?? hashes, name)) return undefined;
+  return texts ? texts[name] : fetchNow(`${folder}${name}.${hashes[name]}.yaml`, "text", isRequired);
+}
+
 async function begin({ module, texts, late, expects, later }) {
   globalThis.texts = texts;
   globalThis.expects = expects;
-  globalThis.late = (name, isRequired) => (typeof late === "string" ? fetchNow(`${late}${name}.yaml`, "text", isRequired) : late[`${name}.yaml`]);
+  globalThis.late = (name, isRequired) => lateFile(late, name, isRequired);
   const instance = await WebAssembly.instantiate(module, { ...imports(), late: stubs });
   Object.assign(linked, instance.exports);
   missing = later.map(({ url }) => url);

@@ -35,7 +35,7 @@ const inline = (value) => JSON.stringify(value).replaceAll("<", "\\u003c");
 const held = (name, content) => `<script type="text/plain" data-name="${name}">${content}</script>\n`;
 const packed = names.filter((name) => /\.(wasm|bin|ftl|woff2)$/.test(name) || name.startsWith("texts-"));
 const late = names.find((name) => name.startsWith("late-"));
-const texts = readdirSync(join(dist, late)).map((name) => [name, text(join(late, name))]);
+const texts = readdirSync(join(dist, late)).map((name) => [name.replace(/\.\w+\.yaml$/, ""), text(join(late, name))]);
 const scripts = [find("web", ".js"), find("editor", ".js"), find("sandbox", ".js"), find("runs", ".js"), find("remote", ".js")].map((name) => {
   return [`./${name}`, `data:text/javascript;charset=utf-8;base64,${Buffer.from(bundle(name, "esm")).toString("base64")}`];
 });

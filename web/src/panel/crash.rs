@@ -1,11 +1,14 @@
 //! Crash recovery. The simulator rewinds to just before a crash automatically, and asks the user if
 //! the same crash repeats.
 
+mod outdated;
+
 use std::rc::Rc;
 
 use i18n::t;
 use yew::prelude::*;
 
+use crate::app::use_window_event;
 use crate::page::{Bus, Phase};
 use crate::panel::dialogs::Copy;
 
@@ -54,8 +57,17 @@ pub fn Crash(props: &CrashProps) -> Html {
             restart.emit(log.clone());
         }
     });
+
+    let is_outdated = use_state_eq(|| false);
+    let set_outdated = is_outdated.setter();
+    use_window_event("orrery-outdated", move |_| set_outdated.set(true));
+
     match &props.phase {
+        Phase::Starting | Phase::Running if *is_outdated => {
+            outdated::notice(Callback::from(move |_| is_outdated.set(false)))
+        }
         Phase::Starting | Phase::Running => Html::default(),
+        Phase::Lost(_) if *is_outdated => outdated::window(),
         Phase::Lost(why) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
                 <h1 id="crash-title">{ t!("web-crash-unavailable") }</h1>

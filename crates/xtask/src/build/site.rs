@@ -2,7 +2,7 @@
 //!
 //! - Every script is a file, so the Content-Security-Policy needs no exception for inline scripts.
 //! - Every name except `index.html` and `sw.js` has a content hash, so a page never loads a stale
-//!   worker.
+//!   worker, and a deployment removes only the files that have changed.
 //! - A service worker caches every file except archived lessons, so a reload works offline. It
 //!   adds the files for Node.js programs once one of them is used.
 //! - Every URL is relative, so the site works under any path.
@@ -25,7 +25,12 @@ const DECODER: [(&str, &str); 2] = [
     ),
 ];
 /// The modules that the page's start script imports, in the same form.
-const START_MODULES: [(&str, &str); 2] = [
+const START_MODULES: [(&str, &str); 3] = [
+    (
+        "import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, \
+         watchForGoneFiles } from \"./deployment.js\";",
+        include_str!("../../../../web/loader/deployment.js"),
+    ),
     (
         "import { ModuleCache } from \"./module-cache.js\";",
         include_str!("../../../../web/loader/module-cache.js"),
@@ -46,6 +51,11 @@ pub const ICONS: [(&str, &str, &str); 3] = [
 ];
 /// The prefix of each language's Fluent catalog among the input files.
 pub const LOCALES: &str = "locales/";
+
+/// The directory of the lazily loaded files.
+const LATE_FOLDER: &str = "late-files/";
+/// The length of their hashes, which is short because the start script lists hundreds of them.
+const LATE_HASH_DIGITS: usize = 8;
 
 /// Appended to the bindings. The loaders instantiate the modules themselves, because a split binary has
 /// imports that wasm-bindgen doesn't know.
@@ -137,9 +147,11 @@ fn install(files: &mut Files) -> Result<String> {
         "<link rel=\"apple-touch-icon\" href=\"./{}\">\n",
         icons[0]["src"].as_str().unwrap_or_default()
     );
+    // Without an `id`, the app is identified by `start_url`. A relative `id` would resolve against
+    // the origin, and make all sites there the same app.
     let manifest = json!({
         "name": "Orrery: a Kubernetes simulator", "short_name": "Orrery",
-        "id": "./", "start_url": "./", "scope": "./", "display": "standalone", "icons": icons,
+        "start_url": "./", "scope": "./", "display": "standalone", "icons": icons,
     });
     let manifest = add(files, "orrery.webmanifest", manifest.to_string().into_bytes());
     Ok(format!("<link rel=\"manifest\" href=\"./{manifest}\">\n{touch}"))
@@ -212,15 +224,17 @@ fn inline_module(script: &str, (import, source): (&str, &str)) -> Result<String>
     replace_once(script, import, &source.replace("\nexport ", "\n"))
 }
 
-/// Adds the lazily loaded files to a content-hashed directory and returns its name. The files keep
-/// their names, so no script has to list them.
-fn add_late(files: &mut Files, late: &[Late<'_>]) -> String {
-    let parts = late.iter().flat_map(|(name, text)| [name.as_bytes(), text.as_bytes()]);
-    let folder = format!("late-{}/", content_hash(parts));
-    let named =
-        late.iter().map(|(name, text)| (format!("{folder}{name}.yaml"), text.as_bytes().to_vec()));
-    files.extend(named);
-    folder
+/// Adds the lazily loaded files as `NAME.HASH.yaml`, and returns their directory and hashes. Each has
+/// its own hash, so that an open tab still finds it after other files have changed.
+fn add_late(files: &mut Files, late: &[Late<'_>]) -> serde_json::Value {
+    let mut hashes = BTreeMap::new();
+    for (name, text) in late {
+        let mut hash = content_hash([text.as_bytes()]);
+        hash.truncate(LATE_HASH_DIGITS);
+        files.insert(format!("{LATE_FOLDER}{name}.{hash}.yaml"), text.as_bytes().to_vec());
+        hashes.insert(name, hash);
+    }
+    json!({"folder": LATE_FOLDER, "hashes": hashes})
 }
 
 /// Adds a content hash to a file's name and returns the new name.
@@ -350,6 +364,30 @@ mod tests {
     }
 
     #[test]
+    fn editing_a_lesson_renames_no_other_late_file() {
+        let late_names = |lesson| {
+            let mut files = built();
+            let late = [("job", lesson), ("nodejs.index", "index"), ("quota", "unchanged")];
+            finish(&mut files, PAGE.to_owned(), "texts", &late, AS_IT_IS).unwrap();
+            files.into_keys().filter(|name| name.starts_with(LATE_FOLDER)).collect::<Vec<_>>()
+        };
+
+        let before = late_names("first");
+        let after = late_names("second");
+        assert_eq!(after.len(), 3);
+        assert_ne!(before[0], after[0]);
+        assert_eq!(before[1..], after[1..]);
+    }
+
+    #[test]
+    fn the_installed_app_is_identified_by_its_folder() {
+        let manifest: serde_json::Value =
+            serde_json::from_str(&text_of(&finished(), "orrery-")).unwrap();
+        assert_eq!(manifest.get("id"), None);
+        assert_eq!(manifest["start_url"], "./");
+    }
+
+    #[test]
     fn no_script_stays_inline() {
         let page = text_of(&finished(), "index.html");
         assert!(page.contains("script-src 'self' 'wasm-unsafe-eval';"), "{page}");
@@ -386,9 +424,9 @@ mod tests {
         let mut files = built();
         let lessons = [("web", "current"), ("web@1", "archived")];
         finish(&mut files, PAGE.to_owned(), "texts", &lessons, AS_IT_IS).unwrap();
-        assert!(files.keys().any(|name| name.ends_with("/web@1.yaml")));
+        assert!(files.keys().any(|name| name.contains("/web@1.")));
         let service_worker = text_of(&files, "sw.js");
-        assert!(service_worker.contains("/web.yaml") && !service_worker.contains("/web@1.yaml"));
+        assert!(service_worker.contains("/web.") && !service_worker.contains("/web@1."));
     }
 
     #[test]
