@@ -262,20 +262,26 @@ export class Editor {
 
   /** @param {File[]} files */
   async openFiles(files) {
+    /** @type {[name: string, text: string][]} */
+    const uploads = [];
     for (const file of files) {
       const { name, size } = file;
       if (isArchive(name)) await this.openFolder([file]);
       else if (size > FILE_BYTES_MAX) this.link.request({ Notify: this.message("editor-file-too-large", { name }) });
-      else this.send({ Upload: { name, text: decode(await file.arrayBuffer()) } });
+      else uploads.push([name, decode(await file.arrayBuffer())]);
     }
+
+    if (files.length > 1) this.send({ UploadAll: uploads });
+    else for (const [name, text] of uploads) this.send({ Upload: { name, text } });
   }
 
   /** @param {(File | FileSystemEntry)[]} sources */
   async openFolder(sources) {
-    const folder = await readFolder(sources);
+    const { folder, unreadable = [] } = (await readFolder(sources)) ?? {};
     if (!folder) return this.link.request({ Notify: this.message("editor-folder-too-large") });
 
     this.send({ OpenFolder: folder });
     this.link.request("Show");
+    if (unreadable.length > 0) this.link.request({ Notify: this.message("editor-folder-unreadable", { count: unreadable.length, path: unreadable[0] }) });
   }
 }

@@ -36,40 +36,54 @@ export function decode(buffer) {
  * Adds the files at or below an entry, and stops soon after there are too many.
  * @param {FileSystemEntry} entry
  * @param {Found[]} found
+ * @param {string[]} unreadable Gets the paths that the browser can't open, such as broken symlinks.
  */
-async function walk(entry, found) {
+async function walk(entry, found, unreadable) {
   if (found.length > FILES_MAX || SKIPPED.test(`${entry.name}/`)) return;
-  if (entry.isFile) {
-    const file = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
-    found.push([entry.fullPath.replace(/^\//, ""), file]);
-    return;
-  }
-  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
-  // A reader returns a directory in batches, and then an empty one.
-  for (let batch; (batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject))).length > 0; ) {
-    for (const child of batch) await walk(child, found);
+  const path = entry.fullPath.replace(/^\//, "");
+
+  try {
+    if (entry.isFile) {
+      found.push([path, await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject))]);
+      return;
+    }
+
+    const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+    // A reader returns a directory in batches, and then an empty one.
+    for (let batch; (batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject))).length > 0; ) {
+      for (const child of batch) await walk(child, found, unreadable);
+    }
+  } catch {
+    unreadable.push(path);
   }
 }
 
 /**
  * Reads files and folders. If everything is in one folder, paths are relative to it.
  * @param {(File | FileSystemEntry)[]} sources
- * @returns {Promise<FolderFiles | undefined>} `undefined` if they exceed the limits.
+ * @returns {Promise<{folder: FolderFiles, unreadable: string[]} | undefined>} `undefined` if they exceed the limits.
  */
 export async function readFolder(sources) {
   /** @type {Found[]} */
   const all = [];
+  /** @type {string[]} */
+  const unreadable = [];
   for (const source of sources) {
     if (source instanceof File) all.push([source.webkitRelativePath || source.name, source]);
-    // A file that can't be read, such as a broken symlink, ends its folder's listing.
-    else await walk(source, all).catch(() => {});
+    else await walk(source, all, unreadable);
   }
+
   const found = all.filter(([path]) => !SKIPPED.test(path));
   if (found.length > FILES_MAX || found.reduce((sum, [, file]) => sum + file.size, 0) > BYTES_MAX) return undefined;
+
   const top = found[0]?.[0].split("/")[0];
   const name = found.every(([path]) => path.startsWith(`${top}/`)) ? (top ?? "") : "";
   /** @type {FolderFiles["files"]} */
   const files = [];
-  for (const [path, file] of found) files.push([name ? path.slice(name.length + 1) : path, decode(await file.arrayBuffer())]);
-  return { name, files };
+  for (const [path, file] of found) {
+    const contents = await file.arrayBuffer().catch(() => undefined);
+    if (contents) files.push([name ? path.slice(name.length + 1) : path, decode(contents)]);
+    else unreadable.push(path);
+  }
+  return { folder: { name, files }, unreadable };
 }

@@ -37,6 +37,7 @@ editor-locked = So sah die Datei damals aus. Kehre in die Gegenwart zurück, um 
 editor-file-too-large = { $name } ist zu groß. Der Editor öffnet Dateien bis 3 MiB.
 editor-rendered = Gerenderte Manifeste
 editor-binary-file = Diese Datei ist kein Text und lässt sich nicht bearbeiten.
+editor-folder-unreadable = Der Ordner wurde ohne die Dateien geöffnet, die der Browser nicht lesen kann (insgesamt { $count }), etwa { $path }.
 editor-folder-too-large = Der Ordner ist zu groß. Orrery öffnet bis zu 5.000 Dateien und 32 MiB.
 editor-vim-normal = i zum Tippen, :wq speichert und schließt, :q! verwirft
 editor-vim-insert = Drücke Esc, dann :w zum Speichern oder :wq zum Schließen

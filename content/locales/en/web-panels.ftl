@@ -37,6 +37,7 @@ editor-locked = This is the file as it was then. Return to the present to contin
 editor-file-too-large = { $name } is too large. The editor opens files of up to 3 MiB.
 editor-rendered = Rendered manifests
 editor-binary-file = This file isn't text, so it can't be edited.
+editor-folder-unreadable = The folder opened without the files that the browser can't read ({ $count } in all), such as { $path }.
 editor-folder-too-large = The folder is too large. Orrery opens up to 5,000 files and 32 MiB.
 editor-vim-normal = Press i to type, :wq to save and close, or :q! to discard
 editor-vim-insert = Press Esc, then :w to save or :wq to close
