@@ -53,13 +53,57 @@ test("Share lists the link's files and Secrets, without the files that the chart
 
   await press(page, "Share");
   const contents = page.getByRole("region", { name: "The recipient can read" });
-  await contents.getByText("+1 more").click();
   await contents.getByText("app/values.yaml").waitFor();
   assert.deepEqual(await contents.locator("code").allTextContents(), [
-    "app/.helmignore, app/Chart.yaml, app/templates/login.yaml",
+    "app/.helmignore",
+    "app/Chart.yaml",
+    "app/templates/login.yaml",
     "app/values.yaml",
     "app-login",
   ]);
   assert.deepEqual(await violations(page), []);
+  assertQuiet(opened);
+});
+
+test("several dropped files all open", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await drop(page, { Dockerfile: "FROM node:20\n", "package.json": "{}", "server.js": "listen(8080);\n" });
+  await page.getByText("listen(8080);").waitFor();
+
+  await press(page, "Terminal");
+  await type(page, "ls | xargs");
+  await page.locator(".terminal").getByText("Dockerfile package.json server.js").waitFor();
+  assertQuiet(opened);
+});
+
+test("Export and Assign list the files that a lesson's author used or chose", async () => {
+  const opened = await play("", { height: 650 });
+  const { page } = opened;
+  await drop(page, { ...CHART, "keys/tls.key": "private", "notes.txt": "unread" });
+  await page.getByRole("textbox", { name: "Rendered manifests" }).waitFor();
+  await press(page, "Learn");
+  await press(page, "Write a lesson");
+  await page.getByText("Recording step 1").waitFor();
+  await page.getByLabel("Step title").fill("Colors");
+  await page.getByLabel("Step instructions").fill("Create the ConfigMap `colors` from `app/values.yaml`.");
+  await type(page, "kubectl create configmap colors --from-file=app/values.yaml");
+  await page.locator(".terminal").getByText("configmap/colors created").waitFor();
+
+  await page.getByRole("button", { name: /^Files/ }).click();
+  await page.getByRole("checkbox", { name: "Give students app/keys/tls.key" }).click();
+  await page.getByRole("checkbox", { name: "Give students app/keys/tls.key", checked: true }).waitFor();
+
+  const expected = ["app/keys/tls.key", "app/values.yaml"];
+  const listed = (parent) => parent.getByRole("region", { name: "The recipient can read" }).locator("code").allTextContents();
+  await page.getByLabel("Export", { exact: true }).click();
+  await page.getByText("1 file that may hold credentials").waitFor();
+  assert.deepEqual(await listed(page), expected);
+  assert.deepEqual(await violations(page), []);
+
+  await page.getByText("Ready to assign").waitFor();
+  await press(page, "Assign");
+  await page.locator("#class-link").waitFor();
+  assert.deepEqual(await listed(page.getByRole("dialog")), expected);
   assertQuiet(opened);
 });

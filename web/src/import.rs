@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use js_sys::{Function, Reflect, Uint8Array};
-use protocol::Command;
+use protocol::{Command, FileCommand};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Event, File, FileList, FileReader};
@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::app::use_window_event;
 use crate::keys::is_typing;
-use crate::page::{Action, Bus, Notice};
+use crate::page::{Action, BottomTab, Bus, Notice};
 
 /// The largest file that is read into memory. The worker has a lower limit for all but run files.
 const FILE_BYTES_MAX: f64 = 256.0 * 1024.0 * 1024.0;
@@ -39,10 +39,12 @@ pub fn use_import(bus: &Bus) {
         event.prevent_default();
         let files = data_transfer(&event, "dataTransfer")
             .and_then(|data| Reflect::get(&data, &"files".into()).ok());
-        let file = files.and_then(|files| files.dyn_into::<FileList>().ok()?.get(0));
-        match file {
-            Some(file) => open_file(&handler_bus, &file),
-            None => open_text(&handler_bus, &event, "dataTransfer"),
+        let list = files.and_then(|files| files.dyn_into::<FileList>().ok());
+        let files = list.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
+        match &files.collect::<Vec<_>>()[..] {
+            [] => open_text(&handler_bus, &event, "dataTransfer"),
+            [file] => open_file(&handler_bus, file),
+            files => open_files(&handler_bus, files.to_vec(), Vec::new()),
         }
     });
 }
@@ -50,6 +52,21 @@ pub fn use_import(bus: &Bus) {
 /// Reads a file and has the worker open it.
 pub fn open_file(bus: &Bus, file: &File) {
     send_file(bus, file, |name, bytes| Command::Import { name, bytes });
+}
+
+/// Reads the `unread` files in turn, and then opens them in the editor with those that were `read`.
+fn open_files(bus: &Bus, mut unread: Vec<File>, mut read: Vec<(String, String)>) {
+    let Some(file) = unread.pop() else {
+        read.reverse();
+        bus.send.emit(Command::Files(FileCommand::UploadAll(read)));
+        return bus.act.emit(Action::BottomTab(BottomTab::Editor));
+    };
+
+    let (next_bus, name) = (bus.clone(), file.name());
+    read_file(bus, &file, move |bytes| {
+        read.extend(bytes.map(|bytes| (name, base::bytes::text(&bytes))));
+        open_files(&next_bus, unread, read);
+    });
 }
 
 /// Returns a click handler that asks for a file of the `accepted` types.
@@ -76,18 +93,33 @@ pub fn choose_file(accepted: &'static str, onfile: Callback<File>) -> Callback<M
 
 /// Reads a file, and sends the command for its name and contents.
 pub fn send_file(bus: &Bus, file: &File, command: fn(String, Vec<u8>) -> Command) {
+    let (send, name) = (bus.send.clone(), file.name());
+    read_file(bus, file, move |bytes| {
+        if let Some(bytes) = bytes {
+            send.emit(command(name, bytes));
+        }
+    });
+}
+
+/// Passes a file's contents to `onread`. If it can't be read, shows why and passes `None`.
+fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'static) {
+    let name = file.name();
+    let notify =
+        bus.act.reform(move |reason| Action::Notify(Notice::bad(format!("{name}: {reason}"))));
     if file.size() > FILE_BYTES_MAX {
-        return bus.act.emit(Action::Notify(Notice::bad(t!("web-cluster-file-too-large"))));
+        notify.emit(t!("web-cluster-file-too-large"));
+        return onread(None);
     }
-    let Ok(reader) = FileReader::new() else { return };
+    let Ok(reader) = FileReader::new() else { return onread(None) };
 
     let send = {
-        let bus = bus.clone();
         let reader = reader.clone();
-        let name = file.name();
-        move || match reader.result().ok().filter(JsValue::is_object) {
-            Some(buffer) => bus.send.emit(command(name, Uint8Array::new(&buffer).to_vec())),
-            None => bus.act.emit(Action::Notify(Notice::bad(t!("web-notice-bad-file")))),
+        move || {
+            let buffer = reader.result().ok().filter(JsValue::is_object);
+            if buffer.is_none() {
+                notify.emit(t!("web-notice-bad-file"));
+            }
+            onread(buffer.map(|buffer| Uint8Array::new(&buffer).to_vec()));
         }
     };
     // Defer until the browser has finished dispatching the event.

@@ -28,7 +28,18 @@ web-share-secrets = { $count ->
     [one] 1 Secret
    *[other] { $count } Secrets
 }
-web-share-more = +{ $count } weitere
+web-share-credentials = { $count ->
+    [one] 1 Datei, die Zugangsdaten enthalten kann
+   *[other] { $count } Dateien, die Zugangsdaten enthalten können
+}
+web-share-other-files = { $count ->
+    [one] 1 weitere Datei
+   *[other] { $count } weitere Dateien
+}
+web-share-listed = { $count ->
+    [one] Von 1 Datei, die Befehle nur aufgelistet haben, werden nur Name und Größe geteilt.
+   *[other] Von { $count } Dateien, die Befehle nur aufgelistet haben, werden nur Namen und Größen geteilt.
+}
 web-share-length = Länge des Links
 web-share-limit = von { $limit }: { $note }
 web-share-too-long = Die meisten Programme kürzen so lange Links. Speichere den Lauf als Datei und verschicke diese.

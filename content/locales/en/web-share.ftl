@@ -28,7 +28,18 @@ web-share-secrets = { $count ->
     [one] 1 Secret
    *[other] { $count } Secrets
 }
-web-share-more = +{ $count } more
+web-share-credentials = { $count ->
+    [one] 1 file that may hold credentials
+   *[other] { $count } files that may hold credentials
+}
+web-share-other-files = { $count ->
+    [one] 1 other file
+   *[other] { $count } other files
+}
+web-share-listed = { $count ->
+    [one] Of 1 file that commands listed but didn't read, only the name and size are shared.
+   *[other] Of { $count } files that commands listed but didn't read, only the names and sizes are shared.
+}
 web-share-length = Link length
 web-share-limit = of { $limit }: { $note }
 web-share-too-long = Most apps truncate a link this long. Save the run as a file and send that instead.

@@ -5,7 +5,7 @@ use course::commands::interaction;
 use protocol::{LinkTarget, TextElement, TextNode, YamlToken};
 
 use crate::draft::{StepText, list_mut};
-use crate::{Draft, object, start};
+use crate::{Draft, object};
 
 /// The most bytes of images that a chapter embeds, so that the lesson still fits in a link.
 const IMAGE_BYTES_MAX: usize = 100_000;
@@ -16,12 +16,33 @@ pub struct ChapterSource<'a> {
     pub chapter: &'a course::Chapter,
     /// The course.
     pub files: &'a dyn course::Files,
+    /// Returns whether an ignore file lists a path. The lesson gets that file only if a command names it.
+    pub is_ignored: &'a dyn Fn(&str) -> bool,
     /// Returns the `data:` URL of an image file.
     pub image_url: &'a dyn Fn(&str) -> Option<String>,
 }
 
-/// Returns the files of a course that a chapter's commands name, also by their directory.
+/// Returns the files of a course that a chapter's commands name, and then those in the directories
+/// that they name.
 pub fn needed_files(chapter: &course::Chapter, paths: &[String]) -> Vec<String> {
+    let words = command_words(chapter);
+    let mut named = Vec::new();
+    let mut inside = Vec::new();
+    for path in paths {
+        let Some(name) = relative(chapter, path) else { continue };
+        let contains_file = |word: &&str| *word == "." || name.starts_with(&format!("{word}/"));
+
+        if words.contains(&name) {
+            named.push(path.clone());
+        } else if !name.ends_with(".md") && words.iter().any(contains_file) {
+            inside.push(path.clone());
+        }
+    }
+    [named, inside].concat()
+}
+
+/// Returns the words of a chapter's commands, in the form of relative paths.
+fn command_words(chapter: &course::Chapter) -> Vec<&str> {
     let mut words = Vec::new();
     TextNode::visit(&chapter.nodes, &mut |node| {
         if let TextNode::Commands(block) = node {
@@ -29,13 +50,7 @@ pub fn needed_files(chapter: &course::Chapter, paths: &[String]) -> Vec<String> 
             words.extend(all.map(|word| word.trim_end_matches('/').trim_start_matches("./")));
         }
     });
-
-    let is_named = |path: &&String| {
-        let Some(name) = relative(chapter, path) else { return false };
-        let is_inside = |word: &str| word == "." || name.starts_with(&format!("{word}/"));
-        words.iter().any(|word| *word == name || is_inside(word) && !name.ends_with(".md"))
-    };
-    paths.iter().filter(is_named).take(scenario::STARTER_FILES_MAX).cloned().collect()
+    words
 }
 
 fn relative<'a>(chapter: &course::Chapter, path: &'a str) -> Option<&'a str> {
@@ -47,16 +62,21 @@ fn relative<'a>(chapter: &course::Chapter, path: &'a str) -> Option<&'a str> {
 
 impl Draft {
     /// Gives a draft without steps a chapter's title, text, files and commands, and suggests checks.
-    pub fn add_chapter(&mut self, source: &ChapterSource<'_>) -> Result<(), String> {
-        let ChapterSource { chapter, files, .. } = source;
+    /// Returns the files that the commands may need, but that a lesson can't hold.
+    pub fn add_chapter(&mut self, source: &ChapterSource<'_>) -> Result<Vec<String>, String> {
+        let ChapterSource { chapter, files, is_ignored, .. } = source;
         self.lesson.entry("metadata").set("title", chapter.title.as_str());
         self.lesson.remove("files");
+
+        let words = command_words(chapter);
+        let mut left_out = Vec::new();
         for path in needed_files(chapter, files.paths()) {
-            let file = relative(chapter, &path).zip(files.read(&path));
-            if let Some((name, text)) =
-                file.filter(|(name, text)| start::is_starter_file(name, text))
-            {
-                self.lesson.entry("files").set(name, text);
+            let Some(name) = relative(chapter, &path) else { continue };
+            if is_ignored(&path) && !words.contains(&name) {
+                continue;
+            }
+            if !files.read(&path).is_some_and(|text| self.add_starter_file(name, &text)) {
+                left_out.push(name.to_owned());
             }
         }
 
@@ -75,7 +95,17 @@ impl Draft {
         }
 
         let mut cluster = self.cluster_at(0)?;
-        (0..self.steps().len()).try_for_each(|step| self.suggest_checks(step, &mut cluster))
+        let initial_files = cluster.home_files();
+        let watch = cluster.watch_files();
+        (0..self.steps().len()).try_for_each(|step| self.suggest_checks(step, &mut cluster))?;
+
+        // A command such as `kubectl apply -f .` names a directory, but reads only some of its files.
+        for (name, text) in &initial_files {
+            if !words.contains(&name.as_str()) && !watch.has_read(name, text) {
+                self.remove_starter_file(name);
+            }
+        }
+        Ok(left_out)
     }
 }
 

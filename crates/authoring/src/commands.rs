@@ -100,13 +100,13 @@ pub(crate) fn with_stdin(command: &str, text: &str) -> String {
 }
 
 /// Returns the text of a command's here-document.
-pub(crate) fn stdin(command: &str) -> Option<&str> {
+pub fn stdin(command: &str) -> Option<&str> {
     let (_, rest) = command.split_once("<<")?.1.split_once('\n')?;
     Some(rest.trim_end().rsplit_once('\n')?.0)
 }
 
 /// Returns the file that a command writes from a here-document.
-pub(crate) fn written_file(command: &str) -> Option<&str> {
+pub fn written_file(command: &str) -> Option<&str> {
     let (path, _) = command.lines().next()?.split_once("cat > ")?.1.split_once(" <<")?;
     Some(path.trim_start_matches("~/").trim_matches('\''))
 }

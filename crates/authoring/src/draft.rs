@@ -1,6 +1,7 @@
 //! A lesson that is being written.
 
 mod edit;
+mod files;
 mod text;
 mod view;
 
@@ -108,8 +109,15 @@ impl Draft {
     }
 
     /// Makes the lesson start in the state of a cluster that came from [`Draft::start_file`].
-    pub fn start_from(&mut self, cluster: &Cluster) {
+    /// Returns the files that a lesson can't hold.
+    pub fn start_from(&mut self, cluster: &Cluster) -> Vec<String> {
         start::capture(&mut self.lesson, cluster);
+        self.capture_files(cluster)
+    }
+
+    /// Returns the manifests of the starting cluster.
+    pub fn manifests(&self) -> &str {
+        text_at(&self.lesson, &["manifests"])
     }
 
     /// Returns a hash of everything that determines the cluster in which a step opens.

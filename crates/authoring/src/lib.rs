@@ -20,6 +20,7 @@ mod zip;
 i18n::catalog!("../..", "authoring");
 
 pub use chapter::{ChapterSource, needed_files};
+pub use commands::{stdin, written_file};
 pub use draft::Draft;
 pub use problems::validate;
 pub use recording::record;

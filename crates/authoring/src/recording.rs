@@ -23,10 +23,12 @@ const READING_PROGRAMS: &str =
     "ls cat less more head tail grep pwd clear history help man tree echo";
 
 /// Returns the solution for the log's entries from index `from`. `before(n)` must return the cluster
-/// as it was just before the entry with index `n`.
+/// as it was just before the entry with index `n`. The entries with the `provided` indices wrote
+/// files that the lesson starts with.
 pub fn record(
     cluster: &Cluster,
     from: usize,
+    provided: &[usize],
     before: &dyn Fn(usize) -> Option<Cluster>,
 ) -> Vec<TimelineEvent> {
     let mut recorder = Recorder {
@@ -38,7 +40,11 @@ pub fn record(
         last_write: None,
         last_read: None,
     };
-    (from..cluster.log().len()).for_each(|index| recorder.add(index));
+    for (index, entry) in cluster.log().iter().enumerate().skip(from) {
+        if !provided.contains(&index) && !entry.command.is_name_only() {
+            recorder.add(index);
+        }
+    }
     recorder.write_files();
 
     if recorder.solution.is_empty()
@@ -111,7 +117,9 @@ impl<'a> Recorder<'a> {
                 if let Some((_, rest)) = line.split_once("&&").or(line.split_once(';')) {
                     // The file is logged after the line that waits for its editor.
                     for later in self.until_next_line(index) {
-                        if let Command::File { name, text } = &later.command {
+                        if let Command::File { name, text } = &later.command
+                            && !later.command.is_name_only()
+                        {
                             self.unwritten.push((name, text));
                         }
                     }
@@ -153,12 +161,16 @@ impl<'a> Recorder<'a> {
 
     /// Adds the patches of the `kubectl edit` whose editor closed at `index`.
     fn add_edit(&mut self, index: usize) -> Option<()> {
-        let (name, edited) =
-            self.log[..index].iter().rev().find_map(|entry| match &entry.command {
-                Command::File { name, text } => Some((name, text)),
-                _ => None,
+        // Files that the rest of the line reads may come between the edit and its end.
+        let earlier = self.log[..index].iter().rev().map(|entry| &entry.command);
+        let edited =
+            earlier.take_while(|command| !is_editor_opening(command)).find_map(|command| {
+                match command {
+                    Command::File { name, text } if is_kubectl_edit(name) => Some(text),
+                    _ => None,
+                }
             })?;
-        let cluster = is_kubectl_edit(name).then(|| (self.before)(index))??;
+        let cluster = (self.before)(index)?;
         let edited = manifest::parse(edited).ok()?.pop()?.value;
 
         for object in edited.get("items").map_or(std::slice::from_ref(&edited), Json::items) {
@@ -233,6 +245,10 @@ impl<'a> Recorder<'a> {
 
 fn is_kubectl_edit(path: &str) -> bool {
     path.contains("/tmp/kubectl-edit-")
+}
+
+fn is_editor_opening(command: &Command) -> bool {
+    matches!(command, Command::Input { text, .. } if text == cluster::EDITOR_OPENED)
 }
 
 fn only_reads(line: &str) -> bool {

@@ -4,7 +4,7 @@ use api::json::Json;
 use api::wire::Trigger;
 use api::{Key, KindInfo};
 use cluster::{Cluster, Command};
-use scenario::{STARTER_BYTES_MAX, STARTER_FILES_MAX, TimelineEvent, Variant};
+use scenario::{TimelineEvent, Variant};
 
 use crate::{is_among, items_at, nested, object, text_at, yaml};
 
@@ -44,7 +44,7 @@ pub(crate) fn written(
     objects
 }
 
-/// Updates the start fields of the `file` that a cluster came from, so that they lead to its state.
+/// Updates the start fields of the `file` that a cluster came from, so that they lead to its objects.
 pub(crate) fn capture(file: &mut Json, cluster: &Cluster) {
     let start = of_file(file);
     let written = written(cluster, 1..=cluster.log().len());
@@ -68,21 +68,6 @@ pub(crate) fn capture(file: &mut Json, cluster: &Cluster) {
         timeline.push(event);
     }
     file.set("timeline", timeline);
-
-    let mut files = cluster.home_files();
-    files.retain(|name, text| {
-        !name.starts_with('.') && cluster.read_file(name).is_some() && is_starter_file(name, text)
-    });
-    let files = files.into_iter().take(STARTER_FILES_MAX);
-    let files: Json = files.map(|(name, text)| (name, Json::Str(text))).collect();
-    if start.get("files") != Some(&files) {
-        file.set("files", files);
-    }
-}
-
-/// Returns whether a lesson can contain a file.
-pub(crate) fn is_starter_file(name: &str, text: &str) -> bool {
-    text.len() <= STARTER_BYTES_MAX && !text.contains('\0') && scenario::is_relative_path(name)
 }
 
 /// Returns the timeline entry that restores a node's labels, taints and cordon.

@@ -89,6 +89,12 @@ pub const TIMELINE: u32 = 1 << 31;
 const WORDS_MAX: usize = 200;
 
 impl Command {
+    /// Returns whether the command only adds a directory or a file's placeholder, for a later one to list.
+    pub fn is_name_only(&self) -> bool {
+        matches!(self, Command::File { name, text }
+            if name.ends_with('/') || shell::files::is_placeholder(text))
+    }
+
     /// Returns a short summary of the command for display.
     pub fn words(&self) -> String {
         let words = match self {

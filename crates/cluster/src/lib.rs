@@ -56,7 +56,8 @@ pub use process::{Body, Pid, Process};
 pub use quorum::Later;
 pub use streams::{StreamId, refused_late};
 pub use terminal::{
-    Asked, Checkout, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, FileUse, TerminalOutput,
+    Asked, Checkout, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, FileTrial, FileUse, FileWatch,
+    TerminalOutput,
 };
 pub use traffic::{RequestId, Tally, trace_text};
 

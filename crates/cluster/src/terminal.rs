@@ -44,8 +44,7 @@ pub use editor::{EDITOR_CLOSED, EDITOR_OPENED, EditRequest};
 use host::Shells;
 pub(crate) use nodejs::{LocalPrograms, TERMINAL_PID};
 pub(crate) use ssh::NodeMounts;
-pub use trial::FileUse;
-use trial::WatchedFile;
+pub use trial::{FileTrial, FileUse, FileWatch};
 
 /// A request that a terminal command sent over the cluster network.
 #[derive(Clone, Debug)]
@@ -96,8 +95,8 @@ pub(crate) struct Terminals {
     /// The files to open in the editor.
     edits: Vec<EditRequest>,
     editors: Vec<editor::OpenEditor>,
-    /// The files whose use is recorded. Empty except in [`Cluster::file_uses`].
-    watched: Vec<Arc<WatchedFile>>,
+    /// Set by [`Cluster::watch_files`].
+    watch: Option<Arc<FileWatch>>,
     downloads: Downloads,
 }
 

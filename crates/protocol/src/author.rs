@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Block, Subscription};
+use crate::{Block, LinkContents, Subscription};
 
 /// A command of the lesson editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +15,8 @@ pub enum AuthorCommand {
     Select(Option<usize>),
     /// Changes the draft. The step is named, because a field can commit after another one is selected.
     Edit(Option<usize>, DraftEdit),
+    /// Sets whether the lesson starts with this file of the home directory.
+    IncludeFile(String, bool),
     /// Adds a step at the end, and records it.
     AddStep,
     /// Takes the cluster to the start of the selected step, and records a new solution.
@@ -148,8 +150,12 @@ pub struct DraftView {
     pub rendered: Vec<Block>,
     /// The diagram that students see.
     pub show: Option<Subscription>,
-    /// The files in the terminal's home directory.
-    pub files: Vec<String>,
+    /// The files that the lesson starts with, and then the first of the others in the home directory.
+    pub files: Vec<DraftFile>,
+    /// The number of files in `files` and beyond.
+    pub file_count: usize,
+    /// The files and Secrets that the lesson file reveals.
+    pub contents: LinkContents,
     /// The problems that can be found without playing the lesson.
     pub problems: Vec<DraftProblem>,
 }
@@ -159,6 +165,15 @@ impl DraftView {
     pub fn field(&self, wanted: DraftField) -> Option<&str> {
         self.fields.iter().find(|(field, _)| *field == wanted).map(|(_, text)| text.as_str())
     }
+}
+
+/// A file that the author has at hand.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DraftFile {
+    /// Its path in the home directory.
+    pub path: String,
+    /// Whether the lesson starts with it.
+    pub is_included: bool,
 }
 
 /// A check and its switch.

@@ -28,6 +28,8 @@ pub enum FileCommand {
         /// The contents.
         text: String,
     },
+    /// Like `Upload`, for the names and contents of several files. None of them replaces the run.
+    UploadAll(Vec<(String, String)>),
     /// Changes the draft of an open file.
     Edit {
         /// The file.

@@ -37,8 +37,8 @@ mod view;
 
 pub use assumptions::{AssumptionNote, ImageDescription};
 pub use author::{
-    AuthorCommand, AuthorMessage, DraftCheck, DraftEdit, DraftField, DraftProblem, DraftSource,
-    DraftView, NamedBytes,
+    AuthorCommand, AuthorMessage, DraftCheck, DraftEdit, DraftField, DraftFile, DraftProblem,
+    DraftSource, DraftView, NamedBytes,
 };
 pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{Assigned, AssignmentOutline, ClassCommand, ClassLink, ClassMessage, Locks};

@@ -33,8 +33,12 @@ pub enum LinkCommand {
 /// What a link or run file reveals besides the commands that were typed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LinkContents {
-    /// The paths of its files, sorted.
+    /// The paths of its files that usually hold credentials, sorted.
+    pub credentials: Vec<String>,
+    /// The paths of its other files, sorted.
     pub files: Vec<String>,
+    /// The number of files of which it has only the name and size.
+    pub listed_count: usize,
     /// The names of its Secrets, sorted.
     pub secrets: Vec<String>,
 }

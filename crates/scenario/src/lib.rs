@@ -15,6 +15,7 @@ pub mod advice;
 pub mod catalog;
 mod check;
 mod class;
+pub mod credentials;
 pub mod exam;
 mod file;
 mod import;

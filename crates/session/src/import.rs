@@ -17,7 +17,7 @@ use crate::editor::Folder;
 use crate::run::{DEFAULT, Run};
 
 impl Host {
-    /// Opens a local file, or pasted text if `name` is empty. Manifests open in the editor.
+    /// Opens a local file, or pasted text if `name` is empty. Manifests and other files open in the editor.
     #[inline(never)]
     pub(crate) fn open_local(&mut self, name: String, bytes: &[u8], wall: f64) {
         let Some(text) = self.decode(bytes) else { return };
@@ -33,7 +33,7 @@ impl Host {
             InputKind::Link(fragment) => self.out.push(Message::OpenLink(fragment.into())),
             InputKind::Course => self.refuse(t!("open-local-course")),
             InputKind::Unknown if name.is_empty() => {}
-            InputKind::Unknown => self.refuse(t!("open-remote-unknown")),
+            InputKind::Unknown => self.edit_imported(name, text),
             InputKind::Manifests => {
                 if scenario::has_workloads(&text) {
                     self.leave_sample(wall);

@@ -3,6 +3,7 @@
 //! A draft is saved with its run. That run is only the author's scratch cluster: to record a step,
 //! it's replaced by one in which the solutions of the earlier steps have been played.
 
+mod files;
 mod opening;
 mod recording;
 mod revise;
@@ -19,12 +20,10 @@ use protocol::{
 };
 use scenario::{Fragment, Origin, Scenario, Share, parse_fragment};
 
-use crate::Host;
+use crate::{Host, link_contents};
 use recording::{Position, Recording};
 
 const UNDO_MAX: usize = 20;
-/// The most files that the editor lists.
-const FILES_MAX: usize = 200;
 
 /// A draft, and what its author is doing with it.
 pub(crate) struct LessonEditor {
@@ -101,6 +100,9 @@ impl Host {
         match command {
             AuthorCommand::Select(step) => editor.select(step),
             AuthorCommand::Edit(step, edit) => editor.edit(step, edit)?,
+            AuthorCommand::IncludeFile(path, is_included) => {
+                self.include_file(&path, is_included)?
+            }
             AuthorCommand::AddStep => {
                 let index = editor.draft.steps().len();
                 editor.remember();
@@ -152,12 +154,11 @@ impl Host {
     fn send_draft(&mut self) {
         let Some(run) = &mut self.run else { return };
         let Some(mut editor) = run.editor.take() else { return };
-        editor.follow(run);
+        editor.follow(run, &self.workspace);
 
         let mut view = editor.view();
-        let files = self.workspace.files(run);
-        let visible = files.keys().filter(|path| !path.starts_with('.'));
-        view.files = visible.take(FILES_MAX).map(Str::to_string).collect();
+        view.contents = link_contents::of_draft(&editor.draft, &view.yaml);
+        files::list(&editor.draft, &self.workspace.files(run), &mut view);
 
         let has_changed = editor.store();
         run.title = view.title.as_str().into();

@@ -1,12 +1,14 @@
-//! Lists the files and Secrets that a link reveals, so that the user can check them before sharing.
+//! Lists the files and Secrets that a link or lesson reveals, so that the user can check them before sharing.
 
 use api::Json;
 use api::wire::WatchSpec;
+use authoring::Draft;
 use base::BTreeSet;
 use cluster::download::Downloaded;
 use cluster::{Cluster, Command as Input, read_log};
 use protocol::LinkContents;
-use scenario::{Origin, Share, TimelineEvent};
+use scenario::credentials::is_credential_file;
+use scenario::{Origin, Scenario, Share, TimelineEvent};
 
 /// Types of the Secrets that Helm and the cluster create for themselves.
 const GENERATED_TYPES: [&str; 2] = ["helm.sh/release.v1", "kubernetes.io/service-account-token"];
@@ -20,23 +22,16 @@ pub(crate) fn list(share: &Share, cluster: &Cluster) -> LinkContents {
     if !matches!(share.origin, Origin::Lesson(_))
         && let Ok(scenario) = share.scenario()
     {
-        contents.add_manifests(&scenario.manifests);
-        for (name, text) in &scenario.files {
-            contents.add_file(name, text);
-        }
-        for event in &scenario.timeline {
-            match &event.what {
-                TimelineEvent::Apply(text) => contents.add_manifests(text),
-                TimelineEvent::Run(line) => contents.add_command(line),
-                TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => {}
-            }
-        }
+        contents.add_scenario(&scenario);
     }
 
     // The log also has what was rejected, overwritten or deleted since.
     let log = read_log(&share.log).unwrap_or_default();
     for entry in &log {
         match &entry.command {
+            Input::File { name, .. } if entry.command.is_name_only() => {
+                contents.listed.extend((!name.ends_with('/')).then(|| name.to_string()));
+            }
             Input::File { name, text } => contents.add_file(name, text),
             Input::Download { resource, result: Downloaded::Bytes(text) } => {
                 contents.add_file(resource, text);
@@ -51,20 +46,61 @@ pub(crate) fn list(share: &Share, cluster: &Cluster) -> LinkContents {
     if !log.is_empty() {
         contents.add_replayed_secrets(cluster);
     }
+    contents.finish()
+}
 
-    LinkContents {
-        files: contents.files.into_iter().collect(),
-        secrets: contents.secrets.into_iter().collect(),
+/// Lists what a lesson `file` contains, which is the export of `draft`.
+#[inline(never)]
+pub(crate) fn of_draft(draft: &Draft, file: &str) -> LinkContents {
+    let mut contents = Contents::default();
+    match Scenario::parse(file) {
+        Ok(lesson) => contents.add_scenario(&lesson),
+        // An invalid lesson can be exported too.
+        Err(_) => {
+            draft.starter_files().for_each(|(name, text)| contents.add_file(name, text));
+            contents.add_manifests(draft.manifests());
+        }
     }
+    contents.finish()
 }
 
 #[derive(Default)]
 struct Contents {
     files: BTreeSet<String>,
+    /// The files that have a placeholder in the log.
+    listed: BTreeSet<String>,
     secrets: BTreeSet<String>,
 }
 
 impl Contents {
+    fn finish(self) -> LinkContents {
+        let listed_count = self.listed.difference(&self.files).count();
+        let (credentials, files) =
+            self.files.into_iter().partition(|path| is_credential_file(path));
+        LinkContents {
+            credentials,
+            files,
+            listed_count,
+            secrets: self.secrets.into_iter().collect(),
+        }
+    }
+
+    fn add_scenario(&mut self, scenario: &Scenario) {
+        self.add_manifests(&scenario.manifests);
+        for (name, text) in &scenario.files {
+            self.add_file(name, text);
+        }
+
+        let solutions = scenario.steps.iter().flat_map(|step| &step.solution);
+        for event in scenario.timeline.iter().map(|event| &event.what).chain(solutions) {
+            match event {
+                TimelineEvent::Apply(text) => self.add_manifests(text),
+                TimelineEvent::Run(line) => self.add_command(line),
+                TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => {}
+            }
+        }
+    }
+
     fn add_file(&mut self, name: &str, text: &str) {
         self.files.insert(name.to_owned());
         self.add_manifests(text);
@@ -90,8 +126,12 @@ impl Contents {
         }
     }
 
-    /// Adds the Secret of `kubectl create secret TYPE NAME`, which may have failed.
+    /// Adds the file of a here-document, and the Secret of `kubectl create secret TYPE NAME`, which
+    /// may have failed.
     fn add_command(&mut self, line: &str) {
+        self.files.extend(authoring::written_file(line).map(String::from));
+        self.add_manifests(authoring::stdin(line).unwrap_or_default());
+
         for arguments in line.split("create secret ").skip(1) {
             self.add_secret(arguments.split_whitespace().nth(1).unwrap_or_default());
         }
@@ -145,7 +185,7 @@ mod tests {
         let log = cluster::write_log(cluster.log()).into();
 
         let contents = list(&Share { log, ..Share::new(Origin::File(file.into())) }, &cluster);
-        assert_eq!(contents.files, files);
+        assert_eq!([contents.credentials, contents.files].concat(), files);
         assert_eq!(contents.secrets, secrets);
     }
 
@@ -157,6 +197,17 @@ mod tests {
     #[test]
     fn lists_what_the_scenario_has() {
         check(&format!("manifests: {SECRET:?}\nfiles: {{a.txt: a}}"), &[], &["a.txt"], &["db"]);
+    }
+
+    #[test]
+    fn lists_names_that_usually_hold_credentials_first() {
+        check("files: {a.txt: a, z/key.pem: z}", &[], &["z/key.pem", "a.txt"], &[]);
+    }
+
+    #[test]
+    fn lists_files_and_secrets_of_here_documents() {
+        let line = format!("cat > a.yaml <<'EOF'\n{SECRET}EOF");
+        check("", &[Input::Terminal(line.into())], &["a.yaml"], &["db"]);
     }
 
     #[test]

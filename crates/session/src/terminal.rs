@@ -105,7 +105,12 @@ impl CommandContext<'_> {
             .iter()
             .find(|(_, running_commands)| **running_commands == OutputTarget::Line(id));
         if let Some((&session, _)) = session {
-            self.change(command(session), Some(id));
+            // A shell or a script that has waited for this input may go on to read files.
+            let input = command(session);
+            let notices = self.workspace.hand_over_for_input(&input, self.run);
+            self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
+
+            self.change(input, Some(id));
             self.printed();
         }
     }

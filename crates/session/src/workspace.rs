@@ -4,18 +4,22 @@
 //!
 //! 1. Drafts: what the user has typed. Typing isn't logged.
 //! 2. The terminal's disk, which is part of the cluster, and so replays and rewinds with it.
-//! 3. The files of opened folders that no command has needed yet.
+//! 3. The files of opened folders that no command has read yet.
 //!
 //! A cloned repository is on the disk from the start, but without the contents of the files that no
 //! command has read. [`reading`] has those that the editor or a tutorial needs.
 //!
-//! Only the disk is in links. Just before a command runs, [`handover`] writes to it what the
-//! command may read from the other two layers. The browser stores those beside the run.
+//! Only the disk is in links. Just before a command runs, [`handover`] writes drafts to it. Of the
+//! user's own files, it gets only what [`private_files`] allows. The browser stores the other two
+//! layers beside the run.
 
 mod commands;
 mod export;
 mod handover;
 mod lifecycle;
+#[cfg(test)]
+mod privacy_tests;
+mod private_files;
 #[cfg(test)]
 mod random_tests;
 mod reading;
@@ -28,6 +32,7 @@ use base::{BTreeMap, Str};
 use cluster::Cluster;
 use helm::Files;
 use history::BranchId;
+use i18n::t;
 use protocol::{EditorProgram, EditorState, FileDraft, FileTab};
 
 use crate::editor::Folder;
@@ -35,6 +40,9 @@ use crate::feed::micros;
 use crate::run::Run;
 pub(crate) use export::add_drafts;
 pub(crate) use reading::Fetched;
+
+/// How many paths a notice names.
+const NOTICE_PATHS_MAX: usize = 5;
 
 /// The layers of the file tree that aren't in the cluster, and the editor's tabs.
 #[derive(Clone, Default)]
@@ -49,6 +57,7 @@ pub(crate) struct Workspace {
     folders_revision: u32,
     /// The downloads of the command that is about to run.
     pub due_downloads: Vec<cluster::Command>,
+    covered: private_files::Covered,
     /// The editors that commands started, by path.
     programs: BTreeMap<String, EditorProgram>,
     /// The branch that `editor` belongs to.
@@ -85,10 +94,13 @@ impl Workspace {
         let unused = self.folders.iter().flat_map(|folder| folder.unused_files(&run.cluster));
         let mut files: Files = unused.collect();
         for (path, text) in run.cluster.home_files() {
-            match text.strip_prefix(shell::files::REMOTE) {
-                Some(name) => files.insert(path, self.downloaded_file(name).unwrap_or_default()),
-                None => files.insert(path, text),
-            };
+            if let Some(name) = text.strip_prefix(shell::files::REMOTE) {
+                files.insert(path, self.downloaded_file(name).unwrap_or_default());
+            } else if shell::files::is_placeholder(&text) {
+                files.entry(path).or_default();
+            } else {
+                files.insert(path, text);
+            }
         }
 
         for draft in &self.editor.drafts {
@@ -102,6 +114,12 @@ impl Workspace {
     /// Returns the opened folder that contains a file.
     pub fn folder_of(&self, path: &str) -> Option<&Folder> {
         self.folders.iter().find(|folder| folder.relative(path).is_some())
+    }
+
+    /// Returns a file of an opened folder as it was before any edit.
+    pub fn original(&self, path: &str) -> Option<&Str> {
+        let folder = self.folder_of(path)?;
+        folder.files.get(folder.relative(path)?)
     }
 
     fn draft(&self, path: &str) -> Option<&FileDraft> {
@@ -186,6 +204,15 @@ impl Workspace {
     /// Returns the ID of the command that waits for a file's editor to exit.
     fn waiting_command(&self, path: &str) -> Option<u32> {
         self.programs.get(path)?.command
+    }
+}
+
+/// Lists the first few paths for a notice, and counts the others.
+pub(crate) fn list_paths(paths: &[impl AsRef<str>]) -> String {
+    let first: Vec<&str> = paths.iter().take(NOTICE_PATHS_MAX).map(AsRef::as_ref).collect();
+    match paths.len() - first.len() {
+        0 => first.join(", "),
+        count => t!("file-list-more", paths = first.join(", "), count),
     }
 }
 

@@ -80,7 +80,9 @@ impl Node {
     pub fn size(&self) -> u64 {
         match &self.kind {
             Kind::File(_, size) if self.remote().is_some() => *size,
-            Kind::File(text, more) => crate::bytes::len(text) as u64 + more,
+            Kind::File(text, more) => {
+                placeholder_size(text).unwrap_or_else(|| crate::bytes::len(text) as u64) + more
+            }
             Kind::Link(to) => to.len() as u64,
             Kind::Dir => 4_096,
             Kind::Gone => 0,
@@ -260,10 +262,25 @@ pub struct Files<'a> {
 /// The file mode creation mask that processes start with.
 pub const UMASK: u16 = 0o022;
 
-/// The contents of a file that can be listed but not read. Saved runs contain this text.
-pub const PLACEHOLDER: &str = "\u{1}withheld";
+/// How a [`placeholder`] begins. Saved runs contain this text, with or without a size after it.
+const PLACEHOLDER: &str = "\u{1}withheld";
 /// How the contents of a file begin that hasn't been downloaded. The download's name follows.
 pub const REMOTE: &str = "\u{1}remote ";
+
+/// Returns the contents of a file that can be listed in place of `text`, but not read.
+pub fn placeholder(text: &str) -> String {
+    format!("{PLACEHOLDER} {}", crate::bytes::len(text))
+}
+
+/// Returns whether a file's contents are a [`placeholder`].
+pub fn is_placeholder(text: &str) -> bool {
+    text == PLACEHOLDER || placeholder_size(text).is_some()
+}
+
+fn placeholder_size(text: &str) -> Option<u64> {
+    let size: u32 = text.strip_prefix(PLACEHOLDER)?.strip_prefix(' ')?.parse().ok()?;
+    Some(size.into())
+}
 
 /// An error message, as `strerror` words it.
 pub type Why = &'static str;
@@ -272,7 +289,7 @@ pub type Why = &'static str;
 pub const MISSING: Why = "No such file or directory";
 /// The message for `EACCES`.
 pub const DENIED: Why = "Permission denied";
-/// The message for reading a [`PLACEHOLDER`].
+/// The message for reading a [`placeholder`].
 pub const WITHHELD: Why = "The contents are only in its author's editor. \
     If it's your file, run `cat` on it once and try again";
 /// The message for reading a [`REMOTE`] file.
@@ -471,7 +488,7 @@ impl<'a> Files<'a> {
         }
     }
 
-    /// Announces that a node's contents are used, and fails for a [`PLACEHOLDER`]. Call it before
+    /// Announces that a node's contents are used, and fails for a [`placeholder`]. Call it before
     /// taking them from a [`Node`] instead of [`Self::load`].
     pub fn open(&self, node: &Node) -> Result<(), Why> {
         let Some(text) = node.text() else { return Ok(()) };
@@ -479,7 +496,7 @@ impl<'a> Files<'a> {
         if node.remote().is_some() && !self.below.ignores_missing_downloads() {
             return Err(NOT_DOWNLOADED);
         }
-        if text.as_str() == PLACEHOLDER { Err(WITHHELD) } else { Ok(()) }
+        if is_placeholder(text) { Err(WITHHELD) } else { Ok(()) }
     }
 
     /// Returns whether a path is a directory.

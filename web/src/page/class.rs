@@ -39,10 +39,11 @@ impl Page {
         }
     }
 
-    /// Opens the teacher's dialog with a lesson that need not be running.
+    /// Opens the teacher's dialog with the link of the draft, which need not be running.
     pub(super) fn assign(&mut self, fragment: String) {
+        let contents = self.author.as_ref().map(|author| author.draft.contents.clone());
         self.share = Default::default();
-        self.class_changed(ClassMessage::LessonLink(fragment, LinkContents::default()));
+        self.class_changed(ClassMessage::LessonLink(fragment, contents.unwrap_or_default()));
         self.dialog = Some(super::Dialog::Teach);
     }
 }

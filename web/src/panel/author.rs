@@ -101,20 +101,24 @@ fn step_menu(index: usize, form: Form<'_>) -> Html {
         entries.push((t!("web-author-move-down"), form.edit(DraftEdit::MoveStep(index + 1))));
     }
     entries.push((t!("web-author-delete-step"), form.edit(DraftEdit::DeleteStep)));
-    menu(t!("web-author-step-menu"), "⋯", entries)
+    menu(t!("web-author-step-menu"), "⋯", entries, Html::default())
 }
 
-/// Renders a menu. `name` is its accessible name, and `label` what it shows.
+/// Renders a menu. `name` is its accessible name, `label` what it shows, and `note` follows the entries.
 fn menu(
     name: &'static str,
     label: &'static str,
     entries: Vec<(&'static str, Callback<MouseEvent>)>,
+    note: Html,
 ) -> Html {
     html! {
         <details class="menu">
             <summary class="button" aria-label={name}>{ label }</summary>
-            <div class="popup" onclick={|_| crate::app::close_menus()}>
-                <ul>{ for entries.into_iter().map(|(label, onclick)| html! { <li>{ button(label, onclick) }</li> }) }</ul>
+            <div class="popup">
+                <ul onclick={|_| crate::app::close_menus()}>
+                    { for entries.into_iter().map(|(label, onclick)| html! { <li>{ button(label, onclick) }</li> }) }
+                </ul>
+                { note }
             </div>
         </details>
     }

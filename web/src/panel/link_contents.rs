@@ -1,49 +1,49 @@
-//! The list of files and Secrets that dialogs show next to a link.
+//! The list of files and Secrets that dialogs show next to a link or an export.
 
 use i18n::t;
 use protocol::LinkContents;
 use yew::prelude::*;
 
-/// How many names of each kind show before the list is expanded.
-const PREVIEW_NAMES_MAX: usize = 3;
-
-/// Renders a link's files and Secrets, or nothing if it has none.
+/// Renders all files and Secrets of a link, or nothing if it has none.
 pub fn link_contents(contents: &LinkContents) -> Html {
-    let LinkContents { files, secrets } = contents;
-    if files.is_empty() && secrets.is_empty() {
+    let LinkContents { credentials, files, listed_count, secrets } = contents;
+    if *contents == LinkContents::default() {
         return Html::default();
     }
 
+    let credentials_label = t!("web-share-credentials", count = credentials.len());
+    let files_label = match credentials.is_empty() {
+        true => t!("web-share-files", count = files.len()),
+        false => t!("web-share-other-files", count = files.len()),
+    };
     html! {
-        <section class="link-contents" aria-labelledby="link-contents">
-            <p id="link-contents">{ t!("web-share-contents") }</p>
+        <section class="link-contents" aria-label={t!("web-share-contents")}>
+            <p>{ t!("web-share-contents") }</p>
             <dl class="facts">
-                { row(t!("web-share-files", count = files.len()), files) }
-                { row(t!("web-share-secrets", count = secrets.len()), secrets) }
+                { row(credentials_label, credentials, true) }
+                { row(files_label, files, false) }
+                { row(t!("web-share-secrets", count = secrets.len()), secrets, false) }
             </dl>
+            if *listed_count > 0 {
+                <p class="quiet">{ t!("web-share-listed", count = *listed_count) }</p>
+            }
         </section>
     }
 }
 
-fn row(label: String, names: &[String]) -> Html {
+fn row(label: String, names: &[String], is_warning: bool) -> Html {
     if names.is_empty() {
         return Html::default();
     }
 
-    let (preview, rest) = names.split_at(names.len().min(PREVIEW_NAMES_MAX));
+    // A long list scrolls, so it has to take the keyboard's focus.
     html! {
         <>
-            <dt>{ label.clone() }</dt>
+            <dt class={classes!(is_warning.then_some("credentials"))}>{ label.clone() }</dt>
             <dd>
-                <code>{ preview.join(", ") }</code>
-                if !rest.is_empty() {
-                    <details>
-                        <summary>{ t!("web-share-more", count = rest.len()) }</summary>
-                        <ul tabindex="0" aria-label={label}>
-                            { for rest.iter().map(|name| html! { <li><code>{ name.clone() }</code></li> }) }
-                        </ul>
-                    </details>
-                }
+                <ul tabindex="0" aria-label={label}>
+                    { for names.iter().map(|name| html! { <li><code>{ name.clone() }</code></li> }) }
+                </ul>
             </dd>
         </>
     }

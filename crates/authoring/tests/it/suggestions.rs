@@ -51,7 +51,7 @@ fn recorded(setup: &[&str], lines: &[&str]) -> Draft {
     let mut cluster = draft.cluster_at(0).unwrap();
     let mut snapshots = perform(&mut cluster, lines);
     draft.insert_step(0);
-    draft.set_solution(0, &record(&cluster, 0, &|index| snapshots.get(index).cloned()));
+    draft.set_solution(0, &record(&cluster, 0, &[], &|index| snapshots.get(index).cloned()));
     draft.suggest_checks(0, &mut snapshots[0]).unwrap();
     draft
 }

@@ -205,7 +205,7 @@ impl Terminals {
     fn provided_files(&self, cluster: &Cluster) -> ProvidedFiles {
         ProvidedFiles {
             home: cluster.files.clone(),
-            watched: self.watched.clone(),
+            watch: self.watch.clone(),
             recorder: self.downloads.recorder.clone(),
         }
     }

@@ -2,6 +2,8 @@
 
 use std::ops::Bound;
 
+use shell::files::is_placeholder;
+
 use super::*;
 
 /// The terminal's disk quota in bytes.
@@ -38,6 +40,21 @@ impl Cluster {
     /// Returns the name of the download that a file of a cloned repository waits for.
     pub fn awaited_download(&self, name: &str) -> Option<&str> {
         self.terminals.tree.get(&join(HOME, name)[1..])?.remote()
+    }
+
+    /// Returns whether the disk has, or has lost, a file with this name.
+    pub fn has_had_file(&self, name: &str) -> bool {
+        self.files.contains_key(name) || self.terminals.tree.contains_key(&join(HOME, name)[1..])
+    }
+
+    /// Returns whether a file of the home directory can only be listed.
+    pub fn has_placeholder(&self, name: &str) -> bool {
+        let path = join(HOME, name);
+        let text = match self.terminals.tree.get(&path[1..]) {
+            Some(node) => node.text(),
+            None => self.files.get(name).filter(|_| !self.is_in_removed_directory(&path)),
+        };
+        text.is_some_and(|text| is_placeholder(text))
     }
 
     /// Returns the regular files below the home directory, by their paths in it.
@@ -114,7 +131,37 @@ impl Cluster {
                 return self.store_node_files(&volumes);
             }
         }
+
+        // A file that is too large for the upper layer must not stay hidden behind its placeholder.
+        if self.has_placeholder(name) {
+            self.terminals.tree.remove(&path[1..]);
+        }
         self.files.insert(name.clone(), text.clone());
+    }
+
+    /// Adds files to the home directory as [`Cluster::put_file`] does, but quickly enough for
+    /// thousands. Returns the directories that it has created around them, with trailing slashes.
+    pub(super) fn put_trial_files(&mut self, files: &[(Str, Str)]) -> Vec<Str> {
+        let mut directories = Vec::new();
+        for (name, text) in files {
+            let path = join(HOME, name);
+            let is_hidden = self.is_in_removed_directory(&path);
+            match self.terminals.tree.get_mut(&path[1..]) {
+                Some(node) if node.text().is_some() => node.kind = Kind::File(text.clone(), 0),
+                None if !is_hidden => drop(self.files.insert(name.clone(), text.clone())),
+                _ => self.put_file(name, text),
+            }
+
+            // Looking up a directory that has no node lists it, which would count as using its files.
+            for (end, _) in name.match_indices('/') {
+                let directory = &name[..=end];
+                if !self.has_had_file(directory) {
+                    directories.push(Str::from(directory));
+                    self.put_file(&directory.into(), &Str::new());
+                }
+            }
+        }
+        directories
     }
 }
 
@@ -156,7 +203,7 @@ pub(super) fn files<'a>(
 #[derive(Default)]
 pub(super) struct ProvidedFiles {
     pub home: BTreeMap<Str, Str>,
-    pub watched: Vec<Arc<WatchedFile>>,
+    pub watch: Option<Arc<FileWatch>>,
     pub recorder: Option<Arc<ResourceRecorder>>,
 }
 
@@ -186,7 +233,7 @@ impl Below for ProvidedFiles {
     }
 
     fn observe(&self, access: shell::files::Access<'_>) {
-        self.watched.iter().for_each(|file| file.observe(access));
+        self.watch.iter().for_each(|watch| watch.observe(access));
         if let (Some(recorder), shell::files::Access::Contents(text)) = (&self.recorder, access)
             && let Some(resource) = text.strip_prefix(shell::files::REMOTE)
         {

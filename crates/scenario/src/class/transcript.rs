@@ -23,6 +23,10 @@ pub struct Transcript {
 impl Transcript {
     /// Adds a command that is about to run. `next_session` is the terminal session that it may open.
     pub fn begin(&mut self, command: &Command, at: Duration, next_session: usize) {
+        if command.is_name_only() {
+            return;
+        }
+
         let index = self.entries.len();
         let session = match command {
             Command::Terminal(_) | Command::Apply(_) => Some(next_session),

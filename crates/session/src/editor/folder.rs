@@ -14,11 +14,10 @@ use helm::{Chart, Files, Options, Values, archive};
 use i18n::t;
 use protocol::{EditorReply, FolderFiles};
 
+use crate::workspace::list_paths;
 use ignored::{Ignored, kustomization_inputs};
 pub(crate) use reach::Reach;
 
-/// How many ignored paths a notice names.
-const NOTICE_PATHS_MAX: usize = 5;
 const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// A folder as it was opened.
@@ -29,15 +28,6 @@ pub(crate) struct Folder {
     /// Its files, by their paths in it.
     pub files: Files,
     ignored: Ignored,
-}
-
-/// What a command gets of a folder. Paths are relative to the home directory.
-#[derive(Default)]
-pub(crate) struct Handover {
-    /// The files to write before it runs.
-    pub inputs: Vec<(Str, Str)>,
-    /// The files whose drafts stay out of the run too.
-    pub withheld: Vec<Str>,
 }
 
 impl From<FolderFiles> for Folder {
@@ -236,81 +226,66 @@ impl Folder {
         Ok((yaml, format!("kubectl apply -f {}", self.in_terminal(root))))
     }
 
-    /// Returns what the terminal gets before `line` runs: the files when a command first goes into
-    /// the folder, and an ignored file only for a command that names it. `home` has the current files.
+    /// Returns the files that `line` doesn't get, because they're ignored and it doesn't name them.
+    /// Like those of `home`, which has the current files, the paths are in the home directory.
     #[inline(never)]
-    pub fn hand_over(&self, home: &Files, line: &str, cluster: &Cluster) -> Handover {
+    pub fn ignored(&self, home: &Files, line: &str, cluster: &Cluster) -> Vec<Str> {
         let current = self.as_in(home);
-        let written = self.written(cluster);
-        let reach = Reach::of(line, cluster);
-        let mut handover = Handover::default();
+        let mut allowed = current.allowed_for(line, cluster);
 
-        let mut allowed = Files::new();
-        if self.is_used(cluster) || reach.enters(&self.name) {
-            allowed = current.allowed_for(line, cluster);
-
-            // Deleting or moving `.gitignore` must not publish what it hid.
-            let mut ignore_files = self.files.keys().filter(|path| path.ends_with("ignore"));
-            if ignore_files.any(|path| !current.files.contains_key(path)) {
-                let originally = self.allowed_for(line, cluster);
-                allowed.retain(|path, _| {
-                    originally.contains_key(path) || !self.files.contains_key(path)
-                });
-            }
-        } else if written.is_empty() && reach.may_list(&self.in_home("")) {
-            // `ls` needs only the folder's name.
-            handover.inputs.push((self.in_home(""), Str::new()));
+        // Deleting or moving `.gitignore` must not publish what it hid.
+        let mut ignore_files = self.files.keys().filter(|path| path.ends_with("ignore"));
+        if ignore_files.any(|path| !current.files.contains_key(path)) {
+            let originally = self.allowed_for(line, cluster);
+            allowed
+                .retain(|path, _| originally.contains_key(path) || !self.files.contains_key(path));
         }
 
-        for path in current.files.keys() {
-            let name = self.in_home(path);
-            if !allowed.contains_key(path) {
-                handover.withheld.push(name);
-            } else if !written.contains(path.as_str()) && cluster.read_file(&name).is_none() {
-                handover.inputs.extend(self.files.get(path).map(|text| (name, text.clone())));
-            }
-        }
-        handover
+        let ignored = current.files.keys().filter(|path| !allowed.contains_key(*path));
+        ignored.map(|path| self.in_home(path)).collect()
     }
 
-    /// Returns the files that the terminal never got, by their paths in the home directory.
+    /// Returns the files that no ignore file lists.
+    pub fn unignored_files(&self) -> Files {
+        self.ignored.allowed(&self.files, &[])
+    }
+
+    /// Returns the files whose contents the terminal never got, by their paths in the home directory.
     pub fn unused_files(&self, cluster: &Cluster) -> Files {
         let written = self.written(cluster);
-        let unused = self.files.iter().filter(|(path, _)| !written.contains(path.as_str()));
+        let unused = self.files.iter().filter(|(path, _)| self.is_unused(path, &written, cluster));
         unused.map(|(path, text)| (self.in_home(path), text.clone())).collect()
     }
 
     /// Returns one of the [`Folder::unused_files`].
     pub fn unused(&self, path: &str, cluster: &Cluster) -> Option<Str> {
         let path = self.relative(path)?;
-        self.files.get(path).filter(|_| !self.written(cluster).contains(path)).cloned()
+        let text = self.files.get(path)?;
+        self.is_unused(path, &self.written(cluster), cluster).then(|| text.clone())
     }
 
-    /// Says which files the terminal won't get, if `line` is the first command to name the folder.
-    pub(crate) fn ignored_notice(&self, line: &str, cluster: &Cluster) -> Option<String> {
-        if self.is_used(cluster) || !Reach::of(line, cluster).enters(&self.name) {
-            return None;
-        }
+    fn is_unused(&self, path: &str, written: &BTreeSet<&str>, cluster: &Cluster) -> bool {
+        let name = self.in_home(path);
+        cluster.has_placeholder(&name) || !written.contains(path) && !cluster.has_had_file(&name)
+    }
 
+    /// Says which files `line` doesn't get, if any.
+    pub(crate) fn ignored_notice(&self, line: &str, cluster: &Cluster) -> Option<String> {
         let allowed = self.allowed_for(line, cluster);
         let left_out = self.files.keys().filter(|path| !allowed.contains_key(*path));
-        let mut paths: Vec<String> = left_out
-            .map(|path| format!("{}/{}", self.name, self.ignored.outermost(path)))
-            .collect();
+        let mut paths: Vec<Str> =
+            left_out.map(|path| self.in_home(self.ignored.outermost(path))).collect();
         paths.dedup();
-        if paths.len() > NOTICE_PATHS_MAX {
-            paths.truncate(NOTICE_PATHS_MAX);
-            paths.push("…".into());
-        }
 
-        (!paths.is_empty()).then(|| t!("folder-ignored", paths = paths.join(", ")))
+        (!paths.is_empty()).then(|| t!("folder-ignored", paths = list_paths(&paths)))
     }
 
-    fn is_used(&self, cluster: &Cluster) -> bool {
+    /// Returns whether a command has read or listed anything inside the folder.
+    pub fn is_used(&self, cluster: &Cluster) -> bool {
         self.written(cluster).iter().any(|path| !path.is_empty())
     }
 
-    /// Returns the paths that the run has got. The empty one is the folder itself.
+    /// Returns the paths that the run has got, at least as placeholders. The empty one is the folder itself.
     fn written<'a>(&self, cluster: &'a Cluster) -> BTreeSet<&'a str> {
         let paths = cluster.log().iter().filter_map(|entry| match &entry.command {
             Input::File { name, .. } => self.relative(name),
@@ -348,14 +323,6 @@ mod tests {
     pub(super) fn dropped(files: &[(&str, &str)]) -> FolderFiles {
         let files = files.iter().map(|(path, text)| (path.to_string(), text.to_string()));
         FolderFiles { name: "shop".into(), files: files.collect() }
-    }
-
-    impl Folder {
-        /// Returns the inputs that precede a command, if nothing was edited.
-        pub(super) fn before(&self, line: &str, cluster: &Cluster) -> Vec<Input> {
-            let inputs = self.hand_over(&self.unused_files(cluster), line, cluster).inputs;
-            inputs.into_iter().map(|(name, text)| Input::File { name, text }).collect()
-        }
     }
 
     #[track_caller]
@@ -410,21 +377,5 @@ mod tests {
             (folder.name.as_str(), folder.files.len(), first.as_str()),
             ("shop", 2, "values.yaml")
         );
-    }
-
-    #[test]
-    fn the_terminal_gets_the_files_once_a_command_names_the_folder() {
-        let folder = Folder::from(dropped(&[CHART, ("templates/a.yaml", CONFIG_MAP)]));
-        let mut cluster = Cluster::new(cluster::Config::default());
-        assert!(folder.before("kubectl get pods -l app=shop", &cluster).is_empty());
-        for file in folder.before("helm install a ./shop", &cluster) {
-            cluster.command(file);
-        }
-        cluster.command(Input::Terminal("helm install a ./shop".into()));
-        cluster.run_for(base::Duration::secs(2));
-        assert!(
-            cluster.take_printed().iter().any(|output| output.text.contains("STATUS: deployed"))
-        );
-        assert!(folder.before("helm lint shop", &cluster).is_empty());
     }
 }

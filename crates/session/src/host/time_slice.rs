@@ -1,6 +1,7 @@
 //! Advances virtual time in slices, so that the worker can handle commands in between.
 
 use base::{Duration, Instant};
+use protocol::Message;
 
 use super::updates::REFRESH_MS;
 use super::{CommandContext, Host, Next};
@@ -40,7 +41,14 @@ impl Host {
             () => Some(self.playback.due(begun).unwrap_or(end).min(end)),
         };
         let (mut behind, holds) = (false, self.following.is_some());
-        if let Some(due) = due {
+        if let Some(mut due) = due {
+            if !ahead {
+                // A running command must not reach a file of the user's before the disk has it.
+                let (limit, notices) = self.workspace.hand_over_ahead(run);
+                self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
+                due = limit.map_or(due, |limit| limit.min(due));
+            }
+
             behind = work(run, due, begun, clock);
             // A slice can end exactly at the opening time, and the next wouldn't finish opening.
             behind &= !ahead || run.is_fast_forwarding();

@@ -118,7 +118,14 @@ fn downloaded_manifests_are_applied_to_an_empty_cluster() {
 }
 
 #[test]
-fn other_files_are_refused_and_other_pasted_text_is_ignored() {
+fn any_other_local_text_file_opens_in_the_editor() {
+    let mut page = running();
+    page.send(Command::Import { name: "server.js".into(), bytes: b"listen(80);".to_vec() });
+    assert_eq!((page.edited.as_str(), page.refused.as_str()), ("listen(80);", ""));
+}
+
+#[test]
+fn other_downloads_are_refused_and_other_pasted_text_is_ignored() {
     let mut page = running();
     page.send(pasted(b"# A README"));
     assert_eq!(page.refused, "");

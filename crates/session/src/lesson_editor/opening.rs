@@ -18,10 +18,11 @@ impl Run {
 impl Host {
     pub(super) fn open_draft(&mut self, source: DraftSource, wall: f64) -> Result<(), String> {
         let Some(run) = &self.run else { return Ok(()) };
+        let mut left_out = Vec::new();
         let draft = match &source {
             DraftSource::Cluster => {
                 let mut draft = Draft::new(&run.scenario_text());
-                draft.start_from(run.live());
+                left_out = draft.start_from(run.live());
                 draft.insert_step(0);
                 draft
             }
@@ -32,7 +33,11 @@ impl Host {
                 Draft::open(&text).map_err(|error| t!("open-file-error", error))?
             }
             DraftSource::Chapter => match self.chapter_as_draft() {
-                Some(draft) => draft?,
+                Some(converted) => {
+                    let draft;
+                    (draft, left_out) = converted?;
+                    draft
+                }
                 None => return Ok(()),
             },
         };
@@ -49,6 +54,7 @@ impl Host {
         let mut run = started.unwrap_or_else(Run::default_cluster);
         run.editor = Some(editor);
         self.replace_run(run, wall);
+        self.report_left_out(&left_out);
         Ok(())
     }
 }

@@ -2,9 +2,10 @@
 
 use cluster::{Cluster, Command as Input};
 
-use super::LessonEditor;
+use super::{LessonEditor, files};
 use crate::Host;
 use crate::run::Run;
+use crate::workspace::Workspace;
 
 /// The recording of the selected step.
 #[derive(Default)]
@@ -77,12 +78,10 @@ impl Host {
         };
 
         // A file reaches the log only when a command needs it, and a step may end with editing.
-        if run.suspended.is_none() {
-            run.cluster.run_until(run.cluster.now());
-            self.workspace.hand_over("", run);
-        }
-        editor.follow(run);
+        self.workspace.write_shared_drafts(run);
+        editor.follow(run, &self.workspace);
 
+        let mut left_out = Vec::new();
         let log_length = run.live().log().len();
         match (editor.recording.take(), editor.selected) {
             (Some(recording), Some(step)) if recording.has_replaced => {
@@ -91,17 +90,18 @@ impl Host {
             }
             (Some(recording), None) if log_length > recording.from => {
                 editor.remember();
-                editor.draft.start_from(run.live());
+                left_out = editor.draft.start_from(run.live());
             }
             _ => {}
         }
         run.editor = Some(editor);
+        self.report_left_out(&left_out);
     }
 }
 
 impl LessonEditor {
     /// Updates the recorded step's solution and suggested checks from the run's log.
-    pub(super) fn follow(&mut self, run: &Run) {
+    pub(super) fn follow(&mut self, run: &Run, workspace: &Workspace) {
         let progress = (run.live().log().len(), run.running_commands.len());
         let Some(step) = self.selected.filter(|_| !run.is_fast_forwarding()) else { return };
         let Some(mut recording) = self.recording.take_if(|recording| recording.read_at != progress)
@@ -112,11 +112,17 @@ impl LessonEditor {
         // The timeline's Undo can take the run back to before the recording.
         recording.from = recording.from.min(run.live().log().len());
 
+        let file_count = self.draft.starter_files().count();
+        let provided = files::include_used(&mut self.draft, run.live(), recording.from, workspace);
+        if self.draft.starter_files().count() != file_count {
+            recording.start = None;
+        }
+
         let before = |index: usize| {
             let number = u32::try_from(index + 1).ok()?;
             Some(run.just_before(number, run.seek_before(number)?.finish()))
         };
-        let solution = authoring::record(run.live(), recording.from, &before);
+        let solution = authoring::record(run.live(), recording.from, &provided, &before);
         if !solution.is_empty() && !std::mem::replace(&mut recording.has_replaced, true) {
             self.remember();
         }

@@ -8,16 +8,16 @@ use protocol::{
 use crate::host_tests::{Page, crash, running};
 
 impl Page {
-    fn author(&mut self, command: AuthorCommand) {
+    pub(crate) fn author(&mut self, command: AuthorCommand) {
         self.send(Command::Author(command));
         self.pass(200.0);
     }
 
-    fn draft(&self) -> &DraftView {
+    pub(crate) fn draft(&self) -> &DraftView {
         self.draft.as_ref().unwrap_or_else(|| panic!("no draft: {}", self.notice))
     }
 
-    fn records(&mut self, line: &str) {
+    pub(crate) fn records(&mut self, line: &str) {
         self.finish(line);
         self.pass(200.0);
     }

@@ -5,11 +5,13 @@ use authoring::{ChapterSource, Draft};
 use super::images;
 use crate::Host;
 use crate::course_files::CourseFiles;
+use crate::editor::Folder;
 use crate::workspace::Fetched;
 
 impl Host {
-    /// Returns the draft, or `None` while its files download. The reader asks again when they arrive.
-    pub(crate) fn chapter_as_draft(&mut self) -> Option<Result<Draft, String>> {
+    /// Returns the draft and the files that it can't hold, or `None` while they download. The reader
+    /// asks again when they arrive.
+    pub(crate) fn chapter_as_draft(&mut self) -> Option<Result<(Draft, Vec<String>), String>> {
         let progress = &self.tutorial.reader.as_ref()?.progress;
         let run = self.run.as_ref()?;
         let files = CourseFiles::new(&self.workspace, &progress.folder);
@@ -33,7 +35,17 @@ impl Host {
         }
 
         let image_url = |path: &str| images::data_url(path, &files);
-        let source = ChapterSource { chapter: &chapter, files: &files, image_url: &image_url };
-        Some(draft.add_chapter(&source).map(|()| draft))
+        let folder = self.workspace.folder_of(&format!("{}/", progress.folder));
+        let unignored = folder.map(Folder::unignored_files);
+        let is_ignored =
+            |path: &str| unignored.as_ref().is_some_and(|files| !files.contains_key(path));
+
+        let source = ChapterSource {
+            chapter: &chapter,
+            files: &files,
+            is_ignored: &is_ignored,
+            image_url: &image_url,
+        };
+        Some(draft.add_chapter(&source).map(|left_out| (draft, left_out)))
     }
 }

@@ -6,7 +6,8 @@ use protocol::{
     Command, EditorProgram, FileCommand, FileDraft, FileMessage, FolderFiles, Message, Start,
     TerminalCommand,
 };
-use scenario::InputKind;
+use scenario::{InputKind, Report};
+use shell::files::is_placeholder;
 
 use super::{Workspace, is_in_home, is_kubectl_edit, numbered};
 use crate::Host;
@@ -31,6 +32,7 @@ impl Host {
             }
             FileCommand::Add { name, text } => workspace.add(&name, text, run),
             FileCommand::Upload { name, text } => self.upload(&name, &text, wall),
+            FileCommand::UploadAll(files) => self.upload_all(&files, wall),
             FileCommand::Edit { path, before, text, number } => {
                 workspace.last_edit = number;
                 workspace.edit_open_file(&path, &before, text, run);
@@ -71,28 +73,48 @@ impl Host {
     /// Opens a file from the user's disk for editing. A run file opens as a run.
     #[inline(never)]
     fn upload(&mut self, name: &str, contents: &str, wall: f64) {
-        let mut text = match manifest::read_text(&shell::bytes::bytes(contents)) {
-            Ok(text) => text,
-            Err(reason) => return self.notice(&t!("file-unreadable", name, reason)),
+        let result = match decode_upload(contents) {
+            Ok(text) if Report::has_title(&text) => return self.boot(&Start::File(text), wall),
+            decoded => decoded.and_then(|text| self.add_upload(name, text, wall)),
         };
+        if let Err(reason) = result {
+            self.notice(&t!("file-unreadable", name, reason));
+        }
+    }
 
-        match scenario::classify(&text) {
-            InputKind::Run => return self.boot(&Start::File(text), wall),
-            _ if text.len() > manifest::TEXT_BYTES_MAX => {
-                return self.notice(t!("open-file-too-large"));
-            }
-            InputKind::Manifests | InputKind::Export => {
-                text = editor::clean(&text);
-                if scenario::has_workloads(&text) {
-                    self.leave_sample(wall);
-                }
-            }
-            _ => {}
+    /// Opens several files for editing, and names those that can't be opened in one notice.
+    #[inline(never)]
+    fn upload_all(&mut self, files: &[(String, String)], wall: f64) {
+        let mut failures = Vec::new();
+        for (name, contents) in files {
+            let result = decode_upload(contents).and_then(|text| self.add_upload(name, text, wall));
+            failures.extend(result.err().map(|reason| t!("file-unreadable", name, reason)));
         }
 
+        if !failures.is_empty() {
+            self.notice(&failures.join(" "));
+        }
+    }
+
+    /// Adds a file to the editor, or returns why it can't.
+    fn add_upload(&mut self, name: &str, mut text: String, wall: f64) -> Result<(), String> {
+        if Report::has_title(&text) {
+            return Err(t!("file-run-among-others").into());
+        }
+        if text.len() > manifest::TEXT_BYTES_MAX {
+            return Err(t!("file-too-large").into());
+        }
+
+        if matches!(scenario::classify(&text), InputKind::Manifests | InputKind::Export) {
+            text = editor::clean(&text);
+            if scenario::has_workloads(&text) {
+                self.leave_sample(wall);
+            }
+        }
         if let Some(run) = &self.run {
             self.workspace.add(name, text, run);
         }
+        Ok(())
     }
 
     #[inline(never)]
@@ -189,7 +211,7 @@ impl Workspace {
         self.remove_folder(&folder.name);
         for (path, old) in run.cluster.home_files() {
             let new = folder.relative(&path).and_then(|relative| folder.files.get(relative));
-            if let Some(new) = new.filter(|new| **new != old) {
+            if let Some(new) = new.filter(|new| **new != old && !is_placeholder(&old)) {
                 self.edit(&path, &old, new.to_string(), run);
             }
         }
@@ -210,6 +232,14 @@ impl Workspace {
             }
         }
     }
+}
+
+/// Converts the bytes of an uploaded file to text, whatever its encoding.
+fn decode_upload(contents: &str) -> Result<String, String> {
+    manifest::read_text(&shell::bytes::bytes(contents)).map_err(|error| match error {
+        manifest::DecodeError::Binary => t!("file-binary").into(),
+        manifest::DecodeError::Truncated => t!("file-truncated").into(),
+    })
 }
 
 /// Returns whether `kubectl edit` should have Vim keys, as its default editor does. No lesson

@@ -6,21 +6,23 @@ use i18n::t;
 use protocol::StoredFiles;
 use scenario::Report;
 
-/// How many files a notice names.
-const NOTICE_PATHS_MAX: usize = 5;
+use super::list_paths;
 
-/// Makes a run file end by writing the drafts. Returns a notice about the files that it lacks.
+/// Makes a run file end by writing the drafts of the files that it has. Returns a notice about the others.
 pub(crate) fn add_drafts(run_file: &mut String, files: &StoredFiles) -> Option<String> {
     let mut report = Report::parse(run_file).ok()?;
     let log = read_log(&report.log).ok()?;
     let seen = report.seen.as_mut()?;
-    let is_logged = |path: &str| {
-        log.iter().any(
-            |entry| matches!(&entry.command, Input::File { name, .. } if name.as_str() == path),
-        )
-    };
 
-    // A folder's file that the terminal never got may be an ignored one.
+    let with_contents = log.iter().filter(|entry| !entry.command.is_name_only());
+    let logged: BTreeSet<&str> = with_contents
+        .filter_map(|entry| match &entry.command {
+            Input::File { name, .. } => Some(name.as_str()),
+            _ => None,
+        })
+        .collect();
+    let is_logged = |path: &str| logged.contains(path);
+
     let mut unused: BTreeSet<String> = BTreeSet::new();
     for folder in &files.folders {
         let paths = folder.files.iter().map(|(path, _)| format!("{}/{path}", folder.name));
@@ -31,7 +33,7 @@ pub(crate) fn add_drafts(run_file: &mut String, files: &StoredFiles) -> Option<S
     for draft in files.editor.drafts.iter().filter(|draft| !draft.is_written) {
         let is_in_folder =
             files.folders.iter().any(|folder| draft.path.starts_with(&format!("{}/", folder.name)));
-        if is_in_folder && !is_logged(&draft.path) {
+        if (is_in_folder || draft.is_private) && !is_logged(&draft.path) {
             left_out.push(draft.path.clone());
             unused.remove(&draft.path);
             continue;
@@ -50,15 +52,10 @@ pub(crate) fn add_drafts(run_file: &mut String, files: &StoredFiles) -> Option<S
 
     *run_file = report.write();
     left_out.extend(unused);
-    left_out_notice(left_out)
+    left_out_notice(&left_out)
 }
 
 /// Names the first of the files that a run file lacks, if there are any.
-pub(super) fn left_out_notice(mut paths: Vec<String>) -> Option<String> {
-    if paths.len() > NOTICE_PATHS_MAX {
-        paths.truncate(NOTICE_PATHS_MAX);
-        paths.push("…".into());
-    }
-
-    (!paths.is_empty()).then(|| t!("file-left-out", paths = paths.join(", ")))
+pub(super) fn left_out_notice(paths: &[String]) -> Option<String> {
+    (!paths.is_empty()).then(|| t!("file-left-out", paths = list_paths(paths)))
 }

@@ -1,11 +1,10 @@
-//! Writes drafts and folders to the terminal's disk when a command needs them, and notices when a
-//! command overwrites a draft.
+//! Writes drafts to the terminal's disk when a command needs them, and notices when a command
+//! overwrites a draft.
 
 use base::{BTreeSet, Str};
-use cluster::{Cluster, Command as Input, FileUse};
+use cluster::{Cluster, Command as Input};
 use i18n::t;
 use protocol::FileDraft;
-use shell::files::PLACEHOLDER;
 
 use super::export::left_out_notice;
 use super::{Workspace, is_kubectl_edit, is_visible};
@@ -22,46 +21,20 @@ impl Workspace {
         self.due_downloads.iter().for_each(|input| run.cluster.command(input.clone()));
         self.reconcile(run);
 
-        let mut notices = Vec::new();
-        let mut withheld = BTreeSet::new();
-        let mut inputs = Vec::new();
-        for folder in &self.folders {
-            notices.extend(folder.ignored_notice(line, &run.cluster));
-            let handover = folder.hand_over(&self.files(run), line, &run.cluster);
-            inputs.extend(handover.inputs);
-            withheld.extend(handover.withheld);
-        }
-
         let reach = Reach::of(line, &run.cluster);
-        let mut due = Vec::new();
-        let mut private = Vec::new();
+        let mut notices = Vec::new();
         for draft in self.editor.drafts.clone() {
             let path = draft.path.as_str();
-            if !self.is_autosaved(&draft, run) || withheld.contains(path) {
-                continue;
-            }
-
-            if self.has_conflict(&draft, &run.cluster) {
-                if reach.names(path) {
-                    notices.push(t!("file-conflict-command", path));
-                    self.open(path);
+            if self.is_due(&draft, run) {
+                if !self.is_own(&draft) {
+                    self.write(path, run);
                 }
-            } else if draft.is_private {
-                private.push((Str::from(path), Str::from(draft.text.as_str())));
-            } else {
-                due.push(draft.path);
+            } else if self.is_autosaved(&draft, run) && reach.names(path) {
+                notices.push(t!("file-conflict-command", path));
+                self.open(path);
             }
         }
-
-        // The original of an edited file may have something that the user removed on purpose.
-        inputs.retain(|(name, _)| !due.iter().any(|path| path == name.as_str()));
-        for (name, text) in inputs {
-            run.cluster.command(Input::File { name, text });
-        }
-        due.iter().for_each(|path| self.write(path, run));
-        if !private.is_empty() {
-            notices.extend(self.hand_over_private(line, &private, run));
-        }
+        notices.extend(self.hand_over_private(line, Some(Input::Terminal(line.into())), run));
 
         if line.split_whitespace().any(|word| APPLYING_VERBS.contains(&word)) {
             for tab in self.editor.tabs.clone() {
@@ -77,50 +50,18 @@ impl Workspace {
 
     /// Returns inputs that put on a copy of the disk all that [`Workspace::hand_over`] may write.
     pub fn inputs_for_trial(&self, line: &str, run: &Run) -> Vec<Input> {
-        let mut files = Vec::new();
-        for folder in &self.folders {
-            files.extend(folder.hand_over(&self.files(run), line, &run.cluster).inputs);
+        let mut files = self.private_files(line, run);
+        for draft in &self.editor.drafts {
+            if self.is_due(draft, run) && !self.is_own(draft) {
+                files.insert(draft.path.as_str().into(), draft.text.as_str().into());
+            }
         }
-
-        let drafts = self.editor.drafts.iter().filter(|draft| self.is_autosaved(draft, run));
-        files.extend(drafts.map(|draft| (draft.path.as_str().into(), draft.text.as_str().into())));
         files.into_iter().map(|(name, text)| Input::File { name, text }).collect()
     }
 
-    /// Writes the private drafts that `line` reads in a trial run, and placeholders for those whose
-    /// names it needs. Returns notices about the drafts that enter links unexpectedly.
-    fn hand_over_private(
-        &mut self,
-        line: &str,
-        drafts: &[(Str, Str)],
-        run: &mut Run,
-    ) -> Vec<String> {
-        let reach = Reach::of(line, &run.cluster);
-        let on_disk = run.cluster.home_files();
-        let uses = run.cluster.file_uses(line, drafts);
-
-        let mut notices = Vec::new();
-        for ((name, _), file_use) in drafts.iter().zip(uses) {
-            let path = name.as_str();
-            if file_use == FileUse::Read || file_use == FileUse::Unknown && reach.names(path) {
-                self.write(path, run);
-                if !reach.may_list(path) {
-                    notices.push(t!("file-read-indirectly", path));
-                }
-            } else if file_use != FileUse::Unused && !on_disk.contains_key(path) {
-                run.cluster.command(Input::File { name: name.clone(), text: PLACEHOLDER.into() });
-            }
-
-            if file_use == FileUse::Replaced
-                && run.suspended.is_none()
-                && let Some(draft) = self.take_draft(path)
-            {
-                // The disk won't match this base, so the editor asks which version to keep.
-                self.editor.drafts.push(FileDraft { base: Some(draft.text.clone()), ..draft });
-                self.open(path);
-            }
-        }
-        notices
+    /// Returns whether the next command sees a draft instead of the file on the disk.
+    pub(super) fn is_due(&self, draft: &FileDraft, run: &Run) -> bool {
+        self.is_autosaved(draft, run) && !self.has_conflict(draft, &run.cluster)
     }
 
     /// Returns whether commands see a draft that wasn't saved. They don't while one waits for its editor.
@@ -131,7 +72,7 @@ impl Workspace {
     }
 
     /// Writes a draft to the disk, and so to the log.
-    fn write(&mut self, path: &str, run: &mut Run) {
+    pub(super) fn write(&mut self, path: &str, run: &mut Run) {
         let Some(draft) = self.editor.drafts.iter_mut().find(|draft| draft.path == path) else {
             return;
         };
@@ -155,27 +96,36 @@ impl Workspace {
 
     /// Saves a draft if its file is part of the run already. Any other draft is safe where it is.
     pub(super) fn save_unless_private(&mut self, path: &str, run: &mut Run) {
-        let is_private = self.folder_of(path).is_some()
-            || self.draft(path).is_some_and(|draft| draft.is_private);
+        let is_private = self.draft(path).is_some_and(|draft| self.is_own(draft));
         let is_written = self.draft(path).is_some_and(|draft| draft.is_written);
         if !is_private || is_written || self.programs.contains_key(path) {
             self.save(path, run);
         }
     }
 
-    /// Saves the drafts so that a run file has them, except in unused folders and ignored files.
-    /// Returns a notice about the files that it lacks.
-    pub(super) fn save_all(&mut self, run: &mut Run) -> Option<String> {
-        let mut withheld = BTreeSet::new();
-        for folder in &self.folders {
-            withheld.extend(folder.hand_over(&self.files(run), "", &run.cluster).withheld);
+    /// Writes the drafts of the files that are part of the run already, without a command.
+    pub fn write_shared_drafts(&mut self, run: &mut Run) {
+        if run.suspended.is_some() {
+            return;
         }
 
+        // Events with the same timestamp come first, as they will in a replay.
+        run.cluster.run_until(run.cluster.now());
+        self.reconcile(run);
+
+        let ignored = self.ignored_files("", run);
         for draft in self.editor.drafts.clone() {
-            if self.is_autosaved(&draft, run) && !withheld.contains(draft.path.as_str()) {
-                self.save(&draft.path, run);
+            let is_shared = !self.is_own(&draft) || run.cluster.read_file(&draft.path).is_some();
+            let is_ignored = ignored.contains(&Str::from(draft.path.as_str()));
+            if is_shared && !is_ignored && self.is_due(&draft, run) {
+                self.write(&draft.path, run);
             }
         }
+    }
+
+    /// Writes the drafts that a run file may have. Returns a notice about the files that it lacks.
+    pub(super) fn save_all(&mut self, run: &mut Run) -> Option<String> {
+        self.write_shared_drafts(run);
 
         // Drafts come first, because they exist nowhere else.
         let drafts = self.stored_editor().drafts.into_iter().filter(|draft| !draft.is_written);
@@ -185,7 +135,7 @@ impl Workspace {
             let unedited = unused.keys().filter(|path| self.draft(path).is_none());
             paths.extend(unedited.map(ToString::to_string));
         }
-        left_out_notice(paths)
+        left_out_notice(&paths)
     }
 
     /// Saves a file and removes its mark of unapplied edits, unless the cluster is going to reject it.

@@ -2,7 +2,7 @@
 
 use history::BranchId;
 use protocol::{
-    AuthorCommand, Command, EditorState, FileCommand, FileDraft, FileMessage, FileTab,
+    AuthorCommand, Command, DraftSource, EditorState, FileCommand, FileDraft, FileMessage, FileTab,
     LessonCommand, LessonState, LinkCommand, Message, StoredFiles,
 };
 
@@ -104,6 +104,16 @@ impl Workspace {
                 (draft.base, draft.since, draft.is_private) = (None, 0, true);
                 Some(carried)
             }
+            // The author records with the same files at hand. The lesson gets those that are used.
+            Command::Author(AuthorCommand::Open(DraftSource::Cluster)) => {
+                let mut carried = self.clone();
+                let mut drafts = std::mem::take(&mut carried.editor).drafts;
+                drafts.retain(|draft| self.is_own(draft));
+                carried.editor.drafts = drafts;
+                carried.left_behind.clear();
+                (!carried.folders.is_empty() || !carried.editor.drafts.is_empty())
+                    .then_some(carried)
+            }
             Command::Lesson(LessonCommand::Again) => Some(self.at_start_of_step(run)),
             Command::Lesson(_)
             | Command::Author(AuthorCommand::Record | AuthorCommand::AddStep) => Some(self.clone()),
@@ -202,7 +212,7 @@ impl Workspace {
     }
 
     /// Returns whether a draft belongs to a file that the user brought, which the run can't restore.
-    fn is_own(&self, draft: &FileDraft) -> bool {
+    pub(super) fn is_own(&self, draft: &FileDraft) -> bool {
         draft.is_private || self.folder_of(&draft.path).is_some()
     }
 

@@ -160,6 +160,30 @@ fn added_and_migrated_files_replace_no_other() {
 }
 
 #[test]
+fn several_dropped_files_all_open_or_are_named() {
+    let mut page = Page::with_files(Start::Default, StoredFiles::default());
+    page.send(Command::Link(LinkCommand::Save));
+    let files = [
+        ("team.yaml", TEAM),
+        ("run.txt", &page.saved),
+        ("pod.yaml", POD),
+        ("logo.png", &shell::bytes::text(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0")),
+        ("server.js", "listen(80);"),
+    ];
+    let files = files.map(|(name, text)| (name.to_owned(), text.to_owned()));
+    page.file(FileCommand::UploadAll(files.to_vec()));
+
+    assert_eq!(
+        page.prints("ls").split_whitespace().collect::<Vec<_>>(),
+        ["pod.yaml", "server.js", "team.yaml"]
+    );
+    assert_eq!(page.files.tabs.len(), 3);
+    for part in ["run.txt. It's a saved run", "logo.png. It isn't a text file"] {
+        assert!(page.notice.contains(part), "{}", page.notice);
+    }
+}
+
+#[test]
 fn drafts_are_restored_with_their_run_and_no_other() {
     let mut page = scenario();
     page.writes("web.yaml", TEAM);
@@ -182,22 +206,23 @@ fn a_run_file_has_the_drafts() {
 }
 
 #[test]
-fn a_download_of_a_stored_run_has_its_drafts_but_no_ignored_file() {
+fn a_download_of_a_stored_run_has_its_drafts_but_no_unread_file() {
     let mut page = scenario();
     page.drop_folder(&[(".gitignore", ".env"), (".env", "hunter2"), ("a.yaml", "red\n")]);
-    page.prints("ls app");
+    page.prints("cat app/a.yaml");
     page.writes("app/a.yaml", "green\n");
     page.writes("app/.env", "hunter3");
-    page.file(FileCommand::Add { name: "own.txt".into(), text: "mine".into() });
+    page.file(FileCommand::Add { name: "own.txt".into(), text: "hunter4".into() });
+    page.writes("note.txt", "typed");
     page.send(Command::Time(TimeCommand::Keep));
 
     let files = Box::new(page.stored_files.clone());
     page.send(Command::Link(LinkCommand::Export(page.fragment.clone(), files)));
-    assert!(page.notice.contains("run file") && page.notice.contains("app/.env"));
+    assert!(page.notice.contains("run file") && page.notice.contains("app/.env, own.txt"));
     assert!(!page.saved.contains("hunter"));
 
     let mut reopened = Page::with_files(Start::File(page.saved), StoredFiles::default());
-    assert_eq!(reopened.prints("cat app/a.yaml own.txt"), "green\nmine");
+    assert_eq!(reopened.prints("cat app/a.yaml note.txt"), "green\ntyped");
     assert_eq!(reopened.repeated.unwrap().1, Some(true));
 }
 
@@ -233,7 +258,7 @@ fn a_run_file_has_the_drafts_of_a_used_folder_and_names_what_it_lacks() {
     page.send(Command::Link(LinkCommand::Save));
     assert!(page.notice.contains("app/a.yaml"), "{}", page.notice);
 
-    page.prints("ls app");
+    page.prints("cat app/a.yaml");
     page.writes("app/a.yaml", "unsaved");
     page.writes("app/.env", "hunter3");
     page.send(Command::Link(LinkCommand::Save));
@@ -287,7 +312,7 @@ fn only_the_private_files_that_a_line_reads_enter_links() {
 }
 
 #[test]
-fn a_private_file_that_is_read_after_the_trial_is_an_error() {
+fn a_private_file_can_be_read_after_a_command_has_waited_for_input() {
     for reader in ["cat $n.yaml", "cp $n.yaml copy", "kubectl apply -f $n.yaml"] {
         let mut page = scenario();
         page.file(FileCommand::Add { name: String::new(), text: TEAM.into() });
@@ -295,9 +320,7 @@ fn a_private_file_that_is_read_after_the_trial_is_an_error() {
         page.send(Command::Terminal(TerminalCommand::Input { id: 1, text: "team\n".into() }));
         page.until(reader, |page| page.code.is_some());
 
-        assert!(page.terminal.contains(shell::files::WITHHELD), "{}", page.terminal);
-        assert!(page.code != Some(0) && !page.has_logged(TEAM), "{reader}");
-        assert_eq!(page.prints("cat team.yaml"), TEAM);
+        assert!(page.code == Some(0) && page.has_logged(TEAM), "{reader}: {}", page.terminal);
     }
 }
 

@@ -9,6 +9,7 @@ use super::{menu, send};
 use crate::canvas::{save_bytes, save_text};
 use crate::icon::{self, icon};
 use crate::page::{Action, AuthorState, Bus, Notice};
+use crate::panel::link_contents::link_contents;
 use crate::panel::visit::Guest;
 use crate::panel::{learn, remote};
 use crate::{autosave, saved_runs};
@@ -39,7 +40,7 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
                 </h2>
                 <span class="quiet wide source">{ if is_saved { t!("web-author-saved") } else { t!("web-author-unsaved") } }</span>
             </nav>
-            { menu(t!("web-author-export"), t!("web-author-export"), exports) }
+            { menu(t!("web-author-export"), t!("web-author-export"), exports, link_contents(&draft.contents)) }
             <button type="button" class="button outlined" disabled={draft.link.is_empty()} onclick={action(preview)}>
                 { icon(PLAY) }{ t!("web-author-preview") }
             </button>

@@ -1,7 +1,7 @@
 //! The editor's sidebar, with the steps and the files. Where it doesn't fit, it's a menu.
 
 use i18n::t;
-use protocol::{AuthorCommand, FileCommand};
+use protocol::{AuthorCommand, DraftFile, FileCommand};
 use yew::prelude::*;
 
 use super::{send, toggle, validation};
@@ -34,7 +34,6 @@ pub fn Outline(OutlineProps { state, is_open, onclose }: &OutlineProps) -> Html 
                 onclick={(!is_open).then(|| toggle(&shows_files))}>{ label }</button>
         }
     };
-    let file = |path: &String| html! { <li>{ super::button(path, tutorial::edit(&bus, FileCommand::Open(path.clone()))) }</li> };
     let onescape =
         onclose.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
 
@@ -43,11 +42,14 @@ pub fn Outline(OutlineProps { state, is_open, onclose }: &OutlineProps) -> Html 
             onkeydown={move |event| { onescape.emit(event); }}>
             <div class="tabs">
                 { tab(false, html! { t!("web-author-steps") }) }
-                { tab(true, html! { <>{ t!("web-tutorial-files") }<small>{ draft.files.len() }</small></> }) }
+                { tab(true, html! { <>{ t!("web-tutorial-files") }<small>{ draft.file_count }</small></> }) }
             </div>
             <div class="list" onclick={onclose.reform(|_| ())}>
                 if *shows_files {
-                    <ul>{ for draft.files.iter().map(file) }</ul>
+                    <ul class="draft-files">{ for draft.files.iter().map(|file| file_entry(file, &bus)) }</ul>
+                    if draft.file_count > draft.files.len() {
+                        <p class="quiet">{ t!("web-author-more-files", count = draft.file_count - draft.files.len()) }</p>
+                    }
                 } else {
                     <ol>{ for (0..draft.outline.len()).map(|number| entry(number, state, &bus)) }</ol>
                     <button type="button" class="chapter add" onclick={send(&bus, AuthorCommand::AddStep)}>
@@ -57,6 +59,24 @@ pub fn Outline(OutlineProps { state, is_open, onclose }: &OutlineProps) -> Html 
             </div>
             <p class="about">{ if *shows_files { t!("web-author-files-note") } else { t!("web-author-fresh") } }</p>
         </nav>
+    }
+}
+
+/// Renders a file, with the checkbox that makes the lesson start with it.
+fn file_entry(DraftFile { path, is_included }: &DraftFile, bus: &Bus) -> Html {
+    let toggle = send(bus, AuthorCommand::IncludeFile(path.clone(), !is_included));
+    let onclick = toggle.reform(|event: MouseEvent| {
+        // The menu stays open, and the worker decides whether the box is checked.
+        event.stop_propagation();
+        event.prevent_default();
+        event
+    });
+
+    html! {
+        <li class="check" key={path.as_str()}>
+            <input type="checkbox" checked={*is_included} aria-label={t!("web-author-include-file", path)} {onclick} />
+            { super::button(path, tutorial::edit(bus, FileCommand::Open(path.clone()))) }
+        </li>
     }
 }
 

@@ -80,7 +80,7 @@ fn checks(form: Form<'_>) -> Html {
         </div>
     };
     let label = t!("web-author-add-check");
-    row(t!("web-author-checks"), note, menu(label, label, entries), list)
+    row(t!("web-author-checks"), note, menu(label, label, entries, Html::default()), list)
 }
 
 fn check(index: usize, check: &DraftCheck, form: Form<'_>) -> Html {

@@ -18,10 +18,9 @@ const PRIVATE: [(&str, &str); 5] = [
 #[track_caller]
 fn check(files: &[(&str, &str)], line: &str, expected: &[&str]) {
     let cluster = Cluster::new(cluster::Config::default());
-    let inputs = Folder::from(dropped(files)).before(line, &cluster);
-    let left_out = files.iter().filter(|(path, text)| {
-        !inputs.contains(&Input::File { name: format!("shop/{path}").into(), text: (*text).into() })
-    });
+    let folder = Folder::from(dropped(files));
+    let ignored = folder.ignored(&folder.unused_files(&cluster), line, &cluster);
+    let left_out = files.iter().filter(|(path, _)| ignored.contains(&folder.in_home(path)));
     assert_eq!(left_out.map(|(path, _)| *path).collect::<Vec<_>>(), expected, "{line}");
 }
 

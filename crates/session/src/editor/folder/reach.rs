@@ -9,20 +9,17 @@ use super::operands::{commands, paths, resolve};
 const LISTERS: [&str; 5] = ["ls", "ll", "tree", "find", "du"];
 
 /// The part of the file tree that a command line refers to.
-pub(crate) struct Reach<'a> {
-    line: &'a str,
+pub(crate) struct Reach {
     home: String,
     /// Absolute paths, which may have wildcards.
     paths: Vec<String>,
-    /// The directories whose whole contents it reads.
-    recursive: Vec<String>,
 }
 
-impl<'a> Reach<'a> {
+impl Reach {
     /// Analyzes a line that is about to run at the terminal's prompt.
-    pub fn of(line: &'a str, cluster: &Cluster) -> Reach<'a> {
+    pub fn of(line: &str, cluster: &Cluster) -> Reach {
         let home = cluster.terminal_path("~");
-        let mut reach = Reach { line, home, paths: Vec::new(), recursive: Vec::new() };
+        let mut reach = Reach { home, paths: Vec::new() };
 
         let mut directory = cluster.terminal_path(".");
         for words in commands(line) {
@@ -45,12 +42,7 @@ impl<'a> Reach<'a> {
                 named.push(".");
             }
 
-            let named: Vec<String> =
-                named.iter().map(|path| resolve(&directory, path, cluster)).collect();
-            if is_recursive(program, arguments) {
-                reach.recursive.extend(named.iter().cloned());
-            }
-            reach.paths.extend(named);
+            reach.paths.extend(named.iter().map(|path| resolve(&directory, path, cluster)));
         }
         reach
     }
@@ -78,27 +70,6 @@ impl<'a> Reach<'a> {
             None => contains(pattern, &absolute),
         })
     }
-
-    /// Returns whether the line goes into a folder of the home directory.
-    pub fn enters(&self, folder: &str) -> bool {
-        let root = join(&self.home, folder);
-        let mut words = self.line.split([' ', '"', '\'']).map(|word| word.trim_start_matches("./"));
-
-        self.paths.iter().any(|path| contains(&root, path))
-            || self.recursive.iter().any(|path| contains(path, &root))
-            || words.any(|word| word != folder && contains(folder, word))
-    }
-}
-
-fn is_recursive(program: &str, arguments: &[String]) -> bool {
-    let is_flag = |word: &String| match program {
-        "grep" | "cp" => {
-            word.starts_with('-') && !word.starts_with("--") && word.contains(['r', 'R'])
-        }
-        _ => word == "-R",
-    };
-    matches!(program, "find" | "tree")
-        || arguments.iter().any(|word| word == "--recursive" || is_flag(word))
 }
 
 /// Returns whether `path` is `directory` or below it.

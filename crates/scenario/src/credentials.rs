@@ -1,0 +1,55 @@
+//! Recognizes the names of files that usually hold credentials.
+
+const NAMES: &str = ".env .envrc .git-credentials .htpasswd .netrc .npmrc .pgpass .pypirc .yarnrc.yml \
+    admin.conf id_dsa id_ecdsa id_ed25519 id_rsa";
+/// An extension may have others after it, as in `.env.production` and `terraform.tfstate.backup`.
+const EXTENSIONS: &str = "env jks kdbx key keystore p12 pem pfx ppk tfstate tfvars";
+const DIRECTORIES: &str = ".aws .azure .docker .gnupg .kube .ssh";
+const WORDS: &str = "credential kubeconfig passwd password secret token";
+/// The last extensions of files that are meant to be published.
+const PUBLIC_EXTENSIONS: &str = "example md pub sample template";
+
+/// Returns whether a path suggests that the file holds passwords, tokens or private keys.
+///
+/// This is only a hint for people. It never decides whether a file is shared.
+pub fn is_credential_file(path: &str) -> bool {
+    let path = path.to_ascii_lowercase();
+    let (directory, name) = path.rsplit_once('/').unwrap_or(("", &path));
+    let extensions = name.split('.').skip(1);
+    if extensions.clone().last().is_some_and(|last| has_word(PUBLIC_EXTENSIONS, last)) {
+        return false;
+    }
+
+    has_word(NAMES, name)
+        || extensions.into_iter().any(|extension| has_word(EXTENSIONS, extension))
+        || directory.split('/').any(|part| has_word(DIRECTORIES, part))
+        || WORDS.split(' ').any(|word| path.contains(word))
+}
+
+fn has_word(list: &str, word: &str) -> bool {
+    list.split(' ').any(|candidate| candidate == word)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn check(paths: &str, expected: bool) {
+        for path in paths.split(' ') {
+            assert_eq!(is_credential_file(path), expected, "{path}");
+        }
+    }
+
+    #[test]
+    fn recognizes_common_names() {
+        check("proj/.env .env.production prod.env a/.npmrc terraform.tfstate.backup", true);
+        check("certs/TLS.KEY secrets/a.txt k8s/db-secret.yaml .kube/config id_rsa", true);
+    }
+
+    #[test]
+    fn leaves_out_ordinary_and_public_files() {
+        check("k8s/app.yaml env.js key Dockerfile .gitignore monkey.txt", false);
+        check(".env.example .ssh/id_rsa.pub 08-secrets/README.md", false);
+    }
+}
