@@ -77,7 +77,7 @@ impl Host {
     /// Starts the cluster that a folder's `orrery.yaml` describes, unless the user has worked in this one.
     pub(crate) fn boot_for_folder(&mut self, folder: &Folder, wall: f64) {
         let is_free = |run: &Run| is_untouched(run) && run.last_lesson().is_none();
-        if !folder.files.contains_key(course::SETTINGS_FILE) {
+        if !course::SETTINGS_FILES.iter().any(|name| folder.files.contains_key(*name)) {
             return self.leave_sample(wall);
         }
         if !self.run.as_ref().is_some_and(is_free) {
