@@ -1,5 +1,7 @@
 //! Opens the links and files that release 6a373d20 saved. See `tests/compat/README.md`.
 
+pub(crate) mod f2b31c35;
+
 use api::Json;
 use protocol::{ClassLink, Exam, Locks, Start};
 

@@ -1,6 +1,9 @@
 //! Keeps the files of repositories out of links. A link has their addresses and digests instead,
 //! and opens only if the same bytes are still there.
 
+#[cfg(test)]
+mod compat_tests;
+
 use base::Str;
 use cluster::download::{DownloadError, Downloaded, Fetch, Listing, Resource, digest};
 use cluster::{Command as Input, Entry, read_log, write_log};
