@@ -18,6 +18,12 @@ download-pending = Diese Datei wird heruntergeladen …
 download-canceled = Der Link wurde nicht geöffnet, weil du etwas anderes geöffnet hast.
 download-failed = { $url } lässt sich nicht herunterladen. { $reason }
 download-link-failed = Dieser Link braucht die Dateien, mit denen er erstellt wurde. { $reason } Lass dir den Lauf stattdessen als Datei schicken, denn sie enthält diese Dateien.
+download-retry-in =
+    { $minutes ->
+        [one] Versuche es in 1 Minute erneut.
+       *[other] Versuche es in { $minutes } Minuten erneut.
+    }
+download-retry-later = Versuche es später erneut.
 download-reason = { $state ->
     [declined] Du hast den Download nicht erlaubt.
     [address] Die Adresse muss mit https:// beginnen und darf keinen Benutzernamen und kein Passwort enthalten.
@@ -28,7 +34,9 @@ download-reason = { $state ->
     [cors] Entweder ist { $host } nicht erreichbar, oder der Host erlaubt anderen Websites das Lesen nicht (CORS); dafür muss er den Header „Access-Control-Allow-Origin: *“ senden. Du kannst die Dateien selbst herunterladen und auf die Seite ziehen.
     [raw] GitHub erlaubt anderen Websites nicht, Release-Dateien zu lesen (CORS). Lade die Datei selbst herunter und zieh sie auf die Seite.
     [repository] Das ist weder ein GitHub-Repository noch ein zip- oder tar.gz-Archiv oder eine Liste im Format von orrery-files.json.
-    [limited] GitHub erlaubt 60 API-Anfragen pro Stunde und IP-Adresse, und dein Netzwerk hat sie aufgebraucht. Versuche es innerhalb der nächsten Stunde erneut, oder lade das Repository als ZIP-Datei herunter und zieh sie auf die Seite. Veröffentliche den Kurs für eine große Klasse mit „orrery course build“.
+    [limited] GitHub erlaubt 60 API-Anfragen pro Stunde und IP-Adresse, und dein Netzwerk hat sie aufgebraucht. { $retry } Du kannst das Repository auch als ZIP-Datei herunterladen und auf die Seite ziehen. Veröffentliche den Kurs für eine große Klasse mit „orrery course build“.
+    [throttled] { $host } begrenzt die Anfragen aus deinem Netzwerk. { $retry }
+    [unanswered] Entweder ist { $host } nicht erreichbar, oder der Host begrenzt die Anfragen aus deinem Netzwerk. Der Browser unterscheidet das nicht. Prüfe deine Verbindung oder versuche es später erneut.
     [truncated] Es sind zu viele Dateien für eine Liste. Verwende die Adresse eines Ordners darin.
     [path] Ein Pfad darin führt aus dem Ordner heraus.
     [changed] Der Inhalt hat sich geändert.

@@ -18,6 +18,12 @@ download-pending = Downloading this file…
 download-canceled = The link wasn't opened, because you opened something else.
 download-failed = Can't download { $url }. { $reason }
 download-link-failed = This link needs the files that its author used. { $reason } The author can send you the run as a file instead, which includes them.
+download-retry-in =
+    { $minutes ->
+        [one] Try again in 1 minute.
+       *[other] Try again in { $minutes } minutes.
+    }
+download-retry-later = Try again later.
 download-reason = { $state ->
     [declined] You didn't allow the download.
     [address] The address must start with https:// and can't contain a user name or password.
@@ -28,7 +34,9 @@ download-reason = { $state ->
     [cors] Either { $host } is unreachable, or it doesn't allow other sites to read it (CORS), for which it must send the header "Access-Control-Allow-Origin: *". You can download the files yourself and drop them on the page.
     [raw] GitHub doesn't allow other sites to read its release assets (CORS). Download the file yourself and drop it on the page.
     [repository] It isn't a GitHub repository, a zip or tar.gz archive, or an orrery-files.json listing.
-    [limited] GitHub allows 60 API requests an hour per IP address, and your network has used them up. Try again within the hour, or download the repository as a ZIP file and drop it on the page. For a large class, publish the course with "orrery course build".
+    [limited] GitHub allows 60 API requests an hour per IP address, and your network has used them up. { $retry } You can also download the repository as a ZIP file and drop it on the page. For a large class, publish the course with "orrery course build".
+    [throttled] { $host } is limiting requests from your network. { $retry }
+    [unanswered] Either { $host } is unreachable, or it's limiting requests from your network. The browser doesn't say which. Check your connection, or try again later.
     [truncated] It has too many files to list. Use the address of one of its folders.
     [path] It contains a path that leaves its folder.
     [changed] Its contents have changed.

@@ -1,6 +1,7 @@
 //! Selects and orders a course's chapters.
 
 mod file_order;
+mod inferences;
 mod tables;
 
 use i18n::t;
@@ -11,6 +12,7 @@ use crate::generator::Generator;
 use crate::markdown::Templates;
 use crate::settings::Settings;
 use crate::{chapter, platform};
+pub(crate) use inferences::Inferences;
 
 const CHAPTERS_MAX: usize = 300;
 
@@ -21,6 +23,8 @@ pub struct Outline {
     pub title: String,
     /// The chapters, in order.
     pub chapters: Vec<ChapterEntry>,
+    /// The result of [`crate::home_folder`], if the host has supplied it with the inferences.
+    pub folder: Option<String>,
     /// The unread files that could change the chapters or the cluster. Download them and ask again.
     pub wanted: Vec<String>,
 }
@@ -34,7 +38,11 @@ pub fn outline(files: &dyn Files) -> Outline {
     let templates = Templates::new(&index, &settings, &generator);
 
     let mut chapters = contents(&index);
-    let (readme, _) = platform::sources(&index, &chapters);
+    let inferences = Inferences::read(&index);
+    if inferences.is_none() {
+        // Besides the platform, these tend to name the course's folder.
+        platform::sources(&index, &chapters);
+    }
     if !settings.has_cluster() {
         // The scenario is chosen from files that have been downloaded, so ask for those here.
         platform::detect(&index, &chapters);
@@ -51,23 +59,15 @@ pub fn outline(files: &dyn Files) -> Outline {
     }
 
     let title = settings.title.clone().or(generator.title.clone());
-    let title = title.or_else(|| chapter::title(&readme, &templates));
+    let title = title.or_else(|| chapter::title(&index.require(index.index_of("")?)?, &templates));
     let title = title.or_else(|| Some(chapters.first()?.title.clone()));
-    Outline { title: title.unwrap_or_default(), chapters, wanted: index.wanted() }
+    let folder = inferences.and_then(|inferences| inferences.folder);
+    Outline { title: title.unwrap_or_default(), chapters, folder, wanted: index.wanted() }
 }
 
 /// Returns the chapters, with the titles that the table of contents gives them, if any.
 pub(crate) fn contents(index: &FileIndex<'_>) -> Vec<ChapterEntry> {
-    let settings = Settings::read(index);
-    let generator = Generator::detect(index);
-    let listed = if settings.chapters.is_empty() {
-        let templates = Templates::new(index, &settings, &generator);
-        let pages = file_order::pages(index, &generator);
-        tables::find(index, &generator, &pages)
-            .unwrap_or_else(|| file_order::sort(index, &generator, &templates, pages))
-    } else {
-        settings.chapters
-    };
+    let listed = declared_contents(index).unwrap_or_else(|| inferred_contents(index));
 
     let mut chapters: Vec<ChapterEntry> = Vec::new();
     for entry in listed {
@@ -76,6 +76,34 @@ pub(crate) fn contents(index: &FileIndex<'_>) -> Vec<ChapterEntry> {
         }
     }
     chapters
+}
+
+/// Returns the chapters of `orrery.yaml` or of the course's own table of contents.
+pub(crate) fn declared_contents(index: &FileIndex<'_>) -> Option<Vec<ChapterEntry>> {
+    let settings = Settings::read(index);
+    if !settings.chapters.is_empty() {
+        return Some(settings.chapters);
+    }
+
+    let generator = Generator::detect(index);
+    tables::find(index, &generator, &file_order::pages(index, &generator))
+}
+
+/// Returns the chapters of a course that declares none, which can take many downloads.
+fn inferred_contents(index: &FileIndex<'_>) -> Vec<ChapterEntry> {
+    if let Some(inferences) = Inferences::read(index).filter(|known| !known.chapters.is_empty()) {
+        let entry = |path: &String| ChapterEntry { path: path.clone(), title: String::new() };
+        return inferences.chapters.iter().map(entry).collect();
+    }
+
+    let generator = Generator::detect(index);
+    let templates = Templates::new(index, &Settings::read(index), &generator);
+    let pages = file_order::pages(index, &generator);
+
+    // A file that is still on its way may declare the chapters after all.
+    let may_have_list = index.wanted().is_empty() && !generator.is_website_only();
+    let listed = may_have_list.then(|| tables::yaml_list(index, &pages)).flatten();
+    listed.unwrap_or_else(|| file_order::sort(index, &generator, &templates, pages))
 }
 
 /// Converts a path such as `labs/03-rolling_updates/README.md` to "Rolling updates".

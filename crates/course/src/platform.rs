@@ -5,6 +5,7 @@ use protocol::ChapterEntry;
 
 use crate::files::{FileIndex, is_index, is_yaml, page_path, stem};
 use crate::markdown::{fenced_code, headings};
+use crate::outline::Inferences;
 
 /// Each platform's name in scenario files, with words in lowercase.
 type Vocabulary = [(&'static str, &'static [&'static str]); 7];
@@ -55,6 +56,10 @@ const TRACED_MANIFESTS: [&str; 4] = ["pvc", "claim", "storage", "ingress"];
 ///
 /// The result is final only if `index` wants no files afterward.
 pub(crate) fn detect(index: &FileIndex<'_>, chapters: &[ChapterEntry]) -> Option<&'static str> {
+    if let Some(inferences) = Inferences::read(index) {
+        return inferences.platform;
+    }
+
     let (readme, setup) = sources(index, chapters);
     let early = || chapters.iter().take(TITLE_POSITION_MAX).filter(|entry| !is_readme(&entry.path));
 
@@ -70,10 +75,17 @@ pub(crate) fn detect(index: &FileIndex<'_>, chapters: &[ChapterEntry]) -> Option
         return named;
     }
 
-    let traced = traced(index, chapters);
     let in_heading =
-        |entry: &ChapterEntry| in_title(&headings(&index.peek(&entry.path)?).first()?.1);
-    early().find_map(in_heading).or(traced)
+        |entry: &ChapterEntry| in_title(&headings(&index.require(&entry.path)?).first()?.1);
+    early().find_map(in_heading).or_else(|| {
+        let has_headings = index.wanted().is_empty();
+        has_headings.then(|| traced(index, chapters))?
+    })
+}
+
+/// Returns the platform with this name, if [`detect`] can choose it.
+pub(crate) fn named(name: &str) -> Option<&'static str> {
+    NAMES.iter().map(|(known, _)| *known).find(|known| *known == name)
 }
 
 /// Returns the platform of which most files have traces. A single file may be an aside.

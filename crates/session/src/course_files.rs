@@ -1,6 +1,8 @@
 //! A folder as the `course` crate reads it: its paths, and the decoded text of the files that are there.
 
 use base::{BTreeMap, Str};
+use cluster::download::Listing;
+use course::Outline;
 
 use crate::workspace::{Fetched, Workspace};
 
@@ -21,13 +23,38 @@ impl<'a> CourseFiles<'a> {
             Fetched::Text(contents) => Some(contents),
             Fetched::Pending | Fetched::Failed(_) | Fetched::Missing => None,
         };
-        CourseFiles { paths: workspace.folder_paths(folder), lookup: Box::new(lookup) }
+        let files = CourseFiles { paths: workspace.folder_paths(folder), lookup: Box::new(lookup) };
+        match workspace.listing(folder) {
+            Some(listing) => files.with_inferences(listing),
+            None => files,
+        }
     }
 
     /// Reads files that aren't in the workspace yet.
     pub fn of_map(files: &'a BTreeMap<Str, Str>) -> CourseFiles<'a> {
         let paths = files.keys().map(Str::to_string).collect();
         CourseFiles { paths, lookup: Box::new(|path| files.get(path).map(Str::to_string)) }
+    }
+
+    /// Reads a listed folder that isn't in the workspace yet, of which `files` have arrived.
+    pub fn of_listing(listing: &Listing, files: &'a BTreeMap<Str, Str>) -> CourseFiles<'a> {
+        let paths = listing.files.keys().cloned().collect();
+        CourseFiles { paths, ..CourseFiles::of_map(files) }.with_inferences(listing)
+    }
+
+    fn with_inferences(mut self, listing: &Listing) -> CourseFiles<'a> {
+        if listing.inferences.is_empty() {
+            return self;
+        }
+
+        let inferences = listing.inferences.clone();
+        let lookup = self.lookup;
+        self.paths.push(Outline::INFERENCES_FILE.into());
+        self.lookup = Box::new(move |path| match path {
+            Outline::INFERENCES_FILE => Some(inferences.clone()),
+            _ => lookup(path),
+        });
+        self
     }
 
     /// Returns a file's bytes, if it has been downloaded.

@@ -1,10 +1,12 @@
 //! Asks the page for real downloads, and holds back what waits for them: a terminal command, a
 //! folder that opens by address, a link, or a file in the editor.
 //!
-//! The page applies the rules for requests, in `web/storage/remote.js`. [`cluster::download`] decides
-//! which requests a resource takes, and how it enters the run.
+//! The page applies the rules for requests and retries, in `web/storage/remote.js`.
+//! [`cluster::download`] decides which requests a resource takes, and how it enters the run.
 
 mod assignments;
+#[cfg(test)]
+mod class_tests;
 mod commands;
 mod folders;
 mod links;
@@ -16,12 +18,12 @@ mod tests;
 use std::collections::VecDeque;
 
 use base::{BTreeMap, Str, Url};
-use cluster::download::{DownloadError, Request, Resolver, Resource, Unresolved};
+use cluster::download::{DownloadError, Listing, Request, Resolver, Resource, Unresolved};
 use i18n::t;
 use protocol::{FetchRequest, FetchResult, Message, Start};
 
 use crate::Host;
-pub(crate) use folders::opened_address;
+pub(crate) use folders::{class_address, opened_course};
 pub(crate) use links::without_repositories;
 
 /// The most requests at a time. The time limit of a request that a browser queues would run out.
@@ -52,18 +54,40 @@ struct Client {
     resolver: Resolver,
     /// The unanswered requests, by URL.
     in_flight: BTreeMap<String, Request>,
+    /// The host that the page has just given up on, and why. What is queued for that host fails too,
+    /// instead of adding to its limit and waiting for retries in turn.
+    refusal: Option<(String, DownloadError)>,
 }
 
 impl Client {
     /// Returns a [`Resource`], or `None` while it waits for the page.
     fn fetch(&mut self, name: &str, out: &mut Vec<Message>) -> Option<Result<Str, DownloadError>> {
-        let request = match self.resolver.resolve(name) {
+        self.fetch_in_course(name, None, out)
+    }
+
+    /// Like [`Client::fetch`], for a command that may clone the open course's repository.
+    fn fetch_in_course(
+        &mut self,
+        name: &str,
+        course: Option<&Listing>,
+        out: &mut Vec<Message>,
+    ) -> Option<Result<Str, DownloadError>> {
+        let request = match self.resolver.resolve_in_course(name, course) {
             Ok(text) => return Some(Ok(text)),
             Err(Unresolved::Failed(error)) => return Some(Err(error)),
             Err(Unresolved::Needs(request)) => request,
         };
 
-        if self.in_flight.len() < IN_FLIGHT_MAX && !self.in_flight.contains_key(&request.url) {
+        if self.in_flight.contains_key(&request.url) {
+            return None;
+        }
+        if let Some((host, error)) = &self.refusal
+            && host == Url::parse(&request.url).address
+        {
+            return Some(Err(*error));
+        }
+
+        if self.in_flight.len() < IN_FLIGHT_MAX {
             let Request { url, bytes_max, is_immutable } = request.clone();
             self.in_flight.insert(url.clone(), request);
             out.push(Message::Fetch(FetchRequest { url, bytes_max, is_immutable }));
@@ -88,12 +112,24 @@ impl Host {
             None => Ok(result.bytes),
             Some(code) => Err(DownloadError::from_code(&code)),
         };
+        if let Err(
+            error @ (DownloadError::RateLimited { .. }
+            | DownloadError::Throttled { .. }
+            | DownloadError::Unanswered
+            | DownloadError::Status(502..=504)),
+        ) = body
+        {
+            client.refusal = Some((Url::parse(&request.url).address.into(), error));
+        }
         client.resolver.receive(request, body);
 
         self.fetch_wanted_files();
         self.advance_opening(wall);
         self.advance_held_commands(wall);
         self.advance_class_commands();
+
+        // Whatever the user asks for next gets a request of its own.
+        self.downloads.client.refusal = None;
     }
 
     /// Boots a cluster for the page, after downloading what its link leaves out.
@@ -177,12 +213,18 @@ impl Host {
 /// Says why a resource couldn't be downloaded, in the interface language.
 pub(crate) fn explain(resource: &str, error: DownloadError) -> String {
     let url = Resource::parse(resource).url();
-    let (state, status) = match error {
-        DownloadError::Status(status) => ("status".into(), status),
-        _ => (error.code(), 0),
+    let (state, status, minutes) = match error {
+        DownloadError::Status(status) => ("status".into(), status, None),
+        DownloadError::RateLimited { minutes } => ("limited".into(), 0, minutes),
+        DownloadError::Throttled { minutes } => ("throttled".into(), 0, minutes),
+        _ => (error.code(), 0, None),
+    };
+    let retry = match minutes {
+        Some(minutes) => t!("download-retry-in", minutes = u32::from(minutes)),
+        None => t!("download-retry-later").into(),
     };
 
     let host = Url::parse(url).address;
-    let reason = t!("download-reason", state, host, status = u32::from(status));
+    let reason = t!("download-reason", state, host, status = u32::from(status), retry);
     t!("download-failed", url, reason)
 }

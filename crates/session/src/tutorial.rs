@@ -20,7 +20,7 @@ use protocol::{
 
 use crate::Host;
 use crate::course_files::CourseFiles;
-use crate::downloads::opened_address;
+use crate::downloads::{class_address, opened_course};
 use crate::run::Run;
 use crate::workspace::{Fetched, Workspace};
 
@@ -45,7 +45,9 @@ pub(crate) struct Tutorial {
 struct Reader {
     progress: TutorialProgress,
     outline: Outline,
-    /// The revision of the opened folders that `outline` was computed from.
+    /// The address in the class link. Empty for a local folder.
+    address: String,
+    /// The revision of the opened folders that `outline` and `address` were computed from.
     outline_revision: Option<u32>,
     /// The files that were asked for. A failed download is repeated only on request.
     requested: BTreeSet<String>,
@@ -135,9 +137,8 @@ impl Host {
 
         // Neither a `git clone` nor a second folder takes the user away from what they are doing.
         let is_occupied = self.tutorial.reader.is_some() || run.branch_state.session.is_some();
-        let is_cloned = source
-            .as_ref()
-            .is_some_and(|source| opened_address(run.live()) != Some(&source.address));
+        let opened = opened_course(run.live()).map(|course| &course.listing.address);
+        let is_cloned = source.as_ref().is_some_and(|source| opened != Some(&source.address));
         if is_occupied
             || is_cloned
             || !is_course(&CourseFiles::new(&self.workspace, &folder), source.is_some())
@@ -208,6 +209,7 @@ impl Reader {
         let revision = Some(workspace.folders_revision());
         if std::mem::replace(&mut self.outline_revision, revision) != revision {
             self.outline = course::outline(&files);
+            self.address = class_address(workspace, &folder).unwrap_or_default();
         }
         // The first chapter is known only once the files that give the order have arrived.
         let is_ordered = self.outline.wanted.iter().all(|path| self.has_failed(workspace, path));
@@ -248,14 +250,12 @@ impl Reader {
     fn contents(&self, workspace: &Workspace, run: &Run) -> TutorialContents {
         let folder = &self.progress.folder;
         let source = workspace.folder_source(folder);
-        let (source, address) =
-            source.map(|source| (source.label, source.address)).unwrap_or_default();
         let title = if self.outline.title.is_empty() { folder } else { &self.outline.title };
 
         TutorialContents {
             title: title.clone(),
-            source,
-            address,
+            source: source.map(|source| source.label).unwrap_or_default(),
+            address: self.address.clone(),
             chapters: self.outline.chapters.clone(),
             files: workspace.current_paths(folder, run),
             progress: self.progress.clone(),
@@ -303,14 +303,9 @@ impl Reader {
     }
 
     fn request_files(&mut self, workspace: &mut Workspace) {
-        // With the next chapter in advance, Next doesn't wait.
         let current = &self.progress.chapter;
-        let chapters = self.outline.chapters.iter().map(|entry| &entry.path);
-        let next = chapters.skip_while(|path| *path != current).nth(1);
-
         let needed = self.outline.wanted.iter().chain([current]).chain(&self.included);
-        let mut paths: Vec<String> =
-            needed.chain(&self.missing_images).chain(next).cloned().collect();
+        let mut paths: Vec<String> = needed.chain(&self.missing_images).cloned().collect();
         paths.retain(|path| !path.is_empty() && self.requested.insert(path.clone()));
         if !paths.is_empty() {
             workspace.request(&self.progress.folder, &paths);
@@ -334,7 +329,7 @@ fn is_course(files: &CourseFiles<'_>, is_from_address: bool) -> bool {
 fn has_worked_in_terminal(run: &Run) -> bool {
     let log = run.live().log();
     let commands = log.iter().filter(|entry| matches!(entry.command, Input::Terminal(_)));
-    commands.count() > usize::from(opened_address(run.live()).is_some())
+    commands.count() > usize::from(opened_course(run.live()).is_some())
 }
 
 fn inline_commands(nodes: &[TextNode]) -> Vec<String> {

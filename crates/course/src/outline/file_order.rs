@@ -55,7 +55,7 @@ fn is_translation(index: &FileIndex<'_>, path: &str) -> bool {
 }
 
 /// Sorts pages by the weights in their front matter and then by name, folder by folder. Drafts are
-/// left out.
+/// left out. No page is read while `index` wants other files, which may make that unnecessary.
 pub(super) fn sort(
     index: &FileIndex<'_>,
     generator: &Generator,
@@ -63,7 +63,7 @@ pub(super) fn sort(
     mut pages: Vec<&str>,
 ) -> Vec<ChapterEntry> {
     let mut weights = BTreeMap::new();
-    if generator.has_weights && pages.len() <= WEIGHED_PAGES_MAX {
+    if generator.has_weights && pages.len() <= WEIGHED_PAGES_MAX && index.wanted().is_empty() {
         pages.retain(|path| {
             let Some(text) = index.require(path) else { return true };
             let (fields, body) = front_matter::split(&text);

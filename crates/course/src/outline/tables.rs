@@ -31,10 +31,7 @@ pub(super) fn find(
     if declared.is_some() || generator.is_website_only() {
         return declared;
     }
-
-    // The fallback needs downloads that the start page may make unnecessary.
-    let chapters = start_page(index, pages);
-    chapters.or_else(|| index.wanted().is_empty().then(|| yaml_list(index, pages))?)
+    start_page(index, pages)
 }
 
 fn non_empty(chapters: Vec<ChapterEntry>) -> Option<Vec<ChapterEntry>> {
@@ -112,7 +109,7 @@ fn links(index: &FileIndex<'_>, path: &str) -> Vec<ChapterEntry> {
 
 /// Searches the folder that holds most pages for YAML files that list them, as slide decks have.
 /// Returns the longest list.
-fn yaml_list(index: &FileIndex<'_>, pages: &[&str]) -> Option<Vec<ChapterEntry>> {
+pub(super) fn yaml_list(index: &FileIndex<'_>, pages: &[&str]) -> Option<Vec<ChapterEntry>> {
     if pages.len() < MANY_PAGES {
         return None;
     }

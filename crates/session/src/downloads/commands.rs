@@ -3,7 +3,7 @@
 use cluster::download::Preparation;
 use protocol::{Command, Message, TerminalCommand};
 
-use super::{Downloads, explain};
+use super::{Downloads, explain, opened_course};
 use crate::Host;
 
 /// A command line that hasn't started.
@@ -67,9 +67,10 @@ impl Host {
         });
 
         let files = self.workspace.inputs_for_trial(line, run);
+        let course = opened_course(run.live()).map(|course| &*course.listing);
         let mut fetch = |name: &str| match self.workspace.downloaded_file(name) {
             Some(text) => Some(Ok(text)),
-            None => client.fetch(name, &mut self.out),
+            None => client.fetch_in_course(name, course, &mut self.out),
         };
         if !preparation.advance(&run.cluster, line, &files, &mut fetch) {
             return None;

@@ -1,15 +1,17 @@
 //! Opens a repository, an archive or a Markdown file by its address, in a cluster of its own.
 
 use base::words::shell_quote;
-use base::{BTreeMap, Str};
-use cluster::download::{DownloadError, Downloaded, Listing, Resource};
+use base::{BTreeMap, Str, Url};
+use cluster::download::{DownloadError, Downloaded, Listing, Resource, is_pinned_address};
 use cluster::{Checkout, Cluster, Command as Input, Entry};
+use course::Outline;
 use i18n::t;
 use protocol::{Message, Start};
 
 use super::{Opening, explain};
 use crate::Host;
 use crate::course_files::CourseFiles;
+use crate::workspace::Workspace;
 
 /// A folder whose cluster hasn't started.
 pub(super) struct OpeningFolder {
@@ -26,7 +28,8 @@ pub(super) struct OpeningFolder {
 impl Host {
     /// Starts opening the folder at an address. The current cluster runs until that succeeds.
     pub(crate) fn open_folder_address(&mut self, address: &str, wall: f64) {
-        self.out.push(Message::Notice { text: t!("download-opening", url = address) });
+        let url = address.split('?').next().unwrap_or_default();
+        self.out.push(Message::Notice { text: t!("download-opening", url) });
         let folder = OpeningFolder {
             address: address.into(),
             listing: None,
@@ -45,15 +48,23 @@ impl Host {
         wall: f64,
     ) -> Result<(), String> {
         let client = &mut self.downloads.client;
-        let Some(listing) = folder.advance(&mut |name| client.fetch(name, &mut self.out))? else {
+        let listing = folder.advance(&mut |name| client.fetch(name, &mut self.out))?;
+        let Some(mut listing) = listing else {
             self.downloads.opening = Some(Opening::Folder(Box::new(folder)));
             return Ok(());
         };
 
         let files = folder.course_files(&listing);
         let scenario = course::scenario(&files).map_err(|error| t!("open-file-error", error))?;
-        let directory = course::home_folder(&files).unwrap_or_else(|| listing.name.clone());
+        let directory = course::outline(&files).folder.or_else(|| course::home_folder(&files));
+        let directory = directory.unwrap_or_else(|| listing.name.clone());
         drop(files);
+
+        // The listing is logged, so saved runs and share links get these too.
+        if is_pinned_address(&listing.address) {
+            let files = CourseFiles::of_listing(&listing, &folder.files);
+            listing.inferences = Outline::inferences(&files).unwrap_or_default();
+        }
 
         let boots = self.boots;
         self.boot(&Start::File(scenario), wall);
@@ -86,8 +97,8 @@ impl OpeningFolder {
             None => {
                 let name = Resource::Listing(&self.address).to_string();
                 let Some(text) = fetch(&name) else { return Ok(None) };
-                text.and_then(|text| Listing::parse(&text))
-                    .map_err(|error| explain(&name, error))?
+                let listing = text.and_then(|text| Listing::parse(&text));
+                self.with_linked_inferences(listing.map_err(|error| explain(&name, error))?)
             }
         };
 
@@ -122,10 +133,21 @@ impl OpeningFolder {
         }
     }
 
+    /// Adds the inferences of a class link, which hold only for the commit that it names.
+    fn with_linked_inferences(&self, mut listing: Listing) -> Listing {
+        if is_pinned_address(&self.address) {
+            listing.inferences = Url::parse(&self.address).query.unwrap_or_default().into();
+        }
+        listing
+    }
+
     fn course_files(&self, listing: &Listing) -> CourseFiles<'_> {
-        let paths = listing.files.keys().filter(|path| !self.unavailable.contains(path));
-        let mut files = CourseFiles::of_map(&self.files);
-        files.paths = paths.cloned().collect();
+        let mut files = CourseFiles::of_listing(listing, &self.files);
+
+        // Inferences name the chapters by their positions among all paths.
+        if listing.inferences.is_empty() {
+            files.paths.retain(|path| !self.unavailable.contains(path));
+        }
         files
     }
 }
@@ -136,8 +158,23 @@ fn clone_command(listing: &Listing, directory: &str) -> Input {
     Input::Terminal(format!("git clone -q {address} {directory} && cd {directory}").into())
 }
 
-/// Returns the address, with its commit, of the folder that a run was opened from.
-pub(crate) fn opened_address(cluster: &Cluster) -> Option<&str> {
-    let Checkout { directory, listing } = cluster.checkouts().first()?;
-    (cluster.log().get(1)?.command == clone_command(listing, directory)).then_some(&listing.address)
+/// Returns the folder that a run was opened from.
+pub(crate) fn opened_course(cluster: &Cluster) -> Option<&Checkout> {
+    let command = &cluster.log().get(1)?.command;
+    let mut checkouts = cluster.checkouts().iter();
+    checkouts.find(|checkout| *command == clone_command(&checkout.listing, &checkout.directory))
+}
+
+/// Returns the address for a downloaded folder's class link. On GitHub, it has the commit and the
+/// [inferences](Outline::inferences).
+#[inline(never)]
+pub(crate) fn class_address(workspace: &Workspace, folder: &str) -> Option<String> {
+    let listing = workspace.listing(folder)?;
+    let files = is_pinned_address(&listing.address).then(|| CourseFiles::new(workspace, folder));
+    let inferences = files.and_then(|files| Outline::inferences(&files));
+
+    Some(match inferences {
+        Some(query) => format!("{}?{query}", listing.address),
+        None => listing.address.clone(),
+    })
 }

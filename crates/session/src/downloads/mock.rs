@@ -10,9 +10,11 @@ use crate::host_tests::Page;
 
 pub(super) const REPOSITORY: &str = "https://github.com/acme/course";
 pub(super) const API: &str = "https://api.github.com/repos/acme/course";
-const RAW: &str = "https://raw.githubusercontent.com/acme/course";
+pub(super) const RAW: &str = "https://raw.githubusercontent.com/acme/course";
 /// GitHub's limit for one IP address and hour.
 const API_REQUESTS_MAX: usize = 60;
+/// GitHub publishes no limit for raw files. This one gives each of 30 students five.
+pub(super) const RAW_REQUESTS_MAX: usize = 150;
 
 /// The internet, as seen from one IP address. A host that it lacks sends no CORS header.
 #[derive(Default)]
@@ -58,8 +60,13 @@ impl Network {
 
     pub fn get(&mut self, url: &str) -> Result<Vec<u8>, &'static str> {
         self.requests.push(url.into());
+
+        // These are the page's answers once it has stopped retrying.
         if url.starts_with(API) && self.count(API) > API_REQUESTS_MAX {
-            return Err("403");
+            return Err("limited-42");
+        }
+        if url.starts_with(RAW) && self.count(RAW) > RAW_REQUESTS_MAX {
+            return Err("throttled");
         }
 
         let host = base::Url::parse(url).join("/");

@@ -6,7 +6,7 @@ use protocol::{
     Command, FileCommand, FolderFiles, LinkCommand, Start, StoredFiles, TerminalCommand,
 };
 
-use super::mock::{API, Network, REPOSITORY, Student};
+use super::mock::{API, Network, RAW, REPOSITORY, Student};
 use crate::workspace::Fetched;
 
 const CONFIG_MAP: &str =
@@ -47,7 +47,7 @@ fn list(address: &str, network: &mut Network) -> Result<String, DownloadError> {
 }
 
 #[track_caller]
-fn assert_contains(text: &str, part: &str) {
+pub(super) fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "{text}");
 }
 
@@ -139,26 +139,46 @@ fn archives_listings_and_markdown_files_open_as_folders() {
 }
 
 #[test]
-fn thirty_students_stay_within_the_rate_limit() {
+fn a_bare_status_from_github_is_named_as_a_limit() {
+    let error = |url: &str, status| {
+        let mut resolver = Resolver::default();
+        let Err(Unresolved::Needs(request)) = resolver.resolve(url) else { panic!() };
+        resolver.receive(request, Err(DownloadError::Status(status)));
+        let Err(Unresolved::Failed(error)) = resolver.resolve(url) else { panic!() };
+        error
+    };
+
+    for status in [403, 429] {
+        assert_eq!(error(API, status), DownloadError::RateLimited { minutes: None });
+        assert_eq!(error(RAW, status), DownloadError::Throttled { minutes: None });
+    }
+    assert_eq!(error("https://acme.dev", 403), DownloadError::Status(403));
+}
+
+#[test]
+fn a_saved_run_keeps_the_minutes_of_a_limit() {
+    for (code, text) in [
+        ("limited", "is used up; try again later, or download"),
+        ("limited-1", "is used up; try again in 1 minute, or download"),
+        ("throttled-12", "limiting requests from your network; try again in 12 minutes"),
+    ] {
+        let error = DownloadError::from_code(code);
+        assert_eq!(error.code(), code);
+        assert_contains(&error.to_string(), text);
+    }
+}
+
+#[test]
+fn a_tree_over_the_download_limit_counts_as_truncated() {
     let (mut network, commit) = github();
-    let pinned = format!("{REPOSITORY}/tree/{commit}");
-    let mut student = Student::open(&pinned, &mut network);
-    student.run("kubectl apply -f labs/lab.yaml", &mut network);
-    student.reloaded(&mut network).run("cat labs/my*", &mut network);
-    assert_eq!(network.count(API), 1);
+    network.serve(&format!("{API}/git/trees/{commit}?recursive=1"), vec![b' '; 11 << 20]);
+    network.serve_tree(&format!("{commit}:labs"), &[("a.md", "")], false);
 
-    for _ in 1..30 {
-        list(&pinned, &mut network).unwrap();
+    assert_eq!(list(REPOSITORY, &mut network), Err(DownloadError::TooManyFiles));
+    for path in ["tree/main/labs", "blob/main/labs/a.md"] {
+        let listing = list(&format!("{REPOSITORY}/{path}"), &mut network).unwrap();
+        assert!(listing.starts_with("labs\n") && listing.ends_with("\n0 a.md\n"), "{listing}");
     }
-    assert_eq!(network.count(API), 30);
-
-    // Without the commit, each student needs two requests, and the next one learns what to do.
-    network.requests.clear();
-    for _ in 0..30 {
-        list(REPOSITORY, &mut network).unwrap();
-    }
-    let late = Student::open(REPOSITORY, &mut network);
-    assert_contains(&late.page.refused, "60 API requests an hour");
 }
 
 #[test]

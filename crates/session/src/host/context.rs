@@ -120,7 +120,9 @@ impl CommandContext<'_> {
 
     pub(super) fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
         let (share, fragment) = if from_start {
-            let address = downloads::opened_address(self.run.live());
+            let course = downloads::opened_course(self.run.live());
+            let address = course
+                .and_then(|course| downloads::class_address(self.workspace, &course.directory));
             let fragment = address.map(|address| format!("{FROM}{address}"));
             (
                 Share::new(self.run.origin.clone()),

@@ -112,7 +112,8 @@ impl Workspace {
         self.folders_revision
     }
 
-    fn listing(&self, folder: &str) -> Option<&Listing> {
+    /// Returns the listing of a cloned repository.
+    pub(crate) fn listing(&self, folder: &str) -> Option<&Listing> {
         let mut checkouts = self.repositories.checkouts.iter();
         checkouts.find(|checkout| checkout.directory == folder).map(|checkout| &*checkout.listing)
     }
