@@ -81,7 +81,7 @@ impl Check {
             marks_exercises: marked_count * 4 >= outline.chapters.len(),
             title: outline.title,
             chapters: outline.chapters,
-            omitted_chapters: None,
+            omitted_chapters: outline.omission,
             actions: VecDeque::new(),
             reports: Vec::new(),
             output: String::new(),

@@ -28,6 +28,3 @@ pub use folder::home_folder;
 pub use markdown::{announces_output, killercoda_action};
 pub use outline::{Outline, outline};
 pub use settings::{SETTINGS_FILES, scenario};
-
-/// The usual name of the settings file.
-pub const SETTINGS_FILE: &str = SETTINGS_FILES[0];

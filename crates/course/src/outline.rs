@@ -23,6 +23,8 @@ pub struct Outline {
     pub title: String,
     /// The chapters, in order.
     pub chapters: Vec<ChapterEntry>,
+    /// A message about the chapters past the limit, which are left out.
+    pub omission: Option<String>,
     /// The result of [`crate::home_folder`], if the host has supplied it with the inferences.
     pub folder: Option<String>,
     /// The unread files that could change the chapters or the cluster. Download them and ask again.
@@ -38,6 +40,12 @@ pub fn outline(files: &dyn Files) -> Outline {
     let templates = Templates::new(&index, &settings, &generator);
 
     let mut chapters = contents(&index);
+    let omission = chapters.get(CHAPTERS_MAX).map(|first| {
+        let count = chapters.len();
+        t!("course-chapters-too-many", count, max = CHAPTERS_MAX, path = first.path)
+    });
+    chapters.truncate(CHAPTERS_MAX);
+
     let inferences = Inferences::read(&index);
     if inferences.is_none() {
         // Besides the platform, these tend to name the course's folder.
@@ -62,20 +70,15 @@ pub fn outline(files: &dyn Files) -> Outline {
     let title = title.or_else(|| chapter::title(&index.require(index.index_of("")?)?, &templates));
     let title = title.or_else(|| Some(chapters.first()?.title.clone()));
     let folder = inferences.and_then(|inferences| inferences.folder);
-    Outline { title: title.unwrap_or_default(), chapters, folder, wanted: index.wanted() }
+    Outline { title: title.unwrap_or_default(), chapters, omission, folder, wanted: index.wanted() }
 }
 
 /// Returns the chapters, with the titles that the table of contents gives them, if any.
 pub(crate) fn contents(index: &FileIndex<'_>) -> Vec<ChapterEntry> {
     let listed = declared_contents(index).unwrap_or_else(|| inferred_contents(index));
 
-    let mut chapters: Vec<ChapterEntry> = Vec::new();
-    for entry in listed {
-        if chapters.len() < CHAPTERS_MAX && chapters.iter().all(|known| known.path != entry.path) {
-            chapters.push(entry);
-        }
-    }
-    chapters
+    let mut seen = base::BTreeSet::new();
+    listed.into_iter().filter(|entry| seen.insert(entry.path.clone())).collect()
 }
 
 /// Returns the chapters of `orrery.yaml` or of the course's own table of contents.

@@ -35,7 +35,7 @@ pub fn validate(files: &dyn Files) -> Result<Option<String>, String> {
         return Err(i18n::t!("course-no-chapters").into());
     }
     crate::scenario(files)?;
-    Ok(None::<String>.map(|message| format!("warning: {message}")))
+    Ok(outline.omission.map(|message| format!("warning: {message}")))
 }
 
 /// The list of a site's course files, which the page reads in place of a repository's.

@@ -6,8 +6,8 @@ use course::Outline;
 
 use crate::workspace::{Fetched, Workspace};
 
-/// Returns a file in the workspace's byte encoding, if it has been downloaded.
-type Lookup<'a> = Box<dyn Fn(&str) -> Option<String> + 'a>;
+/// Returns a file as the workspace has it.
+type Lookup<'a> = Box<dyn Fn(&str) -> Fetched + 'a>;
 
 /// The original files of a course.
 pub(crate) struct CourseFiles<'a> {
@@ -19,10 +19,7 @@ pub(crate) struct CourseFiles<'a> {
 impl<'a> CourseFiles<'a> {
     /// Reads a folder of the workspace.
     pub fn new(workspace: &'a Workspace, folder: &'a str) -> CourseFiles<'a> {
-        let lookup = move |path: &str| match workspace.peek(folder, path) {
-            Fetched::Text(contents) => Some(contents),
-            Fetched::Pending | Fetched::Failed(_) | Fetched::Missing => None,
-        };
+        let lookup = move |path: &str| workspace.peek(folder, path);
         let files = CourseFiles { paths: workspace.folder_paths(folder), lookup: Box::new(lookup) };
         match workspace.listing(folder) {
             Some(listing) => files.with_inferences(listing),
@@ -33,7 +30,10 @@ impl<'a> CourseFiles<'a> {
     /// Reads files that aren't in the workspace yet.
     pub fn of_map(files: &'a BTreeMap<Str, Str>) -> CourseFiles<'a> {
         let paths = files.keys().map(Str::to_string).collect();
-        CourseFiles { paths, lookup: Box::new(|path| files.get(path).map(Str::to_string)) }
+        let lookup = |path: &str| {
+            files.get(path).map_or(Fetched::Missing, |text| Fetched::Text(text.to_string()))
+        };
+        CourseFiles { paths, lookup: Box::new(lookup) }
     }
 
     /// Reads a listed folder that isn't in the workspace yet, of which `files` have arrived.
@@ -51,7 +51,7 @@ impl<'a> CourseFiles<'a> {
         let lookup = self.lookup;
         self.paths.push(Outline::INFERENCES_FILE.into());
         self.lookup = Box::new(move |path| match path {
-            Outline::INFERENCES_FILE => Some(inferences.clone()),
+            Outline::INFERENCES_FILE => Fetched::Text(inferences.clone()),
             _ => lookup(path),
         });
         self
@@ -59,7 +59,15 @@ impl<'a> CourseFiles<'a> {
 
     /// Returns a file's bytes, if it has been downloaded.
     pub fn bytes(&self, path: &str) -> Option<Vec<u8>> {
-        (self.lookup)(path).map(|contents| shell::bytes::bytes(&contents).to_vec())
+        self.contents(path).map(|contents| shell::bytes::bytes(&contents).to_vec())
+    }
+
+    /// Returns a file in the workspace's byte encoding, if it has been downloaded.
+    fn contents(&self, path: &str) -> Option<String> {
+        match (self.lookup)(path) {
+            Fetched::Text(contents) => Some(contents),
+            Fetched::Pending | Fetched::Failed(_) | Fetched::Missing => None,
+        }
     }
 }
 
@@ -69,7 +77,14 @@ impl course::Files for CourseFiles<'_> {
     }
 
     fn read(&self, path: &str) -> Option<String> {
-        let contents = (self.lookup)(path)?;
+        let contents = self.contents(path)?;
         Some(manifest::read_text(&shell::bytes::bytes(&contents)).unwrap_or(contents))
+    }
+
+    fn failure(&self, path: &str) -> Option<String> {
+        match (self.lookup)(path) {
+            Fetched::Failed(reason) => Some(reason),
+            Fetched::Text(_) | Fetched::Pending | Fetched::Missing => None,
+        }
     }
 }

@@ -268,8 +268,15 @@ impl Reader {
 
         match workspace.peek(&self.progress.folder, path) {
             Fetched::Text(_) => {
-                let chapter = course::chapter(path, files);
+                let mut chapter = course::chapter(path, files);
                 self.included = chapter.wanted;
+
+                let is_last = self.outline.chapters.last().is_some_and(|last| last.path == *path);
+                let omitted_chapters = self.outline.omission.clone().filter(|_| is_last);
+                for message in images::omission(&chapter.nodes).into_iter().chain(omitted_chapters)
+                {
+                    chapter.nodes.push(course::notice(&message));
+                }
 
                 if self.included.iter().all(|path| self.has_failed(workspace, path)) {
                     text.inline_commands = inline_commands(&chapter.nodes);
@@ -321,8 +328,8 @@ fn is_course(files: &CourseFiles<'_>, is_from_address: bool) -> bool {
 
     let is_only_text = other_files.count() == chapters;
     let has_many_chapters = chapters >= CHAPTERS_MIN && !has_file("Chart.yaml");
-    chapters > 0
-        && (is_from_address || is_only_text || has_many_chapters || has_file(course::SETTINGS_FILE))
+    let has_settings = course::SETTINGS_FILES.into_iter().any(has_file);
+    chapters > 0 && (is_from_address || is_only_text || has_many_chapters || has_settings)
 }
 
 /// Returns whether a run has terminal commands other than the clone with which a course opens.

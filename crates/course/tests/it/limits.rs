@@ -63,10 +63,7 @@ fn chapters_past_the_limit_are_named() {
         &course,
         "The course has 301 chapters and the limit is 300, so those from 301.md on",
     );
-    assert_eq!(
-        course::outline(&(1..=300).map(chapter).collect::<MemoryFiles>()).chapters.len(),
-        300
-    );
+    assert_eq!(course::outline(&(1..=300).map(chapter).collect::<MemoryFiles>()).omission, None);
 }
 
 #[test]

@@ -435,3 +435,23 @@ fn a_course_gets_the_cluster_that_it_describes() {
         assert_eq!(student.page.host.workspace.folder_names().len(), 1);
     }
 }
+
+#[test]
+fn a_check_names_a_needed_file_that_is_too_large_to_download() {
+    let large = "#".repeat(3_000_001);
+    let chapter = "# Course\n\n```sh\nkubectl apply -f big.yaml\n```\n";
+    let mut network = Network::default();
+    network.push('a', &[("README.md", chapter), ("big.yaml", &large), ("unused.txt", &large)]);
+
+    let mut student = Student::open(REPOSITORY, &mut network);
+    student.page.send(Command::Tutorial(protocol::TutorialCommand::StartCheck));
+    student.settle(&mut network);
+    student.page.until("the check", |page| {
+        page.course_check().is_some_and(|check| check.starter.is_some())
+    });
+
+    let omissions = &student.page.course_check().unwrap().reports[0].omissions;
+    let [omission] = &omissions[..] else { panic!("{omissions:?}") };
+    assert_contains(omission, "big.yaml wasn't read.");
+    assert_contains(omission, "3 MB");
+}

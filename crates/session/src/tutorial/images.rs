@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use i18n::t;
 use protocol::{LinkTarget, TextNode, TutorialMessage};
 
 use crate::course_files::CourseFiles;
@@ -29,11 +30,21 @@ pub(super) fn media_type(path: &str) -> Option<&'static str> {
 
 /// Returns the course's image files that a chapter shows, in order.
 pub(super) fn paths(nodes: &[TextNode]) -> Vec<String> {
+    first_paths(nodes, IMAGES_MAX)
+}
+
+/// Returns a message if a chapter has more images than are shown.
+pub(super) fn omission(nodes: &[TextNode]) -> Option<String> {
+    let paths = first_paths(nodes, IMAGES_MAX + 1);
+    paths.get(IMAGES_MAX).map(|path| t!("tutorial-too-many-images", path, max = IMAGES_MAX))
+}
+
+fn first_paths(nodes: &[TextNode], count: usize) -> Vec<String> {
     let mut paths = Vec::new();
     TextNode::visit(nodes, &mut |node| {
         if let TextNode::Image(LinkTarget::File(path), _) = node
             && media_type(path).is_some()
-            && paths.len() < IMAGES_MAX
+            && paths.len() < count
             && !paths.contains(path)
         {
             paths.push(path.clone());

@@ -53,7 +53,7 @@ impl Page {
         chapter.expect("a chapter was sent")
     }
 
-    fn course_check(&self) -> Option<&CourseCheck> {
+    pub(crate) fn course_check(&self) -> Option<&CourseCheck> {
         self.latest(|message| match message {
             TutorialMessage::Check(check) => Some(check.as_deref()),
             _ => None,
@@ -193,4 +193,25 @@ fn the_check_plays_the_course_on_another_cluster() {
     let results: Vec<_> = commands.map(|command| command.result).collect();
     assert_eq!(results, [CommandResult::Ran, CommandResult::Ran, CommandResult::Failed]);
     assert!(page.prints("kubectl get configmap colors").contains("NotFound"));
+}
+
+#[test]
+fn a_course_with_orrery_yml_opens_on_its_own_cluster() {
+    let mut page = open(&[COURSE[0], ("orrery.yml", "cluster: {nodes: 0}\ncourse: {title: Shop}")]);
+    assert_eq!(page.contents().unwrap().title, "Shop");
+    assert!(page.prints("kubectl get nodes -o name").contains("control-plane"));
+}
+
+#[test]
+fn the_last_chapter_names_the_chapters_and_images_past_the_limits() {
+    let text: String = (1..=61).map(|number| format!("![]({number}.svg)\n")).collect();
+    let mut names: Vec<String> = (1..=301).map(|number| format!("{number}.md")).collect();
+    names.extend((1..=61).map(|number| format!("{number}.svg")));
+    let files: Vec<_> = names.iter().map(|name| (name.as_str(), text.as_str())).collect();
+
+    let mut page = open(&files);
+    page.read(TutorialCommand::Show("300.md".into()));
+    let shown = format!("{:?}", page.chapter().nodes);
+    assert!(shown.contains("at most 60 images, so those from 61.svg on"), "{shown}");
+    assert!(shown.contains("the limit is 300, so those from 301.md on"), "{shown}");
 }
