@@ -8,7 +8,8 @@ use scenario::credentials::is_credential_file;
 use sha2::{Digest as _, Sha256};
 use terminal::hidden_files::visible_copy;
 
-use crate::files::Files;
+use crate::Outline;
+use crate::files::{Files, MemoryFiles, has_extension, is_markdown};
 pub use selection::{OuterRules, Selection};
 
 /// The site's folder for the course's files.
@@ -43,6 +44,8 @@ pub fn validate(files: &dyn Files) -> Result<Option<String>, String> {
 pub struct Listing {
     files: Vec<Json>,
     hash: Sha256,
+    /// The course for its outline, which reads only pages and configuration. Other files are empty.
+    texts: MemoryFiles,
 }
 
 impl Listing {
@@ -55,6 +58,9 @@ impl Listing {
         file.set("path", path);
         file.set("size", Json::Int(content.len() as i64));
         self.files.push(file);
+
+        let is_read = is_markdown(path) || has_extension(path, &["yaml", "yml", "toml", "json"]);
+        self.texts.add(path, Ok(if is_read { manifest::decode(content) } else { String::new() }));
 
         // The pages of earlier releases ask only for the hidden name.
         let copies = [path.to_owned()].into_iter().chain(visible_copy(path));
@@ -82,6 +88,9 @@ impl Listing {
         let mut listing = Json::object();
         listing.set("commit", base::bytes::hex(&self.hash.clone().finalize()[..HASH_BYTES]));
         listing.set("files", Json::Array(self.files.clone()));
+        if let Some(inferences) = Outline::inferences(&self.texts) {
+            listing.set("inferences", inferences.as_str());
+        }
 
         Some(vec![
             (format!("{COURSE_FOLDER}/{LISTING_FILE}"), format!("{listing}\n")),

@@ -138,6 +138,29 @@ fn a_plain_address_stops_downloading_once_the_course_is_decided() {
 }
 
 #[test]
+fn a_built_site_has_the_inferences_in_its_listing() {
+    let site = "https://a.example/course";
+    let files = [
+        HUGO,
+        ("content/a.md", "---\nweight: 2\n---\n# Your kind cluster"),
+        ("content/b.md", "---\nweight: 1\n---\n# Welcome"),
+    ];
+    let mut network = Network::default();
+    let mut listing = course::site::Listing::default();
+    for (path, text) in files {
+        listing.add(path, text.as_bytes());
+        network.serve(&format!("{site}/{path}"), text);
+    }
+    let address = format!("{site}/orrery-files.json");
+    network.serve(&address, listing.site_files("<script type=\"module\">").unwrap().remove(0).1);
+
+    let student = Student::open(&address, &mut network);
+    assert_eq!(student.chapter_paths(), ["content/b.md", "content/a.md"]);
+    assert_contains(&student.scenario(), "platform: kind");
+    assert_eq!((network.count("b.md"), network.count("a.md")), (1, 0));
+}
+
+#[test]
 fn reloads_and_share_links_do_not_download_the_course() {
     let mut network = publish(&[HUGO]);
     let teacher = Student::open(REPOSITORY, &mut network);
