@@ -4,8 +4,9 @@
 mod candidates;
 mod scheduling;
 
-use api::Object;
+use api::core::v1::Pod;
 use api::wire::Trigger;
+use api::{Kind as _, Object};
 use base::{BTreeMap, Duration};
 use cluster::{Cluster, Command};
 use protocol::Help;
@@ -23,7 +24,7 @@ const STAYS_FOR: Duration = Duration::secs(40);
 const CHECK_EVERY: Duration = Duration::secs(5);
 /// The most simulator events that one trial may take. The page waits for it.
 const EVENTS_MAX: u64 = 30_000;
-/// No fix is tried in a cluster with more running Pods.
+/// No fix is tried in a cluster with more Pods, in any namespace or phase. A trial scans them all.
 const PODS_MAX: usize = 2_000;
 
 /// Tries fixes, and remembers the results until a user or a fault changes the cluster.
@@ -55,7 +56,7 @@ impl Trials {
         let subject = FieldRef::of(&top_controller(cluster, object.clone()), "");
         let result = self.results.entry((subject.object(), command.into()));
         *result.or_insert_with(|| {
-            cluster.pods_running() <= PODS_MAX && trial(cluster, &subject, command)
+            cluster.server().count(Pod::INFO, "") <= PODS_MAX && trial(cluster, &subject, command)
         })
     }
 

@@ -2,6 +2,7 @@
 
 mod built_images;
 mod containers;
+mod fixes;
 mod network;
 mod objects;
 mod risks;
