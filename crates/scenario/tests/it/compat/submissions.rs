@@ -8,9 +8,21 @@ use scenario::{Fragment, Grader, HandIn, LessonProgress, Origin, Share, parse_fr
 const VERSION: &str = "1.0.0+test";
 const OTHER_VERSION: &str = "0.9.0+other";
 
-const FIXTURES: &str = include_str!("../../../../../tests/compat/6a373d20/submissions.txt");
-/// The lessons that are graded unless `ORRERY_FULL` is set.
-const SAMPLE: [&str; 4] = ["self-heal", "configmap", "does-not-start", "exam-rolling-update"];
+/// The submissions that a release saved, with its grades.
+struct Fixtures {
+    lines: &'static str,
+    /// The lessons that are graded unless `ORRERY_FULL` is set.
+    sample: &'static [&'static str],
+}
+
+const OF_6A373D20: Fixtures = Fixtures {
+    lines: include_str!("../../../../../tests/compat/6a373d20/submissions.txt"),
+    sample: &["self-heal", "configmap", "does-not-start", "exam-rolling-update"],
+};
+const OF_F2B31C35: Fixtures = Fixtures {
+    lines: include_str!("../../../../../tests/compat/f2b31c35/submissions.txt"),
+    sample: &["containerize", "helm", "kustomize", "exam-helm-upgrade", "exam-multi-stage"],
+};
 
 fn grade(code: &str) -> Graded {
     let mut grader = Grader::new(code, VERSION);
@@ -19,26 +31,29 @@ fn grade(code: &str) -> Graded {
 }
 
 /// Checks that the fixtures get their release's grade, after `edit` has been applied to each code.
-fn check_fixtures(edit: fn(&str) -> String) {
+fn check_fixtures(Fixtures { lines, sample }: Fixtures, edit: fn(&str) -> String) {
+    guest_native::install();
     let is_full = std::env::var_os("ORRERY_FULL").is_some();
     let mut lessons = Vec::new();
     let mut failures = Vec::new();
 
-    for line in FIXTURES.lines() {
+    for line in lines.lines() {
         let fields: Vec<&str> = line.split(' ').collect();
         let [lesson, moment, expected, code] = fields[..] else { panic!("{line}") };
-        if !is_full && !SAMPLE.contains(&lesson) {
+        if !is_full && !sample.contains(&lesson) {
             continue;
         }
 
-        let Graded { done, steps, missing, .. } = grade(&edit(code));
-        if format!("{done}/{steps}") != expected {
-            failures.push(format!("{lesson} {moment}: {done}/{steps}, not {expected}. {missing}"));
+        let Graded { done, steps, percent, missing, .. } = grade(&edit(code));
+        let actual =
+            if expected.ends_with('%') { format!("{percent}%") } else { format!("{done}/{steps}") };
+        if actual != expected {
+            failures.push(format!("{lesson} {moment}: {actual}, not {expected}. {missing}"));
         }
         lessons.push(lesson);
     }
 
-    assert!(SAMPLE.iter().all(|lesson| lessons.contains(lesson)));
+    assert!(sample.iter().all(|lesson| lessons.contains(lesson)));
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
@@ -63,12 +78,17 @@ fn halve_intervals(code: &str) -> String {
 
 #[test]
 fn submissions_of_6a373d20_keep_their_grade() {
-    check_fixtures(str::to_owned);
+    check_fixtures(OF_6A373D20, str::to_owned);
+}
+
+#[test]
+fn submissions_of_f2b31c35_keep_their_grade() {
+    check_fixtures(OF_F2B31C35, str::to_owned);
 }
 
 #[test]
 fn submissions_of_a_faster_release_keep_their_grade() {
-    check_fixtures(halve_intervals);
+    check_fixtures(OF_6A373D20, halve_intervals);
 }
 
 #[test]
