@@ -8,7 +8,8 @@ import { advance, advanceUntil } from "./clock.mjs";
 import { keys, more, storedRun, tabTo, toStage } from "./hands.mjs";
 import { courseOrder, lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
-import { assertQuiet, baseUrl, close, newProfile, open, play, press, type, violations } from "./harness.mjs";
+import { assertQuiet, baseUrl, close, open, play, press, type, violations } from "./harness.mjs";
+import { packageProfile } from "./scorm-package.mjs";
 
 after(close);
 
@@ -163,21 +164,7 @@ test("copy buttons work without navigator.clipboard, as on plain HTTP", async ()
   assertQuiet(opened);
 });
 
-/** Creates a browser profile that serves the page as `orrery lesson scorm` packages it. */
-async function profile() {
-  const context = await newProfile({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
-  const base = await baseUrl();
-  const script = readFileSync(new URL("../../crates/orrery/src/lesson/scorm.js", import.meta.url), "utf8");
-  await context.route(`${base}scorm.js`, (route) =>
-    route.fulfill({ contentType: "text/javascript", body: script.replace('"LESSON"', JSON.stringify(LESSON)) }));
-  await context.route(`${base}index.html`, async (route) => {
-    const response = await route.fetch({ url: base });
-    const start = '<script type="module"';
-    const body = (await response.text()).replace(start, `<script src="./scorm.js"></script>${start}`);
-    await route.fulfill({ response, body });
-  });
-  return context;
-}
+const profile = () => packageProfile(LESSON);
 
 /** Returns the LMS record of a student who hasn't opened the lesson yet. */
 const enrolled = (id, name) => ({ "cmi.core.student_id": id, "cmi.core.student_name": name, "cmi.core.lesson_status": "not attempted" });
