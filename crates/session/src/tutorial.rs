@@ -136,7 +136,9 @@ impl Host {
         }
 
         // Neither a `git clone` nor a second folder takes the user away from what they are doing.
-        let is_occupied = self.tutorial.reader.is_some() || run.branch_state.session.is_some();
+        let is_occupied = self.tutorial.reader.is_some()
+            || run.branch_state.session.is_some()
+            || run.editor.is_some();
         let opened = opened_course(run.live()).map(|course| &course.listing.address);
         let is_cloned = source.as_ref().is_some_and(|source| opened != Some(&source.address));
         if is_occupied
