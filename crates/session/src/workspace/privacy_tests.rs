@@ -127,7 +127,7 @@ fn a_submission_has_no_file_that_was_not_read() {
 fn a_build_that_copies_credentials_says_so() {
     let mut page = with_folder(&[PROJECT[3], PROJECT[8]]);
     page.prints("docker build -t shop app");
-    assert!(page.notice.contains("app/.env, which may hold credentials"), "{}", page.notice);
+    assert!(page.notice.contains("now contain them: app/.env."), "{}", page.notice);
     assert_eq!(page.shared().1.credentials, ["app/.env"]);
 }
 
