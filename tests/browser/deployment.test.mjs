@@ -6,8 +6,9 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { needsRelease } from "./build.mjs";
 import { autosaved } from "./hands.mjs";
-import { close, newProfile, play, press, type, violations } from "./harness.mjs";
+import { baseUrl, close, newProfile, open, play, press, type, violations } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
@@ -89,6 +90,14 @@ test("the cluster keeps running if the editor or a lesson is gone", async () => 
   await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
 });
 
+test("a module of the worker that is gone leads to that reload too", needsRelease("split modules"), async () => {
+  const page = await (await newProfile({ realTime: true })).newPage();
+  await removeFiles(page, /worker_rest-/);
+  await page.goto(await baseUrl());
+  await type(page, "helm version");
+  await page.getByRole("alertdialog", { name: "Orrery needs a reload" }).waitFor();
+});
+
 /**
  * @param {Page} page
  * @param {string} line
@@ -99,7 +108,8 @@ async function typeInFigure(page, line) {
 }
 
 test("a figure keeps its run over that reload", async () => {
-  const { page } = await play("?embed&terminal");
+  const { page } = await open("?embed&terminal");
+  await page.locator("#still").waitFor({ state: "detached" });
   await typeInFigure(page, MARK);
   await printed(page, "configmap/mine created");
   await removeFiles(page, /late-/);
