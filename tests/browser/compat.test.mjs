@@ -1,12 +1,13 @@
-// What release 6a373d20 saved and only the page can read: browser storage, a progress code and a presentation link.
+// What earlier releases saved and only the page can read: browser storage, a progress code and a presentation link.
 
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { assertQuiet, close, open, press, type } from "./harness.mjs";
 
 after(close);
 
-const fixture = (name) => readFileSync(new URL(`../compat/6a373d20/${name}`, import.meta.url), "utf8");
+const fixture = (name, release = "6a373d20") => readFileSync(new URL(`../compat/${release}/${name}`, import.meta.url), "utf8");
 
 /** Fills the browser's storage before the page's scripts run. The page's connection queues behind the database upgrade. */
 function restore(saved) {
@@ -16,9 +17,10 @@ function restore(saved) {
 
   const request = indexedDB.open(`orrery:${new URL(".", location.href).pathname}`, 1);
   request.onupgradeneeded = () => {
-    request.result.createObjectStore("imported", { keyPath: "id" });
-    const runs = request.result.createObjectStore("runs", { keyPath: "id" });
-    for (const run of saved.runs) runs.put(run);
+    for (const name of ["imported", "runs"]) {
+      const store = request.result.createObjectStore(name, { keyPath: "id" });
+      for (const record of saved[name] ?? []) store.put(record);
+    }
   };
   request.onsuccess = () => request.result.close();
 }
@@ -51,6 +53,32 @@ test("stored runs, editor files and exam progress still open", async () => {
   await press(page, "Play");
   await type(page, "echo $(ls) $(cat app/values.yaml app/.env)");
   await page.locator(".terminal pre", { hasText: "app draft.yaml color: blueTOKEN=example" }).waitFor();
+  assertQuiet(opened);
+});
+
+test("a folder, a downloaded course and a lesson draft that f2b31c35 stored open without the network", async () => {
+  const saved = JSON.parse(fixture("storage.json", "f2b31c35"));
+  const [course, draft] = ["#from/", "#own/lesson-"].map((prefix) => saved.runs.find(({ key }) => key.startsWith(prefix)).key);
+  const opened = await open("", { fresh: true, init: `(${restore})(${JSON.stringify(saved)})` });
+  const { page, context } = opened;
+  const go = (hash) => page.evaluate((hash) => void (location.hash = hash), hash);
+  const prints = (text) => advanceUntil(page, page.locator(".terminal pre", { hasText: text }));
+  await context.route(`${new URL(course.replace("#from/", "")).origin}/**`, (route) => route.abort());
+
+  await type(page, "echo $(kubectl get configmap berths -o jsonpath={.data.free}) $(cat app/notes/todo.txt later.yaml)");
+  await prints("four Repaint the gangway note: not-applied-yet");
+
+  await go(course);
+  await page.getByRole("button", { name: "Run again" }).waitFor();
+  await type(page, "kubectl wait --for=condition=Ready pod/tides && kubectl logs tides");
+  await prints("tides 1.0 is listening");
+  await press(page, "Next: Expose");
+  await page.getByText("kubectl create namespace harbor").waitFor();
+
+  await go(draft);
+  await page.getByText("Store the timetable").first().waitFor();
+  await type(page, "echo $(cat glossary.txt; grep kind board.yaml)");
+  await prints("A berth is where a ferry docks kind: Service");
   assertQuiet(opened);
 });
 
