@@ -10,8 +10,8 @@ import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { advanceUntil } from "./clock.mjs";
-import { autosaved } from "./hands.mjs";
-import { alive, close, newProfile, open, type, waitForOutline, web } from "./harness.mjs";
+import { autosaved, more } from "./hands.mjs";
+import { alive, baseUrl, close, newProfile, open, play, type, waitForOutline, web } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
@@ -94,6 +94,24 @@ test("a browser can install the page", async () => {
   await context.close();
 });
 
+/** Follows the page's link to the license notices, and returns their text. */
+async function openLicenses(page) {
+  await more(page, "What is simulated");
+  const opening = page.context().waitForEvent("page");
+  await page.getByRole("link", { name: "Third-party licenses" }).click();
+  return (await opening).locator("pre").textContent();
+}
+
+test("the page links to its license notices, which a visit doesn't download", async () => {
+  const { page } = await play("", { fresh: true });
+  const text = await openLicenses(page);
+  for (const part of ["\nyew 0.", "Michael Färber", "The Rust Project Developers", "Fabrice Bellard", "SIL OPEN FONT LICENSE", "\nexpress "]) {
+    assert.ok(text.includes(part), part);
+  }
+  assert.doesNotMatch(text, /^rustls /m);
+  assert.doesNotMatch(await (await page.request.get(`${await baseUrl()}sw.js`)).text(), /"licenses\.txt"/);
+});
+
 test("the page as one file goes live from a disk, and a lesson in it opens", async () => {
   const folder = await mkdtemp(join(tmpdir(), "stick-"));
   const file = join(folder, "orrery.html");
@@ -108,6 +126,7 @@ test("the page as one file goes live from a disk, and a lesson in it opens", asy
   await page.evaluate(() => (location.hash = "#lesson/job"));
   await page.getByRole("heading", { name: lessonFile("job").title }).waitFor();
   assert.deepEqual(asked.filter((url) => !/^(data|blob):/.test(url)), [pathToFileURL(file).href], "it asks for nothing else");
+  assert.match(await openLicenses(page), /^yew \d/m);
   assert.deepEqual(errors, []);
   await page.close();
   await rm(folder, { recursive: true });

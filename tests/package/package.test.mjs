@@ -126,6 +126,13 @@ test("the command builds a course's site without ignored files", () => {
   assert.match(readFileSync(join(project, "shop-site/index.html"), "utf8"), /open-course\.js/);
 });
 
+test("the package and its site have the license notices of the Rust crates", () => {
+  for (const path of ["licenses.txt", "site/licenses.txt"]) {
+    const text = readFileSync(join(project, "node_modules/orrery-playground", path), "utf8");
+    assert.match(text, /^wasm-bindgen \d[^]*Permission is hereby granted/m, path);
+  }
+});
+
 test("tools can read the package's manifest", () => {
   assert.equal(run("node", ["--print", 'require("orrery-playground/package.json").name']), "orrery-playground\n");
 });

@@ -15,5 +15,6 @@
   };
 
   const address = URL.createObjectURL(new Blob([JSON.parse(held.get("worker"))], { type: "text/javascript" }));
-  globalThis.orreryInside = { fetch, late: JSON.parse(held.get("late")), worker: () => new Worker(address) };
+  const licenses = URL.createObjectURL(new Blob([JSON.parse(held.get("licenses"))], { type: "text/plain;charset=utf-8" }));
+  globalThis.orreryInside = { fetch, licenses, late: JSON.parse(held.get("late")), worker: () => new Worker(address) };
 })();

@@ -45,6 +45,7 @@ if (start.includes("</script")) throw new Error("the start script would end its 
 const inside = [
   ...packed.map((name) => held(name, gzipSync(read(name), { level: 9 }).toString("base64"))),
   held("late", inline(Object.fromEntries(texts))),
+  held("licenses", inline(text("licenses.txt"))),
   held("worker", inline(bundle(find("worker-start", ".js"), "iife"))),
   `<script>${readFileSync(fileURLToPath(new URL("../loader/inside.js", import.meta.url)))}</script>\n`,
   `<script type="importmap">${inline({ imports: Object.fromEntries(scripts) })}</script>\n`,

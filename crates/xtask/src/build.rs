@@ -19,6 +19,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
+use crate::licenses::{self, Artifact};
 use crate::{process, tools};
 
 pub use binaries::{for_node, has_compiled};
@@ -112,6 +113,8 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.extend(figures::for_articles(mode)?);
     files.extend(read_dir(&root.join("web/site"))?);
     files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
+    let notices = licenses::notices(Artifact::Page, &nodejs_files)?;
+    files.insert(licenses::FILE.to_owned(), notices.into_bytes());
 
     // The lesson editor downloads these for a SCORM package, which needs no archived lessons.
     let names: Vec<_> = files.keys().filter(|name| !is_archived_lesson(name)).collect();

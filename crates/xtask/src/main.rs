@@ -7,6 +7,7 @@ mod charts;
 mod codegen;
 mod fuzz;
 mod golden;
+mod licenses;
 mod lint;
 mod native;
 mod package;

@@ -7,6 +7,7 @@ use anyhow::{Context, Result};
 use lexopt::prelude::*;
 
 use crate::build::{self, Mode};
+use crate::licenses::{self, Artifact};
 use crate::process;
 
 /// The modules whose type declarations are generated from their JSDoc comments.
@@ -34,6 +35,9 @@ pub fn npm(mode: Mode) -> Result<PathBuf> {
     files.extend(site.map(|(name, content)| (format!("site/{name}"), content)));
     files.extend(build::for_node(mode, "headless")?);
     files.insert("LICENSE".into(), std::fs::read(root.join("LICENSE"))?);
+    let notices = licenses::notices(Artifact::NpmPackage, &build::nodejs::files()?)?;
+    files.insert(licenses::FILE.into(), notices.into_bytes());
+
     let mut manifest: serde_json::Value = serde_json::from_slice(&files["package.json"])?;
     manifest["version"] = env!("CARGO_PKG_VERSION").into();
     if let Some(url) = repository_url() {
@@ -92,14 +96,49 @@ fn release_binary(dir: &Path) -> Result<()> {
     }
     process::run(&mut cargo)?;
 
-    let built = process::target_dir().join("release");
+    let notices = licenses::notices(Artifact::Binary, &build::nodejs::files()?)?;
+    write_assets(&process::target_dir().join("release"), &notices, dir)
+}
+
+/// Writes the binary in `built` and its license notices to `dir`, both bare and in an archive.
+fn write_assets(built: &Path, notices: &str, dir: &Path) -> Result<()> {
     let binary = format!("orrery{EXE_SUFFIX}");
     let asset = format!("orrery-{OS}-{ARCH}");
     std::fs::copy(built.join(&binary), dir.join(format!("{asset}{EXE_SUFFIX}")))?;
+    std::fs::write(dir.join(format!("{asset}-{}", licenses::FILE)), notices)?;
+
     std::fs::copy(process::root().join("LICENSE"), built.join("LICENSE"))?;
+    std::fs::write(built.join(licenses::FILE), notices)?;
 
     // GNU tar would read the drive letter of a Windows path as a host name.
     let archive = std::fs::File::create(dir.join(format!("{asset}.tar.gz")))?;
     let mut tar = process::command("tar");
-    process::run(tar.current_dir(built).args(["-czf", "-", &binary, "LICENSE"]).stdout(archive))
+    tar.args(["-czf", "-", &binary, "LICENSE", licenses::FILE]);
+    process::run(tar.current_dir(built).stdout(archive))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_binary_and_its_archive_come_with_the_notices() {
+        let dir = std::env::temp_dir().join(format!("orrery-assets-{}", std::process::id()));
+        let built = dir.join("built");
+        std::fs::create_dir_all(&built).unwrap();
+        std::fs::write(built.join(format!("orrery{EXE_SUFFIX}")), "binary").unwrap();
+        write_assets(&built, "notices", &dir).unwrap();
+
+        let mut tar = process::command("tar");
+        tar.current_dir(&dir).args([
+            "-xzOf",
+            &format!("orrery-{OS}-{ARCH}.tar.gz"),
+            "licenses.txt",
+        ]);
+        assert_eq!(process::output(&mut tar).unwrap(), "notices");
+
+        let bare = std::fs::read_to_string(dir.join(format!("orrery-{OS}-{ARCH}-licenses.txt")));
+        assert_eq!(bare.unwrap(), "notices");
+        std::fs::remove_dir_all(dir).unwrap();
+    }
 }

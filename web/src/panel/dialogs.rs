@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use i18n::t;
+use js_sys::Reflect;
 use protocol::{Found, Item, LessonCard, Talk, View};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -168,8 +169,16 @@ fn fidelity(version: &str) -> Html {
                 <dt>{ t!("web-fidelity-absent") }</dt>
                 <dd>{ t!("web-fidelity-absent-list") }</dd>
             </dl>
+            <p><a class="button" href={licenses_url()} target="_blank">{ t!("web-fidelity-licenses") }</a></p>
         </>
     }
+}
+
+/// Returns the URL of the license notices. The single HTML file has them inside.
+fn licenses_url() -> String {
+    let inside = Reflect::get(&js_sys::global(), &"orreryInside".into());
+    let url = inside.and_then(|inside| Reflect::get(&inside, &"licenses".into()));
+    url.ok().and_then(|url| url.as_string()).unwrap_or_else(|| "licenses.txt".into())
 }
 
 /// Renders the list of shortcuts and the switch for single-key shortcuts.
