@@ -1,7 +1,7 @@
 // Serves the page as `orrery lesson scorm` packages it.
 
-import { readFileSync } from "node:fs";
 import { baseUrl, newProfile } from "./harness.mjs";
+import { ADAPTER } from "../tools/scorm-adapter.mjs";
 
 /**
  * Creates a browser profile in which `index.html` is a SCORM package that opens the class `link`.
@@ -10,10 +10,9 @@ import { baseUrl, newProfile } from "./harness.mjs";
 export async function packageProfile(link) {
   const context = await newProfile({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
   const base = await baseUrl();
-  const script = readFileSync(new URL("../../crates/orrery/src/lesson/scorm.js", import.meta.url), "utf8");
 
   await context.route(`${base}scorm.js`, (route) =>
-    route.fulfill({ contentType: "text/javascript", body: script.replace('"LESSON"', JSON.stringify(link)) }));
+    route.fulfill({ contentType: "text/javascript", body: ADAPTER.replace('"LESSON"', JSON.stringify(link)) }));
   await context.route(`${base}index.html`, async (route) => {
     const response = await route.fetch({ url: base });
     const start = '<script type="module"';

@@ -5,8 +5,8 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { stubApi } from "./stub-lms.mjs";
+import { ADAPTER } from "./scorm-adapter.mjs";
 
-const ADAPTER = readFileSync("crates/orrery/src/lesson/scorm.js", "utf8");
 
 /** Returns an LMS that has no attempt by the student yet. */
 const enrolled = (id = "1") => ({ record: { "cmi.core.student_id": id, "cmi.core.student_name": id && "Anna" } });

@@ -1,9 +1,9 @@
 // How a SCORM package finds its learning management system (LMS).
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
+import { ADAPTER } from "./scorm-adapter.mjs";
 
 const lms = (initializes) => ({
   LMSInitialize: () => String(initializes),
@@ -13,7 +13,7 @@ const lms = (initializes) => ({
 
 function check(window, isConnected) {
   const globals = { window: { top: {}, ...window }, location: { hash: "LESSON" }, addEventListener() {} };
-  runInNewContext(readFileSync("crates/orrery/src/lesson/scorm.js", "utf8"), globals);
+  runInNewContext(ADAPTER, globals);
   assert.equal("orreryStudent" in globals, isConnected);
   assert.equal("orreryLmsMissing" in globals, !isConnected);
 }

@@ -1,8 +1,8 @@
 //! The page's side of a SCORM package: the student, score and saved run in a learning management
 //! system (LMS).
 //!
-//! `crates/orrery/src/lesson/scorm.js` talks to the LMS and defines the globals used here. Outside a
-//! package they don't exist, and these functions do nothing.
+//! The scripts in `crates/orrery/src/lesson/` talk to the LMS and define the globals used here.
+//! Outside a package they don't exist, and these functions do nothing.
 
 use js_sys::{Function, Reflect};
 use protocol::{ClassCommand, Command};

@@ -9,7 +9,10 @@ use protocol::NamedBytes;
 use scenario::Scenario;
 
 /// The SCORM adapter: identifies the student, reports the score and saves the run in the LMS.
-const SCRIPT: &str = include_str!("../../orrery/src/lesson/scorm.js");
+const SCRIPT: &str = concat!(
+    include_str!("../../orrery/src/lesson/scorm-attempt.js"),
+    include_str!("../../orrery/src/lesson/scorm.js"),
+);
 /// The tag in `index.html` before which the adapter is inserted.
 const START: &str = "<script type=\"module\"";
 
