@@ -119,7 +119,9 @@ impl Autosave {
                 None
             }
             Command::Import { .. }
-            | Command::Files(protocol::FileCommand::Upload { .. })
+            | Command::Files(
+                protocol::FileCommand::Upload { .. } | protocol::FileCommand::UploadAll(_),
+            )
             | Command::Lesson(LessonCommand::Start(_)) => new_run(true),
             // Only the worker knows whether it is a scenario file, but each one names this group.
             Command::Apply { yaml } if yaml.contains("orrery.dev") => new_run(true),
