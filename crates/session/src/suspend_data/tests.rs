@@ -1,3 +1,5 @@
+//! Tests saving a run in an LMS, and resuming it.
+
 use std::rc::Rc;
 
 use base::Instant;
