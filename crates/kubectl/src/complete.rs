@@ -102,6 +102,7 @@ pub fn complete(
         _ => ("", words.as_slice()),
     };
     let (skip, mut choices) = match other_programs(before) {
+        _ if before.is_empty() && last.contains('/') => (0, files(&mut cx, last)),
         Some(choices) => (0, choices),
         None => choices(&mut cx, before, last),
     };
@@ -143,7 +144,7 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
     };
     if !matches!(*program, "kubectl" | "k") {
         if !matches!(*program, "watch" | "xargs" | "sudo" | "time") {
-            return (0, files(cx));
+            return (0, files(cx, last));
         }
         return match words.iter().position(|word| matches!(*word, "kubectl" | "k")) {
             Some(at) => choices(cx, &words[at..], last),
@@ -183,10 +184,10 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
         cx.place.namespace = (*namespace).into();
     }
     if let Some(flag) = open {
-        return (0, values(cx, flag.long, &plain_words));
+        return (0, values(cx, flag.long, &plain_words, last));
     }
-    if let Some((name, _)) = last.split_once('=').filter(|_| last.starts_with("--")) {
-        let values = flag(command, name).map(|flag| values(cx, flag.long, &plain_words));
+    if let Some((name, typed)) = last.split_once('=').filter(|_| last.starts_with("--")) {
+        let values = flag(command, name).map(|flag| values(cx, flag.long, &plain_words, typed));
         return (name.len() + 1, values.unwrap_or_default());
     }
     if last.starts_with('-') {
@@ -230,7 +231,7 @@ fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usi
             (Expects::Objects, rest)
         }
         (None, ["use-context" | "delete-context" | "rename-context"]) => {
-            return (0, values(cx, "context", &[]));
+            return (0, values(cx, "context", &[], last));
         }
         (None, ["node"]) if command.name == "top" => (Expects::Nodes, &[][..]),
         (None, ["pod"]) if command.name == "top" => (Expects::Pods, &[][..]),
@@ -309,18 +310,28 @@ fn containers(cx: &mut Cx<'_>, pod: &str) -> Choices {
     all.map(|c| (c.text("name").to_string(), c.text("image").to_string())).collect()
 }
 
-fn files(cx: &mut Cx<'_>) -> Choices {
-    cx.server.folder(".").into_iter().map(|name| (name, String::new())).collect()
+/// Completes a path within the directory that `typed` ends in.
+fn files(cx: &mut Cx<'_>, typed: &str) -> Choices {
+    let (directory, start) = typed.split_at(typed.rfind('/').map_or(0, |at| at + 1));
+    let mut names = cx.server.folder(&format!("{directory}."));
+    names.retain(|name| name.starts_with(start));
+
+    let paths = names.into_iter().map(|name| {
+        let path = format!("{directory}{name}");
+        let is_directory = !cx.server.folder(&path).is_empty();
+        (if is_directory { path + "/" } else { path }, String::new())
+    });
+    paths.collect()
 }
 
-/// Completes a flag's value.
-fn values(cx: &mut Cx<'_>, flag: &str, words: &[&str]) -> Choices {
+/// Completes a flag's value, of which the user has entered `typed`.
+fn values(cx: &mut Cx<'_>, flag: &str, words: &[&str], typed: &str) -> Choices {
     match flag {
         "namespace" => names(cx, resource::known("namespaces"), ""),
         "container" | "target" => {
             words.first().map_or_else(Choices::new, |pod| containers(cx, pod))
         }
-        "filename" | "from-file" | "patch-file" => files(cx),
+        "filename" | "from-file" | "patch-file" => files(cx, typed),
         "context" => {
             let contexts = cx.home.config.list("contexts").iter();
             contexts.map(|entry| (entry.text("name").to_string(), String::new())).collect()

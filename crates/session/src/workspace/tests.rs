@@ -148,6 +148,25 @@ fn an_added_file_enters_links_only_when_a_command_may_use_it() {
 }
 
 #[test]
+fn tab_completes_paths_in_a_folder_that_no_command_has_used() {
+    let mut page = scenario();
+    page.drop_folder(&[("deploy.sh", ""), ("k8s/db.yaml", ""), ("k8s/web.yaml", "")]);
+
+    for (line, expected) in [
+        ("cd ap", "app/"),
+        ("cat app/", "app/deploy.sh app/k8s/"),
+        ("kubectl apply -f app/k8s/d", "app/k8s/db.yaml"),
+        ("kubectl apply --filename=./app/k", "./app/k8s/"),
+        ("./app/dep", "./app/deploy.sh"),
+    ] {
+        let mut copy = page.host.workspace.for_completion(line, page.host.run().unwrap()).unwrap();
+        let choices: Vec<_> =
+            copy.complete(line).choices.into_iter().map(|(text, _)| text).collect();
+        assert_eq!(choices.join(" "), expected, "{line}");
+    }
+}
+
+#[test]
 fn added_and_migrated_files_replace_no_other() {
     let legacy_files = vec![("note.txt".into(), "old".into())];
     let stored = StoredFiles { legacy_files, ..StoredFiles::default() };
