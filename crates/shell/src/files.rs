@@ -290,8 +290,8 @@ pub const MISSING: Why = "No such file or directory";
 /// The message for `EACCES`.
 pub const DENIED: Why = "Permission denied";
 /// The message for reading a [`placeholder`].
-pub const WITHHELD: Why = "The contents are only in its author's editor. \
-    If it's your file, run `cat` on it once and try again";
+pub const WITHHELD: Why = "Only this file's name was shared, not its contents. \
+    Ask its author for it, or if it's yours, open it in the editor and name it in a command";
 /// The message for reading a [`REMOTE`] file.
 pub const NOT_DOWNLOADED: Why = "The file hasn't been downloaded. Run `cat` on it and try again";
 /// The message for `EROFS`.

@@ -198,7 +198,7 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
         }
     });
     if is_too_long {
-        let onclick = bus.send.reform(|_: MouseEvent| Command::Link(LinkCommand::Save));
+        let onclick = save_as_file(&bus);
         return html! {
             <>
                 <p role="status">{ t!("web-notice-too-long") }</p>
@@ -282,15 +282,22 @@ struct ShareOptionsProps {
     has_lesson: bool,
 }
 
+/// Returns the click handler that saves the run. It closes the dialog, which would cover the notice
+/// about the files that are left out.
+fn save_as_file(bus: &Bus) -> Callback<MouseEvent> {
+    let bus = bus.clone();
+    Callback::from(move |_| {
+        bus.send.emit(Command::Link(LinkCommand::Save));
+        bus.act.emit(Action::Dialog(None));
+    })
+}
+
 /// Renders the other sharing options: embed code, class link and file.
 #[component]
 fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let embeds = use_state(|| false);
-    let file = {
-        let send = bus.send.clone();
-        Callback::from(move |_: MouseEvent| send.emit(Command::Link(LinkCommand::Save)))
-    };
+    let file = save_as_file(&bus);
     let teach = Callback::from(move |_: MouseEvent| {
         bus.act.emit(Action::Dialog(Some(Dialog::Teach)));
     });
