@@ -62,7 +62,7 @@ pub(crate) fn suggest(cluster: &mut Cluster, solution: &[TimelineEvent]) -> Vec<
 }
 
 /// Runs a solution until the cluster has settled, and returns the objects that its commands wrote.
-fn play(cluster: &mut Cluster, solution: &[TimelineEvent]) -> Vec<ObjectChange> {
+pub(crate) fn play(cluster: &mut Cluster, solution: &[TimelineEvent]) -> Vec<ObjectChange> {
     let mut changes: Vec<ObjectChange> = Vec::new();
 
     for action in solution {

@@ -1,11 +1,12 @@
 //! The files that a lesson starts with.
 
 use api::json::Json;
+use base::Str;
 use cluster::{Cluster, Command};
-use scenario::{STARTER_BYTES_MAX, STARTER_FILES_MAX};
+use scenario::{STARTER_BYTES_MAX, STARTER_FILES_MAX, TimelineEvent};
 
 use super::Draft;
-use crate::start;
+use crate::{start, suggest};
 
 impl Draft {
     /// Returns the name and contents of each file that the lesson starts with.
@@ -14,18 +15,39 @@ impl Draft {
         files.iter().map(|(name, text)| (name.as_str(), text.as_str().unwrap_or_default()))
     }
 
-    /// Adds or replaces a file that the lesson starts with. Returns `false` if a lesson can't hold it.
+    /// Returns whether a file's name and contents are within a lesson's limits.
+    pub fn can_hold(name: &str, text: &str) -> bool {
+        text.len() <= STARTER_BYTES_MAX && !text.contains('\0') && scenario::is_relative_path(name)
+    }
+
+    /// Adds or replaces a file that the lesson starts with. Returns `false` if the lesson can't hold it.
     pub fn add_starter_file(&mut self, name: &str, text: &str) -> bool {
         let others = self.starter_files().filter(|(other, _)| *other != name);
-        let fits = others.count() < STARTER_FILES_MAX
-            && text.len() <= STARTER_BYTES_MAX
-            && !text.contains('\0')
-            && scenario::is_relative_path(name);
+        let fits = others.count() < STARTER_FILES_MAX && Draft::can_hold(name, text);
 
         if fits {
             self.lesson.entry("files").set(name, text);
         }
         fits
+    }
+
+    /// Makes the lesson start with those of `files` that a `solution` reads when it's played on
+    /// `cluster`. Returns their names.
+    pub fn add_files_read(
+        &mut self,
+        files: &[(Str, Str)],
+        solution: &[TimelineEvent],
+        mut cluster: Cluster,
+    ) -> Vec<Str> {
+        for (name, text) in files {
+            cluster.command(Command::File { name: name.clone(), text: text.clone() });
+        }
+        let watch = cluster.watch_files();
+        suggest::play(&mut cluster, solution);
+
+        let read = files.iter().filter(|(name, text)| watch.has_read(name, text));
+        let added = read.filter(|(name, text)| self.add_starter_file(name, text));
+        added.map(|(name, _)| name.clone()).collect()
     }
 
     /// Removes a file that the lesson starts with.

@@ -17,7 +17,7 @@ const RESTARTED_AT: [&str; 5] =
     ["spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt"];
 
 /// An object that a solution wrote.
-pub(super) struct ObjectChange {
+pub(crate) struct ObjectChange {
     pub kind: &'static KindInfo,
     pub key: Key,
     typed: Typed,

@@ -1,11 +1,12 @@
 //! Decides which of the author's files a lesson starts with: those that are used or chosen.
 
 use authoring::Draft;
-use base::BTreeSet;
+use base::{BTreeSet, Str};
 use cluster::{Cluster, Command as Input};
 use helm::Files;
 use i18n::t;
 use protocol::{DraftFile, DraftView};
+use scenario::credentials::is_credential_file;
 
 use crate::Host;
 use crate::workspace::{Workspace, list_paths};
@@ -50,7 +51,7 @@ fn left_out_message(paths: &[impl AsRef<str>]) -> String {
 pub(super) fn list(draft: &Draft, home: &Files, view: &mut DraftView) {
     let included: BTreeSet<&str> = draft.starter_files().map(|(name, _)| name).collect();
     let others = home.keys().map(|path| path.as_str());
-    let others = others.filter(|path| !path.starts_with('.') && !included.contains(path));
+    let others = others.filter(|path| !is_in_hidden_directory(path) && !included.contains(path));
 
     view.file_count = included.len() + others.clone().count();
     let paths = included.iter().copied().chain(others).take(FILES_MAX);
@@ -59,29 +60,53 @@ pub(super) fn list(draft: &Draft, home: &Files, view: &mut DraftView) {
         .collect();
 }
 
-/// Makes the lesson start with the unedited files of opened folders that commands have read since
-/// log entry `from`, because students need them too. Returns the indices of their entries.
-pub(super) fn include_used(
-    draft: &mut Draft,
-    cluster: &Cluster,
-    from: usize,
-    workspace: &Workspace,
-) -> Vec<usize> {
-    let mut written = BTreeSet::new();
-    let mut provided = Vec::new();
-    for (index, entry) in cluster.log().iter().enumerate() {
-        let Input::File { name, text } = &entry.command else { continue };
-        let is_first_version = !entry.command.is_name_only() && written.insert(name);
-        if index < from || !is_first_version || workspace.original(name) != Some(text) {
-            continue;
-        }
+/// Returns whether a file is in a directory such as `~/.kube`, where programs keep their state.
+fn is_in_hidden_directory(path: &str) -> bool {
+    path.starts_with('.') && path.contains('/')
+}
 
-        // Restoring the original of a file that the lesson has in another version is an edit.
-        let existing = draft.starter_files().find(|(other, _)| *other == name.as_str());
-        let is_edit = existing.is_some_and(|(_, existing)| existing != text.as_str());
-        if !is_edit && draft.add_starter_file(name, text) {
-            provided.push(index);
+/// Removes the files of opened folders that usually hold credentials from a new draft. The author
+/// still has them at hand, to choose one or to read it in a solution.
+pub(super) fn remove_credentials(draft: &mut Draft, workspace: &Workspace) {
+    let is_original = |name, text| workspace.original(name).is_some_and(|old| old.as_str() == text);
+    let credentials: Vec<String> = draft
+        .starter_files()
+        .filter(|(name, text)| is_credential_file(name) && is_original(*name, *text))
+        .map(|(name, _)| name.to_owned())
+        .collect();
+    credentials.iter().for_each(|name| draft.remove_starter_file(name));
+}
+
+/// The unedited files of opened folders that the author's commands have read. A solution doesn't
+/// write these, because students need them too.
+#[derive(Default)]
+pub(super) struct FolderReads {
+    /// The indices of their log entries.
+    pub entries: Vec<usize>,
+    /// Those that the lesson doesn't start with yet.
+    pub missing: Vec<(Str, Str)>,
+}
+
+impl FolderReads {
+    pub fn find(draft: &Draft, cluster: &Cluster, workspace: &Workspace) -> FolderReads {
+        let mut reads = FolderReads::default();
+        let mut written = BTreeSet::new();
+        for (index, entry) in cluster.log().iter().enumerate() {
+            let Input::File { name, text } = &entry.command else { continue };
+            let is_first_version = !entry.command.is_name_only() && written.insert(name);
+            let is_original = is_first_version && workspace.original(name) == Some(text);
+            if !is_original || !Draft::can_hold(name, text) {
+                continue;
+            }
+
+            match draft.starter_files().find(|(other, _)| *other == name.as_str()) {
+                // Restoring the original of a file that the lesson has in another version is an edit.
+                Some((_, existing)) if existing != text.as_str() => continue,
+                Some(_) => {}
+                None => reads.missing.push((name.clone(), text.clone())),
+            }
+            reads.entries.push(index);
         }
+        reads
     }
-    provided
 }

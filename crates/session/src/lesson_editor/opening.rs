@@ -4,7 +4,7 @@ use authoring::Draft;
 use i18n::t;
 use protocol::{DraftSource, Start};
 
-use super::{LessonEditor, Position, Recording};
+use super::{LessonEditor, Position, Recording, files};
 use crate::Host;
 use crate::run::{Run, StartError};
 
@@ -23,6 +23,7 @@ impl Host {
             DraftSource::Cluster => {
                 let mut draft = Draft::new(&run.scenario_text());
                 left_out = draft.start_from(run.live());
+                files::remove_credentials(&mut draft, &self.workspace);
                 draft.insert_step(0);
                 draft
             }

@@ -1,8 +1,12 @@
 //! Starts, follows and stops the recording of a step or of the starting cluster.
 
+use authoring::Draft;
+use base::Str;
 use cluster::{Cluster, Command as Input};
+use scenario::TimelineEvent;
 
-use super::{LessonEditor, files};
+use super::LessonEditor;
+use super::files::FolderReads;
 use crate::Host;
 use crate::run::Run;
 use crate::workspace::Workspace;
@@ -18,6 +22,16 @@ pub(super) struct Recording {
     pub read_at: (usize, usize),
     /// Whether it has replaced the step's earlier solution.
     pub has_replaced: bool,
+    /// The files that the lesson starts with because the solution so far reads them.
+    pub added_files: Vec<Str>,
+}
+
+impl Recording {
+    /// Returns a copy of the cluster in which the recorded `step` opens.
+    fn start(&mut self, draft: &Draft, step: usize) -> Option<Cluster> {
+        self.start = self.start.take().or_else(|| draft.cluster_at(step).ok());
+        self.start.clone()
+    }
 }
 
 /// The place in the lesson that the run had reached when its log had a certain length.
@@ -112,31 +126,50 @@ impl LessonEditor {
         // The timeline's Undo can take the run back to before the recording.
         recording.from = recording.from.min(run.live().log().len());
 
-        let file_count = self.draft.starter_files().count();
-        let provided = files::include_used(&mut self.draft, run.live(), recording.from, workspace);
-        if self.draft.starter_files().count() != file_count {
-            recording.start = None;
-        }
-
+        let reads = FolderReads::find(&self.draft, run.live(), workspace);
         let before = |index: usize| {
             let number = u32::try_from(index + 1).ok()?;
             Some(run.just_before(number, run.seek_before(number)?.finish()))
         };
-        let solution = authoring::record(run.live(), recording.from, &provided, &before);
+        let solution = authoring::record(run.live(), recording.from, &reads.entries, &before);
         if !solution.is_empty() && !std::mem::replace(&mut recording.has_replaced, true) {
             self.remember();
         }
 
-        if recording.has_replaced
-            && self.draft.set_solution(step, &solution)
-            && self.draft.follows_solution(step)
-        {
-            recording.start = recording.start.or_else(|| self.draft.cluster_at(step).ok());
-            if let Some(mut cluster) = recording.start.clone() {
+        if recording.has_replaced && self.draft.set_solution(step, &solution) {
+            self.include_files_read(step, &solution, &mut recording, run.live(), workspace);
+            if self.draft.follows_solution(step)
+                && let Some(mut cluster) = recording.start(&self.draft, step)
+            {
                 // Validation reports a lesson that can't be played.
                 let _ = self.draft.suggest_checks(step, &mut cluster);
             }
         }
         self.recording = Some(recording);
+    }
+
+    /// Makes the lesson start with the files of opened folders that a step's new solution reads.
+    fn include_files_read(
+        &mut self,
+        step: usize,
+        solution: &[TimelineEvent],
+        recording: &mut Recording,
+        cluster: &Cluster,
+        workspace: &Workspace,
+    ) {
+        // A command that only looks at a file is the solution until there is another.
+        let previous = std::mem::take(&mut recording.added_files);
+        previous.iter().for_each(|name| self.draft.remove_starter_file(name));
+
+        let missing = FolderReads::find(&self.draft, cluster, workspace).missing;
+        if !missing.is_empty()
+            && let Some(start) = recording.start(&self.draft, step)
+        {
+            recording.added_files = self.draft.add_files_read(&missing, solution, start);
+        }
+
+        if recording.added_files != previous {
+            recording.start = None;
+        }
     }
 }

@@ -200,10 +200,17 @@ fn a_listed_file_stays_usable() {
 fn a_recorded_lesson_has_the_files_that_its_author_used_or_chose() {
     let mut page = with_folder(&PROJECT);
     page.prints("ls -A app; kubectl apply -f app/k8s/app.yaml");
+    page.prints("kubectl create secret generic db --from-file=app/.npmrc --dry-run=client");
     page.author(AuthorCommand::Open(DraftSource::Cluster));
     assert_eq!(page.lesson_files(), ["app/k8s/app.yaml"]);
 
+    // Looking at a file doesn't give it to students, but a later solution may need it.
     page.records("ls app/k8s");
+    page.records("cat app/k8s/more.yaml");
+    page.records("kubectl create namespace lab");
+    page.records("cat app/k8s/notes.txt");
+    assert_eq!(page.lesson_files(), ["app/k8s/app.yaml"]);
+    page.author(AuthorCommand::AddStep);
     page.records("kubectl apply -f app/k8s/more.yaml");
     assert_eq!(
         page.draft().field(DraftField::Solution),
