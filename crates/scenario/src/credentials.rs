@@ -11,7 +11,7 @@ const PUBLIC_EXTENSIONS: &str = "example md pub sample template";
 
 /// Returns whether a path suggests that the file holds passwords, tokens or private keys.
 ///
-/// This is only a hint for people. It never decides whether a file is shared.
+/// Use it for warnings and defaults. A file with any other name may hold credentials too.
 pub fn is_credential_file(path: &str) -> bool {
     let path = path.to_ascii_lowercase();
     let (directory, name) = path.rsplit_once('/').unwrap_or(("", &path));
