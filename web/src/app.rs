@@ -16,8 +16,8 @@ use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::notice_action::NoticeAction;
 use crate::page::{
-    Action, BottomTab, Bus, Dialog, MobilePanel, Notice, Page, Pane, PanelLayout, Phase, Screen,
-    window_size,
+    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, LayoutState, MobilePanel, Notice,
+    Page, Pane, PanelLayout, Phase, PresentState, Screen, ToastAction, window_size,
 };
 use crate::panel::announce::Announce;
 use crate::panel::author::{self, Author};
@@ -59,9 +59,9 @@ pub fn App() -> Html {
     let page = use_reducer(|| {
         let presentation = Rc::new(Presentation::load());
         Page {
-            panels: PanelLayout::load(),
+            layout: LayoutState::new(PanelLayout::load()),
             guide: GuideState::load(),
-            presentation,
+            present: PresentState { presentation, ..PresentState::default() },
             ..Page::default()
         }
     });
@@ -76,13 +76,13 @@ pub fn App() -> Html {
     use_course(&page, &bus);
     terminal::use_saved_output(page.guest.is_none().then(|| page.terminal.clone()));
     let cluster = page.board(View::Cluster);
-    let running = page.phase == Phase::Running;
+    let running = page.simulator.phase == Phase::Running;
     let presenting = page.screen == Screen::Present;
     let headline = presenting.then(|| AttrValue::from(page.board(page.view).answer.text.clone()));
-    let stop = page.story.as_ref().map(|story| story.stops[story.at as usize].clone());
-    let crashed = matches!(page.phase, Phase::Crashed(_) | Phase::Lost(_));
-    let selected = page.selected.as_deref();
-    let groups = faults::groups(&cluster, selected, page.inspection.as_deref());
+    let stop = page.run.story.as_ref().map(|story| story.stops[story.at as usize].clone());
+    let crashed = matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_));
+    let selected = page.run.side.selected.as_deref();
+    let groups = faults::groups(&cluster, selected, page.run.side.inspection.as_deref());
     // Memoized, so that the header renders again only when the groups change.
     let groups = use_memo(groups, Vec::clone);
     let onkeydown = {
@@ -94,7 +94,7 @@ pub fn App() -> Html {
                     event.prevent_default();
                 }
             } else if event.ctrl_key() && event.key() == "`" {
-                act.emit(Action::BottomTab(BottomTab::Terminal));
+                act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
                 focus("#command");
                 event.prevent_default();
             }
@@ -102,30 +102,30 @@ pub fn App() -> Html {
     };
     let is_workbench = page.is_workbench();
     // The layout, for the components that have a workbench control.
-    let workbench = is_workbench.then_some(page.panels);
+    let workbench = is_workbench.then_some(page.layout.panels);
     let growth = use_growth(&page);
     let board = page.board(page.view);
-    let lesson = page.lesson.as_ref().filter(|_| page.screen == Screen::Learn);
+    let lesson = page.learn.lesson.as_ref().filter(|_| page.screen == Screen::Learn);
     // On a phone, buttons such as Hint are below every pane, but their result is in the text.
-    let show_text = (page.is_single_pane() && page.front != Pane::Text)
-        .then(|| bus.act.reform(|_: MouseEvent| Action::Pane(Pane::Text)));
+    let show_text = (page.is_single_pane() && page.layout.front != Pane::Text)
+        .then(|| bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::Pane(Pane::Text))));
     let names = page.names();
-    let step = page.lesson.as_ref().and_then(|lesson| lesson.steps.last());
+    let step = page.learn.lesson.as_ref().and_then(|lesson| lesson.steps.last());
     let hide_diagnosis = step.is_some_and(|step| step.hide_diagnosis);
     let elsewhere = terminal::elsewhere(&page);
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
-            <div class={classes!("app", presenting.then_some("present"), page.story.is_some().then_some("follows"),
+            <div class={classes!("app", presenting.then_some("present"), page.run.story.is_some().then_some("follows"),
                 ((page.talk.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
-                data-show={page.view.row().name} style={page.panels.style()} {onkeydown} onclick={Callback::from(close_other_menus)}>
-                <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups.clone()}
-                    stopped={!page.reports.is_empty()} {workbench} lesson={lesson.map(|lesson| lesson.card.clone())}
+                data-show={page.view.row().name} style={page.layout.panels.style()} {onkeydown} onclick={Callback::from(close_other_menus)}>
+                <Header version={page.simulator.version.clone()} screen={page.screen} outline={page.layout.outline} faults={groups.clone()}
+                    stopped={!page.simulator.reports.is_empty()} {workbench} lesson={lesson.map(|lesson| lesson.card.clone())}
                     tutorial={page.shown_tutorial().map(|tutorial| tutorial.contents.clone())}
                     author={page.shown_author().cloned()} is_viewing={page.guest.is_some()} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
                     { deferred::html(|| html! { <VisitBar name={visit.name.clone()} is_from_editor={visit.is_from_editor()} /> }) }
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
-                    { deferred::html(|| html! { <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} /> }) }
+                    { deferred::html(|| html! { <QuestionBar {talk} look={page.run.time.look.clone()} track={page.run.time.track.clone()} is_comparing={page.run.time.compared.is_some()} /> }) }
                 }
                 <main class={layout_classes(&page)} style={growth} data-maximized={page.maximized().map(|pane| pane.name())}
                     data-front={page.front_pane().map(|pane| pane.name())}>
@@ -133,72 +133,72 @@ pub fn App() -> Html {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn} onclick={show_text}>
-                        if let Some(state) = page.author.clone() {
+                        if let Some(state) = page.learn.author.clone() {
                             { deferred::panel(|| html! { <Author {state} /> }) }
-                        } else if let Some(state) = page.tutorial.clone() {
+                        } else if let Some(state) = page.run.tutorial.clone() {
                             { deferred::panel(|| html! { <Tutorial {state} activity={page.terminal.tab().activity()} /> }) }
                         } else {
-                            { deferred::panel(|| html! { <Learn course={page.course.clone()} class={page.class.clone()} lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
-                                submission={page.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
+                            { deferred::panel(|| html! { <Learn course={page.learn.course.clone()} class={page.learn.class.clone()} lessons={page.learn.lessons.clone()} lesson={page.learn.lesson.clone()} selected={page.run.side.selected.clone()}
+                                submission={page.run.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                         }
                     </section>
-                    <Sidebar view={page.view} {workbench} shows_resources={page.resources.is_some()} shows_resilience={page.shows_resilience}
+                    <Sidebar view={page.view} {workbench} shows_resources={page.run.stage.resources.is_some()} shows_resilience={page.run.stage.shows_resilience}
                         subject={board.focus.clone()} choices={board.choices.to_vec()}
                         failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
-                    <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
-                    if let Some(look) = page.look.clone() {
-                        { deferred::html(|| html! { <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} /> }) }
+                    <ObjectTree board={cluster.clone()} selected={page.run.side.selected.clone()} open={page.layout.outline} />
+                    if let Some(look) = page.run.time.look.clone() {
+                        { deferred::html(|| html! { <HistoryBanner {look} at={page.run.time.at} track={page.run.time.track.clone()} is_comparing={page.run.time.compared.is_some()} /> }) }
                     }
-                    if let Some(listing) = page.resources.clone() {
-                        { deferred::panel(|| html! { <Resources {listing} table={page.table.clone()} selected={page.selected.clone()} /> }) }
-                    } else if page.shows_resilience {
-                        { deferred::panel(|| html! { <Resilience parts={page.resilience.clone()} /> }) }
+                    if let Some(listing) = page.run.stage.resources.clone() {
+                        { deferred::panel(|| html! { <Resources {listing} table={page.run.stage.table.clone()} selected={page.run.side.selected.clone()} /> }) }
+                    } else if page.run.stage.shows_resilience {
+                        { deferred::panel(|| html! { <Resilience parts={page.run.stage.resilience.clone()} /> }) }
                     } else {
-                        <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()} problems={page.shown_problems().total}
-                            playing={page.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.spotlight} grid_options={page.grid_options} />
+                        <Canvas view={page.view} board={page.board(page.view)} selected={page.run.side.selected.clone()} problems={page.shown_problems().total}
+                            playing={page.run.time.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.present.spotlight} grid_options={page.grid_options} />
                     }
-                    if page.compared.is_some() {
-                        { deferred::html(|| html! { <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} /> }) }
+                    if page.run.time.compared.is_some() {
+                        { deferred::html(|| html! { <ComparedCanvas view={page.view} board={page.run.stage.beside.clone()} names={names.clone()} selected={page.run.side.selected.clone()} /> }) }
                     }
                     { toasts(&page, &bus) }
                     { mobile_tabs(&page, &bus) }
-                    <Inspector selected={page.selected.clone()} item={selected.and_then(|key| page.item(key))}
-                        inspection={page.inspection.clone()} written={page.written.clone()} panels={page.panels}
-                        side={page.shown_side()} diagnosis={page.diagnosis()} now_s={page.at / 1_000_000}
-                        closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.resources.is_some())}
+                    <Inspector selected={page.run.side.selected.clone()} item={selected.and_then(|key| page.item(key))}
+                        inspection={page.run.side.inspection.clone()} written={page.run.side.written.clone()} panels={page.layout.panels}
+                        side={page.shown_side()} diagnosis={page.diagnosis()} now_s={page.run.time.at / 1_000_000}
+                        closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.run.stage.resources.is_some())}
                         intro={Intro::of(&page)} history={History::of(&page)} />
-                    <BottomPanel bottom_tab={if is_workbench { page.view_tab } else { page.bottom_tab }} panels={page.panels}
+                    <BottomPanel bottom_tab={if is_workbench { page.layout.view_tab } else { page.layout.bottom_tab }} panels={page.layout.panels}
                         screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
-                        is_comparing={page.compared.is_some()} front={page.front_pane()} is_writing={page.is_writing()} has_selection={selected.is_some()}
-                        terminal_status={page.author.as_ref().map(|state| deferred::html(|| author::recording_mark(state, &bus)))}>
+                        is_comparing={page.run.time.compared.is_some()} front={page.front_pane()} is_writing={page.is_writing()} has_selection={selected.is_some()}
+                        terminal_status={page.learn.author.as_ref().map(|state| deferred::html(|| author::recording_mark(state, &bus)))}>
                         { deferred::panel(|| html! { <Terminal screen={page.terminal.clone()} {elsewhere} /> }) }
-                        { deferred::panel(|| html! { <Editor files={page.files.clone()} run={page.files_run} applied={page.applied.clone()} change={page.edited} /> }) }
-                        { deferred::panel(|| html! { <Browser state={page.browser.clone()} open={page.shows(BottomTab::Browser)} /> }) }
-                        { deferred::panel(|| html! { <Traffic board={cluster} traces={page.traces.clone()} requests={page.requests} /> }) }
-                        { deferred::panel(|| html! { <Events track={page.track.clone()} at={page.at} branch={page.look.as_ref().map(|look| look.branch)}
-                            filter={page.filter} selected={page.selected.clone()}
+                        { deferred::panel(|| html! { <Editor files={page.editor.files.clone()} run={page.editor.files_run} applied={page.run.applied.clone()} change={page.run.edited} /> }) }
+                        { deferred::panel(|| html! { <Browser state={page.run.traffic.browser.clone()} open={page.shows(BottomTab::Browser)} /> }) }
+                        { deferred::panel(|| html! { <Traffic board={cluster} traces={page.run.traffic.traces.clone()} requests={page.run.traffic.requests} /> }) }
+                        { deferred::panel(|| html! { <Events track={page.run.time.track.clone()} at={page.run.time.at} branch={page.run.time.look.as_ref().map(|look| look.branch)}
+                            filter={page.filter} selected={page.run.side.selected.clone()}
                             open={page.shows(BottomTab::Events)} /> }) }
                         // The right panel covers these two tabs.
                         <p></p>
                         <p></p>
-                        if let Some(compared) = page.compared.clone() {
+                        if let Some(compared) = page.run.time.compared.clone() {
                             { deferred::html(|| html! { <Differences {compared} {names} /> }) }
                         }
                     </BottomPanel>
                 </main>
                 if presenting {
-                    { deferred::html(|| html! { <PresentBar view={page.view} clock={page.clock} faults={groups} terminal={page.terminal.clone()} /> }) }
+                    { deferred::html(|| html! { <PresentBar view={page.view} clock={page.run.time.clock} faults={groups} terminal={page.terminal.clone()} /> }) }
                 }
-                <Timeline at={page.at} clock={page.clock} look={page.look.clone()} track={page.track.clone()} filter={page.filter} selected={page.selected.clone()}
-                    enabled={running} story={page.story.clone()} {headline} spotlight={page.spotlight} link={page.link.clone()}
-                    presentation={page.presentation.clone()} off_bookmark={page.off_bookmark()} />
+                <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look.clone()} track={page.run.time.track.clone()} filter={page.filter} selected={page.run.side.selected.clone()}
+                    enabled={running} story={page.run.story.clone()} {headline} spotlight={page.present.spotlight} link={page.present.link.clone()}
+                    presentation={page.present.presentation.clone()} off_bookmark={page.off_bookmark()} />
             </div>
-            <Announce log={page.log.clone()} logged={page.logged} />
-            { deferred::html(|| html! { <Dialogs dialog={page.dialog} address={page.address.clone()} share={page.share.clone()} version={page.version.clone()}
-                about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
-                view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
-                report={page.reports.last().cloned()} /> }) }
-            <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
+            <Announce log={page.run.time.log.clone()} logged={page.simulator.logged} />
+            { deferred::html(|| html! { <Dialogs dialog={page.dialogs.open} address={page.dialogs.address.clone()} share={page.dialogs.share.clone()} version={page.simulator.version.clone()}
+                about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.learn.lessons.clone()}
+                view={page.view} has_lesson={page.learn.lesson.is_some()} found={page.dialogs.found.clone()}
+                report={page.simulator.reports.last().cloned()} /> }) }
+            <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />
         </ContextProvider<Bus>>
     }
 }
@@ -255,11 +255,11 @@ fn layout_classes(page: &Page) -> Classes {
         )
     } else {
         classes!(
-            page.panels.bottom_collapsed.then_some("dock-folded"),
-            (page.panels.inspector_collapsed && page.screen != Screen::Learn)
+            page.layout.panels.bottom_collapsed.then_some("dock-folded"),
+            (page.layout.panels.inspector_collapsed && page.screen != Screen::Learn)
                 .then_some("side-folded"),
-            (page.bottom_tab == BottomTab::Editor).then_some("edits"),
-            mobile_panel_class(page.sheet),
+            (page.layout.bottom_tab == BottomTab::Editor).then_some("edits"),
+            mobile_panel_class(page.layout.sheet),
         )
     };
 
@@ -268,8 +268,8 @@ fn layout_classes(page: &Page) -> Classes {
         screen,
         panes,
         page.inspects().then_some("inspects"),
-        page.look.is_some().then_some("past"),
-        page.compared.is_some().then_some("compares"),
+        page.run.time.look.is_some().then_some("past"),
+        page.run.time.compared.is_some().then_some("compares"),
     )
 }
 
@@ -300,7 +300,7 @@ fn use_theme(screen: Screen) {
 /// On entering Present mode, focuses the diagram and requests a share link for the audience.
 #[hook]
 fn use_present_mode(page: &UseReducerHandle<Page>, bus: &Bus) {
-    let (bus, presentation) = (bus.clone(), page.presentation.clone());
+    let (bus, presentation) = (bus.clone(), page.present.presentation.clone());
     use_effect_with(page.screen, move |screen| {
         if *screen == Screen::Present {
             bus.send.emit(Command::Share { from_start: false });
@@ -317,10 +317,10 @@ fn use_present_mode(page: &UseReducerHandle<Page>, bus: &Bus) {
 #[hook]
 fn use_course(page: &Page, bus: &Bus) {
     let shows_list =
-        page.screen == Screen::Learn && page.lesson.is_none() && page.tutorial.is_none();
+        page.screen == Screen::Learn && page.learn.lesson.is_none() && page.run.tutorial.is_none();
     let bus = bus.clone();
     use_effect_with(
-        shows_list && page.course.is_none() && page.guest.is_none(),
+        shows_list && page.learn.course.is_none() && page.guest.is_none(),
         move |is_needed| {
             if *is_needed {
                 crate::panel::remote::load_course(&bus);
@@ -334,11 +334,12 @@ fn use_course(page: &Page, bus: &Bus) {
 fn use_saved_bookmarks(page: &UseReducerHandle<Page>) {
     let page = page.clone();
     use_effect_with(
-        (page.phase == Phase::Running, page.presentation.clone()),
+        (page.simulator.phase == Phase::Running, page.present.presentation.clone()),
         move |(running, presentation)| {
             if *running && page.guest.is_none() {
-                presentation
-                    .keep(|named| page.track.is_on(page.track.runs, named.branch, named.at));
+                presentation.keep(|named| {
+                    page.run.time.track.is_on(page.run.time.track.runs, named.branch, named.at)
+                });
             }
         },
     );
@@ -383,10 +384,10 @@ fn use_global_handlers(bus: &Bus) {
     use_window_event("keydown", move |event: Event| {
         let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
         if wants_terminal(key) {
-            act.emit(Action::BottomTab(BottomTab::Terminal));
+            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
             focus("#command");
         } else if wants_to_find(key) {
-            act.emit(Action::Dialog(Some(Dialog::Find)));
+            act.emit(Action::Dialog(DialogAction::Open(Dialog::Find)));
         } else if let Some(command) = undoes(key) {
             send.emit(Command::Time(command));
         } else if !handle_remote_key(key) {
@@ -399,23 +400,27 @@ fn use_global_handlers(bus: &Bus) {
     let act = bus.act.clone();
     use_window_event("orrery-save-failed", move |_| {
         let notice = Notice::unsaved(t!("web-notice-save-failed"));
-        act.emit(Action::Notify(notice.with(NoticeAction::SaveFile)));
+        act.emit(Action::Toast(ToastAction::Show(notice.with(NoticeAction::SaveFile))));
     });
     let act = bus.act.clone();
     use_window_event("orrery-download-failed", move |_| {
-        act.emit(Action::Notify(Notice::bad(t!("web-notice-download-failed"))));
+        act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("web-notice-download-failed")))));
     });
     let act = bus.act.clone();
-    use_window_event("orrery-editor-closed", move |_| act.emit(Action::CloseEditor));
+    use_window_event("orrery-editor-closed", move |_| {
+        act.emit(Action::Layout(LayoutAction::CloseEditor))
+    });
     let act = bus.act.clone();
-    use_window_event("resize", move |_| act.emit(Action::Resized(window_size())));
+    use_window_event("resize", move |_| {
+        act.emit(Action::Layout(LayoutAction::Resized(window_size())))
+    });
     import::use_import(bus);
 }
 
 /// Exposes the benchmark result to browser automation as `window.__bench`.
 #[hook]
 fn use_bench(page: &UseReducerHandle<Page>) {
-    use_effect_with(page.bench.clone(), |bench| {
+    use_effect_with(page.simulator.bench.clone(), |bench| {
         let Some(json) = bench else { return };
         let Some(window) = web_sys::window() else { return };
         if let Ok(value) = js_sys::JSON::parse(json) {

@@ -14,7 +14,7 @@ use wasm_bindgen::JsValue;
 use yew::Callback;
 
 use crate::connection::start_from_url;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, DialogAction, SimulatorAction};
 use crate::panel::class;
 use crate::query::is_figure;
 use crate::saved_runs::{self, JsRecord, call};
@@ -362,7 +362,7 @@ pub fn is_open(key: &str) -> bool {
 /// Opens the current URL: its saved run, or else the cluster that it names.
 pub fn open_url(bus: &Bus) {
     let Some(saved) = saved_run() else { return open_url_anew(bus) };
-    bus.act.emit(Action::Resumed(None));
+    bus.act.emit(Action::Simulator(SimulatorAction::Resumed(None)));
     bus.send.emit(Command::Boot { start: Start::Share(saved) });
 }
 
@@ -370,7 +370,7 @@ pub fn open_url(bus: &Bus) {
 pub fn open_url_anew(bus: &Bus) {
     let current = saved_runs::current().map(|run| run.text("key")).unwrap_or_default();
     match take_address(fragment_of(&current)) {
-        Some(address) => bus.act.emit(Action::OpenAddress(address.into())),
+        Some(address) => bus.act.emit(Action::Dialog(DialogAction::OpenAddress(address.into()))),
         None => bus.send.emit(Command::Boot { start: start_from_url() }),
     }
 }

@@ -28,7 +28,10 @@ use yew::prelude::*;
 
 use crate::deferred;
 use crate::keys::{Move, Shortcut, shortcut_for};
-use crate::page::{Action, BottomTab, Bus, Dialog, Screen, SideTab};
+use crate::page::{
+    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PresentAction, Screen, SideAction,
+    SideTab, StageAction,
+};
 use crate::panel::follow;
 use crate::panel::inspector::Run;
 use animation::Animations;
@@ -145,7 +148,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         let bus = bus.clone();
         Callback::from(move |key: Key| {
             bus.act.emit(match is_map && map::is_tray(&key) {
-                true => Action::Focus(View::Application, key),
+                true => Action::Stage(StageAction::Focus(View::Application, key)),
                 false => Action::Select(Some(key)),
             })
         })
@@ -190,7 +193,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         (is_map && map.slides()).then_some("slides"))}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
-                            run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::OpenDiagram))} />
+                            run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::Stage(StageAction::OpenDiagram)))} />
                     </svg>
                     // The highlight has its own layer, so that the diagram isn't repainted.
                     if props.stop.is_some() {
@@ -320,7 +323,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Close => return bus.act.emit(Action::Select(None)),
         Shortcut::Inspect => {
             if selected.is_some() {
-                bus.act.emit(Action::SideTab(SideTab::Inspector));
+                bus.act.emit(Action::Side(SideAction::Tab(SideTab::Inspector)));
             }
             return focus("#inspector");
         }
@@ -335,23 +338,26 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::OpenDiagram
             if props.view == View::Application && selected.is_some_and(map::is_tray) =>
         {
-            return bus.act.emit(Action::Focus(props.view, selected.unwrap_or_default().into()));
+            return bus.act.emit(Action::Stage(StageAction::Focus(
+                props.view,
+                selected.unwrap_or_default().into(),
+            )));
         }
-        Shortcut::OpenDiagram => return bus.act.emit(Action::OpenDiagram),
+        Shortcut::OpenDiagram => return bus.act.emit(Action::Stage(StageAction::OpenDiagram)),
         Shortcut::Zoom(by) => return zoom.step(by),
         Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
         Shortcut::Trace => {
-            bus.act.emit(Action::BottomTab(BottomTab::Traffic));
+            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Traffic)));
             return focus("#dock-traffic input");
         }
         Shortcut::Follow if props.stop.is_some() => return press("#next-hop"),
         Shortcut::Follow => return follow::ask(bus, FollowCommand::Change(None)),
         Shortcut::Present => return bus.act.emit(Action::Screen(Screen::Present)),
-        Shortcut::Name => return bus.act.emit(Action::Name),
-        Shortcut::Help => return bus.act.emit(Action::Dialog(Some(Dialog::Help))),
+        Shortcut::Name => return bus.act.emit(Action::Present(PresentAction::Bookmark)),
+        Shortcut::Help => return bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Help))),
         Shortcut::Diagram(group) => {
             if let Some(view) = of_group(group, props.view) {
-                bus.act.emit(Action::Show(view));
+                bus.act.emit(Action::Stage(StageAction::Show(view)));
             }
             return;
         }

@@ -16,7 +16,9 @@ use crate::display::moment;
 use crate::frame_pacing::FramePacer;
 use crate::language;
 use crate::notice_action::NoticeAction;
-use crate::page::{Action, Bus, Notice, Page, Phase};
+use crate::page::{
+    Action, Bus, DialogAction, Notice, Page, Phase, PresentAction, SimulatorAction, ToastAction,
+};
 use crate::panel::learn::{exam, hints_disabled};
 use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::Guest;
@@ -53,7 +55,7 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
             Callback::from(move |command: Command| {
                 autosave.before_command(&command);
                 if bookmarks::leaves(&command) {
-                    act.emit(Action::Moved);
+                    act.emit(Action::Present(PresentAction::Moved));
                 }
                 send_to(&worker, command.clone());
                 autosave.after_command(&command);
@@ -106,7 +108,7 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
                     autosave.discard_crashed();
                 }
                 worker.take();
-                act.emit(Action::Restarted);
+                act.emit(Action::Simulator(SimulatorAction::Restarted));
                 start(&worker, &act, (&pacer, &autosave), report.map(Start::Report));
             })
         };
@@ -133,7 +135,7 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
         let pacer = shared.2.clone();
         use_window_event("keydown", move |_| pacer.typed());
     }
-    editor::use_requested_file(&page.draft, &shared.0.send);
+    editor::use_requested_file(&page.editor.draft, &shared.0.send);
     let is_complete = crate::deferred::use_is_loaded();
     Bus { language: (*current_language).clone(), is_complete, ..shared.0.clone() }
 }
@@ -148,7 +150,9 @@ fn language_switch(
     let (worker, act, pacer) = (worker.clone(), act.clone(), pacer.clone());
     let done = Callback::from(move |loaded: Option<AttrValue>| {
         if loaded.is_none() {
-            act.emit(Action::Notify(Notice::bad(t!("web-notice-language-failed"))));
+            act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!(
+                "web-notice-language-failed"
+            )))));
         }
         worker.borrow().iter().for_each(WorkerHandle::sync_language);
         pacer.wake();
@@ -186,7 +190,10 @@ fn start(
             match &mut message {
                 Message::Ready { show, .. } => {
                     apply_show_param(show);
-                    autosave.ready().into_iter().for_each(|id| act.emit(Action::Replaced(id)));
+                    autosave
+                        .ready()
+                        .into_iter()
+                        .for_each(|id| act.emit(Action::Simulator(SimulatorAction::Replaced(id))));
                 }
                 // An embedded figure doesn't show the "Opened at" notice.
                 Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
@@ -215,7 +222,8 @@ fn start(
                 Message::OpenLink(fragment) => crate::import::open_link(fragment),
                 Message::Course(_) => crate::panel::remote::keep_course(),
                 Message::Fetch(request) => {
-                    let notify = act.reform(|text| Action::Notify(Notice::of(text)));
+                    let notify =
+                        act.reform(|text| Action::Toast(ToastAction::Show(Notice::of(text))));
                     return crate::panel::remote::fetch(request, notify, send_download.clone());
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
@@ -250,12 +258,14 @@ fn start(
                 _ => {}
             }
             act.emit(Action::Worker(Box::new(message)));
-            follow_up.into_iter().for_each(|notice| act.emit(Action::Notify(notice)));
+            follow_up
+                .into_iter()
+                .for_each(|notice| act.emit(Action::Toast(ToastAction::Show(notice))));
         })
     };
     let lost = {
         let act = act.clone();
-        Callback::from(move |why: String| act.emit(Action::Lost(why)))
+        Callback::from(move |why: String| act.emit(Action::Simulator(SimulatorAction::Lost(why))))
     };
     match WorkerHandle::start(heard, lost, autosave.is_suspended()) {
         Ok(link) => {
@@ -263,17 +273,17 @@ fn start(
                 && autosave::saved_run().is_none()
                 && let Some(address) = autosave::take_address("")
             {
-                act.emit(Action::OpenAddress(address.into()));
+                act.emit(Action::Dialog(DialogAction::OpenAddress(address.into())));
             }
             let left = autosave::saved_run().filter(|_| requested.is_none());
             if left.is_some() {
-                act.emit(Action::Resumed(terminal::load_saved()));
+                act.emit(Action::Simulator(SimulatorAction::Resumed(terminal::load_saved())));
             } else if let Some(link) = autosave::unclaimed().filter(|_| requested.is_none()) {
                 let notice = Notice::of(t!("web-notice-unclaimed"));
-                act.emit(Action::Notify(Notice {
+                act.emit(Action::Toast(ToastAction::Show(Notice {
                     back: Some(NoticeAction::Unclaimed(link)),
                     ..notice
-                }));
+                })));
             }
             let start = requested.or(left.map(Start::Share)).unwrap_or_else(start_from_url);
             autosave.begin(&start);
@@ -283,7 +293,7 @@ fn start(
             link.send(Command::Boot { start });
             *worker.borrow_mut() = Some(link);
         }
-        Err(why) => act.emit(Action::Lost(why)),
+        Err(why) => act.emit(Action::Simulator(SimulatorAction::Lost(why))),
     }
 }
 
@@ -334,7 +344,7 @@ fn start_of(search: &str, hash: &str) -> Start {
 /// Tells the worker which views are open and which object is selected.
 #[hook]
 pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
-    let running = page.phase == Phase::Running;
+    let running = page.simulator.phase == Phase::Running;
     {
         let (send, views) = (bus.send.clone(), page.subscriptions());
         use_effect_with((running, views), move |(running, views)| {
@@ -344,7 +354,7 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
         });
     }
     let send = bus.send.clone();
-    use_effect_with((running, page.selected.clone()), move |(running, selected)| {
+    use_effect_with((running, page.run.side.selected.clone()), move |(running, selected)| {
         if *running {
             send.emit(Command::Inspect(selected.clone()));
         }

@@ -11,7 +11,7 @@ use crate::app::{App, use_window_event};
 use crate::canvas::Canvas;
 use crate::connection::{start_from_url, use_bus, use_commands};
 use crate::display::moment;
-use crate::page::{self, Bus, Page, Phase};
+use crate::page::{self, Bus, LayoutAction, Page, Phase};
 use crate::panel::crash::Crash;
 use crate::panel::editor::Editor;
 use crate::panel::faults;
@@ -45,7 +45,9 @@ fn Figure() -> Html {
     let send = bus.send.clone();
     use_window_event("hashchange", move |_| send.emit(Command::Boot { start: start_from_url() }));
     let act = bus.act.clone();
-    use_window_event("orrery-editor-closed", move |_| act.emit(page::Action::CloseEditor));
+    use_window_event("orrery-editor-closed", move |_| {
+        act.emit(page::Action::Layout(LayoutAction::CloseEditor))
+    });
 
     let has_terminal = query::param("terminal").is_some();
     let has_timeline = query::param("timeline").is_some();
@@ -53,9 +55,9 @@ fn Figure() -> Html {
     let answer = board.answer.clone();
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
-            <main class="embedded" data-view={view.row().name} hidden={matches!(page.phase, Phase::Crashed(_) | Phase::Lost(_))}>
+            <main class="embedded" data-view={view.row().name} hidden={matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_))}>
                 <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
-                <Canvas {view} {board} selected={page.selected.clone()} playing={page.clock.playing} stop={None::<Stop>}
+                <Canvas {view} {board} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} stop={None::<Stop>}
                     presenting=false spotlight=false whole=true />
                 if has_terminal {
                     { terminal_panels(&page) }
@@ -65,10 +67,10 @@ fn Figure() -> Html {
                 }
                 <div class="plinth" role="group" aria-label={t!("web-figure-controls")}>
                     if !has_timeline {
-                        { play(page.clock.playing, page.phase != Phase::Running, &bus) }
-                        <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(page.at) }</output>
+                        { play(page.run.time.clock.playing, page.simulator.phase != Phase::Running, &bus) }
+                        <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(page.run.time.at) }</output>
                     }
-                    <span class={classes!("deeds", page.selected.is_none().then_some("help"))}>
+                    <span class={classes!("deeds", page.run.side.selected.is_none().then_some("help"))}>
                         { for actions(&page).iter().map(|action| button(action, false, &bus)) }
                     </span>
                     <span class="space"></span>
@@ -76,7 +78,7 @@ fn Figure() -> Html {
                 </div>
                 { toasts(&page, &bus) }
             </main>
-            <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
+            <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />
         </ContextProvider<Bus>>
     }
 }
@@ -85,8 +87,8 @@ fn Figure() -> Html {
 fn terminal_panels(page: &Page) -> Html {
     html! {
         <>
-            <section id="dock-editor" aria-label={t!("web-panel-editor")} hidden={!page.has_editor}>
-                <Editor files={page.files.clone()} run={page.files_run} applied={page.applied.clone()} change={page.edited} />
+            <section id="dock-editor" aria-label={t!("web-panel-editor")} hidden={!page.layout.has_editor}>
+                <Editor files={page.editor.files.clone()} run={page.editor.files_run} applied={page.run.applied.clone()} change={page.run.edited} />
             </section>
             <section id="dock-terminal" aria-label={t!("web-terminal")}>
                 <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
@@ -99,12 +101,12 @@ fn terminal_panels(page: &Page) -> Html {
 fn timeline(page: &Page) -> Html {
     html! {
         <>
-            if let Some(look) = page.look.clone() {
-                <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing=false />
+            if let Some(look) = page.run.time.look.clone() {
+                <HistoryBanner {look} at={page.run.time.at} track={page.run.time.track.clone()} is_comparing=false />
             }
-            <Timeline at={page.at} clock={page.clock} look={page.look.clone()} track={page.track.clone()} filter={page.filter}
-                selected={page.selected.clone()} enabled={page.phase == Phase::Running} story={None} headline={None::<AttrValue>}
-                spotlight=false link={None::<std::rc::Rc<str>>} presentation={page.presentation.clone()} off_bookmark=false />
+            <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look.clone()} track={page.run.time.track.clone()} filter={page.filter}
+                selected={page.run.side.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} headline={None::<AttrValue>}
+                spotlight=false link={None::<std::rc::Rc<str>>} presentation={page.present.presentation.clone()} off_bookmark=false />
         </>
     }
 }
@@ -124,7 +126,7 @@ pub fn full_app_link(name: &str) -> Html {
 /// Returns the actions for the selected object, or the suggested fixes if nothing is selected.
 /// Keeps at most two: the first (the most useful) and the last (the most destructive).
 fn actions(page: &Page) -> Vec<Action> {
-    let Some(key) = page.selected.as_deref() else {
+    let Some(key) = page.run.side.selected.as_deref() else {
         let help = page.board(page.view).answer.help.clone().into_iter().map(|help| Action {
             label: help.label,
             deed: UserAction::Run(help.line),
@@ -133,7 +135,7 @@ fn actions(page: &Page) -> Vec<Action> {
         });
         return first_and_last(help.collect());
     };
-    let seen = page.inspection.as_ref().filter(|seen| !seen.gone);
+    let seen = page.run.side.inspection.as_ref().filter(|seen| !seen.gone);
     let of_part = || page.item(key).map(|item| faults::of(&item)).unwrap_or_default();
     first_and_last(seen.map_or_else(of_part, |seen| seen.actions.clone()))
 }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::app::use_window_event;
 use crate::keys::is_typing;
-use crate::page::{Action, BottomTab, Bus, Notice};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, Notice, ToastAction};
 
 /// The largest file that is read into memory. The worker has a lower limit for all but run files.
 const FILE_BYTES_MAX: f64 = 256.0 * 1024.0 * 1024.0;
@@ -59,7 +59,7 @@ fn open_files(bus: &Bus, mut unread: Vec<File>, mut read: Vec<(String, String)>)
     let Some(file) = unread.pop() else {
         read.reverse();
         bus.send.emit(Command::Files(FileCommand::UploadAll(read)));
-        return bus.act.emit(Action::BottomTab(BottomTab::Editor));
+        return bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
     };
 
     let (next_bus, name) = (bus.clone(), file.name());
@@ -104,8 +104,9 @@ pub fn send_file(bus: &Bus, file: &File, command: fn(String, Vec<u8>) -> Command
 /// Passes a file's contents to `onread`. If it can't be read, shows why and passes `None`.
 fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'static) {
     let name = file.name();
-    let notify =
-        bus.act.reform(move |reason| Action::Notify(Notice::bad(format!("{name}: {reason}"))));
+    let notify = bus.act.reform(move |reason| {
+        Action::Toast(ToastAction::Show(Notice::bad(format!("{name}: {reason}"))))
+    });
     if file.size() > FILE_BYTES_MAX {
         notify.emit(t!("web-cluster-file-too-large"));
         return onread(None);

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{Command, FileCommand, LinkCommand};
 
 use crate::autosave;
-use crate::page::{Action, Bus, Dialog};
+use crate::page::{Action, Bus, Dialog, DialogAction};
 use crate::panel::visit::Guest;
 
 /// What the button of a notice does.
@@ -51,7 +51,9 @@ impl NoticeAction {
             NoticeAction::To(id) => autosave::reopen(bus, id),
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
             NoticeAction::Retry => autosave::open_url(bus),
-            NoticeAction::Report => bus.act.emit(Action::Dialog(Some(Dialog::Report))),
+            NoticeAction::Report => {
+                bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Report)))
+            }
             NoticeAction::Anew => autosave::open_url_anew(bus),
             NoticeAction::DiscardDraft(path) => {
                 let question = t!("editor-confirm-discard", name = path);

@@ -14,6 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::display::status;
+use crate::page::{Action, Bus, StageAction};
 
 const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
 
@@ -59,7 +60,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             }
         })
     };
-    let bus = use_context::<crate::page::Bus>();
+    let bus = use_context::<Bus>();
     let onclick = {
         let (select, run) = (props.select.clone(), props.run.clone());
         let (scene, closer) = (scene.clone(), props.closer.clone());
@@ -75,7 +76,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             event.stop_propagation();
             let listing = dom.borrow().listing_of(&hit);
             if let (Some(bus), Some(_)) = (&bus, &listing) {
-                return bus.act.emit(crate::page::Action::Resources(listing));
+                return bus.act.emit(Action::Stage(StageAction::Resources(listing)));
             }
             match (hit.get_attribute("data-run"), hit.get_attribute("data-key")) {
                 (Some(line), _) => run.emit(line),

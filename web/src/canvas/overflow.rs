@@ -7,7 +7,7 @@ use i18n::t;
 use protocol::Overflow;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, StageAction};
 use crate::panel::resources;
 use crate::roving_tabindex::move_focus;
 
@@ -18,7 +18,9 @@ pub fn overflow_links(scene: &Rc<Scene>, bus: &Bus) -> Html {
         let label = [&listing.kind, &listing.namespace, &listing.selector, &listing.filter];
         let label = label.map(String::as_str).join(" ");
         let label = t!("web-resources-overflow", hidden, listing = label.trim_end());
-        let onclick = move |_| resources::open(&bus, Action::Resources(Some(listing.clone())));
+        let onclick = move |_| {
+            resources::open(&bus, Action::Stage(StageAction::Resources(Some(listing.clone()))))
+        };
         html! { <li><button type="button" {onclick} tabindex={if at == 0 { "0" } else { "-1" }}>{ label }</button></li> }
     };
     let overflows = scene.figures().filter_map(|figure| figure.overflow.as_ref());

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::export;
 use crate::display::kind;
-use crate::page::{Action, Bus, SideTab};
+use crate::page::{Action, Bus, SideAction, SideTab};
 use crate::panel::problems::action_button;
 use crate::panel::resources;
 use crate::status_icon::Symbol;
@@ -48,7 +48,7 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
     html! {
         <div class="says footer">
             if props.problems > 0 {
-                { action_button("to-problems", &t!("web-problems-count", total = props.problems), Action::SideTab(SideTab::Problems), &bus) }
+                { action_button("to-problems", &t!("web-problems-count", total = props.problems), Action::Side(SideAction::Tab(SideTab::Problems)), &bus) }
             }
             <ul class="counts">{ for answer.counts.iter().map(|count| count_button(count, props, &bus)) }</ul>
             { key(props) }
@@ -69,7 +69,7 @@ fn count_button(count: &protocol::Count, props: &StatusBarProps, bus: &Bus) -> H
         props.problems > 0 && matches!(count.mark, CrashLoop | Failed | NotReady | Pending);
     let bus = bus.clone();
     let onclick = move |_| match is_problem {
-        true => bus.act.emit(Action::SideTab(SideTab::Problems)),
+        true => bus.act.emit(Action::Side(SideAction::Tab(SideTab::Problems))),
         false => resources::open(&bus, resources::show_all("Pod")),
     };
     html! {

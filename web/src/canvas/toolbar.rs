@@ -9,7 +9,7 @@ use protocol::{Choice, ColorBy, GridOptions, Grouping, View};
 use yew::prelude::*;
 
 use super::zoom::Zoom;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, StageAction};
 use crate::select::Select;
 use crate::status_icon::Symbol;
 
@@ -84,8 +84,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
 fn grid_options(grid_options: GridOptions, bus: &Bus) -> Html {
     html! {
         <>
-            { one_of(t!("web-canvas-group"), &GROUPS, grid_options.group, bus.act.reform(move |group| Action::GridOptions(GridOptions { group, ..grid_options }))) }
-            { one_of(t!("web-canvas-color"), &COLORS, grid_options.colour, bus.act.reform(move |colour| Action::GridOptions(GridOptions { colour, ..grid_options }))) }
+            { one_of(t!("web-canvas-group"), &GROUPS, grid_options.group, bus.act.reform(move |group| Action::Stage(StageAction::GridOptions(GridOptions { group, ..grid_options })))) }
+            { one_of(t!("web-canvas-color"), &COLORS, grid_options.colour, bus.act.reform(move |colour| Action::Stage(StageAction::GridOptions(GridOptions { colour, ..grid_options })))) }
         </>
     }
 }
@@ -116,7 +116,7 @@ pub fn chooser(view: View, choices: &[Choice], focus: Option<&str>, bus: &Bus) -
         return Html::default();
     }
 
-    let onchoose = bus.act.reform(move |key: String| Action::Focus(view, key));
+    let onchoose = bus.act.reform(move |key: String| Action::Stage(StageAction::Focus(view, key)));
     let options: Vec<(AttrValue, AttrValue)> = choices
         .iter()
         .map(|choice| (choice.key.clone().into(), choice.label.clone().into()))

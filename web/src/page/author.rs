@@ -30,20 +30,20 @@ impl AuthorState {
 impl Page {
     /// Returns the draft, if it's what the Learn panel shows.
     pub fn shown_author(&self) -> Option<&AuthorState> {
-        self.author.as_ref().filter(|_| self.screen == Screen::Learn)
+        self.learn.author.as_ref().filter(|_| self.screen == Screen::Learn)
     }
 
     pub(super) fn author_changed(&mut self, message: AuthorMessage) {
         // The other messages come from the workers that the editor starts.
         let AuthorMessage::Draft(draft) = message else { return };
-        let previous = self.author.take();
+        let previous = self.learn.author.take();
         let Some(draft) = draft else { return };
 
         if previous.is_none() {
             self.screen = Screen::Learn;
             self.view = View::Application;
-            self.front = Pane::Text;
-            self.panels.maximized = None;
+            self.layout.front = Pane::Text;
+            self.layout.panels.maximized = None;
         }
         let previous = previous.unwrap_or_default();
         // Recording can replace the cluster, which resets the diagram's focus.
@@ -52,17 +52,18 @@ impl Page {
             let Subscription { view, focus, .. } =
                 draft.show.clone().unwrap_or(Subscription::new(View::Application, None));
             self.view = view;
-            self.focus.remove(&view);
-            self.focus.extend(focus.map(|focus| (view, focus)));
+            self.run.stage.focus.remove(&view);
+            self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
         }
 
         let errors = previous.errors.filter(|_| previous.draft.yaml == draft.yaml);
-        self.author = Some(AuthorState { draft: draft.into(), errors });
+        self.learn.author = Some(AuthorState { draft: draft.into(), errors });
     }
 
     /// Stores the result of validating `file`, unless the draft has changed since.
     pub(super) fn draft_validated(&mut self, file: &str, errors: Vec<DraftProblem>) {
-        if let Some(author) = self.author.as_mut().filter(|author| author.draft.yaml == file) {
+        if let Some(author) = self.learn.author.as_mut().filter(|author| author.draft.yaml == file)
+        {
             author.errors = Some(errors.into());
         }
     }

@@ -28,22 +28,24 @@ pub struct LessonLink {
 
 impl Page {
     pub(super) fn class_changed(&mut self, message: ClassMessage) {
-        self.class.failure = None;
+        self.learn.class.failure = None;
         match message {
             ClassMessage::LessonLink(fragment, contents) => {
-                self.share.lesson = Some(Rc::new(LessonLink { fragment, contents }));
+                self.dialogs.share.lesson = Some(Rc::new(LessonLink { fragment, contents }));
             }
-            ClassMessage::Outline(outline) => self.class.outline = Some(Rc::new(outline)),
-            ClassMessage::ExamResults(results) => self.class.exam_results = Some(Rc::new(results)),
-            ClassMessage::Failed(reason) => self.class.failure = Some(reason.into()),
+            ClassMessage::Outline(outline) => self.learn.class.outline = Some(Rc::new(outline)),
+            ClassMessage::ExamResults(results) => {
+                self.learn.class.exam_results = Some(Rc::new(results))
+            }
+            ClassMessage::Failed(reason) => self.learn.class.failure = Some(reason.into()),
         }
     }
 
     /// Opens the teacher's dialog with the link of the draft, which need not be running.
     pub(super) fn assign(&mut self, fragment: String) {
-        let contents = self.author.as_ref().map(|author| author.draft.contents.clone());
-        self.share = Default::default();
+        let contents = self.learn.author.as_ref().map(|author| author.draft.contents.clone());
+        self.dialogs.share = Default::default();
         self.class_changed(ClassMessage::LessonLink(fragment, contents.unwrap_or_default()));
-        self.dialog = Some(super::Dialog::Teach);
+        self.dialogs.open = Some(super::Dialog::Teach);
     }
 }

@@ -3,18 +3,64 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{FileMessage, FileView};
+use protocol::{AppliedLine, FileMessage, FileView, Problem};
+use yew::AttrValue;
 
-use super::{Notice, Page};
+use super::{BottomTab, Notice, Page};
 use crate::notice_action::NoticeAction;
 
+/// The editor's content. The worker announces each run's files itself, with [`FileMessage::Load`].
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct EditorState {
+    /// The text to load into the editor.
+    pub draft: Draft,
+    /// The editor's tabs, and the file in front.
+    pub files: Rc<FileView>,
+    /// The number of the run that `files` belongs to.
+    pub files_run: u32,
+}
+
+/// Text to load into the editor.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Draft {
+    /// Incremented for each new draft.
+    pub number: u32,
+    /// The file name, or empty if the text isn't a file.
+    pub name: AttrValue,
+    /// The content to edit.
+    pub text: Rc<str>,
+    /// The editor that a terminal command started, if one did.
+    pub program: Option<protocol::EditorProgram>,
+}
+
+/// The result of the editor's last apply.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Applied {
+    /// The output lines for the objects that were applied.
+    pub lines: Vec<AppliedLine>,
+    /// The errors in the manifest.
+    pub problems: Vec<Problem>,
+}
+
 impl Page {
+    /// Loads text into the editor and shows it. `name` is empty unless the text is a file.
+    pub(super) fn edit(&mut self, name: &str, text: &str) {
+        self.editor.draft = Draft {
+            number: self.editor.draft.number + 1,
+            name: name.to_owned().into(),
+            text: text.into(),
+            program: None,
+        };
+        self.run.applied = None;
+        self.open_bottom_tab(BottomTab::Editor);
+    }
+
     pub(super) fn files_changed(&mut self, message: FileMessage) {
         match message {
             FileMessage::Load(run_number) => {
-                self.files_run = run_number;
-                self.files = Rc::default();
-                self.applied = None;
+                self.editor.files_run = run_number;
+                self.editor.files = Rc::default();
+                self.run.applied = None;
             }
             FileMessage::View(view) => self.show_files(view),
             FileMessage::StoreEditor(_)
@@ -25,19 +71,19 @@ impl Page {
 
     fn show_files(&mut self, view: FileView) {
         if !view.tabs.is_empty() {
-            self.has_editor = true;
-        } else if !self.files.tabs.is_empty() {
+            self.layout.has_editor = true;
+        } else if !self.editor.files.tabs.is_empty() {
             self.close_editor();
         }
 
         // The lines of a result belong to the text that was applied.
         let front = |view: &FileView| view.file.as_ref().map(|file| file.text.clone());
-        if !self.files.tabs.is_empty() && front(&view) != front(&self.files) {
-            self.applied = None;
+        if !self.editor.files.tabs.is_empty() && front(&view) != front(&self.editor.files) {
+            self.run.applied = None;
         }
 
-        let is_first_view = self.files.file.is_none();
-        self.files = Rc::new(view);
+        let is_first_view = self.editor.files.file.is_none();
+        self.editor.files = Rc::new(view);
         if is_first_view {
             self.announce_draft();
         }
@@ -46,15 +92,19 @@ impl Page {
     /// Replaces the notice that a run was restored if the editor shows one of its drafts. That
     /// notice and the files arrive in either order. Any other notice matters more, and stays.
     pub(super) fn announce_draft(&mut self) {
-        let Some(file) = &self.files.file else { return };
-        let is_edited = self.files.tabs.iter().any(|tab| tab.path == file.path && tab.is_edited);
+        let Some(file) = &self.editor.files.file else { return };
+        let is_edited =
+            self.editor.files.tabs.iter().any(|tab| tab.path == file.path && tab.is_edited);
         let is_draft = is_edited && file.saved.as_ref() != Some(&file.text) && !file.has_conflict;
-        let is_restored =
-            self.notice.as_ref().is_some_and(|notice| notice.text == t!("web-notice-resumed"));
+        let is_restored = self
+            .toasts
+            .notice
+            .as_ref()
+            .is_some_and(|notice| notice.text == t!("web-notice-resumed"));
 
         if is_draft && is_restored {
             let notice = Notice::of(t!("web-notice-draft-restored", name = file.path));
-            self.notice = Some(notice.with(NoticeAction::DiscardDraft(file.path.clone())));
+            self.toasts.show(notice.with(NoticeAction::DiscardDraft(file.path.clone())));
         }
     }
 }
@@ -85,9 +135,10 @@ mod tests {
     }
 
     fn offers_discard(messages: Vec<Message>) -> bool {
-        let page = Rc::new(Page { resumed: true, ..Page::default() });
+        let mut page = Page::default();
+        page.opening.resumed = true;
         let actions = messages.into_iter().map(|message| Action::Worker(Box::new(message)));
-        let notice = actions.fold(page, Page::reduce).notice.clone().unwrap();
+        let notice = actions.fold(Rc::new(page), Page::reduce).toasts.notice.clone().unwrap();
         notice.back == Some(NoticeAction::DiscardDraft("web.yaml".into()))
     }
 

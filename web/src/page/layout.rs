@@ -1,6 +1,6 @@
 //! The arrangement and sizes of the page's panels, which are saved between visits.
 
-use super::{BottomTab, MobilePanel, Page, Screen};
+use super::{Page, Screen};
 use crate::storage;
 
 /// The smallest window that shows several panes at once, in pixels.
@@ -9,6 +9,84 @@ const PANES_HEIGHT_MIN: f64 = 500.0;
 
 /// The narrowest window that has room for a lesson, the editor and the diagram side by side.
 const COLUMNS_WIDTH_MIN: f64 = 1_120.0;
+
+/// The panels, tabs and panes that are on screen.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LayoutState {
+    /// The open tab of the bottom panel.
+    pub bottom_tab: BottomTab,
+    /// The open tab of the workbench's diagram pane.
+    pub view_tab: BottomTab,
+    /// Whether a lesson shows the editor, because its step names a file or the user opened one.
+    pub has_editor: bool,
+    /// Whether the diagram and the layout have been set up for the current lesson step.
+    pub has_opened_step: bool,
+    /// The pane that was opened last. See [`Page::front_pane`].
+    pub front: Pane,
+    /// The panel shown below the diagram on a phone.
+    pub sheet: MobilePanel,
+    /// Which panels are collapsed.
+    pub panels: PanelLayout,
+    /// Whether the inspector was collapsed before a branch comparison hid it.
+    pub inspector_was_collapsed: Option<bool>,
+    /// Whether the object tree is open.
+    pub outline: bool,
+}
+
+/// An action that changes the layout.
+#[derive(Clone, Debug)]
+pub enum LayoutAction {
+    /// Opens a tab of the bottom panel.
+    BottomTab(BottomTab),
+    /// Chooses the panel below the diagram on a phone.
+    MobilePanel(MobilePanel),
+    /// Collapses, expands or resizes panels.
+    Panels(PanelLayout),
+    /// The window was resized. Holds its new size.
+    Resized(WindowSize),
+    /// Shows a pane, where a lesson has room for only one.
+    Pane(Pane),
+    /// Returns a lesson to the Watch layout.
+    CloseEditor,
+    /// Opens or closes the object tree.
+    ObjectTree(bool),
+}
+
+/// A tab of the bottom panel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BottomTab {
+    /// The terminal.
+    Terminal,
+    /// The YAML editor.
+    Editor,
+    /// A web page served by the cluster.
+    Browser,
+    /// Traced HTTP requests.
+    Traffic,
+    /// The event log.
+    Events,
+    /// The differences between two branches.
+    Differences,
+    /// The list of problems, which is a tab only in the workbench.
+    Problems,
+    /// The inspector, which is a tab only in the workbench.
+    Inspector,
+    /// The diagram, which is a tab only in the workbench.
+    Diagram,
+}
+
+/// The panel shown below the diagram on a phone. Larger screens show all of them at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MobilePanel {
+    /// The inspector.
+    Why,
+    /// The bottom panel.
+    BottomTab,
+    /// The diagram sidebar.
+    Diagrams,
+    /// The lesson panel.
+    Lessons,
+}
 
 /// The layouts that a window has room for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,43 +220,100 @@ pub fn window_size() -> WindowSize {
     }
 }
 
+impl Default for LayoutState {
+    fn default() -> LayoutState {
+        LayoutState::new(PanelLayout::default())
+    }
+}
+
+impl LayoutState {
+    /// Creates the layout that the page starts with.
+    pub fn new(panels: PanelLayout) -> LayoutState {
+        LayoutState {
+            bottom_tab: BottomTab::Terminal,
+            view_tab: BottomTab::Diagram,
+            has_editor: false,
+            has_opened_step: false,
+            front: Pane::Text,
+            sheet: MobilePanel::Why,
+            panels,
+            inspector_was_collapsed: None,
+            outline: false,
+        }
+    }
+
+    /// Makes room for the second diagram and the table of differences.
+    pub(super) fn begin_comparison(&mut self) {
+        self.bottom_tab = BottomTab::Differences;
+        self.sheet = MobilePanel::BottomTab;
+        self.panels.bottom_collapsed = false;
+        self.inspector_was_collapsed = Some(self.panels.inspector_collapsed);
+        self.panels.inspector_collapsed = true;
+    }
+
+    pub(super) fn end_comparison(&mut self) {
+        if self.bottom_tab == BottomTab::Differences {
+            self.bottom_tab = BottomTab::Terminal;
+        }
+        if let Some(was_collapsed) = self.inspector_was_collapsed.take() {
+            self.panels.inspector_collapsed = was_collapsed;
+        }
+    }
+}
+
 impl Page {
+    pub(super) fn apply_layout(&mut self, action: LayoutAction) {
+        match action {
+            LayoutAction::BottomTab(tab) => self.open_bottom_tab(tab),
+            LayoutAction::MobilePanel(sheet) => self.layout.sheet = sheet,
+            LayoutAction::Panels(panels) => self.layout.panels = panels,
+            LayoutAction::Resized(size) => self.layout.panels.window = size,
+            LayoutAction::Pane(pane) => self.layout.front = pane,
+            LayoutAction::CloseEditor => self.close_editor(),
+            LayoutAction::ObjectTree(is_open) => self.layout.outline = is_open,
+        }
+    }
+
     /// Returns whether the workbench can be shown. Comparing branches needs its space for a second
     /// diagram, and the lesson list covers the whole page.
     pub fn allows_workbench(&self) -> bool {
         let fits = match self.screen {
-            Screen::Play => self.panels.window != WindowSize::Phone,
+            Screen::Play => self.layout.panels.window != WindowSize::Phone,
             Screen::Learn => {
-                self.lesson.is_some() || self.author.is_some() || self.tutorial.is_some()
+                self.learn.lesson.is_some()
+                    || self.learn.author.is_some()
+                    || self.run.tutorial.is_some()
             }
             Screen::Present => false,
         };
-        fits && self.compared.is_none()
+        fits && self.run.time.compared.is_none()
     }
 
     /// Returns whether the page has the workbench's panes instead of a bottom and a right panel.
     pub fn is_workbench(&self) -> bool {
-        self.allows_workbench() && (self.screen == Screen::Learn || self.panels.workbench_in_play)
+        self.allows_workbench()
+            && (self.screen == Screen::Learn || self.layout.panels.workbench_in_play)
     }
 
     /// Returns whether the workbench has the Write layout, with an editor, and not the Watch layout.
     pub fn is_writing(&self) -> bool {
-        self.is_workbench() && (self.has_editor || self.screen == Screen::Play)
+        self.is_workbench() && (self.layout.has_editor || self.screen == Screen::Play)
     }
 
     /// Returns whether the workbench shows one pane at a time.
     pub fn is_single_pane(&self) -> bool {
-        self.is_workbench() && self.panels.window == WindowSize::Phone
+        self.is_workbench() && self.layout.panels.window == WindowSize::Phone
     }
 
     /// Returns the visible one of the panes that share their space, if any do.
     pub fn front_pane(&self) -> Option<Pane> {
         if self.is_single_pane() {
-            return Some(self.front);
+            return Some(self.layout.front);
         }
 
-        let is_tight = self.screen == Screen::Learn && self.panels.window == WindowSize::Medium;
-        let front = if self.front == Pane::Editor { Pane::Editor } else { Pane::Diagram };
+        let is_tight =
+            self.screen == Screen::Learn && self.layout.panels.window == WindowSize::Medium;
+        let front = if self.layout.front == Pane::Editor { Pane::Editor } else { Pane::Diagram };
         (is_tight && self.is_writing()).then_some(front)
     }
 
@@ -186,29 +321,31 @@ impl Page {
     pub fn maximized(&self) -> Option<Pane> {
         let has_panes = self.is_workbench() && !self.is_single_pane();
         let exists = |pane| pane != Pane::Editor || self.is_writing();
-        self.panels.maximized.filter(|pane| has_panes && exists(*pane))
+        self.layout.panels.maximized.filter(|pane| has_panes && exists(*pane))
     }
 
     /// Returns whether the inspector fits beside the diagram, and so doesn't have to replace it.
     pub(super) fn has_room_for_inspector(&self) -> bool {
         let has_full_width = !self.is_writing() || self.maximized() == Some(Pane::Diagram);
-        self.view_tab == BottomTab::Diagram
-            && self.panels.window == WindowSize::Wide
+        self.layout.view_tab == BottomTab::Diagram
+            && self.layout.panels.window == WindowSize::Wide
             && has_full_width
     }
 
     /// Returns whether a tab's content is on screen.
     pub fn shows(&self, tab: BottomTab) -> bool {
         if !self.is_workbench() {
-            let is_collapsed = self.panels.bottom_collapsed;
-            return tab == if is_collapsed { BottomTab::Terminal } else { self.bottom_tab };
+            let is_collapsed = self.layout.panels.bottom_collapsed;
+            return tab == if is_collapsed { BottomTab::Terminal } else { self.layout.bottom_tab };
         }
 
         let is_open = match tab {
             BottomTab::Terminal => true,
             BottomTab::Editor => self.is_writing(),
-            BottomTab::Inspector if self.has_room_for_inspector() => self.selected.is_some(),
-            _ => tab == self.view_tab,
+            BottomTab::Inspector if self.has_room_for_inspector() => {
+                self.run.side.selected.is_some()
+            }
+            _ => tab == self.layout.view_tab,
         };
         let shares_space = tab != BottomTab::Terminal || self.is_single_pane();
         let front = self.maximized().or(self.front_pane().filter(|_| shares_space));
@@ -217,23 +354,23 @@ impl Page {
 
     /// Brings a tab on screen.
     pub(super) fn open_bottom_tab(&mut self, tab: BottomTab) {
-        self.has_editor |= tab == BottomTab::Editor;
+        self.layout.has_editor |= tab == BottomTab::Editor;
         if !self.is_workbench() {
             if !matches!(tab, BottomTab::Diagram | BottomTab::Problems | BottomTab::Inspector) {
-                self.bottom_tab = tab;
-                self.sheet = MobilePanel::BottomTab;
-                self.panels.bottom_collapsed = false;
+                self.layout.bottom_tab = tab;
+                self.layout.sheet = MobilePanel::BottomTab;
+                self.layout.panels.bottom_collapsed = false;
             }
             return;
         }
 
         if tab.pane() == Pane::Diagram {
-            self.view_tab = tab;
+            self.layout.view_tab = tab;
         }
         if tab != BottomTab::Terminal || self.is_single_pane() {
-            self.front = tab.pane();
+            self.layout.front = tab.pane();
         }
-        self.panels.maximized = match (self.panels.maximized, tab.pane()) {
+        self.layout.panels.maximized = match (self.layout.panels.maximized, tab.pane()) {
             // The editor takes the terminal's place for `vim`, and gives it back afterward.
             (Some(Pane::Editor | Pane::Terminal), pane @ (Pane::Editor | Pane::Terminal)) => {
                 Some(pane)
@@ -244,10 +381,10 @@ impl Page {
 
     /// Returns a lesson to the Watch layout.
     pub(super) fn close_editor(&mut self) {
-        self.has_editor = false;
-        if self.front == Pane::Editor {
+        self.layout.has_editor = false;
+        if self.layout.front == Pane::Editor {
             self.open_bottom_tab(BottomTab::Terminal);
-            self.front = Pane::Terminal;
+            self.layout.front = Pane::Terminal;
         }
     }
 }
@@ -272,7 +409,7 @@ mod tests {
 
     fn workbench(maximized: Option<Pane>) -> Page {
         let panels = PanelLayout { workbench_in_play: true, maximized, ..PanelLayout::default() };
-        Page { panels, ..Page::default() }
+        Page { layout: LayoutState::new(panels), ..Page::default() }
     }
 
     #[test]
@@ -288,7 +425,7 @@ mod tests {
     #[test]
     fn a_saved_layout_loads_unchanged() {
         let sizes = [None, Some(700), Some(200), None];
-        let layout = PanelLayout { sizes, ..workbench(Some(Pane::Diagram)).panels };
+        let layout = PanelLayout { sizes, ..workbench(Some(Pane::Diagram)).layout.panels };
         let mut saved = BTreeMap::new();
         layout.write(&mut |name, value| drop(saved.insert(name.to_owned(), value.to_owned())));
         assert_eq!(PanelLayout::read(&|name| saved.get(name).cloned()), layout);
@@ -316,9 +453,9 @@ mod tests {
 
     /// Opens tabs beside a lesson's text, and checks which are on screen afterward.
     fn check(window: WindowSize, opened: &[BottomTab], expected: &[BottomTab]) {
-        let author = Some(crate::page::AuthorState::default());
-        let mut page = Page { screen: Screen::Learn, author, ..Page::default() };
-        page.panels.window = window;
+        let mut page = Page { screen: Screen::Learn, ..Page::default() };
+        page.learn.author = Some(crate::page::AuthorState::default());
+        page.layout.panels.window = window;
         for tab in opened {
             page.open_bottom_tab(*tab);
         }
@@ -350,7 +487,7 @@ mod tests {
     #[test]
     fn play_mode_has_no_workbench_on_a_phone() {
         let mut page = workbench(None);
-        page.panels.window = WindowSize::Phone;
+        page.layout.panels.window = WindowSize::Phone;
         assert!(!page.is_workbench() && !page.shows(Editor));
     }
 }

@@ -1,6 +1,7 @@
 //! Notices, and how long they are shown.
 
-use protocol::UserAction;
+use i18n::t;
+use protocol::{Download, UserAction};
 
 use crate::notice_action::NoticeAction;
 
@@ -9,6 +10,63 @@ const LIFETIME_MS: u32 = 6_000;
 const ERROR_LIFETIME_MS: u32 = 20_000;
 /// A longer text is a report, such as a list of commands, which the user closes after reading it.
 const EXPIRING_LENGTH_MAX: usize = 200;
+
+/// The toasts on screen.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ToastState {
+    /// The current toast, such as the reason why a link was rejected.
+    pub notice: Option<Notice>,
+    /// The warning about unsaved work, which other notices don't replace.
+    pub warning: Option<Notice>,
+}
+
+/// An action that shows or dismisses a toast.
+#[derive(Clone, Debug)]
+pub enum ToastAction {
+    /// Shows a notice.
+    Show(Notice),
+    /// Dismisses the notice.
+    Dismiss,
+    /// Dismisses the warning about unsaved work.
+    DismissWarning,
+}
+
+impl ToastState {
+    pub(super) fn apply(&mut self, action: ToastAction) {
+        match action {
+            ToastAction::Show(notice) => self.show(notice),
+            ToastAction::Dismiss => self.notice = None,
+            ToastAction::DismissWarning => self.warning = None,
+        }
+    }
+
+    /// Replaces the current notice. A warning about unsaved work gets its own place.
+    pub(super) fn show(&mut self, notice: Notice) {
+        self.notice = None;
+        let place = if notice.is_unsaved { &mut self.warning } else { &mut self.notice };
+        *place = Some(notice);
+    }
+
+    /// Shows a notice with the current one's navigation button, unless it has its own.
+    pub(super) fn show_with_navigation(&mut self, notice: Notice) {
+        let button = self.notice.take().and_then(|current| current.back);
+        let back = notice.back.clone().or(button.filter(NoticeAction::is_navigation));
+        self.show(Notice { back, ..notice });
+    }
+
+    pub(super) fn dismiss_undo(&mut self) {
+        self.notice.take_if(|notice| notice.undo.is_some());
+    }
+
+    /// Dismisses the toasts of a run that is being replaced.
+    pub(super) fn leave_run(&mut self) {
+        self.warning = None;
+        // Keep a notice that leads to a saved run when two clusters open in quick succession.
+        self.notice.take_if(|notice| {
+            !matches!(notice.back, Some(NoticeAction::To(_) | NoticeAction::Unclaimed(_)))
+        });
+    }
+}
 
 /// A toast message.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,6 +92,17 @@ impl Notice {
     /// Creates an informational notice.
     pub fn of(text: impl Into<String>) -> Notice {
         Notice { bad: false, is_unsaved: false, text: text.into(), undo: None, back: None }
+    }
+
+    /// Creates the notice about a download of the simulator's later modules.
+    pub(super) fn of_download(state: Download) -> Notice {
+        match state {
+            Download::Failed => {
+                Notice::bad(t!("web-notice-download-failed")).with(NoticeAction::Retry)
+            }
+            Download::Retrying => Notice::bad(t!("web-notice-download-retrying")),
+            Download::Done => Notice::of(t!("web-notice-download-done")),
+        }
     }
 
     /// Adds a button.
@@ -62,20 +131,20 @@ mod tests {
     use yew::Reducible;
 
     use super::*;
-    use crate::page::{Action, Page};
+    use crate::page::{Action, Page, PresentAction};
 
     #[test]
     fn a_warning_about_unsaved_work_outlasts_other_notices() {
         let warning = Notice::unsaved("Storage is full.");
         let actions = [
-            Action::Notify(warning.clone()),
-            Action::Notify(Notice::bad("No such lesson.")),
-            Action::Moved,
-            Action::Dismiss,
+            Action::Toast(ToastAction::Show(warning.clone())),
+            Action::Toast(ToastAction::Show(Notice::bad("No such lesson."))),
+            Action::Present(PresentAction::Moved),
+            Action::Toast(ToastAction::Dismiss),
         ];
         let page = actions.into_iter().fold(Rc::new(Page::default()), Page::reduce);
 
-        assert_eq!((&page.notice, &page.warning), (&None, &Some(warning)));
-        assert_eq!(page.reduce(Action::DismissWarning).warning, None);
+        assert_eq!((&page.toasts.notice, &page.toasts.warning), (&None, &Some(warning)));
+        assert_eq!(page.reduce(Action::Toast(ToastAction::DismissWarning)).toasts.warning, None);
     }
 }

@@ -1,10 +1,11 @@
-//! The state of the right panel: which tab is open, and whether it may show a diagnosis.
+//! The state of the right panel: the selection, the open tab, and whether it may show a diagnosis.
 
 use std::rc::Rc;
 
-use protocol::{Key, ProblemList, View};
+use protocol::{Inspection, Key, ProblemList, View, Written};
 
 use super::{BottomTab, MobilePanel, Page};
+use crate::panel::inspector::GuideState;
 use crate::panel::learn::exam;
 
 /// A tab of the right panel.
@@ -54,6 +55,15 @@ impl Diagnosis {
 /// The state behind the right panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SideState {
+    /// The selected object.
+    pub selected: Option<Key>,
+    /// Whether the selected object is missing from the current diagram. The page switches diagrams
+    /// once the worker confirms that the object exists.
+    pub awaiting_selection: bool,
+    /// The inspector's data for the selected object.
+    pub inspection: Option<Rc<Inspection>>,
+    /// The origin of the value that the user clicked.
+    pub written: Option<Rc<Written>>,
     /// The cluster's problems. Use [`Page::shown_problems`] for anything that the user didn't open.
     pub problems: Rc<ProblemList>,
     /// The tab that the user chose. Cleared when the selection changes.
@@ -64,10 +74,94 @@ pub struct SideState {
     pub request: Option<(u32, Intent)>,
 }
 
+impl SideState {
+    fn set_selected(&mut self, key: Option<Key>) {
+        if self.selected != key {
+            self.inspection = None;
+            self.written = None;
+        }
+        self.selected = key;
+        self.awaiting_selection = false;
+    }
+}
+
+/// An action that changes the right panel.
+#[derive(Clone, Debug)]
+pub enum SideAction {
+    /// Selects an object from a list, without leaving the current diagram.
+    Open(Key, Intent),
+    /// Opens a tab.
+    Tab(SideTab),
+    /// Records progress through the guide for a first visit.
+    Guide(GuideState),
+    /// Closes the list of a shared link's steps.
+    CloseLinkSteps,
+}
+
 impl Page {
+    pub(super) fn apply_side(&mut self, action: SideAction) {
+        match action {
+            SideAction::Open(key, intent) => {
+                self.open_object(key, intent);
+                self.edit_requested();
+            }
+            SideAction::Tab(tab) => self.open_side_tab(tab),
+            SideAction::Guide(guide) => self.guide = guide,
+            SideAction::CloseLinkSteps => self.run.link_steps = Rc::default(),
+        }
+    }
+
+    pub(super) fn select(&mut self, key: Option<Key>) {
+        self.run.side.set_selected(key.clone());
+        self.run.side.tab = None;
+        self.run.side.request = None;
+        let Some(key) = key else {
+            if self.layout.view_tab == BottomTab::Inspector {
+                self.layout.view_tab = BottomTab::Diagram;
+            }
+            return;
+        };
+        self.layout.sheet = MobilePanel::Why;
+        // A selection must not hide the diagram in which the user is making it.
+        if !self.shows(BottomTab::Diagram) || self.run.stage.resources.is_some() {
+            self.reveal_inspector();
+        }
+        let has_cell = matches!(View::fitting(&key), Some(View::NodeResources | View::Pod));
+        if has_cell && self.view == View::AllNodes {
+            self.run.stage.focus.insert(self.view, key);
+        } else if self.run.stage.resources.is_none() && self.board(self.view).item(&key).is_none() {
+            self.run.side.awaiting_selection = self.run.side.inspection.is_none();
+            if self.run.side.inspection.as_ref().is_some_and(|seen| !seen.gone) {
+                self.closer();
+            }
+        }
+    }
+
+    pub(super) fn set_inspection(&mut self, inspection: Inspection) {
+        if self.run.side.selected.as_ref() != Some(&inspection.key) {
+            return;
+        }
+        if std::mem::take(&mut self.run.side.awaiting_selection) && !inspection.gone {
+            self.closer();
+        }
+
+        let before = self.run.side.inspection.take();
+        self.run.side.inspection = Some(Rc::new(last_known(inspection, before.as_deref())));
+        self.edit_requested();
+    }
+
+    /// Shows who set the value that the user clicked.
+    pub(super) fn show_origin(&mut self, written: Written) {
+        self.layout.panels.inspector_collapsed = false;
+        self.reveal_inspector();
+
+        let is_selected = self.run.side.selected.as_ref() == Some(&written.key);
+        self.run.side.written = is_selected.then(|| Rc::new(written));
+    }
+
     /// Returns whether the page may say what is wrong.
     pub fn diagnosis(&self) -> Diagnosis {
-        let lesson = self.lesson.as_deref();
+        let lesson = self.learn.lesson.as_deref();
         let step = lesson.and_then(|lesson| lesson.steps.last());
         match () {
             () if exam::is_running() => Diagnosis::Exam,
@@ -79,8 +173,8 @@ impl Page {
 
     /// Returns the problems for badges and counts. Empty while they would give away an answer.
     pub fn shown_problems(&self) -> Rc<ProblemList> {
-        let is_shown = self.side.problems.total > 0 && self.diagnosis() == Diagnosis::Shown;
-        if is_shown { self.side.problems.clone() } else { Rc::default() }
+        let is_shown = self.run.side.problems.total > 0 && self.diagnosis() == Diagnosis::Shown;
+        if is_shown { self.run.side.problems.clone() } else { Rc::default() }
     }
 
     /// Points the diagram at the problem behind its badge, unless an object is selected.
@@ -91,14 +185,14 @@ impl Page {
             _ => (problem.view == view).then_some(&problem.key),
         });
         // The map's focus is its namespace filter.
-        let is_free = self.selected.is_none() && view != View::Application;
-        self.focus.extend(keys.next().filter(|_| is_free).map(|key| (view, key.clone())));
+        let is_free = self.run.side.selected.is_none() && view != View::Application;
+        self.run.stage.focus.extend(keys.next().filter(|_| is_free).map(|key| (view, key.clone())));
     }
 
     /// Opens a tab of the right panel, and reveals the panel.
     pub(super) fn open_side_tab(&mut self, tab: SideTab) {
-        self.side.tab = Some(tab);
-        (self.panels.inspector_collapsed, self.sheet) = (false, MobilePanel::Why);
+        self.run.side.tab = Some(tab);
+        (self.layout.panels.inspector_collapsed, self.layout.sheet) = (false, MobilePanel::Why);
         match tab {
             SideTab::Problems => self.open_bottom_tab(BottomTab::Problems),
             SideTab::Inspector | SideTab::History => self.reveal_inspector(),
@@ -107,19 +201,19 @@ impl Page {
 
     /// Opens the workbench's Inspector tab, unless the inspector is already beside the diagram.
     pub(super) fn reveal_inspector(&mut self) {
-        if self.selected.is_some() && !self.shows(BottomTab::Inspector) {
+        if self.run.side.selected.is_some() && !self.shows(BottomTab::Inspector) {
             self.open_bottom_tab(BottomTab::Inspector);
         }
     }
 
     /// Returns the right panel's state. In the workbench, the tabs above the diagram choose its tab.
     pub fn shown_side(&self) -> SideState {
-        let tab = match self.view_tab {
-            _ if !self.is_workbench() => self.side.tab,
+        let tab = match self.layout.view_tab {
+            _ if !self.is_workbench() => self.run.side.tab,
             BottomTab::Problems => Some(SideTab::Problems),
             _ => Some(SideTab::Inspector),
         };
-        SideState { tab, ..self.side.clone() }
+        SideState { tab, ..self.run.side.clone() }
     }
 
     /// Returns whether the right panel has something to show in a lesson or in the workbench, where
@@ -128,22 +222,20 @@ impl Page {
         match self.is_workbench() {
             true => {
                 self.shows(BottomTab::Problems)
-                    || (self.shows(BottomTab::Inspector) && self.selected.is_some())
+                    || (self.shows(BottomTab::Inspector) && self.run.side.selected.is_some())
             }
             false => {
-                self.side.tab.is_some_and(|tab| tab != SideTab::Inspector)
-                    || self.selected.is_some()
+                self.run.side.tab.is_some_and(|tab| tab != SideTab::Inspector)
+                    || self.run.side.selected.is_some()
             }
         }
     }
 
     /// Selects an object without leaving the current diagram.
-    pub(super) fn open_object(&mut self, key: Key, intent: Intent) {
-        if self.selected.as_ref() != Some(&key) {
-            (self.inspection, self.written) = (None, None);
-        }
-        (self.selected, self.awaiting_selection) = (Some(key), false);
-        self.side.request = Some((self.side.request.map_or(0, |(number, _)| number + 1), intent));
+    fn open_object(&mut self, key: Key, intent: Intent) {
+        self.run.side.set_selected(Some(key));
+        self.run.side.request =
+            Some((self.run.side.request.map_or(0, |(number, _)| number + 1), intent));
         self.open_side_tab(if intent == Intent::Edit {
             SideTab::Problems
         } else {
@@ -151,10 +243,27 @@ impl Page {
         });
     }
 
-    /// Returns the YAML to edit, once the object that the user wants to edit has arrived.
-    pub(super) fn take_requested_yaml(&mut self) -> Option<String> {
-        let inspection = self.inspection.as_ref()?;
-        self.side.request.take_if(|(_, intent)| *intent == Intent::Edit)?;
-        Some(inspection.yaml.clone())
+    /// Opens the editor, once the object that the user wants to edit has arrived.
+    fn edit_requested(&mut self) {
+        let Some(inspection) = self.run.side.inspection.clone() else { return };
+        if self.run.side.request.take_if(|(_, intent)| *intent == Intent::Edit).is_some() {
+            self.edit("", &inspection.yaml);
+        }
+    }
+}
+
+/// Fills in the last known details if the inspected object has been deleted.
+fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
+    match before.filter(|before| seen.gone && before.key == seen.key) {
+        Some(before) => Inspection {
+            place: before.place.clone(),
+            title: before.title.clone(),
+            summary: before.summary.clone(),
+            yaml: before.yaml.clone(),
+            events: before.events.clone(),
+            logs: before.logs.clone(),
+            ..seen
+        },
+        None => seen,
     }
 }

@@ -9,17 +9,17 @@ use super::{BottomTab, MobilePanel, Page, Pane, Screen};
 impl Page {
     /// Stores the lesson's state, and shows what a new step is about.
     pub(super) fn set_lesson(&mut self, lesson: Option<Rc<LessonState>>) {
-        let previous = std::mem::replace(&mut self.lesson, lesson.clone());
+        let previous = std::mem::replace(&mut self.learn.lesson, lesson.clone());
         if lesson.is_some() && previous.is_none() {
             self.screen = Screen::Learn;
         }
         if self.screen == Screen::Learn && lesson.is_some() != previous.is_some() {
-            self.sheet = MobilePanel::Lessons;
+            self.layout.sheet = MobilePanel::Lessons;
         }
         let Some(lesson) = lesson else { return };
 
         // Reset step starts a new run at the same step, which then opens again.
-        let previous = previous.filter(|_| self.has_opened_step);
+        let previous = previous.filter(|_| self.layout.has_opened_step);
         let is_same_step = previous.as_ref().is_some_and(|previous| {
             previous.card.name == lesson.card.name && previous.at == lesson.at
         });
@@ -28,7 +28,7 @@ impl Page {
                 self.select(None);
                 self.leave_step();
                 // The worker closes the last step's files, except one that a command waits for.
-                self.has_editor = !self.files.tabs.is_empty();
+                self.layout.has_editor = !self.editor.files.tabs.is_empty();
             }
             self.open_step(lesson.file.is_some());
         }
@@ -39,44 +39,44 @@ impl Page {
             lesson.show.clone().filter(|_| !is_same_view)
         {
             self.view = view;
-            self.focus.remove(&view);
-            self.focus.extend(focus.map(|focus| (view, focus)));
+            self.run.stage.focus.remove(&view);
+            self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
         }
     }
 
     /// Puts away the panes of a step or run that has ended.
     pub(super) fn leave_step(&mut self) {
-        self.has_opened_step = false;
-        if self.view_tab == BottomTab::Inspector {
-            self.view_tab = BottomTab::Diagram;
+        self.layout.has_opened_step = false;
+        if self.layout.view_tab == BottomTab::Inspector {
+            self.layout.view_tab = BottomTab::Diagram;
         }
         if !self.is_authoring() {
-            self.has_editor = false;
-            self.front = Pane::Text;
+            self.layout.has_editor = false;
+            self.layout.front = Pane::Text;
         }
     }
 
     fn open_step(&mut self, has_file: bool) {
-        self.has_opened_step = true;
+        self.layout.has_opened_step = true;
         // A tab that stayed open, such as Events, could give away the step's answer.
-        self.view_tab = BottomTab::Diagram;
-        self.resources = None;
-        self.shows_resilience = false;
+        self.layout.view_tab = BottomTab::Diagram;
+        self.run.stage.return_to_diagram();
         if self.is_authoring() {
             return;
         }
 
-        self.has_editor |= has_file;
-        self.panels.maximized = None;
-        self.front = if has_file && !self.is_single_pane() { Pane::Editor } else { Pane::Text };
+        self.layout.has_editor |= has_file;
+        self.layout.panels.maximized = None;
+        self.layout.front =
+            if has_file && !self.is_single_pane() { Pane::Editor } else { Pane::Text };
     }
 
     /// Returns whether the editor has the lesson's own source, which stays open through all steps.
     fn is_authoring(&self) -> bool {
         let is_custom =
             |lesson: &LessonState| lesson.card.track.is_empty() && !lesson.card.incident;
-        self.has_editor
-            && self.files.tabs.iter().any(|tab| tab.path == "lesson.yaml")
-            && self.lesson.as_deref().is_some_and(is_custom)
+        self.layout.has_editor
+            && self.editor.files.tabs.iter().any(|tab| tab.path == "lesson.yaml")
+            && self.learn.lesson.as_deref().is_some_and(is_custom)
     }
 }

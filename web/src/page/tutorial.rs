@@ -26,18 +26,18 @@ pub struct TutorialState {
 impl Page {
     /// Returns the tutorial, if it's what the Learn panel shows.
     pub fn shown_tutorial(&self) -> Option<&TutorialState> {
-        let is_shown = self.screen == Screen::Learn && self.author.is_none();
-        self.tutorial.as_ref().filter(|_| is_shown)
+        let is_shown = self.screen == Screen::Learn && self.learn.author.is_none();
+        self.run.tutorial.as_ref().filter(|_| is_shown)
     }
 
     pub(super) fn tutorial_changed(&mut self, message: TutorialMessage) {
-        if self.tutorial.is_none() && matches!(message, TutorialMessage::Contents(Some(_))) {
+        if self.run.tutorial.is_none() && matches!(message, TutorialMessage::Contents(Some(_))) {
             self.open_tutorial();
         }
-        let Some(tutorial) = &mut self.tutorial else { return };
+        let Some(tutorial) = &mut self.run.tutorial else { return };
 
         match message {
-            TutorialMessage::Contents(None) => self.tutorial = None,
+            TutorialMessage::Contents(None) => self.run.tutorial = None,
             TutorialMessage::Contents(Some(contents)) => tutorial.contents = contents.into(),
             TutorialMessage::Chapter(text) => {
                 (tutorial.text, tutorial.images) = (text.into(), Rc::default());
@@ -54,10 +54,10 @@ impl Page {
     }
 
     fn open_tutorial(&mut self) {
-        self.tutorial = Some(TutorialState::default());
+        self.run.tutorial = Some(TutorialState::default());
         self.screen = Screen::Learn;
         self.view = View::Application;
-        self.front = Pane::Text;
-        self.panels.maximized = None;
+        self.layout.front = Pane::Text;
+        self.layout.panels.maximized = None;
     }
 }

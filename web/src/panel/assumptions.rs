@@ -7,14 +7,14 @@ use wasm_bindgen::JsValue;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, Intent};
+use crate::page::{Action, Bus, Intent, SideAction};
 use crate::panel::problems::action_button;
 
 /// Renders the cluster's assumptions, if there are any.
 pub fn notes(list: &ProblemList, bus: &Bus) -> Html {
     let more = list.more_assumptions;
     let notes = list.assumptions.iter().map(|note| {
-        let open = Action::Open(note.key.clone(), Intent::Inspect);
+        let open = Action::Side(SideAction::Open(note.key.clone(), Intent::Inspect));
         html! { <p>{ action_button("link", &note.object, open, bus) }{ &note.text }</p> }
     });
     section(

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::display::minutes;
 use crate::field::Field;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, PresentAction};
 use crate::panel::dialogs::Copy;
 use crate::panel::share::here;
 use crate::presentation::{Presentation, join};
@@ -22,7 +22,7 @@ pub fn go(bus: &Bus, presentation: &Presentation, at: Option<usize>) {
         at: named.at,
     });
     bus.send.emit(Command::Time(command));
-    bus.act.emit(Action::Visit(at));
+    bus.act.emit(Action::Present(PresentAction::Visit(at)));
 }
 
 /// Returns whether a command moves away from the time being shown.
@@ -67,7 +67,7 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
             Callback::from(move |name: String| {
                 let mut presentation = (*presentation).clone();
                 presentation.bookmarks[at].name = name;
-                bus.act.emit(Action::Presentation(presentation));
+                bus.act.emit(Action::Present(PresentAction::Presentation(presentation)));
             })
         };
         let show = {
@@ -81,7 +81,7 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                 <Field value={named.name.clone()} {typed} maxlength="80" label={t!("web-bookmark-name", time = minutes(named.at))} />
                 <span class="quiet">{ minutes(named.at) }</span>
                 <button type="button" class="button" onclick={show}>{ t!("web-bookmark-show") }</button>
-                <button type="button" class="button" onclick={act(Action::Presentation(without))}>{ t!("web-bookmark-remove") }</button>
+                <button type="button" class="button" onclick={act(Action::Present(PresentAction::Presentation(without)))}>{ t!("web-bookmark-remove") }</button>
             </li>
         }
     };
@@ -98,8 +98,8 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                 }
                 <ul>{ for (0..presentation.bookmarks.len()).map(row) }</ul>
                 <p class="row">
-                    <button type="button" class="button" onclick={act(Action::Name)}>{ t!("web-bookmark-add") }</button>
-                    <button type="button" class="button" onclick={act(Action::BookmarkAll)}>{ t!("web-bookmark-add-all") }</button>
+                    <button type="button" class="button" onclick={act(Action::Present(PresentAction::Bookmark))}>{ t!("web-bookmark-add") }</button>
+                    <button type="button" class="button" onclick={act(Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
                     if let Some(link) = link {
                         <Copy text={link} label={t!("web-bookmark-copy")} />
                     }

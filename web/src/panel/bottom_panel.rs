@@ -7,7 +7,9 @@ use yew::prelude::*;
 use super::workbench::{self, maximize, resize_handle};
 use crate::canvas::focus;
 use crate::icon::{self, icon};
-use crate::page::{Action, BottomTab, Bus, Divider, Pane, PanelLayout, Screen, WindowSize};
+use crate::page::{
+    Action, BottomTab, Bus, Divider, LayoutAction, Pane, PanelLayout, Screen, WindowSize,
+};
 
 /// Properties of [`BottomPanel`].
 #[derive(Clone, PartialEq, Properties)]
@@ -67,7 +69,7 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
     let button = |&(tab, id, title): &(BottomTab, &'static str, &'static str)| {
         let act = bus.act.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            act.emit(Action::BottomTab(tab));
+            act.emit(Action::Layout(LayoutAction::BottomTab(tab)));
             if tab == BottomTab::Terminal {
                 focus("#command");
             } else if tab == BottomTab::Editor && is_workbench {

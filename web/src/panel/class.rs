@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::app::use_window_event;
 use crate::canvas::focus;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, SimulatorAction};
 use crate::panel::dialogs::Copy;
 use crate::panel::terminal::{self, TerminalAction};
 use crate::{autosave, lms, student};
@@ -34,7 +34,9 @@ fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
     let switched = autosave::key() != previous;
     let saved = autosave::saved_run().filter(|_| switched);
     if saved.is_some() {
-        bus.act.emit(Action::Resumed(Some(terminal::load_saved().unwrap_or_default())));
+        bus.act.emit(Action::Simulator(SimulatorAction::Resumed(Some(
+            terminal::load_saved().unwrap_or_default(),
+        ))));
     } else if switched {
         bus.act.emit(Action::Terminal(TerminalAction::Clear));
     }

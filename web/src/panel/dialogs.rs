@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::clipboard::copy;
 use crate::keys::{self, HELP};
-use crate::page::{Action, Bus, Dialog, ShareState};
+use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
 use crate::panel::crash::{Report, crash_report};
 use crate::panel::find::Find;
 use crate::panel::my_clusters::MyClusters;
@@ -104,11 +104,11 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
     }
     let onclose = {
         let act = bus.act.clone();
-        Callback::from(move |_: Event| act.emit(Action::Dialog(None)))
+        Callback::from(move |_: Event| act.emit(Action::Dialog(DialogAction::Close)))
     };
     let close = {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(None)))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(DialogAction::Close)))
     };
     let is_teaching = props.dialog == Some(Dialog::Teach);
     let (title, body) = match props.dialog {

@@ -18,7 +18,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 use crate::canvas::focus;
-use crate::page::{Action, Applied, BottomTab, Bus, Draft, Notice};
+use crate::page::{Action, Applied, BottomTab, Bus, Draft, LayoutAction, Notice, ToastAction};
 use crate::panel::follow::Follow;
 use crate::panel::tutorial;
 
@@ -156,9 +156,15 @@ fn request_handler(bus: Bus) -> JsValue {
             bus.send.emit(Command::Files(command));
         }
         Ok(ScriptRequest::Apply(yaml)) => bus.send.emit(Command::Apply { yaml }),
-        Ok(ScriptRequest::Notify(text)) => bus.act.emit(Action::Notify(Notice::bad(text))),
-        Ok(ScriptRequest::Show) => bus.act.emit(Action::BottomTab(BottomTab::Editor)),
-        Err(error) => bus.act.emit(Action::Notify(Notice::bad(error.to_string()))),
+        Ok(ScriptRequest::Notify(text)) => {
+            bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(text))))
+        }
+        Ok(ScriptRequest::Show) => {
+            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)))
+        }
+        Err(error) => {
+            bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(error.to_string()))))
+        }
     };
     Closure::<dyn Fn(JsValue)>::new(handle).into_js_value()
 }

@@ -9,7 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::display::status;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, DialogAction, StageAction};
 use crate::status_icon::Symbol;
 
 /// The debounce delay for searches, which can take longer than a keystroke in a large cluster.
@@ -46,7 +46,7 @@ pub fn Find(props: &FindProps) -> Html {
     let found = props.found.as_deref();
     let results = found.map(results).unwrap_or_default();
     let go = Callback::from(move |act: Action| {
-        bus.act.emit(Action::Dialog(None));
+        bus.act.emit(Action::Dialog(DialogAction::Close));
         bus.act.emit(act);
     });
     // Enter can arrive before the results for the last keystroke, so wait for them.
@@ -76,7 +76,7 @@ pub fn Find(props: &FindProps) -> Html {
         })
     };
     let list_all = |listing: &protocol::Listing| {
-        let action = Action::Resources(Some(listing.clone()));
+        let action = Action::Stage(StageAction::Resources(Some(listing.clone())));
         go.reform(move |_| action.clone())
     };
     let any = !results.is_empty();
@@ -117,7 +117,7 @@ fn results(found: &Found) -> Vec<SearchResult> {
         mark: StatusIcon::Plain,
         name: row.title.text().into(),
         note: t!("web-diagram").into(),
-        act: Action::Show(row.view),
+        act: Action::Stage(StageAction::Show(row.view)),
     });
     objects.chain(diagrams).collect()
 }

@@ -10,7 +10,7 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::canvas::focus;
-use crate::page::{Action, Bus, Screen};
+use crate::page::{Action, Bus, PresentAction, Screen};
 use crate::panel::bookmarks;
 use crate::presentation::Presentation;
 
@@ -203,7 +203,7 @@ fn PresentControls(props: &PresentControlsProps) -> Html {
     html! {
         <>
             <button type="button" id="spotlight" class="button" aria-pressed={props.spotlight.to_string()}
-                onclick={does(Action::Spotlight(!props.spotlight))}>{ t!("web-follow-spotlight") }</button>
+                onclick={does(Action::Present(PresentAction::Spotlight(!props.spotlight)))}>{ t!("web-follow-spotlight") }</button>
             <button type="button" id="leave" class="button" onclick={does(Action::Screen(Screen::Play))}>{ t!("web-follow-exit") }</button>
         </>
     }

@@ -10,7 +10,9 @@ use yew::prelude::*;
 use crate::deferred;
 use crate::icon::{self, icon};
 use crate::language::{self, LANGUAGES};
-use crate::page::{Action, AuthorState, BottomTab, Bus, Dialog, PanelLayout, Screen};
+use crate::page::{
+    Action, AuthorState, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PanelLayout, Screen,
+};
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
 use crate::panel::{author, class, learn, tutorial, workbench};
@@ -56,7 +58,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     };
     let dialog = |dialog: Dialog| {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(Some(dialog))))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(DialogAction::Open(dialog))))
     };
     let share = {
         let bus = bus.clone();
@@ -203,7 +205,7 @@ fn More(props: &MoreProps) -> Html {
                                 </button>
                             </li>
                         }
-                        { row(t!("web-panel-traffic"), "", Action::BottomTab(BottomTab::Traffic)) }
+                        { row(t!("web-panel-traffic"), "", Action::Layout(LayoutAction::BottomTab(BottomTab::Traffic))) }
                         { row(t!("web-header-play"), "", Action::Screen(Screen::Play)) }
                         { row(t!("web-header-present"), "", Action::Screen(Screen::Present)) }
                     </ul>
@@ -215,16 +217,16 @@ fn More(props: &MoreProps) -> Html {
                     { for LANGUAGES.into_iter().map(|(code, name)| language::button(code, name, &bus)) }
                 </div>
                 <ul>
-                    { row(t!("web-new-cluster"), "", Action::Dialog(Some(Dialog::NewCluster))) }
-                    { row(t!("web-clusters"), "", Action::Dialog(Some(Dialog::MyClusters))) }
-                    { row(t!("web-remote"), "", Action::OpenAddress(AttrValue::default())) }
-                    { row(t!("web-teach"), "", Action::Dialog(Some(Dialog::Teach))) }
-                    { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(Some(Dialog::Find))) }
-                    { row(outline, "f", Action::ObjectTree(!props.outline)) }
-                    { row(t!("web-shortcuts"), "?", Action::Dialog(Some(Dialog::Help))) }
-                    { row(t!("web-fidelity"), "", Action::Dialog(Some(Dialog::Fidelity))) }
+                    { row(t!("web-new-cluster"), "", Action::Dialog(DialogAction::Open(Dialog::NewCluster))) }
+                    { row(t!("web-clusters"), "", Action::Dialog(DialogAction::Open(Dialog::MyClusters))) }
+                    { row(t!("web-remote"), "", Action::Dialog(DialogAction::OpenAddress(AttrValue::default()))) }
+                    { row(t!("web-teach"), "", Action::Dialog(DialogAction::Open(Dialog::Teach))) }
+                    { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(DialogAction::Open(Dialog::Find))) }
+                    { row(outline, "f", Action::Layout(LayoutAction::ObjectTree(!props.outline))) }
+                    { row(t!("web-shortcuts"), "?", Action::Dialog(DialogAction::Open(Dialog::Help))) }
+                    { row(t!("web-fidelity"), "", Action::Dialog(DialogAction::Open(Dialog::Fidelity))) }
                     if props.stopped {
-                        { row(t!("web-header-crash-report"), "", Action::Dialog(Some(Dialog::Report))) }
+                        { row(t!("web-header-crash-report"), "", Action::Dialog(DialogAction::Open(Dialog::Report))) }
                     }
                 </ul>
             </div>

@@ -188,10 +188,10 @@ pub struct History {
 impl History {
     /// Returns the tab's content if the tab is open.
     pub fn of(page: &Page) -> Option<History> {
-        (page.side.tab == Some(SideTab::History)).then(|| History {
-            track: page.track.clone(),
+        (page.run.side.tab == Some(SideTab::History)).then(|| History {
+            track: page.run.time.track.clone(),
             branch: page.shown().0,
-            past: page.look.as_ref().map(|look| look.at),
+            past: page.run.time.look.as_ref().map(|look| look.at),
         })
     }
 }

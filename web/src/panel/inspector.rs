@@ -13,7 +13,9 @@ use yew::prelude::*;
 use crate::about;
 use crate::deferred;
 use crate::display::{kind, moment};
-use crate::page::{Action, Bus, Diagnosis, Intent, PanelLayout, SideState, SideTab};
+use crate::page::{
+    Action, Bus, Diagnosis, Intent, PanelLayout, SideAction, SideState, SideTab, StageAction,
+};
 use crate::panel::faults;
 use crate::panel::history::{History, HistoryTab};
 use crate::panel::problems::{Problems, off_text};
@@ -78,7 +80,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let tab = |tab: SideTab, label: &'static str, count: u32| {
         html! {
             <button type="button" class={classes!("tab", (tab == open).then_some("open"))} aria-pressed={(tab == open).to_string()}
-                onclick={bus.act.reform(move |_| Action::SideTab(tab))}>
+                onclick={bus.act.reform(move |_| Action::Side(SideAction::Tab(tab)))}>
                 { label }
                 if count > 0 {
                     { " " }<span class="problem-count">{ count }</span>
@@ -135,7 +137,7 @@ fn Handle(props: &HandleProps) -> Html {
     let panels = PanelLayout { inspector_collapsed: !folded, ..props.panels };
     let onclick = Callback::from(move |_: MouseEvent| bus.set_layout(panels));
     html! {
-        <button type="button" class="handle" {onclick} aria-expanded={(!folded).to_string()}
+        <button type="button" class="side-handle" {onclick} aria-expanded={(!folded).to_string()}
             aria-label={if folded { t!("web-inspector-expand") } else { t!("web-inspector-collapse") }}><i></i></button>
     }
 }
@@ -245,7 +247,7 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
         <>
             { heading(&inspection.place, &inspection.title, Some(state)) }
             if props.closer && !inspection.gone {
-                <button type="button" class="button closer" onclick={bus.act.reform(|_| Action::OpenDiagram)}>{ t!("web-inspector-open-diagram") }</button>
+                <button type="button" class="button closer" onclick={bus.act.reform(|_| Action::Stage(StageAction::OpenDiagram))}>{ t!("web-inspector-open-diagram") }</button>
             }
             <div class="tabs" role="group" aria-label={t!("web-inspector-tabs")}>
                 { for tabs.into_iter().map(|(of, words)| {

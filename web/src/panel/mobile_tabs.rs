@@ -3,7 +3,7 @@
 use i18n::t;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, MobilePanel, Page, Pane, Screen};
+use crate::page::{Action, Bus, LayoutAction, MobilePanel, Page, Pane, Screen};
 
 /// Renders the tabs. The style sheet hides them in a larger window.
 pub fn mobile_tabs(page: &Page, bus: &Bus) -> Html {
@@ -14,8 +14,12 @@ pub fn mobile_tabs(page: &Page, bus: &Bus) -> Html {
                 aria-pressed={is_open.to_string()}>{ label }</button>
         }
     };
-    let pane = |label, pane| tab(label, page.front == pane, Action::Pane(pane));
-    let panel = |label, panel| tab(label, page.sheet == panel, Action::MobilePanel(panel));
+    let pane = |label, pane| {
+        tab(label, page.layout.front == pane, Action::Layout(LayoutAction::Pane(pane)))
+    };
+    let panel = |label, panel| {
+        tab(label, page.layout.sheet == panel, Action::Layout(LayoutAction::MobilePanel(panel)))
+    };
 
     html! {
         <div class="sheets tabs" role="group" aria-label={t!("web-app-panels")}>
@@ -23,14 +27,14 @@ pub fn mobile_tabs(page: &Page, bus: &Bus) -> Html {
                 { pane(t!("web-workbench-text"), Pane::Text) }
                 { pane(t!("web-diagram"), Pane::Diagram) }
                 { pane(t!("web-terminal"), Pane::Terminal) }
-                if page.has_editor {
+                if page.layout.has_editor {
                     { pane(t!("web-panel-editor"), Pane::Editor) }
                 }
             } else {
                 { panel(t!("web-app-tab-inspector"), MobilePanel::Why) }
                 { panel(t!("web-terminal"), MobilePanel::BottomTab) }
                 { panel(t!("web-diagrams"), MobilePanel::Diagrams) }
-                { tab(t!("web-app-tab-lessons"), page.sheet == MobilePanel::Lessons, Action::Screen(Screen::Learn)) }
+                { tab(t!("web-app-tab-lessons"), page.layout.sheet == MobilePanel::Lessons, Action::Screen(Screen::Learn)) }
             }
         </div>
     }

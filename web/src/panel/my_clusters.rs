@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::autosave;
 use crate::canvas::focus;
-use crate::page::{Action, Bus, Screen};
+use crate::page::{Action, Bus, DialogAction, Screen};
 use crate::saved_runs::{self, JsRecord, call};
 
 /// Properties of [`MyClusters`].
@@ -82,7 +82,7 @@ fn row(run: &JsRecord, is_open: bool, deleting: &UseStateHandle<String>, bus: &B
 }
 
 fn open(bus: &Bus, id: &str) {
-    bus.act.emit(Action::Dialog(None));
+    bus.act.emit(Action::Dialog(DialogAction::Close));
     if saved_runs::current().is_none_or(|run| run.text("id") != id) {
         autosave::reopen(bus, id);
         // The lesson list would hide a cluster that has no lesson.
@@ -104,7 +104,7 @@ fn download(bus: &Bus, id: &str) {
         let files: StoredFiles = serde_wasm_bindgen::from_value(value).unwrap_or_default();
         if !files.folders.is_empty() {
             // The dialog would cover the notice about unused files.
-            bus.act.emit(Action::Dialog(None));
+            bus.act.emit(Action::Dialog(DialogAction::Close));
         }
         bus.send.emit(Command::Link(LinkCommand::Export(text, Box::new(files))));
     });

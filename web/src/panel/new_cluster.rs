@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::autosave;
 use crate::field::Field;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, DialogAction};
 
 /// Each add-on's name in scenario files, its label, and whether it's enabled by default.
 const ADDONS: [(&str, Message, bool); 5] = [
@@ -61,7 +61,7 @@ pub fn NewCluster() -> Html {
         let bus = bus.clone();
         Callback::from(move |start: Start| {
             bus.send.emit(Command::Boot { start });
-            bus.act.emit(Action::Dialog(None));
+            bus.act.emit(Action::Dialog(DialogAction::Close));
         })
     };
     let onsubmit = {
@@ -88,7 +88,7 @@ pub fn NewCluster() -> Html {
         let bus = bus.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             autosave::reopen(&bus, &before);
-            bus.act.emit(Action::Dialog(None));
+            bus.act.emit(Action::Dialog(DialogAction::Close));
         });
         html! { <button type="button" class="button" {onclick}>{ t!("web-cluster-previous") }</button> }
     });
@@ -96,7 +96,7 @@ pub fn NewCluster() -> Html {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let file = input.and_then(|input| input.files()).and_then(|files| files.get(0));
         if let Some(file) = file {
-            bus.act.emit(Action::Dialog(None));
+            bus.act.emit(Action::Dialog(DialogAction::Close));
             crate::import::open_file(&bus, &file);
         }
     });

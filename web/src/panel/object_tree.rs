@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::board::Board;
 use crate::display::status;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, LayoutAction};
 use crate::status_icon::Symbol;
 
 /// The maximum number of rows. A note says how many were left out.
@@ -92,7 +92,9 @@ pub fn ObjectTree(props: &ObjectTreeProps) -> Html {
     let shown = rows.len().min(ROWS_MAX);
     let close = {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::ObjectTree(false)))
+        Callback::from(move |_: MouseEvent| {
+            act.emit(Action::Layout(LayoutAction::ObjectTree(false)))
+        })
     };
     html! {
         <section class={classes!("outline", props.open.then_some("open"))} aria-label={t!("web-tree")}>

@@ -14,7 +14,7 @@ use crate::app::use_window_event;
 use crate::canvas::focus;
 use crate::display::{SPEEDS, speed};
 use crate::keys::{is_typing, plain_key};
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, StageAction};
 use crate::panel::faults::{Faults, Group};
 use crate::panel::terminal::{Entry, Piece, Screen};
 use crate::select::Select;
@@ -59,7 +59,9 @@ pub fn PresentBar(props: &PresentBarProps) -> Html {
         }
     });
     let views = ROWS.iter().map(|row| (row.name.into(), row.title.text().into()));
-    let show = bus.act.filter_reform(|name: String| View::named(&name).map(Action::Show));
+    let show = bus
+        .act
+        .filter_reform(|name: String| Some(Action::Stage(StageAction::Show(View::named(&name)?))));
     let speeds = SPEEDS.iter().map(|factor| (speed(*factor).into(), speed(*factor).into()));
     let set_speed = bus.send.filter_reform(|chosen: String| {
         SPEEDS

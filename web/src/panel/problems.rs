@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::{ClusterProblem, Key, ProblemList, StatusIcon, View};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, Diagnosis, Intent};
+use crate::page::{Action, Bus, Diagnosis, Intent, SideAction, StageAction};
 use crate::status_icon::Symbol;
 
 /// Properties of [`Problems`].
@@ -61,7 +61,12 @@ pub fn action_button(class: &'static str, label: &str, action: Action, bus: &Bus
 
 fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
     let open = |class, label: &str, key: &Key| {
-        action_button(class, label, Action::Open(key.clone(), Intent::Inspect), bus)
+        action_button(
+            class,
+            label,
+            Action::Side(SideAction::Open(key.clone(), Intent::Inspect)),
+            bus,
+        )
     };
     let ClusterProblem { key, evidence, view, more_impacts: more, .. } = problem;
     // Every card has the same buttons, so their accessible names include the object.
@@ -69,16 +74,28 @@ fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
         let name = format!("{label} ({})", problem.object);
         html! { <button type="button" {class} aria-label={name} onclick={bus.act.reform(move |_| action.clone())}>{ label }</button> }
     };
-    let why = Action::Open(evidence.as_ref().unwrap_or(key).clone(), Intent::Why);
+    let why = Action::Side(SideAction::Open(evidence.as_ref().unwrap_or(key).clone(), Intent::Why));
     // A broken dependency doesn't show in the object's status, so the inspector can't explain it.
     let is_dependency = matches!(view, View::Application | View::NetworkPolicies);
     let mut actions =
         Vec::from_iter((!is_dependency).then(|| next("soft", t!("web-inspector-why"), why)));
     if let Some(evidence) = evidence {
-        actions.push(next("", t!("web-problems-edit"), Action::Open(key.clone(), Intent::Edit)));
-        actions.push(next("", "Events", Action::Open(evidence.clone(), Intent::Events)));
+        actions.push(next(
+            "",
+            t!("web-problems-edit"),
+            Action::Side(SideAction::Open(key.clone(), Intent::Edit)),
+        ));
+        actions.push(next(
+            "",
+            "Events",
+            Action::Side(SideAction::Open(evidence.clone(), Intent::Events)),
+        ));
     }
-    actions.push(next("", t!("web-diagram"), Action::ShowObject(*view, key.clone())));
+    actions.push(next(
+        "",
+        t!("web-diagram"),
+        Action::Stage(StageAction::ShowObject(*view, key.clone())),
+    ));
     let impacts = problem.impacts.iter();
     html! {
         <li key={problem.id.as_str()} class="problem-card">

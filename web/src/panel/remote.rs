@@ -11,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, DialogAction};
 use crate::panel::dialogs::Copy;
 use crate::panel::share::here;
 use crate::saved_runs::JsRecord;
@@ -71,7 +71,7 @@ pub fn OpenAddress(props: &OpenAddressProps) -> Html {
                 if found.text("state") != "done" {
                     return result.set(Some(Attempt::Stopped(found)));
                 }
-                bus.act.emit(Action::Dialog(None));
+                bus.act.emit(Action::Dialog(DialogAction::Close));
                 open(&bus, address.trim(), &found);
             });
         }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::problems::action_button;
 use crate::canvas::focus;
 use crate::field::Field;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, StageAction};
 use crate::roving_tabindex::move_focus;
 use crate::select::Select;
 use grid::Grid;
@@ -34,7 +34,7 @@ pub struct ResourcesProps {
 
 /// Returns the action that opens the Resources view on all objects of a kind.
 pub fn show_all(kind: &str) -> Action {
-    Action::Resources(Some(Listing { kind: kind.into(), ..Listing::default() }))
+    Action::Stage(StageAction::Resources(Some(Listing { kind: kind.into(), ..Listing::default() })))
 }
 
 /// Opens the Resources view from a control that it replaces, and moves focus to the table.
@@ -55,7 +55,7 @@ pub fn Resources(props: &ResourcesProps) -> Html {
         bus.act.reform(move |value| {
             let mut listing = listing.clone();
             edit(&mut listing, value);
-            Action::Resources(Some(listing))
+            Action::Stage(StageAction::Resources(Some(listing)))
         })
     };
     let oninput = {
@@ -65,7 +65,8 @@ pub fn Resources(props: &ResourcesProps) -> Html {
                 |field: &NodeRef| field.cast::<HtmlInputElement>().map(|input| input.value());
             let [selector, filter] =
                 fields.each_ref().map(|field| value(field).unwrap_or_default());
-            let (act, action) = (act.clone(), Action::FilterResources { selector, filter });
+            let (act, action) =
+                (act.clone(), Action::Stage(StageAction::FilterResources { selector, filter }));
             timer.replace(Some(Timeout::new(DEBOUNCE_MS, move || act.emit(action))));
         })
     };
@@ -107,7 +108,7 @@ pub fn Resources(props: &ResourcesProps) -> Html {
                     <label>{ t!("web-resources-selector") }<Field field={selector} value={listing.selector.clone()} maxlength="300" /></label>
                 </div>
                 <label class="check"><input type="checkbox" checked={*wide} onchange={toggle} />{ t!("web-resources-wide") }</label>
-                { action_button("button", t!("web-resources-close"), Action::Resources(None), &bus) }
+                { action_button("button", t!("web-resources-close"), Action::Stage(StageAction::Resources(None)), &bus) }
             </div>
             <ol class="kinds" aria-label={t!("web-resources-kinds")} onkeydown={Callback::from(move_focus)}>
                 { for table.kinds.iter().enumerate().map(kind_button) }

@@ -12,7 +12,7 @@ use crate::board::Board;
 use crate::canvas::save_text;
 use crate::clipboard::copy;
 use crate::display::{kind, moment};
-use crate::page::{Action, Bus, Dialog, ShareState};
+use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
 use crate::panel::dialogs::Copy;
 use crate::panel::embed_code::EmbedCode;
 use crate::panel::learn::remedy;
@@ -73,13 +73,13 @@ pub fn ShareForm(props: &ShareProps) -> Html {
 
 /// Opens the Share dialog and requests a link from the worker.
 pub fn ask(bus: &Bus, from_start: bool) {
-    bus.act.emit(Action::Share { from_start });
+    bus.act.emit(Action::Dialog(DialogAction::Share { from_start }));
     bus.send.emit(Command::Share { from_start });
 }
 
 /// Opens the answer dialog and requests a link that contains the answer.
 pub fn answer(bus: &Bus, says: String, by: String) {
-    bus.act.emit(Action::ShareAndCopy(Dialog::Answer));
+    bus.act.emit(Action::Dialog(DialogAction::ShareAndCopy(Dialog::Answer)));
     bus.send.emit(Command::Link(LinkCommand::Answer { says, by }));
 }
 
@@ -102,7 +102,7 @@ fn Question(props: &QuestionProps) -> Html {
             if asks.is_empty() {
                 return;
             }
-            bus.act.emit(Action::ShareAndCopy(Dialog::Share));
+            bus.act.emit(Action::Dialog(DialogAction::ShareAndCopy(Dialog::Share)));
             let about = about.as_ref().map(|item| item.key.clone());
             bus.send.emit(Command::Link(LinkCommand::Ask { asks, about }));
         })
@@ -288,7 +288,7 @@ fn save_as_file(bus: &Bus) -> Callback<MouseEvent> {
     let bus = bus.clone();
     Callback::from(move |_| {
         bus.send.emit(Command::Link(LinkCommand::Save));
-        bus.act.emit(Action::Dialog(None));
+        bus.act.emit(Action::Dialog(DialogAction::Close));
     })
 }
 
@@ -299,7 +299,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let embeds = use_state(|| false);
     let file = save_as_file(&bus);
     let teach = Callback::from(move |_: MouseEvent| {
-        bus.act.emit(Action::Dialog(Some(Dialog::Teach)));
+        bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Teach)));
     });
     let embed = {
         let embeds = embeds.clone();

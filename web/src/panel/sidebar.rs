@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::app::close_menus;
 use crate::canvas::{chooser, focus};
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, Pane, PanelLayout};
+use crate::page::{Action, Bus, Pane, PanelLayout, StageAction};
 use crate::panel::resources;
 use crate::panel::workbench::maximize;
 use crate::status_icon::Symbol;
@@ -149,13 +149,19 @@ fn list(props: &SidebarProps, is_menu: bool, bus: &Bus) -> Html {
     let button = |&(name, path): &Entry| {
         let view = View::named(name);
         let (title, question, action) = match view {
-            Some(view) => (view.row().title.text(), view.row().asks.text(), Action::Show(view)),
+            Some(view) => (
+                view.row().title.text(),
+                view.row().asks.text(),
+                Action::Stage(StageAction::Show(view)),
+            ),
             None if name == RESOURCES => {
                 (t!("web-resources"), t!("web-resources-question"), resources::show_all("Pod"))
             }
-            None if name == RESILIENCE => {
-                (t!("web-resilience"), t!("web-resilience-question"), Action::Resilience)
-            }
+            None if name == RESILIENCE => (
+                t!("web-resilience"),
+                t!("web-resilience-question"),
+                Action::Stage(StageAction::Resilience),
+            ),
             None => return None,
         };
         let is_open = name == shown(props).0;

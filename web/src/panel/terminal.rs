@@ -42,8 +42,8 @@ type Labels = Vec<Option<&'static str>>;
 /// it ran later or on another branch.
 pub fn elsewhere(page: &Page) -> Vec<Labels> {
     let (branch, now) = page.shown();
-    let word = |(of, at): When| match page.track.is_on(branch, of, at) {
-        true => (page.look.is_some() && at > now).then_some(t!("web-terminal-later")),
+    let word = |(of, at): When| match page.run.time.track.is_on(branch, of, at) {
+        true => (page.run.time.look.is_some() && at > now).then_some(t!("web-terminal-later")),
         false => Some(t!("web-terminal-other-branch")),
     };
     let labels = |at: usize| {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::canvas::found;
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, Notice, Page};
+use crate::page::{Action, Bus, Notice, Page, ToastAction};
 
 /// Renders the current notice, below the warning about unsaved work if there is one.
 pub fn toasts(page: &Page, bus: &Bus) -> Html {
@@ -17,12 +17,12 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
 
     html! {
         <div class="toasts">
-            if let Some(warning) = &page.warning {
-                { toast(warning, Action::DismissWarning, bus) }
+            if let Some(warning) = &page.toasts.warning {
+                { toast(warning, Action::Toast(ToastAction::DismissWarning), bus) }
             }
-            if let Some(notice) = &page.notice {
-                { toast(notice, Action::Dismiss, bus) }
-            } else if let Some(progress) = &page.progress {
+            if let Some(notice) = &page.toasts.notice {
+                { toast(notice, Action::Toast(ToastAction::Dismiss), bus) }
+            } else if let Some(progress) = &page.run.time.progress {
                 // This is no live region, because it changes too often.
                 <div class="toast">
                     <span>{ &progress.text }</span><progress aria-label={progress.text.clone()} value={format!("{:.2}", progress.done)}></progress>
@@ -72,14 +72,14 @@ fn toast(notice: &Notice, dismiss: Action, bus: &Bus) -> Html {
 #[hook]
 pub fn use_notice_expiry(page: &Page, bus: &Bus) {
     let act = bus.act.clone();
-    use_effect_with(page.notice.clone(), move |notice| {
+    use_effect_with(page.toasts.notice.clone(), move |notice| {
         let expire = move || {
             let document = web_sys::window().and_then(|window| window.document());
             let is_hidden = document.is_some_and(|document| document.hidden());
             // A reader may reach an embedded figure long after it has failed to open.
             let held = found(".toast:is(:hover, :focus-within), .embedded .toast.bad");
             if !is_hidden && held.is_none() {
-                act.emit(Action::Dismiss);
+                act.emit(Action::Toast(ToastAction::Dismiss));
             }
         };
         let timer =

@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::icon::{self, icon};
-use crate::page::{Action, BottomTab, Bus, Pane, TutorialState};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, Pane, TutorialState};
 use crate::panel::terminal::Activity;
 use contents::Contents;
 use text::Text;
@@ -134,7 +134,7 @@ pub fn edit(bus: &Bus, command: FileCommand) -> Callback<MouseEvent> {
     let bus = bus.clone();
     Callback::from(move |_| {
         bus.send.emit(Command::Files(command.clone()));
-        bus.act.emit(Action::BottomTab(BottomTab::Editor));
+        bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
     })
 }
 
@@ -193,7 +193,7 @@ fn use_directory_changes(state: &TutorialState, bus: &Bus) {
         if let Some((_, line)) = request {
             bus.run.emit(line.to_string());
             // On a phone, running a command switches to the terminal.
-            bus.act.emit(Action::Pane(Pane::Text));
+            bus.act.emit(Action::Layout(LayoutAction::Pane(Pane::Text)));
         }
     });
 }

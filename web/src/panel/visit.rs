@@ -6,7 +6,7 @@ use std::rc::Rc;
 use i18n::t;
 use yew::prelude::*;
 
-use crate::page::{Bus, Page};
+use crate::page::{Bus, LayoutState, Page};
 
 /// A request to view another user's cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,26 +29,29 @@ pub struct Visit {
 impl Visit {
     /// Returns whether the user came from the lesson editor.
     pub fn is_from_editor(&self) -> bool {
-        self.home.author.is_some()
+        self.home.learn.author.is_some()
     }
 }
 
 /// Returns the page state for viewing the named user's cluster, or the original state for `None`.
 pub fn turn(page: Page, name: Option<AttrValue>) -> Page {
     let home = page.guest.as_ref().map(|visit| visit.home.clone());
-    // The editor's content is preserved in both directions.
-    let draft = page.draft.clone();
-    match name {
+    let draft = page.editor.draft.clone();
+    let mut next = match name {
         Some(name) => {
-            let (version, lessons, panels) =
-                (page.version.clone(), page.lessons.clone(), page.panels);
+            let mut next = Page { layout: LayoutState::new(page.layout.panels), ..Page::default() };
+            next.simulator.version = page.simulator.version.clone();
+            next.learn.lessons = page.learn.lessons.clone();
             // When switching directly to another student, keep the teacher's saved page state.
-            let home = home.unwrap_or_else(|| Rc::new(page));
-            let guest = Some(Visit { name, home });
-            Page { version, lessons, panels, draft, guest, ..Page::default() }
+            next.guest = Some(Visit { name, home: home.unwrap_or_else(|| Rc::new(page)) });
+            next
         }
-        None => Page { draft, ..home.map_or(page, Rc::unwrap_or_clone) },
-    }
+        None => home.map_or(page, Rc::unwrap_or_clone),
+    };
+
+    // The editor's content is preserved in both directions.
+    next.editor.draft = draft;
+    next
 }
 
 /// Properties of [`VisitBar`].
@@ -98,9 +101,11 @@ mod tests {
 
     #[test]
     fn restores_the_page_after_viewing_two_clusters() {
-        let original = Page { at: 7, dialog: Some(Dialog::Teach), ..Page::default() };
+        let mut original = Page::default();
+        original.run.time.at = 7;
+        original.dialogs.open = Some(Dialog::Teach);
         let ben = turn(turn(original.clone(), Some("Anna".into())), Some("Ben".into()));
-        assert_eq!((ben.at, ben.dialog), (0, None));
+        assert_eq!((ben.run.time.at, ben.dialogs.open), (0, None));
         assert_eq!(ben.guest.as_ref().map(|visit| &*visit.name), Some("Ben"));
         assert_eq!(turn(ben, None), original);
         assert_eq!(turn(original.clone(), None), original);

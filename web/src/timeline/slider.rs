@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::display::{minutes, moment};
 use crate::keys::plain_key;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, StageAction};
 use crate::track::{Filter, Scale, Track};
 
 /// The number of arrow key steps across the whole slider.
@@ -199,7 +199,7 @@ fn TimeRange(props: &TimeRangeProps) -> Html {
     let lanes = |from: Micros, to: Micros| {
         let (bus, chosen) = (bus.clone(), chosen.setter());
         Callback::from(move |_: MouseEvent| {
-            bus.act.emit(Action::Show(View::PodTimeline));
+            bus.act.emit(Action::Stage(StageAction::Show(View::PodTimeline)));
             bus.send.emit(Command::Time(TimeCommand::TimeRange(Some((from, to)))));
             chosen.set(None);
         })

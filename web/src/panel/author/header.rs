@@ -8,7 +8,7 @@ use super::background::Job;
 use super::{menu, send};
 use crate::canvas::{save_bytes, save_text};
 use crate::icon::{self, icon};
-use crate::page::{Action, AuthorState, Bus, Notice};
+use crate::page::{Action, AuthorState, Bus, DialogAction, Notice, ToastAction};
 use crate::panel::link_contents::link_contents;
 use crate::panel::visit::Guest;
 use crate::panel::{learn, remote};
@@ -28,7 +28,9 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
         (t!("web-author-export-scorm"), action(export_scorm)),
     ];
     let is_saved = saved_runs::call("isUnavailable", &[]).is_none();
-    let assign = action(|state, bus| bus.act.emit(Action::Assign(state.draft.link.clone())));
+    let assign = action(|state, bus| {
+        bus.act.emit(Action::Dialog(DialogAction::Assign(state.draft.link.clone())))
+    });
 
     html! {
         <>
@@ -65,7 +67,7 @@ fn export_yaml(state: &AuthorState, _: &Bus) {
 }
 
 fn export_scorm(state: &AuthorState, bus: &Bus) {
-    let notify = bus.act.reform(Action::Notify);
+    let notify = bus.act.reform(|notice| Action::Toast(ToastAction::Show(notice)));
     if !state.is_valid() {
         return notify.emit(Notice::bad(t!("web-author-not-valid")));
     }

@@ -8,7 +8,7 @@ use web_sys::{CanvasRenderingContext2d, File, HtmlCanvasElement, HtmlImageElemen
 use yew::prelude::*;
 
 use super::Form;
-use crate::page::{Action, Notice};
+use crate::page::{Action, Notice, ToastAction};
 
 /// The widths to try, in pixels. The first is twice that of a lesson's text.
 const WIDTHS: [u32; 4] = [760, 570, 380, 280];
@@ -33,7 +33,9 @@ pub fn choose(form: Form<'_>) -> Callback<MouseEvent> {
                     step,
                     DraftEdit::AddImage(file.name(), url),
                 ))),
-                None => bus.act.emit(Action::Notify(Notice::bad(t!("web-author-bad-image")))),
+                None => bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!(
+                    "web-author-bad-image"
+                ))))),
             }
             // Revoking can't fail.
             let _ = Url::revoke_object_url(&loaded.src());

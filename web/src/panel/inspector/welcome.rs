@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::autosave;
 use crate::canvas::focus;
-use crate::page::{Action, BottomTab, Bus, Page, PanelLayout};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, Page, PanelLayout};
 pub use guide::GuideState;
 use guide::{Guide, Task};
 use link_steps::LinkSteps;
@@ -33,14 +33,14 @@ pub struct Intro {
 impl Intro {
     /// Collects the panel's state. It's empty while an object is selected.
     pub fn of(page: &Page) -> Intro {
-        if page.selected.is_some() {
+        if page.run.side.selected.is_some() {
             return Intro::default();
         }
         Intro {
             task: guide::task(page.guide.done, &page.board(View::Cluster)),
             progress: page.guide,
-            is_following: page.story.is_some(),
-            link_steps: page.link_steps.clone(),
+            is_following: page.run.story.is_some(),
+            link_steps: page.run.link_steps.clone(),
         }
     }
 
@@ -77,7 +77,7 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
     });
     let edit = bus.act.reform(|_| {
         focus(".editor .rich");
-        Action::BottomTab(BottomTab::Editor)
+        Action::Layout(LayoutAction::BottomTab(BottomTab::Editor))
     });
     html! {
         <div class="body hello">

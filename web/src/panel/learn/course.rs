@@ -12,7 +12,7 @@ use super::exam::{self, ExamSetup, Results, TaskBar};
 use super::progress;
 use super::tracks::LessonList;
 use crate::language;
-use crate::page::{Action, Bus, Dialog};
+use crate::page::{Action, Bus, Dialog, DialogAction};
 use crate::panel::author::{self, MyLessons};
 use crate::panel::dialogs::Copy;
 
@@ -126,7 +126,7 @@ pub fn Course(props: &CourseProps) -> Html {
             </section>
         },
     };
-    let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(Some(Dialog::Teach)));
+    let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(DialogAction::Open(Dialog::Teach)));
     html! {
         <div class="body course">
             { list.banner(featured) }

@@ -15,7 +15,7 @@ use super::tracks::title_and_handler;
 use super::{assignment, checks, progress, prose, questions, tell};
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, MobilePanel};
+use crate::page::{Action, Bus, LayoutAction, MobilePanel};
 use crate::panel::class::{self, StudentBadge, SubmissionCode};
 use crate::status_icon::Symbol;
 
@@ -205,7 +205,7 @@ impl Panel<'_> {
         let shown = self.shown.setter();
         self.bus.act.reform(move |index| {
             shown.set(index);
-            Action::MobilePanel(MobilePanel::Lessons)
+            Action::Layout(LayoutAction::MobilePanel(MobilePanel::Lessons))
         })
     }
 

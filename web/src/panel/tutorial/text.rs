@@ -11,7 +11,7 @@ use protocol::{
 use yew::prelude::*;
 
 use super::{Place, edit, send};
-use crate::page::{Action, BottomTab, Bus, TutorialState};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, TutorialState};
 use crate::panel::learn::prose;
 use crate::panel::terminal::fill_prompt;
 
@@ -174,7 +174,7 @@ impl Renderer<'_> {
         let (act, line) = (self.bus.act.clone(), code.to_owned());
         let onclick = move |event: MouseEvent| {
             event.prevent_default();
-            act.emit(Action::BottomTab(BottomTab::Terminal));
+            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
             fill_prompt(&line);
         };
         html! { <a href="#" class="inline-command" title={t!("web-tutorial-inline-hint")} {onclick}><code>{ prose::command(code) }</code></a> }
@@ -246,7 +246,7 @@ fn command_line(line: &str) -> Html {
 }
 
 fn run(block: &CommandBlock, onrun: &Callback<Rc<[String]>>, bus: &Bus) {
-    bus.act.emit(Action::BottomTab(BottomTab::Terminal));
+    bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
     bus.send.emit(Command::Tutorial(TutorialCommand::Ran(block.index)));
 
     if block.has_placeholder {

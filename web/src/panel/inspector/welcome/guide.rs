@@ -6,7 +6,7 @@ use protocol::{Clock, Command, Fault, FollowCommand, Item, Kind, Speed, StatusIc
 use yew::prelude::*;
 
 use crate::board::Board;
-use crate::page::{Action, Bus, MobilePanel, PanelLayout};
+use crate::page::{Action, Bus, LayoutAction, MobilePanel, PanelLayout, SideAction};
 use crate::panel::follow;
 use crate::panel::inspector::Run;
 use crate::storage;
@@ -157,14 +157,14 @@ fn perform(props: &GuideProps, bus: &Bus) {
         }
     }
     // Running a command opens the terminal, which would shift the diagram and hide this panel.
-    bus.act.emit(Action::SetLayout(props.panels));
-    bus.act.emit(Action::MobilePanel(MobilePanel::Why));
+    bus.act.emit(Action::Layout(LayoutAction::Panels(props.panels)));
+    bus.act.emit(Action::Layout(LayoutAction::MobilePanel(MobilePanel::Why)));
     advance(props.progress.done + 1, bus);
 }
 
 fn advance(done: u8, bus: &Bus) {
     storage::set(SETTING, &done.to_string());
-    bus.act.emit(Action::Guide(GuideState { done, is_active: done < TASKS }));
+    bus.act.emit(Action::Side(SideAction::Guide(GuideState { done, is_active: done < TASKS })));
 }
 
 #[cfg(test)]

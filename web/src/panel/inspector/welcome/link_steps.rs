@@ -7,7 +7,7 @@ use protocol::{Clock, Command, Micros, Milestone, Sort, Speed, TimeCommand};
 use yew::prelude::*;
 
 use crate::display::minutes;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, SideAction};
 
 const SECOND: Micros = 1_000_000;
 /// How long before and after each step a replay runs at the normal speed.
@@ -69,7 +69,7 @@ pub fn LinkSteps(props: &LinkStepsProps) -> Html {
             <p class="lead">{ t!("guide-link-steps", count = steps.len()) }</p>
             <p>
                 <button type="button" class="button primary" onclick={replay(steps[0].at)}>{ t!("guide-replay") }</button>
-                <button type="button" class="button" onclick={bus.act.reform(|_| Action::CloseLinkSteps)}>{ t!("web-close") }</button>
+                <button type="button" class="button" onclick={bus.act.reform(|_| Action::Side(SideAction::CloseLinkSteps))}>{ t!("web-close") }</button>
             </p>
             <ol>{ for steps.iter().enumerate().take(STEPS_MAX).map(row) }</ol>
             if steps.len() > STEPS_MAX {

@@ -1,0 +1,69 @@
+//! The context that connects components to the reducer and the worker.
+
+use protocol::{Key, TimeCommand, UserAction, Value};
+use yew::{AttrValue, Callback};
+
+use super::{Action, BottomTab, LayoutAction, Notice, PanelLayout, ToastAction};
+use crate::panel::visit::Guest;
+
+/// The context through which components send worker commands and page actions.
+#[derive(Clone, PartialEq)]
+pub struct Bus {
+    /// Sends a command to the worker.
+    pub send: Callback<protocol::Command>,
+    /// Dispatches an action to the page's reducer.
+    pub act: Callback<Action>,
+    /// Runs a command in the terminal.
+    pub run: Callback<String>,
+    /// Starts a new worker. Given a crash log, it replays the run up to just before the crash.
+    pub restart: Callback<Option<String>>,
+    /// Pauses the current user's cluster and shows another user's. `None` switches back.
+    pub visit: Callback<Option<Guest>>,
+    /// The code of the interface language, empty for English. Components that use this context
+    /// render again when it changes.
+    pub language: AttrValue,
+    /// Switches the interface language and saves the choice.
+    pub set_language: Callback<AttrValue>,
+    /// Whether the [deferred](crate::deferred) code has loaded.
+    pub is_complete: bool,
+}
+
+impl Bus {
+    /// Selects an object and asks the worker who set one of its values.
+    pub fn who(&self, key: &Key, value: &Value) {
+        self.act.emit(Action::Select(Some(key.clone())));
+        let (key, value) = (key.clone(), value.clone());
+        self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
+    }
+
+    /// Applies and saves a layout.
+    pub fn set_layout(&self, panels: PanelLayout) {
+        panels.save();
+        self.act.emit(Action::Layout(LayoutAction::Panels(panels)));
+    }
+
+    /// Runs a command or injects a fault.
+    pub fn perform(&self, deed: &UserAction) {
+        match deed {
+            UserAction::Run(line) => self.run.emit(line.clone()),
+            UserAction::Fault(fault) => self.send.emit(protocol::Command::Fault(fault.clone())),
+            UserAction::Open(url) => {
+                self.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Browser)));
+                crate::panel::browser::open(self, url);
+            }
+        }
+    }
+
+    /// Performs an action. If it's destructive, shows a notice with its expected effect and how to
+    /// undo it.
+    pub fn act_on(&self, action: &protocol::Action) {
+        self.perform(&action.deed);
+        if !action.expect.is_empty() {
+            let text = action.expect.clone();
+            self.act.emit(Action::Toast(ToastAction::Show(Notice {
+                undo: action.undo.clone(),
+                ..Notice::of(text)
+            })));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+//! The open dialog, and the state that the dialogs show.
+
+use std::rc::Rc;
+
+use protocol::{Found, Moment};
+use yew::AttrValue;
+
+use super::{Page, class};
+use crate::board::Board;
+
+/// The state of the dialogs.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct DialogState {
+    /// The open dialog.
+    pub open: Option<Dialog>,
+    /// The address that the Open from address dialog starts with.
+    pub address: AttrValue,
+    /// The share link that a dialog requested.
+    pub share: ShareState,
+    /// The latest search results.
+    pub found: Option<Rc<Found>>,
+}
+
+/// A modal dialog.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Dialog {
+    /// Creates a share link.
+    Share,
+    /// Creates a link that answers a question.
+    Answer,
+    /// Explains what is simulated.
+    Fidelity,
+    /// Lists the keyboard shortcuts.
+    Help,
+    /// Configures a new cluster.
+    NewCluster,
+    /// Opens a file from an address.
+    OpenAddress,
+    /// Lists the saved runs.
+    MyClusters,
+    /// Creates class links and grades submissions.
+    Teach,
+    /// Searches for objects and diagrams.
+    Find,
+    /// Shows the latest crash report.
+    Report,
+}
+
+/// The state of the share link that a dialog requested.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ShareState {
+    /// Whether the link opens at the start of the run instead of the current time.
+    pub from_start: bool,
+    /// The URL fragment, once the worker has created it.
+    pub fragment: Option<Rc<str>>,
+    /// The time and state checksum at which the link opens.
+    pub moment: Option<Moment>,
+    /// The files and Secrets in the link.
+    pub contents: Rc<protocol::LinkContents>,
+    /// The running lesson from its start, for a class link.
+    pub lesson: Option<Rc<class::LessonLink>>,
+    /// Whether to copy the link as soon as it's ready.
+    pub copies: bool,
+    /// The diagram's items when the link was requested.
+    pub board: Rc<Board>,
+}
+
+/// An action that opens or closes a dialog.
+#[derive(Clone, Debug)]
+pub enum DialogAction {
+    /// Opens a dialog.
+    Open(Dialog),
+    /// Closes the open dialog.
+    Close,
+    /// Opens the Open from address dialog, which starts downloading unless the address is empty.
+    OpenAddress(AttrValue),
+    /// Opens the teacher's dialog to assign the lesson at this URL fragment.
+    Assign(String),
+    /// Opens the Share dialog.
+    Share {
+        /// Whether the link opens at the start of the run instead of the current time.
+        from_start: bool,
+    },
+    /// Opens a dialog for a question or answer link, which is copied as soon as it's ready.
+    ShareAndCopy(Dialog),
+}
+
+impl DialogState {
+    fn switch_to(&mut self, dialog: Option<Dialog>) {
+        // Keep the share link when going from the Share dialog to the Teach dialog.
+        if (self.open, dialog) != (Some(Dialog::Share), Some(Dialog::Teach)) {
+            self.share = ShareState::default();
+        }
+        self.open = dialog;
+        self.found = None;
+    }
+}
+
+impl Page {
+    pub(super) fn apply_dialog(&mut self, action: DialogAction) {
+        let share = ShareState { board: self.board(self.view), ..ShareState::default() };
+        let dialogs = &mut self.dialogs;
+        match action {
+            DialogAction::Open(dialog) => dialogs.switch_to(Some(dialog)),
+            DialogAction::Close => dialogs.switch_to(None),
+            DialogAction::OpenAddress(address) => {
+                dialogs.open = Some(Dialog::OpenAddress);
+                dialogs.address = address;
+            }
+            DialogAction::Assign(fragment) => self.assign(fragment),
+            DialogAction::Share { from_start } => {
+                dialogs.open = Some(Dialog::Share);
+                dialogs.share = ShareState { from_start, ..share };
+            }
+            DialogAction::ShareAndCopy(dialog) => {
+                dialogs.open = Some(dialog);
+                dialogs.share = ShareState { copies: true, ..share };
+            }
+        }
+    }
+
+    pub(super) fn set_share_link(&mut self, fragment: Rc<str>, moment: Option<Moment>) {
+        self.present.link = Some(fragment.clone()).filter(|link| !link.is_empty());
+        self.dialogs.share.fragment = Some(fragment);
+        self.dialogs.share.moment = moment;
+    }
+}

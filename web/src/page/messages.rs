@@ -1,0 +1,98 @@
+//! Routes each of the worker's messages to the part of the page that it concerns.
+
+use std::rc::Rc;
+
+use protocol::{FollowCommand, Frame, Message, Talk};
+
+use super::{Applied, Notice, Page, Phase};
+use crate::panel::crash::Report;
+
+impl Page {
+    pub(super) fn receive(&mut self, message: Message) {
+        match message {
+            Message::Loaded { build } => self.worker_loaded(&build),
+            Message::Ready { version, lessons, show, .. } => {
+                self.simulator.version = version;
+                self.learn.lessons = Rc::new(lessons);
+                self.open_run(show);
+            }
+            Message::Refused { reason } => self.run_refused(reason),
+            Message::Repeated { moment, same, differences } => {
+                self.run_replayed(&moment, same, &differences);
+            }
+            Message::LinkSteps(steps) => self.set_link_steps(steps),
+            Message::Talk(talk) => self.set_talk(talk.map(|talk| *talk)),
+            Message::Bench { json } => self.simulator.bench = Some(Rc::from(json)),
+            Message::Crashed { message, seed, log } => {
+                self.simulator.phase = Phase::Crashed(Rc::new(Report { message, seed, log }));
+            }
+
+            Message::Notice { text } => self.toasts.show_with_navigation(Notice::of(text)),
+            Message::Download(state) => self.toasts.show(Notice::of_download(state)),
+
+            Message::Frame(frame) => self.show_frame(*frame),
+            Message::Time(message) => self.time_changed(message),
+            Message::Follow(story) => self.follow(story.map(Rc::from)),
+            Message::WorkloadsCreated => self.show_new_workloads(),
+            Message::Resources(table) => self.run.stage.table = Rc::new(*table),
+            Message::Resilience(message) => self.resilience_changed(message),
+
+            Message::Inspection(inspection) => self.set_inspection(*inspection),
+            Message::Problems(problems) => self.run.side.problems = Rc::new(problems),
+
+            Message::Terminal(message) => self.terminal_changed(message),
+            Message::Changed { line, number } => self.cluster_changed(line, number),
+            Message::Asked { line, number } => {
+                self.offer_follow(line, FollowCommand::Request(number));
+            }
+            Message::Files(message) => self.files_changed(message),
+            Message::Applied { lines, problems } => {
+                self.run.applied = Some(Rc::new(Applied { lines, problems }));
+            }
+            Message::WebPage(web_page) => self.show_web_page(*web_page),
+            Message::Trace(trace) => self.run.traffic.add_trace(*trace),
+
+            Message::Found(found) => self.dialogs.found = Some(Rc::new(found)),
+            Message::LinkContents(contents) => self.dialogs.share.contents = Rc::new(contents),
+            Message::Share { fragment, moment } => self.set_share_link(fragment.into(), moment),
+
+            Message::Lesson(lesson) => {
+                self.set_lesson(lesson.map(Rc::from));
+                self.mark_goals();
+            }
+            Message::Course(course) => self.open_course(*course),
+            Message::Tutorial(message) => self.tutorial_changed(message),
+            Message::ExamDrawn(_) => self.learn.class.exam_results = None,
+            Message::Class(message) => self.class_changed(message),
+            Message::Author(message) => self.author_changed(message),
+            Message::HandIn { code } => self.run.submission = Some(Rc::from(code)),
+
+            // The connection's message handler downloads the file, follows the link or keeps the
+            // replaced run.
+            Message::Saved { .. } | Message::OpenLink(_) | Message::Fetch(_) => {}
+            Message::Rebuilding => {}
+            // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
+            // worker.
+            Message::Editor(_) | Message::Graded { .. } => {}
+        }
+    }
+
+    fn show_frame(&mut self, frame: Frame) {
+        self.run.stage.apply_frame(&frame);
+        self.mark_goals();
+        self.mark_differences();
+
+        self.run.traffic.requests = frame.requests;
+        self.simulator.logged += frame.log.len() as u32;
+        self.run.time.apply_frame(frame);
+    }
+
+    /// Stores a link's question or answer. A new question selects the object that it refers to.
+    fn set_talk(&mut self, talk: Option<Talk>) {
+        let is_new = talk.as_ref().map(|talk| &talk.asks) != self.talk.as_ref().map(|t| &t.asks);
+        if let Some(about) = talk.as_ref().filter(|_| is_new).and_then(|talk| talk.about.clone()) {
+            self.run.side.selected = Some(about);
+        }
+        self.talk = talk.map(Rc::new);
+    }
+}

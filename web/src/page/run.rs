@@ -1,0 +1,136 @@
+//! The state that belongs to one run, and how another run replaces it.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{FollowState, Milestone, Moment, Subscription};
+
+use super::stage::StageState;
+use super::time::TimeState;
+use super::traffic::TrafficState;
+use super::{Applied, Notice, Page, Phase, SideState, TutorialState};
+use crate::display;
+use crate::notice_action::NoticeAction;
+
+/// Everything that describes the current run. Opening another run replaces it whole, so a field
+/// here can never show data of the previous cluster.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RunState {
+    /// The clock, the branches and their events.
+    pub time: TimeState,
+    /// The diagrams' items, and the views that can replace a diagram.
+    pub stage: StageState,
+    /// The selection and the cluster's problems.
+    pub side: SideState,
+    /// The Browser and Traffic tabs.
+    pub traffic: TrafficState,
+    /// The change or request being followed while the clock is paused.
+    pub story: Option<Rc<FollowState>>,
+    /// The result of the editor's last apply.
+    pub applied: Option<Rc<Applied>>,
+    /// The ID of the editor's last change, for its Follow button.
+    pub edited: Option<u32>,
+    /// The open tutorial.
+    pub tutorial: Option<TutorialState>,
+    /// The submission code, once the worker has created it.
+    pub submission: Option<Rc<str>>,
+    /// The actions of the opened link's author.
+    pub link_steps: Rc<Vec<Milestone>>,
+}
+
+/// What the page knows about a run before the worker has opened it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct OpeningState {
+    /// Whether the run was restored from storage.
+    pub resumed: bool,
+    /// The ID of the saved run that it replaces.
+    pub left: Option<String>,
+}
+
+impl Page {
+    /// Replaces the current run, and shows the new one's initial diagram if it has one.
+    pub(super) fn open_run(&mut self, show: Option<Subscription>) {
+        if self.simulator.phase == Phase::Running {
+            self.present.presentation = Rc::default();
+            self.toasts.leave_run();
+            Rc::make_mut(&mut self.terminal).clear_all();
+        }
+        self.simulator.phase = Phase::Running;
+        if let Some(id) = self.opening.left.take() {
+            let notice = Notice::of(t!("web-notice-previous-saved"));
+            self.toasts.show(notice.with(NoticeAction::To(id)));
+        }
+
+        self.run = RunState::default();
+        self.guide.is_active = false;
+        self.leave_step();
+        self.layout.end_comparison();
+
+        if let Some(Subscription { view, focus, .. }) = show {
+            self.view = view;
+            self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
+        }
+    }
+
+    /// Reports why the worker didn't open a run.
+    pub(super) fn run_refused(&mut self, reason: String) {
+        let button = self.toasts.notice.take().and_then(|notice| notice.back);
+        let back = button.filter(|button| *button == NoticeAction::Retry);
+        self.toasts.show(Notice { back, ..Notice::bad(reason) });
+        self.opening = OpeningState::default();
+    }
+
+    /// Reports the end of a replay, and whether it gave the recorded state.
+    pub(super) fn run_replayed(&mut self, moment: &Moment, same: Option<bool>, changes: &[String]) {
+        let resumed = std::mem::take(&mut self.opening.resumed);
+        self.toasts.show_with_navigation(repeated(moment, same, changes, resumed));
+        self.announce_draft();
+    }
+
+    pub(super) fn set_link_steps(&mut self, steps: Vec<Milestone>) {
+        // The steps of the user's own saved run, or of a lesson, aren't another author's.
+        if !self.opening.resumed && self.learn.lesson.is_none() {
+            self.run.link_steps = Rc::new(steps);
+        }
+    }
+}
+
+/// Builds the notice shown after a link has been replayed.
+fn repeated(moment: &Moment, same: Option<bool>, sentences: &[String], resumed: bool) -> Notice {
+    const SHOWN_MAX: usize = 5;
+    let mut differences = sentences[..sentences.len().min(SHOWN_MAX)].join(" ");
+    if sentences.len() > SHOWN_MAX {
+        differences.extend([" ", &t!("web-notice-more-differences", count = sentences.len())]);
+    }
+
+    let at = display::moment(moment.at);
+    let text = match same {
+        Some(true) | None if resumed => t!("web-notice-resumed").into(),
+        Some(true) => t!("web-notice-opened-same", at),
+        Some(false) if resumed => t!("web-notice-resumed-different", at, differences),
+        Some(false) => t!("web-notice-opened-different", at, differences),
+        None => t!("web-notice-opened", at),
+    };
+    let back = resumed.then_some(NoticeAction::Anew);
+    Notice { bad: same == Some(false), back, ..Notice::of(text) }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::View;
+
+    use super::*;
+
+    #[test]
+    fn another_run_starts_with_nothing_of_the_previous_one() {
+        let mut page = Page::default();
+        page.open_run(None);
+        page.select(Some("pod/default/web".into()));
+        page.show(View::Pod);
+        page.run.time.at = 7;
+
+        page.open_run(None);
+        assert_eq!(page.run, RunState::default());
+        assert_eq!(page.view, View::Pod);
+    }
+}

@@ -1,0 +1,102 @@
+//! The state of the worker, and what the page keeps when the worker is replaced.
+
+use std::mem::take;
+use std::rc::Rc;
+
+use i18n::t;
+
+use super::{EditorState, LayoutState, Notice, Page, PresentState};
+use crate::notice_action::NoticeAction;
+use crate::panel::crash::{REPORTS_MAX, Report};
+use crate::panel::terminal;
+
+/// What the page knows about its worker.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SimulatorState {
+    /// Whether the worker is running.
+    pub phase: Phase,
+    /// The simulated Kubernetes version.
+    pub version: String,
+    /// Reports of the crashes that the simulator was restarted after, oldest first.
+    pub reports: Vec<Rc<Report>>,
+    /// The number of events that the worker has sent, in all of its runs.
+    pub logged: u32,
+    /// The benchmark result, as JSON.
+    pub bench: Option<Rc<str>>,
+}
+
+/// The state of the simulator worker.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Phase {
+    /// The worker is starting.
+    #[default]
+    Starting,
+    /// The cluster is running.
+    Running,
+    /// The simulator panicked.
+    Crashed(Rc<Report>),
+    /// The worker is unavailable. Holds the reason.
+    Lost(String),
+}
+
+/// A change of the worker or its run that the worker doesn't report itself.
+#[derive(Clone, Debug)]
+pub enum SimulatorAction {
+    /// The worker is unavailable. Holds the reason.
+    Lost(String),
+    /// A new worker is starting.
+    Restarted,
+    /// A saved run is being restored, with its terminal output if there is any.
+    Resumed(Option<terminal::Screen>),
+    /// The current run is being replaced. Holds its ID among the saved runs.
+    Replaced(String),
+}
+
+impl Page {
+    pub(super) fn apply_simulator(&mut self, action: SimulatorAction) {
+        match action {
+            // A crash also terminates the worker. Keep the crash report, which says more.
+            SimulatorAction::Lost(_) if matches!(self.simulator.phase, Phase::Crashed(_)) => {}
+            SimulatorAction::Lost(reason) => self.simulator.phase = Phase::Lost(reason),
+            SimulatorAction::Restarted => self.restart(),
+            SimulatorAction::Resumed(output) => {
+                self.opening.resumed = true;
+                if let Some(output) = output {
+                    self.terminal = Rc::new(output);
+                }
+            }
+            SimulatorAction::Replaced(id) => self.opening.left = Some(id),
+        }
+    }
+
+    pub(super) fn worker_loaded(&mut self, build: &str) {
+        // A worker that replaces a crashed one sends the draft again, if it has one.
+        self.learn.author = None;
+        if build != version::VERSION {
+            self.simulator.phase = Phase::Lost(t!("web-notice-build-mismatch").into());
+        }
+    }
+
+    /// Resets the state for a new worker, keeping the user's terminal, draft, layout and bookmarks.
+    fn restart(&mut self) {
+        let old = take(self);
+        *self = Page {
+            simulator: SimulatorState { reports: old.simulator.reports, ..Default::default() },
+            view: old.view,
+            layout: LayoutState::new(old.layout.panels),
+            terminal: old.terminal,
+            editor: EditorState { draft: old.editor.draft, ..Default::default() },
+            present: PresentState { presentation: old.present.presentation, ..Default::default() },
+            guide: old.guide,
+            guest: old.guest,
+            ..Page::default()
+        };
+        Rc::make_mut(&mut self.terminal).end_all();
+
+        if let Phase::Crashed(report) = old.simulator.phase {
+            self.simulator.reports.truncate(REPORTS_MAX - 1);
+            self.simulator.reports.push(report);
+            self.toasts.show(Notice::of(t!("web-notice-restarted")).with(NoticeAction::Report));
+        }
+    }
+}

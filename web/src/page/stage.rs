@@ -1,0 +1,229 @@
+//! What the stage shows: a diagram and its object, the Resources view or the Resilience test.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use protocol::{
+    FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage, ResourceTable,
+    Subscription, View,
+};
+
+use super::{BottomTab, Page, Pane, Screen};
+use crate::board::Board;
+
+/// The content of the stage in one run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StageState {
+    /// The items of each view that the worker has sent.
+    pub boards: BTreeMap<View, Rc<Board>>,
+    /// The object that each view was asked to focus on.
+    pub focus: BTreeMap<View, Key>,
+    /// The diagram items of the compared branch.
+    pub beside: Rc<Board>,
+    /// The objects that the Resources view lists, while it replaces the diagram.
+    pub resources: Option<Listing>,
+    /// The visible rows of the Resources view.
+    pub table: Rc<ResourceTable>,
+    /// Whether the Resilience test view replaces the diagram.
+    pub shows_resilience: bool,
+    /// The HTML of the Resilience test view, in parts.
+    pub resilience: Rc<Vec<String>>,
+}
+
+/// An action that changes what the stage shows.
+#[derive(Clone, Debug)]
+pub enum StageAction {
+    /// Switches to a diagram.
+    Show(View),
+    /// Sets the object that a diagram focuses on.
+    Focus(View, Key),
+    /// Switches to a diagram and focuses it on an object, without changing the right panel.
+    ShowObject(View, Key),
+    /// Opens the Resources view, or returns to the diagram.
+    Resources(Option<Listing>),
+    /// Opens the Resilience test view.
+    Resilience,
+    /// Sets the filters of the Resources view.
+    FilterResources {
+        /// The label selector.
+        selector: String,
+        /// The text that rows must contain.
+        filter: String,
+    },
+    /// Opens the diagram that best shows the selected object.
+    OpenDiagram,
+    /// Changes the grouping or coloring of the grid view.
+    GridOptions(GridOptions),
+}
+
+impl StageState {
+    /// Returns whether the stage shows a diagram, and not one of the views that replace it.
+    pub fn shows_diagram(&self) -> bool {
+        self.resources.is_none() && !self.shows_resilience
+    }
+
+    pub(super) fn return_to_diagram(&mut self) {
+        self.resources = None;
+        self.shows_resilience = false;
+    }
+
+    pub(super) fn apply_frame(&mut self, frame: &Frame) {
+        for view in &frame.beside {
+            Rc::make_mut(&mut self.beside).apply(view);
+        }
+        for view in &frame.views {
+            Rc::make_mut(self.boards.entry(view.view).or_default()).apply(view);
+        }
+    }
+}
+
+impl Page {
+    /// Looks up an item in the current diagram, then in the cluster view.
+    pub fn item(&self, key: &str) -> Option<Rc<Item>> {
+        let stage = self.run.stage.boards.get(&self.view).and_then(|board| board.item(key));
+        stage.or_else(|| self.run.stage.boards.get(&View::Cluster)?.item(key)).cloned()
+    }
+
+    /// Returns a view's items, which are empty until the worker sends them.
+    pub fn board(&self, view: View) -> Rc<Board> {
+        self.run.stage.boards.get(&view).cloned().unwrap_or_default()
+    }
+
+    /// Returns the views to subscribe to. The cluster view is always included, because the object
+    /// tree needs it.
+    pub fn subscriptions(&self) -> Vec<Subscription> {
+        let mut views = vec![View::Cluster];
+        if self.view != View::Cluster {
+            views.push(self.view);
+        }
+        views
+            .into_iter()
+            .map(|view| Subscription {
+                grid_options: self.grid_options,
+                view,
+                focus: self.run.stage.focus.get(&view).cloned(),
+            })
+            .collect()
+    }
+
+    pub(super) fn apply_stage(&mut self, action: StageAction) {
+        let stage = &mut self.run.stage;
+        match action {
+            StageAction::Show(view) => {
+                self.show(view);
+                self.focus_on_problem();
+            }
+            StageAction::Focus(view, key) if key.is_empty() => drop(stage.focus.remove(&view)),
+            StageAction::Focus(view, key) => drop(stage.focus.insert(view, key)),
+            StageAction::ShowObject(view, key) => {
+                self.show(view);
+                self.run.stage.focus.insert(view, key);
+            }
+            StageAction::Resources(listing) => {
+                if listing.is_none() {
+                    stage.table = Rc::default();
+                }
+                stage.resources = listing;
+                stage.shows_resilience = false;
+                self.open_bottom_tab(BottomTab::Diagram);
+            }
+            StageAction::Resilience => {
+                stage.resources = None;
+                stage.shows_resilience = true;
+                self.open_bottom_tab(BottomTab::Diagram);
+            }
+            StageAction::FilterResources { selector, filter } => {
+                if let Some(listing) = &mut stage.resources {
+                    listing.selector = selector;
+                    listing.filter = filter;
+                }
+            }
+            StageAction::OpenDiagram => self.closer(),
+            StageAction::GridOptions(grid_options) => self.grid_options = grid_options,
+        }
+    }
+
+    pub(super) fn show(&mut self, view: View) {
+        self.view = view;
+        self.run.side.awaiting_selection = false;
+        self.run.stage.return_to_diagram();
+        self.layout.view_tab = BottomTab::Diagram;
+        self.layout.front = Pane::Diagram;
+
+        // The worker resolves the selection to an object that this diagram can show.
+        // The map's focus is its namespace filter, which a selection doesn't change.
+        let selected = self.run.side.selected.clone().filter(|_| view != View::Application);
+        self.run.stage.focus.extend(selected.map(|key| (view, key)));
+        if let Some(board) = self.run.stage.boards.get_mut(&view) {
+            Rc::make_mut(board).fit();
+        }
+    }
+
+    /// Opens the selected object's diagram. During a lesson, presentation or comparison, or in
+    /// Follow mode, keeps the current diagram and focuses it on the object if possible.
+    pub(super) fn closer(&mut self) {
+        let free = self.screen == Screen::Play
+            && self.run.story.is_none()
+            && self.run.time.compared.is_none();
+        if let Some(view) = self
+            .run
+            .side
+            .selected
+            .as_deref()
+            .and_then(View::fitting)
+            .filter(|view| free || *view == self.view)
+        {
+            self.show(view);
+        }
+    }
+
+    /// Shows the Application map after the user has applied workloads, unless something else has
+    /// chosen the diagram.
+    pub(super) fn show_new_workloads(&mut self) {
+        let run = &self.run;
+        let is_guided =
+            self.learn.lesson.is_some() || run.tutorial.is_some() || run.story.is_some();
+        if !is_guided && run.time.compared.is_none() && !crate::query::is_figure() {
+            self.run.stage.focus.remove(&View::Application);
+            self.show(View::Application);
+        }
+    }
+
+    /// Stores the state of Follow mode.
+    pub(super) fn follow(&mut self, story: Option<Rc<FollowState>>) {
+        if story.is_some() && self.run.story.is_none() {
+            // Hops are animated between components, which only the cluster view shows.
+            if self.view != View::Cluster || !self.run.stage.shows_diagram() {
+                self.show(View::Cluster);
+            }
+            self.open_bottom_tab(BottomTab::Diagram);
+        }
+        self.run.story = story;
+    }
+
+    pub(super) fn resilience_changed(&mut self, message: ResilienceMessage) {
+        match message {
+            ResilienceMessage::View(parts) => self.run.stage.resilience = Rc::new(parts),
+            ResilienceMessage::Edit(name, text) => self.edit(&name, &text),
+            // The connection's message handler downloads the file.
+            ResilienceMessage::Download(_) => {}
+        }
+    }
+
+    /// Copies the lesson's goal markers to every diagram.
+    pub(super) fn mark_goals(&mut self) {
+        let aims = self.learn.lesson.as_ref().map(|lesson| lesson.aims.clone()).unwrap_or_default();
+        let differ = self.run.stage.boards.values_mut().filter(|board| *board.aims != aims);
+        differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
+    }
+
+    /// Copies the differences from the compared branch to every diagram, including that branch's.
+    pub(super) fn mark_differences(&mut self) {
+        let marks = self.run.time.compared.as_ref().map_or(&[][..], |compared| &compared.marks);
+        for board in self.run.stage.boards.values_mut().chain([&mut self.run.stage.beside]) {
+            if **board.differences != *marks {
+                Rc::make_mut(board).differences = Rc::new(marks.to_vec());
+            }
+        }
+    }
+}

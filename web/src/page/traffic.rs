@@ -1,0 +1,39 @@
+//! The state of the Browser and Traffic tabs.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use protocol::{Requests, Trace, WebPage};
+
+use super::{Diagnosis, Page};
+use crate::panel::browser::BrowserState;
+
+const TRACES_MAX: usize = 30;
+
+/// The HTTP requests of a run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TrafficState {
+    /// The Browser tab's state.
+    pub browser: Rc<BrowserState>,
+    /// Traced requests, newest first.
+    pub traces: Rc<VecDeque<Rc<Trace>>>,
+    /// Counts of the requests that Pods have sent since the start.
+    pub requests: Requests,
+}
+
+impl TrafficState {
+    pub(super) fn add_trace(&mut self, trace: Trace) {
+        let traces = Rc::make_mut(&mut self.traces);
+        traces.push_front(Rc::new(trace));
+        traces.truncate(TRACES_MAX);
+    }
+}
+
+impl Page {
+    pub(super) fn show_web_page(&mut self, mut web_page: WebPage) {
+        if self.diagnosis() != Diagnosis::Shown {
+            (web_page.cause, web_page.about) = Default::default();
+        }
+        Rc::make_mut(&mut self.run.traffic.browser).page = Some(web_page);
+    }
+}
