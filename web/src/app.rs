@@ -155,7 +155,7 @@ pub fn App() -> Html {
                         { deferred::panel(|| html! { <Resilience parts={page.run.stage.resilience.clone()} /> }) }
                     } else {
                         <Canvas view={page.view} board={page.board(page.view)} selected={page.run.side.selected.clone()} problems={page.shown_problems().total}
-                            playing={page.run.time.clock.playing} {stop} {presenting} {hide_diagnosis} spotlight={page.present.spotlight} grid_options={page.grid_options} />
+                            playing={page.run.time.clock.playing} {stop} {presenting} {hide_diagnosis} namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight} grid_options={page.grid_options} />
                     }
                     if page.run.time.compared.is_some() {
                         { deferred::html(|| html! { <ComparedCanvas view={page.view} board={page.run.stage.beside.clone()} names={names.clone()} selected={page.run.side.selected.clone()} /> }) }

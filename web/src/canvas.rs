@@ -5,10 +5,12 @@ mod animation;
 mod draw;
 mod export;
 mod focus;
+mod handles;
 mod highlight;
 mod map;
 mod map_guide;
 mod overflow;
+mod scale;
 mod spotlight;
 mod status_bar;
 mod table;
@@ -18,7 +20,7 @@ mod zoom;
 use std::rc::Rc;
 
 use diagram::diagrams::{TOP, application};
-use diagram::{BATCH_FROM, Board, Scene, Size, cluster_layout, layout, whole};
+use diagram::{BATCH_FROM, Board, Scene, Size, whole};
 use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
 use wasm_bindgen::JsCast;
@@ -39,8 +41,11 @@ pub use draw::Drawing;
 use draw::SvgDefs;
 pub use export::{save_bytes, save_text, still};
 pub use focus::focus;
+use handles::Handles;
 use highlight::HopHighlight;
 use map::use_map;
+pub use scale::drawn;
+use scale::{LastScale, Scaled, is_projected};
 use spotlight::Spotlight;
 use status_bar::StatusBar;
 use table::{Table, summary};
@@ -48,12 +53,10 @@ use toolbar::Toolbar;
 pub use toolbar::chooser;
 use zoom::{Zoom, use_zoom};
 
-/// The size of a still image. For a projector, a larger canvas scales the diagram up from it.
+/// The size of a still image.
 const DESIGN_SIZE: (f64, f64) = (900.0, 480.0);
-/// The maximum automatic scale.
+/// The maximum automatic scale of the Application map.
 const ZOOM_MAX: f64 = 1.75;
-/// The scales to try in Present mode, largest first.
-const PRESENT_SCALES: [f64; 3] = [1.5, 1.35, 1.2];
 
 /// Properties of [`Canvas`].
 #[derive(Clone, PartialEq, Properties)]
@@ -84,6 +87,11 @@ pub struct CanvasProps {
     /// The grouping and coloring of the grid view.
     #[prop_or_default]
     pub grid_options: GridOptions,
+    /// Whether the diagram has handles. An exam or a task that teaches a command has none.
+    #[prop_or(true)]
+    pub has_handles: bool,
+    /// The terminal's default namespace, which the commands of handles needn't name.
+    pub namespace: AttrValue,
 }
 
 /// Renders the diagram, or its table view, between the toolbar and the status bar.
@@ -97,14 +105,17 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let is_map = props.view == View::Application;
     // Selecting an object counts as looking for the cause.
     let hides_causes = props.hide_diagnosis && props.selected.is_none();
-    let board =
-        use_memo((props.view, props.board.clone(), hides_causes), |(view, board, hides_causes)| {
+    let board = use_memo(
+        (props.view, props.board.clone(), hides_causes, props.has_handles),
+        |(view, board, hides_causes, has_handles)| {
+            let mut board = board.clone();
             if *hides_causes {
-                Rc::new(diagram::symptoms_only(*view, board))
-            } else {
-                board.clone()
+                board = Rc::new(diagram::symptoms_only(*view, &board));
             }
-        });
+            if *has_handles { board } else { Rc::new(board.without_handles()) }
+        },
+    );
+    let last_scale = use_mut_ref(LastScale::default);
     let drawn = use_memo(
         (
             is_map.then(|| (map.request(), props.selected.clone())),
@@ -116,26 +127,27 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             (bus.language.clone(), bus.is_complete),
         ),
         |(_, view, board, size, presenting, is_whole, _)| {
-            if !is_map && !is_whole {
-                return drawn(*view, board, *size, *presenting);
+            if is_map {
+                let (scene, scale) =
+                    deferred::run(|| map.draw(props, *size)).unwrap_or((Rc::default(), 1.0));
+                return Scaled { scene, scale, slides: map.slides() };
             }
-            let fitted = || {
-                if is_map {
-                    return map.draw(props, *size);
-                }
-                let (scene, zoom) = whole(*view, board, *size);
-                (Rc::new(scene), zoom)
-            };
-            deferred::run(fitted).unwrap_or_else(|| (Rc::default(), 1.0))
+
+            let scaled = last_scale.borrow_mut().draw(*view, board, *size, *presenting);
+            let must_shrink = *is_whole && !scaled.scene.fits(*size, scaled.scale);
+            match must_shrink.then(|| deferred::run(|| whole(*view, board, *size))).flatten() {
+                Some((scene, scale)) => Scaled { scene: Rc::new(scene), scale, slides: false },
+                None => scaled,
+            }
         },
     );
     let larger = use_zoom(frame.clone(), props.view);
-    let (scene, zoom) = (drawn.0.clone(), drawn.1 * larger.times);
+    let (scene, zoom) = (drawn.scene.clone(), drawn.scale * larger.times);
     let high = (scene.h - TOP).max(0.0);
     let overflows = scene.w * zoom > size.w + 1.0 || high * zoom > size.h + 1.0;
     map::use_retry(&map, is_map);
     let fit = {
-        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.1);
+        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale);
         let content = Size { w: scene.w * scale, h: high * scale };
         Callback::from(move |_: MouseEvent| {
             map.rearrange();
@@ -190,7 +202,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     // Large diagrams skip fade-ins, which would blur together and need a compositor
                     // layer each.
                     <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("batched"),
-                        (is_map && map.slides()).then_some("slides"))}
+                        drawn.slides.then_some("slides"))}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
                             run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::Stage(StageAction::OpenDiagram)))} />
@@ -202,6 +214,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         </svg>
                     }
                     <Animations scene={scene.clone()} {zoom} beat={props.board.beat} pulses={props.board.pulses.clone()} />
+                    { deferred::html(|| html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} /> }) }
                     if props.spotlight {
                         { deferred::html(|| html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }
@@ -216,39 +229,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} problems={props.problems} />
         </section>
     }
-}
-
-/// Returns the largest scale at which the design size fits, rounded down to a step so that it
-/// rarely changes.
-fn zoom(size: Size) -> f64 {
-    let fits = (size.w / DESIGN_SIZE.0).min(size.h / (DESIGN_SIZE.1 - TOP));
-    ((fits * 20.0).floor() / 20.0).clamp(1.0, ZOOM_MAX)
-}
-
-/// Returns whether diagrams are read from a distance. Otherwise, a larger canvas shows more instead
-/// of enlarging the diagram.
-fn is_projected(presenting: bool) -> bool {
-    presenting || found(":root[data-theme=projector]").is_some()
-}
-
-/// Lays out a diagram, and returns the scene and its display scale.
-pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Scene>, f64) {
-    let at = |zoom: f64| {
-        let size = Size { w: size.w / zoom, h: size.h / zoom + TOP };
-        match view {
-            View::Cluster => cluster_layout(board, size),
-            _ => deferred::run(|| layout(view, board, size)).unwrap_or_default(),
-        }
-    };
-    let usual = if is_projected(presenting) { zoom(size) } else { 1.0 };
-    let larger = PRESENT_SCALES.iter().filter(|zoom| presenting && **zoom > usual);
-    let fits = |scene: &Scene, zoom: f64| {
-        scene.w * zoom <= size.w + 1.0 && (scene.h - TOP) * zoom <= size.h + 1.0
-    };
-    let mut larger = larger.map(|zoom| (at(*zoom), *zoom));
-    let fitting = larger.find(|(scene, zoom)| fits(scene, *zoom));
-    let (scene, zoom) = fitting.unwrap_or_else(|| (at(usual), usual));
-    (Rc::new(scene), zoom)
 }
 
 /// Formats a length in whole pixels for an attribute.
@@ -401,11 +381,5 @@ mod tests {
         assert_eq!(of_group(0, View::AllNodes), Some(View::Cluster));
         assert_eq!(of_group(8, View::Cluster), Some(View::Application));
         assert_eq!(of_group(42, View::Cluster), None);
-    }
-    #[test]
-    fn scale_grows_with_the_canvas() {
-        assert_eq!(zoom(Size { w: 390.0, h: 300.0 }), 1.0);
-        assert_eq!(zoom(Size { w: 1_000.0, h: 600.0 }), 1.1);
-        assert_eq!(zoom(Size { w: 4_000.0, h: 2_000.0 }), ZOOM_MAX);
     }
 }

@@ -4,6 +4,11 @@
 
 drawing-overflow = +{ $hidden } weitere
 drawing-overflow-failing = +{ $hidden } weitere, { $failing } fehlerhaft
+drawing-pod-ready = Bereit
+drawing-pod-running-not-ready = Läuft, nicht bereit
+drawing-pod-not-created = Noch nicht erstellt
+control-on = An
+control-off = Aus
 drawing-pod-starting = Startet
 drawing-pod-not-ready = nicht bereit
 drawing-legend-write = API-Schreibzugriff
@@ -11,8 +16,8 @@ drawing-legend-watch = Watch-Event
 drawing-legend-succeeded = erfolgreiche Anfrage
 drawing-legend-failed = fehlgeschlagene Anfrage
 drawing-legend-served = vom endenden Pod beantwortet
-drawing-goal-missing = fehlt
-drawing-goal-missing-description = { $name }, fehlt noch
+drawing-goal-missing = Dein Ziel
+drawing-goal-missing-description = Dein Ziel: { $name }
 
 ## The cluster diagram.
 

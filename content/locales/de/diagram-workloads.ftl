@@ -21,25 +21,22 @@ service-label-not-selected = Nicht gewählt: { $label }
 
 ## deployment
 
+workload-label-replicas = Replikate
 deployment-label-older = Ältere Revisionen
-deployment-label-min-ready = ≥ { $count } bereit (maxUnavailable)
-deployment-label-max-pods = ≤ { $count ->
-    [one] 1 Pod
-   *[other] { $count } Pods
-}{ $strategy ->
-    [Recreate] {""}
-   *[other] {" "}(maxSurge)
+deployment-label-image = Image
+deployment-label-paused = Pausiert
+deployment-label-probe = Probe
+deployment-label-min-ready = Rollout-Minimum: { $count }
+deployment-label-desired = { $count ->
+    [one] Soll: 1 Pod
+   *[other] Soll: { $count } Pods
 }
-deployment-label-replicaset = ReplicaSet, Revision { $revision }
-deployment-label-ready = { $age ->
-    [new] neu: { $ready } von { $all } bereit
-    [old] alt: { $ready } von { $all } bereit
-   *[other] { $ready } von { $all } bereit
-}
-deployment-label-empty = auf 0 skaliert, bleibt für Rollbacks
-deployment-label-old-pods-stay = Alte Pods bleiben, bis diese bereit sind.
+deployment-label-scaled-up = Auf { $count } hochskaliert
+deployment-label-scaled-down = Auf { $count } herunterskaliert
+deployment-label-empty = Auf 0 skaliert, bleibt für ein Rollback
+deployment-label-roll-back = Zurückrollen
 deployment-label-revision = Revision { $revision }
-deployment-label-changed = geändert: { $fields }
+deployment-label-changed = ReplicaSet · { $images } · { $fields } geändert
 
 ## network-policy
 

@@ -96,3 +96,9 @@ help-used-quiz = { $count ->
     [one] 1 Quizversuch
    *[other] { $count } Quizversuche
 }
+
+## Handles
+
+handle-delete = { $object } löschen
+handle-needs-word = Gib ein Wort ein, das nicht mit einem Bindestrich beginnt.
+handle-needs-labels = Schreibe Labels als key=value, getrennt durch Kommas.

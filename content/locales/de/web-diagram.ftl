@@ -34,6 +34,9 @@ web-about-plug-kube-proxy = kube-proxy starten
 web-about-unplug-kube-proxy = kube-proxy stoppen
 
 web-canvas-label = Diagramm „{ $title }“. { $question } Mit den Pfeiltasten wechselst du zwischen den Objekten.
+web-handle-choose = Anderes Objekt zeigen
+web-handle-run = Ausführen
+web-handle-cancel = Abbrechen
 web-canvas-zoom = Zoom
 web-canvas-zoom-out = Verkleinern
 web-canvas-zoom-fit = Einpassen

@@ -4,6 +4,11 @@
 
 drawing-overflow = +{ $hidden } more
 drawing-overflow-failing = +{ $hidden } more, { $failing } failing
+drawing-pod-ready = Ready
+drawing-pod-running-not-ready = Running, not ready
+drawing-pod-not-created = Not created yet
+control-on = On
+control-off = Off
 drawing-pod-starting = Starting
 drawing-pod-not-ready = not ready
 drawing-legend-write = API write
@@ -11,8 +16,8 @@ drawing-legend-watch = watch event
 drawing-legend-succeeded = successful request
 drawing-legend-failed = failed request
 drawing-legend-served = served by the terminating Pod
-drawing-goal-missing = missing
-drawing-goal-missing-description = { $name }, still missing
+drawing-goal-missing = Your goal
+drawing-goal-missing-description = Your goal: { $name }
 
 ## The cluster diagram.
 

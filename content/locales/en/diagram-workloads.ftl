@@ -21,25 +21,22 @@ service-label-not-selected = Not selected: { $label }
 
 ## deployment
 
+workload-label-replicas = Replicas
 deployment-label-older = Older revisions
-deployment-label-min-ready = ≥ { $count } ready (maxUnavailable)
-deployment-label-max-pods = ≤ { $count ->
-    [one] 1 Pod
-   *[other] { $count } Pods
-}{ $strategy ->
-    [Recreate] {""}
-   *[other] {" "}(maxSurge)
+deployment-label-image = Image
+deployment-label-paused = Paused
+deployment-label-probe = Probe
+deployment-label-min-ready = Rollout minimum: { $count }
+deployment-label-desired = { $count ->
+    [one] Desired: 1 Pod
+   *[other] Desired: { $count } Pods
 }
-deployment-label-replicaset = ReplicaSet, revision { $revision }
-deployment-label-ready = { $age ->
-    [new] new: { $ready } of { $all } ready
-    [old] old: { $ready } of { $all } ready
-   *[other] { $ready } of { $all } ready
-}
-deployment-label-empty = scaled to 0, kept for rollbacks
-deployment-label-old-pods-stay = Old Pods stay until these are ready.
+deployment-label-scaled-up = Scaled up to { $count }
+deployment-label-scaled-down = Scaled down to { $count }
+deployment-label-empty = Scaled to 0, and kept for a rollback
+deployment-label-roll-back = Roll back
 deployment-label-revision = Revision { $revision }
-deployment-label-changed = changed: { $fields }
+deployment-label-changed = ReplicaSet · { $images } · changed { $fields }
 
 ## network-policy
 

@@ -96,3 +96,9 @@ help-used-quiz = { $count ->
     [one] 1 quiz attempt
    *[other] { $count } quiz attempts
 }
+
+## Handles
+
+handle-delete = Delete { $object }
+handle-needs-word = Type one word that doesn't start with a hyphen.
+handle-needs-labels = Write labels as key=value, separated by commas.

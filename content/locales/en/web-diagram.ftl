@@ -34,6 +34,9 @@ web-about-plug-kube-proxy = Plug in kube-proxy
 web-about-unplug-kube-proxy = Unplug kube-proxy
 
 web-canvas-label = { $title } diagram. { $question } Use the arrow keys to move between objects.
+web-handle-choose = Show another object
+web-handle-run = Run
+web-handle-cancel = Cancel
 web-canvas-zoom = Zoom
 web-canvas-zoom-out = Zoom out
 web-canvas-zoom-fit = Zoom to fit

@@ -1,12 +1,9 @@
-//! The page's copy of one diagram: items by key, each in a stable slot. Only the Deployment diagram
-//! compacts its slots.
+//! The page's copy of one diagram: items by key, each in a stable slot.
 
 use std::rc::Rc;
 
 use base::BTreeMap;
-use protocol::{
-    Answer, Choice, GoalMarker, Grid, Item, Key, Kind, Op, Pulse, StatusIcon, View, ViewFrame,
-};
+use protocol::{Answer, Choice, GoalMarker, Grid, Item, Key, Kind, Op, Pulse, View, ViewFrame};
 
 /// The items of one diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -102,7 +99,11 @@ impl Board {
                     || parent.as_ref().is_none_or(|parent| self.items.contains_key(parent))
             });
         }
-        if frame.view == View::Deployment {
+        // Where Pods are drawn on their nodes, the gaps keep a busy picture still.
+        if !matches!(
+            frame.view,
+            View::Cluster | View::AllNodes | View::NodeResources | View::Application
+        ) {
             self.close_up();
         }
         if !pulses.is_empty() {
@@ -137,8 +138,7 @@ impl Board {
         self.rows.get(&(parent.map(Rc::from), kind)).map_or(0, |slots| slots.0.len())
     }
 
-    /// Releases the trailing empty slots of every list. Except for a Deployment's Pods, this is the
-    /// only way that a diagram shrinks.
+    /// Releases the trailing empty slots of every list. Lists of Pods also shrink in `close_up`.
     pub fn fit(&mut self) {
         for slots in self.rows.values_mut() {
             while slots.0.last() == Some(&None) {
@@ -155,6 +155,17 @@ impl Board {
     /// Returns whether there are no items.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
+    }
+
+    /// Returns a copy without handles, for an exam or a task that teaches a command.
+    pub fn without_handles(&self) -> Board {
+        let mut board = self.clone();
+        for slot in board.items.values_mut() {
+            let item = Rc::make_mut(&mut slot.item);
+            item.handles.clear();
+            item.is_deletable = false;
+        }
+        board
     }
 
     /// Adds or updates an item.
@@ -182,25 +193,21 @@ impl Board {
         }
     }
 
-    /// Moves surge Pods into freed slots below the desired replica count, and drops the extra
-    /// slots. The Deployment diagram's limit lines are positioned by slot count.
+    /// Moves the last Pods of each list into the slots that others have freed, so that the list has
+    /// no gaps and the remaining Pods keep their slots.
     fn close_up(&mut self) {
-        let head = self.root(Kind::Deployment).map(|seat| &seat.item.model);
-        let Some(protocol::Model::Rollout(rollout)) = head else { return };
-        let wanted = rollout.replicas as usize;
         for (_, slots) in self.rows.iter_mut().filter(|((_, kind), _)| *kind == Kind::Pod) {
-            for from in wanted..slots.0.len() {
-                let Some(free) = slots.0[..wanted].iter().position(Option::is_none) else { break };
-                let seat = slots.0[from].as_ref().and_then(|key| self.items.get_mut(key));
-                if let Some(seat) =
-                    seat.filter(|seat| seat.item.state.mark != StatusIcon::Terminating)
-                {
-                    seat.slot = free;
-                    slots.0.swap(from, free);
+            while let Some(free) = slots.0.iter().position(Option::is_none) {
+                let last = slots.0.last().and_then(|key| self.items.get_mut(key.as_ref()?));
+                match last {
+                    // The slot of a numbered Pod has a meaning.
+                    Some(last) if last.item.seat.is_some() => break,
+                    Some(last) => {
+                        last.slot = free;
+                        slots.0.swap_remove(free);
+                    }
+                    None => drop(slots.0.pop()),
                 }
-            }
-            while slots.0.len() > wanted && slots.0.last() == Some(&None) {
-                slots.0.pop();
             }
         }
     }

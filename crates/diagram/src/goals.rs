@@ -62,6 +62,8 @@ fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
         spans: Vec::new(),
         facts: Vec::new(),
         edges: Vec::new(),
+        handles: Vec::new(),
+        is_deletable: false,
     }
 }
 
@@ -87,9 +89,9 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     newest.map(|holder| Some(holder.key.clone()))
 }
 
-/// Returns the workload name in a Pod's label.
+/// Returns the workload name in a Pod's label: the part before the generated suffix.
 fn workload(pod: &Rc<Item>) -> &str {
-    pod.label.split('·').next().unwrap_or_default().trim_end()
+    pod.label.rsplit_once('-').map_or(&pod.label, |(workload, _)| workload)
 }
 
 /// Styles the outlines in a scene, and flags the items in the wrong state.
@@ -155,7 +157,7 @@ mod tests {
             }))
         };
         let pod = Item {
-            label: "web ·x5tc4".into(),
+            label: "web-…x5tc4".into(),
             ..item("pod/web-x5tc4", Kind::Pod, Some("replicaset/new"))
         };
         vec![

@@ -5,9 +5,10 @@
 //! with one module per diagram in [`diagrams`]. [`Painter`] draws primitives and the shapes of
 //! Kubernetes objects.
 //!
-//! Lengths are in CSS pixels, and text is at least 12 pixels high. The classes are defined in
-//! `web/styles/stage.css`.
+//! Lengths are in CSS pixels before [`fill`] enlarges a scene, and text is at least 12 pixels high.
+//! The classes are defined in `web/styles/stage.css` and `shapes.css`.
 
+mod area;
 mod batch;
 mod board;
 mod cells;
@@ -17,20 +18,23 @@ mod goals;
 mod marks;
 mod painter;
 pub mod sample;
+mod scale;
 mod scene;
 mod shapes;
 mod svg;
 mod symptoms;
 mod text;
 
+pub use area::Area;
 pub use batch::{BATCH_FROM, CHIPS};
 pub use board::{Board, Slot};
 pub use cells::{Cell, Cells};
 pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use painter::{Class, Painter, Run, Shape};
-pub use scene::{Figure, Part, Scene, Size, Way, along};
-pub use shapes::BAND;
+pub use scale::{PROJECTED_SCALE, at_scale, fill, scale_for};
+pub use scene::{Figure, Folding, Part, PlacedKnob, Scene, Size, Way, along};
+pub use shapes::{BAND, Knob, pod_status};
 pub use svg::{STYLE, markup, svg};
 pub use symptoms::symptoms_only;
 pub use text::{fit, width_of};

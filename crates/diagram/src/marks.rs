@@ -23,6 +23,16 @@ pub fn mark_name(mark: StatusIcon) -> &'static str {
     }
 }
 
+/// Returns the name of the symbol that shows a status as a dot.
+pub fn dot_of(mark: StatusIcon) -> String {
+    let name = match mark {
+        StatusIcon::Failed => "crash",
+        StatusIcon::Plain | StatusIcon::Unknown | StatusIcon::Off => "pending",
+        other => mark_name(other),
+    };
+    format!("c-{name}")
+}
+
 /// Returns the name of the symbol for a kind.
 pub fn glyph_of(kind: Kind) -> &'static str {
     match kind {

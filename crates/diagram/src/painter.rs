@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use crate::shapes::Knob;
 use crate::text::width_of;
 
 /// An element's CSS classes from `web/styles/stage.css`, such as `t13 b q`.
@@ -58,6 +59,8 @@ pub enum Shape {
         h: f64,
         class: Class,
     },
+    /// A handle.
+    Knob(Box<Knob>),
 }
 
 /// Collects shapes in drawing order.

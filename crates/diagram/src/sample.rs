@@ -24,6 +24,8 @@ pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
         spans: vec![],
         facts: vec![],
         edges: vec![],
+        handles: vec![],
+        is_deletable: false,
     }
 }
 
@@ -45,7 +47,8 @@ pub fn reworded(board: &Board, words: &str) -> Board {
     let put = |text: &mut String| {
         if text.parse::<f64>().is_err() && !text.is_empty() {
             // Keep a Pod name suffix, which the cluster generates.
-            *text = if text.contains('·') { format!("{words} ·x7k2p") } else { words.to_owned() };
+            *text =
+                if text.contains('…') { format!("{words}-…x7k2p") } else { words.to_owned() };
         }
     };
     let ops = board.items().map(|item| {

@@ -1,6 +1,7 @@
 //! A laid-out diagram: figures for items, background shapes, and the routes between items.
 
 mod buttons;
+mod measure;
 mod routes;
 mod text_fit;
 
@@ -9,8 +10,11 @@ use std::rc::Rc;
 use base::BTreeMap;
 use protocol::{Item, Overflow};
 
+use crate::area::Area;
 use crate::cells::Cells;
+use crate::diagrams::TOP;
 use crate::painter::{Class, Painter, Shape};
+pub use measure::PlacedKnob;
 pub use routes::along;
 
 /// The space available to a diagram.
@@ -67,6 +71,18 @@ pub struct Way {
     pub points: Vec<(f64, f64)>,
 }
 
+/// How much detail a scene has given up, from the least to the most.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Folding {
+    /// Every object has its name.
+    #[default]
+    None,
+    /// Some Pods are only dots.
+    Dots,
+    /// Some objects are only counted.
+    Counts,
+}
+
 /// A laid-out diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
@@ -80,6 +96,9 @@ pub struct Scene {
     pub ways: Vec<Way>,
     /// The grid cells, for diagrams that have a grid.
     pub cells: Option<Rc<Cells>>,
+    /// How much detail was given up for lack of space.
+    pub folding: Folding,
+    pub(crate) name_area: Option<Area>,
     painter: Painter,
     /// The boxes that hide pulses, as left, top, right and bottom.
     covers: Vec<[f64; 4]>,
@@ -101,6 +120,11 @@ impl Figure {
     /// Returns the center point.
     pub fn center(&self) -> (f64, f64) {
         (self.x + self.w / 2.0, self.y + self.h / 2.0)
+    }
+
+    /// Returns the figure's box.
+    pub fn area(&self) -> Area {
+        Area { x: self.x, y: self.y, w: self.w, h: self.h }
     }
 
     /// Returns the key of the figure's item.
@@ -148,6 +172,28 @@ impl Scene {
             shapes: painter.shapes,
         };
         self.parts.push(Part::Figure(Rc::new(figure)));
+    }
+
+    /// Draws an item that fills an area. `draw` gets that area relative to its own top-left corner.
+    pub fn object(
+        &mut self,
+        item: &Rc<Item>,
+        area: Area,
+        radius: f64,
+        draw: &mut dyn FnMut(&mut Painter, Area),
+    ) {
+        let Area { x, y, w, h } = area;
+        self.item(item, [x, y, w, h, radius], "object", |painter| draw(painter, area.local()));
+    }
+
+    /// Returns where the subject's name is, if the diagram has other objects to choose from.
+    pub fn name_area(&self) -> Option<Area> {
+        self.name_area
+    }
+
+    /// Returns whether the whole scene is visible in a pane at a scale.
+    pub fn fits(&self, pane: Size, scale: f64) -> bool {
+        self.w * scale <= pane.w + 1.0 && (self.h - TOP) * scale <= pane.h + 1.0
     }
 
     /// Makes the figure of `by` represent the item `key`, which is not drawn.

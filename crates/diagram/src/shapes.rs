@@ -1,6 +1,18 @@
 //! The shapes of Kubernetes objects. Each has fixed corners and stretches in the middle.
 
+mod boxes;
+mod controls;
+mod labels;
+mod pods;
+mod time;
+mod wires;
+
 use protocol::{Item, StatusIcon};
+
+pub use boxes::{Look, PANEL_RADIUS, REGION_RADIUS};
+pub use controls::{CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob};
+pub use labels::Heading;
+pub use pods::{PillStyle, pill_width, pod_status};
 
 use crate::marks::mark_name;
 use crate::painter::{Painter, n};
@@ -145,12 +157,7 @@ impl Painter {
 
     /// Draws a Pod as a chip.
     pub fn chip(&mut self, x: f64, y: f64, mark: StatusIcon) {
-        let name = match mark {
-            StatusIcon::Failed => "crash",
-            StatusIcon::Plain | StatusIcon::Unknown | StatusIcon::Off => "pending",
-            other => mark_name(other),
-        };
-        self.glyph(format!("c-{name}"), x, y, CHIP.0);
+        self.glyph(crate::marks::dot_of(mark), x, y, CHIP.0);
     }
 
     /// Draws a node as a panel. Its footer, `lip` high, is for the name and gauges.

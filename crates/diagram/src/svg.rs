@@ -3,16 +3,19 @@
 
 use std::fmt::Write as _;
 
-use protocol::Answer;
+use protocol::{Answer, Effect};
 
+use crate::area::Area;
 use crate::marks::{DEFS, mark_name};
 use crate::painter::{Shape, n};
 use crate::scene::{Part, Scene};
+use crate::shapes::Knob;
 
 /// The style sheets that a diagram needs outside the page.
 pub const STYLE: &str = concat!(
     include_str!("../../../web/styles/tokens.css"),
     include_str!("../../../web/styles/stage.css"),
+    include_str!("../../../web/styles/shapes.css"),
     include_str!("../../../web/styles/map.css")
 );
 
@@ -134,7 +137,20 @@ fn put(out: &mut String, shapes: &Shape) {
                 escaped(class)
             ),
         ),
+        Shape::Knob(knob) => put_knob(out, knob),
     }
+}
+
+fn put_knob(out: &mut String, knob: &Knob) {
+    let (class, icon_class) = match knob.handle.effect {
+        Effect::Disabled(_) => ("knob disabled", "line-icon quiet"),
+        _ => ("knob", "line-icon accent"),
+    };
+    let (x, y, r) = (knob.area.center_x(), knob.area.center_y(), knob.area.w / 2.0);
+    put(out, &Shape::Circle { x, y, r: r - 0.8, class: class.into() });
+
+    let Area { x, y, w, h } = knob.area.centered(r * 1.15, r * 1.15);
+    put(out, &Shape::Glyph { name: knob.icon.into(), x, y, w, h, class: icon_class.into() });
 }
 
 fn escaped(text: &str) -> String {

@@ -50,14 +50,15 @@ pub fn fit(text: &str, width: f64, class: &str) -> String {
         return text.into();
     }
     let chars: Vec<char> = text.chars().collect();
-    let tail = chars.iter().rposition(|&c| c == '·').unwrap_or(chars.len().saturating_sub(5));
+    let tail = chars.len().saturating_sub(5);
     let end: String = chars[tail..].iter().collect();
     let room = width - width_of("…", class) - width_of(&end, class);
     let mut start = String::new();
     let mut used = 0.0;
     for &c in &chars[..tail] {
         used += width_of(c.encode_utf8(&mut [0; 4]), class);
-        if used > room {
+        // A name that already has an ellipsis doesn't get a second one.
+        if used > room || c == '…' {
             break;
         }
         start.push(c);
@@ -109,11 +110,11 @@ mod tests {
 
     #[test]
     fn a_text_that_fits_stays() {
-        check("web ·x7k2p", 90.0, "web ·x7k2p");
+        check("web-…x7k2p", 90.0, "web-…x7k2p");
     }
     #[test]
     fn the_end_of_a_pod_stays() {
-        check("storefront ·x7k2p", 82.0, "storef…·x7k2p");
+        check("storefront-…x7k2p", 78.0, "storef…x7k2p");
     }
     #[test]
     fn the_end_of_a_name_stays() {

@@ -132,7 +132,7 @@ pub struct Inspection {
     pub kind: Kind,
     /// The kind and location: `Pod on node-1`, `Service in shop`.
     pub place: String,
-    /// The short display name: `web ·abcde`.
+    /// The short display name: `web-…abcde`.
     pub title: String,
     /// The explanation of the object's state, with suggested fixes.
     pub answer: Answer,

@@ -1,8 +1,9 @@
 //! The contents of a diagram: items, the edges between them, and animated pulses.
 
+use i18n::t;
 use serde::{Deserialize, Serialize};
 
-use crate::{Fact, Micros, Model};
+use crate::{Fact, Handle, HandleKind, Micros, Model};
 
 /// Identifies an item across all diagrams: `node/node-1`, `pod/default/web-7d4b9-abcde`,
 /// `part/etcd`.
@@ -178,7 +179,7 @@ pub struct Item {
     pub namespace: String,
     /// The full name.
     pub name: String,
-    /// The short display name. For a Pod, its workload and name suffix: `web ·abcde`.
+    /// The short display name. For a Pod, an ellipsis replaces the template hash: `web-…abcde`.
     pub label: String,
     /// The accessible name, also used in the object tree: `pod default/web-7d4b9-abcde`.
     pub spoken: String,
@@ -200,6 +201,37 @@ pub struct Item {
     pub edges: Vec<Edge>,
     /// The data that only one diagram needs.
     pub model: Model,
+    /// The controls that change the object, apart from Delete.
+    pub handles: Vec<Handle>,
+    /// Whether the object can have a Delete handle. See [`Item::delete_handle`].
+    pub is_deletable: bool,
+}
+
+impl Item {
+    /// Returns the first handle of a kind.
+    pub fn handle(&self, kind: HandleKind) -> Option<&Handle> {
+        self.handles.iter().find(|handle| handle.kind == kind)
+    }
+
+    /// Returns the handle of a kind for one label, key or container.
+    pub fn handle_on(&self, kind: HandleKind, target: &str) -> Option<&Handle> {
+        self.handles.iter().find(|handle| handle.kind == kind && handle.target == target)
+    }
+
+    /// Returns the handle that deletes the object. It's derived from the key instead of being sent,
+    /// because a diagram can have thousands of Pods and draws few of their handles.
+    pub fn delete_handle(&self) -> Option<Handle> {
+        let (resource, _) = self.key.split_once('/').filter(|_| self.is_deletable)?;
+        let label = t!("handle-delete", object = self.spoken);
+
+        // The name of an RBAC object may look like a flag.
+        let path = format!("{resource}/{}", self.name);
+        let words: &[&str] = match self.name.starts_with('-') {
+            true => &["delete", &path],
+            false => &["delete", resource, &self.name],
+        };
+        Some(Handle::new(HandleKind::Delete, label, &self.namespace, words))
+    }
 }
 
 /// The kind of traffic that a [`Pulse`] represents, which determines its color.
@@ -224,7 +256,7 @@ pub struct Pulse {
     pub tone: Tone,
     /// The full description: `kubectl create Pod default/web`.
     pub caption: String,
-    /// The short label on a write marker: `web ·abcde to node-2`. Empty for unlabeled dots.
+    /// The short label on a write marker: `web-…abcde to node-2`. Empty for unlabeled dots.
     pub word: String,
     /// The duration in virtual time.
     pub took: Micros,

@@ -19,6 +19,7 @@ mod files;
 mod follow;
 mod grades;
 mod grid;
+mod handle;
 mod inspect;
 mod item;
 mod lesson;
@@ -58,6 +59,7 @@ pub use grades::{
     ClassReport, Graded, HelpUsed, StepResult, Stopped, StudentTotal, TranscriptEntry,
 };
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
+pub use handle::{Effect, Handle, HandleKind, Step, Syntax, json_string};
 pub use inspect::{
     Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,
 };

@@ -35,6 +35,8 @@ pub enum Model {
     Overflow(Overflow),
     /// The object in focus, which doesn't exist. It's the diagram's only item.
     Absent,
+    /// A Pod that was deleted moments ago. It's drawn dashed, and no count includes it.
+    DeletedPod,
     // Cluster and Pods.
     PlacedPod(cluster::PlacedPod),
     NodeRequests(cluster::NodeRequests),

@@ -20,7 +20,7 @@ pub fn find(world: &World, text: &str) -> Found {
     let is_label = |word: &&str| word.contains('=');
     let all = text.split_whitespace().take(WORDS_MAX);
     let labels: Vec<(&str, &str)> = all.clone().filter_map(|word| word.split_once('=')).collect();
-    let words = all.filter(|word| !is_label(word)).flat_map(|word| word.split(['/', '·']));
+    let words = all.filter(|word| !is_label(word)).flat_map(|word| word.split(['/', '…']));
     let words: Vec<String> = words.take(WORDS_MAX).map(str::to_ascii_lowercase).collect();
     let fits = |(key, object): &(&Key, &Object)| {
         if words.is_empty() && labels.is_empty() {

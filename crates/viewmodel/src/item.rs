@@ -1,6 +1,7 @@
 //! Item keys, display names and constructors shared by all diagrams.
 
 use api::core::v1::Pod;
+use api::meta::v1::OwnerReference;
 use api::object::{Key as ObjectKey, KindInfo};
 use api::{Object, Resource};
 use base::Str;
@@ -9,6 +10,7 @@ use protocol::{Fact, Item, Key, Kind, State, StatusIcon};
 
 use crate::diagrams::Subject;
 use crate::status::pod_state;
+use crate::world::World;
 
 /// Returns an object's item key: `pod/default/web`, `node/node-1`.
 pub fn key_of(info: &KindInfo, key: &ObjectKey) -> Key {
@@ -135,6 +137,8 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         spans: Vec::new(),
         facts: Vec::new(),
         edges: Vec::new(),
+        handles: Vec::new(),
+        is_deletable: false,
     }
 }
 
@@ -144,6 +148,7 @@ pub fn of_object(object: &dyn Resource, key: &ObjectKey) -> Item {
     Item {
         namespace: key.namespace.to_string(),
         spoken: format!("{} {key}", info.singular),
+        is_deletable: object.meta().deletion_timestamp.is_none(),
         ..plain(&key_of(info, key), kind_of(info), &key.name)
     }
 }
@@ -159,41 +164,78 @@ pub fn of_pod(pod: &Pod) -> Item {
     if restarts > 0 {
         facts.push(fact(t!("object-status-restarts-label"), restarts.to_string()));
     }
-    Item { label: short_name(pod), state: pod_state(pod), facts, ..of_object(pod, &key) }
+
+    let item = of_object(pod, &key);
+    let has_finished = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
+    // Deleting the mirror of a static Pod doesn't stop it.
+    let is_static = controller(pod).is_some_and(|owner| owner.kind == "Node");
+    let is_deletable = item.is_deletable && !has_finished && !is_static;
+    Item { label: short_name(pod), state: pod_state(pod), facts, is_deletable, ..item }
 }
 
-/// Returns a Pod's workload and name suffix: `web ·x7k2p`. A standalone Pod keeps its full name.
+/// Creates the item for a Pod from [`Memory::deleted_pods`](crate::memory::Memory::deleted_pods).
+///
+/// The item keeps the Pod's key, and so its position, unless a new Pod has the same name.
+pub fn of_deleted_pod(world: &World, pod: &Pod) -> Item {
+    let key = ObjectKey::of(&pod.metadata);
+    let mut item = of_object(pod, &key);
+    if world.get::<Pod>(&key).is_some() {
+        item.key.push_str("#deleted");
+    }
+
+    Item {
+        label: short_name(pod),
+        state: state(StatusIcon::Plain, t!("object-status-deleted")),
+        model: protocol::Model::DeletedPod,
+        is_deletable: false,
+        ..item
+    }
+}
+
+/// Returns a Pod's name with an ellipsis in place of its template hash or CronJob timestamp:
+/// `web-…x7k2p`. Other Pods keep their full names.
 pub fn short_name(pod: &Pod) -> String {
-    let name = &pod.metadata.name;
-    let Some(owner) = pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))
-    else {
-        return released_name(pod).unwrap_or_else(|| name.to_string());
-    };
-    // A static Pod's name ends in its node's name.
-    if owner.kind == "Node"
-        && let Some(part) = name.strip_suffix(&format!("-{}", owner.name))
-    {
-        return format!("{part} ·{}", owner.name);
+    let meta = &pod.metadata;
+    match (name_before_hash(pod), meta.name.rsplit_once('-')) {
+        (Some(workload), Some((_, suffix))) => format!("{workload}-…{suffix}"),
+        _ => meta.name.to_string(),
     }
-    let Some(tail) = name.strip_prefix(&format!("{}-", owner.name)) else {
-        return name.to_string();
-    };
-    // The ordinal of a StatefulSet's Pod is part of its identity, so keep the full name.
-    if owner.kind == "StatefulSet" {
-        return name.to_string();
-    }
-    let hash = pod.metadata.labels.get("pod-template-hash").map_or("", |hash| hash.as_str());
-    let workload = owner.name.strip_suffix(&format!("-{hash}")).unwrap_or(&owner.name);
-    format!("{workload} ·{tail}")
 }
 
-/// Returns the short name of a Pod that its ReplicaSet has released.
-fn released_name(pod: &Pod) -> Option<String> {
+/// Returns the name of a Pod's Deployment, CronJob or other controller, or else its own name.
+pub fn workload_name(pod: &Pod) -> &str {
+    let name = pod.metadata.name.as_str();
+    match controller(pod) {
+        // A static Pod's name ends in its node's name.
+        Some(owner) if owner.kind == "Node" => {
+            let component = name.strip_suffix(owner.name.as_str());
+            component.and_then(|component| component.strip_suffix('-')).unwrap_or(name)
+        }
+        Some(owner) => name_before_hash(pod).unwrap_or(&owner.name),
+        None => name_before_hash(pod).unwrap_or(name),
+    }
+}
+
+/// Returns the part of a Pod's name before the template hash or CronJob timestamp, if it has one.
+fn name_before_hash(pod: &Pod) -> Option<&str> {
+    /// A CronJob names its Jobs after the minutes since 1970.
+    const TIMESTAMP_DIGITS: usize = 8;
+
     let meta = &pod.metadata;
-    let tail = meta.name.strip_prefix(meta.generate_name.as_str())?;
-    let hash = meta.labels.get("pod-template-hash")?;
-    let workload = meta.generate_name.strip_suffix(&format!("-{hash}-"))?;
-    Some(format!("{workload} ·{tail}"))
+    let owner = controller(pod);
+    // A Pod that its ReplicaSet has released still has the prefix that it was named from.
+    let prefix = owner.map_or(meta.generate_name.trim_end_matches('-'), |owner| &owner.name);
+    let (workload, last) = prefix.rsplit_once('-').filter(|_| meta.name.starts_with(prefix))?;
+
+    let is_hash = meta.labels.get("pod-template-hash").is_some_and(|hash| hash == last);
+    let is_timestamp = owner.is_some_and(|owner| owner.kind == "Job")
+        && last.len() == TIMESTAMP_DIGITS
+        && last.bytes().all(|byte| byte.is_ascii_digit());
+    (is_hash || is_timestamp).then_some(workload)
+}
+
+fn controller(pod: &Pod) -> Option<&OwnerReference> {
+    pod.metadata.owner_references.iter().find(|owner| owner.controller == Some(true))
 }
 
 /// Formats an object's labels as a comma-separated `key=value` list.

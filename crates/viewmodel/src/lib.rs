@@ -16,6 +16,7 @@ mod diagrams;
 mod external;
 mod facts;
 mod find;
+mod handles;
 mod infra;
 mod inspect;
 mod item;
@@ -59,6 +60,7 @@ i18n::catalog!(
     "viewmodel-workloads",
     "viewmodel-network",
     "viewmodel-config",
+    "viewmodel-handles",
     "viewmodel-cluster",
     "viewmodel-inspector",
     "viewmodel-why",

@@ -31,6 +31,8 @@ const SAMPLES_MAX: usize = 240;
 
 /// The maximum number of recorded deletions.
 const DELETED_MAX: usize = 128;
+/// How long a diagram usually shows a Pod after its deletion.
+pub const DELETED_POD_SHOWN: Duration = Duration::secs(5);
 
 /// A finished run of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,6 +101,8 @@ pub struct Memory {
     deleted: VecDeque<(&'static str, Key, Instant)>,
     /// The recently deleted Services, newest first.
     deleted_services: VecDeque<(Object, Instant)>,
+    /// The recently deleted Pods, newest first.
+    deleted_pods: VecDeque<(Object, Instant)>,
 }
 
 impl Memory {
@@ -125,6 +129,10 @@ impl Memory {
     /// Records a deletion, if workloads can refer to objects of this kind.
     pub fn note_deleted(&mut self, now: Instant, key: &Key, object: &Object) {
         let kind = object.info().kind;
+        if kind == "Pod" {
+            self.deleted_pods.truncate(DELETED_MAX - 1);
+            self.deleted_pods.push_front((object.clone(), now));
+        }
         if kind == "Service" {
             self.deleted_services.truncate(DELETED_MAX - 1);
             self.deleted_services.push_front((object.clone(), now));
@@ -143,6 +151,17 @@ impl Memory {
     /// Returns the recently deleted Services with their deletion times, newest first.
     pub fn deleted_services(&self) -> impl Iterator<Item = (&api::core::v1::Service, Instant)> {
         self.deleted_services.iter().filter_map(|(object, at)| Some((object.get()?, *at)))
+    }
+
+    /// Returns the Pods that were deleted within `span` before `now`, with their deletion times,
+    /// newest first.
+    pub fn deleted_pods(
+        &self,
+        now: Instant,
+        span: Duration,
+    ) -> impl Iterator<Item = (&Pod, Instant)> {
+        let recent = self.deleted_pods.iter().take_while(move |(_, at)| now.since(*at) < span);
+        recent.filter_map(|(object, at)| Some((object.get()?, *at)))
     }
 
     /// Records a probe result.
@@ -250,6 +269,7 @@ impl Memory {
         }
         self.deleted.retain(|(.., at)| *at <= now);
         self.deleted_services.retain(|(_, at)| *at <= now);
+        self.deleted_pods.retain(|(_, at)| *at <= now);
         self.hpa_samples
             .values_mut()
             .for_each(|record_hpa| record_hpa.retain(|point| point.at <= now));

@@ -136,8 +136,14 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
         Op::Upsert(item) if item.kind == Kind::Pod => Some(item.label.clone()),
         _ => None,
     });
-    assert_eq!(label.as_deref(), Some("web ·x7k2p"));
+    assert_eq!(label.as_deref(), Some("web-…x7k2p"));
     change(&mut views, Change::Deleted, owned("web-abc-x7k2p", "web-abc"));
+    assert_eq!(
+        ops(&views.frame(&NoFacts).0, View::Deployment),
+        ["+pod/default/web-abc-x7k2p@replicaset/default/web-abc"],
+        "a deleted Pod stays for a moment"
+    );
+    views.pass(Instant::START + base::Duration::secs(60));
     assert_eq!(ops(&views.frame(&NoFacts).0, View::Deployment), ["-pod/default/web-abc-x7k2p"]);
 }
 

@@ -15,7 +15,7 @@ const SERVICE_NAME: &str = "kubernetes.io/service-name";
 /// The maximum label length in characters. A label must be readable while it moves.
 const WORD_MAX: usize = 34;
 
-/// Returns the label of a write: `web ·abcde to node-2`, `web: 6 Pods`. Empty for status updates of
+/// Returns the label of a write: `web-…abcde to node-2`, `web: 6 Pods`. Empty for status updates of
 /// other kinds than Pod. `object` is the state after the write, or `None` if it was deleted.
 pub fn of_write(write: &Write, object: Option<&Object>) -> String {
     let name = workload(write, object).unwrap_or_else(|| name(write, object));
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn long_words_are_cut_and_short_ones_are_not() {
-        assert_eq!(cut("web ·abcde to node-2".into()), "web ·abcde to node-2");
+        assert_eq!(cut("web-…abcde to node-2".into()), "web-…abcde to node-2");
         let long = cut("ä".repeat(80));
         assert_eq!(long.chars().count(), WORD_MAX);
         assert!(long.ends_with('…'));

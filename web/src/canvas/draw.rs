@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use diagram::diagrams::TOP;
 use diagram::{CHIPS, DEFS, Figure, Part, Scene, markup};
+use gloo_timers::callback::Timeout;
 use protocol::{Item, Key};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
@@ -17,6 +18,11 @@ use crate::display::status;
 use crate::page::{Action, Bus, StageAction};
 
 const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
+
+/// How long an object fades out, as `--move` in tokens.css.
+const LEAVE_MS: u32 = 240;
+/// If more objects than this leave at once, they disappear without fading.
+const LEAVING_MAX: usize = 24;
 
 /// Properties of [`Drawing`].
 #[derive(Clone, PartialEq, Properties)]
@@ -93,6 +99,8 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     html! {
         <>
             <g ref={layer} {onclick} {onpointerover} {onpointermove}></g>
+            // Objects fade out in this group.
+            <g></g>
             // The outlines have their own group, so that Yew never recreates the layer above, whose
             // content it doesn't manage.
             <g>
@@ -206,7 +214,9 @@ impl SceneDom {
 
     /// Updates the layer to show `parts`.
     fn draw(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
-        if !self.drawn.iter().map(|drawn| name(&drawn.part)).eq(parts.iter().map(name)) {
+        let is_rearranged =
+            !self.drawn.iter().map(|drawn| name(&drawn.part)).eq(parts.iter().map(name));
+        if is_rearranged {
             self.arrange(layer, parts)?;
         }
         let has_moved = self.drawn.iter().zip(parts).any(|pair| match (&pair.0.part, pair.1) {
@@ -214,6 +224,11 @@ impl SceneDom {
             _ => false,
         });
         let is_sliding = has_moved && layer.closest(".slides")?.is_some();
+        if is_sliding && is_rearranged {
+            // An element that changed its place in the DOM slides only from a computed position.
+            layer.get_bounding_client_rect();
+        }
+
         self.drawn.iter_mut().zip(parts).try_for_each(|(drawn, part)| drawn.show(part, is_sliding))
     }
 
@@ -237,7 +252,17 @@ impl SceneDom {
             let drawn = kept.map_or_else(|| RenderedPart::new(layer, part), Ok)?;
             self.drawn.push(drawn);
         }
-        figures.into_values().chain(loose).for_each(|gone| gone.element.remove());
+
+        loose.iter().for_each(|gone| gone.element.remove());
+        let fades =
+            figures.len() <= LEAVING_MAX && layer.closest(".slides:not(.batched)")?.is_some();
+        for gone in figures.into_values() {
+            match layer.next_element_sibling().filter(|_| fades) {
+                Some(leaving) => fade_out(gone.element, &leaving)?,
+                None => gone.element.remove(),
+            }
+        }
+
         let mut next = layer.first_element_child();
         for RenderedPart { element, .. } in &self.drawn {
             if next.as_ref() == Some(element) {
@@ -248,6 +273,16 @@ impl SceneDom {
         }
         Ok(())
     }
+}
+
+/// Moves a removed object's element to the group `leaving`, and removes it once it has faded.
+fn fade_out(element: Element, leaving: &Element) -> Result<(), JsValue> {
+    element.remove_attribute("data-key")?;
+    element.set_attribute("class", "leaving")?;
+    leaving.append_child(&element)?;
+
+    Timeout::new(LEAVE_MS, move || element.remove()).forget();
+    Ok(())
 }
 
 /// Returns the key that identifies a part across frames, or `None` for decoration.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
 
 use super::{TOP, severity};
+pub use crate::area::Area;
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Figure, Part, Scene, Size};
@@ -24,18 +25,9 @@ macro_rules! model {
 }
 pub(super) use model;
 
-/// A rectangle in a scene.
-#[derive(Clone, Copy, Debug)]
-pub struct Area {
-    pub x: f64,
-    pub y: f64,
-    pub w: f64,
-    pub h: f64,
-}
-
 impl Area {
     /// Returns the space inside the margins, less what the summary's footer needs.
-    pub fn of(board: &Board, size: Size) -> Area {
+    pub(super) fn of(board: &Board, size: Size) -> Area {
         let margin = if size.w < 680.0 { 12.0 } else { 20.0 };
         let w = size.w - 2.0 * margin;
         let footer = Scene::footer_h(&board.answer, w);
@@ -43,27 +35,9 @@ impl Area {
         Area { x: margin, y: TOP + 12.0, w, h: size.h - TOP - 24.0 - footer }
     }
 
-    pub fn right(self) -> f64 {
-        self.x + self.w
-    }
-
-    pub fn bottom(self) -> f64 {
-        self.y + self.h
-    }
-
-    /// Returns the part from `y` down.
-    pub fn below(self, y: f64) -> Area {
-        Area { y, h: self.bottom() - y, ..self }
-    }
-
-    /// Returns the area less `padding` on the left and right.
-    pub fn inset(self, padding: f64) -> Area {
-        Area { x: self.x + padding, w: self.w - 2.0 * padding, ..self }
-    }
-
     /// Ends a layout whose content reaches down to `y`: draws the footer, sets the height, and lets
     /// the nearest drawn ancestor, or else the first figure, stand in for each item that is left.
-    pub fn finish(self, mut scene: Scene, board: &Board, y: f64) -> Scene {
+    pub(super) fn finish(self, mut scene: Scene, board: &Board, y: f64) -> Scene {
         let end = scene.footer(&board.answer, [self.x, self.right()], y + 10.0);
         scene.h = end + 2.0;
         let first = scene.items().next().cloned();
@@ -109,7 +83,7 @@ pub fn left_out(
     items: &mut dyn Iterator<Item = &Rc<Item>>,
     mut unsent: Overflow,
 ) -> Overflow {
-    // A Pod without a status is the outline of a lesson's goal.
+    // A Pod without a status has been deleted, or is the outline of a lesson's goal.
     let exists = |item: &Item| item.kind != Kind::Pod || item.state.mark != StatusIcon::Plain;
     for item in items.filter(|item| exists(item) && scene.figure(&item.key).is_none()) {
         unsent.hidden += 1;

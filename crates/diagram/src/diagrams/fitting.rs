@@ -72,6 +72,10 @@ pub fn cut<'a>(
 
 /// Counts an item that isn't drawn.
 pub fn hide(overflow: &mut Overflow, item: &Item) {
+    // A Pod without a status has been deleted, or is the outline of a lesson's goal.
+    if item.kind == Kind::Pod && item.state.mark == protocol::StatusIcon::Plain {
+        return;
+    }
     overflow.hidden += 1;
     overflow.failing += u32::from(severity(item) > 0);
 }

@@ -47,13 +47,8 @@ fn cluster(nodes: usize, pods: usize) -> Vec<Op> {
 
 fn deployment(sets: usize, pods: usize) -> Vec<Op> {
     let replicas = pods as u32;
-    let (min_ready, max_pods) = (replicas.saturating_sub(1), replicas + 1);
-    let limits = protocol::model::deployment::Rollout {
-        replicas,
-        min_ready,
-        max_pods,
-        ..Default::default()
-    };
+    let min_ready = replicas.saturating_sub(1);
+    let limits = protocol::model::deployment::Rollout { replicas, min_ready, ..Default::default() };
     let model = protocol::Model::Rollout(Box::new(limits));
     let mut ops = vec![up(Item { model, ..item("deployment/web", Kind::Deployment, None) })];
     for s in 0..sets {

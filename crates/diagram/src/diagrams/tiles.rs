@@ -22,10 +22,6 @@ pub struct Tile {
     pub gap: f64,
 }
 
-/// The sizes of Pod pills, from the largest to the smallest.
-pub const PILLS: [Tile; 3] =
-    [Tile::new(210.0, 44.0, 10.0), Tile::new(184.0, 36.0, 8.0), Tile::new(124.0, 36.0, 6.0)];
-
 /// The positions of a list of objects, each with its index in that list.
 #[derive(Debug, Default)]
 pub struct Arrangement {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::Overflow;
 
-use super::{Figure, Part, Scene};
+use super::{Figure, Folding, Part, Scene};
 use crate::painter::{Class, Painter};
 use crate::text::width_of;
 
@@ -44,6 +44,11 @@ impl Scene {
         if hidden == 0 {
             return;
         }
+        // Old revisions are no reason to draw everything else smaller.
+        if overflow.listing.kind != "ReplicaSet" {
+            self.folding = Folding::Counts;
+        }
+
         self.flush();
         let (label, class) = match failing {
             0 => (i18n::t!("drawing-overflow", hidden), "t12 b m text-accent"),

@@ -9,16 +9,16 @@ pub struct Rollout {
     pub replicas: u32,
     /// The number of Pods that must stay ready, from `maxUnavailable`.
     pub min_ready: u32,
-    /// The number of Pods that may exist, from `maxSurge`.
-    pub max_pods: u32,
-    /// `RollingUpdate` or `Recreate`.
-    pub strategy: String,
+    /// The image of the first container.
+    pub image: String,
+    /// Whether the first container has a readiness probe.
+    pub has_probe: bool,
+    /// Whether the rollout is paused.
+    pub is_paused: bool,
     /// The ready Pods of older revisions.
     pub old_ready: u32,
     /// The ready Pods of the newest revision.
     pub new_ready: u32,
-    /// All Pods that aren't terminating.
-    pub pods: u32,
     /// The label selector.
     pub selector: String,
 }
@@ -32,7 +32,7 @@ pub struct Revision {
     pub changed: String,
     /// The ready replicas.
     pub ready: u32,
-    /// The desired or current replicas, whichever is higher.
+    /// The ReplicaSet's desired replicas.
     pub replicas: u32,
     /// The label selector.
     pub selector: String,

@@ -5,13 +5,13 @@
 
 mod application;
 mod cluster_checks;
-mod page;
 mod workload_checks;
 
 use application::Application;
 use diagram::{Board, Figure, Scene, Size, diagrams::TOP, layout};
-use page::{Object, Page};
 use protocol::{ROWS, Subscription, View};
+
+use crate::page::{Object, Page};
 
 /// The width and height of the canvas: on a phone, beside the editor, and in two window sizes.
 const SIZES: [(f64, f64); 4] = [(358.0, 420.0), (440.0, 370.0), (918.0, 590.0), (1424.0, 900.0)];
@@ -144,13 +144,9 @@ impl Case {
     }
 
     fn draw(&self, dir: &std::path::Path, name: &str) {
-        let style = [
-            include_str!("../../../../web/styles/tokens.css"),
-            include_str!("../../../../web/styles/stage.css"),
-        ];
         std::fs::create_dir_all(dir).unwrap();
         for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
-            let svg = diagram::svg(scene, &self.board.answer, &style.concat());
+            let svg = diagram::svg(scene, &self.board.answer, diagram::STYLE);
             std::fs::write(dir.join(format!("{name}-{w}.svg")), svg).unwrap();
         }
     }

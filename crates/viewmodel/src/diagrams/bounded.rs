@@ -5,7 +5,7 @@ use protocol::model::cluster::PlacedPod;
 use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
 
 use super::ADDON;
-use crate::item::{of_pod, plain};
+use crate::item::{of_pod, plain, workload_name};
 use crate::status::{is_failing, pod_problem};
 
 /// Returns whether a "+N more" button counts an object with this status as failing.
@@ -58,18 +58,11 @@ pub fn is_system(namespace: &str) -> bool {
     namespace.starts_with("kube-") || namespace == ADDON
 }
 
-/// Returns the name of the workload of a Pod's item, or the Pod's name if it has none.
-pub fn workload_name(pod: &Pod, item: &Item) -> String {
-    let owner = pod.metadata.owner_references.iter().find(|owner| owner.kind == "StatefulSet");
-    let name = item.label.split(" ·").next().unwrap_or_default();
-    owner.map_or(name, |owner| owner.name.as_str()).to_owned()
-}
-
 /// Creates the item for a Pod that is drawn inside `parent`, colored by its workload.
 pub fn placed_pod(pod: &Pod, parent: &str) -> Item {
     let item = of_pod(pod);
     let placed =
-        PlacedPod { workload: workload_name(pod, &item), system: is_system(&item.namespace) };
+        PlacedPod { workload: workload_name(pod).into(), system: is_system(&item.namespace) };
     Item { parent: Some(parent.into()), model: Model::PlacedPod(placed), ..item }
 }
 

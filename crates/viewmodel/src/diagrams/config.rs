@@ -17,7 +17,7 @@ use super::service::alike;
 use super::{
     DiagramContent, DiagramContext, Subject, help, in_namespace, marked, says, system_rank,
 };
-use crate::item::{fact, of_object, of_pod, plain, short_name, state};
+use crate::item::{fact, of_object, of_pod, plain, state, workload_name};
 use crate::memory::preview;
 use crate::status::pod_problem;
 use crate::world::World;
@@ -334,8 +334,7 @@ impl Missing {
 
 /// Returns the name of a Pod's workload, or the Pod's name if it has none.
 fn workload(pod: &Pod) -> String {
-    let name = short_name(pod);
-    name.split(" ·").next().unwrap_or_default().to_owned()
+    workload_name(pod).to_owned()
 }
 
 /// Returns the Deployment that owns a Pod.

@@ -1,5 +1,7 @@
 //! The Deployment diagram: a Deployment, its ReplicaSets from newest to oldest, and their Pods.
 
+mod handles;
+
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Container, Pod, PodTemplateSpec};
 use api::object::Key;
@@ -9,9 +11,9 @@ use protocol::{Answer, Gauge, Item, Model, Overflow, StatusIcon};
 
 use super::limit::{count, has_problem, listing, overflow_item, selector_text, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
-use crate::item::{fact, of_object, of_pod, state};
+use crate::item::{fact, of_deleted_pod, of_object, of_pod, state};
+use crate::memory::DELETED_POD_SHOWN;
 use crate::status::{deployment_state, pod_state};
-use crate::world::World;
 
 /// The maximum number of Pods shown per ReplicaSet.
 const PODS_MAX: usize = 200;
@@ -39,7 +41,14 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             continue;
         }
         let previous = sets.get(i + 1).map(|(_, set)| *set);
-        set_items(cx.world, (key, set), previous, &parent, &mut items);
+        let mut item = Item { parent: Some(parent.clone()), ..set_item(key, set, previous) };
+        if i > 0 {
+            item.handles.push(handles::roll_back(deployment, &cx.about.key, item.rank, i == 1));
+        }
+
+        let pods = pod_items(cx, (key, set), &item.key);
+        items.push(item);
+        items.extend(pods);
     }
     let all =
         listing("ReplicaSet", &key.namespace, &selector_text(Some(&deployment.spec.selector)));
@@ -62,14 +71,15 @@ fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Ite
         fact("strategy", spec.strategy.type_.as_str()),
     ];
     let mut ready = sets.iter().map(|(_, set)| count(set.status.ready_replicas));
+    let container = spec.template.spec.containers.first();
     let model = Rollout {
         replicas: count(wanted),
         min_ready: least as u32,
-        max_pods: u32::try_from(most).unwrap_or(u32::MAX),
-        strategy: spec.strategy.type_.to_string(),
+        image: container.map(|container| container.image.to_string()).unwrap_or_default(),
+        has_probe: container.is_some_and(|container| container.readiness_probe.is_some()),
+        is_paused: spec.paused,
         new_ready: ready.next().unwrap_or(0),
         old_ready: ready.sum(),
-        pods: sets.iter().map(|(_, set)| count(set.status.replicas)).sum(),
         selector: selector_text(Some(&spec.selector)),
     };
     Item {
@@ -77,6 +87,7 @@ fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Ite
         state: deployment_state(deployment),
         gauges: vec![gauge(status.ready_replicas, wanted)],
         facts,
+        handles: handles::of_deployment(deployment, key),
         ..of_object(deployment, key)
     }
 }
@@ -269,14 +280,8 @@ fn changed_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> String {
     changed.collect::<Vec<_>>().join(", ")
 }
 
-/// Adds the items for a ReplicaSet and its Pods. `previous` is the revision before it.
-fn set_items(
-    world: &World,
-    (key, set): (&Key, &ReplicaSet),
-    previous: Option<&ReplicaSet>,
-    parent: &str,
-    out: &mut Vec<Item>,
-) {
+/// Returns the item for a ReplicaSet. `previous` is the revision before it.
+fn set_item(key: &Key, set: &ReplicaSet, previous: Option<&ReplicaSet>) -> Item {
     let template = &set.spec.template;
     let changed = previous.map(|previous| changed_fields(&previous.spec.template, template));
     let (wanted, ready) = (set.spec.replicas.unwrap_or(1), set.status.ready_replicas);
@@ -292,7 +297,7 @@ fn set_items(
         images: images(template),
         changed: changed.unwrap_or_default(),
         ready: count(ready),
-        replicas: count(wanted.max(set.status.replicas)),
+        replicas: count(wanted),
         selector: selector_text(Some(&set.spec.selector)),
     };
     let mut facts =
@@ -300,20 +305,32 @@ fn set_items(
     if !model.changed.is_empty() {
         facts.push(fact(t!("deployment-view-changed"), model.changed.as_str()));
     }
-    let all = listing("Pod", &key.namespace, &model.selector);
-    let item = Item {
-        parent: Some(parent.into()),
+
+    Item {
         state: status,
         rank: revision(set),
         gauges: vec![gauge(ready, wanted.max(set.status.replicas))],
         facts,
         model: Model::Revision(Box::new(model)),
         ..of_object(set, key)
-    };
-    let set_key = item.key.clone();
-    out.push(item);
-    let mut pods: Vec<&Pod> = world.owned::<ReplicaSet, Pod>(key).map(|(_, pod)| pod).collect();
+    }
+}
+
+/// Returns the items for a ReplicaSet's Pods, including those that were deleted moments ago.
+fn pod_items(cx: &DiagramContext<'_>, (key, set): (&Key, &ReplicaSet), parent: &str) -> Vec<Item> {
+    let mut pods: Vec<&Pod> = cx.world.owned::<ReplicaSet, Pod>(key).map(|(_, pod)| pod).collect();
     let dropped = truncate(&mut pods, PODS_MAX, |pod| has_problem(pod_state(pod).mark));
-    out.extend(pods.into_iter().map(|pod| Item { parent: Some(set_key.clone()), ..of_pod(pod) }));
-    out.extend(overflow_item(Some(&set_key), dropped, all));
+
+    let deleted = cx.world.memory.deleted_pods(cx.now, DELETED_POD_SHOWN);
+    let deleted = deleted.filter(|(pod, _)| {
+        let mut owners = pod.metadata.owner_references.iter();
+        pod.metadata.namespace == key.namespace && owners.any(|owner| owner.name == key.name)
+    });
+    let deleted = deleted.map(|(pod, _)| of_deleted_pod(cx.world, pod));
+
+    let all = pods.into_iter().map(of_pod).chain(deleted);
+    let mut items: Vec<Item> = all.map(|pod| Item { parent: Some(parent.into()), ..pod }).collect();
+    let table = listing("Pod", &key.namespace, &selector_text(Some(&set.spec.selector)));
+    items.extend(overflow_item(Some(parent), dropped, table));
+    items
 }

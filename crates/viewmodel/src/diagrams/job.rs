@@ -149,12 +149,10 @@ fn completion_item(
 }
 
 /// Returns the item for attempt `i` of a completion.
-fn attempt_item(job: &Key, attempts: &[&Pod], i: usize) -> Item {
+fn attempt_item(_job: &Key, attempts: &[&Pod], i: usize) -> Item {
     let pod = attempts[i];
     let mut item = Item { rank: i as i64, ..of_pod(pod) };
     item.state.note = outcome(pod);
-    // Omit the completion index from the label, because the layout shows it next to the Pod.
-    item.label = format!("{} ·{}", job.name, item.name.rsplit('-').next().unwrap_or_default());
     let before = i.checked_sub(1).and_then(|before| ended(attempts[before]));
     let made = pod.metadata.creation_timestamp.map(|at| at.instant());
     let waited = before.zip(made).map(|(ended, made)| spoken(made.since(ended)));

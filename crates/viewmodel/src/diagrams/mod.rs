@@ -241,7 +241,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Deployment,
         about: &["Deployment"],
         reads: &["Deployment", "ReplicaSet", "Pod"],
-        ticks: None,
+        ticks: SECOND,
         draws: DrawStrategy::Whole(deployment::draw),
     },
     Entry {

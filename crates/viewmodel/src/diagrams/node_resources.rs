@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::model::node_resources::{Capacity, Demand, NodeCapacity, PodResources};
 use protocol::{Answer, Gauge, Item, Model, StatusIcon};
 
-use super::bounded::{keep_items, none_of, workload_name};
+use super::bounded::{keep_items, none_of};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::facts::Usage;
 use crate::item::{fact, of_object, of_pod};
@@ -150,7 +150,8 @@ fn pod_item(usage: Option<&Usage>, pod: &Pod, shortage: Option<(u8, String)>) ->
     if let Some((index, text)) = &shortage {
         item.facts.push(fact(resource_names()[usize::from(*index)], text.as_str()));
     }
-    let (workload, oom_killed) = (workload_name(pod, &item), item.state.word == "OOMKilled");
+    let (workload, oom_killed) =
+        (crate::item::workload_name(pod).to_owned(), item.state.word == "OOMKilled");
     Item {
         model: Model::PodResources(PodResources { resources, workload, oom_killed, shortage }),
         ..item

@@ -3,8 +3,8 @@
 use protocol::{Kind, StatusIcon, View};
 
 use super::application::{Fault, Workload};
-use super::page::{Object, Page};
 use super::{Case, Truth, has_label, selects};
+use crate::page::{Object, Page};
 
 /// Checks a diagram's counts and summary, if it is one of those that this module covers.
 pub fn check(view: View, case: &mut Case, truth: &Truth, page: &mut Page) {

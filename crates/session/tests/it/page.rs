@@ -14,6 +14,8 @@ pub struct Page {
     /// The virtual time of the last frame, in microseconds.
     pub at: u64,
     pub boards: BTreeMap<View, Board>,
+    /// The diagram that the scenario asks for.
+    pub opening_view: Option<Subscription>,
     printed: String,
     code: Option<i32>,
 }
@@ -39,6 +41,28 @@ impl Page {
         page
     }
 
+    /// Starts a scenario and shows the diagram that it asks for.
+    pub fn open_with_view(scenario: String) -> Page {
+        let mut page = Page::open(scenario);
+        let shown = page.opening_view.clone().unwrap_or(Subscription::new(View::Cluster, None));
+        page.send(Command::Subscribe(vec![shown]));
+        page
+    }
+
+    /// Plays a file of `content/examples` until the time in its `# after:` line.
+    pub fn example(name: &str) -> Page {
+        let path = format!("{}/../../content/examples/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
+        let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+        let after = text.lines().find_map(|line| line.strip_prefix("# after: "));
+        let after = after.and_then(scenario::parse_span).expect("a length of time");
+
+        let mut page = Page::open_with_view(text);
+        while (page.at as i64) < after.0 {
+            page.pass(500);
+        }
+        page
+    }
+
     /// Subscribes to diagrams, and waits for their first frames.
     pub fn show(&mut self, views: Vec<Subscription>) {
         self.send(Command::Subscribe(views));
@@ -61,6 +85,7 @@ impl Page {
                     }
                     self.send(Command::Ack { seq: frame.seq });
                 }
+                Message::Ready { show, .. } => self.opening_view = show,
                 Message::Terminal(TerminalMessage::Printed { text, code, .. }) => {
                     self.printed.push_str(&text);
                     self.code = code;

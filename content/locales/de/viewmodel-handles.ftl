@@ -1,0 +1,14 @@
+# The accessible names of the handles that several diagrams share, and the reasons why they can't work.
+
+handle-add-replica = Ein Replikat zu { $name } hinzufügen
+handle-remove-replica = Ein Replikat von { $name } entfernen
+handle-no-replicas = Es gibt kein Replikat, das sich entfernen ließe.
+handle-add-label = Label { $label } zu { $name } hinzufügen
+handle-remove-label = Label { $key } von { $name } entfernen
+handle-image = Image von { $container } ändern
+handle-pause = Rollout von { $name } pausieren
+handle-resume = Rollout von { $name } fortsetzen
+handle-paused = Ein pausiertes Deployment lässt sich nicht zurückrollen. Setze es zuerst fort.
+handle-add-probe = Readiness-Probe auf einem Port von { $container } hinzufügen
+handle-remove-probe = Readiness-Probe von { $container } entfernen
+object-status-deleted = Gelöscht

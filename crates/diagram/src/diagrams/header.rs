@@ -1,0 +1,279 @@
+//! The card at the top of a diagram: the subject's kind and name, its controls and its status.
+
+use std::rc::Rc;
+
+use protocol::Item;
+
+use crate::area::Area;
+use crate::board::Board;
+use crate::marks::glyph_of;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{CONTROL_H, Control, Heading, Look, PANEL_RADIUS};
+use crate::text::width_of;
+
+/// From this height of a diagram, its header is large and has a progress bar.
+const ROOMY_FROM_H: f64 = 320.0;
+/// Below this width, or from this height, controls that don't fit beside the name get rows below it.
+const WRAP_BELOW_W: f64 = 520.0;
+const WRAP_FROM_H: f64 = 400.0;
+
+const PADDING: f64 = 16.0;
+const CHEVRON_W: f64 = 22.0;
+/// The minimum and maximum gap between controls.
+const GAP_MIN: f64 = 12.0;
+const GAP_MAX: f64 = 32.0;
+/// The height of a control with its label above it.
+const FIELD_H: f64 = CONTROL_H + 18.0;
+const FIELD_W_MAX: f64 = 250.0;
+const PROGRESS_W: f64 = 230.0;
+const LABEL: &str = "t12 q";
+
+/// The contents of a header card.
+pub struct Header<'a> {
+    /// The diagram's subject.
+    pub item: &'a Rc<Item>,
+    /// The subject's kind, as Kubernetes spells it.
+    pub kind: &'a str,
+    /// The controls, most important first. In a small pane, the last ones are left out.
+    pub fields: Vec<Field<'a>>,
+    /// The status at the right end, such as `2 of 3 ready`. May be empty.
+    pub status: String,
+    /// A caption for the status, where there is space.
+    pub note: String,
+    /// The filled and the total segments of a bar below the status.
+    pub progress: Option<(u32, u32)>,
+    /// The card's outline.
+    pub look: Look,
+}
+
+/// A control with its label. The label may be empty.
+pub struct Field<'a> {
+    pub label: &'a str,
+    pub control: Control<'a>,
+}
+
+/// How a header's contents are arranged.
+#[derive(Clone, Copy)]
+struct Arrangement {
+    /// The height of the row with the name.
+    title_h: f64,
+    /// The height of the icon, kind and name, which determines their size.
+    heading_h: f64,
+    status_class: &'static str,
+    has_progress: bool,
+    /// Whether labels are to the left of their controls instead of above them.
+    has_inline_labels: bool,
+}
+
+const ROOMY: Arrangement = Arrangement {
+    title_h: 88.0,
+    heading_h: 52.0,
+    status_class: "t20 b",
+    has_progress: true,
+    has_inline_labels: false,
+};
+const LOW: Arrangement = Arrangement {
+    title_h: 54.0,
+    heading_h: 40.0,
+    status_class: "t18 b",
+    has_progress: false,
+    has_inline_labels: true,
+};
+const DENSE: Arrangement =
+    Arrangement { title_h: 68.0, status_class: "t15 b", has_inline_labels: false, ..LOW };
+const WRAPPED: Arrangement = Arrangement { title_h: 54.0, ..DENSE };
+
+impl Field<'_> {
+    fn control_w(&self) -> f64 {
+        self.control.width().min(FIELD_W_MAX)
+    }
+
+    fn width(&self, is_inline: bool) -> f64 {
+        let label_w = width_of(self.label, LABEL);
+        match is_inline {
+            true if label_w > 0.0 => label_w + 8.0 + self.control_w(),
+            _ => label_w.max(self.control_w()),
+        }
+    }
+
+    /// Draws the field from the left edge of an area, centered in its height.
+    fn draw(&self, painter: &mut Painter, area: Area, is_inline: bool) {
+        let area = Area { w: self.width(is_inline), ..area };
+        let (label, control) = match is_inline {
+            true => (area, area.split_right(self.control_w(), 0.0).0),
+            false => {
+                let (label, control) = area.centered(area.w, FIELD_H).split_top(14.0, 4.0);
+                (label, Area { w: self.control_w(), ..control })
+            }
+        };
+
+        painter.label_if_fits((label.x, label.center_y()), area.w, self.label, LABEL);
+        painter.control(control, &self.control);
+    }
+}
+
+impl<'a> Header<'a> {
+    /// Creates a header with only a kind and a name.
+    pub fn new(item: &'a Rc<Item>, kind: &'a str) -> Header<'a> {
+        let (status, note) = (String::new(), String::new());
+        Header { item, kind, fields: Vec::new(), status, note, progress: None, look: Look::Normal }
+    }
+
+    /// Draws the card across the top of a diagram's area. Returns the area of the card.
+    pub fn draw(mut self, scene: &mut Scene, board: &Board, area: Area) -> Area {
+        self.fields.retain(|field| field.control.width() > 0.0);
+        let inner_w = area.w - 2.0 * PADDING;
+
+        let (arrangement, rows) = self.arrange(area, inner_w);
+        let rows_h = rows.len() as f64 * (FIELD_H + 6.0);
+        let card = Area { h: arrangement.title_h + rows_h + rows_h.min(4.0), ..area };
+
+        let has_choices = board.choices.len() > 1;
+        let mut name = Area::default();
+        scene.cover([card.x, card.y, card.w, card.h]);
+        scene.object(self.item, card, PANEL_RADIUS, &mut |painter, card| {
+            painter.panel(card, self.look);
+
+            let (title, mut below) = card.inset(PADDING).split_top(arrangement.title_h, 0.0);
+            let beside = if rows.is_empty() { self.fields.as_slice() } else { &[] };
+            name = self.draw_title(painter, title, arrangement, beside);
+            if has_choices {
+                let (x, y) = (name.right() + 4.0, name.center_y() - 7.0);
+                painter.glyph_as("h-choose", x, y, (16.0, 16.0), "line-icon quiet");
+            }
+
+            for row in &rows {
+                let row_area;
+                (row_area, below) = below.split_top(FIELD_H, 6.0);
+                draw_fields(painter, row_area, &self.fields[row.clone()], false);
+            }
+        });
+
+        if has_choices {
+            scene.name_area = Some(Area { w: name.w + CHEVRON_W, ..name.moved(card.x, card.y) });
+        }
+        card
+    }
+
+    /// Chooses the arrangement, and returns the fields of each extra row. Drops the fields for which
+    /// there is no space.
+    fn arrange(&mut self, area: Area, inner_w: f64) -> (Arrangement, Vec<std::ops::Range<usize>>) {
+        let preferred = match area.h >= ROOMY_FROM_H && self.progress.is_some() {
+            true => [ROOMY, LOW, DENSE],
+            false => [LOW, LOW, DENSE],
+        };
+        let can_wrap = area.w < WRAP_BELOW_W || area.h >= WRAP_FROM_H;
+
+        loop {
+            let fits = |arrangement: &Arrangement| self.width(*arrangement) <= inner_w;
+            if let Some(arrangement) = preferred.into_iter().find(fits) {
+                return (arrangement, Vec::new());
+            }
+            if can_wrap || self.fields.len() <= 1 {
+                let mut rows = wrap(&self.fields, inner_w);
+                rows.truncate(if area.h >= WRAP_FROM_H { 2 } else { 1 });
+                return (WRAPPED, rows);
+            }
+            self.fields.pop();
+        }
+    }
+
+    fn heading(&self) -> Heading<'_> {
+        Heading { glyph: glyph_of(self.item.kind), caption: self.kind, name: &self.item.label }
+    }
+
+    /// Returns the width of everything in one row. A long name counts as if it were shortened.
+    fn width(&self, arrangement: Arrangement) -> f64 {
+        let heading_w = self.heading().width(arrangement.heading_h).min(240.0) + CHEVRON_W;
+        heading_w + fields_w(&self.fields, arrangement) + self.status_w(arrangement)
+    }
+
+    fn status_w(&self, arrangement: Arrangement) -> f64 {
+        let text_w = width_of(&self.status, arrangement.status_class);
+        // Steps keep the controls in place while the numbers change.
+        let stable_w = (text_w / 20.0).ceil() * 20.0;
+        if arrangement.has_progress { stable_w.max(PROGRESS_W) + PADDING } else { stable_w }
+    }
+
+    /// Draws the row with the name, and returns the area of the name.
+    fn draw_title(
+        &self,
+        painter: &mut Painter,
+        row: Area,
+        arrangement: Arrangement,
+        fields: &[Field<'_>],
+    ) -> Area {
+        let (status, rest) = row.split_right(self.status_w(arrangement).min(row.w / 2.0), 0.0);
+        self.draw_status(painter, status, arrangement);
+
+        let fields_w = fields_w(fields, arrangement);
+        let heading_w =
+            self.heading().width(arrangement.heading_h).min(rest.w - fields_w - CHEVRON_W);
+        let (heading, middle) = rest.split_left(heading_w, CHEVRON_W);
+
+        // The fields spread out up to a limit, and are centered in the space that is left.
+        let gaps = fields.len().saturating_sub(1) as f64;
+        let spread_w = fields_w - 2.0 * GAP_MIN + gaps * (GAP_MAX - GAP_MIN);
+        let middle = middle.inset(GAP_MIN).centered(spread_w, row.h);
+        draw_fields(painter, middle, fields, arrangement.has_inline_labels);
+
+        painter.heading(heading.centered(heading.w, arrangement.heading_h), self.heading())
+    }
+
+    fn draw_status(&self, painter: &mut Painter, area: Area, arrangement: Arrangement) {
+        let class = arrangement.status_class;
+        let y = area.center_y();
+
+        if let Some((filled, total)) = self.progress.filter(|_| arrangement.has_progress) {
+            painter.down(area.x, y - 28.0, y + 28.0, "divider");
+            let (_, area) = area.split_left(PADDING, 0.0);
+            painter.label((area.x, y - 16.0), area.w, &self.status, class);
+            painter.progress(Area { y: y + 4.0, h: 18.0, ..area }, filled, total);
+
+            let note_w = area.w - width_of(&self.status, class) - 8.0;
+            painter.label_if_fits((area.right(), y - 14.0), note_w, &self.note, "t12 q e");
+            return;
+        }
+
+        let has_note =
+            painter.label_if_fits((area.right(), y + 12.0), area.w, &self.note, "t12 q e");
+        let y = if has_note { y - 7.0 } else { y };
+        painter.label((area.right(), y), area.w, &self.status, &format!("{class} e"));
+    }
+}
+
+/// Returns the width of fields with the minimum gaps between and around them.
+fn fields_w(fields: &[Field<'_>], arrangement: Arrangement) -> f64 {
+    let widths = fields.iter().map(|field| field.width(arrangement.has_inline_labels) + GAP_MIN);
+    widths.sum::<f64>() + GAP_MIN
+}
+
+/// Draws fields from the left of an area, with equal gaps.
+fn draw_fields(painter: &mut Painter, area: Area, fields: &[Field<'_>], is_inline: bool) {
+    let used: f64 = fields.iter().map(|field| field.width(is_inline)).sum();
+    let gap = ((area.w - used) / fields.len().saturating_sub(1).max(1) as f64).min(GAP_MAX);
+
+    let mut x = area.x;
+    for field in fields {
+        field.draw(painter, Area { x, ..area }, is_inline);
+        x += field.width(is_inline) + gap;
+    }
+}
+
+/// Divides fields into rows of at most `width`.
+fn wrap(fields: &[Field<'_>], width: f64) -> Vec<std::ops::Range<usize>> {
+    let mut rows: Vec<std::ops::Range<usize>> = Vec::new();
+    let mut used = 0.0;
+    for (index, field) in fields.iter().enumerate() {
+        used += GAP_MIN + field.width(false);
+        match rows.last_mut().filter(|_| used <= width) {
+            Some(row) => row.end = index + 1,
+            None => {
+                rows.push(index..index + 1);
+                used = field.width(false);
+            }
+        }
+    }
+    rows
+}

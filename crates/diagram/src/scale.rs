@@ -1,0 +1,90 @@
+//! Chooses how much a diagram is enlarged, so that it fills its pane from a phone to a projector.
+//!
+//! A layout stretches to any size, and its smallest text is 12 pixels. So a diagram is never
+//! shrunk, and a large pane enlarges it unless that would fold objects into dots or counts.
+
+use crate::batch::BATCH_FROM;
+use crate::board::Board;
+use crate::diagrams::TOP;
+use crate::scene::{Folding, Scene, Size};
+
+/// The smallest space that an enlarged layout gets.
+const LAYOUT_MIN: Size = Size { w: 900.0, h: 372.0 };
+const SCALE_MAX: f64 = 3.0;
+/// The scale at which the smallest text is 16 pixels, for reading from a distance.
+pub const PROJECTED_SCALE: f64 = 4.0 / 3.0;
+
+/// Returns the largest scale for a pane, rounded down to a step so that it rarely changes.
+pub fn scale_for(pane: Size) -> f64 {
+    let fitting = (pane.w / LAYOUT_MIN.w).min(pane.h / LAYOUT_MIN.h);
+    ((fitting * 20.0).floor() / 20.0).clamp(1.0, SCALE_MAX)
+}
+
+/// Lays out a diagram for a pane at one scale.
+pub fn at_scale(pane: Size, scale: f64, layout: &dyn Fn(Size) -> Scene) -> Scene {
+    layout(Size { w: pane.w / scale, h: pane.h / scale + TOP })
+}
+
+/// Lays out a diagram as large as possible without losing detail. Returns the scene and its scale.
+pub fn fill(
+    board: &Board,
+    pane: Size,
+    scale_min: f64,
+    layout: &dyn Fn(Size) -> Scene,
+) -> (Scene, f64) {
+    let largest = scale_for(pane);
+    // A crowded diagram needs all the space, and is costly to lay out several times.
+    if board.len() >= BATCH_FROM || largest < scale_min + 0.05 {
+        return (at_scale(pane, scale_min, layout), scale_min);
+    }
+
+    let candidate = |scale: f64| (at_scale(pane, scale, layout), scale);
+    let loss = |(scene, scale): &(Scene, f64)| (!scene.fits(pane, *scale), scene.folding);
+    let mut best = candidate(largest);
+    for scale in [(largest + scale_min) / 2.0, scale_min] {
+        if loss(&best) == (false, Folding::None) {
+            break;
+        }
+
+        // If the diagram scrolls at every scale, the smallest shows the most.
+        let smaller = candidate(scale);
+        if loss(&smaller) < loss(&best) || loss(&best).0 || best.0.folding == Folding::Counts {
+            best = smaller;
+        }
+    }
+    best
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Checks the scale of a diagram that folds in less than `needed_w` pixels of width.
+    fn check(pane: (f64, f64), needed_w: f64, want: f64) {
+        let layout = |size: Size| {
+            let mut scene = Scene::default();
+            scene.folding = if size.w < needed_w { Folding::Dots } else { Folding::None };
+            scene
+        };
+        let (_, scale) = fill(&Board::default(), Size { w: pane.0, h: pane.1 }, 1.0, &layout);
+        assert_eq!(scale, want);
+    }
+
+    #[test]
+    fn a_larger_pane_enlarges_the_diagram() {
+        check((390.0, 520.0), 0.0, 1.0);
+        check((1202.0, 474.0), 0.0, 1.25);
+        check((1800.0, 800.0), 0.0, 2.0);
+    }
+
+    #[test]
+    fn enlarging_never_folds_objects() {
+        check((1800.0, 800.0), 1100.0, 1.5);
+        check((1800.0, 800.0), 1700.0, 1.0);
+    }
+
+    #[test]
+    fn dots_that_no_scale_avoids_are_drawn_large() {
+        check((1800.0, 800.0), 5000.0, 2.0);
+    }
+}

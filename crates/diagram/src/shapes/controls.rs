@@ -1,0 +1,244 @@
+//! The look of handles: round knobs, alone or in a stepper, a chip, a switch or a button.
+//!
+//! A control without its handle still shows its value, so a layout needs no second version for
+//! when handles are turned off.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Effect, Handle, HandleKind, Item, Step};
+
+use crate::area::{Area, Point};
+use crate::painter::{Painter, Shape};
+use crate::text::width_of;
+
+/// The height of every control.
+pub const CONTROL_H: f64 = 36.0;
+/// The usual radius of a knob.
+pub const KNOB_RADIUS: f64 = 14.0;
+
+/// The width that a knob takes at the end of a control.
+const KNOB_W: f64 = CONTROL_H;
+/// The space around a control's text.
+const PADDING: f64 = 11.0;
+const RADIUS: f64 = 8.0;
+
+const VALUE: &str = "t18 b m";
+const CHIP: &str = "t14 mono";
+const BUTTON: &str = "t14 b text-accent";
+const SWITCH: &str = "t14 b m";
+
+/// A drawn handle. The page puts a button over it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Knob {
+    /// The square that the circle fills.
+    pub area: Area,
+    /// The name of the icon's symbol.
+    pub icon: &'static str,
+    /// The handle.
+    pub handle: Rc<Handle>,
+    /// The button or switch that the knob is in. A click anywhere on it activates the handle.
+    pub body: Option<Area>,
+    /// The chip that the knob removes, with its text. Dragging it off activates the handle.
+    pub chip: Option<(Area, String)>,
+}
+
+/// A value with the handles that change it.
+#[derive(Clone, Debug)]
+#[allow(missing_docs)]
+pub enum Control<'a> {
+    /// A number between a minus and a plus.
+    Stepper { value: String, down: Option<&'a Handle>, up: Option<&'a Handle> },
+    /// A label, a selector or another value, with a pencil, a cross or a plus.
+    Chip { text: String, fill: ChipFill, handle: Option<&'a Handle> },
+    /// On or off.
+    Switch { is_on: bool, handle: Option<&'a Handle> },
+    /// An action. Without its handle, nothing is drawn.
+    Button { label: &'a str, handle: Option<&'a Handle> },
+}
+
+/// The background of a chip.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChipFill {
+    /// White.
+    Plain,
+    /// Indigo: the chip matches a selector, or has just changed.
+    Solid,
+    /// Dashed: the value isn't set, and the handle adds it.
+    Empty,
+    /// Orange: the value causes a fault.
+    Failed,
+}
+
+impl<'a> Control<'a> {
+    /// Creates a stepper with an item's two handles of a kind, such as `HandleKind::Replicas`.
+    pub fn stepper(item: &'a Item, kind: fn(Step) -> HandleKind, value: String) -> Control<'a> {
+        Control::Stepper {
+            value,
+            down: item.handle(kind(Step::Down)),
+            up: item.handle(kind(Step::Up)),
+        }
+    }
+
+    /// Creates a white chip.
+    pub fn chip(text: &str, handle: Option<&'a Handle>) -> Control<'a> {
+        Control::Chip { text: text.into(), fill: ChipFill::Plain, handle }
+    }
+
+    /// Returns the width that shows the whole value.
+    pub fn width(&self) -> f64 {
+        let knob_w =
+            |handle: &Option<&Handle>| if handle.is_some() { KNOB_W + 2.0 } else { PADDING };
+        match self {
+            Control::Stepper { value, down, up } => {
+                knob_w(down) + width_of(value, VALUE).max(26.0) + 6.0 + knob_w(up)
+            }
+            Control::Chip { text, handle, .. } => {
+                PADDING + width_of(text, CHIP) + knob_w(handle) + 2.0
+            }
+            Control::Switch { .. } => {
+                let word_w =
+                    width_of(t!("control-on"), SWITCH).max(width_of(t!("control-off"), SWITCH));
+                KNOB_W + word_w + 16.0
+            }
+            Control::Button { handle: None, .. } => 0.0,
+            Control::Button { label, handle } => {
+                PADDING + width_of(label, BUTTON) + knob_w(handle) + 2.0
+            }
+        }
+    }
+}
+
+impl Painter {
+    /// Draws a knob by itself, if there is a handle.
+    pub fn knob(&mut self, center: Point, radius: f64, handle: Option<&Handle>) {
+        self.shapes
+            .extend(handle.map(|handle| Shape::Knob(Box::new(knob(center, radius, handle)))));
+    }
+
+    /// Draws a control across the width of an area and centered in its height. If the area is too
+    /// narrow, a chip shortens its text and a button keeps only its knob.
+    pub fn control(&mut self, area: Area, control: &Control<'_>) {
+        let area = Area { y: area.center_y() - CONTROL_H / 2.0, h: CONTROL_H, ..area };
+        match control {
+            Control::Stepper { value, down, up } => {
+                self.rounded(area, RADIUS, "control");
+                self.knob(left_knob(area), KNOB_RADIUS, *down);
+                self.label((area.center_x(), area.center_y()), area.w, value, VALUE);
+                self.knob(right_knob(area), KNOB_RADIUS, *up);
+            }
+            Control::Chip { text, fill, handle } => self.chip_control(area, text, *fill, *handle),
+            Control::Switch { is_on, handle } => self.switch(area, *is_on, *handle),
+            Control::Button { label, handle: Some(handle) } => self.button(area, label, handle),
+            Control::Button { handle: None, .. } => {}
+        }
+    }
+
+    fn chip_control(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
+        let (body_class, text_class) = match fill {
+            ChipFill::Plain => ("control", ""),
+            ChipFill::Solid => ("control solid", "b text-on-accent"),
+            ChipFill::Empty => ("control unset", "q"),
+            ChipFill::Failed => ("control wrong", "b text-failed"),
+        };
+        self.rounded(area, RADIUS, body_class);
+
+        let text_w = area.w - PADDING - if handle.is_some() { KNOB_W + 2.0 } else { PADDING };
+        let font = if width_of(text, CHIP) <= text_w { CHIP } else { "t12 mono" };
+        self.name(
+            (area.x + PADDING, area.center_y()),
+            text_w,
+            text,
+            &format!("{font} {text_class}"),
+        );
+
+        let Some(handle) = handle else { return };
+        let mut knob = knob(right_knob(area), KNOB_RADIUS, handle);
+        if knob.icon == "h-remove" {
+            knob.chip = Some((area, text.into()));
+        } else {
+            knob.body = Some(area);
+        }
+        self.shapes.push(Shape::Knob(Box::new(knob)));
+    }
+
+    fn switch(&mut self, area: Area, is_on: bool, handle: Option<&Handle>) {
+        self.rounded(area, area.h / 2.0, if is_on { "control solid" } else { "control" });
+
+        // The word takes the side that the knob has left.
+        let knob_w = if handle.is_some() { KNOB_W - 6.0 } else { 0.0 };
+        let (center, word_area, word, color) = match is_on {
+            true => (
+                right_knob(area),
+                area.split_right(knob_w, 0.0).1,
+                t!("control-on"),
+                "text-on-accent",
+            ),
+            false => (left_knob(area), area.split_left(knob_w, 0.0).1, t!("control-off"), "q"),
+        };
+        self.label(
+            (word_area.center_x(), area.center_y()),
+            area.w,
+            word,
+            &format!("{SWITCH} {color}"),
+        );
+
+        let Some(handle) = handle else { return };
+        let icon = if is_on { "h-on" } else { "h-off" };
+        let knob = Knob { icon, body: Some(area), ..knob(center, KNOB_RADIUS, handle) };
+        self.shapes.push(Shape::Knob(Box::new(knob)));
+    }
+
+    fn button(&mut self, area: Area, label: &str, handle: &Handle) {
+        let mut knob = knob(right_knob(area), KNOB_RADIUS, handle);
+
+        let label_w = area.w - PADDING - KNOB_W - 2.0;
+        if width_of(label, BUTTON) <= label_w {
+            let is_disabled = matches!(handle.effect, Effect::Disabled(_));
+            let (body_class, class) =
+                if is_disabled { ("control disabled", "t14 b q") } else { ("control", BUTTON) };
+            self.rounded(area, RADIUS, body_class);
+            self.label((area.x + PADDING, area.center_y()), label_w, label, class);
+            knob.body = Some(area);
+        }
+        self.shapes.push(Shape::Knob(Box::new(knob)));
+    }
+}
+
+fn knob((x, y): Point, radius: f64, handle: &Handle) -> Knob {
+    let area = Area { x: x - radius, y: y - radius, w: 2.0 * radius, h: 2.0 * radius };
+    Knob {
+        area,
+        icon: icon_of(handle.kind),
+        handle: Rc::new(handle.clone()),
+        body: None,
+        chip: None,
+    }
+}
+
+fn left_knob(control: Area) -> Point {
+    (control.x + KNOB_W / 2.0, control.center_y())
+}
+
+fn right_knob(control: Area) -> Point {
+    (control.right() - KNOB_W / 2.0, control.center_y())
+}
+
+fn icon_of(kind: HandleKind) -> &'static str {
+    use HandleKind::*;
+    match kind {
+        Delete => "h-delete",
+        Restart => "h-restart",
+        RollBack => "h-undo",
+        RunNow => "h-run",
+        AddLabel | AddPeer | AddBinding | Write => "h-plus",
+        RemoveLabel | RemovePeer | RemoveBinding => "h-remove",
+        Selector | TargetPort | Image | Schedule | Path | Backend | Value => "h-edit",
+        Pause | Probe | Suspend | Retain | Cordon => "h-off",
+        Replicas(step) | MinReplicas(step) | MaxReplicas(step) | Parallelism(step) | Size(step)
+        | PodQuota(step) => match step {
+            Step::Down => "h-minus",
+            Step::Up => "h-plus",
+        },
+    }
+}

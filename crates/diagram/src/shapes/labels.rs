@@ -1,0 +1,143 @@
+//! Text that is placed by its vertical middle and fitted to a width, and the headings of objects.
+
+use crate::area::{Area, Point};
+use crate::painter::Painter;
+use crate::text::{begin, fit, lines, size_of, width_of};
+
+/// The icon, kind and name of an object.
+#[derive(Clone, Copy, Debug)]
+pub struct Heading<'a> {
+    /// The name of the icon's symbol.
+    pub glyph: &'static str,
+    /// The small first line, usually the kind.
+    pub caption: &'a str,
+    /// The large second line.
+    pub name: &'a str,
+}
+
+/// The sizes of a heading that needs `height`.
+struct HeadingSize {
+    height: f64,
+    icon: f64,
+    caption: &'static str,
+    name: &'static str,
+}
+
+/// The sizes of headings, largest first.
+const HEADING_SIZES: [HeadingSize; 4] = [
+    HeadingSize { height: 52.0, icon: 36.0, caption: "t13 q", name: "t24 b" },
+    HeadingSize { height: 38.0, icon: 28.0, caption: "t12 q", name: "t18 b" },
+    HeadingSize { height: 32.0, icon: 22.0, caption: "t12 q", name: "t15 b" },
+    HeadingSize { height: 0.0, icon: 18.0, caption: "t12 q", name: "t13 b" },
+];
+/// The gap between a heading's icon and its text.
+const ICON_GAP: f64 = 9.0;
+
+impl Heading<'_> {
+    /// Returns the width that the heading takes at a height, if nothing limits it.
+    pub fn width(&self, height: f64) -> f64 {
+        self.width_at(self.size(Area { w: f64::MAX, h: height, ..Area::default() }))
+    }
+
+    fn width_at(&self, size: &HeadingSize) -> f64 {
+        let text_w = width_of(self.caption, size.caption).max(width_of(self.name, size.name));
+        size.icon + ICON_GAP + text_w
+    }
+
+    /// Returns the largest size at which the whole name fits, or else the smallest.
+    fn size(&self, area: Area) -> &'static HeadingSize {
+        let fits = |size: &&HeadingSize| {
+            let name_w = size.icon + ICON_GAP + width_of(self.name, size.name);
+            size.height <= area.h && name_w <= area.w + 0.01
+        };
+        HEADING_SIZES.iter().find(fits).unwrap_or(&HEADING_SIZES[HEADING_SIZES.len() - 1])
+    }
+}
+
+impl Painter {
+    /// Draws a line of text with its vertical middle at the point, cut at the end to fit `width`.
+    /// The class `m` centers it on the point, and `e` ends it there.
+    pub fn label(&mut self, (x, y): Point, width: f64, text: &str, class: &str) {
+        let baseline = y + size_of(class) * 0.36;
+        self.text(x, baseline, begin(text, width + 0.01, class), class.to_owned());
+    }
+
+    /// Like [`Painter::label`], for a name: it's shortened in the middle.
+    pub fn name(&mut self, at: Point, width: f64, name: &str, class: &str) {
+        self.label(at, width, &fit(name, width + 0.01, class), class);
+    }
+
+    /// Like [`Painter::label`], for a caption that is left out rather than cut. Returns whether it
+    /// was drawn.
+    pub fn label_if_fits(&mut self, at: Point, width: f64, text: &str, class: &str) -> bool {
+        let fits = !text.is_empty() && width_of(text, class) <= width + 0.01;
+        if fits {
+            self.label(at, width, text, class);
+        }
+        fits
+    }
+
+    /// Draws text in as many lines as it needs, centered in an area. `class` has no alignment.
+    pub fn paragraph(&mut self, area: Area, text: &str, class: &str) {
+        let pitch = size_of(class) * 1.35;
+        let lines = lines(text, area.w, class, ((area.h / pitch) as usize).max(1));
+
+        let first_y = area.center_y() - pitch * (lines.len() - 1) as f64 / 2.0;
+        for (index, line) in lines.iter().enumerate() {
+            let at = (area.center_x(), first_y + index as f64 * pitch);
+            self.label(at, area.w, line, &format!("{class} m"));
+        }
+    }
+
+    /// Draws a symbol centered on a point.
+    pub fn icon(&mut self, (x, y): Point, size: f64, glyph: &'static str) {
+        self.glyph(glyph, x - size / 2.0, y - size / 2.0, size);
+    }
+
+    /// Draws an icon with a caption and a name to its right, as large as the area allows. Under 30
+    /// pixels of height, the caption is left out. Returns the area of the name.
+    pub fn heading(&mut self, area: Area, heading: Heading<'_>) -> Area {
+        let size = heading.size(area);
+        let (icon, text) = area.split_left(size.icon, ICON_GAP);
+        self.icon((icon.center_x(), icon.center_y()), size.icon, heading.glyph);
+
+        let name_h = size_of(size.name);
+        let caption_at = (text.x, text.center_y() - name_h * 0.6);
+        let has_caption =
+            area.h >= 30.0 && self.label_if_fits(caption_at, text.w, heading.caption, size.caption);
+
+        let name_y = text.center_y() + if has_caption { size_of(size.caption) * 0.62 } else { 0.0 };
+        self.name((text.x, name_y), text.w, heading.name, size.name);
+        let name_w = width_of(heading.name, size.name).min(text.w);
+        Area { x: text.x, y: name_y - name_h * 0.6, w: name_w, h: name_h * 1.2 }
+    }
+
+    /// Draws an icon above a caption and a name, centered in an area. The icon is left out if the
+    /// area is too low for it.
+    pub fn stacked_heading(&mut self, area: Area, heading: Heading<'_>) {
+        const CAPTION_H: f64 = 18.0;
+        let fits = |size: &&HeadingSize| {
+            size.height <= area.h && width_of(heading.name, size.name) <= area.w
+        };
+        let size = HEADING_SIZES.iter().find(fits).unwrap_or(&HEADING_SIZES[3]);
+
+        let has_caption =
+            !heading.caption.is_empty() && width_of(heading.caption, size.caption) <= area.w;
+        let caption_h = if has_caption { CAPTION_H } else { 0.0 };
+        let text_h = caption_h + size_of(size.name) * 1.25;
+        let icon = (area.h - text_h - ICON_GAP).min(40.0);
+        let icon_h = if icon >= 18.0 && !heading.glyph.is_empty() { icon + ICON_GAP } else { 0.0 };
+
+        let (icon_area, text) = area.centered(area.w, icon_h + text_h).split_top(icon_h, 0.0);
+        let (caption, name) = text.split_top(caption_h, 0.0);
+        let x = area.center_x();
+        if icon_h > 0.0 {
+            self.icon((x, icon_area.y + icon / 2.0), icon, heading.glyph);
+        }
+        if has_caption {
+            let class = format!("{} m", size.caption);
+            self.label((x, caption.center_y()), area.w, heading.caption, &class);
+        }
+        self.name((x, name.center_y()), area.w, heading.name, &format!("{} m", size.name));
+    }
+}

@@ -1,0 +1,196 @@
+//! The one look of a Pod: a white pill with its status icon, name, status and Delete knob, or a dot
+//! where there is no space for that.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Item, Model, StatusIcon};
+
+use super::Look;
+use crate::area::{Area, Point};
+use crate::painter::Painter;
+use crate::scene::{Folding, Scene};
+use crate::text::{size_of, width_of};
+
+/// What a pill shows besides the Pod's name and icon.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PillStyle<'a> {
+    /// Replaces the outline, which otherwise follows the status, and the color of `detail`.
+    pub look: Option<Look>,
+    /// Replaces the status on the second line, if it fits.
+    pub detail: Option<&'a str>,
+    /// Whether the Pod is only context for the diagram's subject. It then has no knob.
+    pub is_background: bool,
+}
+
+/// The sizes inside a pill that is at least `height` high.
+struct PillSize {
+    height: f64,
+    /// The space before the icon.
+    padding: f64,
+    icon: f64,
+    name: &'static str,
+    /// The classes of the second line. Empty if there is none.
+    status: &'static str,
+    knob_radius: f64,
+}
+
+/// The sizes of pills, largest first.
+const SIZES: [PillSize; 4] = [
+    PillSize {
+        height: 68.0,
+        padding: 17.0,
+        icon: 24.0,
+        name: "t18 b",
+        status: "t14",
+        knob_radius: 16.0,
+    },
+    PillSize {
+        height: 48.0,
+        padding: 13.0,
+        icon: 21.0,
+        name: "t15 b",
+        status: "t12",
+        knob_radius: 14.0,
+    },
+    PillSize {
+        height: 36.0,
+        padding: 9.0,
+        icon: 16.0,
+        name: "t13 b",
+        status: "t12",
+        knob_radius: 12.0,
+    },
+    PillSize { height: 0.0, padding: 6.0, icon: 14.0, name: "t12 b", status: "", knob_radius: 0.0 },
+];
+/// The gap on each side of the text.
+const TEXT_GAP: f64 = 6.0;
+/// A narrower pill has no knob, so that its name stays readable.
+const KNOB_FROM_W: f64 = 132.0;
+
+impl PillSize {
+    /// Returns the width of a pill apart from its text.
+    fn frame_w(&self, has_knob: bool) -> f64 {
+        let knob_w = if has_knob { 2.0 * self.knob_radius } else { 0.0 };
+        self.padding + self.icon + 2.0 * TEXT_GAP + knob_w + self.padding * 0.7
+    }
+}
+
+/// Returns the width at which a pill of this height shows the Pod's whole name and its knob.
+pub fn pill_width(pod: &Item, height: f64) -> f64 {
+    let size = SIZES.iter().find(|size| size.height <= height).unwrap_or(&SIZES[3]);
+    // The knob counts even while the Pod has none, so that a status change resizes nothing.
+    size.frame_w(true) + width_of(&pod.label, size.name)
+}
+
+/// Returns a Pod's status for its pill: `Ready`, `Running, not ready`, or what kubectl prints.
+pub fn pod_status(pod: &Item) -> &str {
+    match (pod.state.mark, pod.state.word.as_str()) {
+        (StatusIcon::Ready, "Running") => t!("drawing-pod-ready"),
+        (StatusIcon::NotReady, "Running") => t!("drawing-pod-running-not-ready"),
+        (_, word) => word,
+    }
+}
+
+/// Returns a shorter form of [`pod_status`], for a narrow pill.
+fn short_status(pod: &Item) -> &str {
+    match pod.state.word.as_str() {
+        "ContainerCreating" | "PodInitializing" => t!("drawing-pod-starting"),
+        "CrashLoopBackOff" => "CrashLoop",
+        "ImagePullBackOff" => "ImagePull",
+        "CreateContainerConfigError" => "ConfigError",
+        "Running" if pod.state.mark == StatusIcon::NotReady => t!("drawing-pod-not-ready"),
+        _ => pod_status(pod),
+    }
+}
+
+fn is_leaving(pod: &Item) -> bool {
+    pod.model == Model::DeletedPod || pod.state.mark == StatusIcon::Terminating
+}
+
+impl Scene {
+    /// Draws a Pod as a pill that fills an area. From 36 pixels of height, it has a status line and
+    /// a knob.
+    pub fn pod(&mut self, pod: &Rc<Item>, area: Area, style: PillStyle<'_>) {
+        self.open_pod(pod, area, area.h, style);
+    }
+
+    /// Draws a Pod with its name in a row `head_h` high. Returns the area below that row, for its
+    /// containers.
+    pub fn open_pod(
+        &mut self,
+        pod: &Rc<Item>,
+        area: Area,
+        head_h: f64,
+        style: PillStyle<'_>,
+    ) -> Area {
+        let look = match (style.look, Look::of_problem(pod.state.mark)) {
+            _ if is_leaving(pod) => Look::Absent,
+            (Some(look), _) => look,
+            (None, Look::Failed) => Look::Failed,
+            (None, _) => Look::Normal,
+        };
+
+        let radius = head_h / 2.0;
+        self.item(pod, [area.x, area.y, area.w, area.h, radius], "capsule", |painter| {
+            painter.raised(area.local(), radius, look);
+            painter.pod_head(Area { h: head_h, ..area.local() }, pod, style);
+        });
+        area.below(area.y + head_h)
+    }
+
+    /// Draws a Pod as a status dot that is `size` wide, centered on a point.
+    pub fn pod_dot(&mut self, pod: &Rc<Item>, (x, y): Point, size: f64) {
+        self.folding = self.folding.max(Folding::Dots);
+
+        let at = [x - size / 2.0, y - size / 2.0, size, size, size / 2.0];
+        self.item(pod, at, "capsule", |painter| {
+            painter.glyph(crate::marks::dot_of(pod.state.mark), 0.0, 0.0, size);
+        });
+    }
+}
+
+impl Painter {
+    fn pod_head(&mut self, area: Area, pod: &Item, style: PillStyle<'_>) {
+        let can_have_knob =
+            !style.is_background && area.w >= KNOB_FROM_W && area.h >= SIZES[2].height;
+        let size = size_for(pod, area, can_have_knob);
+        let handle = if can_have_knob { pod.delete_handle() } else { None };
+        let y = area.center_y();
+
+        let mark = if pod.model == Model::DeletedPod { StatusIcon::Off } else { pod.state.mark };
+        self.mark(mark, area.x + size.padding, y - size.icon / 2.0, size.icon);
+        let knob_x = area.right() - size.padding * 0.7 - size.knob_radius;
+        self.knob((knob_x, y), size.knob_radius, handle.as_ref());
+
+        let x = area.x + size.padding + size.icon + TEXT_GAP;
+        let text_w = area.w - size.frame_w(handle.is_some());
+        let name_class = format!("{} {}", size.name, if is_leaving(pod) { "q" } else { "" });
+        if size.status.is_empty() {
+            return self.name((x, y), text_w, &pod.label, &name_class);
+        }
+        self.name((x, y - size_of(size.status) * 0.64), text_w, &pod.label, &name_class);
+
+        let color = match (style.look.filter(|_| style.detail.is_some()), pod.state.mark) {
+            (Some(look @ (Look::Failed | Look::Warning)), _) => look.text_class(),
+            (_, StatusIcon::Creating) => "text-creating",
+            (_, mark) => Look::of_problem(mark).text_class(),
+        };
+        let class = format!("{} {color}", size.status);
+        let mut statuses = style.detail.into_iter().chain([pod_status(pod)]);
+        let status = statuses.find(|status| width_of(status, &class) <= text_w);
+        let at = (x, y + size_of(size.name) * 0.6);
+        self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), &class);
+    }
+}
+
+/// Returns the largest size that the height allows and at which the whole name fits.
+fn size_for(pod: &Item, area: Area, has_knob: bool) -> &'static PillSize {
+    let [two_lines @ .., one_line] = &SIZES;
+    let mut sizes = two_lines.iter().filter(|size| size.height <= area.h);
+    let smallest = sizes.clone().next_back().unwrap_or(one_line);
+
+    let fits =
+        |size: &&PillSize| size.frame_w(has_knob) + width_of(&pod.label, size.name) <= area.w;
+    sizes.find(fits).unwrap_or(smallest)
+}

@@ -1,0 +1,65 @@
+//! Lays out a diagram at the scale that fills its canvas.
+
+use std::rc::Rc;
+
+use diagram::{
+    Board, PROJECTED_SCALE, Scene, Size, at_scale, cluster_layout, fill, layout, scale_for,
+};
+use protocol::View;
+
+use super::found;
+use crate::deferred;
+
+/// A laid-out diagram and how it's shown.
+#[derive(Clone, Default)]
+pub struct Scaled {
+    /// The scene.
+    pub scene: Rc<Scene>,
+    /// The display scale.
+    pub scale: f64,
+    /// Whether objects slide to their new positions. After a resize, they jump.
+    pub slides: bool,
+}
+
+/// The canvas size and the scale of the last layout.
+#[derive(Default)]
+pub struct LastScale(Option<(View, Size, f64)>);
+
+impl LastScale {
+    /// Lays out a diagram. While the pointer is over it, only a resize changes its scale.
+    pub fn draw(&mut self, view: View, board: &Board, size: Size, presenting: bool) -> Scaled {
+        let last =
+            self.0.filter(|(last_view, last_size, _)| (*last_view, *last_size) == (view, size));
+        let held = last.filter(|_| !board.is_empty() && found(".stage .canvas:hover").is_some());
+
+        let (scene, scale) = match held {
+            Some((.., scale)) => {
+                (Rc::new(at_scale(size, scale, &|size| scene_of(view, board, size))), scale)
+            }
+            None => drawn(view, board, size, presenting),
+        };
+        // The scale of an empty diagram says nothing about its contents.
+        self.0 = (scene.figures().next().is_some()).then_some((view, size, scale));
+        Scaled { scene, scale, slides: last.is_some_and(|(.., last_scale)| last_scale == scale) }
+    }
+}
+
+/// Lays out a diagram, and returns the scene and its display scale.
+pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Scene>, f64) {
+    let scale_min =
+        if is_projected(presenting) { scale_for(size).min(PROJECTED_SCALE) } else { 1.0 };
+    let (scene, scale) = fill(board, size, scale_min, &|size| scene_of(view, board, size));
+    (Rc::new(scene), scale)
+}
+
+/// Returns whether diagrams are read from a distance.
+pub fn is_projected(presenting: bool) -> bool {
+    presenting || found(":root[data-theme=projector]").is_some()
+}
+
+fn scene_of(view: View, board: &Board, size: Size) -> Scene {
+    match view {
+        View::Cluster => cluster_layout(board, size),
+        _ => deferred::run(|| layout(view, board, size)).unwrap_or_default(),
+    }
+}
