@@ -41,7 +41,7 @@ function inOrder(captions, words) {
   }
 }
 
-const REBORN = ["kubectl asks the API server to delete Pod web ·", "etcd stores it", "everything that watches Pods", "creates Pod web ·", "The scheduler", "is ready."];
+const REBORN = ["kubectl asks the API server to delete Pod web-…", "etcd stores it", "everything that watches Pods", "creates Pod web-…", "The scheduler", "is ready."];
 
 const WAY = ["requests http://web/", "resolves web to ", "kube-proxy wrote iptables rules", "accepts the connection from", "200 OK"];
 
@@ -55,7 +55,7 @@ test("watch a change hop by hop, by mouse", async () => {
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
   await page.locator(".hello .run").click();
-  await page.locator(".hold .ticket", { hasText: "delete web ·" }).waitFor();
+  await page.locator(".hold .ticket", { hasText: "delete web-…" }).waitFor();
   await advance(page, 0);
   const followedAt = await clock(page);
   await advance(page, 2);

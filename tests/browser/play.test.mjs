@@ -146,7 +146,7 @@ test("the panels of the default cluster", async (t) => {
     const [{ name }] = web(items);
     await type(page, "kubectl get pods");
     await page.locator(".terminal pre button", { hasText: name }).click();
-    await page.getByRole("heading", { name: new RegExp(`web ·${name.slice(-5)}`) }).waitFor();
+    await page.getByRole("heading", { name: new RegExp(`web-…${name.slice(-5)}`) }).waitFor();
     await page.locator("#command").focus();
     await page.keyboard.press("ArrowUp");
     assert.equal(await page.locator("#command").inputValue(), "kubectl get pods");

@@ -77,7 +77,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   await chips.hover({ position: { x: 10, y: 6 } });
   const read = await chips.locator("title").textContent();
   await chips.click({ position: { x: 10, y: 6 } });
-  const heading = page.locator(".inspector").getByRole("heading", { name: /·\w{5}$/ });
+  const heading = page.locator(".inspector").getByRole("heading", { name: /…\w{5}$/ });
   assert.ok(read.includes((await heading.textContent()).slice(-5)), read);
   await chips.click({ position: { x: 23, y: 15.5 }, force: true });
   await page.locator(".inspector").getByRole("heading", { name: /^node-\d+$/ }).waitFor();

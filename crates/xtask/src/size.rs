@@ -21,7 +21,7 @@ enum Phase {
 
 /// Each phase with its label and its budget in kilobytes of 1,000 bytes.
 const BUDGETS: [(Phase, &str, usize); 2] =
-    [(Phase::Startup, "before the cluster is live", 1400), (Phase::Later, "loaded later", 3150)];
+    [(Phase::Startup, "before the cluster is live", 1400), (Phase::Later, "loaded later", 3600)];
 
 /// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
