@@ -16,14 +16,15 @@ use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::notice_action::NoticeAction;
 use crate::page::{
-    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, LayoutState, MobilePanel, Notice,
-    Page, Pane, PanelLayout, Phase, PresentState, Screen, ToastAction, window_size,
+    Action, BottomTab, Bus, Dialog, DialogAction, Divider, LayoutAction, LayoutState, MobilePanel,
+    Notice, Page, Pane, PanelLayout, Phase, PresentState, Screen, ToastAction, window_size,
 };
 use crate::panel::announce::Announce;
 use crate::panel::author::{self, Author};
 use crate::panel::bookmarks;
 use crate::panel::bottom_panel::BottomPanel;
 use crate::panel::browser::Browser;
+use crate::panel::command_bar::CommandBar;
 use crate::panel::compare::{ComparedCanvas, Differences};
 use crate::panel::count::counted;
 use crate::panel::crash::Crash;
@@ -31,6 +32,7 @@ use crate::panel::dialogs::Dialogs;
 use crate::panel::editor::Editor;
 use crate::panel::events::Events;
 use crate::panel::faults;
+use crate::panel::find;
 use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
 use crate::panel::history::{History, HistoryBanner};
@@ -42,7 +44,7 @@ use crate::panel::present_bar::PresentBar;
 use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
 use crate::panel::resources::Resources;
-use crate::panel::sidebar::Sidebar;
+use crate::panel::sidebar::{DiagramMenu, Navigation, Sidebar, ViewTabs};
 use crate::panel::terminal::{self, Terminal};
 use crate::panel::toast::{toasts, use_notice_expiry};
 use crate::panel::traffic::Traffic;
@@ -113,6 +115,8 @@ pub fn App() -> Html {
     let step = page.learn.lesson.as_ref().and_then(|lesson| lesson.steps.last());
     let hide_diagnosis = step.is_some_and(|step| step.hide_diagnosis);
     let elsewhere = terminal::elsewhere(&page);
+    let navigation = Navigation::of(&page);
+    let is_finding = page.dialogs.open == Some(Dialog::Find);
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
             <div class={classes!("app", presenting.then_some("present"), page.run.story.is_some().then_some("follows"),
@@ -142,12 +146,14 @@ pub fn App() -> Html {
                                 submission={page.run.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                         }
                     </section>
-                    <Sidebar view={page.view} {workbench} shows_resources={page.run.stage.resources.is_some()} shows_resilience={page.run.stage.shows_resilience}
-                        subject={board.focus.clone()} choices={board.choices.to_vec()}
-                        failing={page.shown_problems().by_view.iter().map(|(view, _)| *view).collect::<Vec<_>>()} />
+                    <Sidebar navigation={navigation.clone()} offers_tour={!page.guide.has_ended() && !page.needs_side_panel()} />
+                    <DiagramMenu navigation={navigation.clone()} {workbench} subject={board.focus.clone()} choices={board.choices.to_vec()} />
                     <ObjectTree board={cluster.clone()} selected={page.run.side.selected.clone()} open={page.layout.outline} />
                     if let Some(look) = page.run.time.look.clone() {
                         { deferred::html(|| html! { <HistoryBanner {look} at={page.run.time.at} track={page.run.time.track.clone()} is_comparing={page.run.time.compared.is_some()} /> }) }
+                    }
+                    if !page.run.stage.shows_diagram() {
+                        <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
                     }
                     if let Some(listing) = page.run.stage.resources.clone() {
                         { deferred::panel(|| html! { <Resources {listing} table={page.run.stage.table.clone()} selected={page.run.side.selected.clone()} /> }) }
@@ -155,7 +161,8 @@ pub fn App() -> Html {
                         { deferred::panel(|| html! { <Resilience parts={page.run.stage.resilience.clone()} /> }) }
                     } else {
                         <Canvas view={page.view} board={page.board(page.view)} selected={page.run.side.selected.clone()} problems={page.shown_problems().total}
-                            playing={page.run.time.clock.playing} {stop} {presenting} {hide_diagnosis} namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight} grid_options={page.grid_options} />
+                            playing={page.run.time.clock.playing} {stop} {presenting} {hide_diagnosis} namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight} grid_options={page.grid_options}
+                            {navigation} waiting={page.waiting_text()} />
                     }
                     if page.run.time.compared.is_some() {
                         { deferred::html(|| html! { <ComparedCanvas view={page.view} board={page.run.stage.beside.clone()} names={names.clone()} selected={page.run.side.selected.clone()} /> }) }
@@ -167,6 +174,9 @@ pub fn App() -> Html {
                         side={page.shown_side()} diagnosis={page.diagnosis()} now_s={page.run.time.at / 1_000_000}
                         closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view || page.run.stage.resources.is_some())}
                         intro={Intro::of(&page)} history={History::of(&page)} />
+                    if page.shows_command_bar() && !presenting {
+                        <CommandBar entry={page.terminal.tab().entries.last().cloned()} panels={page.layout.panels} />
+                    }
                     <BottomPanel bottom_tab={if is_workbench { page.layout.view_tab } else { page.layout.bottom_tab }} panels={page.layout.panels}
                         screen={page.screen} {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
                         is_comparing={page.run.time.compared.is_some()} front={page.front_pane()} is_writing={page.is_writing()} has_selection={selected.is_some()}
@@ -197,6 +207,7 @@ pub fn App() -> Html {
             { deferred::html(|| html! { <Dialogs dialog={page.dialogs.open} address={page.dialogs.address.clone()} share={page.dialogs.share.clone()} version={page.simulator.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.learn.lessons.clone()}
                 view={page.view} has_lesson={page.learn.lesson.is_some()} found={page.dialogs.found.clone()}
+                scope={if is_finding { find::Scope::of(&page) } else { find::Scope::default() }}
                 report={page.simulator.reports.last().cloned()} /> }) }
             <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />
         </ContextProvider<Bus>>
@@ -254,10 +265,14 @@ fn layout_classes(page: &Page) -> Classes {
             page.shows(BottomTab::Diagram).then_some("shows-diagram"),
         )
     } else {
+        let has_chosen_height = page.layout.panels.sizes[Divider::BottomPanel as usize].is_some();
+        let fits_output = page.layout.bottom_tab == BottomTab::Terminal && !has_chosen_height;
         classes!(
             page.layout.panels.bottom_collapsed.then_some("dock-folded"),
             (page.layout.panels.inspector_collapsed && page.screen != Screen::Learn)
                 .then_some("side-folded"),
+            (!page.needs_side_panel()).then_some("side-closed"),
+            fits_output.then_some("fits-output"),
             (page.layout.bottom_tab == BottomTab::Editor).then_some("edits"),
             mobile_panel_class(page.layout.sheet),
         )

@@ -9,10 +9,10 @@ mod handles;
 mod highlight;
 mod map;
 mod map_guide;
+mod options;
 mod overflow;
 mod scale;
 mod spotlight;
-mod status_bar;
 mod table;
 mod toolbar;
 mod zoom;
@@ -36,6 +36,7 @@ use crate::page::{
 };
 use crate::panel::follow;
 use crate::panel::inspector::Run;
+use crate::panel::sidebar::{Navigation, diagram_for_digit};
 use animation::Animations;
 pub use draw::Drawing;
 use draw::SvgDefs;
@@ -44,10 +45,10 @@ pub use focus::focus;
 use handles::Handles;
 use highlight::HopHighlight;
 use map::use_map;
+use options::Options;
 pub use scale::drawn;
 use scale::{LastScale, Scaled, is_projected};
 use spotlight::Spotlight;
-use status_bar::StatusBar;
 use table::{Table, summary};
 use toolbar::Toolbar;
 pub use toolbar::chooser;
@@ -78,9 +79,15 @@ pub struct CanvasProps {
     /// Whether to hide the summary, because it would give away the answer to a lesson step.
     #[prop_or_default]
     pub hide_diagnosis: bool,
-    /// The number of problems to announce in the status bar.
+    /// The number of problems to announce in the toolbar.
     #[prop_or_default]
     pub problems: u32,
+    /// The state of the toolbar's tabs, where there are any.
+    #[prop_or_default]
+    pub navigation: Option<Navigation>,
+    /// What to say while the worker hasn't sent the diagram's items.
+    #[prop_or_default]
+    pub waiting: Option<&'static str>,
     /// Whether to shrink the diagram until all of it fits.
     #[prop_or_default]
     pub whole: bool,
@@ -94,7 +101,7 @@ pub struct CanvasProps {
     pub namespace: AttrValue,
 }
 
-/// Renders the diagram, or its table view, between the toolbar and the status bar.
+/// Renders the diagram, or its table view, below the toolbar.
 #[component]
 pub fn Canvas(props: &CanvasProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -180,8 +187,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         <section class="stage" aria-label={t!("web-diagram")}>
             <SvgDefs />
             <p id="stage-summary" class="unseen">{ format!("{diagnosis} {}", *sum) }</p>
-            <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} zoom={larger.clone()} {fit}
-                level={is_map.then(|| map.level.clone())} hide_diagnosis={props.hide_diagnosis} />
+            <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} navigation={props.navigation.clone()}
+                has_chooser={*as_table || scene.name_area().is_none()} hide_diagnosis={props.hide_diagnosis} problems={props.problems}>
+                if !props.whole {
+                    <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
+                        problems={props.problems} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
+                }
+            </Toolbar>
             if *as_table {
                 { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} {title} selected={props.selected.clone()} {select} /> }) }
             } else {
@@ -189,7 +201,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}
                     aria-label={t!("web-canvas-label", title, question = row.asks.text())}
                     aria-describedby="stage-summary">
-                    if props.board.is_empty() && props.board.grid.blocks.is_empty() {
+                    if let Some(text) = props.waiting {
+                        <p class="waiting" role="status">{ text }</p>
+                    } else if props.board.is_empty() && props.board.grid.blocks.is_empty() {
                         <div class="empty">
                             <p>{ row.empty.text() }</p>
                             if !row.first.is_empty() {
@@ -226,7 +240,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             if !props.whole {
                 { overflow::overflow_links(&scene, &bus) }
             }
-            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} problems={props.problems} />
         </section>
     }
 }
@@ -335,8 +348,8 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Present => return bus.act.emit(Action::Screen(Screen::Present)),
         Shortcut::Name => return bus.act.emit(Action::Present(PresentAction::Bookmark)),
         Shortcut::Help => return bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Help))),
-        Shortcut::Diagram(group) => {
-            if let Some(view) = of_group(group, props.view) {
+        Shortcut::Diagram(digit) => {
+            if let Some(view) = diagram_for_digit(digit, props.view) {
                 bus.act.emit(Action::Stage(StageAction::Show(view)));
             }
             return;
@@ -351,14 +364,6 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
     }
 }
 
-/// Returns the diagram for a group's shortcut: its first, or the next one if the group is already
-/// open.
-fn of_group(group: usize, now: View) -> Option<View> {
-    let views: Vec<View> = View::of_group(View::groups().nth(group)?).map(|row| row.view).collect();
-    let at = views.iter().position(|view| *view == now);
-    Some(views[at.map_or(0, |at| (at + 1) % views.len())])
-}
-
 /// Clicks the first element that matches `selector`.
 fn press(selector: &str) {
     found(selector).iter().for_each(HtmlElement::click);
@@ -368,18 +373,4 @@ fn press(selector: &str) {
 pub fn found(selector: &str) -> Option<HtmlElement> {
     let document = web_sys::window().and_then(|window| window.document());
     document.and_then(|d| d.query_selector(selector).ok().flatten())?.dyn_into().ok()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn group_shortcut_cycles_through_diagrams() {
-        assert_eq!(of_group(0, View::Pod), Some(View::Cluster));
-        assert_eq!(of_group(0, View::Cluster), Some(View::NodeResources));
-        assert_eq!(of_group(0, View::AllNodes), Some(View::Cluster));
-        assert_eq!(of_group(8, View::Cluster), Some(View::Application));
-        assert_eq!(of_group(42, View::Cluster), None);
-    }
 }

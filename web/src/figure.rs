@@ -58,7 +58,7 @@ fn Figure() -> Html {
             <main class="embedded" data-view={view.row().name} hidden={matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_))}>
                 <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
                 <Canvas {view} {board} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} stop={None::<Stop>}
-                    presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
+                    presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} waiting={page.waiting_text()} />
                 if has_terminal {
                     { terminal_panels(&page) }
                 }

@@ -24,10 +24,10 @@ pub const LOCK: &str = "M4 10h16v11H4zM8 10V7a4 4 0 0 1 8 0v3M12 14v3";
 pub const MAXIMIZE: &str = "M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6";
 pub const NAMESPACE: &str = "M3 8V3h5M16 3h5v5M21 16v5h-5M8 21H3v-5M7 8h5";
 pub const NODE: &str = "M4 4v11M20 4v11M2 15h20v5H2z";
+pub const PLUS: &str = "M5 12h14M12 5v14";
 pub const POD: &str = "M7 6h10a5 6 0 0 1 0 12H7A5 6 0 0 1 7 6zM8 10v4M12 10v4M16 10v4";
 pub const RESTORE: &str = "M20 10h-6V4M20 4l-6 6M4 14h6v6M4 20l6-6";
 pub const RIGHT: &str = "M10 7l5 5-5 5";
-pub const SEARCH: &str = "M10 4a6 6 0 1 0 0 13 6 6 0 0 0 0-13zM15 15l6 6";
 pub const SERVICE: &str = "M1 5h22M3 5v15h3v-9h12v9h3V5M3 8h18";
 pub const SHIELD: &str = "M12 2l8 3v6c0 5-3 9-8 11-5-2-8-6-8-11V5zM8 12l3 3 5-6";
 pub const SPLIT: &str = "M3 4h18v16H3zM12 4v16";
@@ -35,6 +35,7 @@ pub const STATEFUL_SET: &str = "M2 5h8l2 3h10v13H2zM7 17v-1M12 17v-3M17 17v-5";
 pub const TABLE: &str = "M3 4h18v16H3zM3 10h18M3 15h18M9 4v16";
 pub const TAG: &str = "M3 4h9l9 9-8 8-10-9zM8 8v.1";
 pub const TIMELINE: &str = "M3 6h9M8 12h10M14 18h7";
+pub const UP: &str = "M7 14l5-5 5 5";
 pub const VOLUME: &str = "M3 6c0-4 18-4 18 0S3 10 3 6v12c0 4 18 4 18 0V6";
 
 /// Renders a decorative icon in the current text color.

@@ -74,7 +74,7 @@ pub enum Shortcut {
     Zoom(i32),
     /// Shows the list of shortcuts.
     Help,
-    /// Opens the diagram group with this zero-based index.
+    /// Opens the next diagram of the sidebar rows with this number key.
     Diagram(usize),
     /// Controls playback.
     Time(Playback),
@@ -163,7 +163,7 @@ fn parse_key(key: &str) -> Option<Shortcut> {
         "]" => Shortcut::Speed(1),
         _ => {
             let digit = key.parse::<usize>().ok().filter(|n| (1..=9).contains(n))?;
-            Shortcut::Diagram(digit - 1)
+            Shortcut::Diagram(digit)
         }
     })
 }
@@ -208,8 +208,8 @@ mod tests {
 
     #[test]
     fn digits_choose_diagrams() {
-        check("1", Some(Shortcut::Diagram(0)));
-        check("9", Some(Shortcut::Diagram(8)));
+        check("1", Some(Shortcut::Diagram(1)));
+        check("9", Some(Shortcut::Diagram(9)));
         check("0", Some(Shortcut::Zoom(0)));
     }
     #[test]

@@ -7,6 +7,7 @@ pub mod bookmarks;
 pub mod bottom_panel;
 pub mod browser;
 pub mod class;
+pub mod command_bar;
 pub mod compare;
 pub mod count;
 pub mod crash;

@@ -135,26 +135,25 @@ fn PlaybackControls(props: &PlaybackControlsProps) -> Html {
     let (playing, disabled) = (props.playing, !props.enabled);
     let back = does(Command::Time(TimeCommand::Event { back: true, about: None }));
     let timer = does(Command::Time(TimeCommand::Timer));
-    let nudge = |by: i32| Callback::from(move |_: MouseEvent| nudge_speed(by));
     html! {
-        <div class="hands">
-            <button type="button" class="hand" onclick={back} {disabled} aria-label={t!("web-timeline-back")} title={t!("web-timeline-back-hint")}>
-                <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="m14 2-8 6 8 6zM2 2h3v12H2z" /></svg>
-            </button>
+        <div class={classes!("hands", (!playing).then_some("paused"))}>
             { play(playing, disabled, &bus) }
-            <button type="button" class="hand" onclick={does(Command::Clock(Clock::Step))} {disabled} aria-label={t!("web-timeline-step")} title={t!("web-timeline-step-hint")}>
-                <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="m2 2 8 6-8 6zM11 2h3v12h-3z" /></svg>
-            </button>
-            <button type="button" class="hand" onclick={timer} {disabled} aria-label={t!("web-timeline-timer")} title={t!("web-timeline-timer-hint")}>
-                <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-                    <path d="M8 2.5A6 6 0 1 0 14 8.5 6 6 0 0 0 8 2.5zm0 1.6A4.4 4.4 0 1 1 3.6 8.5 4.4 4.4 0 0 1 8 4.1zM7.2 5.2h1.6v3l2.2 1.6-.9 1.2L7.2 9zM6 .4h4v1.3H6z" />
-                </svg>
-            </button>
-            <span class="speed">
-                <button type="button" class="hand" onclick={nudge(-1)} {disabled} aria-label={t!("web-timeline-slower")}>{ "−" }</button>
+            <span class="speed more">
                 <Select id="speed" label={t!("web-timeline-speed")} options={speeds.collect::<Vec<_>>()} value={speed_words(props.speed)}
                     {onchoose} {disabled} />
-                <button type="button" class="hand" onclick={nudge(1)} {disabled} aria-label={t!("web-timeline-faster")}>{ "+" }</button>
+            </span>
+            <span class="step-buttons">
+                <button type="button" class="hand" onclick={back} {disabled} aria-label={t!("web-timeline-back")} title={t!("web-timeline-back-hint")}>
+                    <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="m14 2-8 6 8 6zM2 2h3v12H2z" /></svg>
+                </button>
+                <button type="button" class="hand" onclick={does(Command::Clock(Clock::Step))} {disabled} aria-label={t!("web-timeline-step")} title={t!("web-timeline-step-hint")}>
+                    <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="m2 2 8 6-8 6zM11 2h3v12h-3z" /></svg>
+                </button>
+                <button type="button" class="hand" onclick={timer} {disabled} aria-label={t!("web-timeline-timer")} title={t!("web-timeline-timer-hint")}>
+                    <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+                        <path d="M8 2.5A6 6 0 1 0 14 8.5 6 6 0 0 0 8 2.5zm0 1.6A4.4 4.4 0 1 1 3.6 8.5 4.4 4.4 0 0 1 8 4.1zM7.2 5.2h1.6v3l2.2 1.6-.9 1.2L7.2 9zM6 .4h4v1.3H6z" />
+                    </svg>
+                </button>
             </span>
         </div>
     }

@@ -187,17 +187,18 @@ impl Scale {
         (first..=self.to / step).map(move |at| (self.share(at * step), at * step))
     }
 
-    /// Returns which milestones have room for a label. Among close milestones, the latest wins.
-    pub fn labeled(self, milestones: &[Milestone]) -> Vec<bool> {
+    /// Returns the width that each milestone's label may take, as a share of the scale, or `None` if
+    /// it has no room. Among close milestones, the latest wins.
+    pub fn label_widths(self, milestones: &[Milestone]) -> Vec<Option<f64>> {
         let mut next = f64::INFINITY;
-        let mut out: Vec<bool> = Vec::with_capacity(milestones.len());
+        let mut out = Vec::with_capacity(milestones.len());
         for milestone in milestones.iter().rev() {
             let at = self.share(milestone.at);
             let fits = next - at >= LABEL_SHARE;
+            out.push(fits.then(|| (next.min(1.0) - at).max(LABEL_SHARE)));
             if fits {
                 next = at;
             }
-            out.push(fits);
         }
         out.reverse();
         out
@@ -234,7 +235,9 @@ mod tests {
     fn latest_of_overlapping_labels_wins() {
         let milestone = |at| Milestone { at, text: "a".into(), sort: Sort::UserAction };
         let all = [0, 50, 55, 90].map(milestone);
-        assert_eq!(Scale { from: 0, to: 100 }.labeled(&all), [true, false, true, true]);
+        let widths = Scale { from: 0, to: 100 }.label_widths(&all);
+        let percent = widths.iter().map(|width| width.map(|width| (width * 100.0).round()));
+        assert_eq!(percent.collect::<Vec<_>>(), [Some(55.0), None, Some(35.0), Some(14.0)]);
     }
 
     #[test]

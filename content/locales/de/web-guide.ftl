@@ -1,6 +1,8 @@
 # Die Einführung beim ersten Besuch, die Schritte eines geteilten Links und die Steuerung der Präsentation.
 
 guide-label = Erste Schritte
+guide-offer = Neu bei Kubernetes?
+guide-start = Tour starten
 guide-position = Schritt { $number } von { $count }
 guide-skip = Überspringen
 guide-following = Die Uhr steht. Klicke unter dem Diagramm auf Weiter, um zu sehen, wie jede Komponente auf den gelöschten Pod reagiert.

@@ -56,7 +56,7 @@ web-shortcut-terminal = Zum Terminal
 web-shortcut-tree = Zum Objektbaum
 web-shortcut-group = Diagrammgruppe öffnen; erneut drücken für ihr nächstes Diagramm
 web-shortcut-help = Tastenkürzel anzeigen
-web-shortcut-find = Objekt oder Diagramm suchen
+web-shortcut-find = Objekt, Komponente, Diagramm oder Lektion suchen
 web-shortcut-terminal-global = Zum Terminal, auch aus einem Textfeld
 web-shortcut-apply = Im Editor: Manifest anwenden
 
@@ -68,7 +68,6 @@ web-header-modes = Modi
 web-header-play = Ausprobieren
 web-header-learn = Lernen
 web-header-present = Vorführen
-web-header-version = Simuliert Kubernetes { $version }
 web-find = Suchen
 web-header-share = Teilen
 web-header-close-tree = Objektbaum schließen
@@ -118,9 +117,14 @@ web-dialog-shortcuts-enable = Kürzel mit einer Taste aktivieren
 web-find-label = Name, Kind, Label oder Status
 web-find-results = Ergebnisse
 web-diagram = Diagramm
-web-find-hint = Gib einen Teil eines Namens, Kinds, Labels oder Status ein.
-web-find-not-ready = Diese Objekte sind nicht bereit.
-web-find-not-ready-more = Diese Objekte und { $more } weitere sind nicht bereit.
+web-find-hint = Gib einen Teil eines Namens, Kinds, Labels oder Status ein. Auch Komponenten, Diagramme und Lektionen werden gefunden.
+web-find-show-in = Im Diagramm { $title } zeigen
+web-find-lesson = Lektion
+web-find-incident = Incident
+web-find-not-ready-more = { $more ->
+    [one] 1 weiteres Objekt ist nicht bereit.
+   *[other] { $more } weitere Objekte sind nicht bereit.
+}
 web-find-none = Keine Treffer.
 web-find-more = { $more ->
     [one] 1 weiterer Treffer.

@@ -4,8 +4,12 @@ web-panel-events = Ereignisse
 web-differences = Unterschiede
 web-panel-label = Unterer Bereich
 web-panel-tabs = Tabs des unteren Bereichs
-web-panel-expand = Unteren Bereich ausklappen
 web-panel-collapse = Unteren Bereich einklappen
+web-command-bar = Letzter Befehl
+web-command-bar-type = Befehl eingeben
+web-command-bar-failed = Fehlgeschlagen
+web-command-bar-long = Die Ausgabe steht im Terminal.
+web-inspector-close = Rechten Bereich schließen
 web-panel-resize = Höhe des unteren Bereichs ändern
 web-panel-resize-hint = Ziehen oder Pfeiltasten verwenden
 

@@ -1,12 +1,27 @@
 ## The list of diagrams
 
 web-sidebar-cluster = Cluster
-web-sidebar-workloads = Workloads
-web-sidebar-networking = Netzwerk
-web-sidebar-config = Daten und Zugriff
+web-sidebar-application = Anwendung
+web-sidebar-pod = Pod
+web-sidebar-deployment = Deployment
+web-sidebar-statefulset = StatefulSet
+web-sidebar-daemonset = DaemonSet
+web-sidebar-job = Job
+web-sidebar-service = Service
+web-sidebar-ingress = Ingress
+web-sidebar-namespace = Namespace
+web-sidebar-configuration = Konfiguration
+web-sidebar-storage = Storage
+web-tabs-label = Ansichten für { $title }
+web-tab-map = Karte
+web-tab-components = Komponenten
+web-tab-containers = Container
+web-tab-timeline = Zeitleiste
+web-tab-rollout = Rollout
+web-tab-endpoints = Endpunkte
+web-tab-objects = Objekte
 web-sidebar-failing = Hat Probleme
 web-sidebar-menu = Diagramm: { $title }
-web-header-search = Objekt oder Ansicht
 
 ## The workbench
 

@@ -1,6 +1,8 @@
 # The guide for a first visit, the steps of a shared link, and the controls of Present mode.
 
 guide-label = First steps
+guide-offer = New to Kubernetes?
+guide-start = Take the tour
 guide-position = Step { $number } of { $count }
 guide-skip = Skip the tour
 guide-following = The clock is paused. Press Next below the diagram to see what each component does about the deleted Pod.

@@ -56,7 +56,7 @@ web-shortcut-terminal = Go to the terminal
 web-shortcut-tree = Go to the object tree
 web-shortcut-group = Open a group of diagrams; press again for its next diagram
 web-shortcut-help = Show shortcuts
-web-shortcut-find = Find an object or a diagram
+web-shortcut-find = Find an object, component, diagram or lesson
 web-shortcut-terminal-global = Go to the terminal, even from a text field
 web-shortcut-apply = In the editor: apply the manifest
 
@@ -68,7 +68,6 @@ web-header-modes = Modes
 web-header-play = Play
 web-header-learn = Learn
 web-header-present = Present
-web-header-version = Simulates Kubernetes { $version }
 web-find = Find
 web-header-share = Share
 web-header-close-tree = Close object tree
@@ -118,9 +117,14 @@ web-dialog-shortcuts-enable = Enable single-key shortcuts
 web-find-label = Name, kind, label or status
 web-find-results = Results
 web-diagram = Diagram
-web-find-hint = Type part of a name, kind, label or status.
-web-find-not-ready = These objects aren't ready.
-web-find-not-ready-more = These objects and { $more } more aren't ready.
+web-find-hint = Type part of a name, kind, label or status. You can also search for a component, diagram or lesson.
+web-find-show-in = Show in the { $title } diagram
+web-find-lesson = Lesson
+web-find-incident = Incident
+web-find-not-ready-more = { $more ->
+    [one] 1 more object isn't ready.
+   *[other] { $more } more objects aren't ready.
+}
 web-find-none = No matches.
 web-find-more = { $more ->
     [one] 1 more match.

@@ -4,8 +4,12 @@ web-panel-events = Events
 web-differences = Differences
 web-panel-label = Bottom panel
 web-panel-tabs = Bottom panel tabs
-web-panel-expand = Expand bottom panel
 web-panel-collapse = Collapse bottom panel
+web-command-bar = Last command
+web-command-bar-type = Type a command
+web-command-bar-failed = Failed
+web-command-bar-long = Open the terminal to see the output.
+web-inspector-close = Close right panel
 web-panel-resize = Resize bottom panel
 web-panel-resize-hint = Drag, or use the arrow keys
 

@@ -1,12 +1,27 @@
 ## The list of diagrams
 
 web-sidebar-cluster = Cluster
-web-sidebar-workloads = Workloads
-web-sidebar-networking = Networking
-web-sidebar-config = Config and access
+web-sidebar-application = Application
+web-sidebar-pod = Pod
+web-sidebar-deployment = Deployment
+web-sidebar-statefulset = StatefulSet
+web-sidebar-daemonset = DaemonSet
+web-sidebar-job = Job
+web-sidebar-service = Service
+web-sidebar-ingress = Ingress
+web-sidebar-namespace = Namespace
+web-sidebar-configuration = Configuration
+web-sidebar-storage = Storage
+web-tabs-label = { $title } views
+web-tab-map = Map
+web-tab-components = Components
+web-tab-containers = Containers
+web-tab-timeline = Timeline
+web-tab-rollout = Rollout
+web-tab-endpoints = Endpoints
+web-tab-objects = Objects
 web-sidebar-failing = Has problems
 web-sidebar-menu = { $title } diagram
-web-header-search = Find an object or view
 
 ## The workbench
 

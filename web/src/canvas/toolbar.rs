@@ -1,15 +1,16 @@
-//! The toolbar above the diagram: title, object chooser, summary, display options and zoom.
+//! The toolbar above the diagram: the tabs, the object chooser, the summary and the grid's options.
 
 use std::rc::Rc;
 
 use diagram::Board;
-use diagram::diagrams::application::Level;
 use i18n::{Message, msg, t};
-use protocol::{Choice, ColorBy, GridOptions, Grouping, View};
+use protocol::{Choice, ColorBy, GridOptions, Grouping, StatusIcon, View};
 use yew::prelude::*;
 
-use super::zoom::Zoom;
-use crate::page::{Action, Bus, StageAction};
+use super::focus;
+use crate::icon::{self, icon};
+use crate::page::{Action, Bus, SideAction, SideTab, StageAction};
+use crate::panel::sidebar::{Navigation, ViewTabs};
 use crate::select::Select;
 use crate::status_icon::Symbol;
 
@@ -24,13 +25,6 @@ const GROUPS: [(Grouping, Message); 3] = [
     (Grouping::Owner, msg!("web-canvas-group-owner")),
     (Grouping::Namespace, msg!("web-canvas-group-namespace")),
 ];
-const LEVELS: [(Option<Level>, Message); 5] = [
-    (None, msg!("web-canvas-cards-auto")),
-    (Some(Level::Detailed), msg!("web-canvas-cards-detailed")),
-    (Some(Level::Standard), msg!("web-canvas-cards-standard")),
-    (Some(Level::Compact), msg!("web-canvas-cards-compact")),
-    (Some(Level::Tiles), msg!("web-canvas-cards-tiles")),
-];
 
 /// Properties of [`Toolbar`].
 #[derive(Clone, PartialEq, Properties)]
@@ -41,14 +35,16 @@ pub struct ToolbarProps {
     pub board: Rc<Board>,
     /// The grouping and coloring of the grid view.
     pub grid_options: GridOptions,
-    /// The chosen level of the Application map's cards, while the map is shown.
-    pub level: Option<UseStateHandle<Option<Level>>>,
-    /// The diagram's zoom state.
-    pub zoom: Zoom,
-    /// Called to fit the whole diagram into the canvas.
-    pub fit: Callback<MouseEvent>,
+    /// The state of the tabs, where there are any.
+    pub navigation: Option<Navigation>,
+    /// Whether to offer the list of objects, because the diagram has no name that opens Find.
+    pub has_chooser: bool,
     /// Whether to hide the summary, because it would give away the answer to a lesson step.
     pub hide_diagnosis: bool,
+    /// The number of problems in the whole cluster.
+    pub problems: u32,
+    /// The diagram's options.
+    pub children: Html,
 }
 
 /// Renders the toolbar.
@@ -56,26 +52,39 @@ pub struct ToolbarProps {
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let answer = &props.board.answer;
-    let level = props.level.clone().map(|level| {
-        let (now, take) = (*level, Callback::from(move |new| level.set(new)));
-        html! { <div class="levels">{ one_of(t!("web-canvas-cards"), &LEVELS, now, take) }</div> }
+    let show_problems = bus.act.reform(|_: MouseEvent| {
+        focus("#inspector");
+        Action::Side(SideAction::Tab(SideTab::Problems))
     });
+
     html! {
         <div class="says toolbar">
-            <h2>{ props.view.row().title.text() }</h2>
-            { chooser(props.view, &props.board.choices, props.board.focus.as_deref(), &bus) }
+            <h2 class="unseen">{ props.view.row().title.text() }</h2>
+            if let Some(navigation) = props.navigation.clone() {
+                <ViewTabs ..navigation />
+            }
+            if props.has_chooser {
+                { chooser(props.view, &props.board.choices, props.board.focus.as_deref(), &bus) }
+            }
             <p>
                 if props.hide_diagnosis {
                     <span class="quiet">{ t!("web-lesson-diagnosis-hidden") }</span>
                 } else if !answer.text.is_empty() {
-                    <Symbol mark={answer.mark} /><span title={answer.text.clone()}>{ &answer.text }</span>
+                    if !matches!(answer.mark, StatusIcon::Plain | StatusIcon::Ready) {
+                        <Symbol mark={answer.mark} />
+                    }
+                    <span title={answer.text.clone()}>{ &answer.text }</span>
                 }
             </p>
             if props.view == View::AllNodes {
                 { grid_options(props.grid_options, &bus) }
             }
-            { level.unwrap_or_default() }
-            { props.zoom.buttons(props.fit.clone()) }
+            if props.problems > 0 {
+                <button type="button" class="to-problems" onclick={show_problems}>{ t!("web-problems-count", total = props.problems) }</button>
+            } else {
+                <span class="knob-hint">{ icon(icon::PLUS) }{ t!("web-canvas-knob-hint") }</span>
+            }
+            { props.children.clone() }
         </div>
     }
 }
@@ -90,7 +99,8 @@ fn grid_options(grid_options: GridOptions, bus: &Bus) -> Html {
     }
 }
 
-fn one_of<T: Copy + PartialEq>(
+/// Renders a labeled list of options.
+pub fn one_of<T: Copy + PartialEq>(
     label: &'static str,
     all: &'static [(T, Message)],
     now: T,

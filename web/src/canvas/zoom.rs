@@ -7,7 +7,7 @@ use protocol::View;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::icon::icon;
+use crate::icon::{PLUS, icon};
 
 const ZOOM_MIN: f64 = 0.25;
 const ZOOM_MAX: f64 = 8.0;
@@ -15,7 +15,6 @@ const ZOOM_MAX: f64 = 8.0;
 const STEP: f64 = std::f64::consts::SQRT_2;
 
 const MINUS: &str = "M5 12h14";
-const PLUS: &str = "M5 12h14M12 5v14";
 const FIT: &str = "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5";
 
 /// The user's zoom level for the diagram.

@@ -29,6 +29,8 @@ pub struct LayoutState {
     pub panels: PanelLayout,
     /// Whether the inspector was collapsed before a branch comparison hid it.
     pub inspector_was_collapsed: Option<bool>,
+    /// The ID of the last command that ran without opening the terminal. Its output can still open it.
+    pub background_command: Option<u32>,
     /// Whether the object tree is open.
     pub outline: bool,
 }
@@ -140,7 +142,7 @@ const SIZE_NAMES: [&str; 4] = ["dock-height", "column-width", "terminal-height",
 /// Which panels are shown, and their sizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PanelLayout {
-    /// Whether the bottom panel is collapsed to a single prompt line.
+    /// Whether the bottom panel is collapsed to the command bar.
     pub bottom_collapsed: bool,
     /// Whether the inspector is collapsed.
     pub inspector_collapsed: bool,
@@ -238,6 +240,7 @@ impl LayoutState {
             sheet: MobilePanel::Why,
             panels,
             inspector_was_collapsed: None,
+            background_command: None,
             outline: false,
         }
     }

@@ -38,7 +38,7 @@ impl Page {
             Message::Resilience(message) => self.resilience_changed(message),
 
             Message::Inspection(inspection) => self.set_inspection(*inspection),
-            Message::Problems(problems) => self.run.side.problems = Rc::new(problems),
+            Message::Problems(problems) => self.run.side.set_problems(problems),
 
             Message::Terminal(message) => self.terminal_changed(message),
             Message::Changed { line, number } => self.cluster_changed(line, number),

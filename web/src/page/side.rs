@@ -66,6 +66,8 @@ pub struct SideState {
     pub written: Option<Rc<Written>>,
     /// The cluster's problems. Use [`Page::shown_problems`] for anything that the user didn't open.
     pub problems: Rc<ProblemList>,
+    /// The number of problems when the user closed the panel. It opens again for more.
+    pub dismissed_problems: u32,
     /// The tab that the user chose. Cleared when the selection changes.
     pub tab: Option<SideTab>,
     /// Whether the user has changed the cluster, which ends the introduction.
@@ -75,6 +77,11 @@ pub struct SideState {
 }
 
 impl SideState {
+    pub(super) fn set_problems(&mut self, problems: ProblemList) {
+        self.dismissed_problems = self.dismissed_problems.min(problems.total);
+        self.problems = Rc::new(problems);
+    }
+
     fn set_selected(&mut self, key: Option<Key>) {
         if self.selected != key {
             self.inspection = None;
@@ -92,6 +99,10 @@ pub enum SideAction {
     Open(Key, Intent),
     /// Opens a tab.
     Tab(SideTab),
+    /// Closes the panel and clears the selection.
+    Close,
+    /// Opens the guide for a first visit, from its beginning if it has ended.
+    StartTour,
     /// Records progress through the guide for a first visit.
     Guide(GuideState),
     /// Closes the list of a shared link's steps.
@@ -106,7 +117,26 @@ impl Page {
                 self.edit_requested();
             }
             SideAction::Tab(tab) => self.open_side_tab(tab),
-            SideAction::Guide(guide) => self.guide = guide,
+            SideAction::Close => {
+                self.select(None);
+                self.run.side.dismissed_problems = self.run.side.problems.total;
+                self.run.link_steps = Rc::default();
+                self.guide.is_active = false;
+            }
+            SideAction::StartTour => {
+                self.select(None);
+                self.run.link_steps = Rc::default();
+                if self.guide.has_ended() {
+                    self.guide = GuideState::default();
+                }
+                self.show(View::Cluster);
+                self.open_side_tab(SideTab::Inspector);
+            }
+            SideAction::Guide(guide) => {
+                self.guide = guide;
+                // From here on, the guide's progress keeps the panel open.
+                self.run.side.tab = None;
+            }
             SideAction::CloseLinkSteps => self.run.link_steps = Rc::default(),
         }
     }
@@ -216,6 +246,16 @@ impl Page {
         SideState { tab, ..self.run.side.clone() }
     }
 
+    /// Returns whether the right panel has a reason to take space from the stage in Play mode.
+    pub fn needs_side_panel(&self) -> bool {
+        let side = &self.run.side;
+        side.selected.is_some()
+            || side.tab.is_some()
+            || self.shown_problems().total > side.dismissed_problems
+            || self.guide.is_active
+            || !self.run.link_steps.is_empty()
+    }
+
     /// Returns whether the right panel has something to show in a lesson or in the workbench, where
     /// it has no introduction.
     pub fn inspects(&self) -> bool {
@@ -265,5 +305,29 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
             ..seen
         },
         None => seen,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_panel_opens_for_a_selection_and_closes_with_it() {
+        let mut page = Page::default();
+        assert!(!page.needs_side_panel());
+
+        page.select(Some("pod/default/web".into()));
+        assert!(page.needs_side_panel());
+
+        page.apply_side(SideAction::Close);
+        assert!(!page.needs_side_panel());
+    }
+
+    #[test]
+    fn a_tour_that_has_ended_starts_again() {
+        let mut page = Page { guide: GuideState { done: 4, is_active: false }, ..Page::default() };
+        page.apply_side(SideAction::StartTour);
+        assert!(page.needs_side_panel() && page.guide.done == 0);
     }
 }

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{
-    FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage, ResourceTable,
+    FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage, ResourceTable, Start,
     Subscription, View,
 };
 
@@ -87,6 +88,19 @@ impl Page {
     /// Returns a view's items, which are empty until the worker sends them.
     pub fn board(&self, view: View) -> Rc<Board> {
         self.run.stage.boards.get(&view).cloned().unwrap_or_default()
+    }
+
+    /// Returns what the stage says until the current diagram's items arrive. Without it, a cluster
+    /// that is still opening would look empty.
+    pub fn waiting_text(&self) -> Option<&'static str> {
+        let boards = &self.run.stage.boards;
+        if boards.contains_key(&self.view) {
+            return None;
+        }
+
+        let has_link = || matches!(crate::connection::start_from_url(), Start::Share(_));
+        let is_replaying = boards.is_empty() && (self.opening.resumed || has_link());
+        Some(if is_replaying { t!("web-canvas-replaying") } else { t!("web-loading") })
     }
 
     /// Returns the views to subscribe to. The cluster view is always included, because the object

@@ -4,14 +4,31 @@ use std::rc::Rc;
 
 use protocol::{FollowCommand, TerminalMessage};
 
-use super::{BottomTab, Page};
+use super::{BottomTab, MobilePanel, Page, WindowSize};
+use crate::panel::command_bar::one_line;
 use crate::panel::terminal::TerminalAction;
 
 impl Page {
+    /// Returns whether the command bar stands in for the terminal.
+    pub fn shows_command_bar(&self) -> bool {
+        let layout = &self.layout;
+        let is_behind_sheet =
+            layout.panels.window == WindowSize::Phone && layout.sheet != MobilePanel::BottomTab;
+        !self.is_workbench() && (layout.panels.bottom_collapsed || is_behind_sheet)
+    }
+
     pub(super) fn apply_terminal(&mut self, action: TerminalAction) {
-        if matches!(action, TerminalAction::Run { .. }) {
-            self.open_bottom_tab(BottomTab::Terminal);
+        if let TerminalAction::Run { id, .. } = action {
+            // Opening the terminal would shrink or cover the diagram that the command changes.
+            let has_only_diagram =
+                self.shows(BottomTab::Diagram) && !self.shows(BottomTab::Terminal);
+            if self.shows_command_bar() || has_only_diagram {
+                self.layout.background_command = Some(id);
+            } else {
+                self.open_bottom_tab(BottomTab::Terminal);
+            }
         }
+
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).act(action, shown);
     }
@@ -23,8 +40,24 @@ impl Page {
             return;
         }
 
+        let opens_pager = matches!(message, TerminalMessage::Page { .. });
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).hear(message, shown);
+
+        let Some(id) = self.layout.background_command else { return };
+        if opens_pager || self.needs_terminal(id) {
+            self.layout.background_command = None;
+            self.open_bottom_tab(BottomTab::Terminal);
+        }
+    }
+
+    /// Returns whether the user would miss a command's result while the terminal stays closed.
+    fn needs_terminal(&self, command_id: u32) -> bool {
+        let entry = self.terminal.tab().entries.iter().rfind(|entry| entry.id == command_id);
+        entry.is_some_and(|entry| {
+            let has_failed = entry.code.is_some_and(|code| code != 0);
+            one_line(entry).is_none() || (has_failed && !self.shows_command_bar())
+        })
     }
 
     /// Records a change to the cluster, for the Follow button of the command or the editor.
@@ -38,5 +71,55 @@ impl Page {
 
     pub(super) fn offer_follow(&mut self, command_id: u32, target: FollowCommand) {
         Rc::make_mut(&mut self.terminal).leads(command_id, target);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::Pane;
+
+    /// Runs a command that prints `text` and exits with `code`, or else waits for input.
+    fn run(page: &mut Page, text: &str, code: Option<i32>) {
+        page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl".into() });
+        page.terminal_changed(TerminalMessage::Printed {
+            id: 1,
+            text: text.into(),
+            mentions: Vec::new(),
+            fresh: false,
+            reads: code.is_none(),
+            code,
+        });
+    }
+
+    fn opens_terminal(text: &str, code: Option<i32>) -> bool {
+        let mut page = Page::default();
+        run(&mut page, text, code);
+        !page.shows_command_bar()
+    }
+
+    #[test]
+    fn a_short_result_leaves_the_terminal_closed() {
+        assert!(!opens_terminal("deployment.apps/web scaled\n", Some(0)));
+        assert!(!opens_terminal("Warning: deprecated\npod/web deleted\n", Some(0)));
+        assert!(!opens_terminal("error: no such Pod\n", Some(1)));
+    }
+
+    #[test]
+    fn long_output_a_table_or_a_prompt_opens_the_terminal() {
+        assert!(opens_terminal("a\nb\nc\n", Some(0)));
+        assert!(opens_terminal("NAME   READY\nweb    1/1\n", Some(0)));
+        assert!(opens_terminal("/ # ", None));
+    }
+
+    #[test]
+    fn a_maximized_diagram_gives_way_only_to_an_error() {
+        for code in [0, 1] {
+            let mut page = Page::default();
+            page.layout.panels.workbench_in_play = true;
+            page.layout.panels.maximized = Some(Pane::Diagram);
+            run(&mut page, "one line\n", Some(code));
+            assert_eq!(page.shows(BottomTab::Terminal), code != 0);
+        }
     }
 }

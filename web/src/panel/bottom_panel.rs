@@ -1,5 +1,5 @@
-//! The bottom panel, with tabs for the terminal, editor, browser, traffic and events. It collapses to a
-//! single prompt line. In the workbench, the style sheet arranges the same elements as separate panes.
+//! The bottom panel, with tabs for the terminal, editor, browser, traffic and events. It collapses to
+//! the command bar. In the workbench, the style sheet arranges the same elements as separate panes.
 
 use i18n::t;
 use yew::prelude::*;
@@ -99,7 +99,8 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
     let fold = {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| {
-            bus.set_layout(PanelLayout { bottom_collapsed: !folded, ..panels })
+            bus.set_layout(PanelLayout { bottom_collapsed: true, ..panels });
+            focus("#open-terminal");
         })
     };
     let deselect = bus.act.reform(|_: MouseEvent| {
@@ -109,10 +110,10 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
 
     let label = if is_workbench { t!("web-workbench-label") } else { t!("web-panel-label") };
     html! {
-        <section class={classes!("dock", folded.then_some("folded"))} aria-label={label}>
+        <section class="dock" aria-label={label}>
             if is_workbench {
                 { for [Divider::Text, Divider::Editor, Divider::Terminal].map(|divider| resize_handle(divider, panels, &bus)) }
-            } else if !folded {
+            } else {
                 { resize_handle(Divider::BottomPanel, panels, &bus) }
             }
             <div class="bar">
@@ -147,11 +148,8 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
             if props.allows_workbench && !is_workbench {
                 { workbench::toggle(panels, &bus) }
             }
-            <button type="button" class="button icon fold" onclick={fold} aria-expanded={(!folded).to_string()}
-                aria-label={if folded { t!("web-panel-expand") } else { t!("web-panel-collapse") }}>
-                <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-                    <path d={if folded { "m4 10 4-4 4 4" } else { "m4 6 4 4 4-4" }} />
-                </svg>
+            <button type="button" class="button icon fold" onclick={fold} aria-expanded="true" aria-label={t!("web-panel-collapse")}>
+                <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d="m4 6 4 4 4-4" /></svg>
             </button>
         </section>
     }

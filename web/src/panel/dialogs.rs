@@ -13,7 +13,7 @@ use crate::clipboard::copy;
 use crate::keys::{self, HELP};
 use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
 use crate::panel::crash::{Report, crash_report};
-use crate::panel::find::Find;
+use crate::panel::find::{Find, Scope};
 use crate::panel::my_clusters::MyClusters;
 use crate::panel::new_cluster::NewCluster;
 use crate::panel::remote::OpenAddress;
@@ -78,6 +78,8 @@ pub struct DialogsProps {
     pub has_lesson: bool,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
+    /// What Find searches besides the objects.
+    pub scope: Scope,
     /// The latest crash report.
     pub report: Option<Rc<Report>>,
 }
@@ -124,7 +126,10 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             (t!("web-dialog-answer"), form)
         }
         Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),
-        Some(Dialog::Find) => (t!("web-find"), html! { <Find found={props.found.clone()} /> }),
+        Some(Dialog::Find) => (
+            t!("web-find"),
+            html! { <Find found={props.found.clone()} scope={props.scope.clone()} /> },
+        ),
         Some(Dialog::Report) => (
             t!("web-dialog-crashed"),
             props.report.as_deref().map(crash_report).unwrap_or_default(),

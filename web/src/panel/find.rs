@@ -1,35 +1,30 @@
-//! The Find dialog, which searches objects (in the worker) and diagram titles.
+//! The Find dialog. The worker searches the objects, and [`results`] adds what the page knows.
+
+mod results;
 
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use i18n::t;
-use protocol::{Command, Found, ROWS, StatusIcon};
-use web_sys::HtmlInputElement;
+use protocol::{Command, Found};
+use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use crate::display::status;
 use crate::page::{Action, Bus, DialogAction, StageAction};
 use crate::status_icon::Symbol;
+pub use results::Scope;
+use results::{SearchResult, Target};
 
 /// The debounce delay for searches, which can take longer than a keystroke in a large cluster.
 const DEBOUNCE_MS: u32 = 80;
-/// The maximum number of diagrams in the results.
-const DIAGRAMS_MAX: usize = 2;
 
 /// Properties of [`Find`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct FindProps {
     /// The latest search results.
     pub found: Option<Rc<Found>>,
-}
-
-/// A search result and the action that opens it.
-struct SearchResult {
-    mark: StatusIcon,
-    name: String,
-    note: String,
-    act: Action,
+    /// What is searched besides the objects.
+    pub scope: Scope,
 }
 
 /// Renders the search field and its results.
@@ -44,16 +39,18 @@ pub fn Find(props: &FindProps) -> Html {
         move || drop(timer)
     });
     let found = props.found.as_deref();
-    let results = found.map(results).unwrap_or_default();
-    let go = Callback::from(move |act: Action| {
+    let results = props.scope.search(found.unwrap_or(&Found::default()));
+    let go = Callback::from(move |target: Target| {
         bus.act.emit(Action::Dialog(DialogAction::Close));
-        bus.act.emit(act);
+        target.open(&bus);
     });
+    use_effect_with(*at, |_| reveal_active_result());
+
     // Enter can arrive before the results for the last keystroke, so wait for them.
     let due = *entered && found.is_some_and(|found| found.text == *text);
-    let (chosen, take) = (results.get(*at).map(|result| result.act.clone()), go.clone());
+    let (chosen, take) = (results.get(*at).map(|result| result.target.clone()), go.clone());
     use_effect_with(due, move |due| {
-        chosen.into_iter().filter(|_| *due).for_each(|act| take.emit(act))
+        chosen.into_iter().filter(|_| *due).for_each(|target| take.emit(target))
     });
     let oninput = {
         let (text, at, entered) = (text.setter(), at.setter(), entered.setter());
@@ -77,7 +74,7 @@ pub fn Find(props: &FindProps) -> Html {
     };
     let list_all = |listing: &protocol::Listing| {
         let action = Action::Stage(StageAction::Resources(Some(listing.clone())));
-        go.reform(move |_| action.clone())
+        go.reform(move |_| Target::Action(action.clone()))
     };
     let any = !results.is_empty();
     html! {
@@ -87,9 +84,9 @@ pub fn Find(props: &FindProps) -> Html {
                 placeholder="web, node-2, svc, app=web, pending" autocomplete="off" autocapitalize="off"
                 spellcheck="false" maxlength="300" {oninput} {onkeydown} />
             <ul id="hits" role="listbox" aria-label={t!("web-find-results")} hidden={!any}>
-                { for results.into_iter().enumerate().map(|(i, SearchResult { mark, name, note, act })| html! {
+                { for results.into_iter().enumerate().map(|(i, SearchResult { mark, name, note, target })| html! {
                     <li id={format!("hit-{i}")} role="option" aria-selected={(i == *at).to_string()}
-                        onclick={go.reform(move |_| act.clone())}>
+                        onclick={go.reform(move |_| target.clone())}>
                         <Symbol {mark} /><b translate="no">{ name }</b><span class="quiet">{ note }</span>
                     </li>
                 }) }
@@ -102,32 +99,19 @@ pub fn Find(props: &FindProps) -> Html {
     }
 }
 
-fn results(found: &Found) -> Vec<SearchResult> {
-    let text = found.text.trim().to_ascii_lowercase();
-    let objects = found.hits.iter().map(|hit| SearchResult {
-        mark: hit.state.mark,
-        name: hit.name.clone(),
-        note: format!("{}, {}", hit.place, status(&hit.state)).trim_end_matches(", ").into(),
-        act: Action::Select(Some(hit.key.clone())),
-    });
-    let rows = ROWS
-        .iter()
-        .filter(|row| !text.is_empty() && row.title.text().to_ascii_lowercase().contains(&text));
-    let diagrams = rows.take(DIAGRAMS_MAX).map(|row| SearchResult {
-        mark: StatusIcon::Plain,
-        name: row.title.text().into(),
-        note: t!("web-diagram").into(),
-        act: Action::Stage(StageAction::Show(row.view)),
-    });
-    objects.chain(diagrams).collect()
+fn reveal_active_result() {
+    if let Some(result) = crate::canvas::found("#hits [aria-selected=true]") {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        result.scroll_into_view_with_scroll_into_view_options(&options);
+    }
 }
 
 /// Returns the status line below the results.
 fn status_text(found: &Found, any: bool) -> String {
     match (found.text.trim().is_empty(), any, found.more) {
-        (true, false, _) => t!("web-find-hint").into(),
-        (true, true, 0) => t!("web-find-not-ready").into(),
-        (true, true, more) => t!("web-find-not-ready-more", more),
+        (true, _, 0) => t!("web-find-hint").into(),
+        (true, _, more) => t!("web-find-not-ready-more", more),
         (false, false, _) => t!("web-find-none").into(),
         (false, true, 0) => String::new(),
         (false, true, more) => t!("web-find-more", more),

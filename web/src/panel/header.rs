@@ -1,4 +1,4 @@
-//! The header: the logo, mode tabs, Find, the fault menu, Share and the More menu. In a lesson, it's a
+//! The header: the logo, mode tabs, the fault menu, Share and the More menu. In a lesson, it's a
 //! breadcrumb and Share, and the rest is in the menu.
 
 use std::rc::Rc;
@@ -7,11 +7,13 @@ use i18n::t;
 use protocol::{Command, DraftSource, LessonCard, LessonCommand, TutorialContents};
 use yew::prelude::*;
 
+use crate::canvas::{focus, found};
 use crate::deferred;
 use crate::icon::{self, icon};
 use crate::language::{self, LANGUAGES};
 use crate::page::{
     Action, AuthorState, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PanelLayout, Screen,
+    SideAction, SideTab,
 };
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
@@ -56,10 +58,6 @@ pub fn Header(props: &HeaderProps) -> Html {
                 aria-pressed={open.to_string()}>{ title }</button>
         }
     };
-    let dialog = |dialog: Dialog| {
-        let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(DialogAction::Open(dialog))))
-    };
     let share = {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| ask(&bus, false))
@@ -97,12 +95,6 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { tab(Screen::Present, t!("web-header-present")) }
                 </nav>
                 <span class="space"></span>
-                <button type="button" class="button plain version wide" onclick={dialog(Dialog::Fidelity)}>
-                    { t!("web-header-version", version = props.version) }
-                </button>
-                <button type="button" class="button plain search wide" aria-keyshortcuts="Control+K" onclick={dialog(Dialog::Find)}>
-                    { icon(icon::SEARCH) }{ t!("web-header-search") }<kbd aria-hidden="true">{ "Ctrl K" }</kbd>
-                </button>
                 if let Some(panels) = props.workbench.filter(|_| props.screen == Screen::Play) {
                     { workbench::toggle(panels, &bus) }
                 }
@@ -120,7 +112,8 @@ pub fn Header(props: &HeaderProps) -> Html {
                 if props.author.is_none() {
                     <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
                 }
-                <More {source} outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
+                <More {source} version={props.version.clone()} has_side_panel={props.screen == Screen::Play && props.workbench.is_none()}
+                    outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
             }
         </header>
     }
@@ -156,11 +149,14 @@ struct MoreProps {
     faults: Option<Rc<Vec<Group>>>,
     /// What the menu offers to open in the lesson editor.
     source: Option<DraftSource>,
+    version: AttrValue,
+    /// Whether the layout has a right panel, whose tabs the menu then opens.
+    has_side_panel: bool,
     stopped: bool,
     outline: bool,
 }
 
-/// Renders the More menu: theme, language, the object tree and links to dialogs.
+/// Renders the More menu: the diagram's options, theme, language, the object tree and links to dialogs.
 #[component]
 fn More(props: &MoreProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -178,11 +174,16 @@ fn More(props: &MoreProps) -> Html {
             </button>
         }
     };
-    let row = |words: &'static str, key: &'static str, act: Action| {
+    let row = |words: &'static str, key: &str, act: Action| {
         let bus = bus.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             crate::app::close_menus();
+            // The focused button disappears with the menu. A dialog gives the focus back to this one.
+            let _ = found("#more > summary").map(|summary| summary.focus());
             bus.act.emit(act.clone());
+            if matches!(act, Action::Side(_)) {
+                focus("#inspector");
+            }
         });
         html! { <li><button type="button" {onclick}><span>{ words }</span><kbd>{ key }</kbd></button></li> }
     };
@@ -195,40 +196,51 @@ fn More(props: &MoreProps) -> Html {
                 </svg>
             </summary>
             <div class="popup">
-                if let Some(groups) = props.faults.clone() {
-                    <Faults {groups} />
-                    <ul>
-                        if let Some(source) = props.source.clone() {
-                            <li onclick={|_| crate::app::close_menus()}>
-                                <button type="button" onclick={author::open(&bus, source.clone())}>
-                                    { if source == DraftSource::Chapter { t!("web-author-edit-chapter") } else { t!("web-author-edit-lesson") } }
-                                </button>
-                            </li>
-                        }
-                        { row(t!("web-panel-traffic"), "", Action::Layout(LayoutAction::BottomTab(BottomTab::Traffic))) }
-                        { row(t!("web-header-play"), "", Action::Screen(Screen::Play)) }
-                        { row(t!("web-header-present"), "", Action::Screen(Screen::Present)) }
-                    </ul>
-                }
-                <h2 id="theme-title">{ t!("web-header-theme") }</h2>
-                <div class="choice" role="group" aria-labelledby="theme-title">{ for Theme::ALL.into_iter().map(palette) }</div>
-                <h2 id="language-title">{ t!("web-header-language") }</h2>
-                <div class="choice" role="group" aria-labelledby="language-title">
-                    { for LANGUAGES.into_iter().map(|(code, name)| language::button(code, name, &bus)) }
-                </div>
-                <ul>
-                    { row(t!("web-new-cluster"), "", Action::Dialog(DialogAction::Open(Dialog::NewCluster))) }
-                    { row(t!("web-clusters"), "", Action::Dialog(DialogAction::Open(Dialog::MyClusters))) }
-                    { row(t!("web-remote"), "", Action::Dialog(DialogAction::OpenAddress(AttrValue::default()))) }
-                    { row(t!("web-teach"), "", Action::Dialog(DialogAction::Open(Dialog::Teach))) }
-                    { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(DialogAction::Open(Dialog::Find))) }
-                    { row(outline, "f", Action::Layout(LayoutAction::ObjectTree(!props.outline))) }
-                    { row(t!("web-shortcuts"), "?", Action::Dialog(DialogAction::Open(Dialog::Help))) }
-                    { row(t!("web-fidelity"), "", Action::Dialog(DialogAction::Open(Dialog::Fidelity))) }
-                    if props.stopped {
-                        { row(t!("web-header-crash-report"), "", Action::Dialog(DialogAction::Open(Dialog::Report))) }
+                <div>
+                    if let Some(groups) = props.faults.clone() {
+                        <Faults {groups} />
+                        <ul>
+                            if let Some(source) = props.source.clone() {
+                                <li onclick={|_| crate::app::close_menus()}>
+                                    <button type="button" onclick={author::open(&bus, source.clone())}>
+                                        { if source == DraftSource::Chapter { t!("web-author-edit-chapter") } else { t!("web-author-edit-lesson") } }
+                                    </button>
+                                </li>
+                            }
+                            { row(t!("web-panel-traffic"), "", Action::Layout(LayoutAction::BottomTab(BottomTab::Traffic))) }
+                            { row(t!("web-header-play"), "", Action::Screen(Screen::Play)) }
+                            { row(t!("web-header-present"), "", Action::Screen(Screen::Present)) }
+                        </ul>
                     }
-                </ul>
+                    <ul>
+                        { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(DialogAction::Open(Dialog::Find))) }
+                        if props.has_side_panel {
+                            { row(t!("web-problems"), "", Action::Side(SideAction::Tab(SideTab::Problems))) }
+                            { row(t!("web-history-tab"), "", Action::Side(SideAction::Tab(SideTab::History))) }
+                            { row(t!("guide-start"), "", Action::Side(SideAction::StartTour)) }
+                        }
+                        { row(t!("web-new-cluster"), "", Action::Dialog(DialogAction::Open(Dialog::NewCluster))) }
+                        { row(t!("web-clusters"), "", Action::Dialog(DialogAction::Open(Dialog::MyClusters))) }
+                        { row(t!("web-remote"), "", Action::Dialog(DialogAction::OpenAddress(AttrValue::default()))) }
+                        { row(t!("web-teach"), "", Action::Dialog(DialogAction::Open(Dialog::Teach))) }
+                        { row(outline, "f", Action::Layout(LayoutAction::ObjectTree(!props.outline))) }
+                        { row(t!("web-shortcuts"), "?", Action::Dialog(DialogAction::Open(Dialog::Help))) }
+                        { row(t!("web-fidelity"), &props.version, Action::Dialog(DialogAction::Open(Dialog::Fidelity))) }
+                        if props.stopped {
+                            { row(t!("web-header-crash-report"), "", Action::Dialog(DialogAction::Open(Dialog::Report))) }
+                        }
+                    </ul>
+                </div>
+                <div>
+                    // The canvas renders its options into this element.
+                    <div id="diagram-options" class="diagram-options"></div>
+                    <h2 id="theme-title">{ t!("web-header-theme") }</h2>
+                    <div class="choice" role="group" aria-labelledby="theme-title">{ for Theme::ALL.into_iter().map(palette) }</div>
+                    <h2 id="language-title">{ t!("web-header-language") }</h2>
+                    <div class="choice" role="group" aria-labelledby="language-title">
+                        { for LANGUAGES.into_iter().map(|(code, name)| language::button(code, name, &bus)) }
+                    </div>
+                </div>
             </div>
         </details>
     }

@@ -98,16 +98,19 @@ pub fn Undo(props: &UndoProps) -> Html {
             "m10 2 4 4-4 4M13.5 6H6a4 4 0 0 0 0 8h3",
         ),
     ];
-    let way = |(text, (word, title, command, d)): (&Option<String>, _)| {
+    let way = |(text, (word, keys, command, d)): (&Option<String>, _)| {
         let words = Message::format(word, &[("action", text.as_ref()?)]);
+        let is_undo = matches!(command, TimeCommand::Undo);
         let send = bus.send.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             send.emit(Command::Time(TimeCommand::clone(&command)));
         });
         Some(html! {
-            <button type="button" class="button" {onclick} {title} aria-label={words.clone()}>
+            <button type="button" class="button" {onclick} title={format!("{words} ({keys})")} aria-label={words}>
                 <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path {d} /></svg>
-                <span>{ words }</span>
+                if is_undo {
+                    <span>{ t!("web-undo") }</span>
+                }
             </button>
         })
     };

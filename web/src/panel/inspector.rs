@@ -11,8 +11,10 @@ use protocol::{Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
 use yew::prelude::*;
 
 use crate::about;
+use crate::canvas::focus;
 use crate::deferred;
 use crate::display::{kind, moment};
+use crate::icon::{self, icon};
 use crate::page::{
     Action, Bus, Diagnosis, Intent, PanelLayout, SideAction, SideState, SideTab, StageAction,
 };
@@ -108,9 +110,14 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             None,
         ),
         (None, None, None) => {
-            html! { <Welcome intro={props.intro.clone()} panels={props.panels} now_s={props.now_s} /> }
+            html! { <Welcome intro={props.intro.clone()} now_s={props.now_s} /> }
         }
     };
+    let close = bus.act.reform(|_: MouseEvent| {
+        focus(".stage [role=application]");
+        Action::Side(SideAction::Close)
+    });
+
     html! {
         <aside class="inspector" id="inspector" aria-label={t!("web-inspector-label")} tabindex="-1">
             <Handle panels={props.panels} />
@@ -118,6 +125,8 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 { tab(SideTab::Problems, t!("web-problems"), total) }
                 { tab(SideTab::Inspector, t!("web-inspector-label"), 0) }
                 { tab(SideTab::History, t!("web-history-tab"), 0) }
+                <button type="button" class="button icon close-side" onclick={close} aria-label={t!("web-inspector-close")}
+                    title={t!("web-inspector-close")}>{ icon(icon::CLOSE) }</button>
             </div>
             { body }
         </aside>

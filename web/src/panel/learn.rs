@@ -25,7 +25,7 @@ use course::Course;
 pub use course::open_drafts_tab;
 use lesson::Lesson;
 pub use prose::remedy;
-pub use tracks::open_first_lesson;
+pub use tracks::{open as open_lesson, open_first_lesson};
 
 /// Properties of [`Learn`].
 #[derive(Clone, PartialEq, Properties)]

@@ -100,7 +100,7 @@ pub fn Resources(props: &ResourcesProps) -> Html {
     html! {
         <section class="stage resources" aria-label={t!("web-resources")}>
             <div class="filters">
-                <h2>{ t!("web-resources") }</h2>
+                <h2 class="unseen">{ t!("web-resources") }</h2>
                 <Select label={"Namespace"} {options} value={listing.namespace.clone()}
                     onchoose={change(|listing, namespace| listing.namespace = namespace)} />
                 <div {oninput}>

@@ -1,97 +1,133 @@
-//! The list of all diagrams, as a sidebar or as a menu above the diagram. Its order never changes.
+//! Navigation between the diagrams: the sidebar's rows, the open row's tabs above the stage, and the
+//! menu that replaces both in the workbench.
 
-use i18n::{Message, msg, t};
+mod groups;
+
+use i18n::t;
 use protocol::{Choice, Key, StatusIcon, View};
 use yew::prelude::*;
 
 use crate::app::close_menus;
 use crate::canvas::{chooser, focus};
-use crate::icon::{self, icon};
-use crate::page::{Action, Bus, Pane, PanelLayout, StageAction};
-use crate::panel::resources;
+use crate::icon::icon;
+use crate::page::{Action, Bus, Page, Pane, PanelLayout, SideAction};
 use crate::panel::workbench::maximize;
 use crate::status_icon::Symbol;
+pub use groups::{Destination, diagram_for_digit, groups};
+use groups::{Group, SECTIONS, Tab};
 
-/// A diagram's name and icon.
-type Entry = (&'static str, &'static str);
+/// What the stage shows, and where the problems are.
+#[derive(Clone, PartialEq, Properties)]
+pub struct Navigation {
+    /// What the stage shows.
+    pub current: Destination,
+    /// The diagrams that get a problem badge.
+    pub failing: Vec<View>,
+}
 
-/// The names of the entries that aren't diagrams.
-const RESOURCES: &str = "resources";
-const RESILIENCE: &str = "resilience";
+impl Navigation {
+    /// Collects the navigation's state.
+    pub fn of(page: &Page) -> Navigation {
+        let failing = page.shown_problems().by_view.iter().map(|(view, _)| *view).collect();
+        Navigation { current: Destination::of(page), failing }
+    }
 
-/// The sections of the list, each with its heading.
-const SECTIONS: [(Option<Message>, &[Entry]); 5] = [
-    (
-        None,
-        &[("application", icon::APPLICATION), (RESOURCES, icon::TABLE), (RESILIENCE, icon::SHIELD)],
-    ),
-    (
-        Some(msg!("web-sidebar-cluster")),
-        &[
-            ("cluster", icon::COMPONENT),
-            ("dense", icon::NODE),
-            ("shelf", icon::BARS),
-            ("namespace", icon::NAMESPACE),
-        ],
-    ),
-    (
-        Some(msg!("web-sidebar-workloads")),
-        &[
-            ("pod", icon::POD),
-            ("race", icon::TIMELINE),
-            ("deployment", icon::DEPLOYMENT),
-            ("statefulset", icon::STATEFUL_SET),
-            ("daemonset", icon::DAEMON_SET),
-            ("job", icon::JOB),
-            ("cronjob", icon::CLOCK),
-            ("autoscaler", icon::GAUGE),
-        ],
-    ),
-    (
-        Some(msg!("web-sidebar-networking")),
-        &[
-            ("service", icon::SERVICE),
-            ("ingress", icon::INGRESS),
-            ("reach", icon::FENCE),
-            ("labels", icon::TAG),
-        ],
-    ),
-    (
-        Some(msg!("web-sidebar-config")),
-        &[
-            ("configmap", icon::FILE),
-            ("secret", icon::LOCK),
-            ("storage", icon::VOLUME),
-            ("rights", icon::KEY),
-        ],
-    ),
-];
+    fn is_failing(&self, tab: &Tab) -> bool {
+        tab.destination.view().is_some_and(|view| self.failing.contains(&view))
+    }
+}
 
 /// Properties of [`Sidebar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SidebarProps {
-    /// The current diagram.
-    pub view: View,
+    /// What the stage shows, and where the problems are.
+    pub navigation: Navigation,
+    /// Whether to invite the user to the tour.
+    pub offers_tour: bool,
+}
+
+/// Renders the sidebar.
+#[component]
+pub fn Sidebar(props: &SidebarProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let navigation = &props.navigation;
+
+    let row = |group: &Group| {
+        // A row with a badge leads to the tab that has the problem.
+        let failing = group.tabs.iter().find(|tab| navigation.is_failing(tab));
+        let destination = failing.unwrap_or(&group.tabs[0]).destination;
+        let entry = Entry {
+            class: "lens",
+            icon: Some(group.tabs[0].icon),
+            label: group.title.text(),
+            destination,
+            is_open: group.contains(navigation.current),
+            is_failing: failing.is_some(),
+        };
+        html! { <li>{ entry.render(bus.act.reform(move |_| destination.action())) }</li> }
+    };
+    let start_tour = bus.act.reform(|_: MouseEvent| {
+        focus("#inspector");
+        Action::Side(SideAction::StartTour)
+    });
+
+    html! {
+        <nav class="rail" aria-label={t!("web-diagrams")}>
+            <div class="diagram-list">
+                { for SECTIONS.iter().map(|section| html! { <ul>{ for section.iter().map(row) }</ul> }) }
+            </div>
+            if props.offers_tour {
+                <div class="tour-offer">
+                    <p>{ t!("guide-offer") }</p>
+                    <button type="button" class="button" onclick={start_tour}>{ t!("guide-start") }</button>
+                </div>
+            }
+        </nav>
+    }
+}
+
+/// Renders the tabs of the open row, if it has more than one.
+#[component]
+pub fn ViewTabs(navigation: &Navigation) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let open_group = groups().find(|group| group.contains(navigation.current));
+    let Some(group) = open_group.filter(|group| group.tabs.len() > 1) else {
+        return Html::default();
+    };
+
+    let button = |tab: &Tab| {
+        let destination = tab.destination;
+        let entry =
+            Entry { class: "tab", icon: None, label: tab.title(), ..Entry::of(tab, navigation) };
+        entry.render(bus.act.reform(move |_| {
+            // Resources and the Resilience test replace the diagram together with its tabs.
+            focus(".view-tabs .open");
+            destination.action()
+        }))
+    };
+    html! {
+        <div class="tabs view-tabs" role="group" aria-label={t!("web-tabs-label", title = group.title.text())}>
+            { for group.tabs.iter().map(button) }
+        </div>
+    }
+}
+
+/// Properties of [`DiagramMenu`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct DiagramMenuProps {
+    /// What the stage shows, and where the problems are.
+    pub navigation: Navigation,
     /// The object that the diagram is about.
     pub subject: Option<Key>,
     /// The objects that it can be about.
     pub choices: Vec<Choice>,
     /// The layout, if the workbench is open.
     pub workbench: Option<PanelLayout>,
-    /// The diagrams that get a problem badge.
-    #[prop_or_default]
-    pub failing: Vec<View>,
-    /// Whether the Resources view replaces the diagram.
-    #[prop_or_default]
-    pub shows_resources: bool,
-    /// Whether the Resilience test view replaces the diagram.
-    #[prop_or_default]
-    pub shows_resilience: bool,
 }
 
-/// Renders the sidebar and the menu. The style sheet shows one of them.
+/// Renders the menu of all diagrams, for the layouts that have no sidebar.
 #[component]
-pub fn Sidebar(props: &SidebarProps) -> Html {
+pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let is_open = use_state_eq(|| false);
     let ontoggle = {
@@ -100,112 +136,85 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             is_open.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"))
         })
     };
-    let (name, title) = shown(props);
-    let current = SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| entry.0 == name);
+    let current = props.navigation.current;
+    let current_tab = groups().flat_map(|group| group.tabs).find(|tab| tab.destination == current);
 
-    // The workbench has no toolbar, so there the menu also names and chooses the object.
-    let has_subject = props.workbench.is_some() && name == props.view.row().name;
-    let subject = props.subject.as_deref().filter(|key| has_subject && !key.is_empty());
+    // The workbench has no chooser in its toolbar, so there the menu names and chooses the object.
+    let view = current.view().filter(|_| props.workbench.is_some());
+    let subject = props.subject.as_deref().filter(|key| view.is_some() && !key.is_empty());
     let label = match subject.and_then(|key| key.rsplit('/').next()) {
-        Some(object) => format!("{title} {object}"),
-        None => t!("web-sidebar-menu", title),
+        Some(object) => format!("{} {object}", current.title()),
+        None => t!("web-sidebar-menu", title = current.title()),
     };
 
-    html! {
-        <>
-            <nav class="rail" aria-label={t!("web-diagrams")}>{ list(props, false, &bus) }</nav>
-            <div class="diagram-bar">
-                <details class="menu" id="diagrams" {ontoggle}>
-                    <summary class="more">
-                        { icon(current.map_or("", |entry| entry.1)) }<span>{ label }</span>
-                    </summary>
-                    if *is_open {
-                        <div class="popup">
-                            if has_subject {
-                                { chooser(props.view, &props.choices, subject, &bus) }
-                            }
-                            { list(props, true, &bus) }
-                        </div>
-                    }
-                </details>
-                if let Some(panels) = props.workbench {
-                    { maximize(Pane::Diagram, panels, &bus) }
-                }
-            </div>
-        </>
-    }
-}
-
-/// Returns the name and title of the entry on screen.
-fn shown(props: &SidebarProps) -> (&'static str, &'static str) {
-    match props.view.row() {
-        _ if props.shows_resources => (RESOURCES, t!("web-resources")),
-        _ if props.shows_resilience => (RESILIENCE, t!("web-resilience")),
-        row => (row.name, row.title.text()),
-    }
-}
-
-fn list(props: &SidebarProps, is_menu: bool, bus: &Bus) -> Html {
-    let button = |&(name, path): &Entry| {
-        let view = View::named(name);
-        let (title, question, action) = match view {
-            Some(view) => (
-                view.row().title.text(),
-                view.row().asks.text(),
-                Action::Stage(StageAction::Show(view)),
-            ),
-            None if name == RESOURCES => {
-                (t!("web-resources"), t!("web-resources-question"), resources::show_all("Pod"))
-            }
-            None if name == RESILIENCE => (
-                t!("web-resilience"),
-                t!("web-resilience-question"),
-                Action::Stage(StageAction::Resilience),
-            ),
-            None => return None,
-        };
-        let is_open = name == shown(props).0;
-        let is_failing = view.is_some_and(|view| props.failing.contains(&view));
-        let act = bus.act.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
+    let item = |tab: &Tab| {
+        let destination = tab.destination;
+        let onclick = bus.act.reform(move |_| {
             close_menus();
             // The menu's buttons disappear with it.
-            if is_menu {
-                focus("#diagrams > summary");
-            }
-            act.emit(action.clone());
+            focus("#diagrams > summary");
+            destination.action()
         });
-        Some(html! {
-            <li><button type="button" class={classes!("lens", is_open.then_some("open"))} {onclick} title={question}
-                aria-pressed={is_open.to_string()} aria-description={is_failing.then_some(t!("web-sidebar-failing"))}>
-                { icon(path) }<span>{ title }</span>
-                if is_failing {
-                    <Symbol mark={StatusIcon::CrashLoop} />
-                }
-            </button></li>
-        })
+        html! { <li>{ Entry::of(tab, &props.navigation).render(onclick) }</li> }
     };
+    let section = |groups: &&[Group]| {
+        html! { <ul>{ for groups.iter().flat_map(|group| group.tabs).map(item) }</ul> }
+    };
+
     html! {
-        <div class="diagram-list">{ for SECTIONS.iter().map(|(heading, entries)| html! {
-            <div>
-                if let Some(heading) = heading {
-                    <h2>{ heading.text() }</h2>
+        <div class="diagram-bar">
+            <details class="menu" id="diagrams" {ontoggle}>
+                <summary class="more">
+                    { icon(current_tab.map_or("", |tab| tab.icon)) }<span>{ label }</span>
+                </summary>
+                if *is_open {
+                    <div class="popup">
+                        if let Some(view) = view {
+                            { chooser(view, &props.choices, subject, &bus) }
+                        }
+                        <div class="diagram-list">{ for SECTIONS.iter().map(section) }</div>
+                    </div>
                 }
-                <ul>{ for entries.iter().filter_map(button) }</ul>
-            </div>
-        }) }</div>
+            </details>
+            if let Some(panels) = props.workbench {
+                { maximize(Pane::Diagram, panels, &bus) }
+            }
+        </div>
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// A button that opens a destination: a row, a tab or a menu item.
+struct Entry {
+    class: &'static str,
+    icon: Option<&'static str>,
+    label: &'static str,
+    destination: Destination,
+    is_open: bool,
+    is_failing: bool,
+}
 
-    #[test]
-    fn lists_every_diagram_once() {
-        for row in View::groups().flat_map(View::of_group) {
-            let entries = SECTIONS.iter().flat_map(|(_, entries)| *entries);
-            assert_eq!(entries.filter(|entry| entry.0 == row.name).count(), 1, "{}", row.name);
+impl Entry {
+    fn of(tab: &Tab, navigation: &Navigation) -> Entry {
+        Entry {
+            class: "lens",
+            icon: Some(tab.icon),
+            label: tab.destination.title(),
+            destination: tab.destination,
+            is_open: tab.destination == navigation.current,
+            is_failing: navigation.is_failing(tab),
+        }
+    }
+
+    fn render(self, onclick: Callback<MouseEvent>) -> Html {
+        html! {
+            <button type="button" class={classes!(self.class, self.is_open.then_some("open"))} {onclick}
+                title={self.destination.question()} aria-pressed={self.is_open.to_string()}
+                aria-description={self.is_failing.then_some(t!("web-sidebar-failing"))}>
+                { for self.icon.map(icon) }<span>{ self.label }</span>
+                if self.is_failing {
+                    <Symbol mark={StatusIcon::CrashLoop} />
+                }
+            </button>
         }
     }
 }

@@ -265,12 +265,12 @@ fn Marks(props: &MarksProps) -> Html {
     }
     let [quiet, selected_event, bad] = marks.map(|(d, _)| d);
     let milestones = track.branch(*shown).map_or(&[][..], |branch| &branch.milestones);
-    let labels = scale.labeled(milestones);
+    let labels = scale.label_widths(milestones);
     // Draw one unlabeled marker per slot, so that a long history adds no more elements.
     let mut last = None;
     let milestones = milestones.iter().zip(labels).filter(|(milestone, label)| {
         let slot = Some(((scale.share(milestone.at) * SLOTS) as u32, milestone.sort));
-        has(milestone.at) && (std::mem::replace(&mut last, slot) != slot || *label)
+        has(milestone.at) && (std::mem::replace(&mut last, slot) != slot || label.is_some())
     });
     let sort = |sort| match sort {
         Sort::UserAction => "deed",
@@ -296,11 +296,20 @@ fn Marks(props: &MarksProps) -> Html {
             }) }
             { for milestones.map(|(milestone, label)| html! {
                 <span class={sort(milestone.sort)} style={place(milestone.at)}>
-                    if label {
-                        <b>{ &milestone.text }</b>
+                    if let Some(width) = label {
+                        { milestone_label(&milestone.text, width) }
                     }
                 </span>
             }) }
         </>
+    }
+}
+
+/// Renders as many whole words of a label as fit into `width`, a share of the slider.
+fn milestone_label(text: &str, width: f64) -> Html {
+    html! {
+        <b style={format!("--room:{:.1}cqw", width * 100.0)}>
+            { for text.split_inclusive(' ').map(|word| html! { <span>{ word }</span> }) }
+        </b>
     }
 }

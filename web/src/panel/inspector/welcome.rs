@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::autosave;
 use crate::canvas::focus;
-use crate::page::{Action, BottomTab, Bus, LayoutAction, Page, PanelLayout};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, Page};
 pub use guide::GuideState;
 use guide::{Guide, Task};
 use link_steps::LinkSteps;
@@ -55,8 +55,6 @@ impl Intro {
 pub struct WelcomeProps {
     /// The panel's state.
     pub intro: Intro,
-    /// Which panels are collapsed.
-    pub panels: PanelLayout,
     /// The simulated time being shown, in seconds.
     pub now_s: u64,
 }
@@ -85,7 +83,7 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
                 <h2>{ t!("web-welcome-title") }</h2>
             }
             if let Some(task) = intro.task.clone() {
-                <Guide {task} progress={intro.progress} is_following={intro.is_following} panels={props.panels} />
+                <Guide {task} progress={intro.progress} is_following={intro.is_following} />
             }
             <dl class="key">
                 <dt><i class="yours"></i></dt>

@@ -163,7 +163,7 @@ pub fn open_first_lesson(bus: &Bus) {
 }
 
 /// Navigates to a lesson's URL, so that saved work is restored and the browser's Back button works.
-fn open(address: &str, bus: &Bus) {
+pub fn open(address: &str, bus: &Bus) {
     let prefix = if address.starts_with(FROM) { "" } else { autosave::LESSON };
     let hash = format!("{prefix}{address}");
     match autosave::hash() == hash {

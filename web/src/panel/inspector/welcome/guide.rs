@@ -6,7 +6,7 @@ use protocol::{Clock, Command, Fault, FollowCommand, Item, Kind, Speed, StatusIc
 use yew::prelude::*;
 
 use crate::board::Board;
-use crate::page::{Action, Bus, LayoutAction, MobilePanel, PanelLayout, SideAction};
+use crate::page::{Action, Bus, SideAction};
 use crate::panel::follow;
 use crate::panel::inspector::Run;
 use crate::storage;
@@ -35,6 +35,11 @@ impl GuideState {
         let done = storage::get(SETTING).and_then(|done| done.parse().ok());
         GuideState { done: done.unwrap_or(0), is_active: false }
     }
+
+    /// Returns whether the user has finished or skipped the guide.
+    pub fn has_ended(self) -> bool {
+        self.done >= TASKS
+    }
 }
 
 /// A task, with the objects that it acts on.
@@ -52,6 +57,11 @@ pub enum Task {
 
 /// Returns the task after the first `done`. Without a Deployment to act on, that is the last one.
 pub fn task(done: u8, board: &Board) -> Option<Task> {
+    // The run is still opening.
+    if board.is_empty() {
+        return None;
+    }
+
     let ready = || {
         let pods = board.items().filter(|pod| pod.state.mark == StatusIcon::Ready);
         pods.filter_map(|pod| Some((pod, deployment(pod)?)))
@@ -88,8 +98,6 @@ pub struct GuideProps {
     pub progress: GuideState,
     /// Whether Follow is on.
     pub is_following: bool,
-    /// Which panels are collapsed.
-    pub panels: PanelLayout,
 }
 
 /// Renders what to watch after the previous task, and the next task.
@@ -156,9 +164,6 @@ fn perform(props: &GuideProps, bus: &Bus) {
             return crate::panel::learn::open_first_lesson(bus);
         }
     }
-    // Running a command opens the terminal, which would shift the diagram and hide this panel.
-    bus.act.emit(Action::Layout(LayoutAction::Panels(props.panels)));
-    bus.act.emit(Action::Layout(LayoutAction::MobilePanel(MobilePanel::Why)));
     advance(props.progress.done + 1, bus);
 }
 

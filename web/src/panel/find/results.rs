@@ -1,0 +1,215 @@
+//! The results of Find: the current diagram's objects, then objects, components, diagrams and lessons.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Choice, Found, Item, Key, LessonCard, StatusIcon, View};
+
+use crate::display::{kind, status};
+use crate::page::{Action, Bus, Page, StageAction};
+use crate::panel::sidebar::{Destination, groups};
+use crate::panel::{class, learn};
+use crate::{about, query};
+
+/// The maximum number of components, of diagrams and of lessons.
+const PER_KIND_MAX: usize = 3;
+
+/// What Find searches besides the objects.
+#[derive(Clone, Default, PartialEq)]
+pub struct Scope {
+    /// The diagram on the stage.
+    view: Option<View>,
+    /// The objects that it can be about.
+    choices: Vec<Choice>,
+    /// The cluster's components, which have no API object.
+    components: Vec<Rc<Item>>,
+    /// The lessons that the user may open.
+    lessons: Rc<Vec<LessonCard>>,
+}
+
+/// A row of the list.
+pub struct SearchResult {
+    /// The status icon.
+    pub mark: StatusIcon,
+    /// The name or title.
+    pub name: String,
+    /// What it is, and its status.
+    pub note: String,
+    /// What choosing it opens.
+    pub target: Target,
+}
+
+/// What a result opens.
+#[derive(Clone)]
+pub enum Target {
+    /// Whatever this action shows.
+    Action(Action),
+    /// The component with this key, in the Cluster diagram.
+    Component(Key),
+    /// The lesson with this name.
+    Lesson(String),
+}
+
+impl Target {
+    /// Opens the target.
+    pub fn open(self, bus: &Bus) {
+        match self {
+            Target::Action(action) => bus.act.emit(action),
+            Target::Component(key) => {
+                bus.act.emit(Action::Stage(StageAction::Show(View::Cluster)));
+                bus.act.emit(Action::Select(Some(key)));
+            }
+            Target::Lesson(name) => learn::open_lesson(&name, bus),
+        }
+    }
+}
+
+impl Scope {
+    /// Collects what the page knows.
+    pub fn of(page: &Page) -> Scope {
+        let view = Destination::of(page).view();
+        let cluster = page.board(View::Cluster);
+        let is_component = |item: &&Rc<Item>| {
+            item.key.starts_with("part/") && !about::description(item.kind).is_empty()
+        };
+        // An exam, an assignment or an embedded lesson doesn't lead to other lessons.
+        let is_confined =
+            learn::exam::is_running() || class::link().is_some() || query::is_figure();
+
+        Scope {
+            view,
+            choices: view.map(|view| page.board(view).choices.to_vec()).unwrap_or_default(),
+            components: cluster.items().filter(is_component).cloned().collect(),
+            lessons: if is_confined { Rc::default() } else { page.learn.lessons.clone() },
+        }
+    }
+
+    /// Returns all results for the query that `found` answers.
+    pub fn search(&self, found: &Found) -> Vec<SearchResult> {
+        let objects = found.hits.iter().map(|hit| SearchResult {
+            mark: hit.state.mark,
+            name: hit.name.clone(),
+            note: format!("{}, {}", hit.place, status(&hit.state)).trim_end_matches(", ").into(),
+            target: Target::Action(Action::Select(Some(hit.key.clone()))),
+        });
+
+        let query = found.text.trim().to_lowercase();
+        if query.is_empty() {
+            return self.subjects().chain(objects).collect();
+        }
+        objects
+            .chain(self.components(&query).take(PER_KIND_MAX))
+            .chain(diagrams(&query).take(PER_KIND_MAX))
+            .chain(self.lessons(&query).take(PER_KIND_MAX))
+            .collect()
+    }
+
+    fn subjects(&self) -> impl Iterator<Item = SearchResult> {
+        self.choices.iter().filter_map(|choice| {
+            let view = self.view?;
+            Some(SearchResult {
+                mark: StatusIcon::Plain,
+                name: choice.label.clone(),
+                note: t!("web-find-show-in", title = view.row().title.text()),
+                target: Target::Action(Action::Stage(StageAction::Focus(view, choice.key.clone()))),
+            })
+        })
+    }
+
+    fn components(&self, query: &str) -> impl Iterator<Item = SearchResult> {
+        let found = self
+            .components
+            .iter()
+            .filter(|item| matches(query, &[&item.key["part/".len()..], kind(item.kind)]));
+        found.map(|item| SearchResult {
+            mark: item.state.mark,
+            // A component on a node has the key `part/kubelet/node-1`.
+            name: item.key["part/".len()..].replace('/', ", "),
+            note: t!("web-inspector-component").into(),
+            target: Target::Component(item.key.clone()),
+        })
+    }
+
+    fn lessons(&self, query: &str) -> impl Iterator<Item = SearchResult> {
+        let found = self.lessons.iter().filter(|card| {
+            // An incident's concepts would give away its cause.
+            let concepts = if card.incident { String::new() } else { card.concepts.join(" ") };
+            matches(query, &[&card.title, &concepts])
+        });
+        found.map(|card| SearchResult {
+            mark: StatusIcon::Plain,
+            name: card.title.clone(),
+            note: if card.incident { t!("web-find-incident") } else { t!("web-find-lesson") }
+                .into(),
+            target: Target::Lesson(card.name.clone()),
+        })
+    }
+}
+
+fn diagrams(query: &str) -> impl Iterator<Item = SearchResult> {
+    let tabs = groups().flat_map(|group| group.tabs);
+    let found = tabs.filter(|tab| matches(query, &[tab.title(), tab.destination.title()]));
+    found.map(|tab| SearchResult {
+        mark: StatusIcon::Plain,
+        name: tab.destination.title().into(),
+        note: t!("web-diagram").into(),
+        target: Target::Action(tab.destination.action()),
+    })
+}
+
+/// Returns whether every word of a lowercase query is in one of the texts.
+fn matches(query: &str, texts: &[&str]) -> bool {
+    let text = texts.join(" ").to_lowercase();
+    query.split([' ', '-']).all(|word| text.contains(word))
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::Kind;
+
+    use super::*;
+    use crate::board::tests::item;
+
+    fn check(query: &str, expected: &[&str]) {
+        let lesson = |title: &str, incident| LessonCard {
+            title: title.into(),
+            concepts: vec!["cloud-controller-manager".into()],
+            incident,
+            name: String::new(),
+            minutes: 5,
+            track: String::new(),
+            level: 0,
+            number: 0,
+            languages: Vec::new(),
+        };
+        let scope = Scope {
+            view: Some(View::Deployment),
+            choices: vec![Choice { key: "deployment/shop/web".into(), label: "shop/web".into() }],
+            components: vec![Rc::new(item("part/kubelet/node-1", Kind::Kubelet, None))],
+            lessons: Rc::new(vec![lesson("Load balancers", false), lesson("No address", true)]),
+        };
+
+        let results = scope.search(&Found { text: query.into(), ..Found::default() });
+        assert_eq!(results.iter().map(|result| &result.name).collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn an_empty_query_lists_the_objects_of_the_diagram() {
+        check(" ", &["shop/web"]);
+    }
+
+    #[test]
+    fn finds_a_component() {
+        check("Kubelet", &["kubelet, node-1"]);
+    }
+
+    #[test]
+    fn finds_a_diagram_by_its_tab() {
+        check("rollout", &["Deployment"]);
+    }
+
+    #[test]
+    fn a_concept_finds_a_lesson_but_no_incident() {
+        check("cloud controller", &["Load balancers"]);
+    }
+}
