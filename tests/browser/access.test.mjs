@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
 import { breakIt, diagram, keys, more, select, settled, transitionsEnded } from "./hands.mjs";
-import { alive, apply, assertQuiet, close, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
+import { alive, apply, assertQuiet, close, openTab, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -13,11 +13,13 @@ const SCREENS = [
   ["start", async () => {}],
   ["Deployment", (page) => diagram(page, "Deployment")],
   ["Service", (page) => diagram(page, "Service")],
-  ["the legend", (page) => page.getByText("Legend", { exact: true }).click()],
+  ["the legend", async (page) => {
+    await page.locator("#more > summary").click();
+    await page.getByText("Legend", { exact: true }).click();
+  }],
   ["the diagram as a table", (page) => press(page, "Show as table")],
   ["the cluster", async (page) => {
-    await press(page, "Show as diagram");
-    await page.getByText("Legend", { exact: true }).click();
+    await more(page, "Show as diagram");
     await diagram(page, "Cluster");
   }],
   ["a selected pod", async (page) => {
@@ -31,7 +33,7 @@ const SCREENS = [
   ["a failure in the terminal", (page) => type(page, "kubectl get pod nobody")],
   ["a problem in the editor", (page) => apply(page, "a: b\n  c: d\n")],
   ["a request", async (page) => {
-    await press(page, "Traffic");
+    await openTab(page, "Traffic");
     await press(page, "Send");
     await page.locator(".hops").getByText("DNS").first().waitFor();
   }],
@@ -160,7 +162,7 @@ function focused() {
   const element = document.activeElement;
   if (!element || element === document.body) return null;
   const style = getComputedStyle(element);
-  const part = element.closest("header, .rail, .outline, .stage, .inspector, .dock, .timeline");
+  const part = element.closest("header, .rail, .outline, .stage, .inspector, .command-bar, .dock, .timeline");
   return {
     // CodeMirror lives in a shadow root.
     name: (element.shadowRoot?.activeElement ?? element).ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent.trim().slice(0, 40),
@@ -181,9 +183,9 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   assert.ok(stops.length > 20 && stops.length < 120, `${stops.length} stops`);
   assert.deepEqual(stops.filter(({ seen }) => !seen), []);
   const parts = stops.map(({ part }) => part).filter((part, i, all) => part !== all[i - 1]);
-  assert.deepEqual(parts, ["header", "rail", "outline", "stage", "inspector", "dock", "timeline"].filter((part) => parts.includes(part)));
+  assert.deepEqual(parts, ["header", "rail", "outline", "stage", "inspector", "command-bar", "dock", "timeline"].filter((part) => parts.includes(part)));
   const names = stops.map(({ name }) => name);
-  for (const name of ["Play", "Learn", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "Legend", "Terminal", "Editor", "Traffic", "Pause", "Step"]) {
+  for (const name of ["Play", "Learn", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "All nodes", "Take the tour", "Type a command", "Pause", "Step"]) {
     assert.ok(names.includes(name), `${name} is not reached: ${names.join(" | ")}`);
   }
 });
@@ -239,7 +241,8 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
 
 test("a window keeps the keyboard, closes with Escape and gives the focus back", async () => {
   const { page } = await play();
-  await page.getByRole("button", { name: /^Simulates Kubernetes/ }).focus();
+  await page.locator("#more > summary").press("Enter");
+  await page.getByRole("button", { name: /^What is simulated/ }).focus();
   await keys(page, "Enter");
   const dialog = page.getByRole("dialog", { name: "What is simulated" });
   await dialog.waitFor();
@@ -249,7 +252,7 @@ test("a window keeps the keyboard, closes with Escape and gives the focus back",
   }
   await keys(page, "Escape");
   await dialog.waitFor({ state: "detached" }).catch(() => dialog.waitFor({ state: "hidden" }));
-  await page.waitForFunction(() => document.activeElement?.textContent.startsWith("Simulates Kubernetes"));
+  await page.waitForFunction(() => document.activeElement?.ariaLabel === "More");
 });
 
 test("single keys can be turned off", async () => {

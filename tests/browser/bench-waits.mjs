@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { Profile } from "./bench-profile.mjs";
 import { serveArticle, serveSlowly } from "./bench-servers.mjs";
 import { autosaved, clock, more } from "./hands.mjs";
-import { press } from "./harness.mjs";
+import { openTab, press } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -227,7 +227,7 @@ async function runCommand(page, line) {
     document.querySelector("#command")?.focus();
     return document.activeElement.id === "command";
   };
-  while (!(await page.evaluate(focus))) await press(page, "Terminal");
+  while (!(await page.evaluate(focus))) await openTab(page, "Terminal");
   await page.keyboard.insertText(line);
   await page.keyboard.press("Enter");
 

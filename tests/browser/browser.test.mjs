@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
 import { breakIt, diagram, keys, tabTo } from "./hands.mjs";
-import { assertQuiet, close, open, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -29,7 +29,7 @@ const assertSiteQuiet = ({ errors, foreign }) =>
  * @param {string} address
  */
 async function visit(page, address) {
-  await press(page, "Browser");
+  await openTab(page, "Browser");
   await page.getByLabel("Address", { exact: true }).fill(address);
   await keys(page, "Enter");
 }
@@ -37,7 +37,7 @@ async function visit(page, address) {
 test("the demo application takes an order, and its error page leads to Follow", async () => {
   const opened = await play();
   const { page } = opened;
-  await press(page, "Browser");
+  await openTab(page, "Browser");
   await press(page, "Deploy the demo application");
   await advance(page, STARTUP_SECONDS);
   await site(page).getByText("Orders: 0").waitFor();
@@ -143,6 +143,8 @@ test("Present mode runs commands and faults from the keyboard, and Follow's capt
 test("the guide offers each of its four steps once", async () => {
   const { page } = await play();
   const guide = page.locator(".guide");
+  await press(page, "Take the tour");
+  await guide.waitFor();
   const before = await page.locator(".stage").boundingBox();
   await guide.getByText("kubectl delete pod").click();
   await guide.getByText("The clock is paused").waitFor();

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { assertQuiet, close, open, press, type } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, press, type } from "./harness.mjs";
 
 after(close);
 
@@ -39,7 +39,7 @@ test("stored runs, editor files and exam progress still open", async () => {
   await type(page, "kubectl get configmap saved -o yaml");
   await page.locator(".terminal pre", { hasText: "color: green" }).waitFor();
 
-  await press(page, "Editor");
+  await openTab(page, "Editor");
   await page.locator(".rich").getByText("not-applied-yet").waitFor();
   await page.getByRole("tab", { name: "values.yaml" }).click();
   await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("RED").waitFor();

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { needsRelease } from "./build.mjs";
 import { autosaved } from "./hands.mjs";
-import { baseUrl, close, newProfile, open, play, press, type, violations } from "./harness.mjs";
+import { baseUrl, close, newProfile, open, openTab, play, press, type, violations } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
@@ -78,7 +78,7 @@ for (const { name, line, output } of NEEDED_FILES) {
 test("the cluster keeps running if the editor or a lesson is gone", async () => {
   const page = await playWithOwnRun();
   await removeFiles(page, /\/editor-|late-.*\/job\./);
-  await press(page, "Editor");
+  await openTab(page, "Editor");
   await page.getByText(EXPLANATION).waitFor();
   assert.deepEqual(await violations(page), []);
   await press(page, "Later");

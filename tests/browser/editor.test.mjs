@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { assertQuiet, close, open, outline, play, press, type, violations, web } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, outline, play, press, type, violations, web } from "./harness.mjs";
 
 after(close);
 
 /** Opens the editor of the first cluster with nothing in it. */
 async function edit() {
   const opened = await play();
-  await press(opened.page, "Editor");
+  await openTab(opened.page, "Editor");
   await opened.page.getByLabel("YAML", { exact: true }).click();
   const field = opened.page.locator(".cm-content");
   await field.waitFor();
@@ -87,7 +87,7 @@ test("the editor says what the cluster has instead, and keeps its files over a r
   await paste(field, "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 7");
   await page.locator(".differs", { hasText: "in the cluster: 3" }).waitFor();
   await page.reload();
-  await press(page, "Editor");
+  await openTab(page, "Editor");
   await page.getByLabel("YAML", { exact: true }).click();
   await page.locator(".cm-content", { hasText: "replicas: 7" }).waitFor();
 });

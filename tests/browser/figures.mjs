@@ -8,9 +8,9 @@ import {
 import { serveArticle } from "./bench-servers.mjs";
 import { Build, WAITS } from "./bench-waits.mjs";
 import { code } from "./code-bench.mjs";
-import { clock, place } from "./hands.mjs";
+import { clock, diagram, place } from "./hands.mjs";
 import { largest } from "./largest.mjs";
-import { close, launch, open, press, type } from "./harness.mjs";
+import { close, launch, open, openTab, press, type } from "./harness.mjs";
 
 const [url, binary, ...wanted] = process.argv.slice(2);
 
@@ -59,7 +59,7 @@ async function typing(page) {
     const note = (list) => list.getEntries().forEach((entry) => entry.name === "keydown" && window.__keys.push(entry.duration));
     new PerformanceObserver(note).observe({ type: "event", durationThreshold: 16, buffered: false });
   });
-  await page.locator("#command").click();
+  await openTab(page, "Terminal");
   const text = "kubectl get pods --all-namespaces --watch";
   await page.keyboard.type(text, { delay: 100 });
   await page.waitForTimeout(1000);
@@ -116,9 +116,9 @@ async function lanes(page) {
       return Math.round(performance.now() - begun);
     });
   const first = await shown("Show Pod timeline");
-  await page.locator(".rail").getByRole("button", { name: "Service", exact: true }).click();
+  await page.locator(".rail").getByRole("button", { name: "Pod", exact: true }).click();
   await page.waitForTimeout(1000);
-  return `${first} ms with the replay of their commands, ${await shown("Pod timeline")} ms to draw them`;
+  return `${first} ms with the replay of their commands, ${await shown("Timeline")} ms to draw them`;
 }
 
 /** A machine that does other things at the same time deserves a few tries; the bound stays. */
@@ -219,7 +219,7 @@ const PARTS = {
   code: (say) => code(url, say),
   dense: async (say) => {
     const { page, context } = await filled(url, 5000, 5000);
-    await press(page, "All nodes");
+    await diagram(page, "All nodes");
     await restart(page);
     say("5,000 nodes as a grid", await frames(page));
     await context.close();

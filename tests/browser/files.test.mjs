@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { storedRuns } from "./hands.mjs";
-import { assertQuiet, baseUrl, close, editorText, open, play, press, type, violations } from "./harness.mjs";
+import { assertQuiet, baseUrl, close, editorText, open, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
 
@@ -22,7 +22,7 @@ function stored(page, text) {
 
 async function showEditor(page) {
   await page.locator("#dock-editor").waitFor({ state: "attached" });
-  if (!(await page.locator("#dock-editor").isVisible())) await press(page, "Editor");
+  if (!(await page.locator("#dock-editor").isVisible())) await openTab(page, "Editor");
 }
 
 /** Waits until the editor shows exactly `expected`. */

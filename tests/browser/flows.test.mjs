@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, clock, keys, select, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
+import { breakIt, clock, keys, more, select, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
-import { apply, assertQuiet, close, play, press, type, waitForOutline, web } from "./harness.mjs";
+import { apply, assertQuiet, close, openTab, play, press, type, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -54,6 +54,7 @@ test("watch a change hop by hop, by mouse", async () => {
   const opened = await play("", { reducedMotion: "no-preference" });
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
+  await press(page, "Take the tour");
   await page.locator(".hello .run").click();
   await page.locator(".hold .ticket", { hasText: "delete web-…" }).waitFor();
   await advance(page, 0);
@@ -131,6 +132,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
 for (const [width, height] of [[1366, 768], [390, 844]]) {
   test(`nothing is covered while a change is followed at ${width} by ${height}`, async () => {
     const { page, items } = await play("", { width, height });
+    await more(page, "Take the tour");
     await page.locator(".hello .run").click();
     for (let hop = 0; hop < 5; hop++) {
       await told(page).waitFor();
@@ -149,7 +151,7 @@ test("everyday tasks, by mouse", async (t) => {
   const { page } = await play();
 
   await t.test("trace a request, by mouse", async () => {
-    await press(page, "Traffic");
+    await openTab(page, "Traffic");
     await press(page, "Send");
     await page.locator(".traffic").getByText(/200 OK from web-/).first().waitFor();
     await page.locator(".traffic .follow").click();

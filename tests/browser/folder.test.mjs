@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { drop } from "./hands.mjs";
-import { assertQuiet, close, play, press, type, violations } from "./harness.mjs";
+import { assertQuiet, close, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
 
@@ -29,13 +29,13 @@ test("a dropped chart renders as its values change, installs from the terminal, 
 
   await press(page, "Apply");
   await page.getByText("configmap/paint created").waitFor();
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await type(page, "kubectl delete configmap paint && helm install app ./app && helm get manifest app");
   await page.locator(".terminal").getByText("shade: BLUE").waitFor();
   assertQuiet(opened);
 
   await page.reload();
-  await press(page, "Editor");
+  await openTab(page, "Editor");
   await output.getByText("BLUE").waitFor();
 });
 
@@ -47,7 +47,7 @@ test("Share lists the link's files and Secrets, without the files that the chart
   // The worker has the folder once it has rendered it.
   await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("app-login").waitFor();
 
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await type(page, "helm install app ./app");
   await page.locator(".terminal").getByText("STATUS: deployed").waitFor();
 
@@ -71,7 +71,7 @@ test("several dropped files all open", async () => {
   await drop(page, { Dockerfile: "FROM node:20\n", "package.json": "{}", "server.js": "listen(8080);\n" });
   await page.getByText("listen(8080);").waitFor();
 
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await type(page, "ls | xargs");
   await page.locator(".terminal").getByText("Dockerfile package.json server.js").waitFor();
   assertQuiet(opened);

@@ -18,13 +18,35 @@ export async function more(page, words) {
   await page.locator("#more").getByRole("button", { name: words }).click();
 }
 
-/** Opens a diagram from the sidebar, or from the menu or phone tab that replaces it. */
-export async function diagram(page, name) {
-  const press = (words) => page.getByRole("button", { name: words, exact: true }).first().click();
-  if (await page.locator(".single-pane").count()) await press("Diagram");
-  if (await page.locator("#diagrams").isVisible()) await page.locator("#diagrams > summary").click();
-  else if (page.viewportSize().width < 768) await press("Diagrams");
-  await press(name);
+/** The sidebar row and the tab of each view that isn't the first of a row with its name. */
+const TABS = {
+  Resources: ["Application", "Resources"],
+  "Resilience test": ["Application", "Resilience test"],
+  "All nodes": ["Cluster", "All nodes"],
+  "Node resources": ["Cluster", "Node resources"],
+  "Pod timeline": ["Pod", "Timeline"],
+  Autoscaler: ["Deployment", "Autoscaler"],
+  CronJob: ["Job", "CronJob"],
+  Labels: ["Service", "Labels"],
+  "Network policies": ["Service", "Network policies"],
+  ConfigMap: ["Configuration", "ConfigMap"],
+  Secret: ["Configuration", "Secret"],
+  RBAC: ["Namespace", "RBAC"],
+};
+
+/** Opens a view by its title: from the sidebar and its tabs, or from the menu that replaces them. */
+export async function diagram(page, title) {
+  const press = (scope, name) => page.locator(scope).getByRole("button", { name, exact: true }).first().click();
+  if (await page.locator(".single-pane").count()) await press(".sheets", "Diagram");
+  if (await page.locator("#diagrams").isVisible()) {
+    await page.locator("#diagrams > summary").click();
+    return press("#diagrams", title);
+  }
+
+  const [row, tab] = TABS[title] ?? [title];
+  if (page.viewportSize().width < 768) await press(".sheets", "Diagrams");
+  await press(".rail", row);
+  if (tab) await press(".view-tabs", tab);
 }
 
 /** Presses keys one after the other, wherever the focus is. */

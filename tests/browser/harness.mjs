@@ -230,9 +230,18 @@ export async function play(query = "", options = {}) {
 /** Presses the first button of a name. */
 export const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
+/** Opens a tab of the bottom panel or the workbench, and before that the panel if it's closed. */
+export async function openTab(page, name) {
+  const tab = (name) => page.getByRole("button", { name, exact: true });
+  if (name === "Terminal" || !(await tab(name).first().isVisible())) {
+    await page.locator("#open-terminal:visible").or(tab("Terminal")).first().click();
+  }
+  if (name !== "Terminal") await press(page, name);
+}
+
 /** Runs a line in the page's terminal. */
 export async function type(page, line) {
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await page.locator("#command").fill(line);
   await page.keyboard.press("Enter");
 }
@@ -245,7 +254,7 @@ export async function editorText(page) {
 
 /** Replaces the text of the editor and applies it. */
 export async function apply(page, yaml) {
-  if (!(await page.locator("#dock-editor").isVisible())) await press(page, "Editor");
+  if (!(await page.locator("#dock-editor").isVisible())) await openTab(page, "Editor");
   await page.getByLabel("YAML", { exact: true }).fill(yaml);
   await press(page, "Apply");
 }

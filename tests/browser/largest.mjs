@@ -2,6 +2,7 @@
 // It runs only if it's named. `largest=NODES/PODS` selects a smaller size.
 
 import { readFileSync } from "node:fs";
+import { diagram } from "./hands.mjs";
 import { open, press, type } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -106,7 +107,7 @@ export async function workerMemory(page) {
  * @param {Page} page
  */
 export async function scrollResources(page) {
-  await press(page, "Resources");
+  await diagram(page, "Resources");
   await page.locator(".resources td.name").first().waitFor();
   const stopCounting = await countFrames(page);
   await page.locator(".resources .rows").evaluate(

@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { needsRelease } from "./build.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { autosaved, elapse } from "./hands.mjs";
-import { alive, assertQuiet, baseUrl, close, newProfile, open, press, type, waitForOutline } from "./harness.mjs";
+import { autosaved, elapse, more } from "./hands.mjs";
+import { alive, assertQuiet, baseUrl, close, newProfile, open, openTab, press, type, waitForOutline } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
@@ -154,7 +154,7 @@ test("a panel waits for the page's second module, which is fetched until it arri
   const page = await context.newPage();
   await page.goto(await baseUrl());
   await waitForOutline(page, "three nodes Ready and three pods of web Running", alive);
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await page.locator("#dock-terminal").getByText("Loading…").waitFor();
   await page.getByText("Part of Orrery couldn't be downloaded").first().waitFor();
   await context.unrouteAll();
@@ -177,7 +177,7 @@ test("a module is fetched again if its download breaks off", SPLIT, async (t) =>
   const { asked, url } = await serveForgetful(t, ...halves);
   const { page, context } = await open("", { url, realTime: true });
   await waitForOutline(page, "the cluster lives with the first halves", alive);
-  await press(page, "Simulates Kubernetes v1.36");
+  await more(page, "What is simulated");
   await page.locator("dialog[open]").waitFor();
   await page.keyboard.press("Escape");
   await type(page, "kubectl explain pods.spec.hostname; kubectl api-resources | awk '/^deploy/ {print $2}'; date +%Y");

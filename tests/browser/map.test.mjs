@@ -25,7 +25,7 @@ test("the map opens after an apply, and shows a broken call in the diagram, the 
   await advanceUntil(page, page.locator(".says").getByText(/^7 workloads .* 1 call failing$/));
   assert.deepEqual(await violations(page), []);
 
-  await page.getByText("Legend", { exact: true }).click();
+  await page.locator("#more > summary").click();
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as SVG")]);
   assert.match(readFileSync(await file.path(), "utf8"), /\.map-card.*Calls a wrong port/s);
   await press(page, "Show as table");

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
 import { diagram, breakIt, clock, select, transitionsEnded } from "./hands.mjs";
 import { SIZES, faults } from "./layout.mjs";
-import { alive, assertQuiet, baseUrl, close, nodesOf, open, outline, play, podsOf, press, type, waitForOutline, web } from "./harness.mjs";
+import { alive, assertQuiet, baseUrl, close, nodesOf, open, openTab, outline, play, podsOf, press, type, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -48,18 +48,28 @@ test("a telephone shows one column that does not scroll sideways, below one line
   assert.ok(overflow <= 0, `${overflow} px too wide`);
 });
 
-test("panels fold away, the stage grows, and the browser remembers", async () => {
-  const { page } = await play("", { width: 1366, height: 768 });
+test("the right panel opens with a selection and folds away, and the browser remembers", async () => {
+  const { page, items } = await play("", { width: 1366, height: 768 });
   const share = () => page.evaluate(() => {
     const { width, height } = document.querySelector(".stage").getBoundingClientRect();
     return (width * height) / (innerWidth * innerHeight);
   });
-  assert.ok((await share()) > 0.55, `${await share()} at the start`);
+  const selectPod = async () => {
+    await select(page, `pod/default/${web(items)[0].name}`);
+    await page.locator(".causes").waitFor({ state: "attached" });
+  };
+  assert.ok((await share()) > 0.72, `${await share()} at the start`);
+  await selectPod();
+  assert.ok((await share()) < 0.6, `${await share()} with a selection`);
+  await press(page, "Close right panel");
+  assert.ok((await share()) > 0.72, `${await share()} with the panel closed`);
+
+  await selectPod();
   await press(page, "Collapse inspector");
-  assert.ok((await share()) > 0.73, `${await share()} with the panels folded`);
   await page.reload();
   await waitForOutline(page, "the cluster again", alive);
-  assert.ok((await share()) > 0.73, "it was forgotten");
+  await selectPod();
+  assert.ok((await share()) > 0.72, "it was forgotten");
 });
 
 test("a link opens the same run in another browser: the same pods and the same trace", async () => {
@@ -153,7 +163,7 @@ test("the panels of the default cluster", async (t) => {
   });
 
   await t.test("the Traffic tab keeps a typed URL while the cluster runs, and lists the hops of a request to it", async () => {
-    await press(page, "Traffic");
+    await openTab(page, "Traffic");
     const counter = page.locator(".traffic p.quiet").first();
     const before = await counter.textContent();
     const field = page.getByLabel("to", { exact: true });

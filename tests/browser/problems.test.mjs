@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
+import { diagram } from "./hands.mjs";
 import { apply, assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -12,6 +13,7 @@ test("a fault is listed with its cause, marked in the sidebar, and gone once it'
   const { page } = opened;
   await type(page, "kubectl set image deployment/web *=ngnix:1.27");
   await advanceUntil(page, page.locator(".says").getByText("Deployment web: ImagePullBackOff."), { stepSeconds: 2 });
+  await press(page, "Close right panel");
   await press(page, "1 problem");
   const problem = page.locator(".problem-card");
   await problem.getByRole("heading", { name: "ImagePullBackOff" }).waitFor();
@@ -37,7 +39,7 @@ test("Resources filters, sorts and scrolls by keyboard, and renders only some ro
   const { page } = opened;
   const configMap = (i) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: c-${i}, labels: {odd: "${i % 2}"}}}`;
   await apply(page, `{apiVersion: v1, kind: List, items: [${Array.from({ length: 200 }, (_, i) => configMap(i))}]}`);
-  await press(page, "Resources");
+  await diagram(page, "Resources");
   await page.getByRole("button", { name: /^ConfigMap \d+$/ }).click();
   await page.locator(".resources").getByLabel("Labels").fill("odd");
   await advanceUntil(page, page.getByText("200 objects", { exact: true }));

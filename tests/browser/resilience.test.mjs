@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { assertQuiet, close, play, press, violations } from "./harness.mjs";
+import { diagram } from "./hands.mjs";
+import { assertQuiet, close, openTab, play, press, violations } from "./harness.mjs";
 
 after(close);
 
@@ -30,9 +31,9 @@ spec: {selector: {app: shop}, ports: [{port: 80}]}
 test("a finding has a fix that opens in the editor, and a link that replays it", async () => {
   const opened = await play();
   const { page } = opened;
-  await press(page, "Editor");
+  await openTab(page, "Editor");
   await page.getByLabel("YAML", { exact: true }).fill(APP);
-  await press(page, "Resilience test");
+  await diagram(page, "Resilience test");
   await page.getByLabel("Seeds (random timings)").fill("1");
   await press(page, "Test the file in the editor");
   await page.getByRole("heading", { name: "Resilience test: 1 finding" }).waitFor();

@@ -6,7 +6,7 @@
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { diagram, more, select, settled } from "./hands.mjs";
-import { close, launch, play, press, type, violations, web } from "./harness.mjs";
+import { close, launch, openTab, play, press, type, violations, web } from "./harness.mjs";
 import { SIZES, faults } from "./layout.mjs";
 
 const PALETTES = ["light", "dark", "projector"];
@@ -44,12 +44,12 @@ const SCREENS = {
   },
   deployment: (page) => diagram(page, "Deployment"),
   service: (page) => diagram(page, "Service"),
-  editor: (page) => press(page, "Editor"),
-  terminal: (page) => press(page, "Terminal"),
+  editor: (page) => openTab(page, "Editor"),
+  terminal: (page) => openTab(page, "Terminal"),
   keys: (page) => more(page, "Shortcuts"),
   find: async (page) => {
     await page.keyboard.press("Escape");
-    await press(page, "Find an object or view");
+    await more(page, "Find an object");
     await page.getByRole("dialog").getByRole("combobox").fill("web");
     await page.getByRole("option", { name: /Service/ }).waitFor();
   },

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, breakIt, keys, more, select } from "./hands.mjs";
-import { assertQuiet, close, nodesOf, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
+import { autosaved, breakIt, diagram, keys, more, select } from "./hands.mjs";
+import { assertQuiet, close, nodesOf, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -50,7 +50,7 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   const opened = await play();
   const { page } = opened;
   await cluster(page, { nodes: "200" });
-  await press(page, "All nodes");
+  await diagram(page, "All nodes");
   await advanceUntil(page, page.locator(".says").getByText("201 nodes are ready."));
   await page.getByLabel("Color by").selectOption({ label: "memory" });
   await page.locator(".cells.step1").click({ position: { x: 14, y: 14 } });
@@ -71,7 +71,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   const { page } = opened;
   await cluster(page, { nodes: "16" });
   await type(page, "kubectl create deployment many --image=nginx:1.27 --replicas=300");
-  await advanceUntil(page, page.locator(".says").getByText(/^3\d\d Running$/));
+  await advanceUntil(page, () => page.locator(".counts").getByText(/^3\d\d Running$/).count());
   await advanceUntil(page, page.locator(".says").getByText("The cluster matches the desired state."));
   const chips = stage(page, "Cluster").locator("g:not(:has(> .muted)) > .chips.s-ok").first();
   await chips.hover({ position: { x: 10, y: 6 } });
@@ -125,7 +125,8 @@ test("a drawing is made larger, dragged, and fits again", async () => {
   await page.mouse.up();
   assert.equal(await frame.evaluate((frame) => frame.scrollLeft), before + 100);
   assert.equal(await page.locator(".drawing .ring").count(), 0, "a drag selects nothing");
-  await press(page, "200%");
+  await more(page, "200%");
+  await keys(page, "Escape");
   await times(1);
   await page.mouse.move(600, 300);
   await page.keyboard.down("Control");
@@ -135,7 +136,7 @@ test("a drawing is made larger, dragged, and fits again", async () => {
 
 test("a drawing is saved as SVG and as PNG", async () => {
   const { page } = await play();
-  await page.getByText("Legend", { exact: true }).click();
+  await page.locator("#more > summary").click();
   for (const [words, has] of [["Save as SVG", /^<svg .*kube-apiserver/s], ["Save as PNG", /^.PNG/]]) {
     const [file] = await Promise.all([page.waitForEvent("download"), press(page, words)]);
     assert.match(readFileSync(await file.path(), "latin1"), has);
@@ -152,7 +153,7 @@ test("after a reload the terminal shows what it showed, and its names select", a
   await autosaved(page, "echo second");
   await page.reload();
   await page.getByText("Your cluster is as you left it.").waitFor();
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await printed(page, "second");
   await press(page, "Terminal 1");
   await page.locator(".terminal").getByRole("button", { name: /kept$/ }).click();

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { storedRun } from "./hands.mjs";
-import { baseUrl, close, newProfile, play, press } from "./harness.mjs";
+import { baseUrl, close, newProfile, openTab, play, press } from "./harness.mjs";
 
 after(close);
 
@@ -38,7 +38,7 @@ test("the file menu works in a browser without the Popover API", async () => {
   };
   const { page, errors } = await play("", { init });
   const item = page.getByRole("button", { name: "Vim keys" });
-  await press(page, "Editor");
+  await openTab(page, "Editor");
 
   for (const dismiss of [() => page.keyboard.press("Escape"), () => page.mouse.click(5, 5), () => item.click()]) {
     await press(page, "File menu");
@@ -58,7 +58,7 @@ test("a draft opens no permission prompt in Firefox", async () => {
     navigator.storage.persist = async () => (prompts.storagePrompts++, true);
   };
   const { page } = await play("", { init });
-  await press(page, "Editor");
+  await openTab(page, "Editor");
   await page.getByLabel("YAML", { exact: true }).fill("first: draft");
 
   await storedRun(page, ({ editor }) => editor?.drafts.some(({ text }) => text === "first: draft"));

@@ -6,7 +6,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
 import { more, transitionsEnded } from "./hands.mjs";
-import { assertQuiet, close, open, play, press } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, play, press } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -29,7 +29,7 @@ const inGerman = () => localStorage.setItem("language", "de");
 const lang = (page) => page.locator("html").getAttribute("lang");
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 
-/** The sentence below the diagram, which the worker writes. */
+/** The sentence above the diagram, which the worker writes. */
 const summary = (page) => page.locator(".says > p");
 
 test("the More menu switches the page and the worker to German and back", async () => {
@@ -41,7 +41,7 @@ test("the More menu switches the page and the worker to German and back", async 
   await more(page, "Deutsch");
   await button(page, german["web-header-present"]).waitFor();
   await summary(page).filter({ hasNotText: before }).waitFor();
-  await page.getByRole("complementary", { name: german["web-inspector-label"] }).waitFor();
+  await button(page, german["web-command-bar-type"]).waitFor();
   assert.equal(await lang(page), "de");
 
   await press(page, "English");
@@ -60,7 +60,7 @@ test("the language chosen in the lesson list survives a reload and reaches the e
   await page.reload();
   await button(page, german["web-header-present"]).waitFor();
   assert.equal(await lang(page), "de");
-  await press(page, german["web-panel-editor"]);
+  await openTab(page, german["web-panel-editor"]);
   await press(page, german["editor-menu"]);
   await button(page, german["web-editor-open"]).waitFor();
 });

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
 import { autosaved, clock, keys, more, place, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
-import { assertQuiet, close, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
+import { assertQuiet, close, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
@@ -98,7 +98,7 @@ test("walk, take back and do again, by keyboard", async () => {
 test("the events follow the slider, a filter acts on both, and those of one object are found", async () => {
   const { page, items, at } = await scaled({}, 3);
   const [{ name }] = web(items);
-  await press(page, "Events");
+  await openTab(page, "Events");
   const rows = page.locator(".happened li");
   await rows.filter({ hasText: "was created" }).first().waitFor();
   const then = await place(page, at - 2);

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { close, editorText, play, press } from "./harness.mjs";
+import { close, editorText, openTab, play, press } from "./harness.mjs";
 
 after(close);
 
@@ -47,7 +47,7 @@ class Editor {
   /** @param {boolean} usesVim */
   static async open(usesVim) {
     const { page } = await play();
-    await press(page, "Editor");
+    await openTab(page, "Editor");
     await page.getByLabel("YAML", { exact: true }).click();
     if (usesVim) {
       await press(page, "File menu");

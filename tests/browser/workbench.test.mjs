@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, keys, settled, tabTo } from "./hands.mjs";
-import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
+import { breakIt, diagram, keys, more, settled, tabTo } from "./hands.mjs";
+import { assertQuiet, close, open, openTab, play, press, type, violations } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
@@ -37,21 +37,10 @@ function terminalSize() {
   };
 }
 
-test("the sidebar lists every diagram and never shifts", async () => {
-  const { page } = await play();
-  const places = () => page.locator(".rail button").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().bottom));
-  const before = await places();
-  assert.ok(before.length >= 20 && before.at(-1) <= (await box(page, ".timeline")).y, `${before}`);
-  await diagram(page, "Secret");
-  assert.deepEqual(await places(), before);
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await diagram(page, "Ingress");
-  await page.locator("#diagrams:not([open])", { hasText: "Ingress diagram" }).waitFor();
-});
-
 test("the workbench has a full terminal, and remembers resized and maximized panes", async () => {
   const opened = await play();
   const { page } = opened;
+  await openTab(page, "Terminal");
   await press(page, "Open workbench");
   await type(page, "seq 40");
   await page.locator(".terminal pre", { hasText: "40" }).waitFor();
@@ -84,7 +73,7 @@ test("new and split terminals take the keyboard, and an incident opens with them
     await promptFocused(page);
     await page.keyboard.type(`${line}\n`);
   };
-  await press(page, "Terminal");
+  await openTab(page, "Terminal");
   await run("echo first");
   await press(page, "New terminal");
   await run("echo second");
@@ -94,7 +83,7 @@ test("new and split terminals take the keyboard, and an incident opens with them
   const output = await page.locator(".shell").evaluateAll((all) => all.map((shell) => [...shell.querySelectorAll("pre")].map((pre) => pre.textContent)));
   assert.deepEqual(output, [["first\n", "third\n"], ["second\n"]]);
 
-  await press(page, "Inspector");
+  await press(page, "Take the tour");
   await press(page, "Troubleshoot an incident");
   await page.locator(".workbench .lesson .prose").waitFor();
   assert.equal(await page.locator(".terminal pre").count(), 0);
@@ -267,7 +256,7 @@ test("the History tab lists the actions, and a time shows the cluster as it was"
   await type(page, "kubectl scale deployment web --replicas=4");
   await page.locator(".terminal pre", { hasText: "scaled" }).waitFor();
   await advance(page, 1);
-  await press(page, "History");
+  await more(page, "History");
   await page.locator(".history li", { hasText: "scale deployment web" }).getByRole("button").click();
   await page.locator(".bygone").waitFor();
   assertQuiet(opened);

@@ -110,15 +110,15 @@ fn options(props: &OptionsProps, is_legend_open: &UseStateHandle<bool>, bus: &Bu
                 <li><button type="button" onclick={save(Format::Svg)}>{ t!("web-canvas-save-svg") }</button></li>
                 <li><button type="button" onclick={save(Format::Png)}>{ t!("web-canvas-save-png") }</button></li>
             </ul>
-            if !counts.is_empty() {
-                <ul class="counts">{ for counts.iter().map(|count| count_button(count, props, bus)) }</ul>
-            }
             <details class="legend" {ontoggle}>
                 <summary class="more">{ t!("web-legend") }</summary>
                 if **is_legend_open {
                     { legend_entries(props) }
                 }
             </details>
+            if !counts.is_empty() {
+                <ul class="counts">{ for counts.iter().map(|count| count_button(count, props, bus)) }</ul>
+            }
         </>
     }
 }

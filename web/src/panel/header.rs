@@ -230,10 +230,6 @@ fn More(props: &MoreProps) -> Html {
                             { row(t!("web-header-crash-report"), "", Action::Dialog(DialogAction::Open(Dialog::Report))) }
                         }
                     </ul>
-                </div>
-                <div>
-                    // The canvas renders its options into this element.
-                    <div id="diagram-options" class="diagram-options"></div>
                     <h2 id="theme-title">{ t!("web-header-theme") }</h2>
                     <div class="choice" role="group" aria-labelledby="theme-title">{ for Theme::ALL.into_iter().map(palette) }</div>
                     <h2 id="language-title">{ t!("web-header-language") }</h2>
@@ -241,6 +237,8 @@ fn More(props: &MoreProps) -> Html {
                         { for LANGUAGES.into_iter().map(|(code, name)| language::button(code, name, &bus)) }
                     </div>
                 </div>
+                // The canvas renders its options into this element.
+                <div id="diagram-options" class="diagram-options"></div>
             </div>
         </details>
     }
