@@ -57,8 +57,6 @@ pub struct Row {
     pub name: &'static str,
     /// The title.
     pub title: Message,
-    /// The sidebar group. The number keys open the groups in order, starting at 1.
-    pub group: &'static str,
     /// The question that the diagram answers.
     pub asks: Message,
     /// The text shown when the diagram has nothing to draw.
@@ -68,17 +66,17 @@ pub struct Row {
     pub first: &'static str,
 }
 
-/// All diagrams in course order. The diagrams of a group are adjacent.
+/// All diagrams in course order.
 pub static ROWS: [Row; 21] = [
     row(
         View::Cluster,
-        ["cluster", "Cluster"],
+        "cluster",
         [msg!("view-cluster-title"), msg!("view-cluster-question"), msg!("view-cluster-empty")],
         "",
     ),
     row(
         View::NodeResources,
-        ["shelf", "Cluster"],
+        "shelf",
         [
             msg!("view-node-resources-title"),
             msg!("view-node-resources-question"),
@@ -88,7 +86,7 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::AllNodes,
-        ["dense", "Cluster"],
+        "dense",
         [
             msg!("view-all-nodes-title"),
             msg!("view-all-nodes-question"),
@@ -98,19 +96,19 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::Pod,
-        ["pod", "Pod"],
+        "pod",
         [msg!("view-pod-title"), msg!("view-pod-question"), msg!("view-pod-empty")],
         "kubectl run web --image=nginx",
     ),
     row(
         View::Labels,
-        ["labels", "Pod"],
+        "labels",
         [msg!("view-labels-title"), msg!("view-labels-question"), msg!("view-labels-empty")],
         "kubectl create deployment web --image=nginx --replicas=3",
     ),
     row(
         View::Deployment,
-        ["deployment", "Deployment"],
+        "deployment",
         [
             msg!("view-deployment-title"),
             msg!("view-deployment-question"),
@@ -120,7 +118,7 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::DaemonSet,
-        ["daemonset", "Deployment"],
+        "daemonset",
         [
             msg!("view-daemonset-title"),
             msg!("view-daemonset-question"),
@@ -130,7 +128,7 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::StatefulSet,
-        ["statefulset", "Deployment"],
+        "statefulset",
         [
             msg!("view-statefulset-title"),
             msg!("view-statefulset-question"),
@@ -140,7 +138,7 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::Autoscaler,
-        ["autoscaler", "Deployment"],
+        "autoscaler",
         [
             msg!("view-autoscaler-title"),
             msg!("view-autoscaler-question"),
@@ -150,19 +148,19 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::Service,
-        ["service", "Service"],
+        "service",
         [msg!("view-service-title"), msg!("view-service-question"), msg!("view-service-empty")],
         "",
     ),
     row(
         View::Ingress,
-        ["ingress", "Service"],
+        "ingress",
         [msg!("view-ingress-title"), msg!("view-ingress-question"), msg!("view-ingress-empty")],
         "",
     ),
     row(
         View::NetworkPolicies,
-        ["reach", "Service"],
+        "reach",
         [
             msg!("view-network-policies-title"),
             msg!("view-network-policies-question"),
@@ -172,7 +170,7 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::PodTimeline,
-        ["race", "Service"],
+        "race",
         [
             msg!("view-pod-timeline-title"),
             msg!("view-pod-timeline-question"),
@@ -182,13 +180,13 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::Storage,
-        ["storage", "Storage"],
+        "storage",
         [msg!("view-storage-title"), msg!("view-storage-question"), msg!("view-storage-empty")],
         "kubectl apply -f https://k8s.io/examples/application/mysql/mysql-pv.yaml",
     ),
     row(
         View::ConfigMap,
-        ["configmap", "Config"],
+        "configmap",
         [
             msg!("view-configmap-title"),
             msg!("view-configmap-question"),
@@ -198,25 +196,25 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::Secret,
-        ["secret", "Config"],
+        "secret",
         [msg!("view-secret-title"), msg!("view-secret-question"), msg!("view-secret-empty")],
         "kubectl create secret generic db --from-literal=password=s3cret",
     ),
     row(
         View::Job,
-        ["job", "Jobs"],
+        "job",
         [msg!("view-job-title"), msg!("view-job-question"), msg!("view-job-empty")],
         "kubectl create job hello --image=busybox -- echo hello",
     ),
     row(
         View::CronJob,
-        ["cronjob", "Jobs"],
+        "cronjob",
         [msg!("view-cronjob-title"), msg!("view-cronjob-question"), msg!("view-cronjob-empty")],
         "kubectl create cronjob hello --image=busybox --schedule=\"* * * * *\" -- echo hello",
     ),
     row(
         View::Namespace,
-        ["namespace", "Namespace"],
+        "namespace",
         [
             msg!("view-namespace-title"),
             msg!("view-namespace-question"),
@@ -226,13 +224,13 @@ pub static ROWS: [Row; 21] = [
     ),
     row(
         View::Rbac,
-        ["rights", "Namespace"],
+        "rights",
         [msg!("view-rbac-title"), msg!("view-rbac-question"), msg!("view-rbac-empty")],
         "",
     ),
     row(
         View::Application,
-        ["application", "Application"],
+        "application",
         [
             msg!("view-application-title"),
             msg!("view-application-question"),
@@ -244,11 +242,11 @@ pub static ROWS: [Row; 21] = [
 
 const fn row(
     view: View,
-    [name, group]: [&'static str; 2],
+    name: &'static str,
     [title, asks, empty]: [Message; 3],
     first: &'static str,
 ) -> Row {
-    Row { view, name, title, group, asks, empty, first }
+    Row { view, name, title, asks, empty, first }
 }
 
 impl View {
@@ -278,17 +276,6 @@ impl View {
             "role" | "clusterrole" | "rolebinding" | "clusterrolebinding" => View::Rbac,
             kind => return View::named(kind),
         })
-    }
-
-    /// Returns the sidebar groups, in order.
-    pub fn groups() -> impl Iterator<Item = &'static str> {
-        let first = |at: usize| at == 0 || ROWS[at - 1].group != ROWS[at].group;
-        (0..ROWS.len()).filter(move |&at| first(at)).map(|at| ROWS[at].group)
-    }
-
-    /// Returns the diagrams in a group.
-    pub fn of_group(group: &str) -> impl Iterator<Item = &'static Row> {
-        ROWS.iter().filter(move |row| row.group == group)
     }
 }
 
@@ -347,16 +334,5 @@ mod tests {
         assert_eq!(View::fitting("cronjob/shop/report"), Some(View::CronJob));
         assert_eq!(View::fitting("persistentvolume/disk"), Some(View::Storage));
         assert_eq!(View::fitting("lease/kube-system/leader"), None);
-    }
-
-    #[test]
-    fn diagrams_of_a_group_are_adjacent() {
-        let groups: Vec<&str> = View::groups().collect();
-        let mut once = groups.clone();
-        once.sort_unstable();
-        once.dedup();
-        assert_eq!(once.len(), groups.len(), "{groups:?}");
-        assert!(groups.len() <= 9, "the keys 1 to 9 open them");
-        assert_eq!(groups.iter().flat_map(|group| View::of_group(group)).count(), ROWS.len());
     }
 }
