@@ -93,7 +93,7 @@ steps:
   text: |
     # Du bist dran: Bearbeite das Manifest
 
-    Teams halten den Sollzustand meist in einer YAML-Datei fest, einem **Manifest**. Das ist `web.yaml`:
+    Teams halten den Sollzustand meist in einer YAML-Datei fest, einem **Manifest** wie `web.yaml`:
 
     ```yaml
     apiVersion: apps/v1
@@ -125,8 +125,7 @@ steps:
     3. Das Template für jeden neuen Pod.
     4. Das **Image**, aus dem der Container startet. nginx ist ein Webserver.
 
-    Der Traffic ist zurückgegangen, zwei Pods reichen. Öffne die Datei mit `nano web.yaml`{run}, ändere sie im **Editor** und
-    klicke auf **Anwenden**.
+    Der Traffic ist zurückgegangen, zwei Pods reichen. Ändere die Datei im **Editor** und klicke auf **Anwenden**.
   checks:
   - {text: Zwei Replicas mit nginx:1.27 sind gewünscht und bereit, why: "Gewünscht: {spec.replicas}. Bereit: {readyReplicas}."}
   hints:
@@ -153,7 +152,7 @@ steps:
   hints:
   - Neue Pods entstehen aus dem Template des Deployments. Wenn sie genauso scheitern, steckt der Fehler im Template.
   - ErrImagePull und ImagePullBackOff bedeuten, dass der Node das Image nicht herunterladen kann. Welches Image versucht er zu laden?
-  - Öffne die Datei mit `nano shop.yaml`{run} und prüfe die Schreibweise bei `image`. Klicke dann auf **Anwenden**.
+  - Prüfe in `shop.yaml` die Schreibweise bei `image`. Klicke dann auf **Anwenden**.
   quiz:
     ask: Warum hat die Selbstheilung die shop-Pods nicht repariert?
     options:

@@ -214,7 +214,7 @@ steps:
   text: |
     # Your turn: edit the manifest
 
-    Teams usually keep the desired state in a YAML file called a **manifest**. This is `web.yaml`:
+    Teams usually keep the desired state in a YAML file called a **manifest**, such as `web.yaml`:
 
     ```yaml
     apiVersion: apps/v1
@@ -246,8 +246,7 @@ steps:
     3. The template for each new Pod.
     4. The **image** that the container starts from. nginx is a web server.
 
-    Traffic has dropped, and two Pods are enough. Open the file with `nano web.yaml`{run}, change it in the **Editor**, and
-    click **Apply**.
+    Traffic has dropped, and two Pods are enough. Change the file in the **Editor**, and click **Apply**.
   checks:
   - expect:
       apiVersion: apps/v1
@@ -321,7 +320,7 @@ steps:
   - when: {history: {event: Added, kind: Pod, selector: app=shop, atLeast: 4}}
     text: Replacement Pods come from the Deployment's template. If they fail in the same way, the mistake is in the template.
   - {after: 60s, text: "ErrImagePull and ImagePullBackOff mean that the node can't download the image. Which image is it trying to pull?"}
-  - {after: 150s, text: "Open the file with `nano shop.yaml`{run} and check the spelling of `image`. Then click **Apply**."}
+  - {after: 150s, text: "In `shop.yaml`, check the spelling of `image`. Then click **Apply**."}
   solution:
   - apply: |
       apiVersion: apps/v1

@@ -210,9 +210,11 @@ test("a whole lesson: a prediction, a step that is lost and begun again, questio
   assertQuiet(opened);
 });
 
-test("a manifest in a step is shown in full, opens in the editor, and solves the step once edited", async () => {
-  const opened = await open("#lesson/self-heal/4");
+test("a manifest is shown in full, or in the editor with its callouts, and solves the step once edited", async () => {
+  const opened = await open("#lesson/self-heal/4", { width: 1024, height: 720 });
   const { page } = opened;
+  await page.getByText("web.yaml is open in the editor.").waitFor();
+  await press(page, "Diagram");
   const block = page.locator(".lesson .manifest pre");
   await block.getByText("replicas", { exact: false }).first().waitFor();
   const { lines, height, hidden, fontSize } = await block.evaluate((pre) => ({
@@ -227,7 +229,8 @@ test("a manifest in a step is shown in full, opens in the editor, and solves the
 
   await click(page, "Open in editor");
   await page.getByRole("tab", { name: "web.yaml", selected: true }).waitFor();
-  await page.locator(".cm-content", { hasText: "replicas: 5" }).waitFor();
+  await page.locator('.cm-line[data-callout="1"]', { hasText: "replicas: 5" }).waitFor();
+  await block.waitFor({ state: "detached" });
   const text = await editorText(page);
   assert.doesNotMatch(text, /# \(\d\)/, "callouts aren't copied");
   await page.getByLabel("YAML", { exact: true }).fill(text.replace("replicas: 5", "replicas: 2"));

@@ -147,7 +147,7 @@ test("a Write step shows 18 editor lines, and the editor grows for a long one", 
   assertQuiet(opened);
 });
 
-test("the next step opens on its own diagram, without the last step's tab and editor", async () => {
+test("the next step opens on its own diagram, without the last step's tab but with its file", async () => {
   const { page } = await openLesson("self-heal");
   for (const step of lessonFile("self-heal").steps.slice(1, 4)) {
     await press(page, "Skip");
@@ -160,7 +160,9 @@ test("the next step opens on its own diagram, without the last step's tab and ed
   await advanceUntil(page, page.locator("#diagrams", { hasText: "Deployment shop" }));
 
   assert.ok(await page.locator(".stage").isVisible());
-  for (const pane of ["#dock-events", "#dock-editor"]) assert.ok(await page.locator(pane).isHidden(), pane);
+  assert.ok(await page.locator("#dock-events").isHidden());
+  await page.getByRole("tab", { name: "shop.yaml", selected: true }).waitFor();
+  await page.getByRole("tab", { name: "web.yaml" }).waitFor();
 });
 
 test("the keyboard reaches the inspector and the faults from a Write step's diagram", async () => {
@@ -176,17 +178,20 @@ test("the keyboard reaches the inspector and the faults from a Write step's diag
   await page.locator(".stage .canvas:focus").waitFor();
 });
 
-test("on a phone, a lesson shows one pane at a time above its Next button", async () => {
+test("on a phone, a lesson shows one pane at a time, or the diagram above the terminal", async () => {
   const { page } = await openLesson("self-heal", { width: 390, height: 750 });
   const panes = { Diagram: ".stage", Terminal: "#dock-terminal", Editor: "#dock-editor", Text: ".lesson .prose" };
   for (const [tab, shown] of Object.entries(panes)) {
     await press(page, tab);
-    for (const pane of Object.values(panes)) assert.equal(await page.locator(pane).isVisible(), pane === shown, `${pane} in ${tab}`);
+    const expected = tab === "Terminal" ? [panes.Diagram, shown] : [shown];
+    for (const pane of Object.values(panes)) assert.equal(await page.locator(pane).isVisible(), expected.includes(pane), `${pane} in ${tab}`);
     assert.ok(await page.locator(".lesson .check-count").isVisible(), tab);
     assert.deepEqual(await violations(page), [], tab);
   }
   await page.locator(".lesson").getByRole("button", { name: /^kubectl/ }).first().click();
   await page.locator(panes.Terminal).waitFor();
+  const stage = await box(page, panes.Diagram);
+  assert.ok(stage.height >= 250 && stage.y + stage.height <= (await box(page, panes.Terminal)).y + 1);
 });
 
 test("a pending focus request yields to the user", async () => {

@@ -5,6 +5,7 @@
 import { Annotation, Compartment, EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { Banner } from "./banner.js";
+import { callouts, showCallouts } from "./callouts.js";
 import { changeTo, textLike } from "./document.js";
 import { make } from "./dom.js";
 import { basics, commonKeys, manifestSupport } from "./extensions.js";
@@ -30,7 +31,7 @@ const FILE_BYTES_MAX = 64 * 1024 * 1024;
 /**
  * `ShownFile` and `FileView` in `crates/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, download?: string, folder?: string,
- *   program?: {vim: boolean, command?: number}}} ShownFile
+ *   program?: {vim: boolean, command?: number}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number}} FileView
  * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string}} PageState
  */
@@ -181,6 +182,7 @@ export class Editor {
 
     const changes = changeTo(this.view.state, text);
     if (changes) this.view.dispatch({ changes, annotations: fromWorker.of(true) });
+    showCallouts(this.view, file.callouts ?? []);
     this.configure();
   }
 
@@ -204,6 +206,7 @@ export class Editor {
       keySlot.of([]),
       lockSlot.of([]),
       basics,
+      callouts,
       syntaxOf(path),
       manifestSupport(path, this.ask),
       keymap.of([

@@ -15,6 +15,7 @@ use crate::deferred;
 use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::notice_action::NoticeAction;
+use crate::own_cluster::{Showing, use_own_cluster};
 use crate::page::{
     Action, BottomTab, Bus, Dialog, DialogAction, Divider, LayoutAction, LayoutState, MobilePanel,
     Notice, Page, Pane, PanelLayout, Phase, PresentState, Screen, ToastAction, window_size,
@@ -76,6 +77,7 @@ pub fn App() -> Html {
     use_present_mode(&page, &bus);
     use_saved_bookmarks(&page);
     use_course(&page, &bus);
+    use_own_cluster(Showing::of(&page));
     terminal::use_saved_output(page.guest.is_none().then(|| page.terminal.clone()));
     let cluster = page.board(View::Cluster);
     let running = page.simulator.phase == Phase::Running;
@@ -143,7 +145,7 @@ pub fn App() -> Html {
                             { deferred::panel(|| html! { <Tutorial {state} activity={page.terminal.tab().activity()} /> }) }
                         } else {
                             { deferred::panel(|| html! { <Learn course={page.learn.course.clone()} class={page.learn.class.clone()} lessons={page.learn.lessons.clone()} lesson={page.learn.lesson.clone()} selected={page.run.side.selected.clone()}
-                                submission={page.run.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
+                                editor_file={page.editor_file()} submission={page.run.submission.clone()} is_viewing={page.guest.is_some()} /> }) }
                         }
                     </section>
                     <Sidebar navigation={navigation.clone()} offers_tour={!page.guide.has_ended() && !page.needs_side_panel()} />

@@ -75,6 +75,24 @@ pub fn kind(kind: Kind) -> &'static str {
     kinds(kind).0
 }
 
+/// Names an item in a sentence: `Pod web`, but only `etcd-2`, whose name already says what it is.
+pub fn kind_and_name(of: Kind, name: &str) -> String {
+    let is_component = matches!(
+        of,
+        Kind::ApiServer
+            | Kind::Etcd
+            | Kind::ControllerManager
+            | Kind::Scheduler
+            | Kind::CloudControllerManager
+            | Kind::Kubelet
+            | Kind::KubeProxy
+    );
+    match is_component || name.eq_ignore_ascii_case(kind(of)) {
+        true => name.to_owned(),
+        false => format!("{} {name}", kind(of)),
+    }
+}
+
 /// Returns a count of two or more items of a kind, such as `3 Pods`.
 pub fn kind_count(kind: Kind, count: usize) -> String {
     format!("{count} {}", kinds(kind).1)

@@ -23,6 +23,7 @@ mod keys;
 mod language;
 mod lms;
 mod notice_action;
+mod own_cluster;
 mod page;
 mod panel;
 mod presentation;

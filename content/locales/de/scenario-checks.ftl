@@ -29,7 +29,7 @@ check-original = { $original ->
 }
 check-without = ohne { $name }
 check-empty = leer
-check-only = nur { $value }
+check-only = { $value } und sonst nichts
 check-value-set = gesetzt
 check-not = nicht { $value }
 check-every = jeweils mit { $value }
@@ -63,6 +63,9 @@ check-field-annotation = Annotation
 check-field-env = Umgebungsvariable
 check-field-condition = Condition
 check-field-pods = passende Pods
+check-field-hard = feste Grenzen
+check-other-namespace = { $subject } im Namespace { $actual }, nicht in { $expected }
+check-waiting-for-pod = { $actual }, wartet auf einen Pod, der ihn verwendet
 
 ## Permissions
 

@@ -8,6 +8,11 @@ web-problems-count = { $total ->
 }
 web-problems-none = Keine Probleme
 web-problems-none-note = Fehlschlagende Pods, Services ohne Endpoints und andere Probleme erscheinen hier mit ihrer Ursache.
+web-problems-none-in-step = Keine Probleme in diesem Schritt
+web-problems-withheld = { $count ->
+    [one] 1 Problem ist ausgeblendet, weil du es in einem späteren Schritt finden sollst.
+   *[other] { $count } Probleme sind ausgeblendet, weil du sie in späteren Schritten finden sollst.
+}
 web-problems-hidden = In diesem Schritt sind Erklärungen ausgeschaltet, damit du die Ursache selbst findest.
 web-problems-more = { $more ->
     [one] 1 weiteres Problem ist nicht aufgeführt.

@@ -29,7 +29,7 @@ check-original = { $original ->
 }
 check-without = without { $name }
 check-empty = empty
-check-only = only { $value }
+check-only = { $value } and nothing else
 check-value-set = set
 check-not = other than { $value }
 check-every = each with { $value }
@@ -63,6 +63,9 @@ check-field-annotation = annotation
 check-field-env = environment variable
 check-field-condition = condition
 check-field-pods = matching Pods
+check-field-hard = hard limits
+check-other-namespace = { $subject } in the namespace { $actual }, not in { $expected }
+check-waiting-for-pod = { $actual }, waiting for a Pod that uses it
 
 ## Permissions
 

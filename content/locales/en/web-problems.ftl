@@ -8,6 +8,11 @@ web-problems-count = { $total ->
 }
 web-problems-none = No problems
 web-problems-none-note = Failing Pods, Services without endpoints and other problems appear here, each with its cause.
+web-problems-none-in-step = No problems in this step
+web-problems-withheld = { $count ->
+    [one] 1 problem is hidden, because a later step asks you to find it.
+   *[other] { $count } problems are hidden, because later steps ask you to find them.
+}
 web-problems-hidden = Explanations are off in this step, so that you can find the cause yourself.
 web-problems-more = { $more ->
     [one] 1 more problem isn't listed.

@@ -12,13 +12,13 @@ const WIDTH: usize = 110;
 const KEY_ORDER: [(&str, &str); 8] = [
     (
         "",
-        "apiVersion kind metadata cluster seed opens view variant variants glossary images outside files \
+        "apiVersion kind metadata cluster seed opens view handles variant variants glossary images outside files \
          manifests timeline symptom checks steps next",
     ),
     ("metadata", "name title minutes concepts"),
     (
         "steps",
-        "name text view file hideDiagnosis unchecked checks hints predict failed solution alternatives wrong accepted quiz",
+        "name text view file hideDiagnosis handles unchecked checks hints predict failed solution alternatives wrong accepted quiz",
     ),
     (
         "checks",

@@ -115,6 +115,17 @@ pub struct ShownFile {
     pub folder: Option<String>,
     /// The editor that a command started for it.
     pub program: Option<EditorProgram>,
+    /// The lines that the current lesson step explains.
+    pub callouts: Vec<Callout>,
+}
+
+/// A numbered marker on a line of a file, which a lesson's text refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Callout {
+    /// The 1-based line.
+    pub line: u32,
+    /// The number in the marker.
+    pub number: u32,
 }
 
 /// What the browser stores of a run's files, beside its log.

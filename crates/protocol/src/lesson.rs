@@ -151,6 +151,15 @@ pub struct Remedy {
     pub manifest: Vec<(YamlToken, String)>,
 }
 
+/// The passage of a step's text that says what to do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StepTask {
+    /// The index of its block.
+    pub block: u32,
+    /// Its instruction, without buttons and links.
+    pub summary: Vec<Span>,
+}
+
 /// The state of one lesson step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepState {
@@ -158,6 +167,8 @@ pub struct StepState {
     pub name: String,
     /// The step's text.
     pub text: Vec<Block>,
+    /// The task, which the page keeps in sight while the text is scrolled above it.
+    pub task: Option<StepTask>,
     /// The checks.
     pub checks: Vec<CheckState>,
     /// The hints that have been revealed so far.
@@ -219,6 +230,8 @@ pub struct LessonState {
     pub show: Option<Subscription>,
     /// The file that the current step opens in the editor.
     pub file: Option<String>,
+    /// Whether the diagrams offer handles in the current step.
+    pub has_handles: bool,
     /// Set if the current step's checks will pass without another command.
     pub wait: Option<Wait>,
 }

@@ -51,8 +51,8 @@ pub use exam::{
     exam_domain_title,
 };
 pub use files::{
-    EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles, ShownFile,
-    StoredFiles,
+    Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
+    ShownFile, StoredFiles,
 };
 pub use follow::{FollowCommand, FollowState, Stop};
 pub use grades::{
@@ -68,7 +68,7 @@ pub use item::{
 };
 pub use lesson::{
     Block, CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
-    Remedy, Span, StepState, Wait, YamlToken,
+    Remedy, Span, StepState, StepTask, Wait, YamlToken,
 };
 pub use message::{
     AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,

@@ -13,6 +13,8 @@ pub struct ProblemList {
     pub by_view: Vec<(View, u32)>,
     /// The most serious problems, worst first.
     pub problems: Vec<ClusterProblem>,
+    /// The number of further problems, which a later step of the lesson asks the learner to find.
+    pub withheld: u32,
     /// The first of the simulator's assumptions.
     pub assumptions: Vec<crate::AssumptionNote>,
     /// The number of further assumptions.

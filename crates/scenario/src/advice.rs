@@ -2,14 +2,19 @@
 //!
 //! The editor, `orrery run` and the resilience test share this advice.
 
+mod quantity;
+
 use api::Json;
 use api::authentication::v1::UserInfo;
 use api::codec::Decode;
 use api::object::{KindInfo, Object};
+use api::quantity::Quantity;
 use api::schema::{Schema, Ty};
 use api::wire::Subresource;
 use apiserver::{defaults, registry, validation};
 use base::Instant;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use i18n::t;
 use manifest::{Document, MistakeKind};
 use protocol::Problem;
@@ -214,8 +219,14 @@ fn unknown_field(info: &KindInfo, object: &Json, path: &str) -> String {
 
 /// Finds the first value below `path` that doesn't have the type `ty`. Returns its path and the sentence.
 fn wrong_type(ty: Ty, value: &Json, path: &str) -> Option<(String, String)> {
-    let name = field_names(path).last().unwrap_or_default();
-    let child = |key: &str| if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") };
+    let dotted_key = path.strip_suffix(']').and_then(|path| path.rsplit_once('['));
+    let dotted_key = dotted_key.map(|(_, key)| key).filter(|key| key.contains('.'));
+    let name = dotted_key.or(field_names(path).last()).unwrap_or_default();
+    let child = |key: &str| match path {
+        "" => key.to_owned(),
+        _ if key.contains('.') => format!("{path}[{key}]"),
+        _ => format!("{path}.{key}"),
+    };
 
     let sentence = match (ty, value) {
         (_, Json::Null) => return None,
@@ -246,6 +257,15 @@ fn wrong_type(ty: Ty, value: &Json, path: &str) -> Option<(String, String)> {
         }
         (Ty::Str | Ty::Bytes, Json::Bool(_) | Json::Int(_) | Json::Float(_)) => {
             t!("advice-string", name)
+        }
+        (Ty::Quantity, Json::Str(text)) if Quantity::parse(text.trim()).is_err() => {
+            quantity::advice(name, text)
+        }
+        (Ty::Quantity, Json::Bool(_)) => quantity::advice(name, ""),
+        (Ty::Bytes, Json::Str(text))
+            if STANDARD.decode(text.replace(['\r', '\n'], "")).is_err() =>
+        {
+            t!("advice-base64", name)
         }
         (Ty::Int32 | Ty::Int64, Json::Int(_)) | (Ty::Bool, Json::Bool(_)) => return None,
         (Ty::Int32 | Ty::Int64, _) => t!("advice-integer", name),

@@ -1,6 +1,7 @@
 //! Checks: conditions on the cluster that a lesson step or scenario requires.
 
 mod access;
+mod circumstances;
 mod command_line;
 mod connections;
 mod derived;

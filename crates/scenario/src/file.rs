@@ -80,6 +80,8 @@ pub struct Scenario {
     pub symptom: Vec<Check>,
     /// Terms and their definitions, which the page shows wherever a term is in bold.
     pub glossary: Vec<(Str, Str)>,
+    /// Whether the diagrams offer handles in the steps that don't say.
+    pub handles: Option<bool>,
 }
 
 const KINDS: &[(&str, Kind)] = &[("Lesson", Kind::Lesson), ("Scenario", Kind::Scenario)];
@@ -132,6 +134,7 @@ impl Scenario {
             checks: Vec::new(),
             symptom: Vec::new(),
             glossary: Vec::new(),
+            handles: None,
         }
     }
 }
@@ -186,6 +189,10 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     let symptom = root.objects("symptom").into_iter().filter_map(checks::check).collect();
     let files = starter_files::read(&root);
     let glossary = root.text_map("glossary");
+    let handles = root.boolean("handles");
+    if handles.is_some() && kind == Some(Kind::Scenario) {
+        root.report_error("handles", "only a Lesson can set \"handles\"");
+    }
     root.finish();
     let (name, title, minutes, concepts) = head??;
     let kind = kind?;
@@ -210,6 +217,7 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
         checks,
         symptom,
         glossary,
+        handles,
     };
     Some(scenario)
 }

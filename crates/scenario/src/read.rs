@@ -241,7 +241,11 @@ impl<'r> Fields<'r> {
 
     /// Reads a boolean that defaults to false.
     pub fn flag(&self, key: &'static str) -> bool {
-        self.typed(key, "true or false", Json::as_bool).unwrap_or_default()
+        self.boolean(key).unwrap_or_default()
+    }
+
+    pub fn boolean(&self, key: &'static str) -> Option<bool> {
+        self.typed(key, "true or false", Json::as_bool)
     }
 
     pub fn texts(&self, key: &'static str) -> Vec<Str> {

@@ -1,21 +1,23 @@
 //! Tracks a learner's progress through a lesson.
 
+mod callouts;
 mod choices;
 mod display;
 mod mentions;
 mod progress;
 mod render;
 mod step;
+mod task;
 
 use std::cell::OnceCell;
 use std::rc::Rc;
 
 use base::{Duration, Instant, Str};
-use protocol::{LessonCard, LessonState, StepState};
+use protocol::{Callout, Key, LessonCard, LessonState, StepState};
 
 use crate::catalog;
 use crate::check::Mismatch;
-use crate::file::Scenario;
+use crate::file::{Scenario, TimelineEvent};
 use crate::world::World;
 use display::StepDisplay;
 use step::OpenStep;
@@ -266,15 +268,45 @@ impl Session {
         self.begun.1
     }
 
+    /// Returns the objects whose faults a later step asks the learner to find.
+    pub fn later_faults(&self) -> &[Key] {
+        &self.display().later_faults
+    }
+
+    /// Returns the current step's callouts for the file `path`, whose contents are `text`.
+    pub fn callouts(&self, path: &str, text: &str) -> Vec<Callout> {
+        callouts::place(&self.scenario, &self.scenario.steps[self.at], path, text)
+    }
+
+    /// Returns the file that the previous step had the learner write, with its solution, if that
+    /// step was skipped.
+    pub fn skipped_manifest(&self) -> Option<(&str, &str)> {
+        let previous = self.at.checked_sub(1).filter(|index| self.skipped.contains(index))?;
+        let path = self.displays()[previous].file.as_deref()?;
+        match &self.scenario.steps[previous].solution[..] {
+            [TimelineEvent::Apply(manifest)] => Some((path, manifest)),
+            _ => None,
+        }
+    }
+
+    fn displays(&self) -> &[StepDisplay] {
+        self.displays.get_or_init(|| display::of_steps(&self.scenario))
+    }
+
+    fn display(&self) -> &StepDisplay {
+        &self.displays()[self.at]
+    }
+
     /// Returns the lesson state for the page to render.
     pub fn state(&self, now: Instant) -> LessonState {
         let shown = self.scenario.steps.iter().zip(&self.steps).take(self.at + 1);
         let steps = shown.enumerate().map(|(index, (step, opened))| StepState {
             skipped: self.skipped.contains(&index)
                 || (index < self.inherited && (index < self.at || opened.is_done(step))),
+            task: self.displays()[index].task.clone(),
             ..opened.state(&self.scenario, step, now)
         });
-        let display = &self.displays.get_or_init(|| display::of_steps(&self.scenario))[self.at];
+        let display = self.display();
 
         LessonState {
             card: card(&self.scenario),
@@ -287,6 +319,7 @@ impl Session {
             effort: (0, 0),
             show: display.diagram.clone(),
             file: display.file.clone(),
+            has_handles: display.has_handles,
             wait: None,
         }
     }

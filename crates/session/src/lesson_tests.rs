@@ -1,6 +1,7 @@
 //! Tests that a learner sees what a step is about, and can always go on.
 
 mod every_step;
+mod listed_problems;
 
 use protocol::{
     Clock, Command, LessonCommand, LessonState, Model, Sort, Speed, Start, StepState, View, Wait,
@@ -184,4 +185,43 @@ fn a_flag_that_is_typed_with_a_space_deletes_nothing() {
     page.finish("kubectl delete pod -l app=web -- wait=false");
     assert!(page.terminal.contains("name cannot be provided when a selector is specified"));
     assert!(page.alive());
+}
+
+#[test]
+fn problems_lists_the_current_steps_fault_but_not_a_later_one() {
+    let mut page = open("service/4");
+    page.finish("kubectl set selector service storefront app=website");
+    page.until("the fault is listed", |page| page.problems.total > 0);
+
+    let listed: Vec<_> = page.problems.problems.iter().map(|problem| &problem.object).collect();
+    assert_eq!(listed, ["Service storefront"]);
+    assert!(page.problems.withheld > 0);
+
+    press(&mut page, LessonCommand::Leave);
+    page.until("all faults are listed", |page| page.problems.withheld == 0);
+    assert!(page.problems.total > 1);
+}
+
+#[test]
+fn applying_an_invalid_quantity_points_at_its_line() {
+    let claim = |size: &str| {
+        let spec = format!(
+            "  accessModes: [ReadWriteOnce]\n  resources:\n    requests:\n      storage: {size}\n"
+        );
+        format!(
+            "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {{name: uploads}}\nspec:\n{spec}"
+        )
+    };
+    let mut page = open("storage");
+
+    // The second time, the claim exists, so kubectl sends a patch.
+    for _ in 0..2 {
+        page.send(Command::Apply { yaml: claim("2GB") });
+        page.until("the error is shown", |page| !page.applied.1.is_empty());
+        let problem = &page.applied.1[0];
+        assert!(problem.line == 8 && problem.advice.contains("`2Gi`"), "{problem:?}");
+
+        page.send(Command::Apply { yaml: claim("2Gi") });
+        page.until("the claim is applied", |page| page.applied.1.is_empty());
+    }
 }

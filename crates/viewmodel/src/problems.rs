@@ -51,6 +51,8 @@ pub struct Problems {
     next_scan_ms: f64,
     /// What is known about each listed problem, by its ID.
     known: BTreeMap<String, Known>,
+    /// The objects whose problems are only counted.
+    withheld: Vec<protocol::Key>,
     list: ProblemList,
     worst: Option<Answer>,
     is_unsent: bool,
@@ -96,6 +98,14 @@ impl Problems {
         });
     }
 
+    /// Keeps the problems of these objects out of the list, the badges and the status line.
+    pub fn withhold(&mut self, objects: &[protocol::Key]) {
+        if self.withheld != objects {
+            self.withheld = objects.to_vec();
+            self.is_current = false;
+        }
+    }
+
     /// Returns whether a change is waiting for the next scan.
     pub fn is_pending(&self) -> bool {
         !self.is_current
@@ -121,6 +131,10 @@ impl Problems {
         self.scanned = cx.now;
 
         let Report { mut problems, mut visits } = self.scan(cx);
+        let found = problems.len() as u32;
+        if !self.withheld.is_empty() {
+            problems.retain(|problem| !self.withheld.contains(&target_key(&problem.target)));
+        }
         let total = problems.len() as u32;
         let mut by_view: BTreeMap<View, u32> = BTreeMap::new();
         problems.iter().for_each(|problem| *by_view.entry(view(problem)).or_default() += 1);
@@ -141,7 +155,9 @@ impl Problems {
         let problems = problems.into_iter().map(|problem| self.describe(problem)).collect();
         let (assumptions, more_assumptions) = assumptions::notes(cx.facts);
         let by_view = by_view.into_iter().collect();
-        let list = ProblemList { total, by_view, problems, assumptions, more_assumptions };
+        let withheld = found - total;
+        let list =
+            ProblemList { total, by_view, problems, withheld, assumptions, more_assumptions };
         self.is_unsent |= list != self.list;
         self.list = list;
     }

@@ -313,6 +313,11 @@ impl Views {
         self.problems.take()
     }
 
+    /// Leaves out the problems of these objects, which a later step of a lesson is about.
+    pub fn withhold_problems(&mut self, objects: &[protocol::Key]) {
+        self.problems.withhold(objects);
+    }
+
     /// Returns the ready and desired Pods of all workloads, while thousands of Pods are starting.
     pub fn starting_pods(&mut self) -> Option<(u64, u64)> {
         self.scale_up.progress(&self.world, self.now)

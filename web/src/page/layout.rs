@@ -352,7 +352,11 @@ impl Page {
         };
         let shares_space = tab != BottomTab::Terminal || self.is_single_pane();
         let front = self.maximized().or(self.front_pane().filter(|_| shares_space));
-        is_open && front.is_none_or(|pane| pane == tab.pane())
+        // On a phone, the diagram stays above the terminal, so that a command's effect is visible.
+        let is_above_terminal = tab == BottomTab::Diagram
+            && self.is_single_pane()
+            && self.layout.front == Pane::Terminal;
+        is_open && (is_above_terminal || front.is_none_or(|pane| pane == tab.pane()))
     }
 
     /// Brings a tab on screen.
@@ -481,10 +485,12 @@ mod tests {
     }
 
     #[test]
-    fn a_phone_shows_one_pane_of_a_lesson() {
-        for tab in [Editor, Diagram, Browser, Terminal] {
+    fn a_phone_shows_one_pane_of_a_lesson_but_the_terminal_below_the_diagram() {
+        for tab in [Editor, Diagram, Browser] {
             check(WindowSize::Phone, &[Editor, tab], &[tab]);
         }
+        check(WindowSize::Phone, &[Editor, Terminal], &[Diagram, Terminal]);
+        check(WindowSize::Phone, &[Browser, Terminal], &[Terminal]);
     }
 
     #[test]

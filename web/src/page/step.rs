@@ -27,7 +27,7 @@ impl Page {
             if previous.is_some() {
                 self.select(None);
                 self.leave_step();
-                // The worker closes the last step's files, except one that a command waits for.
+                // The worker keeps the learner's last file open.
                 self.layout.has_editor = !self.editor.files.tabs.is_empty();
             }
             self.open_step(lesson.file.is_some());

@@ -9,6 +9,8 @@ mod orbits;
 mod progress;
 pub mod prose;
 mod questions;
+mod reminder;
+mod started;
 mod step_menu;
 mod tracks;
 
@@ -40,6 +42,8 @@ pub struct LearnProps {
     pub lesson: Option<Rc<LessonState>>,
     /// The selected object.
     pub selected: Option<Key>,
+    /// The file that the editor shows, if it's on screen.
+    pub editor_file: Option<AttrValue>,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// Whether another user's lesson is being viewed.
@@ -75,7 +79,7 @@ pub fn Learn(props: &LearnProps) -> Html {
         }
         (Some(lesson), class) => html! {
             <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={next_lesson(props, &lesson.card)}
-                selected={props.selected.clone()} {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
+                selected={props.selected.clone()} editor_file={props.editor_file.clone()} {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
         },
         // The worker hasn't sent the lessons yet.
         (None, _) if lessons.is_empty() => Html::default(),

@@ -24,12 +24,14 @@ pub struct ProblemsProps {
 #[component]
 pub fn Problems(props: &ProblemsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let ProblemList { total, problems, .. } = &*props.list;
+    let ProblemList { total, problems, withheld, .. } = &*props.list;
     let more = total - problems.len() as u32;
     html! {
         <div class="problems" tabindex="0" role="region" aria-label={t!("web-problems")}>
             if props.diagnosis.is_off() {
                 <p class="quiet">{ off_text(props.diagnosis) }</p>
+            } else if *total == 0 && *withheld > 0 {
+                <h2 class="all-clear">{ t!("web-problems-none-in-step") }</h2>
             } else if *total == 0 {
                 <h2 class="all-clear"><Symbol mark={StatusIcon::Ready} />{ t!("web-problems-none") }</h2>
                 <p class="quiet">{ t!("web-problems-none-note") }</p>
@@ -40,6 +42,9 @@ pub fn Problems(props: &ProblemsProps) -> Html {
                 }
             }
             if !props.diagnosis.is_off() {
+                if *withheld > 0 {
+                    <p class="quiet">{ t!("web-problems-withheld", count = *withheld) }</p>
+                }
                 { super::assumptions::notes(&props.list, &bus) }
             }
         </div>
@@ -101,9 +106,11 @@ fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
         <li key={problem.id.as_str()} class="problem-card">
             <div class="title">
                 <Symbol mark={problem.mark} /><h2>{ &problem.title }</h2>
+            </div>
+            <div class="origin">
+                { open("link object", &problem.object, key) }
                 <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
             </div>
-            { open("link object", &problem.object, key) }
             <p>{ &problem.cause }</p>
             if !problem.impacts.is_empty() {
                 <ul class="impacts">

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::board::Board;
 use crate::canvas::save_text;
 use crate::clipboard::copy;
-use crate::display::{kind, moment};
+use crate::display::{kind_and_name, moment};
 use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
 use crate::panel::dialogs::Copy;
 use crate::panel::embed_code::EmbedCode;
@@ -109,7 +109,7 @@ fn Question(props: &QuestionProps) -> Html {
     };
     let about = about.map_or_else(
         || t!("web-share-select").to_owned(),
-        |item| t!("web-share-about", kind = kind(item.kind), name = item.label),
+        |item| t!("web-share-about", subject = kind_and_name(item.kind, &item.label)),
     );
     html! {
         <form class="talkform" {onsubmit}>

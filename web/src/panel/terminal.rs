@@ -4,6 +4,7 @@ mod history;
 mod input;
 mod persist;
 mod screen;
+mod table;
 
 use std::rc::Rc;
 
@@ -267,6 +268,8 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
         let more = more.clone();
         Callback::from(move |_: MouseEvent| more.set(*more + SHOWN))
     };
+    let has_failed = entry.code.is_some_and(|code| code != 0);
+    let is_table = entry.blocks.first().is_some_and(|block| table::is_table(&block.pieces));
     html! {
         <div class={classes!(props.elsewhere.map(|_| "elsewhere"))}>
             <div class={classes!("typed", entry.echo.then_some("echo"))}>
@@ -284,7 +287,8 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
                 <div class="quiet">{ t!("web-terminal-dropped", rows = entry.dropped) }</div>
             }
             if !entry.blocks.is_empty() {
-                <pre onkeydown={Callback::from(move_focus)} class={classes!(entry.code.is_some_and(|code| code != 0).then_some("failed"))}>
+                <pre onkeydown={Callback::from(move_focus)} tabindex={is_table.then_some("0")}
+                    class={classes!(has_failed.then_some("failed"), is_table.then_some("columns"))}>
                     { for entry.blocks.iter().enumerate().skip(hidden).map(|(i, block)| html! {
                         <Rows key={entry.dropped / BLOCK_ROWS + i} block={block.clone()} />
                     }) }

@@ -8,7 +8,7 @@ use i18n::t;
 use super::describe::{counted, fields_of, subject};
 use super::pattern::{Difference, Matcher, lookup, scalar_text, text_at};
 use super::phrase::{either, phrase};
-use super::{Check, Failure, Goal, script};
+use super::{Check, Failure, Goal, circumstances, script};
 use crate::template;
 use crate::world::{Ask, Change, Query, World};
 
@@ -153,7 +153,8 @@ pub(super) fn query_of(pattern: &Json) -> Query {
 }
 
 fn expect(matcher: Matcher<'_>, pattern: &Json, at_least: u32, at_most: Option<u32>) -> Outcome {
-    let found = matcher.world.objects(&query_of(pattern));
+    let query = query_of(pattern);
+    let found = matcher.world.objects(&query);
     let mut matching = Vec::new();
     let mut differences = Vec::new();
     let mut first_different = None;
@@ -187,11 +188,21 @@ fn expect(matcher: Matcher<'_>, pattern: &Json, at_least: u32, at_most: Option<u
         }
         _ if found.is_empty() => {
             let subject = subject(pattern);
-            Failure::new(wanted(), t!("check-no-field", name = subject))
-                .saying(t!("check-not-found", subject))
+            let expected = &query.namespace;
+            match circumstances::other_namespace(matcher.world, &query) {
+                Some(actual) => {
+                    Failure::new(wanted(), t!("check-other-namespace", subject, actual, expected))
+                        .saying(t!("check-found-elsewhere", subject, actual, expected))
+                }
+                None => Failure::new(wanted(), t!("check-no-field", name = subject))
+                    .saying(t!("check-not-found", subject)),
+            }
         }
         Some(nearest) if at_least == 1 => {
-            Failure::new(phrase(&nearest.expected), phrase(&nearest.actual))
+            // Among several candidates, the first need not be the nearest.
+            let object = first_different.filter(|_| found.len() == 1).unwrap_or(&Json::Null);
+            let actual = circumstances::actual(matcher.world, &nearest, object);
+            Failure::new(phrase(&nearest.expected), actual)
         }
         nearest => {
             let actual = match nearest {

@@ -78,6 +78,7 @@ fn contents(key: &str, value: &Json) -> String {
             | "matchLabels"
             | "selector"
             | "nodeSelector"
+            | "hard"
     );
     let mut parts = Vec::new();
     match value {
@@ -90,7 +91,9 @@ fn contents(key: &str, value: &Json) -> String {
             for (name, value) in fields {
                 parts.push(match value {
                     _ if OPERATORS.contains(&&**name) => operator(key, name, value),
-                    Json::Str(_) if is_pairs => format!("{name}={}", contents("", value)),
+                    Json::Str(_) | Json::Int(_) if is_pairs => {
+                        format!("{name}={}", contents("", value))
+                    }
                     Json::Null if !is_group(key, value) => {
                         t!("check-without", name = name_of(name))
                     }
@@ -122,6 +125,8 @@ fn operator(key: &str, operator: &str, operand: &Json) -> String {
     let value = contents(key, operand);
     match operator {
         "$exactly" if value.is_empty() => t!("check-empty").into(),
+        // An inner `$exactly` has said it already.
+        "$exactly" if value.ends_with(&t!("check-only", value = "")) => value,
         "$exactly" => t!("check-only", value),
         "$anyOf" => either(list(key, operand.items())),
         "$not" if operand.is_null() => t!("check-value-set").into(),
@@ -167,6 +172,7 @@ fn name_of(key: &str) -> &str {
         "annotations" => t!("check-field-annotation"),
         "env" => t!("check-field-env"),
         "conditions" => t!("check-field-condition"),
+        "hard" => t!("check-field-hard"),
         "$pods" => t!("check-field-pods"),
         "stringData" => "data",
         key => key.trim_start_matches('$'),

@@ -349,3 +349,42 @@ fn checks_describe_themselves() {
         "A pod is there"
     );
 }
+
+#[test]
+fn an_object_in_the_wrong_namespace_is_reported_there() {
+    check(
+        "expect: {kind: Deployment, metadata: {name: web, namespace: shop}}",
+        WEB,
+        "Deployment web was found in the namespace default, but not in shop.",
+    );
+    check(
+        "expect: {kind: Pod, metadata: {name: web}}",
+        "{kind: Namespace, metadata: {name: shop}}\n---\n{kind: Pod, metadata: {name: web, namespace: shop}}",
+        "Pod web was found in the namespace shop, but not in default.",
+    );
+}
+
+#[test]
+fn a_pending_claim_is_reported_with_what_it_waits_for() {
+    let bound = "expect: {kind: PersistentVolumeClaim, status: {phase: Bound, accessModes: [ReadWriteOnce]}}";
+    let expected = "Expected phase Bound, accessModes ReadWriteOnce, but found phase Pending";
+    let objects = "
+{kind: StorageClass, metadata: {name: late}, volumeBindingMode: WaitForFirstConsumer}
+---
+{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: late}, status: {phase: Pending}}
+";
+    let pod = "{kind: Pod, spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}";
+
+    check(bound, objects, &format!("{expected}, waiting for a Pod that uses it."));
+    check(bound, &format!("{objects}---\n{pod}"), &format!("{expected}."));
+    check(bound, &objects.replace("WaitForFirstConsumer", "Immediate"), &format!("{expected}."));
+}
+
+#[test]
+fn a_quota_is_described_in_words() {
+    let quota = "expect: {kind: ResourceQuota, metadata: {name: team}, spec: {hard: {$exactly: {pods: 8}}}}";
+    assert_eq!(
+        a_check(quota).describe(),
+        "ResourceQuota team with hard limits pods=8 and nothing else"
+    );
+}

@@ -41,6 +41,8 @@ pub struct Step {
     pub quiz: Option<Quiz>,
     /// Whether to hide the summary under the diagram, which would name the fault.
     pub hide_diagnosis: bool,
+    /// Whether the diagrams offer handles, in place of the lesson's choice.
+    pub handles: Option<bool>,
     /// Whether the step deliberately has no checks, so that the learner can continue at any time.
     pub unchecked: bool,
 }
@@ -165,6 +167,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let accepted = fields.objects("accepted").into_iter().filter_map(accepted_change).collect();
     let quiz = fields.object("quiz").and_then(quiz);
     let hide_diagnosis = fields.flag("hideDiagnosis");
+    let handles = fields.boolean("handles");
     let unchecked = fields.flag("unchecked");
     if unchecked && fields.has("checks") {
         fields.report_error("unchecked", "a step with \"unchecked: true\" can't have checks");
@@ -185,6 +188,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
         accepted,
         quiz,
         hide_diagnosis,
+        handles,
         unchecked,
     })
 }

@@ -1,13 +1,15 @@
-//! Chooses the diagram and the file that each step shows.
+//! Chooses the diagram and the file that each step shows, and what it keeps back.
 //!
 //! The choice depends only on the lesson file, so it never changes during a step, and it can be an
 //! object that the learner has yet to create.
 
 use protocol::model::namespace::EXTENSION_KINDS;
-use protocol::{Subscription, View};
+use protocol::{Key, StepTask, Subscription, View};
 
 use super::mentions::{self, COMPONENT, Mention};
+use super::task;
 use crate::file::{Scenario, Step, TimelineEvent, ViewSpec};
+use crate::markdown;
 
 const WORKLOADS: [&str; 5] = ["deployment", "statefulset", "daemonset", "job", "cronjob"];
 
@@ -16,6 +18,10 @@ const WORKLOADS: [&str; 5] = ["deployment", "statefulset", "daemonset", "job", "
 pub(super) struct StepDisplay {
     pub diagram: Option<Subscription>,
     pub file: Option<String>,
+    pub task: Option<StepTask>,
+    pub has_handles: bool,
+    /// The objects that a later diagnosis step is about, and this step isn't.
+    pub later_faults: Vec<Key>,
 }
 
 /// Returns the display of every step.
@@ -24,6 +30,7 @@ pub(super) fn of_steps(lesson: &Scenario) -> Vec<StepDisplay> {
     known.extend(lesson.timeline.iter().flat_map(|event| mentions::in_action(&event.what, lesson)));
 
     let mut displays = Vec::new();
+    let mut subjects = Vec::new();
     for step in &lesson.steps {
         let earlier = known.len();
         let targets = targets(lesson, step, &mut known);
@@ -34,10 +41,50 @@ pub(super) fn of_steps(lesson: &Scenario) -> Vec<StepDisplay> {
                 || step.text.contains(&format!("`{}`", object.name))
         };
         let fixed: Vec<_> = known.iter().filter(has_fixed_name).cloned().collect();
-        let diagram = diagram(lesson, step, &targets, &fixed);
-        displays.push(StepDisplay { diagram, file: file(lesson, step) });
+        displays.push(StepDisplay {
+            diagram: diagram(lesson, step, &targets, &fixed),
+            file: file(lesson, step),
+            task: task::find(step, &markdown::blocks(&step.text)),
+            has_handles: task::has_handles(lesson, step),
+            later_faults: Vec::new(),
+        });
+
+        let [checked, solved, _] = targets;
+        subjects.push([checked, solved].concat());
+    }
+
+    for (index, display) in displays.iter_mut().enumerate() {
+        let later = lesson.steps.iter().zip(&subjects).skip(index + 1);
+        let diagnosed = later.filter(|(step, _)| step.hide_diagnosis).flat_map(|(_, them)| them);
+        display.later_faults = later_faults(diagnosed, &subjects[index], &known);
     }
     displays
+}
+
+/// Returns the keys of the `diagnosed` objects that the `current` step isn't about. A fault in a
+/// workload can show in its Service and the reverse, so each brings the other along.
+fn later_faults<'a>(
+    diagnosed: impl Iterator<Item = &'a Mention>,
+    current: &[Mention],
+    known: &'a [Mention],
+) -> Vec<Key> {
+    let is_later = |object: &&Mention| current.iter().all(|other| other.key() != object.key());
+    let serves = |service: &Mention, workload: &Mention| {
+        service.kind == "service"
+            && WORKLOADS.contains(&workload.kind.as_str())
+            && service.is_linked_to(workload)
+    };
+
+    let mut keys = Vec::new();
+    for object in diagnosed.filter(is_later) {
+        let partners = known.iter().filter(|other| serves(object, other) || serves(other, object));
+        for key in partners.chain([object]).filter(is_later).filter_map(Mention::key) {
+            if !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+    }
+    keys
 }
 
 /// Returns what a step is about, in order of importance: the objects of its checks, of its solution
@@ -216,12 +263,18 @@ fn file(lesson: &Scenario, step: &Step) -> Option<String> {
         _ => None,
     });
 
-    // In a diagnosis step, finding the faulty file is part of the task.
-    let needs_manifest = !step.hide_diagnosis
-        && step.solution.iter().any(|action| matches!(action, TimelineEvent::Apply(_)));
-    let starter = code_spans
-        .find(|code| needs_manifest && lesson.files.iter().any(|(name, _)| &**name == *code));
-    edited.or(starter).map(str::to_owned)
+    let needs_manifest =
+        step.solution.iter().any(|action| matches!(action, TimelineEvent::Apply(_)));
+    let is_starter = |word: &&str| lesson.files.iter().any(|(name, _)| name == word);
+    let starter = match step.hide_diagnosis {
+        // If the text names several files, finding the faulty one is part of the task.
+        true => {
+            let mut named = code_spans.flat_map(str::split_whitespace).filter(is_starter);
+            named.next().filter(|first| named.all(|other| other == *first))
+        }
+        false => code_spans.find(is_starter),
+    };
+    edited.or(starter.filter(|_| needs_manifest)).map(str::to_owned)
 }
 
 #[cfg(test)]
@@ -233,7 +286,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata: {name: x}
 view: {diagram: configmap, focus: configmap/first}
-files: {a.yaml: ''}
+files: {a.yaml: '', z.yaml: ''}
 manifests: |
   {kind: ConfigMap, metadata: {name: settings}}
   ---
@@ -323,5 +376,15 @@ steps:
         assert_eq!(file("text: 'Apply `a.yaml`'"), "");
         assert_eq!(file("text: 'Run `nano b.yaml`', file: c.yaml"), "c.yaml");
         assert_eq!(file("text: 'Run `nano b.yaml`', file: ''"), "");
+    }
+
+    #[test]
+    fn a_diagnosis_opens_a_file_only_if_the_text_names_no_other() {
+        let file = |text: &str| {
+            display(&format!("text: '{text}', hideDiagnosis: true, solution: [{{apply: 'a: 1'}}]"))
+                .file
+        };
+        assert_eq!(file("Run `kubectl apply -f a.yaml`{run}").as_deref(), Some("a.yaml"));
+        assert_eq!(file("Apply `a.yaml` and `z.yaml`"), None);
     }
 }

@@ -256,6 +256,7 @@ impl OpenStep {
         StepState {
             name: step.name.to_string(),
             text: render::blocks(lesson, &step.text),
+            task: None,
             checks: checks.collect(),
             hints: hints.filter(|_| !self.checked).collect(),
             hints_left: self.pending_hints(step, now).len() as u32,

@@ -58,6 +58,34 @@ mod tests {
             ],
         );
     }
+    /// Checks that the only error is on the last line of `text`, with this advice.
+    #[track_caller]
+    fn check_last_line(text: &str, advice: &str) {
+        let found = problems(text);
+        assert_eq!((found.len(), found[0].line as usize), (1, text.lines().count()), "{found:?}");
+        assert!(found[0].advice.contains(advice), "{found:?}");
+    }
+    #[test]
+    fn an_invalid_quantity_gets_its_line_and_its_spelling() {
+        let object = |kind: &str, spec: &str| {
+            format!("apiVersion: v1\nkind: {kind}\nmetadata: {{name: a}}\nspec:\n{spec}\n")
+        };
+        let claim = "  resources:\n    requests:\n      storage: 2GB";
+        check_last_line(&object("PersistentVolumeClaim", claim), "Write `2Gi`");
+        let quota = "  hard:\n    pods: 3\n    requests.cpu: 2 cores";
+        check_last_line(&object("ResourceQuota", quota), "Write `2`");
+
+        let limits = format!("{POD}    resources:\n      limits:\n        cpu: 500m\n");
+        check_last_line(&format!("{limits}        memory: 512mb\n"), "Write `512Mi`");
+        check_last_line(&format!("{limits}        nvidia.com/gpu: one\n"), "`nvidia.com/gpu` must");
+        let volume = "  volumes:\n  - name: a\n    emptyDir:\n      sizeLimit: 1 GiB\n";
+        check_last_line(&format!("{POD}{volume}"), "Write `1Gi`");
+    }
+    #[test]
+    fn plain_text_in_secret_data_gets_its_line() {
+        let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata:\n  a: YQ==\n  b.txt: hunter2!\n";
+        check_last_line(secret, "`b.txt` must be encoded in base64");
+    }
     #[test]
     fn a_validation_error_gets_a_position() {
         let text = POD.replace("name: web\nspec", "name: Web_1\nspec");

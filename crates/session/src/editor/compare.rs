@@ -5,6 +5,8 @@
 use api::Json;
 use api::codec::Decode;
 use api::object::{KindInfo, Object};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use cluster::Cluster;
 use i18n::t;
 use manifest::Document;
@@ -40,11 +42,26 @@ fn compare(document: &Document, cluster: &Cluster, diagnostics: &mut Vec<Problem
     };
     // Round-trip the manifest so that equal values compare equal, such as 0.5 and 500m.
     let manifest = Object::decode(info, value.clone(), &mut Decode::new()).to_json();
+    let mut live = live.to_json();
+    if info.kind == "Secret" {
+        live.set("stringData", string_data(&live));
+    }
+
     let mut found = Vec::new();
-    differ(&manifest, &live.to_json(), String::new(), &mut found);
+    differ(&manifest, &live, String::new(), &mut found);
     for (path, words) in found {
         diagnostics.push(diagnostic(document, &path, words));
     }
+}
+
+/// Returns a Secret's values as `stringData`, which the API server only ever stores in `data`.
+fn string_data(secret: &Json) -> Json {
+    let decoded = |value: &Json| {
+        let bytes = STANDARD.decode(value.as_str().unwrap_or_default()).unwrap_or_default();
+        Json::Str(String::from_utf8_lossy(&bytes).as_ref().into())
+    };
+    let data = secret.get("data").map(Json::fields).unwrap_or_default();
+    data.iter().map(|(key, value)| (key.clone(), decoded(value))).collect()
 }
 
 fn differ(manifest: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>) {
@@ -99,9 +116,12 @@ mod tests {
 
     const WEB: &str = "apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  selector:\n    app: web\n  ports:\n  - port: 80\n";
 
+    const SECRET: &str =
+        "apiVersion: v1\nkind: Secret\nmetadata:\n  name: login\nstringData:\n  user: ann\n";
+
     fn check(text: &str, want: &[&str]) {
         let mut cluster = Cluster::new(cluster::Config::default());
-        cluster.apply_start(WEB).unwrap();
+        cluster.apply_start(&format!("{WEB}---\n{SECRET}")).unwrap();
         let found = diagnostics(text, &cluster);
         let found: Vec<_> = found.iter().map(|p| format!("{} {}", p.line, p.message)).collect();
         assert_eq!(found, want);
@@ -115,6 +135,12 @@ mod tests {
     fn a_changed_field_shows_the_live_value() {
         check(&WEB.replace("80", "81"), &["9 in the cluster: 80"]);
         check(&WEB.replace("app: web", "tier: web"), &["7 not in the cluster"]);
+    }
+    #[test]
+    fn string_data_is_compared_with_the_stored_data() {
+        check(SECRET, &[]);
+        check(&SECRET.replace("ann", "ben"), &["6 in the cluster: ann"]);
+        check(&SECRET.replace("user", "name"), &["6 not in the cluster"]);
     }
     #[test]
     fn reports_a_missing_object() {

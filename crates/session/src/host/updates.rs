@@ -158,6 +158,8 @@ impl Host {
             return;
         }
         run.views.set_wall_clock(wall);
+        let lesson = run.branch_state.session.as_ref();
+        run.views.withhold_problems(lesson.map_or(&[], |lesson| lesson.later_faults()));
         let (views, mut log) = run.frame();
         self.out.extend(run.views.take_problems().map(Message::Problems));
         if run.copy_ends().is_some() {

@@ -26,6 +26,7 @@ pub(crate) struct Page {
     pub(crate) inspection: Option<Inspection>,
     pub(super) trace: Option<Trace>,
     pub(crate) lesson: Option<LessonState>,
+    pub(crate) problems: protocol::ProblemList,
     pub(crate) fragment: String,
     pub(crate) hand_in: String,
     pub(crate) moment: Option<Moment>,
@@ -80,6 +81,7 @@ impl Page {
             inspection: None,
             trace: None,
             lesson: None,
+            problems: Default::default(),
             fragment: String::new(),
             hand_in: String::new(),
             moment: None,
@@ -193,6 +195,7 @@ impl Page {
                 }
                 Message::Fetch(request) => self.fetches.push(request),
                 Message::Tutorial(message) => self.tutorial.push(message),
+                Message::Problems(problems) => self.problems = problems,
                 Message::Notice { text } => self.notice = text,
                 Message::Refused { reason } => self.refused = reason,
                 Message::Time(TimeMessage::Look(look)) => self.look = look,

@@ -9,6 +9,7 @@ use protocol::{Kind, Model, Subscription, View};
 use scenario::{Goal, History, Rehearsal, Session, Step, TimelineEvent, catalog};
 use viewmodel::Views;
 
+use super::listed_problems::ListedProblems;
 use crate::feed::{ClusterFacts, Feed};
 
 /// The diagram's size in the Watch layout on a laptop.
@@ -33,6 +34,7 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
     for name in catalog::names().filter(|name| name.contains(&filter)) {
         let lesson = Rc::new(catalog::lesson(name).unwrap());
         let mut start = Rehearsal::from_solutions(&lesson, 0).unwrap();
+        let mut problems = ListedProblems::default();
         for (index, step) in lesson.steps.iter().enumerate() {
             let mut fail = |what: &str| failures.push(format!("{name}/{}: {what}", step.name));
             let view = view_of(&start);
@@ -47,6 +49,8 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
             if !shows_object_of(step, &start, &view) && !shows_object_of(step, &end, &view) {
                 fail(&format!("{:?} {:?} shows none of its objects", view.view, view.focus));
             }
+
+            problems.check(&start, &end).iter().for_each(|failure| fail(failure));
 
             // After earlier damage, Reset step keeps the cluster or falls back to `start`.
             if index > 0 {

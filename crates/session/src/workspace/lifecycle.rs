@@ -221,21 +221,50 @@ impl Workspace {
         self.editor.drafts.iter_mut().for_each(|draft| draft.is_written = false);
     }
 
-    /// Opens the file of a step that just began, and closes the files of the step before it.
+    /// Opens the file of a step that just began. Of the other files, the last one that the learner
+    /// had in front stays open, because the step may go on with it. So do those with unapplied edits.
     pub(super) fn follow_step(&mut self, lesson: &LessonState, run: &Run) {
         let previous = self.editor.step.replace(lesson.at);
         if previous == Some(lesson.at) {
             return;
         }
 
+        if previous.is_some() {
+            self.close_finished_files(lesson, run);
+            self.fill_in_skipped_manifest(run);
+        }
+        lesson.file.iter().for_each(|path| self.open(path));
+    }
+
+    fn close_finished_files(&mut self, lesson: &LessonState, run: &Run) {
         for tab in self.editor.tabs.clone() {
-            let is_needed = lesson.file.as_ref() == Some(&tab.path)
-                || self.waiting_command(&tab.path).is_some()
-                || self.read(&tab.path, run).is_some_and(|text| scenario::is_scenario(&text));
-            if previous.is_some() && !is_needed {
+            if super::is_kubectl_edit(&tab.path) && self.waiting_command(&tab.path).is_none() {
                 self.close(&tab.path);
             }
         }
-        lesson.file.iter().for_each(|path| self.open(path));
+
+        for tab in self.editor.tabs.clone() {
+            let is_needed = tab.path == self.editor.front
+                || tab.is_edited
+                || lesson.file.as_ref() == Some(&tab.path)
+                || self.waiting_command(&tab.path).is_some()
+                || self.read(&tab.path, run).is_some_and(|text| scenario::is_scenario(&text));
+            if !is_needed {
+                self.close(&tab.path);
+            }
+        }
+    }
+
+    /// Gives a learner who skipped writing a manifest the solution's, for the steps that change it.
+    fn fill_in_skipped_manifest(&mut self, run: &Run) {
+        let lesson = run.branch_state.session.as_ref();
+        let Some((path, manifest)) = lesson.and_then(|lesson| lesson.skipped_manifest()) else {
+            return;
+        };
+
+        if self.read(path, run).is_none() {
+            self.edit(path, "", manifest.into(), run);
+            self.mark_edited(path, false);
+        }
     }
 }

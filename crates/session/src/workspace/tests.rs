@@ -401,16 +401,56 @@ fn opening_a_folder_again_updates_it_unless_it_was_edited() {
     assert_eq!(page.prints("cat app/a.yaml app-2/a.yaml"), "mine3");
 }
 
-#[test]
-fn each_step_opens_its_own_file_and_no_other() {
-    let mut page = lesson("self-heal");
-    assert_eq!(page.front().text, "");
+fn skip(page: &mut Page) {
+    page.send(Command::Lesson(LessonCommand::Skip));
+    page.pass(300.0);
+}
 
-    for _ in 0..5 {
-        let tabs: Vec<_> = page.files.tabs.iter().map(|tab| tab.path.clone()).collect();
-        assert_eq!(tabs, Vec::from_iter(page.lesson.clone().unwrap().file));
-        page.send(Command::Lesson(LessonCommand::Skip));
-        page.pass(300.0);
+fn tabs(page: &Page) -> Vec<&str> {
+    page.files.tabs.iter().map(|tab| tab.path.as_str()).collect()
+}
+
+#[test]
+fn a_step_opens_its_own_file_beside_the_last_one() {
+    let mut page = lesson("self-heal");
+    assert!(tabs(&page).is_empty());
+    (0..3).for_each(|_| skip(&mut page));
+    assert_eq!((tabs(&page), page.front().callouts.len()), (vec!["web.yaml"], 4));
+
+    skip(&mut page);
+    assert_eq!((tabs(&page), &*page.front().path), (vec!["web.yaml", "shop.yaml"], "shop.yaml"));
+    skip(&mut page);
+    assert_eq!(tabs(&page), ["shop.yaml"]);
+}
+
+#[test]
+fn a_skipped_manifest_is_there_for_the_step_that_changes_it() {
+    let mut page = lesson("service");
+    (0..3).for_each(|_| skip(&mut page));
+    assert_eq!(page.front().path, "storefront.yaml");
+    assert!(page.front().text.contains("targetPort: 80"), "{}", page.front().text);
+}
+
+/// Only the steps matter here, so they open without being solved.
+#[test]
+fn in_every_lesson_step_the_learners_file_stays_open() {
+    let mut page = scenario();
+    for name in scenario::catalog::lesson_names() {
+        let lesson = std::rc::Rc::new(scenario::catalog::lesson(name).unwrap());
+        let mut session = scenario::Session::start(lesson.clone(), base::Instant::START).unwrap();
+        page.writes("mine.yaml", "a: 1");
+        let mut workspace = page.host.workspace.clone();
+        workspace.mark_edited("mine.yaml", false);
+
+        for index in 0..lesson.steps.len() {
+            let last = workspace.editor.front.clone();
+            session.open(index, base::Instant::START);
+            let state = session.state(base::Instant::START);
+            workspace.follow_step(&state, page.host.run().unwrap());
+
+            assert!(workspace.is_open(&last), "{name}/{} closes {last}", index + 1);
+            assert_eq!(workspace.editor.front, state.file.unwrap_or(last), "{name}/{}", index + 1);
+        }
     }
 }
 

@@ -98,9 +98,12 @@ impl Workspace {
 
         // Apply installs a folder as a whole, but a course's labs don't belong together.
         let folder = self.folder_of(path).map(|folder| folder.name.clone());
+        let text = self.read(path, run).unwrap_or_default();
+        let lesson = run.branch_state.session.as_ref();
         ShownFile {
             path: path.clone(),
-            text: self.read(path, run).unwrap_or_default(),
+            callouts: lesson.map(|lesson| lesson.callouts(path, &text)).unwrap_or_default(),
+            text,
             saved: self.saved(path, &run.cluster),
             has_conflict: !is_locked
                 && draft.is_some_and(|draft| self.has_conflict(draft, &run.cluster)),

@@ -125,5 +125,5 @@ pub struct RunProps {
 pub fn Run(props: &RunProps) -> Html {
     let (run, line) = (props.run.clone(), props.line.clone());
     let onclick = Callback::from(move |_: MouseEvent| run.emit(line.to_string()));
-    html! { <button type="button" class="run" title={t!("web-run-hint")} {onclick}>{ &props.line }</button> }
+    html! { <button type="button" class="run" title={t!("web-run-hint")} {onclick}>{ crate::panel::learn::prose::command(&props.line) }</button> }
 }

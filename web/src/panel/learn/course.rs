@@ -9,8 +9,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::exam::{self, ExamSetup, Results, TaskBar};
-use super::progress;
 use super::tracks::LessonList;
+use super::{progress, started};
 use crate::language;
 use crate::page::{Action, Bus, Dialog, DialogAction};
 use crate::panel::author::{self, MyLessons};
@@ -93,8 +93,17 @@ pub fn Course(props: &CourseProps) -> Html {
     let open =
         if TAB.get() == Tab::Own && custom_lessons.is_empty() { Tab::Lessons } else { TAB.get() };
     let featured = if open == Tab::Own { &custom_lessons } else { &course };
-    let next = featured.iter().copied().find(|card| !done.contains(&card.name));
-    let list = LessonList { bus: &bus, done: &done, next, is_viewing: props.is_viewing };
+    let started = if props.is_viewing { Vec::new() } else { started::all() };
+    let unfinished = || featured.iter().copied().filter(|card| !done.contains(&card.name));
+    let resumable = started.iter().find_map(|it| unfinished().find(|card| card.name == it.name));
+    let next = resumable.or_else(|| unfinished().next());
+    let list = LessonList {
+        bus: &bus,
+        done: &done,
+        started: &started,
+        next,
+        is_viewing: props.is_viewing,
+    };
     let tab = |tab: Tab, title: &str, cards: &[&LessonCard]| {
         let is_open = open == tab;
         let onclick =

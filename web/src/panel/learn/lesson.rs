@@ -10,9 +10,13 @@ use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use super::exam::{self, TaskBar};
+use super::prose::EditorFile;
+use super::reminder::TaskReminder;
+use super::started::{self, Started};
 use super::step_menu::step_menu;
 use super::tracks::title_and_handler;
 use super::{assignment, checks, progress, prose, questions, tell};
+use crate::autosave;
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, LayoutAction, MobilePanel};
@@ -30,6 +34,8 @@ pub struct LessonProps {
     pub next: Option<LessonCard>,
     /// The selected object.
     pub selected: Option<Key>,
+    /// The file that the editor shows, if it's on screen.
+    pub editor_file: Option<AttrValue>,
     /// The class link that opened the lesson.
     pub class: Option<ClassLink>,
     /// The submission code, once the worker has created it.
@@ -53,6 +59,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let is_part = *use_memo(props.class.as_ref().map(ClassLink::whole), |_| {
         props.class.as_ref().is_some_and(|link| link.part().is_some())
     });
+    let text_pane = use_node_ref();
     use_progress_reports(props);
     use_scrolling(props, *shown, *shows_solution, *hints_left_when_asked);
 
@@ -71,8 +78,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
         hints_left_when_asked,
     };
 
+    // An incident's title is the complaint, which the header may have to shorten.
+    let has_complaint = lesson.count == 1 && !matches!(text.first(), Some(Block::Heading(_)));
+    let is_unsolved = step.checks.iter().any(|check| !check.done);
+    let task = step.task.clone().filter(|_| is_unsolved && exam.is_none() && !panel.is_rereading());
+    let editor_file = EditorFile(props.editor_file.clone().filter(|_| !panel.is_rereading()));
+
     html! {
-        <>
+        <ContextProvider<EditorFile> context={editor_file}>
             <div class="head">
                 if props.class.is_some() {
                     <StudentBadge name={crate::student::name().unwrap_or_default()} onleave={props.onleave.clone()} />
@@ -81,9 +94,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     { step_menu(lesson, *panel.shown, &panel.onshow(), &bus) }
                 }
             </div>
-            <div class="body prose" tabindex="0" role="region" aria-label={t!("web-lesson-step")}>
-                // An incident's title is the complaint, which the header may have to shorten.
-                if lesson.count == 1 && !matches!(text.first(), Some(Block::Heading(_))) {
+            <div class="body prose" ref={text_pane.clone()} tabindex="0" role="region" aria-label={t!("web-lesson-step")}>
+                if has_complaint {
                     <p class="complaint">{ &lesson.card.title }</p>
                 }
                 { for text.iter().map(|block| prose::block(block, &bus)) }
@@ -94,22 +106,34 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     <SubmissionCode {code} />
                 }
             </div>
+            if let Some(task) = task {
+                <TaskReminder {task} text={text_pane} offset={u32::from(has_complaint)} />
+            }
             if exam.is_some() {
                 <div class="actions"><TaskBar at={exam} /></div>
             } else {
                 { panel.task() }
                 { panel.navigation() }
             }
-        </>
+        </ContextProvider<EditorFile>>
     }
 }
 
-/// Records a completed lesson, and reports the score of an assigned one to the LMS.
+/// Records a started or completed lesson, and reports the score of an assigned one to the LMS.
 #[hook]
 fn use_progress_reports(props: &LessonProps) {
     let lesson = &props.lesson;
     let name = lesson.card.name.clone();
     let is_assigned = props.class.is_some();
+
+    let is_own = !is_assigned && !props.is_viewing && exam::task_index(&name).is_none();
+    use_effect_with((super::address_or(&name), lesson.at + 1, is_own), |(name, step, is_own)| {
+        // A lesson from a file or a share link can't be opened from the list.
+        let fragment = autosave::hash();
+        if *is_own && (fragment.starts_with(autosave::LESSON) || fragment == *name) {
+            started::record(Started { name: name.clone(), step: *step, fragment });
+        }
+    });
 
     use_effect_with(
         (lesson.steps_earned(), lesson.count, props.is_viewing),

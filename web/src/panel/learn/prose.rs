@@ -6,7 +6,15 @@ use yew::prelude::*;
 
 use crate::canvas::focus;
 use crate::clipboard::copy;
+use crate::icon::{self, icon};
 use crate::page::{Action, Bus};
+
+/// Inline code up to this length, such as `app: web`, stays on one line.
+const UNBROKEN_CODE_MAX: usize = 20;
+
+/// The context that names the file which the editor shows beside the text.
+#[derive(Clone, Default, PartialEq)]
+pub struct EditorFile(pub Option<AttrValue>);
 
 /// Renders a heading, paragraph, list, table or code block.
 pub fn block(block: &Block, bus: &Bus) -> Html {
@@ -30,7 +38,9 @@ pub fn block(block: &Block, bus: &Bus) -> Html {
             table(rows.iter().enumerate().map(row).collect())
         }
         Block::Code(text) => html! { <pre tabindex="0">{ text }</pre> },
-        Block::Yaml(tokens, file) => yaml(tokens, file.as_deref(), bus),
+        Block::Yaml(tokens, file) => {
+            html! { <Manifest tokens={tokens.clone()} file={file.clone().map(AttrValue::from)} bus={bus.clone()} /> }
+        }
     }
 }
 
@@ -51,6 +61,30 @@ pub fn image(description: &str, address: &str) -> Html {
     match address.starts_with("https://") || address.starts_with("http://") {
         true => span(&Span::Link(label, address.into())),
         false => html! { <span class="quiet">{ label }</span> },
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ManifestProps {
+    tokens: Vec<(YamlToken, String)>,
+    /// The starter file that the block shows.
+    file: Option<AttrValue>,
+    bus: Bus,
+}
+
+/// Renders a YAML block, or only a note while the editor shows the same file with its callouts.
+#[component]
+fn Manifest(props: &ManifestProps) -> Html {
+    let EditorFile(editor_file) = use_context().unwrap_or_default();
+    let Some(name) = editor_file.filter(|name| props.file.as_ref() == Some(name)) else {
+        return yaml(&props.tokens, props.file.as_deref(), &props.bus);
+    };
+
+    let has_callouts = props.tokens.iter().any(|(token, _)| *token == YamlToken::Callout);
+    html! {
+        <p class={classes!("in-editor", has_callouts.then_some("has-callouts"))}>
+            { icon(icon::FILE) }{ t!("web-lesson-in-editor", name) }
+        </p>
     }
 }
 
@@ -126,6 +160,9 @@ fn span(span: &Span) -> Html {
             <a href={address.clone()} title={address.clone()} target="_blank" rel="noopener noreferrer">{ text }</a>
         },
         Span::Image(description, address) => image(description, address),
+        Span::Code(text) if text.len() <= UNBROKEN_CODE_MAX => {
+            html! { <code><span class="word">{ text }</span></code> }
+        }
         Span::Code(text) => html! { <code>{ command(text) }</code> },
         Span::Run(line) => does(line, UserAction::Run(line.clone())),
         Span::Do(words, fault) => does(words, UserAction::Fault(fault.clone())),
@@ -178,7 +215,10 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         UserAction::Run(_) | UserAction::Open(_) => t!("web-run-hint"),
         UserAction::Fault(_) => t!("web-lesson-fault-hint"),
     };
-    let ran = did.as_ref() == Some(&props.deed);
+    // A step opens its file by itself, so the text's command for that counts as done.
+    let EditorFile(editor_file) = use_context().unwrap_or_default();
+    let opens_editor_file = editor_file.is_some_and(|name| props.words == format!("nano {name}"));
+    let ran = opens_editor_file || did.as_ref() == Some(&props.deed);
     let label = if ran { t!("web-lesson-run-again") } else { t!("web-lesson-run") };
     let onclick = {
         let deed = props.deed.clone();

@@ -5,6 +5,7 @@ use protocol::{Command, FROM, LessonCard, LessonCommand};
 use yew::prelude::*;
 
 use super::orbits::orbits;
+use super::started::Started;
 use super::tell;
 use crate::autosave;
 use crate::icon::{self, icon};
@@ -20,7 +21,9 @@ pub struct LessonList<'a> {
     pub bus: &'a Bus,
     /// The names of the completed lessons.
     pub done: &'a [String],
-    /// The first lesson of the course that isn't completed.
+    /// The lessons that the user has opened.
+    pub started: &'a [Started],
+    /// The lesson to continue, or else the first one that isn't completed.
     pub next: Option<&'a LessonCard>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     pub is_viewing: bool,
@@ -36,26 +39,48 @@ impl LessonList<'_> {
         self.done.contains(&card.name)
     }
 
-    /// Returns the CSS class for a lesson's progress.
+    /// Returns where the user left a lesson that they haven't completed.
+    fn left_at(&self, card: &LessonCard) -> Option<&Started> {
+        self.started.iter().find(|started| started.name == card.name && !self.is_done(card))
+    }
+
+    /// Returns the CSS classes for a lesson's progress.
     fn state(&self, card: &LessonCard) -> &'static str {
-        match self.next {
+        let is_next = self.next.is_some_and(|next| next.name == card.name);
+        match (self.left_at(card), is_next) {
             _ if self.is_done(card) => "done",
-            Some(next) if next.name == card.name => "here",
-            _ => "",
+            (Some(_), true) => "started here",
+            (Some(_), false) => "started",
+            (None, true) => "here",
+            (None, false) => "",
         }
     }
 
-    /// Renders the first lesson that isn't completed, and the overall progress.
+    /// Returns a handler that opens a started lesson's run, whatever its language and variant.
+    fn resume(&self, started: &Started) -> Callback<MouseEvent> {
+        let bus = self.bus.clone();
+        let fragment = started.fragment.clone();
+        let address = fragment.strip_prefix(autosave::LESSON).unwrap_or(&fragment).to_owned();
+        Callback::from(move |_| open(&address, &bus))
+    }
+
+    /// Renders the lesson to continue or to take next, and the overall progress.
     pub fn banner(&self, course: &[&LessonCard]) -> Html {
         let (done, total) = (self.count_done(course), course.len());
         let next = self.next.map(|card| {
-            let (title, onclick) = title_and_handler(card, self.is_viewing, self.bus);
+            let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
+            let started = self.left_at(card);
+            let track = &card.track;
             html! {
                 <div>
-                    <p>{ t!("web-course-next", track = &card.track) }</p>
+                    <p>{ if started.is_some() { t!("web-course-started", track) } else { t!("web-course-next", track) } }</p>
                     <h2>{ title }</h2>
                     <p class="concepts">{ card.concepts.join(" · ") }</p>
-                    <button type="button" class="button" {onclick}>{ t!("web-course-open") }</button>
+                    if let Some(started) = started {
+                        <button type="button" class="button" onclick={self.resume(started)}>{ t!("web-course-continue", step = started.step) }</button>
+                    } else {
+                        <button type="button" class="button" onclick={start}>{ t!("web-course-open") }</button>
+                    }
                 </div>
             }
         });
@@ -114,13 +139,19 @@ impl LessonList<'_> {
     }
 
     fn row(&self, card: &LessonCard) -> Html {
-        let (title, onclick) = title_and_handler(card, self.is_viewing, self.bus);
-        let is_done = self.is_done(card);
+        let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
+        let started = self.left_at(card);
+        // After a change of language, the row opens the translation that its title promises.
+        let prefix = format!("{}{}/", autosave::LESSON, translated(card, self.bus).1);
+        let same_text = started.filter(|started| started.fragment.starts_with(&prefix));
+        let onclick = same_text.map_or(start, |started| self.resume(started));
+
         // Hide an incident's concepts, which would give away the cause.
         let concepts = (!card.incident).then(|| card.concepts.join(", "));
-        let status = match is_done {
-            true => t!("web-done").to_owned(),
-            false => t!("web-course-minutes", count = card.minutes),
+        let status = match started {
+            _ if self.is_done(card) => t!("web-done").to_owned(),
+            Some(started) if !card.incident => t!("web-course-at-step", step = started.step),
+            _ => t!("web-course-minutes", count = card.minutes),
         };
         html! {
             <li>
@@ -141,17 +172,21 @@ pub fn title_and_handler(
     is_viewing: bool,
     bus: &Bus,
 ) -> (String, Callback<MouseEvent>) {
-    let translation = card.languages.iter().find(|(code, _)| *code == *bus.language);
-    let (title, address) = match translation {
-        Some((language, title)) => (title.clone(), format!("{}.{language}", card.name)),
-        None => (card.title.clone(), card.name.clone()),
-    };
+    let (title, address) = translated(card, bus);
     if is_viewing {
         return (title, tell(bus, LessonCommand::Start(address)));
     }
 
     let bus = bus.clone();
     (title, Callback::from(move |_| open(&address, &bus)))
+}
+
+/// Returns a lesson's title and address in the user's language, if it has that translation.
+fn translated(card: &LessonCard, bus: &Bus) -> (String, String) {
+    match card.languages.iter().find(|(code, _)| *code == *bus.language) {
+        Some((language, title)) => (title.clone(), format!("{}.{language}", card.name)),
+        None => (card.title.clone(), card.name.clone()),
+    }
 }
 
 /// Opens the first lesson in the user's language.

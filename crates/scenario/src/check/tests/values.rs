@@ -184,13 +184,13 @@ fn exactly_these() {
         "ports: {$exactly: [{port: 80}]}",
         "ports: [{port: 80, name: a}]",
         "ports: [{port: 80}, {port: 81}]",
-        "Expected only port 80, but found port 80; port 81.",
+        "Expected port 80 and nothing else, but found port 80; port 81.",
     );
     operator(
         "selector: {$exactly: {a: b}}",
         "selector: {a: b}",
         "selector: {a: b, c: d}",
-        "Expected selector only a=b, but found selector (a=b, c=d).",
+        "Expected selector a=b and nothing else, but found selector (a=b, c=d).",
     );
 }
 
