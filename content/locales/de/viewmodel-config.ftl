@@ -194,6 +194,7 @@ storage-view-create-pod = Pod erstellen
 storage-view-some-provisioning = { $bound } von { $all } PVCs sind gebunden. Die übrigen werden bereitgestellt.
 storage-view-all-bound = { $all ->
     [one] Der PersistentVolumeClaim ist
+    [2] Beide PersistentVolumeClaims sind
    *[other] Alle { $all } PersistentVolumeClaims sind
 } gebunden.
 storage-view-bound-and-unbound = { $bound } von { $all } PVCs sind gebunden. { $kept ->

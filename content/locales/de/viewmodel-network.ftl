@@ -175,6 +175,7 @@ service-view-none-ready = Keine bereiten Endpoints: { $all ->
 } nicht bereit.
 service-view-all-ready = { $name } leitet an { $all ->
     [one] 1 bereiten Pod
+    [2] beide Pods
    *[other] alle { $all } Pods
 } weiter.
 service-view-some-ready = { $ready } von { $all } Pods erhalten Traffic: { $count ->

@@ -87,6 +87,7 @@ why-service-none-ready = { $pods ->
 }
 why-service-all-ready = { $all ->
     [one] Der Service leitet zu seinem einen Pod.
+    [2] Der Service leitet zu seinen beiden Pods.
    *[other] Der Service leitet zu allen seinen { $all } Pods.
 }
 why-service-some-ready = Der Service leitet zu { $ready } seiner { $all } Pods.

@@ -47,6 +47,7 @@ daemonset-view-starting = { $name } ist auf { $ready } von { $total ->
 } bereit.
 daemonset-view-ready = { $name } ist auf { $total ->
     [one] dem einzigen Node
+    [2] beiden Nodes
    *[other] allen { $total } Nodes
 } bereit.
 
@@ -73,6 +74,7 @@ deployment-view-rolling = Rollout läuft: { $new } von { $wanted } Pods sind akt
 deployment-view-stalled = Der Rollout stockt bei { $new } von { $wanted } aktualisierten, bereiten Pods.
 deployment-view-ready = { $wanted ->
     [one] 1 Pod läuft
+    [2] Beide Pods laufen
    *[other] Alle { $wanted } Pods laufen
 } mit { $image }.
 deployment-view-starting = { $new } von { $wanted } Pods sind bereit.
@@ -182,6 +184,7 @@ pod-view-unready = Der Pod läuft, aber { $count ->
 } nicht bestanden.
 pod-view-ready = { $count ->
     [one] Der Container läuft und ist
+    [2] Beide Container laufen und sind
    *[other] Alle { $count } Container laufen und sind
 } bereit.
 pod-view-succeeded = Der Pod ist abgeschlossen.

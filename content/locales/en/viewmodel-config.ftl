@@ -172,6 +172,7 @@ storage-view-create-pod = Create a Pod
 storage-view-some-provisioning = { $bound } of { $all } PVCs are Bound. The others are being provisioned.
 storage-view-all-bound = { $all ->
     [one] The PersistentVolumeClaim is
+    [2] Both PersistentVolumeClaims are
    *[other] All { $all } PersistentVolumeClaims are
 } Bound.
 storage-view-bound-and-unbound = { $bound } of { $all } PVCs are Bound. { $kept ->

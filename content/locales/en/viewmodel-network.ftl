@@ -166,6 +166,7 @@ service-view-none-ready = No ready endpoints: { $all ->
 } ready.
 service-view-all-ready = { $name } routes to { $all ->
     [one] 1 ready Pod
+    [2] both Pods
    *[other] all { $all } Pods
 }.
 service-view-some-ready = { $ready } of { $all } Pods get traffic: { $count ->

@@ -87,6 +87,7 @@ why-service-none-ready = { $pods ->
 }
 why-service-all-ready = { $all ->
     [one] The Service routes to its one Pod.
+    [2] The Service routes to both of its Pods.
    *[other] The Service routes to all { $all } of its Pods.
 }
 why-service-some-ready = The Service routes to { $ready } of its { $all } Pods.

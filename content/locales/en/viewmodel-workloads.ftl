@@ -47,6 +47,7 @@ daemonset-view-starting = { $name } is ready on { $ready } of { $total ->
 }.
 daemonset-view-ready = { $name } is ready on { $total ->
     [one] the only node
+    [2] both nodes
    *[other] all { $total } nodes
 }.
 
@@ -73,6 +74,7 @@ deployment-view-rolling = Rollout in progress: { $new } of { $wanted } Pods are 
 deployment-view-stalled = The rollout is stalled at { $new } of { $wanted } updated and ready Pods.
 deployment-view-ready = { $wanted ->
     [one] 1 Pod is
+    [2] Both Pods are
    *[other] All { $wanted } Pods are
 } running { $image }.
 deployment-view-starting = { $new } of { $wanted } Pods are ready.
@@ -185,6 +187,7 @@ pod-view-unready = The Pod is running, but { $count ->
 }.
 pod-view-ready = { $count ->
     [one] The container is
+    [2] Both containers are
    *[other] All { $count } containers are
 } running and ready.
 pod-view-succeeded = The Pod has completed.

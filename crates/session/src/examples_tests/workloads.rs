@@ -194,8 +194,8 @@ fn unusual_services_are_described_truthfully() {
     ];
     let mut page = open("{nodes: 2}", &manifests.concat(), 30);
     for (name, summary, pods) in [
-        ("app-1", "app-1 routes to all 2 Pods.", (2, 0)),
-        ("ports", "ports routes to all 2 Pods.", (2, 0)),
+        ("app-1", "app-1 routes to both Pods.", (2, 0)),
+        ("ports", "ports routes to both Pods.", (2, 0)),
         ("stuck", "No ready endpoints…", (1, 1)),
         ("none", "No endpoints: no Pod matches the selector tier=none.", (0, 0)),
         ("alias", "alias is a DNS alias (CNAME) for shop.example.", (0, 0)),

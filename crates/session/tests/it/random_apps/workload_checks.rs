@@ -62,6 +62,7 @@ fn service(case: &mut Case, truth: &Truth) {
         (_, 0) => return case.says("No endpoints"),
         (0, _) => case.says("No ready endpoints"),
         (1, 1) => case.says("routes to"),
+        (2, 2) => case.says("routes to both Pods"),
         (ready, all) if ready == all => case.says(&format!("routes to all {all} Pods")),
         (ready, all) => case.says(&format!("{ready} of {all} Pods")),
     }
