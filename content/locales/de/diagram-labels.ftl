@@ -16,9 +16,17 @@ config-label-file-detail = wird binnen 90 s aktualisiert
 
 ## labels
 
-labels-label-selected = Passende Pods: { $count }
-labels-label-others = Andere Pods: { $count }
-labels-label-no-labels = keine Labels
+labels-label-selected = { $count ->
+    [one] 1 Pod passt
+   *[other] { $count } Pods passen
+}
+labels-label-others = { $count ->
+    [one] 1 Pod passt nicht
+   *[other] { $count } Pods passen nicht
+}
+labels-label-no-selector = Ohne Selector wird kein Pod gewählt
+labels-label-left = Nicht mehr gewählt
+labels-label-selector = Selector
 
 ## namespace
 

@@ -8,16 +8,24 @@ workload-label-ready = { $ready } von { $all } bereit
 ## service
 
 service-label-keep-alive = { $name } nutzt eine einzige Verbindung, daher gehen alle Anfragen an einen Pod.
-service-label-external-client = externer Client
-service-label-alias = DNS liefert einen CNAME-Eintrag für { $name }, daher gibt es keine Endpoints.
-service-label-more-ports = und { $count } weitere Ports
-service-label-no-client = zuletzt keine Anfragen von Pods
-service-label-list-all = Alle { $count } Pods auflisten
-service-label-requests = Anfragen in 30 s
+service-label-alias = DNS liefert diesen Namen als CNAME-Eintrag, daher gibt es keine Endpoints.
+service-label-more-ports = { $count ->
+    [one] und 1 weiterer Port
+   *[other] und { $count } weitere Ports
+}
+service-label-no-client = Zuletzt keine Anfragen von Pods
+service-label-requests = { $count ->
+    [one] 1 Anfrage
+   *[other] { $count } Anfragen
+}
 service-label-no-endpoints = Keine Endpoints
 service-label-refused = Verbindung abgelehnt
+service-label-refused-short = Abgelehnt
 service-label-no-match = Kein Pod passt zum Selector
-service-label-not-selected = Nicht gewählt: { $label }
+service-label-not-selected = Nicht gewählt
+service-label-cluster-ip = Cluster-IP
+service-label-headless = None (headless)
+service-label-external = Extern
 
 ## deployment
 
@@ -73,16 +81,14 @@ statefulset-label-ordered = Pods starten der Reihe nach und stoppen umgekehrt.
 
 ## ingress
 
-ingress-label-no-class = keine IngressClass
-ingress-label-class-unserved = Klasse { $class }, kein Controller
-ingress-label-served-by = über { $name }
-ingress-label-no-listener = kein HTTPS-Listener, Port geschlossen
-ingress-label-no-tls = kein TLS-Zertifikat, Browser warnen
-ingress-label-no-response = offline
+ingress-label-no-class = Keine IngressClass
+ingress-label-class-unserved = Kein Controller für Klasse { $class }
+ingress-label-no-listener = Kein HTTPS-Listener
+ingress-label-no-tls = Kein TLS-Zertifikat
 ingress-label-any-host = jeder Host
 ingress-label-not-found = nicht gefunden
+ingress-label-no-port = kein Port { $port }
 ingress-label-paths = Pfade
-ingress-label-certificates = Zertifikate
 
 ## storage
 

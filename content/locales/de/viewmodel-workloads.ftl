@@ -141,15 +141,17 @@ labels-view-service = Service { $name } leitet an Pods mit { $labels ->
    *[other] diesen Labels
 }
 labels-view-purpose = Zweck
-labels-view-orphaned = verwaist
+labels-view-orphaned = Freigegeben
 labels-view-matches = Der Selector { $selector } passt auf { $count } von { $total ->
     [one] 1 Pod
    *[other] { $total } Pods
 }.
 labels-view-no-selector = { $name } wählt keine Pods anhand von Labels aus.
 labels-view-relabeled = { $selector } passt auf { $count } von { $total } Pods. Einer bekam ein anderes Label und wurde ersetzt.
-labels-view-replacement = Ersatz-Pod
+labels-view-replacement = Ersatz
 labels-view-restore = Label zurücksetzen
+labels-view-label = Label { $label }
+labels-view-missing-label = fehlendes Label { $label }
 
 ## pod
 

@@ -16,9 +16,17 @@ config-label-file-detail = updates within 90 s of a change
 
 ## labels
 
-labels-label-selected = Matching Pods: { $count }
-labels-label-others = Other Pods: { $count }
-labels-label-no-labels = no labels
+labels-label-selected = { $count ->
+    [one] 1 Pod matches
+   *[other] { $count } Pods match
+}
+labels-label-others = { $count ->
+    [one] 1 Pod doesn't match
+   *[other] { $count } Pods don't match
+}
+labels-label-no-selector = Without a selector, no Pod is selected
+labels-label-left = No longer selected
+labels-label-selector = Selector
 
 ## namespace
 

@@ -8,16 +8,24 @@ workload-label-ready = { $ready } of { $all } ready
 ## service
 
 service-label-keep-alive = { $name } reuses one connection, so all requests go to one Pod.
-service-label-external-client = external client
-service-label-alias = DNS returns a CNAME record for { $name }, so there are no endpoints.
-service-label-more-ports = and { $count } more ports
-service-label-no-client = no recent requests from Pods
-service-label-list-all = List all { $count } Pods
-service-label-requests = Requests, last 30 s
+service-label-alias = DNS returns this name as a CNAME record, so there are no endpoints.
+service-label-more-ports = { $count ->
+    [one] and 1 more port
+   *[other] and { $count } more ports
+}
+service-label-no-client = No recent requests from Pods
+service-label-requests = { $count ->
+    [one] 1 request
+   *[other] { $count } requests
+}
 service-label-no-endpoints = No endpoints
 service-label-refused = Connection refused
+service-label-refused-short = Refused
 service-label-no-match = No Pod matches the selector
-service-label-not-selected = Not selected: { $label }
+service-label-not-selected = Not selected
+service-label-cluster-ip = Cluster IP
+service-label-headless = None (headless)
+service-label-external = External
 
 ## deployment
 
@@ -73,16 +81,14 @@ statefulset-label-ordered = Pods start in this order and stop in reverse.
 
 ## ingress
 
-ingress-label-no-class = no IngressClass
-ingress-label-class-unserved = class { $class }, no controller
-ingress-label-served-by = via { $name }
-ingress-label-no-listener = no HTTPS listener, so the port is closed
-ingress-label-no-tls = no TLS certificate, so browsers warn
-ingress-label-no-response = no reply
+ingress-label-no-class = No IngressClass
+ingress-label-class-unserved = No controller for class { $class }
+ingress-label-no-listener = No HTTPS listener
+ingress-label-no-tls = No TLS certificate
 ingress-label-any-host = any host
 ingress-label-not-found = not found
+ingress-label-no-port = no port { $port }
 ingress-label-paths = Paths
-ingress-label-certificates = Certificates
 
 ## storage
 

@@ -3,7 +3,7 @@
 ## ingress
 
 ingress-view-client-spoken = a client that requests { $url }
-ingress-view-client = client
+ingress-view-client = Client
 ingress-view-client-caption = client request: { $outcome }
 ingress-view-redirects = { $host }: redirect to 443
 ingress-view-also-http = also serves plain HTTP
@@ -56,6 +56,7 @@ ingress-view-use-class = Use class { $class }
 ingress-view-no-address = { $name } has no address: no controller for class { $class } serves it yet.
 ingress-view-gateway-rejected = { $name } has no address: { $reason }.
 ingress-view-controller-down = the controller isn't responding
+ingress-view-rule-unserved = no controller applies this rule
 ingress-view-denied = { $policy } blocks it
 ingress-view-timeout = the backend Pod timed out
 ingress-view-backend-status = the backend Pod sent this status
@@ -148,6 +149,9 @@ network-policy-view-peer-pods = Pods ({ $pods }) in namespaces ({ $spaces })
 service-view-label-differs = { $actual }, not { $expected }
 service-view-refused-some = { $rest } of { $all } Pods respond: nothing in { $name } listens on port { $port }.
 service-view-requests = requests in the last 30 s
+service-view-external = external address
+service-view-external-client = External
+service-view-clients = Clients
 service-view-terminating = terminating
 service-view-ready = ready
 service-view-not-ready = not ready

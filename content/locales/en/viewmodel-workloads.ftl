@@ -144,15 +144,17 @@ labels-view-service = Service { $name } routes to Pods with { $labels ->
    *[other] these labels
 }
 labels-view-purpose = purpose
-labels-view-orphaned = orphaned
+labels-view-orphaned = Released
 labels-view-matches = The selector { $selector } matches { $count } of { $total ->
     [one] 1 Pod
    *[other] { $total } Pods
 }.
 labels-view-no-selector = { $name } doesn't select Pods by label.
 labels-view-relabeled = { $selector } matches { $count } of { $total } Pods. One was relabeled, so the ReplicaSet replaced it.
-labels-view-replacement = replacement Pod
+labels-view-replacement = Replacement
 labels-view-restore = Restore the label
+labels-view-label = label { $label }
+labels-view-missing-label = missing label { $label }
 
 ## pod
 

@@ -7,15 +7,23 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::application::{CallStatus, MapItem, ProblemSource, Role};
+use protocol::model::ingress::Hop;
+use protocol::model::labels::Label;
 use protocol::{Fit, Item, Kind, Model, Op, State, StatusIcon, View, ViewFrame};
 
 use crate::board::Board;
 
 /// Returns a copy of `board` that shows what is failing, but neither why nor how to fix it.
 pub fn symptoms_only(view: View, board: &Board) -> Board {
+    // The Service diagram draws a Pod that its selector doesn't match only to explain the fault.
+    let is_clue = |item: &Item| {
+        view == View::Service
+            && matches!(item.kind, Kind::Pod | Kind::More)
+            && item.parent.is_none()
+    };
     let changes = board.items().filter_map(|item| {
-        // A Pod that the selector almost matches is drawn only to explain the fault.
-        if matches!(&item.model, Model::Backend(backend) if !backend.mismatch.is_empty()) {
+        let parent = item.parent.as_deref().and_then(|key| board.item(key));
+        if is_clue(item) || parent.is_some_and(|parent| is_clue(parent)) {
             return Some(Op::Remove(item.key.clone()));
         }
 
@@ -82,8 +90,13 @@ fn conceal_model(item: &mut Item) {
         }
         Model::ConfigSource(source) => source.remedy.clear(),
         Model::Service(service) => service.ports.iter_mut().for_each(|port| port.is_wrong = false),
-        Model::Backend(backend) => backend.is_closed = false,
-        Model::Match(_) => item.state.note.clear(),
+        Model::Backend(backend) => {
+            backend.is_closed = false;
+            backend.has_left = false;
+            item.state.note.clear();
+        }
+        Model::Label(label @ Label::Mistaken) => *label = Label::Differs,
+        Model::Route(route) => route.fails_at = route.fails_at.and(Some(Hop::Service)),
         Model::DaemonNode(node) => {
             node.taint.clear();
             item.state.note.clear();

@@ -47,7 +47,7 @@ pub enum Model {
     NodeCapacity(Box<node_resources::NodeCapacity>),
     PodResources(node_resources::PodResources),
     Selection(Box<labels::Selection>),
-    Match(labels::Match),
+    Label(labels::Label),
     PodDetail(pod::PodDetail),
     ContainerLane(pod::ContainerLane),
     Timeline(pod::Timeline),

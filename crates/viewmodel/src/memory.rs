@@ -29,6 +29,8 @@ const SCALED_MAX: usize = 32;
 const SCALERS_MAX: usize = 128;
 const SAMPLES_MAX: usize = 240;
 
+/// The maximum number of recorded changes to the labels of Pods.
+const RELABELED_MAX: usize = 64;
 /// The maximum number of recorded deletions.
 const DELETED_MAX: usize = 128;
 /// How long a diagram usually shows a Pod after its deletion.
@@ -103,6 +105,8 @@ pub struct Memory {
     deleted_services: VecDeque<(Object, Instant)>,
     /// The recently deleted Pods, newest first.
     deleted_pods: VecDeque<(Object, Instant)>,
+    /// Pods as they were before a change of their labels, newest first.
+    relabeled_pods: VecDeque<(Object, Instant)>,
 }
 
 impl Memory {
@@ -110,6 +114,10 @@ impl Memory {
     pub fn note(&mut self, now: Instant, key: &Key, before: Option<&Object>, after: &Object) {
         if let Some(pod) = after.get::<Pod>() {
             self.pod(key, pod);
+            if let Some(before) = before.filter(|old| old.meta().labels != pod.metadata.labels) {
+                self.relabeled_pods.truncate(RELABELED_MAX - 1);
+                self.relabeled_pods.push_front((before.clone(), now));
+            }
         } else if let (Some(was), Some(is)) = (before.and_then(replicas), replicas(after)) {
             if was != is {
                 if self.scaled.len() == SCALED_MAX {
@@ -162,6 +170,14 @@ impl Memory {
     ) -> impl Iterator<Item = (&Pod, Instant)> {
         let recent = self.deleted_pods.iter().take_while(move |(_, at)| now.since(*at) < span);
         recent.filter_map(|(object, at)| Some((object.get()?, *at)))
+    }
+
+    /// Returns the earlier versions of a Pod that had other labels, each with the time at which it
+    /// was relabeled, newest first.
+    pub fn before_relabeling(&self, pod: &Pod) -> impl Iterator<Item = (&Pod, Instant)> {
+        let uid = pod.metadata.uid.clone();
+        let versions = self.relabeled_pods.iter().filter(move |(old, _)| old.meta().uid == uid);
+        versions.filter_map(|(object, at)| Some((object.get()?, *at)))
     }
 
     /// Records a probe result.
@@ -270,6 +286,7 @@ impl Memory {
         self.deleted.retain(|(.., at)| *at <= now);
         self.deleted_services.retain(|(_, at)| *at <= now);
         self.deleted_pods.retain(|(_, at)| *at <= now);
+        self.relabeled_pods.retain(|(_, at)| *at <= now);
         self.hpa_samples
             .values_mut()
             .for_each(|record_hpa| record_hpa.retain(|point| point.at <= now));

@@ -8,16 +8,14 @@ use api::object::Key;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeSet, Instant};
 use network::{Outcome, Trace};
-use protocol::{
-    Answer, Choice, Found, GridOptions, LogLine, Pulse, Subscription, Tone, View, ViewFrame,
-};
+use protocol::{Answer, Choice, Found, GridOptions, LogLine, Subscription, Tone, View, ViewFrame};
 
 use crate::absence::Absence;
 use crate::activity_log::ActivityLog;
 use crate::canvas::Canvas;
 use crate::diagrams::{
-    Diagram, DiagramContext, Entry, Subject, client_key, endpoint_key, entry, service_key,
-    settings_shown,
+    CLIENTS, Diagram, DiagramContext, Entry, Subject, client_key, entry, is_sent_from_outside,
+    request_pulse, settings_shown,
 };
 use crate::facts::Facts;
 use crate::infra::Infra;
@@ -139,35 +137,30 @@ impl Views {
         let pod = self.world.get::<api::core::v1::Pod>(from);
         let node = pod.map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
         self.pod_lifecycles.ask(now, node, service.clone(), story, ok);
-        let world = &self.world;
-        let Some(open) = find(&mut self.open, View::Service) else { return };
-        if open.about.key != service {
-            return;
+
+        for open in &mut self.open {
+            let client = match open.entry.view {
+                _ if open.about.kind != "Service" || open.about.key != service => continue,
+                View::Service => client_key(from),
+                View::Labels => CLIENTS.into(),
+                _ => continue,
+            };
+            open.dirty |= new;
+            open.canvas.pulse(request_pulse(&self.world, client, &service, story));
         }
-        open.dirty |= new;
-        let mut path = vec![client_key(from), service_key(&service)];
-        if let Some(place) = &story.place {
-            path.push(endpoint_key(&service, &place.at.ip().to_string()));
-            if let Some((namespace, name)) = &place.pod
-                && world.object("Pod", &Key::new(namespace.clone(), name.clone())).is_some()
-            {
-                path.push(format!("pod/{namespace}/{name}"));
-            }
-        }
-        open.canvas.pulse(Pulse {
-            path,
-            tone: if ok { Tone::Request } else { Tone::Failed },
-            caption: story.outcome.to_string(),
-            word: String::new(),
-            took: story.latency.0.max(0) as u64,
-            count: 1,
-        });
     }
 
     /// Records a network request sent by an external client.
     pub fn visit(&mut self, now: Instant, story: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, None, story);
+        if let Some(open) = find(&mut self.open, View::Service)
+            && is_sent_from_outside(&self.world, &open.about.key, story)
+        {
+            let client = external::VISITORS.into();
+            open.canvas.pulse(request_pulse(&self.world, client, &open.about.key, story));
+        }
+
         let Some(pulse) = external::pulse(story) else { return };
         self.traffic.visit(now, pulse.tone == Tone::Request);
         if let Some(open) = find(&mut self.open, View::Cluster) {

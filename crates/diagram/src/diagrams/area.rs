@@ -7,8 +7,7 @@ use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
 use super::{TOP, severity};
 pub use crate::area::Area;
 use crate::board::Board;
-use crate::painter::Painter;
-use crate::scene::{Figure, Part, Scene, Size};
+use crate::scene::{Scene, Size};
 use crate::text::width_of;
 
 /// The height of a row of "+N more" buttons, including the gap above it.
@@ -121,17 +120,4 @@ pub fn more_row(scene: &mut Scene, area: Area, y: f64, counts: &[(&str, Overflow
         x += label_w + w + 8.0;
     }
     if x > area.x { y + MORE_H } else { y }
-}
-
-/// Draws a text link below `y` that opens the Resources table. Returns the bottom y.
-pub fn list_link(scene: &mut Scene, (x, y): (f64, f64), label: &str, listing: Listing) -> f64 {
-    let (mut painter, w, h) = (Painter::default(), width_of(label, "t12 b") + 8.0, MORE_H - 4.0);
-    painter.rect(0.0, 0.0, w, h, 4.0, "hit");
-    painter.text(4.0, 16.0, label, "t12 b text-accent");
-    let overflow = Some(Overflow { listing, ..Overflow::default() });
-    let (class, shapes) = ("press".into(), painter.shapes);
-    let figure =
-        Figure { item: None, run: None, overflow, x, y: y + 4.0, w, h, r: 4.0, class, shapes };
-    scene.parts.push(Part::Figure(Rc::new(figure)));
-    y + MORE_H
 }

@@ -38,7 +38,7 @@ pub fn priority(item: &Item) -> u8 {
     let interest = match &item.model {
         Model::PlacedPod(pod) if pod.system => 0,
         Model::ClusterService(service) if service.system => 0,
-        Model::Match(protocol::model::labels::Match::Orphaned) => 2,
+        Model::Backend(backend) if backend.has_left || backend.is_closed => 2,
         _ => 1,
     };
     3 * severity(item) + interest

@@ -1,273 +1,197 @@
-//! Lays out the Ingress diagram: the client and the Ingress or Gateway with its certificates, then
-//! a row per path with its Service. The last row is for requests that match no rule.
+//! Lays out the Ingress diagram: the client above the Ingress or Gateway, and a row for each rule
+//! with its Service and Pods. The last row is for requests that match no rule.
 //!
 //! The rows are beside the Ingress if there is space, and otherwise below it.
+
+mod card;
+mod row;
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::ingress::Entrypoint;
-use protocol::{Item, Kind, Listing, StatusIcon};
+use protocol::{Item, Kind, Listing, Overflow};
 
-use super::area::{Area, MORE_H, children, left_out, listing, model, more_row, unsent};
-use super::pills::{TITLE_H, header_card, tone};
-use super::severity;
-use super::tiles::{Tile, by_severity, select, slots};
+use super::area::{MORE_H, children, listing, model, more_row, unsent};
+use super::fitting::{Slots, cut, hide, priority, slots};
+use super::subject::{client_card, first_fitting};
+use crate::area::{Area, Point};
 use crate::board::Board;
-use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{begin, fit, lines, width_of};
+use crate::shapes::Look;
 
-/// The width of the Ingress when the rows are beside it.
-const CARD_W: f64 = 290.0;
-/// The height of a line in the Ingress's card.
-const LINE: f64 = 19.0;
-/// The heights of a row, with the gap below it.
-const ROWS: [(f64, f64); 3] = [(48.0, 12.0), (38.0, 6.0), (26.0, 4.0)];
-/// The height of the row for requests that match no rule.
-const FALLBACK_H: f64 = 26.0;
+/// Below this width, the rows are below the Ingress.
+const STACKED_BELOW_W: f64 = 560.0;
+const WIDE_FROM_W: f64 = 800.0;
+/// The range of distances between rows.
+const PITCH_MIN: f64 = 33.0;
+const PITCH_MAX: f64 = 140.0;
+/// The height of the row for requests that match no rule, with the gap above it.
+const FALLBACK_H: f64 = 30.0;
+
+/// The places of the client, the Ingress and the rows.
+#[derive(Clone, Copy)]
+struct Places {
+    client: Area,
+    card: Area,
+    rows: Area,
+    is_stacked: bool,
+}
 
 /// Lays out the Ingress diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(ingress) = children(board, None, Kind::Ingress).next() else { return scene };
-    let (model, area, parent) =
-        (model!(ingress, Entrypoint), Area::of(board, size), Some(ingress.key.as_str()));
-    let is_wide = area.w >= 720.0;
-    let top = area.y + if is_wide { 64.0 } else { 42.0 };
-    let space = if is_wide {
-        Area { w: CARD_W, ..area.below(top) }
+    let model = model!(ingress, Entrypoint);
+    let area = Area::of(board, size);
+
+    let places = Places::of(board, ingress, area);
+    card::draw(&mut scene, board, ingress, &model, places.card);
+    if let Some(client) = children(board, None, Kind::Client).next() {
+        draw_client(&mut scene, client, ingress, &model, places);
+    }
+
+    let bottom = draw_rows(&mut scene, board, ingress, &model, places);
+    area.finish(scene, board, bottom.max(places.card.bottom()).max(area.bottom()))
+}
+
+impl Places {
+    fn of(board: &Board, ingress: &Item, area: Area) -> Places {
+        if area.w < STACKED_BELOW_W {
+            let is_roomy = area.h >= 440.0;
+            let (client, rest) = area.split_top(if is_roomy { 44.0 } else { 36.0 }, 24.0);
+            let card_h = card::height(board, ingress, Area { h: rest.h * 0.3, ..rest });
+            let (card, rows) = rest.split_top(card_h, 6.0);
+
+            let (_, rows) = rows.split_left(26.0, 0.0);
+            return Places {
+                client: client.centered(200.0, client.h),
+                card,
+                rows,
+                is_stacked: true,
+            };
+        }
+
+        let is_wide = area.w >= WIDE_FROM_W;
+        let (column, rows) =
+            if is_wide { area.split_left(210.0, 44.0) } else { area.split_left(156.0, 28.0) };
+        let (client_h, gap) = if area.h >= 310.0 { (58.0, 44.0) } else { (42.0, 26.0) };
+        let card_h = card::height(board, ingress, Area { h: area.h - client_h - gap, ..column });
+
+        // The client and its wire take most of the height that the card leaves.
+        let spare_h = (area.h * 0.9 - client_h - gap - card_h).clamp(0.0, 110.0);
+        let (client_h, gap) = (client_h + 0.3 * spare_h, gap + 0.7 * spare_h);
+
+        let both_h = client_h + gap + card_h;
+        let both = column.at_least(both_h).centered(column.w, both_h);
+        let (client, card) = both.split_top(client_h, gap);
+        Places { client, card, rows, is_stacked: false }
+    }
+
+    /// Returns the wire from the Ingress to the row whose middle is at `y`.
+    fn route(self, y: f64) -> Vec<Point> {
+        let trunk = self.rows.x - 18.0;
+        if self.is_stacked {
+            return vec![(trunk, self.card.bottom()), (trunk, y), (self.rows.x, y)];
+        }
+
+        // A row that is level with the card gets a straight wire.
+        let (top, bottom) = (self.card.y + 18.0, self.card.bottom() - 18.0);
+        if (top - 8.0..bottom + 8.0).contains(&y) {
+            return vec![(self.card.right(), y), (self.rows.x, y)];
+        }
+        let start = if y < top { top } else { bottom };
+        vec![(self.card.right(), start), (trunk, start), (trunk, y), (self.rows.x, y)]
+    }
+}
+
+fn draw_client(
+    scene: &mut Scene,
+    client: &Rc<Item>,
+    ingress: &Item,
+    model: &Entrypoint,
+    places: Places,
+) {
+    let x = places.client.center_x();
+    let route = [(x, places.client.bottom()), (x, places.card.y)];
+    scene.route_only(&client.key, &ingress.key, &route);
+
+    if model.controller.is_empty() {
+        scene.painter().wire(&route, Look::Failed);
+        scene.painter().failure((x, (route[0].1 + route[1].1) / 2.0));
     } else {
-        Area { h: (area.h - 42.0) * 0.45, ..area.below(top) }
-    };
-    let card = card(&mut scene, board, ingress, &model, space);
-    client(&mut scene, board, ingress, &model, (area.y, card));
-    let (rows, trunk) = match is_wide {
-        true => (
-            Area { x: card.right() + 48.0, w: area.w - CARD_W - 48.0, ..area },
-            card.right() + 20.0,
-        ),
-        false => (
-            Area { x: area.x + 30.0, w: area.w - 30.0, ..area.below(card.bottom() + 8.0) },
-            area.x + 12.0,
-        ),
-    };
-    let route = |y: f64| match is_wide {
-        true => vec![(card.right(), top + 14.0), (trunk, top + 14.0), (trunk, y), (rows.x, y)],
-        false => vec![(trunk, card.bottom()), (trunk, y), (rows.x, y)],
-    };
-    let rules = slots(board, parent, Kind::Rule);
-    let all = match model.is_gateway {
+        scene.painter().arrow(&route, Look::Ready);
+    }
+
+    let host = first_fitting(&[&model.host, ""], places.client.w - 52.0, "t12");
+    client_card(scene, client, places.client, host);
+}
+
+/// Draws the rules that fit, the count of the others, and the fallback. Returns the bottom y.
+fn draw_rows(
+    scene: &mut Scene,
+    board: &Board,
+    ingress: &Item,
+    model: &Entrypoint,
+    places: Places,
+) -> f64 {
+    let fallback = children(board, Some(&ingress.key), Kind::Cell).next();
+    let fallback_h = if fallback.is_some() { FALLBACK_H } else { 0.0 };
+    let space = Area { h: places.rows.h - fallback_h, ..places.rows };
+    let (rules, hidden) = rules_fitting(board, ingress, model, space.h);
+
+    let more_h = if hidden.hidden > 0 { MORE_H } else { 0.0 };
+    let pitch = ((space.h - more_h) / rules.len().max(1) as f64).clamp(PITCH_MIN, PITCH_MAX);
+    let rules_h = pitch * rules.len() as f64;
+    let spare_h = if places.is_stacked { 0.0 } else { (space.h - more_h - rules_h).max(0.0) };
+    // A single rule continues the line from the Ingress.
+    let level_h = (places.card.center_y() - pitch / 2.0 - space.y).clamp(0.0, spare_h);
+    let above_h = if rules.len() == 1 { level_h } else { spare_h / 2.0 };
+    let list = Area { y: space.y + above_h, h: rules_h, ..space };
+
+    let mut bottom = more_row(scene, list, list.bottom(), &[(t!("ingress-label-paths"), hidden)]);
+    if let Some(fallback) = fallback {
+        let area = Area { y: bottom + 4.0, h: FALLBACK_H - 4.0, ..list };
+        scene.painter().arrow(&places.route(area.center_y()), Look::Normal);
+        row::draw_fallback(scene, fallback, area);
+        bottom = area.bottom();
+    }
+
+    let look = if model.controller.is_empty() { Look::Absent } else { Look::Ready };
+    for (index, rule) in rules.into_iter().enumerate() {
+        let Some(rule) = rule else { continue };
+        let area = Area { y: list.y + index as f64 * pitch, h: pitch, ..list };
+
+        let route = places.route(area.center_y());
+        scene.painter().arrow(&route, look);
+        scene.route_only(&ingress.key, &rule.key, &route);
+        row::draw(scene, board, rule, area);
+    }
+    bottom
+}
+
+/// Returns the rules that fit in a height, failing ones first, and the count of the others.
+fn rules_fitting<'a>(
+    board: &'a Board,
+    ingress: &Item,
+    model: &Entrypoint,
+    height: f64,
+) -> (Slots<'a>, Overflow) {
+    let table = match model.is_gateway {
         true => listing("HTTPRoute", "", ""),
         false => {
             Listing { filter: ingress.name.clone(), ..listing("Ingress", &ingress.namespace, "") }
         }
     };
-    let unsent = unsent(board, parent, all);
-    let list = Area { h: rows.h - FALLBACK_H - 6.0, ..rows };
-    let sizes = ROWS.map(|(h, gap)| Tile::new(list.w, h, gap));
-    let tile = sizes[Tile::level(&sizes, list, rules.len())];
-    let has_more = unsent.hidden > 0 || rules.iter().flatten().count() > tile.rows(list.h);
-    let shown = select(
-        &by_severity(&rules),
-        tile.rows(list.h - if has_more { MORE_H } else { 0.0 }).max(1),
-    );
-    let mut y = list.y + shown.len() as f64 * (tile.h + tile.gap);
-    for (i, index) in shown.into_iter().enumerate() {
-        let (Some(rule), at) = (index.and_then(|index| rules[index]), tile.at(list, i)) else {
-            continue;
-        };
-        scene.way(&ingress.key, &rule.key, &route(at.y + at.h / 2.0), "edge arrow");
-        row(&mut scene, board, rule, at);
-    }
-    let hidden = left_out(&scene, &mut rules.into_iter().flatten(), unsent);
-    y = more_row(&mut scene, list, y - tile.gap, &[(t!("ingress-label-paths"), hidden)])
-        + tile.gap.min(6.0);
-    if let Some(other) = children(board, parent, Kind::Cell).next() {
-        scene.way(&ingress.key, &other.key, &route(y + FALLBACK_H / 2.0), "edge arrow");
-        fallback(&mut scene, other, Area { y, h: FALLBACK_H, ..rows });
-        y += FALLBACK_H;
-    }
-    area.finish(scene, board, y.max(card.bottom()))
-}
+    let mut hidden = unsent(board, Some(&ingress.key), table);
+    let mut rules = slots(board, Some(&ingress.key), &[Kind::Rule]);
 
-/// Draws the external client at `y`, with the host and path that it requests.
-fn client(
-    scene: &mut Scene,
-    board: &Board,
-    ingress: &Item,
-    model: &Entrypoint,
-    (y, card): (f64, Area),
-) {
-    let Some(item) = children(board, None, Kind::Client).next() else { return };
-    let w = (width_of(&item.label, "t12 b") + 44.0).min(card.w / 2.0);
-    let class = if model.controller.is_empty() { "edge bad" } else { "edge active arrow" };
-    let x = card.x + w / 2.0;
-    scene.way(&item.key, &ingress.key, &[(x, y + 28.0), (x, card.y)], class);
-    scene.item(item, [card.x, y, w, 28.0, 14.0], "client", |painter| {
-        painter.rect(0.0, 0.0, w, 28.0, 14.0, "pod");
-        painter.glyph("k-client", 10.0, 6.0, 16.0);
-        painter.fitted(32.0, 18.5, w - 40.0, &item.label, "t12 b");
-    });
-    scene.painter().fitted(
-        card.x + w + 10.0,
-        y + 18.5,
-        card.w - w - 10.0,
-        &model.url,
-        "t12 mono q",
-    );
-}
-
-/// Draws the Ingress with its controller, its ports and the certificates that fit in `area`.
-/// Returns its bounds.
-fn card(
-    scene: &mut Scene,
-    board: &Board,
-    ingress: &Rc<Item>,
-    model: &Entrypoint,
-    area: Area,
-) -> Area {
-    let secrets = slots(board, Some(&ingress.key), Kind::Secret);
-    let unsent = unsent(board, Some(&ingress.key), listing("Secret", &ingress.namespace, ""));
-    // A certificate takes two lines in the narrow card beside the rows.
-    let each = if area.w <= CARD_W { 2.0 * LINE } else { LINE };
-    let top = TITLE_H + 5.0 + 2.0 * LINE;
-    let fitting = |less: f64| (((area.h - top - 5.0 - less) / each) as usize).max(1);
-    let has_more = unsent.hidden > 0 || secrets.iter().flatten().count() > fitting(0.0);
-    let more_h = if has_more { MORE_H } else { 0.0 };
-    let shown = select(&by_severity(&secrets), fitting(more_h));
-    let end = top + each * shown.len().max(1) as f64;
-    let at = Area { h: end + more_h + 5.0, ..area };
-    let controller = match (model.controller.as_str(), model.class.as_str()) {
-        ("", _) if board.hides_causes => t!("workload-label-cause-hidden").into(),
-        ("", "") => t!("ingress-label-no-class").into(),
-        ("", class) => t!("ingress-label-class-unserved", class),
-        (name, _) => t!("ingress-label-served-by", name),
-    };
-    let kind = if model.is_gateway { "Gateway" } else { "Ingress" };
-    header_card(scene, ingress, at, [kind, &model.address], &|painter| {
-        let class = if model.controller.is_empty() { "t12 b text-failed" } else { "t12 q" };
-        painter.fitted(10.0, TITLE_H + LINE, at.w - 20.0, &controller, class);
-        let http =
-            if model.http.is_empty() { t!("ingress-label-no-response") } else { &model.http };
-        port(painter, "HTTP 80", http, Area { y: top - LINE, h: LINE, ..at });
-        let text = match (shown.is_empty(), model.is_gateway) {
-            (false, _) => "",
-            (true, true) => t!("ingress-label-no-listener"),
-            (true, false) => t!("ingress-label-no-tls"),
-        };
-        port(painter, "HTTPS 443", text, Area { y: top, h: each, ..at });
-    });
-    for (i, index) in shown.into_iter().enumerate() {
-        let Some(secret) = index.and_then(|index| secrets[index]) else { continue };
-        let (x, y, w) = (at.x + 82.0, at.y + top + i as f64 * each, at.w - 90.0);
-        scene.item(secret, [x, y, w, each, 4.0], "certificate", |painter| {
-            certificate(painter, secret, w, each)
-        });
-    }
-    let hidden = left_out(scene, &mut secrets.into_iter().flatten(), unsent);
-    more_row(scene, at.inset(10.0), at.y + end, &[(t!("ingress-label-certificates"), hidden)]);
-    at
-}
-
-/// Draws a port's name and what it does, in the lines of `at` within the card.
-fn port(painter: &mut Painter, name: &str, text: &str, at: Area) {
-    painter.text(10.0, at.y + 14.0, name, "t12 b");
-    for (i, line) in lines(text, at.w - 94.0, "t12", (at.h / LINE) as usize).into_iter().enumerate()
+    let capacity = |height: f64| ((height / PITCH_MIN) as usize).max(1);
+    let has_more = hidden.hidden > 0 || rules.iter().flatten().count() > capacity(height);
+    for rule in
+        cut(&mut rules, capacity(if has_more { height - MORE_H } else { height }), &priority)
     {
-        painter.text(84.0, at.y + 14.0 + 16.0 * i as f64, line, "t12 q");
+        hide(&mut hidden, rule);
     }
-}
-
-fn certificate(painter: &mut Painter, secret: &Item, w: f64, h: f64) {
-    let (status, class) = (&secret.state.word, tone(secret.state.mark));
-    painter.rect(0.0, 0.0, w, h, 4.0, "hit");
-    match severity(secret) {
-        0 => painter.glyph("m-lock", 1.0, 3.5, 12.0),
-        _ => painter.mark(secret.state.mark, 1.0, 3.5, 12.0),
-    }
-    if h > LINE {
-        painter.fitted(18.0, 14.0, w - 18.0, &secret.label, "t12 b");
-        return painter.text(18.0, 30.0, begin(status, w - 18.0, "t12"), class);
-    }
-    let host = fit(&secret.label, (w - 26.0 - width_of(status, "t12")).max(w * 0.4), "t12 b");
-    let status = begin(status, w - 26.0 - width_of(&host, "t12 b"), "t12");
-    painter.words(18.0, 14.0, 6.0, &[(&host, "t12 b"), (&status, class)]);
-}
-
-/// Draws a path rule with its response, its Service and, if there is space, the cause of a failure.
-fn row(scene: &mut Scene, board: &Board, rule: &Rc<Item>, at: Area) {
-    let (model, state, Area { x, y, h, .. }) = (model!(rule, Route), &rule.state, at);
-    let (rule_w, service_w) = ((at.w * 0.55 - 14.0).min(340.0), (at.w * 0.45 - 14.0).min(260.0));
-    let (middle, is_failing) = (y + h / 2.0, severity(rule) > 0);
-    let [first, second] =
-        if h < 36.0 { [h / 2.0 + 4.5; 2] } else { [h / 2.0 - 3.0, h / 2.0 + 12.5] };
-    scene.item(rule, [x, y, rule_w, h, 8.0], "rule", |painter| {
-        painter.card([0.0, 0.0, rule_w, h], 0.0, state.mark);
-        let code = begin(&state.word, rule_w * 0.4, "t12 b");
-        let room = rule_w - 26.0 - width_of(&code, "t12 b");
-        painter.text(
-            rule_w - 9.0,
-            h / 2.0 + 4.5,
-            code,
-            if is_failing { "t12 b text-failed e" } else { "t12 b text-ready e" },
-        );
-        if h < 36.0 {
-            let path = fit(&rule.label, room, "t12 b");
-            let host = begin(&rule.name, room - width_of(&path, "t12 b"), "t12");
-            return painter.words(9.0, first, 0.0, &[(&host, "t12 q"), (&path, "t12 b")]);
-        }
-        let host = if rule.name.is_empty() { t!("ingress-label-any-host") } else { &rule.name };
-        let host = if model.headers.is_empty() {
-            host.into()
-        } else {
-            format!("{host} · {}", model.headers)
-        };
-        painter.fitted(9.0, first, room, &host, "t12 q");
-        painter.fitted(9.0, second, room, &rule.label, "t13 mono b");
-    });
-    let left = x + rule_w + 28.0;
-    let mut end = left;
-    if let Some(service) = children(board, Some(&rule.key), Kind::Service).next() {
-        let class = if is_failing { "edge bad" } else { "edge arrow" };
-        scene.way(&rule.key, &service.key, &[(x + rule_w, middle), (left, middle)], class);
-        if is_failing {
-            scene.painter().cross(left - 8.0, middle, 3.5);
-        }
-        let (mark, detail) = match model.endpoints {
-            None if board.hides_causes => (StatusIcon::Plain, String::new()),
-            None => (StatusIcon::Failed, t!("ingress-label-not-found").into()),
-            Some((0, all)) => (StatusIcon::NotReady, t!("workload-label-ready", ready = 0, all)),
-            _ if !model.split.is_empty() => (StatusIcon::Ready, model.split.clone()),
-            Some((ready, all)) => (StatusIcon::Ready, t!("workload-label-ready", ready, all)),
-        };
-        scene.item(service, [left, y, service_w, h, 8.0], "service", |painter| {
-            painter.card([0.0, 0.0, service_w, h], 0.0, mark);
-            painter.title([8.0, first, service_w - 14.0], "k-service", "Service", &service.label);
-            if h >= 36.0 {
-                painter.text(30.0, second, begin(&detail, service_w - 36.0, "t12"), tone(mark));
-            }
-        });
-        end += service_w + 12.0;
-    }
-    if at.right() - end >= 110.0 {
-        let note = lines(&state.note, at.right() - end, "t12", if h < 36.0 { 1 } else { 2 });
-        let top = middle + 12.0 - 7.5 * note.len() as f64;
-        for (i, line) in note.into_iter().enumerate() {
-            scene.painter().text(end, top + 15.0 * i as f64, line, "t12 text-failed");
-        }
-    }
-}
-
-/// Draws the response to requests that match no rule.
-fn fallback(scene: &mut Scene, item: &Rc<Item>, Area { x, y, w, h }: Area) {
-    let state = &item.state;
-    let status = if state.word.is_empty() { t!("ingress-label-no-response") } else { &state.word };
-    let words = [(item.label.as_str(), "t12 q"), (status, "t12 b"), (&state.note, "t12 q")];
-    let w =
-        w.min(words.iter().map(|(text, class)| width_of(text, class) + 8.0).sum::<f64>() + 12.0);
-    scene.item(item, [x, y, w, h, 8.0], "rule", |painter| {
-        painter.rect(0.0, 0.0, w, h, 8.0, "tray");
-        painter.words(9.0, 17.5, 8.0, &words);
-    });
+    (rules, hidden)
 }

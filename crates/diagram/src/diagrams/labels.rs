@@ -1,206 +1,238 @@
-//! Lays out the labels diagram: the selector on top, and below it the Pods as cards with a line to
-//! each match. If the cards don't fit, the matching Pods and the others each get a panel.
+//! Lays out the Labels diagram: the Service or Deployment with its selector on top, and below it the
+//! matching Pods in a region beside the other Pods. A Service also has its clients and endpoints.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::model::labels::{Match, Selection};
-use protocol::{Fit, Item, Kind, Model, Tag};
+use protocol::model::labels::{Label, Selection};
+use protocol::model::service::Backend;
+use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::fitting::{Slots, buttons, cut, margin, priority, slots};
-use super::pod_grid::PodGrid;
-use super::{TOP, severity};
+use super::area::{children, model, of_kind};
+use super::selection::{ChipStyle, Plan, Selected, Source, Split, selector_chip};
+use super::subject::{CHEVRON_W, SubjectCard, client_card};
+use crate::area::Area;
 use crate::board::Board;
 use crate::marks::glyph_of;
-use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::BAND;
+use crate::shapes::{Heading, Look};
 use crate::text::{fit, width_of};
 
-/// The height of the selector's card.
-const HEAD_H: f64 = BAND + 36.0;
-/// The candidate card widths, largest first.
-const CARD_W: [f64; 4] = [230.0, 180.0, 140.0, 116.0];
-/// The distance between the labels on a card, and the most that a card shows.
-const LABEL: f64 = 23.0;
-const LABELS_MAX: usize = 4;
-/// The space left of each card, which the connecting lines run through, and the gap between rows.
-const LANE: f64 = 20.0;
-const GAP: f64 = 10.0;
+/// Below this width, the other Pods are below the region.
+const STACKED_BELOW_W: f64 = 400.0;
+/// From this width, the clients and endpoints are beside the Service.
+const FLANKED_FROM_W: f64 = 560.0;
+/// From this width, the endpoints are listed by name.
+const WIDE_FROM_W: f64 = 800.0;
+/// From this height, the cards are large.
+const ROOMY_FROM_H: f64 = 310.0;
+const PADDING: f64 = 16.0;
+const CARD_W_MAX: f64 = 620.0;
 
-/// Lays out the labels diagram.
+/// Lays out the Labels diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let head = board.root(Kind::Deployment).or_else(|| board.root(Kind::Service));
-    let Some(head) = head.map(|seat| &seat.item) else { return scene };
-    let Model::Selection(selection) = &head.model else { return scene };
-    let (left, top) = (margin(size), TOP + 8.0 + HEAD_H + 16.0);
-    let (w, h) = (size.w - 2.0 * left, size.h - top - 46.0);
-    selector(&mut scene, head, selection, [left, TOP + 8.0, w]);
-    let mut pods = slots(board, None, &[Kind::Pod]);
-    let live = pods.iter().flatten().count();
-    let labels = pods.iter().flatten().map(|pod| pod.tags.len()).max().unwrap_or(0);
-    // With long labels, wide cards matter more than a third row of labels, or a spare second one.
-    let mut tags = pods.iter().flatten().flat_map(|pod| pod.tags.first());
-    let wide = if tags.any(|tag| tag.key.len() + tag.value.len() > 16) { 2 } else { 0 };
-    let (fewest, labels) = (labels.clamp(1, 2), labels.clamp(2, LABELS_MAX));
-    let roomy =
-        (fewest..=labels).rev().flat_map(|rows| CARD_W[..wide].iter().map(move |w| (rows, *w, 0)));
-    // Four rows of the smallest cards may scroll, because only cards show the labels.
-    // A short pane gets two rows of narrow cards before the Pods lose their second label.
-    let card_rows_min = |label_rows: usize, width: f64| match label_rows {
-        1 => 4,
-        2 if fewest == 2 && width < CARD_W[2] => 2,
-        _ => 0,
-    };
-    let cards =
-        (1..=labels).rev().flat_map(|rows| CARD_W.map(|w| (rows, w, card_rows_min(rows, w))));
-    let mut cards = roomy.chain(cards).map(|(labels, least, rows_min)| {
-        let (cols, card_h) =
-            (((w / (least + LANE)) as usize).max(1), BAND + 10.0 + labels as f64 * LABEL);
-        (cols, (((h + GAP) / (card_h + GAP)) as usize).max(rows_min), card_h, labels)
+    let subject = board.root(Kind::Deployment).or_else(|| board.root(Kind::Service));
+    let Some(subject) = subject.map(|slot| &slot.item) else { return scene };
+    let selection = model!(subject, Selection);
+    let area = Area::of(board, size);
+
+    let is_stacked = area.w < STACKED_BELOW_W;
+    let is_roomy = area.h >= ROOMY_FROM_H && area.w >= FLANKED_FROM_W;
+    let card = draw_top(&mut scene, board, subject, &selection, area, is_roomy);
+
+    let gap = if is_roomy { 40.0 } else { 24.0 };
+    let body = area.below(card.bottom() + gap).at_least(if is_stacked {
+        Plan::STACKED_H_MIN
+    } else {
+        64.0
     });
-    let complete = selection.omitted.iter().all(|omitted| omitted.hidden == 0);
-    let wanted = pods.len().min(live + 4);
-    let bottom = match cards.find(|(cols, rows, ..)| complete && cols * rows >= wanted) {
-        Some((cols, rows, card_h, labels)) => {
-            cut(&mut pods, cols * rows, &priority);
-            let pitch = (w / cols as f64).floor();
-            for (at, pod) in pods.iter().enumerate() {
-                let Some(pod) = pod else { continue };
-                let x = left + LANE + (at % cols) as f64 * pitch;
-                let y = top + (at / cols) as f64 * (card_h + GAP);
-                card(&mut scene, head, pod, [x, y, pitch - LANE, card_h], labels);
-            }
-            top + pods.len().div_ceil(cols) as f64 * (card_h + GAP)
-        }
-        None => trays(&mut scene, head, selection, &pods, [left, top, w, h.max(190.0)]) + GAP,
-    };
-    scene.h = buttons(&mut scene, &board.answer, [left, left + w], bottom);
-    scene
-}
-
-fn relation(pod: &Item) -> Match {
-    if let Model::Match(relation) = pod.model { relation } else { Match::Other }
-}
-
-/// Draws the Deployment or Service with its selector.
-fn selector(scene: &mut Scene, head: &Rc<Item>, selection: &Selection, [x, y, w]: [f64; 3]) {
-    scene.item(head, [x, y, w, HEAD_H, 8.0], "workload", |painter| {
-        painter.card([0.0, 0.0, w, HEAD_H], BAND, head.state.mark);
-        let kind = if head.kind == Kind::Service { "Service" } else { "Deployment" };
-        painter.title([10.0, 18.0, w - 100.0], glyph_of(head.kind), kind, &head.label);
-        painter.text(w - 10.0, 18.0, head.state.word.as_str(), "t12 q e");
-        let text = match selection.selector.as_str() {
-            "" => t!("shared-label-no-selector"),
-            text => text,
-        };
-        let text = fit(text, w - 90.0, "t13 mono");
-        let (plate, base) = (width_of(&text, "t13 mono") + 14.0, BAND + 22.5);
-        painter.text(10.0, base, "selector", "t12 q");
-        painter.rect(64.0, BAND + 7.0, plate, 22.0, 4.0, "tag on");
-        painter.text(71.0, base, text, "t13 mono text-on-ink");
-        if 88.0 + plate + width_of(&selection.purpose, "t13") <= w {
-            painter.text(78.0 + plate, base, selection.purpose.as_str(), "t13");
-        }
-    });
-}
-
-/// Draws the matching Pods and the others in two panels. Returns the bottom y.
-fn trays(
-    scene: &mut Scene,
-    head: &Item,
-    selection: &Selection,
-    pods: &Slots<'_>,
-    at: [f64; 4],
-) -> f64 {
-    const TITLE: f64 = 30.0;
-    let [x, mut y, w, h] = at;
-    let groups = [true, false].map(|selected| {
-        let is_member = |pod: &&Rc<Item>| (relation(pod) == Match::Selected) == selected;
-        pods.iter()
-            .copied()
-            .filter(|pod| pod.as_ref().is_some_and(is_member))
-            .collect::<Slots<'_>>()
-    });
-    let share = groups[0].len() as f64 / (groups[0].len() + groups[1].len()).max(1) as f64;
-    let cols = ((w / 200.0) as usize).max(1);
-    let needed = |group: &Slots<'_>| TITLE + 8.0 + group.len().div_ceil(cols).max(1) as f64 * 40.0;
-    let first = (h * share).max(h - GAP - needed(&groups[1])).clamp(84.0, h - GAP - 84.0);
-    let first = first.min(needed(&groups[0])).floor();
-    let heights = [first, (h - GAP - first).min(needed(&groups[1]))];
-    scene.painter().down(x + 24.0, y - 16.0, y, "edge active arrow");
-    for (index, slots) in groups.into_iter().enumerate() {
-        let (omitted, tray_h) = (selection.omitted[index].clone(), heights[index]);
-        let count = slots.len() + omitted.hidden as usize;
-        let title = match index {
-            0 => t!("labels-label-selected", count),
-            _ => t!("labels-label-others", count),
-        };
-        scene.painter().group([x, y, w, tray_h]);
-        scene.painter().text(x + 12.0, y + 20.0, title, if index == 0 { "t12 b" } else { "t12 q" });
-        let grid = PodGrid { slots, reserve: 0, omitted, owner: &head.key };
-        grid.draw(scene, [x + 10.0, y + TITLE, w - 20.0, tray_h - TITLE - 8.0]);
-        y += tray_h + GAP;
-    }
-    y - GAP
-}
-
-/// Draws a Pod with up to `rows` labels, and the line from the selector if it matches.
-fn card(scene: &mut Scene, head: &Item, pod: &Rc<Item>, [x, y, w, h]: [f64; 4], rows: usize) {
-    let relation = relation(pod);
-    let way = [(x - 13.0, TOP + 8.0 + HEAD_H), (x - 13.0, y + 13.0), (x, y + 13.0)];
-    match relation {
-        Match::Selected => scene.way(&head.key, &pod.key, &way, "edge active arrow"),
-        Match::Orphaned => scene.way(&head.key, &pod.key, &way, "edge gone"),
-        Match::Other => {}
-    }
-    let muted = relation == Match::Other && severity(pod) == 0;
-    scene.item(
-        pod,
-        [x, y, w, h, 8.0],
-        if muted { "capsule dimmed" } else { "capsule" },
-        |painter| {
-            painter.card([0.0, 0.0, w, h], BAND, pod.state.mark);
-            painter.mark(pod.state.mark, 8.0, 6.0, 14.0);
-            painter.pod_name(28.0, 17.5, w - 36.0, &pod.label, false);
-            let note = pod.state.note.as_str();
-            let has_footer = rows > 1 && (!note.is_empty() || pod.tags.len() > rows);
-            let shown = pod.tags.len().min(rows - usize::from(has_footer));
-            for (i, tag) in pod.tags.iter().take(shown).enumerate() {
-                label(painter, tag, [6.0, BAND + 6.0 + i as f64 * LABEL, w - 12.0]);
-            }
-            if pod.tags.is_empty() {
-                painter.text(12.0, BAND + 21.0, t!("labels-label-no-labels"), "t12 q");
-            }
-            if has_footer {
-                let more = t!("shared-label-more", count = pod.tags.len() - shown);
-                let class = if relation == Match::Orphaned { "t12 text-failed" } else { "t12 q" };
-                painter.fitted(
-                    12.0,
-                    h - 11.0,
-                    w - 20.0,
-                    if note.is_empty() { &more } else { note },
-                    class,
-                );
-            }
+    let selected = Selected {
+        board,
+        subject,
+        selector: &selection.selector,
+        split: if is_stacked { Split::Below } else { Split::Beside },
+        chip_styles: chip_styles(board),
+        details_endpoints: false,
+        captions: vec![t!("labels-label-selected", count = selection.matching)],
+        others_caption: t!("labels-label-others", count = selection.others),
+        empty_text: match selection.selector.is_empty() {
+            true => t!("labels-label-no-selector"),
+            false => t!("service-label-no-match"),
         },
-    );
+    };
+    let plan = selected.draw(&mut scene, body, Source::Above(card));
+
+    if !is_stacked {
+        draw_cut_wire(&mut scene, &plan, card);
+    }
+    area.finish(scene, board, body.bottom())
 }
 
-/// Draws a label as `key=value`. The key loses its prefix if space is short.
-fn label(painter: &mut Painter, tag: &Tag, [x, y, w]: [f64; 3]) {
-    let (plate, class) = match tag.fit {
-        Fit::Fits => ("tag on", "t12 mono text-on-ink"),
-        Fit::Differs => ("tag no", "t12 mono text-failed"),
-        Fit::Plain => ("hit", "t12 mono"),
+/// Returns the ways to draw labels. Those that the selector tests come first, and others follow if
+/// there is space.
+fn chip_styles(board: &Board) -> Vec<ChipStyle> {
+    let rows = |is_counted: &dyn Fn(&Item) -> bool| {
+        let labels = of_kind(board, Kind::Cell).filter(|label| is_counted(label));
+        labels.map(|label| label.rank as usize + 1).max().unwrap_or(1)
     };
-    let mut text = format!("{}={}", tag.key, tag.value);
-    if let Some((_, name)) = tag.key.rsplit_once('/').filter(|_| width_of(&text, class) > w - 12.0)
-    {
-        text = format!("…/{name}={}", tag.value);
+    let tested = rows(&|label| label.model != Model::Label(Label::Untested));
+    let all = rows(&|_| true).min(tested.max(2));
+
+    let mut styles: Vec<ChipStyle> = (1..=all).rev().map(ChipStyle::Below).collect();
+    styles.extend((1..=all).rev().map(ChipStyle::SmallBelow));
+    styles.extend([ChipStyle::Beside, ChipStyle::SmallBeside]);
+    styles
+}
+
+/// Draws the subject, with a Service's clients and endpoints. Returns the area of the subject.
+fn draw_top(
+    scene: &mut Scene,
+    board: &Board,
+    subject: &Rc<Item>,
+    selection: &Selection,
+    area: Area,
+    is_roomy: bool,
+) -> Area {
+    let row = Area { h: if is_roomy { 80.0 } else { 52.0 }, ..area };
+    let flanks = children(board, None, Kind::Client).next().zip(selection.endpoints);
+    let is_flanked = area.w >= FLANKED_FROM_W;
+    let Some((clients, endpoints)) = flanks.filter(|_| is_flanked || area.h >= 440.0) else {
+        let card = row.centered(CARD_W_MAX, row.h);
+        draw_subject(scene, board, subject, selection, card);
+        return card;
+    };
+
+    let is_wide = area.w >= WIDE_FROM_W;
+    let (clients_area, rest) =
+        row.split_left(if is_flanked && !is_wide { 72.0 } else { 124.0 }, 0.0);
+    let endpoints_w = if is_wide {
+        220.0
+    } else if is_flanked {
+        92.0
+    } else {
+        124.0
+    };
+    let (endpoints_area, between) = rest.split_right(endpoints_w, 0.0);
+
+    let (card, request, link) = if is_flanked {
+        let card = between.inset(if is_wide { 52.0 } else { 24.0 }).centered(CARD_W_MAX, row.h);
+        let y = row.center_y();
+        (card, [(clients_area.right(), y), (card.x, y)], [(card.right(), y), (endpoints_area.x, y)])
+    } else {
+        let card = row.moved(0.0, row.h + 20.0);
+        let down = |from: Area| [(from.center_x(), from.bottom()), (from.center_x(), card.y)];
+        (card, down(clients_area), down(endpoints_area))
+    };
+
+    let has_traffic = clients.state.mark == StatusIcon::Ready && endpoints > 0;
+    scene.painter().arrow(&request, if has_traffic { Look::Ready } else { Look::Normal });
+    scene.route_only(&clients.key, &subject.key, &request);
+    scene.painter().wire(&link, Look::Normal);
+
+    client_card(scene, clients, clients_area, "");
+    draw_subject(scene, board, subject, selection, card);
+    draw_endpoints(scene, board, endpoints, endpoints_area);
+    card
+}
+
+/// Draws the Service or Deployment with its selector.
+fn draw_subject(
+    scene: &mut Scene,
+    board: &Board,
+    subject: &Rc<Item>,
+    selection: &Selection,
+    card: Area,
+) {
+    let caption = if subject.kind == Kind::Service { "Service" } else { "Deployment" };
+    let inner =
+        card.local().inset(PADDING).centered(card.w, if card.h >= 70.0 { 52.0 } else { 40.0 });
+    let heading = Heading { glyph: glyph_of(subject.kind), caption, name: &subject.label };
+    let heading_w = (heading.width(inner.h) + CHEVRON_W).min(inner.w * 0.48);
+
+    let chip_w_max = inner.w - heading_w - 6.0;
+    let chip = selector_chip(subject, &selection.selector, chip_w_max);
+    let (chip_area, rest) = inner.split_right(chip.width().min(chip_w_max), 8.0);
+
+    let label = t!("labels-label-selector");
+    let label_w = width_of(label, "t14") + 8.0;
+    let has_label = rest.w - label_w >= heading_w;
+    let title = Area { w: if has_label { rest.w - label_w } else { rest.w }, ..rest };
+
+    let subject_card =
+        SubjectCard { item: subject, caption, look: Look::Normal, title, delete: None };
+    subject_card.draw(scene, board, card, &|painter| {
+        if has_label {
+            painter.label((rest.right(), rest.center_y()), label_w, label, "t14 q e");
+        }
+        painter.control(chip_area, &chip);
+    });
+}
+
+/// Draws the number of ready endpoints, and their names if there is space. A Pod that has left is
+/// struck out.
+fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
+    const LINE_H: f64 = 20.0;
+    let painter = scene.painter();
+    painter.panel(area, if count == 0 { Look::Failed } else { Look::Normal });
+
+    let (number, names) = area.inset(12.0).split_left(72.0, 6.0);
+    let (caption_y, number_y, class) =
+        if area.h >= 70.0 { (-21.0, 12.0, "t40 b") } else { (-13.0, 9.0, "t20 b") };
+    painter.label((number.x, area.center_y() + caption_y), number.w, "Endpoints", "t13 q");
+    let class = if count >= 100 { "t20 b" } else { class };
+    painter.label((number.x, area.center_y() + number_y), number.w, &count.to_string(), class);
+    if names.w < 100.0 {
+        return;
     }
-    let text = fit(&text, w - 12.0, class);
-    painter.rect(x, y, width_of(&text, class) + 12.0, LABEL - 3.0, 4.0, plate);
-    painter.text(x + 6.0, y + 14.0, text, class);
+
+    let pods = |is_listed: fn(&Backend) -> bool| {
+        of_kind(board, Kind::Pod)
+            .filter(move |pod| matches!(&pod.model, Model::Backend(it) if is_listed(it)))
+    };
+    let lines_max = ((area.h - 8.0) / LINE_H) as usize;
+    let former = pods(|backend| backend.has_left).next().filter(|_| lines_max > 2 || count < 2);
+    let free = lines_max - usize::from(former.is_some());
+
+    // If they don't all fit, the last line counts the rest.
+    let named = if count as usize > free { free - 1 } else { count as usize };
+    let mut lines: Vec<(String, &str)> = pods(|backend| backend.routed)
+        .take(named)
+        .map(|pod| (pod.label.clone(), "t13 b e"))
+        .collect();
+    if (1..count as usize).contains(&lines.len()) {
+        lines.push((t!("shared-label-more", count = count as usize - lines.len()), "t13 q e"));
+    }
+    lines.extend(former.map(|pod| (pod.label.clone(), "t13 q e")));
+
+    let list = names.centered(names.w, lines.len() as f64 * LINE_H);
+    for (index, (text, class)) in lines.iter().enumerate() {
+        let y = list.y + (index as f64 + 0.5) * LINE_H;
+        let text = fit(text, list.w, class);
+        painter.label((list.right(), y), list.w, &text, class);
+
+        if former.is_some() && index + 1 == lines.len() {
+            let left = list.right() - width_of(&text, class);
+            painter.line(&[(left - 2.0, y + 4.0), (list.right() + 3.0, y - 4.0)], "stem");
+        }
+    }
+}
+
+/// Draws a wire that stops short of a Pod that no longer matches, if that Pod is under the card.
+fn draw_cut_wire(scene: &mut Scene, plan: &Plan<'_>, card: Area) {
+    let first = plan.others.as_ref().and_then(|others| others.placement.pills.first());
+    let Some((pod, pill)) = first else { return };
+    let x = pill.center_x();
+    if !model!(pod, Backend).has_left || !(card.x + PADDING..card.right() - PADDING).contains(&x) {
+        return;
+    }
+
+    let caption_y = pill.y - 14.0;
+    let painter = scene.painter();
+    let has_caption = pill.y - card.bottom() >= 48.0
+        && painter.label_if_fits((x, caption_y), pill.w, t!("labels-label-left"), "t14 b m");
+
+    let end = if has_caption { caption_y - 16.0 } else { pill.y - 12.0 };
+    painter.wire(&[(x, card.bottom() + 3.0), (x, end)], Look::Absent);
+    painter.wire(&[(x - 12.0, end), (x + 12.0, end)], Look::Normal);
 }

@@ -37,7 +37,7 @@ const DOT_PITCHES: [f64; 4] = [32.0, 26.0, 21.0, 17.0];
 const BUTTON_H: f64 = 24.0;
 
 /// The Pods to draw in one area.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct PodGrid<'a> {
     /// The Pods by position. `None` leaves a position free.
     pub slots: Slots<'a>,
@@ -49,6 +49,8 @@ pub struct PodGrid<'a> {
     pub unsent: Overflow,
     /// The height to keep free below each pill, for the caller's chip.
     pub below_h: f64,
+    /// The width to keep free to the right of each pill, while all Pods have one.
+    pub beside_w: f64,
     /// Limits the height of the pills.
     pub pill_h_max: Option<f64>,
 }
@@ -126,7 +128,8 @@ impl<'a> PodGrid<'a> {
         }
 
         levels.iter().find_map(|level| {
-            let columns_max = count_fitting(area.w, self.pill_w_min(level, area), level.gap);
+            let cell_w = self.pill_w_min(level, area) + self.beside_w;
+            let columns_max = count_fitting(area.w, cell_w, level.gap);
             let candidates = (1..=columns_max.min(count))
                 .filter_map(|columns| self.cells_in_columns(area, level, count, columns));
             candidates.max_by(|a, b| score(*a, count).total_cmp(&score(*b, count)))
@@ -149,14 +152,14 @@ impl<'a> PodGrid<'a> {
     ) -> Option<Cells> {
         let rows = count.div_ceil(columns);
         let share = |length: f64, parts: usize| (length + level.gap) / parts as f64 - level.gap;
-        let w = share(area.w, columns).min(PILL_W_MAX);
+        let w = (share(area.w, columns) - self.beside_w).min(PILL_W_MAX);
         let h_max = level.h_max.min(self.pill_h_max.unwrap_or(f64::MAX));
         let h = (share(area.h, rows) - self.below_h).min(h_max).min((w / 2.8).max(level.h_min));
         if h < level.h_min {
             return None;
         }
 
-        let pitch = (w + level.gap, h + self.below_h + level.gap);
+        let pitch = (w + self.beside_w + level.gap, h + self.below_h + level.gap);
         let all =
             area.centered(columns as f64 * pitch.0 - level.gap, rows as f64 * pitch.1 - level.gap);
         Some(Cells { first: Area { w, h, ..all }, columns, pitch })

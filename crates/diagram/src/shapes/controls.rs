@@ -70,6 +70,18 @@ pub enum ChipFill {
     Failed,
 }
 
+impl ChipFill {
+    /// Returns the CSS classes of the background and of the text.
+    fn classes(self) -> (&'static str, &'static str) {
+        match self {
+            ChipFill::Plain => ("control", ""),
+            ChipFill::Solid => ("control solid", "b text-on-accent"),
+            ChipFill::Empty => ("control unset", "q"),
+            ChipFill::Failed => ("control wrong", "b text-failed"),
+        }
+    }
+}
+
 impl<'a> Control<'a> {
     /// Creates a stepper with an item's two handles of a kind, such as `HandleKind::Replicas`.
     pub fn stepper(item: &'a Item, kind: fn(Step) -> HandleKind, value: String) -> Control<'a> {
@@ -135,12 +147,7 @@ impl Painter {
     }
 
     fn chip_control(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
-        let (body_class, text_class) = match fill {
-            ChipFill::Plain => ("control", ""),
-            ChipFill::Solid => ("control solid", "b text-on-accent"),
-            ChipFill::Empty => ("control unset", "q"),
-            ChipFill::Failed => ("control wrong", "b text-failed"),
-        };
+        let (body_class, text_class) = fill.classes();
         self.rounded(area, RADIUS, body_class);
 
         let text_w = area.w - PADDING - if handle.is_some() { KNOB_W + 2.0 } else { PADDING };
@@ -152,12 +159,30 @@ impl Painter {
             &format!("{font} {text_class}"),
         );
 
-        let Some(handle) = handle else { return };
-        let mut knob = knob(right_knob(area), KNOB_RADIUS, handle);
+        self.chip_knob(area, text, handle.map(|it| knob(right_knob(area), KNOB_RADIUS, it)));
+    }
+
+    /// Draws a chip that fills an area lower than a control, with small text and a small knob.
+    pub fn small_chip(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
+        const PADDING: f64 = 7.0;
+        let (body_class, text_class) = fill.classes();
+        self.rounded(area, RADIUS - 1.0, body_class);
+
+        let (knob_area, rest) = area.split_right(handle.map_or(PADDING, |_| area.h), 0.0);
+        let class = format!("t12 mono {text_class}");
+        self.name((area.x + PADDING, area.center_y()), rest.w - PADDING, text, &class);
+
+        let center = (knob_area.center_x(), area.center_y());
+        self.chip_knob(area, text, handle.map(|handle| knob(center, area.h / 2.0 - 3.0, handle)));
+    }
+
+    /// Adds a chip's knob. A cross can be dragged off with the chip, and any other knob is pressed.
+    fn chip_knob(&mut self, chip: Area, text: &str, knob: Option<Knob>) {
+        let Some(mut knob) = knob else { return };
         if knob.icon == "h-remove" {
-            knob.chip = Some((area, text.into()));
+            knob.chip = Some((chip, text.into()));
         } else {
-            knob.body = Some(area);
+            knob.body = Some(chip);
         }
         self.shapes.push(Shape::Knob(Box::new(knob)));
     }

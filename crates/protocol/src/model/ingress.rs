@@ -13,10 +13,8 @@ pub struct Entrypoint {
     pub address: String,
     /// The Pod that serves it. Empty if none responds.
     pub controller: String,
-    /// What port 80 does. Empty if nothing responds.
-    pub http: String,
-    /// The request that the diagram animates.
-    pub url: String,
+    /// The host that the client requests.
+    pub host: String,
 }
 
 /// A rule for one host and path. The item's name is the host, and its label the path.
@@ -28,4 +26,21 @@ pub struct Route {
     pub split: String,
     /// The backend Service's ready and total endpoints, or `None` if it doesn't exist.
     pub endpoints: Option<(u32, u32)>,
+    /// The backend Service's port, as the rule names it.
+    pub port: String,
+    /// The backend Service's selector.
+    pub selector: String,
+    /// The first step that a request doesn't get past, if it fails.
+    pub fails_at: Option<Hop>,
+}
+
+/// A step on a request's way through an Ingress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Hop {
+    /// No controller applies the rule.
+    Rule,
+    /// The Service or its port doesn't exist.
+    Service,
+    /// No Pod is ready, or the Pod refuses the request or responds with an error.
+    Pods,
 }

@@ -9,6 +9,8 @@ pub struct Service {
     pub type_: String,
     /// The cluster IP, `None` if headless, or the target of an ExternalName Service.
     pub address: String,
+    /// The load balancer's hostnames or IP addresses, and `spec.externalIPs`.
+    pub external_addresses: Vec<String>,
     /// The selector as `key=value` pairs. Empty if there is none.
     pub selector: String,
     /// The ports.
@@ -19,6 +21,8 @@ pub struct Service {
     pub ready: u32,
     /// The number of endpoints that aren't terminating.
     pub endpoints: u32,
+    /// The number of Pods that recently sent requests to it.
+    pub client_pods: u32,
 }
 
 /// One port of a Service.
@@ -28,6 +32,8 @@ pub struct Port {
     pub node_port: i32,
     /// `port`.
     pub port: i32,
+    /// The protocol, such as `TCP`.
+    pub protocol: String,
     /// `targetPort`. A name is followed by the number that it resolves to.
     pub target: String,
     /// Whether the Pods have no such port, or don't listen on it.
@@ -39,14 +45,14 @@ pub struct Port {
 pub struct Backend {
     /// The IP address and port. Empty if it isn't an endpoint.
     pub address: String,
-    /// The node.
-    pub node: String,
     /// Whether the Service sends it traffic.
     pub routed: bool,
     /// Whether it refuses that traffic, because nothing listens on the port.
     pub is_closed: bool,
-    /// The label that keeps the selector from matching. Empty if it matches.
+    /// The label that keeps the selector from matching, if it looks like a mistake.
     pub mismatch: String,
+    /// Whether the selector matched the Pod until its labels changed.
+    pub has_left: bool,
     /// The number of requests that it received recently.
     pub requests: u32,
     /// Whether it received the latest request.

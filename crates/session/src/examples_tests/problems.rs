@@ -385,7 +385,7 @@ fn the_service_diagram_marks_a_wrong_target_port() {
         page.until(page.at + Duration::secs(3));
         let scene = diagram::layout(View::Service, &page.board, super::SIZES[0]);
         let drawn = diagram::svg(&scene, &Default::default(), "");
-        assert_eq!(drawn.contains("outline-failed"), is_wrong, "{port}");
+        assert_eq!(drawn.contains("control wrong"), is_wrong, "{port}");
         assert_eq!(drawn.contains("Connection refused"), port == "5005", "{port}");
     }
 }

@@ -1,6 +1,9 @@
 //! Checks the command and the effect of every handle, by using the knobs that the page would draw.
 
 mod deployment;
+mod ingress;
+mod labels;
+mod service;
 
 use protocol::{Handle, HandleKind, Subscription, View};
 

@@ -8,6 +8,7 @@ mod certificate;
 mod gateway;
 mod probe;
 mod routing;
+mod row;
 
 use api::core::v1::{Pod, Service};
 use api::networking::v1::Ingress;
@@ -15,21 +16,24 @@ use api::object::Key;
 use base::Str;
 use i18n::t;
 use network::{Call, HopKind, HttpRequest, To, Trace};
-use protocol::model::ingress::{Entrypoint, Route};
-use protocol::{
-    Answer, Edge, Fit, Gauge, Item, Kind, Listing, Model, Pulse, StatusIcon, Tag, Tone,
-};
+use protocol::model::ingress::Entrypoint;
+use protocol::{Answer, Fit, Item, Kind, Listing, Model, StatusIcon, Tag};
 
 use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::service::alike;
 use super::{DiagramContent, DiagramContext, marked, shortened};
-use crate::external::{VISITORS, is_answered};
-use crate::item::{fact, key_of, of_object, plain, short_name, state};
+use crate::external::VISITORS;
+use crate::item::{fact, plain, short_name, state};
 use crate::world::World;
 use routing::{PathRule, Routing, TlsHost};
+use row::Row;
 
 /// The maximum number of paths shown. All paths are probed.
 const PATHS_MAX: usize = 48;
+/// The maximum number of Pods shown, which the paths share.
+const PODS_MAX: usize = 240;
+/// The maximum number of paths with an animated request.
+const PULSES_MAX: usize = 4;
 /// The maximum number of certificates shown.
 const CERTIFICATES_MAX: usize = 24;
 
@@ -58,26 +62,50 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut traces = cx.facts.tries(&calls, true);
     let (other, http) = (traces.pop(), traces.pop());
     let mut model = describe_entry_point(cx, &mut head, &entry_point, &certificates, http.as_ref());
-    let probed = path_rules.iter().zip(&traces);
-    let found: Vec<_> = probed.map(|(rule, trace)| probe::probe_result(cx, rule, trace)).collect();
-    let is_failing = |i: &usize| found.get(*i).is_some_and(|it| it.mark != StatusIcon::Ready);
+
+    let found: Vec<_> = if unserved_reason.is_some() {
+        let result = |(i, rule): (usize, &PathRule)| {
+            let by_name = traces.is_empty().then(|| request_by_name(cx, rule)).flatten();
+            probe::unserved_result(traces.get(i).or(by_name.as_ref()))
+        };
+        path_rules.iter().enumerate().take(PATHS_MAX).map(result).collect()
+    } else {
+        let probed = path_rules.iter().zip(&traces);
+        probed.map(|(rule, trace)| probe::probe_result(cx, rule, trace)).collect()
+    };
+    let is_failing = |i: &usize| match found.get(*i) {
+        Some(result) => result.mark != StatusIcon::Ready,
+        None => unserved_reason.is_some(),
+    };
     let mut shown: Vec<usize> = (0..path_rules.len()).collect();
     let dropped = truncate(&mut shown, PATHS_MAX, is_failing);
-    // Animate a request to the first failing path, or to the first path if all of them work.
-    let asked = shown.iter().copied().find(is_failing).unwrap_or(0);
-    let (mut items, mut pulses) = (Vec::new(), Vec::new());
-    for i in shown {
-        let row = row(cx.world, &head.key, &path_rules[i], found.get(i));
-        if i == asked {
-            let legs: Vec<protocol::Key> = row.iter().map(|item| item.key.clone()).collect();
-            pulses.extend(traces.get(i).map(|trace| request_pulse(&head.key, &legs, trace)));
+    let mut animated = shown.clone();
+    truncate(&mut animated, PULSES_MAX, is_failing);
+
+    let mut items = Vec::new();
+    let mut pulses = Vec::new();
+    for &i in &shown {
+        let row = Row {
+            head: &head.key,
+            rule: &path_rules[i],
+            result: found.get(i),
+            is_served: unserved_reason.is_none() && !model.controller.is_empty(),
+        };
+        let row_items = row.items(cx.world, PODS_MAX / shown.len().max(2));
+        if animated.contains(&i) {
+            pulses.extend(traces.get(i).map(|trace| row.pulse(&row_items, trace)));
         }
-        items.extend(row);
+        items.extend(row_items);
     }
+
+    let asked = shown.iter().copied().find(is_failing).unwrap_or(0);
     if let Some(rule) = path_rules.get(asked) {
-        let host = if rule.host.is_empty() { address(&entry_point) } else { rule.host.to_string() };
-        model.url = format!("{host}{}", rule.path);
-        items.push(external_client(rule, host));
+        model.host =
+            if rule.host.is_empty() { address(&entry_point) } else { rule.host.to_string() };
+        items.push(external_client(rule, model.host.clone()));
+    }
+    if unserved_reason.is_some() {
+        model.controller.clear();
     }
     (model.is_gateway, model.class) = (cx.about.kind == "Gateway", class.to_string());
     let rules = match model.is_gateway {
@@ -90,7 +118,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let dropped = truncate(&mut secrets, CERTIFICATES_MAX, |item| has_problem(item.state.mark));
     items.extend(secrets);
     items.extend(overflow_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
-    items.push(fallback(&head.key, default.as_ref(), other.as_ref()));
+    items.extend(other.as_ref().map(|trace| fallback(&head.key, default.as_ref(), trace)));
     let answer = unserved_reason
         .or_else(|| no_response(&entry_point, traces.first().or(other.as_ref())))
         .or_else(|| certificates.iter().find_map(|known| known.trouble.clone()))
@@ -108,17 +136,15 @@ fn external_client(path_rule: &PathRule, host: String) -> Item {
     Item { spoken, facts, ..plain(VISITORS, Kind::Client, t!("ingress-view-client")) }
 }
 
-/// Returns the animation of a probe request from the client through the controller to the Service.
-fn request_pulse(head: &str, legs: &[protocol::Key], trace: &Trace) -> Pulse {
-    let path = [VISITORS, head].map(str::to_owned).into_iter().chain(legs.iter().cloned());
-    Pulse {
-        path: path.collect(),
-        tone: if is_answered(trace) { Tone::Request } else { Tone::Failed },
-        caption: t!("ingress-view-client-caption", outcome = trace.outcome),
-        word: String::new(),
-        took: trace.latency.0.max(0) as u64,
-        count: 1,
+/// Requests a rule's host by name, as a browser does. The name can resolve to a controller even if
+/// the Ingress has no address.
+fn request_by_name(cx: &DiagramContext<'_>, rule: &PathRule) -> Option<Trace> {
+    if rule.host.is_empty() {
+        return None;
     }
+
+    let to = To::Name(probe::host(&rule.host, &To::Resolver).as_str().into());
+    cx.facts.tries(&[probe::call(&to, probe::request(rule, &to))], true).pop()
 }
 
 /// Returns an external request for each Ingress or Gateway that routes to one of `services`, with
@@ -209,81 +235,12 @@ fn describe_entry_point(
         head.tags.push(Tag { key: "HTTPS".into(), value: "443".into(), fit: Fit::Plain });
     }
     head.tags.push(Tag { key: "HTTP".into(), value: "80".into(), fit: Fit::Plain });
-    Entrypoint { controller, http, ..model }
-}
-
-/// Returns the items for a path rule and its backend Service.
-fn row(
-    world: &World,
-    head: &str,
-    path_rule: &PathRule,
-    probe_result: Option<&probe::ProbeResult>,
-) -> Vec<Item> {
-    let mut id = format!("{}{} {}", path_rule.host, path_rule.path, path_rule.kind);
-    if path_rule.text.kind == "httproute" {
-        id.push_str(&format!(" {}{}", path_rule.text.of.name, path_rule.text.at));
-    }
-    for (name, value) in &path_rule.headers {
-        id.push_str(&format!(" {name}={value}"));
-    }
-    let mut rule = Item {
-        parent: Some(head.to_owned()),
-        name: path_rule.host.to_string(),
-        spoken: t!("ingress-view-path-spoken", path = path_rule.name(false)),
-        facts: vec![fact("pathType", path_rule.kind.as_str())],
-        ..plain(&format!("{head}#{id}"), Kind::Rule, &path_rule.path)
-    };
-    if let Some(probe_result) = probe_result {
-        rule.state = state(probe_result.mark, probe_result.word.as_str());
-        rule.state.note.clone_from(&probe_result.why);
-    }
-    for (name, value) in &path_rule.headers {
-        rule.facts.push(fact(name, value.as_str()));
-    }
-    let headers: Vec<String> =
-        path_rule.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
-    let mut model =
-        Route { headers: headers.join(", "), split: path_rule.split.clone(), endpoints: None };
-    if !model.split.is_empty() {
-        rule.facts.push(fact("backendRefs", model.split.as_str()));
-    }
-    let Some(service) = &path_rule.service else {
-        return vec![Item { model: Model::Route(Box::new(model)), ..rule }];
-    };
-    let at = Key::new(path_rule.namespace.clone(), service.clone());
-    let backend_key = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
-    rule.edges.push(Edge {
-        to: backend_key.clone(),
-        word: String::new(),
-        live: rule.state.mark == StatusIcon::Ready,
-    });
-    let (ready, all) = endpoint_counts(world, &at);
-    let gauge = Gauge {
-        name: "ready".into(),
-        value: ready as u64,
-        max: all as u64,
-        text: t!("ingress-view-ready-pods", ready, all),
-    };
-    model.endpoints = world.get::<Service>(&at).map(|_| (ready as u32, all as u32));
-    rule.model = Model::Route(Box::new(model));
-    let item = match world.get::<Service>(&at) {
-        Some(service) => Item { gauges: vec![gauge], ..of_object(service, &at) },
-        None => Item {
-            state: state(StatusIcon::Failed, t!("ingress-view-not-found")),
-            ..plain(&backend_key, Kind::Service, service)
-        },
-    };
-    let service = Item { key: backend_key, parent: Some(rule.key.clone()), ..item };
-    vec![rule, service]
+    Entrypoint { controller, ..model }
 }
 
 /// Returns the item that shows the response to requests that match no rule.
-fn fallback(head: &str, default: Option<&Str>, trace: Option<&Trace>) -> Item {
-    let word = match trace.map(|trace| (trace.http(), &trace.outcome)) {
-        Some((Some(http), _)) => http.status.to_string(),
-        Some((None, outcome)) => outcome.to_string(),
-        None => String::new(),
-    };
+fn fallback(head: &str, default: Option<&Str>, trace: &Trace) -> Item {
+    let word = probe::status(trace);
     let note = default.map_or_else(String::new, |service| t!("ingress-view-from-service", service));
     let mut item = Item {
         parent: Some(head.to_owned()),

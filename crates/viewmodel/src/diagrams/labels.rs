@@ -1,144 +1,235 @@
-//! The labels diagram: a Deployment's or Service's selector, and the Pods that it matches.
+//! The Labels diagram: a Deployment's or Service's selector, and the Pods that it matches.
 
 use api::apps::v1::Deployment;
 use api::core::v1::{Pod, Service};
 use api::object::Key;
 use api::selector::Selector;
-use base::Str;
+use base::{BTreeMap, Duration, Str};
 use i18n::t;
-use protocol::model::labels::{Match, Selection};
-use protocol::{Edge, Fit, Item, Model, StatusIcon, Tag};
+use protocol::model::labels::Selection;
+use protocol::model::service::Backend;
+use protocol::{Answer, Edge, HandleKind, Help, Item, Kind, Model, StatusIcon};
 
-use super::bounded::{keep_pods, none_of};
-use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
-use crate::item::{fact, of_object, of_pod, state};
+use super::limit::{count, listing, overflow_item, truncate};
+use super::selection::{HASH, LABELED_MAX, PodSelector, selector_handle};
+use super::service::backends;
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
+use crate::handles::Target;
+use crate::item::{fact, of_object, of_pod, plain, state, workload_name};
+use crate::status::pod_problem;
 
-/// The maximum number of Pods sent of each sort: matching, orphaned and other.
+/// The key of the item that stands for all of a Service's clients.
+pub const CLIENTS: &str = "client/all";
+
+/// The maximum number of matching Pods sent, and of other Pods.
 const PODS_MAX: usize = 200;
-/// The label that distinguishes the Pods of a Deployment's revisions.
-const HASH: &str = "pod-template-hash";
 
-/// Builds the items and summary of the labels diagram.
+/// Builds the items and summary of the Labels diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
-    let (world, about) = (cx.world, cx.about);
-    let service = world.get::<Service>(&about.key).filter(|_| about.kind == "Service");
-    let deployment = world.get::<Deployment>(&about.key).filter(|_| about.kind == "Deployment");
-    let (mut head, match_labels, selector): (Item, Vec<(Str, Str)>, Selector) =
-        match (service, deployment) {
-            (Some(service), _) => {
-                // An ExternalName Service ignores its selector.
-                let labels = || service.spec.selector.iter().filter(|_| service.has_pod_selector());
-                let match_labels = labels().map(|(k, v)| (k.clone(), v.clone()));
-                let selector = Selector::from_labels(labels());
-                (of_object(service, &about.key), match_labels.collect(), selector)
-            }
-            (_, Some(deployment)) => {
-                let labels = &deployment.spec.selector;
-                let match_labels = labels.match_labels.iter().map(|(k, v)| (k.clone(), v.clone()));
-                let selector = Selector::of(labels).unwrap_or_else(|_| Selector::nothing());
-                (of_object(deployment, &about.key), match_labels.collect(), selector)
-            }
-            _ => return DiagramContent::default(),
-        };
-    let text = selector.to_string();
-    head.facts.push(fact("selector", text.as_str()));
-    let (name, labels) = (&about.key.name, match_labels.len());
-    let summary = match deployment {
-        Some(deployment) if service.is_none() => {
-            let pods = deployment.spec.replicas.unwrap_or(1).max(0) as usize;
-            t!("labels-view-deployment", name, pods, labels)
-        }
-        _ => t!("labels-view-service", name, labels),
+    let key = &cx.about.key;
+    let Some((mut head, selector)) = subject(cx) else { return DiagramContent::default() };
+    let text = selector.0.to_string();
+
+    let pods = cx.world.within::<Pod>(&key.namespace).map(|(_, pod)| pod);
+    let (matching, others): (Vec<&Pod>, Vec<&Pod>) = pods.partition(|pod| selector.matches(pod));
+    let released = others.iter().copied().find(|pod| is_released(cx, &selector, pod));
+    let selection = Selection {
+        selector: text.clone(),
+        matching: matching.len() as u32,
+        others: others.len() as u32,
+        endpoints: ready_endpoints(cx),
     };
-    head.facts.push(fact(t!("labels-view-purpose"), summary.as_str()));
-    let mut groups: [Vec<&Pod>; 3] = Default::default();
-    for (key, pod) in world.within::<Pod>(&about.key.namespace) {
-        let labels = &pod.metadata.labels;
-        let fits = match service {
-            Some(service) => service.selects(labels),
-            None => !text.is_empty() && selector.matches(|key| labels.get(key).map(Str::as_str)),
-        };
-        // A Deployment's Pod that no longer has an owner was orphaned by a label change.
-        let is_orphaned = || {
-            labels.get(HASH).is_some()
-                && world.controller(&Subject { kind: "Pod", key: key.clone() }).is_none()
-        };
-        groups[if fits {
-            0
-        } else if is_orphaned() {
-            1
-        } else {
-            2
-        }]
-        .push(pod);
+    let answer = summary(cx, &selector, &selection, released);
+
+    let mut items = Vec::new();
+    if selection.endpoints.is_some() {
+        items.push(clients(cx));
     }
-    let (matched, all) = (groups[0].len(), groups.iter().map(Vec::len).sum::<usize>());
-    let mut omitted = [(); 2].map(|()| none_of("Pod", &about.key.namespace));
-    omitted[0].listing.selector.clone_from(&text);
-    let (mut items, mut left) = (Vec::new(), None);
-    for (mut pods, relation) in
-        groups.into_iter().zip([Match::Selected, Match::Orphaned, Match::Other])
-    {
-        keep_pods(&mut pods, PODS_MAX, &mut omitted[usize::from(relation != Match::Selected)]);
-        for pod in pods {
-            let item = pod_item(pod, relation, &match_labels, &head.key);
-            let changed = item.tags.iter().find(|tag| tag.fit == Fit::Differs);
-            left = left.or(changed.map(|tag| (pod, tag.clone())));
-            items.push(item);
-        }
-    }
-    head.model =
-        Model::Selection(Box::new(Selection { selector: text.clone(), purpose: summary, omitted }));
-    let mark = if matched == 0 { StatusIcon::NotReady } else { StatusIcon::Plain };
-    head.state = state(mark, t!("shared-view-pods", count = matched));
-    let mut answer =
-        marked(mark, t!("labels-view-matches", selector = text, count = matched, total = all));
-    if text.is_empty() {
-        answer.text = t!("labels-view-no-selector", name);
-    }
-    if let Some((pod, tag)) = left {
-        let wanted =
-            match_labels.iter().find(|(key, _)| *key == tag.key).map_or("", |(_, value)| value);
-        answer.text = t!("labels-view-relabeled", selector = text, count = matched, total = all);
-        let gone_since = pod.metadata.creation_timestamp;
-        let made = |item: &&mut Item| {
-            let key = Key::new(item.namespace.as_str(), item.name.as_str());
-            let created = world.get::<Pod>(&key).and_then(|pod| pod.metadata.creation_timestamp);
-            !item.edges.is_empty() && created > gone_since
-        };
-        if let Some(new) = items.iter_mut().find(made) {
-            new.state.note = t!("labels-view-replacement").into();
-        }
-        let place = in_namespace(&about.key.namespace);
-        let line = format!(
-            "kubectl label pod {} {}={wanted} --overwrite{place}",
-            pod.metadata.name, tag.key
-        );
-        answer.help.push(help(t!("labels-view-restore"), line));
-    }
+    let replacement = released.and_then(|pod| replacement(cx, &selector, pod, &matching));
+    items.extend(matching_items(cx, &selector, matching, &head.key, replacement));
+    items.extend(selector.deleted_pods(cx, &head.key));
+    items.extend(other_items(cx, &selector, others));
+
+    head.facts.insert(0, fact("selector", text));
+    head.state = state(answer.mark, t!("shared-view-pods", count = selection.matching));
+    head.model = Model::Selection(Box::new(selection));
     items.insert(0, head);
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
-/// Returns a Pod's item with its labels. Those that the selector tests come first.
-fn pod_item(pod: &Pod, relation: Match, match_labels: &[(Str, Str)], head: &str) -> Item {
-    let shown = pod.metadata.labels.iter().filter(|(key, _)| key.as_str() != HASH);
-    let tags = shown.map(|(key, value)| {
-        let fit = match match_labels.iter().find(|(wanted_key, _)| wanted_key == key) {
-            Some((_, wanted)) if wanted == value => Fit::Fits,
-            Some(_) if relation == Match::Orphaned => Fit::Differs,
-            _ => Fit::Plain,
+/// Returns the item and the selector of the Service or Deployment.
+fn subject(cx: &DiagramContext<'_>) -> Option<(Item, PodSelector)> {
+    let key = &cx.about.key;
+    let name = &key.name;
+
+    let (mut item, selector, handle, purpose) = if cx.about.kind == "Service" {
+        let service = cx.world.get::<Service>(key)?;
+        let selector = PodSelector::of_service(service);
+        let purpose = t!("labels-view-service", name, labels = selector.0.requirements().len());
+        (of_object(service, key), selector, selector_handle(service, key), purpose)
+    } else {
+        let deployment = cx.world.get::<Deployment>(key)?;
+        let selector = Selector::of(&deployment.spec.selector);
+        let selector = PodSelector(selector.unwrap_or_else(|_| Selector::nothing()));
+        let pods = count(deployment.spec.replicas.unwrap_or(1));
+        let labels = selector.0.requirements().len();
+
+        let target = Target { resource: "deployment", key };
+        let handle = target.handle(HandleKind::Selector, t!("handle-selector", name), &[]);
+        let handle = handle.unless(Some(t!("handle-selector-immutable")));
+        (
+            of_object(deployment, key),
+            selector,
+            handle,
+            t!("labels-view-deployment", name, pods, labels),
+        )
+    };
+
+    item.handles.push(handle);
+    item.facts.push(fact(t!("labels-view-purpose"), purpose));
+    Some((item, selector))
+}
+
+/// Counts the subject's ready endpoints, if it's a Service that can have any.
+fn ready_endpoints(cx: &DiagramContext<'_>) -> Option<u32> {
+    let service = cx.world.get::<Service>(&cx.about.key).filter(|_| cx.about.kind == "Service")?;
+    let endpoints = backends(cx.world, &cx.about.key);
+    let ready = endpoints.values().filter(|endpoint| endpoint.is_serving()).count();
+    (service.spec.type_ != "ExternalName").then_some(ready as u32)
+}
+
+/// Returns the item for the Service's clients. It's ready if they sent requests recently.
+fn clients(cx: &DiagramContext<'_>) -> Item {
+    let state = match cx.traffic.clients(&cx.about.key).count() {
+        0 => state(StatusIcon::Plain, ""),
+        count => state(StatusIcon::Ready, t!("shared-view-pods", count)),
+    };
+    Item { state, ..plain(CLIENTS, Kind::Client, t!("service-view-clients")) }
+}
+
+/// Returns whether a Pod matched the selector, until a change of labels made its ReplicaSet release it.
+fn is_released(cx: &DiagramContext<'_>, selector: &PodSelector, pod: &Pod) -> bool {
+    let meta = &pod.metadata;
+    let has_lost_owner = meta.labels.get(HASH).is_some() && meta.owner_references.is_empty();
+    // The history of labels is short, so a Deployment also recognizes its Pods by name.
+    let is_ours = || cx.about.kind == "Deployment" && cx.about.key.name == workload_name(pod);
+    has_lost_owner && (selector.left_at(cx.world, pod).is_some() || is_ours())
+}
+
+/// Returns the name of the Pod that a ReplicaSet created when it released another.
+fn replacement<'a>(
+    cx: &DiagramContext<'_>,
+    selector: &PodSelector,
+    released: &Pod,
+    matching: &[&'a Pod],
+) -> Option<&'a Str> {
+    /// Timestamps are rounded down to seconds.
+    const ROUNDING: Duration = Duration::secs(1);
+    let left_at = selector.left_at(cx.world, released)?;
+
+    let is_replacement = |pod: &&&Pod| {
+        let created = pod.metadata.creation_timestamp.map(|time| time.instant());
+        pod.metadata.generate_name == released.metadata.generate_name
+            && created.is_some_and(|at| at + ROUNDING > left_at && at < left_at + ROUNDING)
+    };
+    matching.iter().find(is_replacement).map(|pod| &pod.metadata.name)
+}
+
+/// Returns the items for the matching Pods and their labels.
+fn matching_items(
+    cx: &DiagramContext<'_>,
+    selector: &PodSelector,
+    mut pods: Vec<&Pod>,
+    head: &str,
+    replacement: Option<&Str>,
+) -> Vec<Item> {
+    let key = &cx.about.key;
+    let dropped = truncate(&mut pods, PODS_MAX, |pod| pod_problem(pod).is_some());
+    let endpoints = match cx.about.kind {
+        "Service" => backends(cx.world, key),
+        _ => BTreeMap::new(),
+    };
+
+    let mut items = Vec::new();
+    for pod in &pods {
+        let ip = &pod.status.pod_ip;
+        let endpoint = endpoints.get(ip).filter(|it| it.pod == Some(Key::of(&pod.metadata)));
+        let backend = endpoint.map(|endpoint| endpoint.model(cx, ip)).unwrap_or_default();
+
+        let mut item = Item {
+            parent: Some(head.into()),
+            edges: vec![Edge { to: head.into(), word: String::new(), live: true }],
+            model: Model::Backend(Box::new(backend)),
+            ..of_pod(pod)
         };
-        Tag { key: key.to_string(), value: value.to_string(), fit }
-    });
-    let mut item = Item { tags: tags.collect(), model: Model::Match(relation), ..of_pod(pod) };
-    base::sort::by_key(&mut item.tags, |tag| (tag.fit == Fit::Plain, tag.fit == Fit::Fits));
-    match relation {
-        Match::Selected => {
-            item.edges.push(Edge { to: head.into(), word: String::new(), live: true })
+        if replacement == Some(&pod.metadata.name) {
+            item.state.note = t!("labels-view-replacement").into();
         }
-        Match::Orphaned => item.state.note = t!("labels-view-orphaned").into(),
-        Match::Other => {}
+        items.extend(with_labels(item, selector, pod, pods.len()));
     }
-    item
+
+    let table = listing("Pod", &key.namespace, &selector.0.to_string());
+    items.extend(overflow_item(Some(head), dropped, table));
+    items
+}
+
+/// Returns the items for the Pods that don't match, and their labels.
+fn other_items(cx: &DiagramContext<'_>, selector: &PodSelector, mut pods: Vec<&Pod>) -> Vec<Item> {
+    let has_left =
+        |pod: &Pod| selector.left_at(cx.world, pod).is_some() || is_released(cx, selector, pod);
+    // Those that left come first, so that they are the last healthy Pods to be dropped.
+    base::sort::by_cached_key(&mut pods, |pod| !has_left(pod));
+    let dropped = truncate(&mut pods, PODS_MAX, |pod| pod_problem(pod).is_some());
+
+    let mut items = Vec::new();
+    for pod in &pods {
+        let backend = Backend { has_left: has_left(pod), ..Backend::default() };
+        let mut item = Item { model: Model::Backend(Box::new(backend)), ..of_pod(pod) };
+        if is_released(cx, selector, pod) {
+            item.state.note = t!("labels-view-orphaned").into();
+        }
+        items.extend(with_labels(item, selector, pod, pods.len()));
+    }
+
+    items.extend(overflow_item(None, dropped, listing("Pod", &cx.about.key.namespace, "")));
+    items
+}
+
+/// Returns a Pod's item with its labels as tags, followed by their items unless the group is large.
+fn with_labels(item: Item, selector: &PodSelector, pod: &Pod, group_size: usize) -> Vec<Item> {
+    let labels = selector.labels(pod, false);
+    let mut items = if group_size <= LABELED_MAX { labels.items(&item) } else { Vec::new() };
+    items.insert(0, Item { tags: labels.tags(), ..item });
+    items
+}
+
+fn summary(
+    cx: &DiagramContext<'_>,
+    selector: &PodSelector,
+    selection: &Selection,
+    released: Option<&Pod>,
+) -> Answer {
+    let count = selection.matching;
+    let total = count + selection.others;
+    let mark = if count == 0 { StatusIcon::NotReady } else { StatusIcon::Plain };
+
+    let text = match (selection.selector.as_str(), released) {
+        ("", _) => t!("labels-view-no-selector", name = cx.about.key.name),
+        (selector, Some(_)) => t!("labels-view-relabeled", selector, count, total),
+        (selector, None) => t!("labels-view-matches", selector, count, total),
+    };
+    let help = released.and_then(|pod| restore(selector, pod));
+    Answer { help: Vec::from_iter(help), ..marked(mark, text) }
+}
+
+/// Returns the command that gives a Pod the first label that it needs to match again.
+fn restore(selector: &PodSelector, pod: &Pod) -> Option<Help> {
+    let meta = &pod.metadata;
+    let mut requirements = selector.0.requirements().iter();
+    let unmet = requirements.find(|it| !it.matches(meta.labels.get(it.key()).map(Str::as_str)))?;
+    let (key, value) = (unmet.key(), selector.0.exact(unmet.key())?);
+
+    let place = in_namespace(&meta.namespace);
+    let line = format!("kubectl label pod {} {key}={value} --overwrite{place}", meta.name);
+    Some(help(t!("labels-view-restore"), line))
 }

@@ -24,6 +24,7 @@ mod node_resources;
 mod pod;
 mod race;
 mod rbac;
+mod selection;
 mod service;
 pub(crate) mod service_health;
 mod starters;
@@ -44,9 +45,11 @@ use crate::world::{ChangedObject, World};
 pub(crate) use application::dependencies::DependencyTracker;
 pub use application::observed::ObservedCalls;
 pub use config::shown as settings_shown;
+pub(crate) use labels::CLIENTS;
 pub(crate) use namespace::extensions::is_extension;
 pub(crate) use network_policy::describe_allowed;
-pub use service::{client_key, endpoint_key, service_key};
+pub(crate) use service::requests::{is_sent_from_outside, request_pulse};
+pub use service::{client_key, service_key};
 
 /// The object that a diagram focuses on. The default value means the whole cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -233,8 +236,8 @@ pub static ENTRIES: &[Entry] = &[
     Entry {
         view: View::Labels,
         about: &["Deployment", "Service"],
-        reads: &["Pod", "Deployment", "ReplicaSet", "Service"],
-        ticks: None,
+        reads: &["Pod", "Deployment", "ReplicaSet", "Service", "EndpointSlice"],
+        ticks: SECOND,
         draws: DrawStrategy::Whole(labels::draw),
     },
     Entry {

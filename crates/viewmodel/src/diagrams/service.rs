@@ -1,16 +1,22 @@
 //! The Service diagram: clients, the cluster IP and ports, the endpoints, and Pods that almost
 //! match the selector.
 
+mod handles;
+pub mod requests;
+
 use api::core::v1::{Pod, Service, ServicePort};
 use api::object::Key;
+use api::selector::Selector;
 use base::{BTreeMap, Str};
 use i18n::t;
 use protocol::model::service as model;
-use protocol::{Answer, Edge, Fit, Item, Kind, Model, StatusIcon, Tag};
+use protocol::{Answer, Edge, Item, Kind, Model, StatusIcon};
 
 use super::limit::{has_problem, listing, overflow_item, truncate};
+use super::selection::{LABELED_MAX, PodSelector, selector_handle};
 use super::service_health;
 use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
+use crate::external::VISITORS;
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
 use crate::status::pod_state;
 use crate::world::World;
@@ -18,13 +24,15 @@ use diagnosis::ServiceFault;
 
 /// The maximum number of endpoints shown.
 const PODS_MAX: usize = 130;
+/// The maximum number of Pods shown that left the Service when their labels changed.
+const FORMER_MAX: usize = 8;
 /// The maximum number of client Pods shown.
 const CLIENTS_MAX: usize = 12;
 /// The maximum number of Pods searched for those that should be endpoints but aren't.
 const SCANNED_MAX: usize = 10_000;
 
 /// Returns the item key of a Service's endpoint.
-pub fn endpoint_key(service: &Key, ip: &str) -> String {
+fn endpoint_key(service: &Key, ip: &str) -> String {
     format!("endpoint/{}/{}/{ip}", service.namespace, service.name)
 }
 
@@ -37,10 +45,11 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut head = head(cx, service, first, &backends);
     let near = near(cx.world, service, key, &backends);
     let waiting = waiting(cx.world, service, key);
+    let pod_selector = PodSelector::of_service(service);
+
     let mut members: Vec<Member<'_>> =
         backends.iter().map(|(ip, end)| Member::Endpoint(ip, end)).collect();
-    members
-        .extend(near.iter().map(Member::Near).chain(waiting.iter().copied().map(Member::Waiting)));
+    members.extend(waiting.iter().copied().map(Member::Waiting));
     let dropped = truncate(&mut members, PODS_MAX, |member| member.is_failing(cx.world));
     let mut items = Vec::new();
     for member in members {
@@ -48,19 +57,22 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             Member::Endpoint(ip, end) => {
                 let to = endpoint_key(key, ip);
                 head.edges.push(Edge { to, word: String::new(), live: end.ready });
-                items.extend(endpoint_items(cx, service, ip, end));
+                items.extend(endpoint_items(cx, ip, end));
             }
-            Member::Near(near) => items.push(near.item(service, &head.key)),
-            Member::Waiting(pod) => items.push(backend(pod, service, &head.key)),
+            Member::Waiting(pod) => {
+                items.push(Item { parent: Some(head.key.clone()), ..of_pod(pod) });
+            }
         }
     }
+    add_labels(cx.world, &pod_selector, &mut items);
+    items.extend(pod_selector.deleted_pods(cx, &head.key));
+    items.extend(unselected_items(cx, &pod_selector, &near, &head.key));
+
     let pods = listing("Pod", &key.namespace, &selector(service));
     items.extend(overflow_item(Some(&head.key), dropped, pods));
-    let mut clients: Vec<&Key> = cx.traffic.clients(key).collect();
-    clients.retain(|client| cx.world.get::<Pod>(client).is_some());
-    let dropped = truncate(&mut clients, CLIENTS_MAX, |_| false);
-    items.extend(clients.into_iter().filter_map(|key| client(cx, key, &backends)));
-    items.extend(overflow_item(None, dropped, listing("Pod", "", "")));
+
+    items.extend(external_client(service));
+    items.extend(client_pods(cx).take(CLIENTS_MAX).filter_map(|key| client(cx, key, &backends)));
     items.extend(cx.facts.rules(key).iter().enumerate().map(|(i, rule)| Item {
         parent: Some(head.key.clone()),
         ..plain(&format!("rule/{i}"), Kind::Rule, rule)
@@ -79,10 +91,76 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     DiagramContent { items, answer: trouble.unwrap_or(answer), ..DiagramContent::default() }
 }
 
-/// An endpoint, or a Pod that the diagram shows although it isn't one.
+/// Returns the items for the Pods that were probably meant to match the selector, or once did.
+fn unselected_items(
+    cx: &DiagramContext<'_>,
+    selector: &PodSelector,
+    near: &[NearMatch<'_>],
+    service: &str,
+) -> Vec<Item> {
+    let namespace = &cx.about.key.namespace;
+    let mut shown: Vec<&NearMatch<'_>> = near.iter().collect();
+    let dropped = truncate(&mut shown, PODS_MAX, |near| has_problem(pod_state(near.pod).mark));
+    let mut items: Vec<Item> = shown.into_iter().map(|near| near.item(service)).collect();
+
+    let pods = cx.world.within::<Pod>(namespace).take(SCANNED_MAX).map(|(_, pod)| pod);
+    let is_near = |pod: &Pod| near.iter().any(|near| near.pod.metadata.name == pod.metadata.name);
+    let former = pods.filter(|pod| selector.left_at(cx.world, pod).is_some() && !is_near(pod));
+    items.extend(former.take(FORMER_MAX).map(|pod| {
+        let model = model::Backend { has_left: true, ..model::Backend::default() };
+        Item { model: Model::Backend(Box::new(model)), ..of_pod(pod) }
+    }));
+
+    add_labels(cx.world, selector, &mut items);
+    items.extend(overflow_item(None, dropped, listing("Pod", namespace, "")));
+    items
+}
+
+/// Adds the labels that the selector tests to the Pods among `items`.
+fn add_labels(world: &World, selector: &PodSelector, items: &mut Vec<Item>) {
+    let has_chips = items.iter().filter(|item| item.kind == Kind::Pod).count() <= LABELED_MAX;
+    let mut chips = Vec::new();
+
+    for item in items.iter_mut().filter(|item| item.kind == Kind::Pod) {
+        let key = Key::new(item.namespace.as_str(), item.name.as_str());
+        let Some(pod) = world.get::<Pod>(&key) else { continue };
+        let is_mistaken = matches!(&item.model, Model::Backend(it) if !it.mismatch.is_empty());
+
+        let mut labels = selector.labels(pod, is_mistaken);
+        labels.retain_tested();
+        item.tags = labels.tags();
+        if has_chips {
+            chips.extend(labels.items(item));
+        }
+    }
+    items.extend(chips);
+}
+
+/// Returns the Pods that recently sent requests to the Service, and still exist.
+fn client_pods<'a>(cx: &'a DiagramContext<'_>) -> impl Iterator<Item = &'a Key> {
+    cx.traffic.clients(&cx.about.key).filter(|client| cx.world.get::<Pod>(client).is_some())
+}
+
+/// Returns the item for clients outside the cluster, if they can reach the Service.
+fn external_client(service: &Service) -> Option<Item> {
+    let has_node_port = service.spec.ports.iter().any(|port| port.node_port != 0);
+    let is_exposed = has_node_port || !external_addresses(service).is_empty();
+    is_exposed.then(|| Item {
+        spoken: t!("cluster-clients-description").into(),
+        ..plain(VISITORS, Kind::Client, t!("service-view-external-client"))
+    })
+}
+
+/// Returns the addresses that kubectl prints under EXTERNAL-IP.
+fn external_addresses(service: &Service) -> Vec<String> {
+    let balancers = service.status.load_balancer.ingress.iter();
+    let assigned = balancers.map(|it| if it.ip.is_empty() { &it.hostname } else { &it.ip });
+    assigned.chain(&service.spec.external_ips).map(ToString::to_string).collect()
+}
+
+/// An endpoint, or a selected Pod that isn't one yet.
 enum Member<'a> {
     Endpoint(&'a Str, &'a Endpoint),
-    Near(&'a NearMatch<'a>),
     Waiting(&'a Pod),
 }
 
@@ -91,7 +169,6 @@ impl Member<'_> {
         let pod = match self {
             Member::Endpoint(_, end) if end.ready => None,
             Member::Endpoint(_, end) => end.pod.as_ref().and_then(|pod| world.get::<Pod>(pod)),
-            Member::Near(_) => return true,
             Member::Waiting(pod) => Some(*pod),
         };
         pod.is_some_and(|pod| has_problem(pod_state(pod).mark))
@@ -110,7 +187,7 @@ fn waiting<'a>(world: &'a World, service: &Service, key: &Key) -> Vec<&'a Pod> {
 
 /// Formats a Service's selector as `kubectl get -l` takes it.
 fn selector(service: &Service) -> String {
-    pairs(service.spec.selector.iter()).replace(", ", ",")
+    Selector::from_labels(service.spec.selector.iter()).to_string()
 }
 
 /// Counts the ready Pods that respond, if only some of them listen on the target port.
@@ -146,16 +223,39 @@ fn client(cx: &DiagramContext<'_>, key: &Key, backends: &BTreeMap<Str, Endpoint>
 
 /// An endpoint of the Service.
 #[derive(Clone)]
-struct Endpoint {
-    pod: Option<Key>,
+pub(super) struct Endpoint {
+    pub pod: Option<Key>,
     /// The EndpointSlice's first port, if its protocol is TCP.
     port: Option<u16>,
     ready: bool,
     terminating: bool,
 }
 
+impl Endpoint {
+    /// Returns whether the endpoint counts as ready.
+    pub fn is_serving(&self) -> bool {
+        self.ready && !self.terminating
+    }
+
+    /// Returns the endpoint's model, with the requests that it received through the subject.
+    pub fn model(&self, cx: &DiagramContext<'_>, ip: &str) -> model::Backend {
+        let pod = self.pod.as_ref().and_then(|pod| cx.world.get::<Pod>(pod));
+        let is_closed = pod.zip(self.port).is_some_and(|(pod, port)| cx.facts.is_closed(pod, port));
+        let seen = cx.traffic.service_requests.of(&cx.about.key).zip(ip.parse().ok());
+
+        model::Backend {
+            address: self.port.map_or_else(|| ip.to_owned(), |port| format!("{ip}:{port}")),
+            routed: self.ready,
+            is_closed: self.ready && is_closed,
+            requests: seen.map_or(0, |(requests, ip)| requests.count(ip)),
+            latest: seen.is_some_and(|(requests, ip)| requests.latest == Some(ip)),
+            ..model::Backend::default()
+        }
+    }
+}
+
 /// Returns the endpoints of a Service, by IP address.
-fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
+pub(super) fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
     let mut all = BTreeMap::new();
     let ends =
         world.slices_of(key).flat_map(|slice| slice.endpoints.iter().map(move |end| (slice, end)));
@@ -181,26 +281,13 @@ fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
 }
 
 /// Returns the items for an endpoint and its Pod.
-fn endpoint_items(
-    cx: &DiagramContext<'_>,
-    service: &Service,
-    ip: &str,
-    end: &Endpoint,
-) -> Vec<Item> {
+fn endpoint_items(cx: &DiagramContext<'_>, ip: &str, end: &Endpoint) -> Vec<Item> {
     let key = &cx.about.key;
     let pod = end.pod.as_ref().and_then(|pod| cx.world.get::<Pod>(pod));
-    let seen = cx.traffic.service_requests.of(key).zip(ip.parse().ok());
-    let requests = seen.map_or(0, |(requests, ip)| requests.count(ip));
-    let model = Model::Backend(Box::new(model::Backend {
-        address: end.port.map_or_else(|| ip.to_owned(), |port| format!("{ip}:{port}")),
-        node: pod.map(|pod| pod.spec.node_name.to_string()).unwrap_or_default(),
-        routed: end.ready,
-        is_closed: end.ready
-            && pod.zip(end.port).is_some_and(|(pod, port)| cx.facts.is_closed(pod, port)),
-        mismatch: String::new(),
-        requests,
-        latest: seen.is_some_and(|(requests, ip)| requests.latest == Some(ip)),
-    }));
+    let backend = end.model(cx, ip);
+    let requests = backend.requests;
+    let model = Model::Backend(Box::new(backend));
+
     let parent = service_key(key);
     let status = match (end.terminating, end.ready) {
         (true, _) => state(StatusIcon::Terminating, t!("service-view-terminating")),
@@ -214,7 +301,7 @@ fn endpoint_items(
         ..plain(&endpoint_key(key, ip), Kind::Endpoint, ip)
     };
     let Some(pod) = pod else { return vec![Item { model, ..item }] };
-    let mut pod = Item { model, ..backend(pod, service, &parent) };
+    let mut pod = Item { model, parent: Some(parent.clone()), ..of_pod(pod) };
     if requests > 0 {
         pod.facts.push(fact(t!("service-view-requests"), requests.to_string()));
     }
@@ -230,18 +317,6 @@ fn endpoint_items(
     vec![pod, item]
 }
 
-/// Returns the item for a backend Pod, tagged with its values for the selector's keys.
-fn backend(pod: &Pod, service: &Service, parent: &str) -> Item {
-    let labels = &pod.metadata.labels;
-    let tags = service.spec.selector.iter().map(|(key, expected)| {
-        let value = labels.get(key);
-        let fit = if value == Some(expected) { Fit::Fits } else { Fit::Differs };
-        let value = value.map_or("", |value| value.as_str());
-        Tag { key: key.to_string(), value: value.into(), fit }
-    });
-    Item { parent: Some(parent.into()), tags: tags.collect(), ..of_pod(pod) }
-}
-
 /// A Pod that matches the selector except for one label.
 struct NearMatch<'a> {
     pod: &'a Pod,
@@ -251,14 +326,14 @@ struct NearMatch<'a> {
 }
 
 impl NearMatch<'_> {
-    /// Returns the Pod's item, as a child of the Service's item `parent`.
-    fn item(&self, service: &Service, parent: &str) -> Item {
+    /// Returns the Pod's item, with a broken edge to the item `service`.
+    fn item(&self, service: &str) -> Item {
         let word = t!("service-view-label-differs", actual = self.actual, expected = self.expected);
         let model = model::Backend { mismatch: self.labels().0, ..model::Backend::default() };
         Item {
-            edges: vec![Edge { to: parent.into(), word, live: false }],
+            edges: vec![Edge { to: service.into(), word, live: false }],
             model: Model::Backend(Box::new(model)),
-            ..backend(self.pod, service, parent)
+            ..of_pod(self.pod)
         }
     }
 
@@ -404,6 +479,9 @@ fn head(
     if !spec.cluster_ip.is_empty() {
         facts.push(fact("clusterIP", spec.cluster_ip.as_str()));
     }
+    let external_addresses = external_addresses(service);
+    let external_facts = external_addresses.iter();
+    facts.extend(external_facts.map(|address| fact(t!("service-view-external"), address.as_str())));
     let ports: Vec<model::Port> =
         spec.ports.iter().map(|port| port_model(port, first, problem)).collect();
     facts.extend(ports.iter().map(|model::Port { node_port, port, target, .. }| match node_port {
@@ -418,13 +496,18 @@ fn head(
     let model = model::Service {
         type_: spec.type_.to_string(),
         address: if has_endpoints { &spec.cluster_ip } else { &spec.external_name }.to_string(),
+        external_addresses,
         selector: selector(service),
         ports,
         has_endpoints,
         ready: staying.clone().filter(|end| end.ready).count() as u32,
         endpoints: staying.count() as u32,
+        client_pods: client_pods(cx).count() as u32,
     };
-    Item { facts, model: Model::Service(Box::new(model)), ..of_object(service, key) }
+
+    let mut handles = handles::target_ports(service, key);
+    handles.push(selector_handle(service, key));
+    Item { facts, handles, model: Model::Service(Box::new(model)), ..of_object(service, key) }
 }
 
 /// Returns a port's model. A named `targetPort` is resolved against the Pod `first`.
@@ -446,7 +529,8 @@ fn port_model(
         Some(declared) => format!("{target} ({})", declared.container_port),
         None => target,
     };
-    model::Port { node_port: port.node_port, port: port.port, target, is_wrong }
+    let protocol = port.protocol.to_string();
+    model::Port { node_port: port.node_port, port: port.port, protocol, target, is_wrong }
 }
 
 /// Returns the item key of a Service.

@@ -49,12 +49,11 @@ fn an_ingress_of_any_size_is_tidy() {
 }
 
 #[test]
-fn a_new_path_moves_nothing() {
+fn a_path_that_replaces_another_moves_nothing() {
     let key = format!("{INGRESS}#new");
     for paths in [3, 7] {
         let mut ops = ingress(paths, 1, 1);
-        // Drop the item for unmatched requests, because it moves to stay below all rules.
-        ops.pop();
+        ops.extend([format!("{INGRESS}#1"), "service/default/storefront#1".into()].map(Op::Remove));
         check_still(View::Ingress, ops, item(&key, Kind::Rule, Some(INGRESS)));
     }
 }

@@ -125,8 +125,8 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
             [] => std::slice::from_ref(&NULL),
             matches => matches,
         };
-        for (host, route_match) in
-            hosts.iter().flat_map(|host| matches.iter().map(move |m| (host, m)))
+        for (host, (m, route_match)) in
+            hosts.iter().flat_map(|host| matches.iter().enumerate().map(move |m| (host, m)))
         {
             let path = route_match.get("path").unwrap_or(&NULL);
             let header = |entry: &Json| (text(entry, "name"), text(entry, "value"));
@@ -145,6 +145,9 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
                     of: route.clone(),
                     at: format!("/spec/rules/{r}/backendRefs/{b}"),
                 },
+                path_at: path
+                    .get("value")
+                    .map(|_| format!("/spec/rules/{r}/matches/{m}/path/value")),
                 refused: refused.as_ref().map(|why| format!("{}: {why}", route.name)),
             });
         }

@@ -7,7 +7,7 @@ use i18n::t;
 use network::{Call, HopKind, HttpRequest, IpAddr, Ipv4Addr, Origin, Payload, Place, To, Trace};
 use protocol::{Help, StatusIcon};
 
-use super::routing::{PathRule, Port};
+use super::routing::PathRule;
 use super::{endpoint_counts, similar_service};
 use crate::diagrams::{DiagramContext, help, in_namespace};
 
@@ -113,6 +113,25 @@ pub fn probe_result(cx: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace
     ProbeResult { mark, word: http.status.to_string(), why, help }
 }
 
+/// Describes the response to a request for a rule that no controller applies. Whatever responds, such
+/// as the controller of another class, the request doesn't reach the rule's backend.
+pub fn unserved_result(trace: Option<&Trace>) -> ProbeResult {
+    let word = trace.map(status).unwrap_or_default();
+    let why = t!("ingress-view-rule-unserved").into();
+    ProbeResult { mark: StatusIcon::Failed, word, why, help: Vec::new() }
+}
+
+/// Returns a response's HTTP status, or else the connection error.
+pub fn status(trace: &Trace) -> String {
+    trace.http().map_or_else(|| trace.outcome.to_string(), |http| http.status.to_string())
+}
+
+/// Returns the Pod that the controller forwarded a request to.
+pub fn backend_pod(trace: &Trace) -> Option<Key> {
+    let (namespace, name) = last(trace)?.0.pod.clone()?;
+    Some(Key::new(namespace, name))
+}
+
 fn denied(trace: &Trace) -> bool {
     trace.hops.iter().any(|hop| matches!(hop.what, HopKind::Denied { .. }))
 }
@@ -138,15 +157,8 @@ fn by_controller(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<
         };
         return (t!("ingress-view-no-service", name), near.and_then(name_it).into_iter().collect());
     };
-    let is_there = service.spec.ports.iter().any(|port| match &path_rule.port {
-        Port::Name(name) => port.name == *name,
-        Port::Number(number) => port.port == *number,
-    });
-    if !is_there {
-        let wanted = match &path_rule.port {
-            Port::Name(name) => name.to_string(),
-            Port::Number(number) => number.to_string(),
-        };
+    if !path_rule.port.is_in(service) {
+        let wanted = path_rule.port.to_string();
         let first = service.spec.ports.first().map(|port| port.port);
         let fix = first.and_then(|port| {
             let value = match path_rule.text.kind {

@@ -1,5 +1,6 @@
 //! A routing model shared by Ingresses and Gateways, and the conversion of an Ingress into it.
 
+use api::core::v1::Service;
 use api::networking::v1::{Ingress, IngressBackend, IngressClass};
 use api::object::Key;
 use base::Str;
@@ -55,6 +56,8 @@ pub struct PathRule {
     pub split: String,
     /// The location of the backend reference in the manifest.
     pub text: FieldPath,
+    /// The JSON Pointer to the path, in the same object. `None` if the rule leaves the path out.
+    pub path_at: Option<String>,
     /// The reason that the Gateway didn't accept the route, if it didn't.
     pub refused: Option<String>,
 }
@@ -136,7 +139,24 @@ pub fn host_label(host: &str) -> &str {
     if host.is_empty() { t!("ingress-view-any-host") } else { host }
 }
 
+impl std::fmt::Display for Port {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Port::Number(number) => number.fmt(f),
+            Port::Name(name) => f.write_str(name),
+        }
+    }
+}
+
 impl Port {
+    /// Returns whether a Service has this port.
+    pub fn is_in(&self, service: &Service) -> bool {
+        service.spec.ports.iter().any(|port| match self {
+            Port::Name(name) => port.name == *name,
+            Port::Number(number) => port.port == *number,
+        })
+    }
+
     fn of(backend: &IngressBackend) -> Port {
         let port = backend.service.as_ref().map(|service| &service.port);
         match port {
@@ -194,14 +214,19 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             port: Port::of(backend),
             split: String::new(),
             text: FieldPath { kind: "ingress", of: key.clone(), at },
+            path_at: None,
             refused: None,
         };
     let mut path_rules = Vec::new();
     for (r, rule) in ingress.spec.rules.iter().enumerate() {
         for (p, path) in rule.http.iter().flat_map(|http| &http.paths).enumerate() {
             let kind = path.path_type.as_deref().unwrap_or("ImplementationSpecific");
-            let at = format!("/spec/rules/{r}/http/paths/{p}/backend/service");
-            path_rules.push(path_rule(&rule.host, &path.path, kind, &path.backend, at));
+            let entry = format!("/spec/rules/{r}/http/paths/{p}");
+            let at = format!("{entry}/backend/service");
+            path_rules.push(PathRule {
+                path_at: (!path.path.is_empty()).then(|| format!("{entry}/path")),
+                ..path_rule(&rule.host, &path.path, kind, &path.backend, at)
+            });
         }
     }
     if let Some(backend) = ingress.spec.default_backend.as_deref().filter(|_| path_rules.is_empty())

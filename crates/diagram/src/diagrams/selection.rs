@@ -1,0 +1,185 @@
+//! Draws what a selector selects, for the Labels and Service diagrams: the matching Pods in a
+//! region, the other Pods beside or below it, and each Pod's labels as chips.
+
+mod chips;
+mod plan;
+mod wires;
+
+use std::rc::Rc;
+
+use base::BTreeMap;
+use i18n::t;
+use protocol::{Item, Kind, Model, StatusIcon};
+
+use super::area::{listing, model, unsent};
+use super::fitting::slots;
+use super::pods::PodGrid;
+use super::subject::first_fitting;
+use crate::area::Area;
+use crate::board::Board;
+use crate::scene::{Folding, Scene};
+use crate::shapes::{Look, PillStyle, pill_width};
+use crate::text::width_of;
+pub use chips::{ChipStyle, selector_chip};
+pub use plan::{Group, Plan, Split};
+pub use wires::Source;
+
+/// The number of Pods whose names are worth enlarging the diagram less.
+const NAMES_MAX: usize = 24;
+
+/// The Pods of a diagram, and how to present them.
+pub struct Selected<'a> {
+    pub board: &'a Board,
+    /// The Service or Deployment.
+    pub subject: &'a Item,
+    pub selector: &'a str,
+    pub split: Split,
+    /// The ways to draw labels, best first.
+    pub chip_styles: Vec<ChipStyle>,
+    /// Whether each endpoint shows its address and gets its own wire, however many rows they take.
+    pub details_endpoints: bool,
+    /// The region's caption, from the longest form to the shortest.
+    pub captions: Vec<String>,
+    /// The caption of the Pods that don't match.
+    pub others_caption: String,
+    /// What the region says if it has no Pods.
+    pub empty_text: &'a str,
+}
+
+impl<'a> Selected<'a> {
+    /// Draws the Pods in an area, connected to the subject's card. Returns their positions.
+    pub fn draw(&self, scene: &mut Scene, area: Area, source: Source) -> Plan<'a> {
+        let plan = Plan::of(self, area);
+        let is_empty = self.matching().slots.iter().all(Option::is_none);
+
+        scene
+            .painter()
+            .region(plan.matching.area, if is_empty { Look::Absent } else { Look::Selected });
+        if is_empty {
+            let class = if plan.matching.area.h >= 100.0 { "t15 b q" } else { "t13 b q" };
+            scene.painter().paragraph(
+                plan.matching.area.padded(14.0, 10.0),
+                self.empty_text,
+                class,
+            );
+        } else {
+            let captions: Vec<&str> = self.captions.iter().map(String::as_str).collect();
+            draw_caption(scene, plan.matching.caption, &captions, "text-accent");
+        }
+        wires::draw(scene, self, &plan, source);
+
+        self.draw_group(scene, &plan.matching);
+        if let Some(others) = &plan.others {
+            draw_caption(scene, others.caption, &[&self.others_caption], "q");
+            self.draw_group(scene, others);
+        }
+        plan
+    }
+
+    /// Returns the matching Pods, and the endpoints that aren't Pods.
+    fn matching(&self) -> PodGrid<'a> {
+        let mut grid = PodGrid::of_children(self.board, self.subject, self.selector);
+        let endpoints = slots(self.board, Some(&self.subject.key), &[Kind::Endpoint]);
+        grid.slots
+            .extend(endpoints.into_iter().filter(|end| end.is_some_and(|it| it.edges.is_empty())));
+
+        // Two Pods stay in place while a third starts or stops.
+        if self.details_endpoints && grid.slots.len() == 2 {
+            grid.reserve = 3;
+        }
+        grid
+    }
+
+    /// Returns the Pods that don't match, starting with those that used to.
+    fn others(&self) -> PodGrid<'a> {
+        let mut slots = slots(self.board, None, &[Kind::Pod]);
+        base::sort::by_key(&mut slots, |slot| {
+            !slot.is_some_and(|pod| model!(pod, Backend).has_left)
+        });
+        let unsent = unsent(self.board, None, listing("Pod", &self.subject.namespace, ""));
+        PodGrid { slots, unsent, ..PodGrid::default() }
+    }
+
+    fn draw_group(&self, scene: &mut Scene, group: &Group<'_>) {
+        let pills = &group.placement.pills;
+        let detail = |(pod, pill): &(&Rc<Item>, Area)| {
+            (pod.key.clone(), self.detail(pod, *pill, group.chips.style))
+        };
+        let details: BTreeMap<String, String> = pills.iter().map(detail).collect();
+
+        let folding = scene.folding;
+        group.placement.draw(scene, &|pod| PillStyle {
+            look: self.outline(pod),
+            detail: details.get(&pod.key).map(String::as_str).filter(|text| !text.is_empty()),
+            is_background: false,
+        });
+        // Dots show a crowd better than a smaller diagram that is full of names.
+        if pills.len() + group.placement.dots.len() > NAMES_MAX && scene.folding == Folding::Dots {
+            scene.folding = folding;
+        }
+
+        for (pod, pill) in pills {
+            scene.cover([pill.x, pill.y, pill.w, pill.h]);
+            chips::draw(scene, self.board, pod, *pill, group.chips);
+        }
+    }
+
+    fn outline(&self, pod: &Item) -> Option<Look> {
+        let Model::Backend(backend) = &pod.model else { return None };
+        if backend.is_closed || !backend.mismatch.is_empty() {
+            return Some(Look::Failed);
+        }
+        (self.details_endpoints && backend.routed && backend.latest).then_some(Look::Active)
+    }
+
+    /// Returns what a ready Pod says in place of its status. Empty if there is nothing to add.
+    fn detail(&self, pod: &Item, pill: Area, chips: ChipStyle) -> String {
+        let backend = model!(pod, Backend);
+        let frame_w = pill_width(pod, pill.h) - width_of(&pod.label, "t15 b");
+        let class = if pill.h >= 68.0 { "t14" } else { "t12" };
+        let choose =
+            |texts: &[&str]| first_fitting(texts, pill.w - frame_w.max(68.0), class).to_owned();
+
+        if backend.is_closed {
+            return choose(&[t!("service-label-refused"), t!("service-label-refused-short")]);
+        }
+        if pod.state.mark != StatusIcon::Ready {
+            return String::new();
+        }
+        if !backend.mismatch.is_empty() {
+            return match chips {
+                ChipStyle::None => backend.mismatch.clone(),
+                _ => t!("service-label-not-selected").into(),
+            };
+        }
+        if !self.details_endpoints && !pod.state.note.is_empty() {
+            return pod.state.note.clone();
+        }
+        if backend.has_left {
+            return choose(&[t!("labels-label-left"), t!("service-label-not-selected")]);
+        }
+        if !self.details_endpoints || !backend.routed {
+            return String::new();
+        }
+
+        let requests = t!("service-label-requests", count = backend.requests);
+        match backend.requests {
+            0 => backend.address.clone(),
+            _ => choose(&[&format!("{} · {requests}", backend.address), &requests]),
+        }
+    }
+}
+
+/// Draws the first caption that fits, centered.
+fn draw_caption(scene: &mut Scene, area: Area, captions: &[&str], color: &str) {
+    let sizes = if area.h >= 28.0 { ["t18", "t14", "t12"] } else { ["t14", "t13", "t12"] };
+    let at = (area.center_x(), area.center_y());
+
+    for caption in captions {
+        for size in sizes {
+            if scene.painter().label_if_fits(at, area.w, caption, &format!("{size} b m {color}")) {
+                return;
+            }
+        }
+    }
+}

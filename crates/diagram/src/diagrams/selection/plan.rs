@@ -1,0 +1,235 @@
+//! Divides an area between the matching Pods and the others, and chooses each group's level of
+//! detail: Pods with chips, then only Pods, then dots.
+
+use protocol::Model;
+
+use super::Selected;
+use super::chips::{ChipStyle, Chips};
+use crate::area::Area;
+use crate::diagrams::pods::{Placement, PodGrid};
+use crate::shapes::pill_width;
+
+/// The space to the left of each Pod, for its wire.
+pub const GUTTER: f64 = 24.0;
+/// The gap between the groups.
+const GAP: f64 = 10.0;
+/// The shares of the area that the matching Pods can get, in percent. A crowded diagram is costly to
+/// arrange, so it tries fewer.
+const SHARES: [u8; 13] = [20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80];
+const CROWDED_SHARES: [u8; 3] = [35, 50, 65];
+const CROWDED_FROM: usize = 48;
+/// The smallest group.
+const GROUP_W_MIN: f64 = 150.0;
+const GROUP_H_MIN: f64 = 58.0;
+
+/// Where the Pods that don't match are.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Split {
+    /// To the right of the region.
+    Beside,
+    /// Below the region.
+    Below,
+}
+
+/// The positions of both groups.
+pub struct Plan<'a> {
+    pub matching: Group<'a>,
+    pub others: Option<Group<'a>>,
+}
+
+/// The positions of the Pods in one group.
+pub struct Group<'a> {
+    /// The whole space of the group.
+    pub area: Area,
+    pub caption: Area,
+    pub placement: Placement<'a>,
+    pub chips: Chips,
+    /// Whether each Pod has a gutter for its wire.
+    pub has_gutters: bool,
+    /// How much of the Pods can be seen. Greater than 0.
+    quality: f64,
+}
+
+/// A group's Pods, and the ways to draw them.
+struct Candidate<'a> {
+    grid: PodGrid<'a>,
+    /// The chips to try, best first.
+    chips: Vec<Chips>,
+    has_caption: bool,
+    wants_gutters: bool,
+}
+
+impl<'a> Plan<'a> {
+    /// The height below which the groups can't be stacked.
+    pub const STACKED_H_MIN: f64 = 2.0 * GROUP_H_MIN + GAP + 4.0;
+
+    /// Returns the arrangement that shows the most.
+    pub fn of(selected: &Selected<'a>, area: Area) -> Plan<'a> {
+        let matching = Candidate::new(selected, selected.matching(), true);
+        let others =
+            Candidate::new(selected, selected.others(), !selected.others_caption.is_empty());
+        if others.grid.slots.iter().all(Option::is_none) {
+            return Plan { matching: matching.best(area), others: None };
+        }
+
+        let all = matching.count() + others.count();
+        let fair_share = matching.count().max(1) as f64 / (all + 1) as f64;
+        let shares: &[u8] = if all < CROWDED_FROM { &SHARES } else { &CROWDED_SHARES };
+        let attempts = shares.iter().map(|percent| {
+            let share = f64::from(*percent) / 100.0;
+            let (first, second) = divide(area, selected.split, share);
+            let groups = (matching.best(first), others.best(second));
+
+            // Among equals, each Pod gets the same space.
+            (joint_quality(&groups.0, &groups.1) - 0.3 * (share - fair_share).abs(), groups)
+        });
+        let best = attempts.max_by(|a, b| a.0.total_cmp(&b.0));
+        let (_, (first, second)) = best.expect("there are shares to try");
+
+        // Pods on both sides look alike if they can.
+        let pill_h = |group: &Group<'_>| group.placement.pills.first().map(|(_, pill)| pill.h);
+        let are_labeled = first.chips.style.count() > 0 && second.chips.style.count() > 0;
+        let (Some(a), Some(b), true) = (pill_h(&first), pill_h(&second), are_labeled) else {
+            return Plan { matching: first, others: Some(second) };
+        };
+        let position = |group: &Group<'_>| {
+            selected.chip_styles.iter().position(|style| *style == group.chips.style).unwrap_or(0)
+        };
+        let style = position(&first).max(position(&second));
+        Plan {
+            matching: matching.limited(first, style, a.min(b)),
+            others: Some(others.limited(second, style, a.min(b))),
+        }
+    }
+}
+
+/// Rates two groups. The matching Pods matter more, but groups that both have chips end up looking
+/// like the smaller one.
+fn joint_quality(matching: &Group<'_>, others: &Group<'_>) -> f64 {
+    let separate = 1.5 * matching.quality.ln() + others.quality.ln();
+    if matching.chips.style.count() == 0 || others.chips.style.count() == 0 {
+        return separate;
+    }
+    0.8 * 2.5 * matching.quality.min(others.quality).ln() + 0.2 * separate
+}
+
+fn divide(area: Area, split: Split, share: f64) -> (Area, Area) {
+    let within = |length: f64, least: f64| (length * share).min(length - GAP - least).max(least);
+    match split {
+        Split::Beside => area.split_left(within(area.w, GROUP_W_MIN).round(), GAP),
+        Split::Below => area.split_top(within(area.h, GROUP_H_MIN).round(), GAP / 2.0),
+    }
+}
+
+impl<'a> Candidate<'a> {
+    fn new(selected: &Selected<'a>, grid: PodGrid<'a>, has_caption: bool) -> Candidate<'a> {
+        let measure = |style: &ChipStyle| Chips::of(*style, selected.board, &grid.slots);
+        let chips = selected.chip_styles.iter().map(measure).filter(|chips| chips.width > 0.0);
+        let chips = chips.collect();
+        Candidate { grid, chips, has_caption, wants_gutters: selected.details_endpoints }
+    }
+
+    fn count(&self) -> usize {
+        self.grid.slots.len() + self.grid.unsent.hidden as usize
+    }
+
+    /// Returns the best way to draw the Pods in an area.
+    fn best(&self, area: Area) -> Group<'a> {
+        let mut best = self.place(area, Chips::default(), false, None);
+        if !best.placement.dots.is_empty() || best.placement.pills.is_empty() {
+            return best;
+        }
+
+        let bare = self.wants_gutters.then(Chips::default);
+        for chips in self.chips.iter().copied().chain(bare) {
+            let group = self.place(area, chips, self.wants_gutters, None);
+            if group.quality > best.quality {
+                best = group;
+            }
+        }
+        best
+    }
+
+    /// Returns the group with another style and lower pills, unless that loses its chips.
+    fn limited(&self, group: Group<'a>, style: usize, pill_h: f64) -> Group<'a> {
+        let place = |chips: Chips| self.place(group.area, chips, group.has_gutters, Some(pill_h));
+        let attempts = [self.chips.get(style).copied().unwrap_or(group.chips), group.chips];
+        let fitting = attempts.into_iter().map(place).find(|it| it.quality > 0.6 * group.quality);
+        fitting.unwrap_or(group)
+    }
+
+    fn place(
+        &self,
+        area: Area,
+        chips: Chips,
+        has_gutters: bool,
+        pill_h_max: Option<f64>,
+    ) -> Group<'a> {
+        let is_roomy = area.h >= 200.0;
+        let (top, caption_h) = match (self.has_caption, is_roomy) {
+            (false, _) => (4.0, 0.0),
+            (true, false) => (10.0, 22.0),
+            (true, true) => (14.0, 30.0),
+        };
+        let side = if has_gutters && area.w >= 300.0 { 12.0 } else { 8.0 };
+        let (caption, rest) = area.inset(side).split_bottom(caption_h, 2.0);
+        let pods = rest.below(rest.y + top);
+
+        // A Pod's gutter is the space to the right of the previous one.
+        let gutter = if has_gutters { GUTTER } else { 0.0 };
+        let grid = PodGrid {
+            below_h: chips.below_h(),
+            beside_w: chips.beside_w() + gutter,
+            pill_h_max,
+            ..self.grid.clone()
+        };
+        let placement = grid.place(pods.moved(gutter, 0.0));
+
+        let quality = self.quality(&placement, chips, has_gutters);
+        Group { area, caption, placement, chips, has_gutters, quality }
+    }
+
+    /// Rates a placement: names count most, then wires, chips and the size of the pills.
+    fn quality(&self, placement: &Placement<'_>, chips: Chips, has_gutters: bool) -> f64 {
+        let existing =
+            self.grid.slots.iter().flatten().filter(|pod| pod.model != Model::DeletedPod);
+        let count = existing.count() + self.grid.unsent.hidden as usize;
+        let named = placement.pills.len();
+        if count == 0 && named == 0 {
+            return 1.0;
+        }
+
+        let Some((_, pill)) = placement.pills.first().filter(|_| named >= count) else {
+            let share = |part: usize| part as f64 / count as f64;
+            let is_plain = chips.style == ChipStyle::None && !has_gutters;
+            let seen = 8.0 * share(named + placement.dots.len()) + 8.0 * share(named);
+            return if is_plain { 4.0 + seen } else { 0.1 };
+        };
+
+        let details = match chips.style {
+            ChipStyle::None => 0.0,
+            ChipStyle::Below(count) => 34.0 + 5.0 * count as f64,
+            ChipStyle::SmallBelow(count) => 28.0 + 4.0 * count as f64,
+            ChipStyle::Beside => 35.0,
+            ChipStyle::SmallBeside => 30.0,
+        };
+        // A chip is never larger than its Pod.
+        if pill.h + 2.0 < chips.style.chip_h() {
+            return 0.1;
+        }
+
+        let widths = placement.pills.iter().map(|(pod, _)| pill_width(pod, pill.h.min(36.0)));
+        let chips_w = if chips.below_h() > 0.0 { chips.width } else { 0.0 };
+        let needed_w = widths.fold(0.0, f64::max).min(200.0).max(chips_w);
+        let whole = (pill.w / needed_w).clamp(0.05, 1.0);
+
+        // From 36 pixels, a pill has a status and a knob. That matters more than a chip in a Service.
+        let status = match (pill.h >= 36.0, self.wants_gutters) {
+            (false, _) => 0.0,
+            (true, false) => 10.0,
+            (true, true) => 36.0,
+        };
+        let wires = if has_gutters { 30.0 } else { 0.0 };
+        (20.0 + 0.6 * pill.h + status + details + wires) * whole.powi(4)
+    }
+}

@@ -1,0 +1,159 @@
+//! The wires from a Service or Deployment to its Pods. Each endpoint gets its own if there is space,
+//! and otherwise one arrow points at the region.
+
+use protocol::model::service::Backend;
+use protocol::{Item, Kind, Model};
+
+use super::plan::{GUTTER, Group};
+use super::{Plan, Selected};
+use crate::area::{Area, Point};
+use crate::diagrams::area::children;
+use crate::scene::Scene;
+use crate::shapes::Look;
+
+/// The least distance between a wire and the corner of a box.
+const CORNER: f64 = 26.0;
+
+/// The card that the wires start from.
+#[derive(Clone, Copy)]
+pub enum Source {
+    Above(Area),
+    Left(Area),
+}
+
+/// Draws the wires, and registers a route to each matching Pod.
+pub fn draw(scene: &mut Scene, selected: &Selected<'_>, plan: &Plan<'_>, source: Source) {
+    let group = &plan.matching;
+    let from = &selected.subject.key;
+    let pills = &group.placement.pills;
+    let entrance = source.to_region(group.area);
+
+    let look_of = |pod: &Item| match &pod.model {
+        Model::Backend(backend) => look(backend, selected.board.hides_causes),
+        _ => None,
+    };
+    let kinds = [Kind::Pod, Kind::Endpoint].into_iter();
+    let members = kinds.flat_map(|kind| children(selected.board, Some(from), kind));
+    let looks: Vec<Look> = members.filter_map(|pod| look_of(pod)).collect();
+
+    let routes: Option<Vec<Vec<Point>>> =
+        pills.iter().map(|(_, pill)| source.to_pod(group, *pill)).collect();
+    if let Some(routes) = routes.filter(|_| !looks.is_empty() && !pills.is_empty()) {
+        // Where wires overlap, the one that carries traffic is on top.
+        for layer in [Look::Failed, Look::Normal, Look::Ready] {
+            let wires =
+                pills.iter().zip(&routes).filter(|((pod, _), _)| look_of(pod) == Some(layer));
+            wires.for_each(|(_, route)| draw_wire(scene, route, layer));
+        }
+        for ((pod, _), route) in pills.iter().zip(&routes) {
+            scene.route_only(from, &pod.key, route);
+        }
+        return;
+    }
+
+    let overall = match selected.subject.kind {
+        Kind::Service => [Look::Ready, Look::Normal].into_iter().find(|look| looks.contains(look)),
+        _ => Some(Look::Active),
+    };
+    let is_idle = selected.selector.is_empty() && looks.is_empty();
+    draw_wire(
+        scene,
+        &entrance,
+        if is_idle { Look::Absent } else { overall.unwrap_or(Look::Failed) },
+    );
+
+    let dots = group.placement.dots.iter().map(|(pod, _)| pod);
+    for pod in pills.iter().map(|(pod, _)| pod).chain(dots) {
+        scene.route_only(from, &pod.key, &entrance);
+    }
+}
+
+/// Returns the look of the wire to a Pod, or `None` if the Service doesn't route to it. Green means
+/// that requests have taken the wire.
+fn look(backend: &Backend, hides_causes: bool) -> Option<Look> {
+    backend.routed.then_some(match backend {
+        Backend { is_closed: true, .. } => Look::Failed,
+        Backend { requests: 1.., .. } if !hides_causes => Look::Ready,
+        _ => Look::Normal,
+    })
+}
+
+/// Draws an arrow, or a wire that ends in a cross.
+fn draw_wire(scene: &mut Scene, route: &[Point], look: Look) {
+    let painter = scene.painter();
+    let ([.., before, end], Look::Failed) = (route, look) else {
+        return painter.arrow(route, look);
+    };
+
+    // The cross stays clear of the box that the wire leads to.
+    let back = |end: f64, before: f64| end - (end - before).clamp(-10.0, 10.0);
+    painter.wire(route, look);
+    painter.failure((back(end.0, before.0), back(end.1, before.1)));
+}
+
+impl Source {
+    /// Returns the straight line from the card to the edge of the region.
+    fn to_region(self, region: Area) -> [Point; 2] {
+        match self {
+            Source::Above(card) => {
+                let x = nearest(region.center_x(), card.x, card.right());
+                let x = nearest(x, region.x, region.right());
+                [(x, card.bottom()), (x, region.y)]
+            }
+            Source::Left(card) => {
+                let y = nearest(region.center_y(), card.y, card.bottom());
+                let y = nearest(y, region.y, region.bottom());
+                [(card.right(), y), (region.x, y)]
+            }
+        }
+    }
+
+    /// Returns the route to a pill, or `None` if it would have to cross other Pods.
+    fn to_pod(self, group: &Group<'_>, pill: Area) -> Option<Vec<Point>> {
+        let pills = || group.placement.pills.iter().map(|(_, pill)| *pill);
+        let all = pills().reduce(Area::union).filter(|_| group.placement.dots.is_empty())?;
+        let trunk = |pill: Area| pill.x - GUTTER + 1.0;
+        let y = pill.center_y();
+
+        let mut route = match self {
+            Source::Above(card) => {
+                let is_single_row = all.h <= pill.h + 1.0;
+                let x = if is_single_row { pill.center_x() } else { trunk(pill) };
+                let is_under_card = (card.x + 8.0..card.right() - 8.0).contains(&x);
+                let start = if is_under_card { x } else { nearest(x, card.x, card.right()) };
+                let lane = (card.bottom() + group.area.y) / 2.0;
+
+                let mut route = vec![(start, card.bottom())];
+                route.extend([(start, lane), (x, lane)].into_iter().filter(|_| !is_under_card));
+                match (is_single_row, group.has_gutters) {
+                    (true, _) => route.push((x, pill.y)),
+                    (false, true) => route.extend([(x, y), (pill.x, y)]),
+                    (false, false) => return None,
+                }
+                route
+            }
+            Source::Left(_) if !group.has_gutters => return None,
+            Source::Left(card) => {
+                // The wires start level with the nearest row, so that none has a small step.
+                let middle = self.to_region(group.area)[0].1;
+                let level = pills().map(Area::center_y).find(|y| (y - middle).abs() < 16.0);
+                let start = level.unwrap_or(middle);
+
+                let mut route = vec![(card.right(), start), (trunk(all), start)];
+                if pill.x > all.x + 1.0 {
+                    let lane = (all.y - 9.0).max((group.area.y + all.y) / 2.0);
+                    route.extend([(trunk(all), lane), (trunk(pill), lane)]);
+                }
+                route.extend([(trunk(pill), y), (pill.x, y)]);
+                route
+            }
+        };
+        route.dedup();
+        Some(route)
+    }
+}
+
+/// Returns the position on a side of a box that is nearest to `wanted`, away from the corners.
+fn nearest(wanted: f64, from: f64, to: f64) -> f64 {
+    wanted.min(to - CORNER).max(from + CORNER)
+}

@@ -1,0 +1,110 @@
+//! The cards that the Labels, Service and Ingress diagrams share: their subject and its clients.
+
+use std::rc::Rc;
+
+use protocol::{Handle, Item};
+
+use crate::area::Area;
+use crate::board::Board;
+use crate::marks::glyph_of;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Heading, Look, PANEL_RADIUS};
+use crate::text::width_of;
+
+/// The width of the chevron that opens the choice of subjects.
+pub const CHEVRON_W: f64 = 22.0;
+const DELETE_RADIUS: f64 = 13.0;
+
+/// The card of a diagram's subject, for layouts in which it isn't a header across the top.
+pub struct SubjectCard<'a> {
+    pub item: &'a Rc<Item>,
+    /// The line above the name, such as the kind.
+    pub caption: &'a str,
+    pub look: Look,
+    /// The place of the icon, caption and name, relative to the card.
+    pub title: Area,
+    /// The handle that deletes the subject, at the right end of `title`.
+    pub delete: Option<Handle>,
+}
+
+impl SubjectCard<'_> {
+    /// Draws the card. `contents` draws the rest of it, relative to its top-left corner.
+    pub fn draw(
+        &self,
+        scene: &mut Scene,
+        board: &Board,
+        area: Area,
+        contents: &dyn Fn(&mut Painter),
+    ) {
+        let has_choices = board.choices.len() > 1;
+        let chevron_w = if has_choices { CHEVRON_W } else { 0.0 };
+        let knob_w = if self.delete.is_some() { 2.0 * DELETE_RADIUS + 2.0 } else { 0.0 };
+        let (knob, text) = self.title.split_right(knob_w, 0.0);
+        let heading = Heading {
+            glyph: glyph_of(self.item.kind),
+            caption: self.caption,
+            name: &self.item.label,
+        };
+
+        // The chevron follows the name, so a long caption may reach over it.
+        let name_only = Heading { caption: "", ..heading };
+        let is_crowded = name_only.width(text.h) + chevron_w > text.w;
+        let text = if is_crowded { Area { w: text.w - chevron_w, ..text } } else { text };
+
+        let mut name = Area::default();
+        scene.cover([area.x, area.y, area.w, area.h]);
+        scene.object(self.item, area, PANEL_RADIUS, &mut |painter, card| {
+            painter.panel(card, self.look);
+            name = painter.heading(text, heading);
+            if has_choices {
+                let (x, y) = (name.right() + 4.0, name.center_y() - 7.0);
+                painter.glyph_as("h-choose", x, y, (16.0, 16.0), "line-icon quiet");
+            }
+
+            let center = (knob.right() - DELETE_RADIUS, knob.center_y());
+            painter.knob(center, DELETE_RADIUS, self.delete.as_ref());
+            contents(painter);
+        });
+
+        if has_choices {
+            scene.name_area = Some(Area { w: name.w + CHEVRON_W, ..name.moved(area.x, area.y) });
+        }
+    }
+}
+
+/// Draws a card for clients that aren't single Pods. `caption` is left out if it doesn't fit.
+pub fn client_card(scene: &mut Scene, client: &Rc<Item>, area: Area, caption: &str) {
+    /// The width of an icon beside the name, with the padding.
+    const ICON_W: f64 = 52.0;
+    let heading = Heading { glyph: "k-client", caption, name: &client.label };
+    let is_stacked = (area.h >= 64.0 && caption.is_empty())
+        || area.w < ICON_W + width_of(&client.label, "t13 b");
+
+    scene.cover([area.x, area.y, area.w, area.h]);
+    scene.object(client, area, PANEL_RADIUS, &mut |painter, card| {
+        painter.panel(card, Look::Normal);
+        if !is_stacked {
+            let inner = card.inset(10.0).centered(card.w, if card.h >= 54.0 { 40.0 } else { 34.0 });
+            painter.heading(inner.centered(heading.width(inner.h), inner.h), heading);
+            return;
+        }
+
+        let has_icon = card.h >= 48.0;
+        let inner =
+            card.centered(card.w - 8.0, if has_icon { (card.h - 12.0).min(60.0) } else { 18.0 });
+        let (name, icon) = inner.split_bottom(18.0, 2.0);
+        if has_icon {
+            painter.icon((icon.center_x(), icon.center_y()), icon.h.min(32.0), heading.glyph);
+        }
+
+        let class = if width_of(heading.name, "t15 b") <= name.w { "t15 b m" } else { "t12 b m" };
+        painter.name((name.center_x(), name.center_y()), name.w, heading.name, class);
+    });
+}
+
+/// Returns the first of the texts that fits a width, or else the last.
+pub fn first_fitting<'a>(texts: &[&'a str], width: f64, class: &str) -> &'a str {
+    let fitting = texts.iter().find(|text| width_of(text, class) <= width);
+    fitting.or(texts.last()).copied().unwrap_or_default()
+}

@@ -1,0 +1,54 @@
+//! The handles of the Ingress diagram, and the status codes that it shows.
+
+use protocol::{HandleKind, Kind, View};
+
+use super::Demo;
+use crate::page::Page;
+use crate::panes::PLAY;
+
+fn example(name: &str) -> Demo {
+    Demo { page: Page::example(name), view: View::Ingress }
+}
+
+/// Checks that the diagram shows the status that curl gets for a path of `shop.example`.
+#[track_caller]
+fn check_status(demo: &mut Demo, path: &str, want: &str) {
+    let curl = format!("curl -s -o /dev/null -w '%{{http_code}}' http://shop.example{path}");
+    assert_eq!(demo.run(&curl), want);
+
+    let (scene, _) = PLAY.draw(View::Ingress, &demo.page.boards[&View::Ingress]);
+    let rule = scene.items().find(|item| item.kind == Kind::Rule && item.label == path).unwrap();
+    assert_eq!(rule.state.word, want);
+    assert!(scene.texts().iter().any(|(text, _)| text == want));
+}
+
+#[test]
+fn the_path_and_backend_of_one_rule_change() {
+    const PATHS: &str = ".spec.rules[0].http.paths[*]";
+    let mut demo = example("ingress-path");
+
+    let command = demo.press(HandleKind::Path, "/api", "/v2");
+    let patch = r#"[{"op":"replace","path":"/spec/rules/0/http/paths/1/path","value":"/v2"}]"#;
+    assert_eq!(command, format!("kubectl patch ingress shop --type=json -p '{patch}'"));
+    assert_eq!(demo.get("ingress shop", &format!("{PATHS}.path")), "/ /v2");
+
+    demo.press(HandleKind::Backend, "/v2", "gone");
+    assert_eq!(demo.get("ingress shop", &format!("{PATHS}.backend.service.name")), "web gone");
+    check_status(&mut demo, "/", "200");
+    check_status(&mut demo, "/v2", "503");
+}
+
+#[test]
+fn the_handles_of_a_gateway_patch_its_route() {
+    let mut demo = example("gateway");
+    for (kind, input) in [(HandleKind::Path, "/moved"), (HandleKind::Backend, "other")] {
+        let command = demo.press(kind, "", input);
+        assert!(command.starts_with("kubectl patch httproute "), "{command}");
+        assert!(demo.get("httproutes -A", ".items[*].spec.rules").contains(input));
+    }
+}
+
+#[test]
+fn an_ingress_without_a_controller_shows_what_a_request_gets() {
+    check_status(&mut example("ingress-class"), "/", "404");
+}

@@ -1,0 +1,64 @@
+//! The handles of the Labels diagram.
+
+use protocol::{HandleKind, View};
+
+use super::Demo;
+use crate::panes::PLAY;
+
+fn texts(demo: &Demo) -> Vec<String> {
+    let (scene, _) = PLAY.draw(View::Labels, &demo.page.boards[&View::Labels]);
+    scene.texts().into_iter().map(|(text, _)| text).collect()
+}
+
+#[test]
+fn a_pod_leaves_and_rejoins_a_service_with_its_label() {
+    let commands = [
+        "kubectl run a --image=nginx --labels=app=web",
+        "kubectl run b --image=nginx --labels=app=web",
+        "kubectl expose pod a --name=web --port=80",
+    ];
+    let mut demo = Demo::new(&commands, View::Labels, Some("service/default/web"));
+    let endpoints = |demo: &mut Demo| {
+        let slices = "endpointslices -l kubernetes.io/service-name=web";
+        demo.get(slices, ".items[*].endpoints[*].targetRef.name")
+    };
+
+    assert_eq!(demo.press(HandleKind::RemoveLabel, "from b", ""), "kubectl label pod b app-");
+    assert_eq!(endpoints(&mut demo), "a");
+    assert!(texts(&demo).contains(&"No longer selected".into()));
+
+    assert_eq!(demo.press(HandleKind::AddLabel, "to b", ""), "kubectl label pod b app=web");
+    assert_eq!(endpoints(&mut demo).len(), "a b".len());
+    assert!(texts(&demo).contains(&"2 Pods match".into()));
+
+    let command = demo.press(HandleKind::Selector, "", "app=wbe");
+    assert_eq!(command, "kubectl set selector service web app=wbe");
+    assert_eq!(endpoints(&mut demo), "");
+    assert!(texts(&demo).contains(&"2 Pods don't match".into()));
+}
+
+#[test]
+fn a_deployment_keeps_its_selector_and_replaces_a_released_pod() {
+    let create = r#"echo '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},"spec":{
+        "selector":{"matchExpressions":[{"key":"app","operator":"In","values":["web","www"]}]},
+        "template":{"metadata":{"labels":{"app":"www"}},
+        "spec":{"containers":[{"name":"web","image":"nginx"}]}}}}' | kubectl apply -f -"#;
+    let mut demo = Demo::new(&[create], View::Labels, Some("deployment/default/web"));
+    let reason = demo.handle(HandleKind::Selector, "").command("", "default").unwrap_err();
+    assert!(reason.contains("immutable"), "{reason}");
+
+    let pod = demo.get("pods", ".items[*].metadata.name");
+    demo.press(HandleKind::RemoveLabel, "app", "");
+    assert_eq!(demo.get(&format!("pod {pod}"), ".metadata.ownerReferences"), "");
+    let drawn = texts(&demo);
+    assert!(
+        drawn.contains(&"Released".into()) && drawn.contains(&"Replacement".into()),
+        "{drawn:?}"
+    );
+
+    assert_eq!(
+        demo.press(HandleKind::AddLabel, "", ""),
+        format!("kubectl label pod {pod} app=web")
+    );
+    assert_eq!(demo.get("pods", ".items[*].status.phase"), "Running");
+}

@@ -1,0 +1,196 @@
+//! One row of the Ingress diagram: a rule, its Service and that Service's Pods, with their handles.
+
+use api::core::v1::{Pod, Service};
+use api::object::Key;
+use api::selector::Selector;
+use i18n::t;
+use network::Trace;
+use protocol::model::ingress::{Hop, Route};
+use protocol::{
+    Edge, Gauge, Handle, HandleKind, Item, Kind, Model, Pulse, StatusIcon, Syntax, Tone,
+};
+
+use super::endpoint_counts;
+use super::probe::{ProbeResult, backend_pod};
+use super::routing::PathRule;
+use crate::diagrams::limit::{listing, overflow_item, truncate};
+use crate::diagrams::service_key;
+use crate::external::VISITORS;
+use crate::handles::Target;
+use crate::item::{fact, of_object, of_pod, plain, state};
+use crate::status::pod_problem;
+use crate::world::World;
+
+/// A rule, and what a request for it gets.
+pub struct Row<'a> {
+    /// The key of the item for the Ingress or Gateway.
+    pub head: &'a str,
+    pub rule: &'a PathRule,
+    pub result: Option<&'a ProbeResult>,
+    /// Whether a controller serves the Ingress or Gateway.
+    pub is_served: bool,
+}
+
+impl Row<'_> {
+    /// Returns the items for the rule, then its Service, then at most `pods_max` Pods.
+    pub fn items(&self, world: &World, pods_max: usize) -> Vec<Item> {
+        let mut rule = self.rule_item(world);
+        let Some(key) = self.backend() else { return vec![rule] };
+
+        let service = Item { parent: Some(rule.key.clone()), ..self.service_item(world, &key) };
+        let live = rule.state.mark == StatusIcon::Ready;
+        rule.edges.push(Edge { to: service.key.clone(), word: String::new(), live });
+
+        let endpoints = world.slices_of(&key).flat_map(|slice| &slice.endpoints);
+        let targets = endpoints.filter_map(|endpoint| endpoint.target_ref.as_ref());
+        let mut pods: Vec<&Pod> = targets
+            .filter_map(|pod| world.get(&Key::new(key.namespace.clone(), pod.name.clone())))
+            .collect();
+        // A Pod with two IP addresses is in two EndpointSlices.
+        base::sort::by(&mut pods, |a, b| a.metadata.name.cmp(&b.metadata.name));
+        pods.dedup_by_key(|pod| pod.metadata.name.clone());
+        let dropped = truncate(&mut pods, pods_max, |pod| pod_problem(pod).is_some());
+
+        let parent = service.key.clone();
+        let mut items = vec![rule, service];
+        items.extend(pods.into_iter().map(of_pod).map(|pod| Item {
+            key: self.key_in_row(&pod.key),
+            parent: Some(parent.clone()),
+            ..pod
+        }));
+        items.extend(overflow_item(Some(&parent), dropped, listing("Pod", &key.namespace, "")));
+        items
+    }
+
+    /// Returns the animation of a request, as far along the row's `items` as it gets.
+    pub fn pulse(&self, items: &[Item], trace: &Trace) -> Pulse {
+        let fails_at = items.iter().find_map(|item| match &item.model {
+            Model::Route(route) => route.fails_at,
+            _ => None,
+        });
+        let reached = match fails_at {
+            Some(Hop::Rule) => 0,
+            Some(Hop::Service) => 1,
+            Some(Hop::Pods) | None => 2,
+        };
+
+        let mut path = vec![VISITORS.to_owned(), self.head.to_owned()];
+        path.extend(items.iter().take(reached).map(|item| item.key.clone()));
+        if let Some(pod) = backend_pod(trace).filter(|_| reached == 2) {
+            let is_it = |item: &&Item| item.kind == Kind::Pod && pod.name == item.name.as_str();
+            path.extend(items.iter().find(is_it).map(|item| item.key.clone()));
+        }
+
+        Pulse {
+            path,
+            tone: if fails_at.is_some() { Tone::Failed } else { Tone::Request },
+            caption: t!("ingress-view-client-caption", outcome = trace.outcome),
+            word: String::new(),
+            took: trace.latency.0.max(0) as u64,
+            count: 1,
+        }
+    }
+
+    fn backend(&self) -> Option<Key> {
+        Some(Key::new(self.rule.namespace.clone(), self.rule.service.clone()?))
+    }
+
+    /// Returns the key of an object's item in this row. Several rows can show the same object.
+    fn key_in_row(&self, object: &str) -> String {
+        let rule = self.rule;
+        let mut key = format!("{object}#{}{} {}", rule.host, rule.path, rule.kind);
+        if rule.text.kind == "httproute" {
+            key.push_str(&format!(" {}{}", rule.text.of.name, rule.text.at));
+        }
+        for (name, value) in &rule.headers {
+            key.push_str(&format!(" {name}={value}"));
+        }
+        key
+    }
+
+    fn rule_item(&self, world: &World) -> Item {
+        let rule = self.rule;
+        let mut item = Item {
+            parent: Some(self.head.to_owned()),
+            name: rule.host.to_string(),
+            spoken: t!("ingress-view-path-spoken", path = rule.name(false)),
+            facts: vec![fact("pathType", rule.kind.as_str())],
+            model: Model::Route(Box::new(self.model(world))),
+            handles: vec![self.path_handle()],
+            ..plain(&self.key_in_row(self.head), Kind::Rule, &rule.path)
+        };
+
+        if let Some(result) = self.result {
+            item.state = state(result.mark, result.word.as_str());
+            item.state.note.clone_from(&result.why);
+        }
+        item.facts.extend(rule.headers.iter().map(|(name, value)| fact(name, value.as_str())));
+        if !rule.split.is_empty() {
+            item.facts.push(fact("backendRefs", rule.split.as_str()));
+        }
+        item
+    }
+
+    fn model(&self, world: &World) -> Route {
+        let rule = self.rule;
+        let backend = self.backend();
+        let service = backend.as_ref().and_then(|key| world.get::<Service>(key));
+        let counts = service.and(backend.as_ref()).map(|key| endpoint_counts(world, key));
+
+        let is_failing = self.result.is_some_and(|result| result.mark != StatusIcon::Ready);
+        let first_obstacle = match service {
+            _ if !self.is_served || rule.refused.is_some() => Hop::Rule,
+            Some(service) if rule.port.is_in(service) => Hop::Pods,
+            _ => Hop::Service,
+        };
+
+        let headers: Vec<String> =
+            rule.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
+        let selector = service.map(|service| Selector::from_labels(service.spec.selector.iter()));
+        Route {
+            headers: headers.join(", "),
+            split: rule.split.clone(),
+            endpoints: counts.map(|(ready, all)| (ready as u32, all as u32)),
+            port: rule.port.to_string(),
+            selector: selector.map(|selector| selector.to_string()).unwrap_or_default(),
+            fails_at: is_failing.then_some(first_obstacle),
+        }
+    }
+
+    fn service_item(&self, world: &World, key: &Key) -> Item {
+        let item = match world.get::<Service>(key) {
+            Some(service) => {
+                let (ready, all) = endpoint_counts(world, key);
+                let text = t!("ingress-view-ready-pods", ready, all);
+                let gauge =
+                    Gauge { name: "ready".into(), value: ready as u64, max: all as u64, text };
+                Item { gauges: vec![gauge], ..of_object(service, key) }
+            }
+            None => Item {
+                state: state(StatusIcon::Failed, t!("ingress-view-not-found")),
+                ..plain("", Kind::Service, &key.name)
+            },
+        };
+
+        let label = t!("handle-backend", rule = self.rule.name(false));
+        let pointer = format!("{}/name", self.rule.text.at);
+        let handle = self.replace(HandleKind::Backend, label, &pointer, &key.name);
+        Item { key: self.key_in_row(&service_key(key)), handles: vec![handle], ..item }
+    }
+
+    fn path_handle(&self) -> Handle {
+        let rule = self.rule;
+        let label = t!("handle-path", rule = rule.name(false));
+        let pointer = rule.path_at.as_deref();
+
+        self.replace(HandleKind::Path, label, pointer.unwrap_or_default(), &rule.path)
+            .unless(pointer.is_none().then_some(t!("handle-no-path")))
+    }
+
+    /// Returns a handle that replaces one string in the Ingress or HTTPRoute.
+    fn replace(&self, kind: HandleKind, label: String, pointer: &str, value: &str) -> Handle {
+        let target = Target { resource: self.rule.text.kind, key: &self.rule.text.of };
+        let body = format!(r#"[{{"op":"replace","path":"{pointer}","value":{}}}]"#, Handle::INPUT);
+        target.json_patch(kind, label, &body).editing(value, Syntax::JsonString)
+    }
+}

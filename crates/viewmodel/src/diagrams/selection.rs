@@ -1,0 +1,175 @@
+//! What the Labels and Service diagrams share: a selector, and each Pod's labels compared with it.
+
+use api::core::v1::{Pod, Service};
+use api::object::Key;
+use api::selector::{Operator, Requirement, Selector};
+use base::{Instant, Str};
+use i18n::t;
+use protocol::model::labels::Label;
+use protocol::{Fit, Handle, HandleKind, Item, Kind, Model, Syntax, Tag};
+
+use super::DiagramContext;
+use crate::handles::Target;
+use crate::item::{of_deleted_pod, plain};
+use crate::memory::DELETED_POD_SHOWN;
+use crate::world::World;
+
+/// In a larger group of Pods, labels get no items of their own.
+pub const LABELED_MAX: usize = 40;
+/// The label that distinguishes the Pods of a Deployment's revisions.
+pub const HASH: &str = "pod-template-hash";
+/// The maximum number of label items per Pod.
+const LABELS_MAX: usize = 3;
+/// The maximum number of deleted Pods shown.
+const DELETED_MAX: usize = 8;
+/// The value that is offered for a key that only has to exist.
+const ANY_VALUE: &str = "true";
+
+/// The selector of a Service or Deployment. An empty one matches no Pod.
+pub struct PodSelector(pub Selector);
+
+/// A Pod's labels, and those that it lacks. The ones that keep it from matching come first.
+pub struct PodLabels<'a>(Vec<PodLabel<'a>>);
+
+struct PodLabel<'a> {
+    key: &'a str,
+    value: &'a str,
+    status: Label,
+}
+
+impl PodSelector {
+    /// Returns a Service's selector. An ExternalName Service ignores it.
+    pub fn of_service(service: &Service) -> PodSelector {
+        let labels = service.spec.selector.iter().filter(|_| service.has_pod_selector());
+        PodSelector(Selector::from_labels(labels))
+    }
+
+    /// Returns whether the selector matches a Pod in its namespace.
+    pub fn matches(&self, pod: &Pod) -> bool {
+        let labels = &pod.metadata.labels;
+        !self.0.is_everything() && self.0.matches(|key| labels.get(key).map(Str::as_str))
+    }
+
+    /// Returns when a change of labels ended a Pod's match, if one did.
+    pub fn left_at(&self, world: &World, pod: &Pod) -> Option<Instant> {
+        let (_, at) = world.memory.before_relabeling(pod).find(|(old, _)| self.matches(old))?;
+        (!self.matches(pod)).then_some(at)
+    }
+
+    /// Returns the matching Pods that were deleted moments ago, as children of `parent`.
+    pub fn deleted_pods(&self, cx: &DiagramContext<'_>, parent: &str) -> Vec<Item> {
+        let deleted = cx.world.memory.deleted_pods(cx.now, DELETED_POD_SHOWN).map(|(pod, _)| pod);
+        let ours = deleted
+            .filter(|pod| pod.metadata.namespace == cx.about.key.namespace && self.matches(pod));
+        let item = |pod| Item { parent: Some(parent.into()), ..of_deleted_pod(cx.world, pod) };
+        ours.take(DELETED_MAX).map(item).collect()
+    }
+
+    /// Compares a Pod's labels with the selector. `is_mistaken` says that it was meant to match.
+    pub fn labels<'a>(&'a self, pod: &'a Pod, is_mistaken: bool) -> PodLabels<'a> {
+        let labels = &pod.metadata.labels;
+        let requirements = self.0.requirements();
+
+        let status = |key: &Str, value: &str| {
+            let mut tests = requirements.iter().filter(|test| test.key() == key).peekable();
+            if tests.peek().is_none() {
+                Label::Untested
+            } else if tests.all(|test| test.matches(Some(value))) {
+                Label::Matches
+            } else if is_mistaken {
+                Label::Mistaken
+            } else {
+                Label::Differs
+            }
+        };
+        let present = labels.iter().map(|(key, value)| PodLabel {
+            key: key.as_str(),
+            value: value.as_str(),
+            status: status(key, value),
+        });
+        let mut all: Vec<PodLabel<'a>> =
+            present.filter(|label| label.key != HASH || label.status != Label::Untested).collect();
+
+        for test in requirements.iter().filter(|test| !test.matches(None)) {
+            let key = test.key().as_str();
+            if all.iter().all(|label| label.key != key) {
+                all.push(PodLabel { key, value: accepted_value(test), status: Label::Missing });
+            }
+        }
+
+        base::sort::by_key(&mut all, |label| match label.status {
+            Label::Mistaken | Label::Differs | Label::Missing => 0,
+            Label::Matches => 1,
+            Label::Untested => 2,
+        });
+        PodLabels(all)
+    }
+}
+
+/// Returns a value that satisfies a requirement for which the key must exist.
+fn accepted_value(requirement: &Requirement) -> &str {
+    match (requirement.operator(), requirement.values()) {
+        (Operator::Exists, _) | (_, []) => ANY_VALUE,
+        (_, [first, ..]) => first,
+    }
+}
+
+impl PodLabels<'_> {
+    /// Drops the labels that the selector doesn't test.
+    pub fn retain_tested(&mut self) {
+        self.0.retain(|label| label.status != Label::Untested);
+    }
+
+    /// Returns the labels that the Pod has.
+    pub fn tags(&self) -> Vec<Tag> {
+        let tag = |label: &PodLabel<'_>| {
+            let fit = match label.status {
+                Label::Missing => return None,
+                Label::Matches => Fit::Fits,
+                Label::Mistaken => Fit::Differs,
+                Label::Differs | Label::Untested => Fit::Plain,
+            };
+            Some(Tag { key: label.key.into(), value: label.value.into(), fit })
+        };
+        self.0.iter().filter_map(tag).collect()
+    }
+
+    /// Returns the first labels as children of the Pod's item, each with its Label handle.
+    pub fn items(&self, pod: &Item) -> Vec<Item> {
+        let key = Key::new(pod.namespace.as_str(), pod.name.as_str());
+        let target = Target { resource: "pod", key: &key };
+
+        let item = |(label, rank): (&PodLabel<'_>, i64)| {
+            let text = format!("{}={}", label.key, label.value);
+            let (handle, spoken) = match label.status {
+                Label::Missing => (
+                    target.add_label(label.key, label.value, None),
+                    t!("labels-view-missing-label", label = text),
+                ),
+                _ => (target.remove_label(label.key), t!("labels-view-label", label = text)),
+            };
+            Item {
+                parent: Some(pod.key.clone()),
+                spoken,
+                rank,
+                model: Model::Label(label.status),
+                handles: vec![handle],
+                ..plain(&format!("{}#label/{}", pod.key, label.key), Kind::Cell, &text)
+            }
+        };
+        self.0.iter().take(LABELS_MAX).zip(0..).map(item).collect()
+    }
+}
+
+/// Returns the handle that replaces a Service's selector.
+pub fn selector_handle(service: &Service, key: &Key) -> Handle {
+    let label = t!("handle-selector", name = key.name);
+    let words = ["set", "selector", "service", &key.name, Handle::INPUT];
+    let handle = Target { resource: "service", key }.handle(HandleKind::Selector, label, &words);
+
+    let selector = Selector::from_labels(service.spec.selector.iter()).to_string();
+    let is_ignored = service.spec.type_ == "ExternalName";
+    handle
+        .editing(&selector, Syntax::Labels)
+        .unless(is_ignored.then_some(t!("handle-selector-ignored")))
+}
