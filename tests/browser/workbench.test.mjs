@@ -196,7 +196,7 @@ test("on a phone, a lesson shows one pane at a time, or the diagram above the te
 
 test("a pending focus request yields to the user", async () => {
   const { page } = await play();
-  await page.getByRole("button", { name: "Terminal", exact: true }).evaluate((tab) => {
+  await page.getByRole("button", { name: "Type a command" }).evaluate((tab) => {
     tab.click();
     document.querySelector(".stage .canvas").focus();
   });
