@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { Profile } from "./bench-profile.mjs";
 import { serveArticle, serveSlowly } from "./bench-servers.mjs";
 import { autosaved, clock, more } from "./hands.mjs";
-import { openTab, press } from "./harness.mjs";
+import { openTab } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
