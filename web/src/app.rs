@@ -164,7 +164,8 @@ pub fn App() -> Html {
                     } else {
                         <Canvas view={page.view} board={page.board(page.view)} selected={page.run.side.selected.clone()} problems={page.shown_problems().total}
                             playing={page.run.time.clock.playing} {stop} {presenting} {hide_diagnosis} namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight} grid_options={page.grid_options}
-                            {navigation} waiting={page.waiting_text()} has_handles={page.has_handles()} />
+                            {navigation} waiting={page.waiting_text()} has_handles={page.has_handles()}
+                            offers_example={page.learn.lesson.is_none() && page.run.tutorial.is_none()} />
                     }
                     if page.run.time.compared.is_some() {
                         { deferred::html(|| html! { <ComparedCanvas view={page.view} board={page.run.stage.beside.clone()} names={names.clone()} selected={page.run.side.selected.clone()} /> }) }

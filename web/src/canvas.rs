@@ -3,6 +3,7 @@
 
 mod animation;
 mod draw;
+mod empty;
 mod export;
 mod focus;
 mod handles;
@@ -35,7 +36,6 @@ use crate::page::{
     SideTab, StageAction,
 };
 use crate::panel::follow;
-use crate::panel::inspector::Run;
 use crate::panel::sidebar::{Navigation, diagram_for_digit};
 use animation::Animations;
 pub use draw::Drawing;
@@ -97,6 +97,9 @@ pub struct CanvasProps {
     /// Whether the diagram has handles. An exam or a task that teaches a command has none.
     #[prop_or(true)]
     pub has_handles: bool,
+    /// Whether a diagram without the user's objects offers an example. A lesson has its own task.
+    #[prop_or(true)]
+    pub offers_example: bool,
     /// The terminal's default namespace, which the commands of handles needn't name.
     pub namespace: AttrValue,
 }
@@ -181,6 +184,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let row = props.view.row();
     let title = row.title.text();
     let diagnosis = if props.hide_diagnosis { "" } else { props.board.answer.text.as_str() };
+    let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
+    let offers_example = props.offers_example && props.waiting.is_none();
+    let example = props.board.answer.example.as_deref().filter(|_| offers_example);
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
     html! {
@@ -203,15 +209,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     aria-describedby="stage-summary">
                     if let Some(text) = props.waiting {
                         <p class="waiting" role="status">{ text }</p>
-                    } else if props.board.is_empty() && props.board.grid.blocks.is_empty() {
-                        <div class="empty">
-                            <p>{ row.empty.text() }</p>
-                            if !row.first.is_empty() {
-                                <Run line={row.first} run={bus.run.clone()} />
-                            } else if let Some(help) = props.board.answer.help.first() {
-                                <Run line={help.line.clone()} run={bus.run.clone()} />
-                            }
-                        </div>
+                    } else if is_empty {
+                        { empty::card(props.view, example, &bus) }
                     }
                     // Large diagrams skip fade-ins, which would blur together and need a compositor
                     // layer each.
@@ -233,6 +232,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         { deferred::html(|| html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }
                 </div>
+            }
+            if let Some(example) = example.filter(|_| !is_empty && !props.whole) {
+                { empty::bar(props.view, example, &bus) }
             }
             if is_map && !*as_table {
                 { deferred::html(|| map.guide(*size, zoom)) }

@@ -33,6 +33,7 @@ web-about-unplug-kubelet = kubelet stoppen
 web-about-plug-kube-proxy = kube-proxy starten
 web-about-unplug-kube-proxy = kube-proxy stoppen
 
+web-canvas-add-example = Beispiel hinzufügen
 web-canvas-label = Diagramm „{ $title }“. { $question } Mit den Pfeiltasten wechselst du zwischen den Objekten.
 web-handle-choose = Anderes Objekt zeigen
 web-handle-run = Ausführen

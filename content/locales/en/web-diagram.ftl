@@ -33,6 +33,7 @@ web-about-unplug-kubelet = Unplug the kubelet
 web-about-plug-kube-proxy = Plug in kube-proxy
 web-about-unplug-kube-proxy = Unplug kube-proxy
 
+web-canvas-add-example = Add an example
 web-canvas-label = { $title } diagram. { $question } Use the arrow keys to move between objects.
 web-handle-choose = Show another object
 web-handle-run = Run

@@ -15,6 +15,7 @@ mod command;
 mod course;
 mod editor;
 mod exam;
+mod example;
 mod files;
 mod follow;
 mod grades;
@@ -50,6 +51,7 @@ pub use exam::{
     CheckResult, EXAM_DOMAINS, EXAM_PASS_PERCENT, Exam, ExamResults, ExamTask, TaskResult,
     exam_domain_title,
 };
+pub use example::Example;
 pub use files::{
     Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
     ShownFile, StoredFiles,

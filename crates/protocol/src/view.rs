@@ -3,7 +3,7 @@
 use i18n::{Message, msg};
 use serde::{Deserialize, Serialize};
 
-use crate::StatusIcon;
+use crate::{Example, StatusIcon};
 
 /// A diagram. Each has an entry in [`ROWS`], a module in `viewmodel` that turns cluster state into
 /// items, and a layout in `diagram`.
@@ -61,9 +61,6 @@ pub struct Row {
     pub asks: Message,
     /// The text shown when the diagram has nothing to draw.
     pub empty: Message,
-    /// A command that creates a first object for the diagram. If it's empty, the summary may suggest
-    /// one.
-    pub first: &'static str,
 }
 
 /// All diagrams in course order.
@@ -72,7 +69,6 @@ pub static ROWS: [Row; 21] = [
         View::Cluster,
         "cluster",
         [msg!("view-cluster-title"), msg!("view-cluster-question"), msg!("view-cluster-empty")],
-        "",
     ),
     row(
         View::NodeResources,
@@ -82,7 +78,6 @@ pub static ROWS: [Row; 21] = [
             msg!("view-node-resources-question"),
             msg!("view-node-resources-empty"),
         ],
-        "",
     ),
     row(
         View::AllNodes,
@@ -92,19 +87,16 @@ pub static ROWS: [Row; 21] = [
             msg!("view-all-nodes-question"),
             msg!("view-all-nodes-empty"),
         ],
-        "",
     ),
     row(
         View::Pod,
         "pod",
         [msg!("view-pod-title"), msg!("view-pod-question"), msg!("view-pod-empty")],
-        "kubectl run web --image=nginx",
     ),
     row(
         View::Labels,
         "labels",
         [msg!("view-labels-title"), msg!("view-labels-question"), msg!("view-labels-empty")],
-        "kubectl create deployment web --image=nginx --replicas=3",
     ),
     row(
         View::Deployment,
@@ -114,7 +106,6 @@ pub static ROWS: [Row; 21] = [
             msg!("view-deployment-question"),
             msg!("view-deployment-empty"),
         ],
-        "kubectl create deployment web --image=nginx --replicas=3",
     ),
     row(
         View::DaemonSet,
@@ -124,7 +115,6 @@ pub static ROWS: [Row; 21] = [
             msg!("view-daemonset-question"),
             msg!("view-daemonset-empty"),
         ],
-        "kubectl apply -f https://k8s.io/examples/controllers/daemonset.yaml",
     ),
     row(
         View::StatefulSet,
@@ -134,7 +124,6 @@ pub static ROWS: [Row; 21] = [
             msg!("view-statefulset-question"),
             msg!("view-statefulset-empty"),
         ],
-        "kubectl apply -f https://k8s.io/examples/application/web/web.yaml",
     ),
     row(
         View::Autoscaler,
@@ -144,19 +133,16 @@ pub static ROWS: [Row; 21] = [
             msg!("view-autoscaler-question"),
             msg!("view-autoscaler-empty"),
         ],
-        "",
     ),
     row(
         View::Service,
         "service",
         [msg!("view-service-title"), msg!("view-service-question"), msg!("view-service-empty")],
-        "",
     ),
     row(
         View::Ingress,
         "ingress",
         [msg!("view-ingress-title"), msg!("view-ingress-question"), msg!("view-ingress-empty")],
-        "",
     ),
     row(
         View::NetworkPolicies,
@@ -166,7 +152,6 @@ pub static ROWS: [Row; 21] = [
             msg!("view-network-policies-question"),
             msg!("view-network-policies-empty"),
         ],
-        "",
     ),
     row(
         View::PodTimeline,
@@ -176,13 +161,11 @@ pub static ROWS: [Row; 21] = [
             msg!("view-pod-timeline-question"),
             msg!("view-pod-timeline-empty"),
         ],
-        "",
     ),
     row(
         View::Storage,
         "storage",
         [msg!("view-storage-title"), msg!("view-storage-question"), msg!("view-storage-empty")],
-        "kubectl apply -f https://k8s.io/examples/application/mysql/mysql-pv.yaml",
     ),
     row(
         View::ConfigMap,
@@ -192,25 +175,21 @@ pub static ROWS: [Row; 21] = [
             msg!("view-configmap-question"),
             msg!("view-configmap-empty"),
         ],
-        "",
     ),
     row(
         View::Secret,
         "secret",
         [msg!("view-secret-title"), msg!("view-secret-question"), msg!("view-secret-empty")],
-        "kubectl create secret generic db --from-literal=password=s3cret",
     ),
     row(
         View::Job,
         "job",
         [msg!("view-job-title"), msg!("view-job-question"), msg!("view-job-empty")],
-        "kubectl create job hello --image=busybox -- echo hello",
     ),
     row(
         View::CronJob,
         "cronjob",
         [msg!("view-cronjob-title"), msg!("view-cronjob-question"), msg!("view-cronjob-empty")],
-        "kubectl create cronjob hello --image=busybox --schedule=\"* * * * *\" -- echo hello",
     ),
     row(
         View::Namespace,
@@ -220,13 +199,11 @@ pub static ROWS: [Row; 21] = [
             msg!("view-namespace-question"),
             msg!("view-namespace-empty"),
         ],
-        "",
     ),
     row(
         View::Rbac,
         "rights",
         [msg!("view-rbac-title"), msg!("view-rbac-question"), msg!("view-rbac-empty")],
-        "",
     ),
     row(
         View::Application,
@@ -236,17 +213,11 @@ pub static ROWS: [Row; 21] = [
             msg!("view-application-question"),
             msg!("view-application-empty"),
         ],
-        "kubectl create deployment web --image=nginx --replicas=3",
     ),
 ];
 
-const fn row(
-    view: View,
-    name: &'static str,
-    [title, asks, empty]: [Message; 3],
-    first: &'static str,
-) -> Row {
-    Row { view, name, title, asks, empty, first }
+const fn row(view: View, name: &'static str, [title, asks, empty]: [Message; 3]) -> Row {
+    Row { view, name, title, asks, empty }
 }
 
 impl View {
@@ -293,6 +264,8 @@ pub struct Answer {
     pub help: Vec<Help>,
     /// The number of objects with each status, including those that are not drawn.
     pub counts: Vec<Count>,
+    /// The example to offer, if the diagram has nothing of the user's to show.
+    pub example: Option<Box<Example>>,
 }
 
 /// The number of objects with one status.

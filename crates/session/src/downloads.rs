@@ -8,6 +8,7 @@ mod assignments;
 #[cfg(test)]
 mod class_tests;
 mod commands;
+mod examples;
 mod folders;
 mod links;
 #[cfg(test)]
@@ -23,6 +24,7 @@ use i18n::t;
 use protocol::{FetchRequest, FetchResult, Message, Start};
 
 use crate::Host;
+pub(crate) use examples::log_examples;
 pub(crate) use folders::{class_address, opened_course};
 pub(crate) use links::without_repositories;
 
@@ -72,6 +74,10 @@ impl Client {
         course: Option<&Listing>,
         out: &mut Vec<Message>,
     ) -> Option<Result<Str, DownloadError>> {
+        if let Some(text) = examples::manifest(name) {
+            return Some(Ok(text));
+        }
+
         let request = match self.resolver.resolve_in_course(name, course) {
             Ok(text) => return Some(Ok(text)),
             Err(Unresolved::Failed(error)) => return Some(Err(error)),

@@ -20,9 +20,9 @@
 mod application_map;
 mod large_application;
 mod layout_stability;
+mod offers;
 mod problems;
 mod resources;
-mod starters;
 mod summaries;
 mod symptoms;
 mod time_ranges;
@@ -41,6 +41,7 @@ use protocol::{
 };
 
 use crate::Host;
+use crate::true_pictures::{self, Tally};
 
 /// Diagram sizes: with panels open, with panels collapsed, on a large screen, on a phone and on a
 /// tablet.
@@ -204,6 +205,18 @@ impl Page {
         }
     }
 
+    /// Compares all diagrams with the API objects. The page's own also shows recent history.
+    fn check_pictures(&self, state: &str, tally: &Mutex<Tally>) -> Vec<String> {
+        let cluster = &self.host.run().unwrap().cluster;
+        let shown = Subscription::new(self.view, self.board.focus.clone());
+        let mut found = true_pictures::check_all(cluster, &shown);
+        found.merge(true_pictures::check_board(cluster, self.view, &self.board));
+
+        let errors = found.errors();
+        tally.lock().unwrap().add(state, found);
+        errors
+    }
+
     fn answer(&self) -> &Answer {
         &self.board.answer
     }
@@ -249,7 +262,7 @@ fn asks(line: &str) -> bool {
 }
 
 /// Runs an example and returns all failed expectations.
-fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
+fn play(name: &str, text: &str, drawings: Option<&Path>, tally: &Mutex<Tally>) -> Vec<String> {
     let head = Header::of(text);
     let scenario = scenario::Scenario::parse(text).unwrap_or_else(|error| panic!("{error}"));
     let shown = scenario.view.expect("the file has a view");
@@ -274,6 +287,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
         page.draw(dir, name);
         return wrong;
     }
+    wrong.extend(page.check_pictures(name, tally));
     wrong.extend(layout_stability::stability_errors(page.view, &page.board));
     for (what, words) in unusual_names() {
         wrong.extend(layout_errors(what, page.view, &reworded(&page.board, &words)));
@@ -309,6 +323,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
     if !page.waits(REPAIRED_WITHIN, |page| fits(&page.answer().text, then)) {
         wrong.push(format!("then says {:?}, not {then:?}", page.answer().text));
     }
+    wrong.extend(page.check_pictures(name, tally));
     wrong
 }
 
@@ -319,7 +334,9 @@ fn root() -> PathBuf {
 #[test]
 fn every_example_shows_its_problem_and_can_be_fixed() {
     let drawings = std::env::var_os("DRAWINGS").map(PathBuf::from);
-    each(|name, text| play(name, text, drawings.as_deref()));
+    let tally = Mutex::default();
+    each(|name, text| play(name, text, drawings.as_deref(), &tally));
+    tally.into_inner().unwrap().assert_true();
 }
 
 /// Calls `play` on every example in parallel, and asserts that it reports no problems.

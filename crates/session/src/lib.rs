@@ -73,6 +73,8 @@ mod terminal;
 mod time_travel;
 #[cfg(test)]
 mod time_travel_tests;
+#[cfg(test)]
+mod true_pictures;
 mod tutorial;
 mod values;
 #[cfg(test)]

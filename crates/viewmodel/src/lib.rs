@@ -13,6 +13,7 @@ mod activity_log;
 mod canvas;
 mod changes;
 mod diagrams;
+mod examples;
 mod external;
 mod facts;
 mod find;
@@ -40,6 +41,7 @@ mod words;
 mod world;
 mod write_markers;
 
+pub use examples::EXAMPLES_URL;
 pub use facts::{Assumption, Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};
 pub use inspect::{Source, Write, explain, inspect, who};
@@ -62,6 +64,7 @@ i18n::catalog!(
     "viewmodel-config",
     "viewmodel-handles",
     "viewmodel-cluster",
+    "viewmodel-examples",
     "viewmodel-inspector",
     "viewmodel-why",
     "viewmodel-problems",

@@ -29,7 +29,7 @@ use crate::resources::{Resources, TableSource};
 use crate::scale_up::ScaleUp;
 use crate::traffic::Traffic;
 use crate::world::World;
-use crate::{changes, external, write_markers};
+use crate::{changes, examples, external, write_markers};
 
 /// The maximum number of API writes animated per frame.
 const WRITES_MAX: usize = 512;
@@ -97,6 +97,9 @@ impl Views {
         for open in &mut self.open {
             open.diagram.touched(&touched);
             open.dirty |= open.entry.hears(&open.about, &touched);
+            // An object in any namespace can end the offer of an example.
+            let has_offer = open.answer.as_ref().is_some_and(|answer| answer.example.is_some());
+            open.dirty |= came && has_offer;
             self.choices_changed |= (came || went) && open.entry.about.contains(&touched.kind);
         }
     }
@@ -419,6 +422,7 @@ impl Views {
                     None => open.diagram.draw(&cx, &mut open.canvas),
                 };
                 summary.text = with_short_names(&summary.text);
+                summary.example = examples::offer(view, &self.world).map(Box::new);
                 if open.answer.as_ref() != Some(&summary) {
                     answer = Some(summary.clone());
                     open.answer = Some(summary);
@@ -505,6 +509,8 @@ impl Open {
             .filter(|asked| fitting.is_none() && self.entry.about.contains(&asked.kind));
         // In the past, the object may not have been created yet.
         let was_seen = self.wanted_seen.is_some_and(|seen| seen <= now);
+        // An example that is on its way, or was undone, leaves the diagram to its offer.
+        let absent = absent.filter(|asked| !examples::is_example(self.entry.view, asked));
         let absence =
             absent.as_ref().map(|_| if was_seen { Absence::Deleted } else { Absence::Missing });
 

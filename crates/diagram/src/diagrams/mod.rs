@@ -58,7 +58,7 @@ const WIDE: f64 = 680.0;
 /// Returns a Pod's status, abbreviated to fit below its name.
 fn word(pod: &Item) -> &str {
     match pod.state.word.as_str() {
-        "ImagePullBackOff" => "ErrImagePull",
+        "ImagePullBackOff" => "ImagePull",
         "ContainerCreating" | "PodInitializing" => t!("drawing-pod-starting"),
         "CrashLoopBackOff" => "CrashLoop",
         "Running" if pod.state.mark == StatusIcon::NotReady => t!("drawing-pod-not-ready"),

@@ -455,3 +455,21 @@ fn a_check_names_a_needed_file_that_is_too_large_to_download() {
     assert_contains(omission, "big.yaml wasn't read.");
     assert_contains(omission, "3 MB");
 }
+
+#[test]
+fn a_link_carries_a_diagrams_example_and_nothing_is_requested() {
+    let mut network = Network::default();
+    let mut student = Student::new(&mut network);
+    let printed = student.run("kubectl apply -f https://orrery.example/job.yaml", &mut network);
+    assert!(printed.contains("job.batch/report created"), "{printed}");
+    assert_eq!(network.count("orrery.example"), 0);
+
+    let link = student.link(false);
+    let Ok(scenario::Fragment::Share(share)) = scenario::parse_fragment(&link) else {
+        panic!("no link: {link}")
+    };
+    assert_eq!(share.log.matches("completions: 6").count(), 1, "{}", share.log);
+
+    let mut reader = Student::start(Start::Share(link), Default::default(), &mut network);
+    assert!(reader.run("kubectl get jobs -A", &mut network).contains("report"));
+}

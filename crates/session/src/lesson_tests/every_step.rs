@@ -1,4 +1,5 @@
 //! Goes through every step of every lesson and incident, on forks of one cluster per lesson.
+//! It also compares the diagrams with the API objects, before and after each solution.
 //! `LESSON=WORD` limits this to lessons with that word in their name.
 
 use std::rc::Rc;
@@ -7,10 +8,9 @@ use api::json::Json;
 use diagram::{Board, Size};
 use protocol::{Kind, Model, Subscription, View};
 use scenario::{Goal, History, Rehearsal, Session, Step, TimelineEvent, catalog};
-use viewmodel::Views;
 
 use super::listed_problems::ListedProblems;
-use crate::feed::{ClusterFacts, Feed};
+use crate::true_pictures::{self, Tally};
 
 /// The diagram's size in the Watch layout on a laptop.
 const SIZE: Size = Size { w: 986.0, h: 352.0 };
@@ -30,6 +30,7 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
     let mut failures = Vec::new();
     let mut steps = 0;
     let mut rebuilt = 0;
+    let mut pictures = Tally::default();
 
     for name in catalog::names().filter(|name| name.contains(&filter)) {
         let lesson = Rc::new(catalog::lesson(name).unwrap());
@@ -46,6 +47,16 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
                 fail("the solution doesn't pass after Skip");
                 break;
             };
+
+            // A later step starts where the last one ended, so only its own diagram is new.
+            let before = match index {
+                0 => true_pictures::check_all(start.cluster(), &view),
+                _ => true_pictures::check_board(start.cluster(), view.view, &board(&start, &view)),
+            };
+            let after = true_pictures::check_all(end.cluster(), &view);
+            pictures.add(&format!("{name}/{}", step.name), before);
+            pictures.add(&format!("{name}/{}, solved", step.name), after);
+
             if !shows_object_of(step, &start, &view) && !shows_object_of(step, &end, &view) {
                 fail(&format!("{:?} {:?} shows none of its objects", view.view, view.focus));
             }
@@ -66,6 +77,8 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
     }
 
     println!("{steps} steps, of which Reset step rebuilds {rebuilt}");
+    pictures.print_totals();
+    failures.extend(pictures.errors());
     assert!(steps > 0 && failures.is_empty(), "\n{}", failures.join("\n"));
 }
 
@@ -141,16 +154,7 @@ fn view_of(state: &Rehearsal) -> Subscription {
 }
 
 fn board(state: &Rehearsal, view: &Subscription) -> Board {
-    let mut cluster = state.cluster().clone();
-    let mut feed = Feed::open(&mut cluster);
-    let mut views = Views::default();
-    views.subscribe(std::slice::from_ref(view));
-    feed.drain(&mut cluster, &mut views, &mut History::default());
-
-    let mut board = Board::default();
-    let (frames, _) = views.frame(&ClusterFacts(&feed, &cluster));
-    frames.iter().for_each(|frame| board.apply(frame));
-    board
+    true_pictures::boards(state.cluster(), std::slice::from_ref(view)).remove(0).1
 }
 
 /// Returns whether the diagram has an existing object that the checks or the solution name or

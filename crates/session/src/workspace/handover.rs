@@ -19,6 +19,7 @@ impl Workspace {
     /// it doesn't get.
     pub fn hand_over(&mut self, line: &str, run: &mut Run) -> Vec<String> {
         self.due_downloads.iter().for_each(|input| run.cluster.command(input.clone()));
+        crate::downloads::log_examples(line, &mut run.cluster);
         self.reconcile(run);
 
         let reach = Reach::of(line, &run.cluster);

@@ -2,11 +2,10 @@
 //! the suggested command.
 
 use std::cell::Cell;
-use std::collections::BTreeSet;
 
 use protocol::{
-    Clock, Command, Inspection, Key, Message, Op, ROWS, Speed, Start, Subscription,
-    TerminalCommand, TerminalMessage, View, ViewFrame,
+    Clock, Command, Inspection, Message, Speed, Start, Subscription, TerminalCommand,
+    TerminalMessage, View,
 };
 use session::Host;
 
@@ -17,21 +16,15 @@ struct Page {
     seen: Option<Inspection>,
     printed: String,
     running: u32,
-    /// The keys of the items in the diagram.
-    drawn: BTreeSet<Key>,
 }
 
 impl Page {
     fn open() -> Page {
-        Page::with(Start::Default, View::Cluster)
-    }
-
-    fn with(start: Start, view: View) -> Page {
         let host = Host::default();
         let (wall, printed) = (Cell::new(0.0), String::new());
-        let mut page = Page { host, wall, seen: None, printed, running: 0, drawn: BTreeSet::new() };
-        page.send(Command::Boot { start });
-        page.send(Command::Subscribe(vec![Subscription::new(view, None)]));
+        let mut page = Page { host, wall, seen: None, printed, running: 0 };
+        page.send(Command::Boot { start: Start::Default });
+        page.send(Command::Subscribe(vec![Subscription::new(View::Cluster, None)]));
         page.pass(1_000.0);
         page.send(Command::Clock(Clock::Speed(Speed::Times(8.0))));
         page
@@ -47,7 +40,6 @@ impl Page {
             match message {
                 Message::Inspection(seen) => self.seen = Some(*seen),
                 Message::Frame(frame) => {
-                    frame.views.into_iter().for_each(|view| self.draw(view));
                     self.host.handle(Command::Ack { seq: frame.seq }, &|| self.wall.get(), &|| 0.0);
                 }
                 Message::Terminal(TerminalMessage::Printed { text, code, .. }) => {
@@ -57,19 +49,6 @@ impl Page {
                 Message::Applied { problems, .. } => {
                     assert_eq!(problems, [], "the manifest is good")
                 }
-                _ => {}
-            }
-        }
-    }
-
-    fn draw(&mut self, view: ViewFrame) {
-        if view.reset.is_some() {
-            self.drawn.clear();
-        }
-        for op in view.ops {
-            match op {
-                Op::Upsert(item) => drop(self.drawn.insert(item.key)),
-                Op::Remove(key) => drop(self.drawn.remove(&key)),
                 _ => {}
             }
         }
@@ -290,19 +269,4 @@ fn a_deleted_pod_names_who_deleted_it_and_its_replacement() {
         "{cause_texts:?}"
     );
     assert!(cause_texts[1].contains("kubectl delete"), "{cause_texts:?}");
-}
-
-#[test]
-fn an_empty_diagram_suggests_a_create_command() {
-    let blank = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: blank}\ncluster: {nodes: 2, addons: []}\n";
-    for row in ROWS.iter().filter(|row| !row.first.is_empty()) {
-        let mut page = Page::with(Start::File(blank.into()), row.view);
-        let before = page.drawn.clone();
-        if row.view == View::Autoscaler {
-            page.run(View::Deployment.row().first);
-        }
-        page.run(row.first);
-        page.pass(500.0);
-        assert!(!page.drawn.is_subset(&before), "{}: {}", row.name, page.printed);
-    }
 }

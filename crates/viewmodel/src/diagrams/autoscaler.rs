@@ -22,7 +22,7 @@ const DEFAULT_WINDOW_SECS: u32 = 300;
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let (key, now) = (&cx.about.key, cx.now);
     let Some(hpa) = cx.world.get::<HorizontalPodAutoscaler>(key) else {
-        return super::starters::autoscaler(cx.world);
+        return DiagramContent::default();
     };
     let mut model = model(hpa, now);
     let (mut current, mut recommended) = (Vec::new(), Vec::new());

@@ -44,7 +44,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         "Gateway" => cx.world.object("Gateway", key).map(|gateway| gateway::routing(cx, gateway)),
         _ => cx.world.get::<Ingress>(key).map(|ingress| routing::of_ingress(cx, ingress)),
     };
-    let Some(routing) = routing else { return super::starters::ingress(cx.world) };
+    let Some(routing) = routing else { return DiagramContent::default() };
     let certificates = certificate::all(cx, &routing);
     let Routing { mut head, class, entry_point, path_rules, default, unserved_reason, .. } =
         routing;

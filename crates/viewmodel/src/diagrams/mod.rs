@@ -27,7 +27,6 @@ mod rbac;
 mod selection;
 mod service;
 pub(crate) mod service_health;
-mod starters;
 mod statefulset;
 mod storage;
 
@@ -44,6 +43,7 @@ use crate::world::{ChangedObject, World};
 
 pub(crate) use application::dependencies::DependencyTracker;
 pub use application::observed::ObservedCalls;
+pub(crate) use bounded::is_system;
 pub use config::shown as settings_shown;
 pub(crate) use labels::CLIENTS;
 pub(crate) use namespace::extensions::is_extension;

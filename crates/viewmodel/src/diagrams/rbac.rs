@@ -163,10 +163,7 @@ fn summary(rows: &[Row<'_>], spaces: &[Str], all: usize) -> (Answer, AccessTable
     };
     let (request, denied) =
         (format!("{who}: {verb} {what} in {space}"), (row.item.key.clone(), space.to_string()));
-    (
-        marked(StatusIcon::Failed, text),
-        AccessTable { request, denied: Some(denied), ..AccessTable::default() },
-    )
+    (says(text), AccessTable { request, denied: Some(denied), ..AccessTable::default() })
 }
 
 /// Returns the first namespace in which no binding of the row's subject allows what the row allows.

@@ -1,0 +1,87 @@
+//! Checks that every object that a diagram is about is drawn, or counted by a "+N more" button.
+
+use diagram::Scene;
+use protocol::View;
+
+use super::Picture;
+use super::api_objects::{ApiObject, object_key};
+
+pub fn check(picture: &mut Picture<'_>) {
+    let api = picture.api;
+    let subject = picture.board.focus.as_ref().and_then(|key| api.get(key));
+    let all = |kind| api.all(kind).collect::<Vec<_>>();
+
+    match (picture.view, subject) {
+        (View::Cluster, _) => {
+            // These Pods are drawn as components.
+            let is_component = |pod: &&ApiObject| {
+                pod.label("tier") == Some("control-plane")
+                    || pod.label("k8s-app") == Some("kube-proxy")
+            };
+            accounts_for(picture, api.all("pod").filter(|pod| !is_component(pod)).collect());
+        }
+        (View::AllNodes, _) if picture.scene.cells.is_none() => accounts_for(picture, all("node")),
+        (View::Storage, _) => accounts_for(picture, all("persistentvolumeclaim")),
+        (View::NodeResources, Some(node)) => {
+            let mut pods = api.pods_of(node);
+            pods.retain(|pod| !pod.has_finished());
+            accounts_for(picture, pods);
+        }
+        (View::Labels, Some(subject)) => {
+            let pods = api.all("pod").filter(|pod| pod.namespace == subject.namespace);
+            accounts_for(picture, pods.collect());
+        }
+        (View::Deployment | View::StatefulSet | View::Job | View::Service, Some(owner)) => {
+            shows(picture, owner);
+            accounts_for(picture, api.pods_of(owner));
+        }
+        (View::DaemonSet, Some(set)) => {
+            shows(picture, set);
+            accounts_for(picture, all("node"));
+        }
+        (View::CronJob, Some(cron_job)) => {
+            shows(picture, cron_job);
+            accounts_for(picture, api.owned(cron_job, "job"));
+        }
+        (View::Namespace, Some(namespace)) => {
+            for kind in ["pod", "deployment", "statefulset", "service"] {
+                let inside = api.all(kind).filter(|object| object.namespace == namespace.name);
+                accounts_for(picture, inside.collect());
+            }
+        }
+        (
+            View::Pod | View::Autoscaler | View::Ingress | View::ConfigMap | View::Secret,
+            Some(subject),
+        ) => shows(picture, subject),
+        _ => {}
+    }
+}
+
+fn is_drawn(scene: &Scene, object: &ApiObject) -> bool {
+    scene.figure(&object.key).is_some()
+        || scene.items().any(|item| object_key(&item.key) == object.key)
+}
+
+fn shows(picture: &mut Picture<'_>, subject: &ApiObject) {
+    picture.expect(is_drawn(&picture.scene, subject), || format!("{} isn't drawn", subject.key));
+}
+
+/// Checks objects of one kind.
+fn accounts_for(picture: &mut Picture<'_>, objects: Vec<&ApiObject>) {
+    let Some(kind) = objects.first().map(|object| object.kind) else { return };
+    let scene = &picture.scene;
+    let hidden = objects.iter().filter(|object| !is_drawn(scene, object));
+    let hidden: Vec<&str> = hidden.map(|object| object.key.as_str()).collect();
+
+    let buttons = scene.figures().filter_map(|figure| figure.overflow.as_ref());
+    let buttons = buttons.filter(|more| more.listing.kind.to_lowercase() == kind);
+    let counted: usize = buttons.map(|more| more.hidden as usize).sum();
+
+    // A button may also count related objects, and a CronJob's may count runs without a Job.
+    let counted_max = match picture.view {
+        View::CronJob => usize::MAX,
+        _ => picture.api.all(kind).filter(|object| !is_drawn(scene, object)).count(),
+    };
+    let is_true = (hidden.len()..=counted_max).contains(&counted);
+    picture.expect(is_true, || format!("{hidden:?} aren't drawn, and the buttons count {counted}"));
+}

@@ -1,0 +1,242 @@
+//! Chooses the example that a diagram offers when it has nothing of the user's to show.
+//!
+//! The manifests are in `content/diagram-examples`. Each names its own namespace, so it neither
+//! replaces nor selects the user's objects, whatever the terminal's namespace is.
+
+use api::apps::v1::Deployment;
+use api::core::v1::{Node, Service};
+use api::networking::v1::IngressClass;
+use api::object::Key;
+use i18n::{Message, msg, t};
+use protocol::{Example, StatusIcon, View};
+
+use crate::diagrams::{Subject, is_system};
+use crate::item::subject_of;
+use crate::status::node_state;
+use crate::world::World;
+
+/// The start of every example's URL.
+pub const EXAMPLES_URL: &str = "https://orrery.example/";
+
+const NAMESPACES: [&str; 3] = ["orrery-examples", "orrery-policies", "orrery-team"];
+const INGRESS_NGINX_URL: &str = "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml";
+const METRICS_SERVER_URL: &str =
+    "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml";
+/// The number of nodes that the DaemonSet example labels.
+const AGENT_NODES: usize = 2;
+
+/// The example of one diagram.
+struct Template {
+    /// The manifest's name, without `.yaml`.
+    file: &'static str,
+    description: Message,
+    /// The item key of the example's main object.
+    object: &'static str,
+    /// The diagram needs no example if the user has an object of one of these kinds.
+    kinds: &'static [&'static str],
+}
+
+/// Returns a diagram's example, unless it has been added or the user has objects to show.
+pub fn offer(view: View, world: &World) -> Option<Example> {
+    let template = template(view);
+    if template.kinds.iter().any(|kind| has_users_object(world, kind)) {
+        return None;
+    }
+
+    let object = subject_of(template.object)?;
+    // Before the first list arrives, every cluster looks empty.
+    if world.count("Namespace") == 0 || world.object(object.kind, &object.key).is_some() {
+        return None;
+    }
+
+    // Any example fills a diagram of the whole cluster.
+    let is_overview =
+        matches!(view, View::Application | View::Cluster | View::AllNodes | View::NodeResources);
+    if is_overview && world.keys("Pod").any(|pod| !is_system(&pod.namespace)) {
+        return None;
+    }
+
+    let mut example = Example {
+        description: template.description.text().into(),
+        command: apply(template.file),
+        focus: if is_overview { String::new() } else { template.object.into() },
+    };
+    adapt(&mut example, view, world);
+    Some(example)
+}
+
+/// Returns whether an object is the main one of a diagram's example.
+pub fn is_example(view: View, subject: &Subject) -> bool {
+    subject_of(template(view).object).as_ref() == Some(subject)
+}
+
+fn template(view: View) -> Template {
+    let shop = |object, kinds| Template {
+        file: "service",
+        description: msg!("example-service"),
+        object,
+        kinds,
+    };
+
+    match view {
+        View::Application | View::Cluster | View::AllNodes | View::NodeResources => {
+            shop("deployment/orrery-examples/shop", &["Pod", "Deployment", "StatefulSet"])
+        }
+        View::Deployment => shop("deployment/orrery-examples/shop", &["Deployment"]),
+        View::Labels => shop("service/orrery-examples/shop", &["Deployment", "Service"]),
+        View::Service => shop("service/orrery-examples/shop", &["Service"]),
+        View::PodTimeline => shop("service/orrery-examples/shop", &["Pod"]),
+        View::Pod => Template {
+            file: "pod",
+            description: msg!("example-pod"),
+            object: "deployment/orrery-examples/site",
+            kinds: &["Pod"],
+        },
+        View::DaemonSet => Template {
+            file: "daemonset",
+            description: msg!("example-daemonset"),
+            object: "daemonset/orrery-examples/agent",
+            kinds: &["DaemonSet"],
+        },
+        View::StatefulSet => Template {
+            file: "statefulset",
+            description: msg!("example-statefulset"),
+            object: "statefulset/orrery-examples/db",
+            kinds: &["StatefulSet"],
+        },
+        View::Autoscaler => Template {
+            file: "autoscaler",
+            description: msg!("example-autoscaler"),
+            object: "horizontalpodautoscaler/orrery-examples/search",
+            kinds: &["HorizontalPodAutoscaler"],
+        },
+        View::Ingress => Template {
+            file: "ingress",
+            description: msg!("example-ingress"),
+            object: "ingress/orrery-examples/store",
+            kinds: &["Ingress", "Gateway"],
+        },
+        View::NetworkPolicies => Template {
+            file: "network-policy",
+            description: msg!("example-network-policy"),
+            object: "namespace/orrery-policies",
+            kinds: &["NetworkPolicy"],
+        },
+        View::Storage => Template {
+            file: "storage",
+            description: msg!("example-storage"),
+            object: "persistentvolumeclaim/orrery-examples/notes",
+            kinds: &["PersistentVolumeClaim"],
+        },
+        View::ConfigMap => Template {
+            file: "config",
+            description: msg!("example-config"),
+            object: "configmap/orrery-examples/greeter",
+            kinds: &["ConfigMap"],
+        },
+        View::Secret => Template {
+            file: "config",
+            description: msg!("example-config"),
+            object: "secret/orrery-examples/db",
+            kinds: &["Secret"],
+        },
+        View::Job => Template {
+            file: "job",
+            description: msg!("example-job"),
+            object: "job/orrery-examples/report",
+            kinds: &["Job"],
+        },
+        View::CronJob => Template {
+            file: "cronjob",
+            description: msg!("example-cronjob"),
+            object: "cronjob/orrery-examples/backup",
+            kinds: &["CronJob"],
+        },
+        View::Namespace => Template {
+            file: "quota",
+            description: msg!("example-quota"),
+            object: "namespace/orrery-team",
+            kinds: &["Pod", "ResourceQuota"],
+        },
+        View::Rbac => Template {
+            file: "rbac",
+            description: msg!("example-rbac"),
+            object: "rolebinding/orrery-examples/monitor",
+            kinds: &["RoleBinding", "ClusterRoleBinding"],
+        },
+    }
+}
+
+/// Adds the steps that a manifest can't express, and the add-ons that the cluster lacks.
+fn adapt(example: &mut Example, view: View, world: &World) {
+    match view {
+        // The first scheduled run can be a minute away.
+        View::CronJob => example
+            .command
+            .push_str(" && kubectl create job backup-now --from=cronjob/backup -n orrery-examples"),
+        View::DaemonSet => {
+            let nodes = agent_nodes(world).join(" ");
+            if !nodes.is_empty() {
+                let command = format!("kubectl label node {nodes} logs=on");
+                prepend(example, &command, t!("example-labels-nodes"));
+            }
+        }
+        View::Autoscaler => {
+            if world.get::<Deployment>(&Key::new("kube-system", "metrics-server")).is_none() {
+                let command = format!("kubectl apply -f {METRICS_SERVER_URL}");
+                prepend(example, &command, t!("example-installs-metrics"));
+            }
+        }
+        View::Ingress => {
+            // The client finds the controller by name, and cluster DNS can't be installed later.
+            if world.get::<Service>(&Key::new("kube-system", "kube-dns")).is_none() {
+                example.command = apply("ingress-routes");
+                example.description = t!("example-ingress-routes").into();
+            }
+            if world.get::<IngressClass>(&Key::new("", "nginx")).is_none() {
+                let command = format!("kubectl apply -f {INGRESS_NGINX_URL}");
+                prepend(example, &command, t!("example-installs-ingress"));
+            }
+        }
+        _ => {}
+    }
+}
+
+fn apply(file: &str) -> String {
+    format!("kubectl apply -f {EXAMPLES_URL}{file}.yaml")
+}
+
+/// Puts another command first, and says why.
+fn prepend(example: &mut Example, command: &str, reason: &str) {
+    example.command = format!("{command} && {}", example.command);
+    example.description = format!("{} {reason}", example.description);
+}
+
+/// Returns the nodes to label for the DaemonSet example. A `logs` label of the user's stays as it is.
+fn agent_nodes(world: &World) -> Vec<&str> {
+    let is_suitable = |node: &Node| {
+        node.spec.taints.is_empty()
+            && node.metadata.labels.get("logs").is_none()
+            && node_state(node, true).mark == StatusIcon::Ready
+    };
+    let nodes = world.all::<Node>().filter(|(_, node)| is_suitable(node));
+    nodes.take(AGENT_NODES).map(|(key, _)| key.name.as_str()).collect()
+}
+
+/// Returns whether there is an object of a kind that comes neither with the cluster nor with an
+/// example.
+fn has_users_object(world: &World, kind: &str) -> bool {
+    let is_built_in = |name: &str| match kind {
+        "Service" => name == "kubernetes",
+        "ConfigMap" => name == "kube-root-ca.crt",
+        "ClusterRoleBinding" => {
+            name.contains(':') || name == "cluster-admin" || name.starts_with("ingress-nginx")
+        }
+        _ => false,
+    };
+    world.keys(kind).any(|key| {
+        !is_system(&key.namespace)
+            && !NAMESPACES.contains(&key.namespace.as_str())
+            && !is_built_in(&key.name)
+    })
+}

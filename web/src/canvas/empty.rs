@@ -1,0 +1,50 @@
+//! What a diagram shows when it has nothing of the user's to draw: an example to add.
+
+use i18n::t;
+use protocol::{Example, View};
+use yew::prelude::*;
+
+use crate::page::{Action, Bus, StageAction};
+
+/// Renders the card that takes the place of an empty diagram.
+pub fn card(view: View, example: Option<&Example>, bus: &Bus) -> Html {
+    html! {
+        <div class="empty">
+            <div>
+                <h3>{ view.row().empty.text() }</h3>
+                { example.map(|example| offer(view, example, bus)).unwrap_or_default() }
+            </div>
+        </div>
+    }
+}
+
+/// Renders the bar below a diagram that shows only system objects or other examples.
+pub fn bar(view: View, example: &Example, bus: &Bus) -> Html {
+    html! { <div class="example-bar">{ offer(view, example, bus) }</div> }
+}
+
+fn offer(view: View, example: &Example, bus: &Bus) -> Html {
+    let onclick = {
+        let (bus, example) = (bus.clone(), example.clone());
+        move |_: MouseEvent| {
+            bus.run.emit(example.command.clone());
+            bus.act.emit(Action::Stage(StageAction::Focus(view, example.focus.clone())));
+        }
+    };
+    // The canvas has its own shortcuts for the keys that press a button.
+    let onkeydown = |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.stop_propagation();
+        }
+    };
+
+    html! {
+        <>
+            <p id="example-description">{ &example.description }</p>
+            <button type="button" class="primary" aria-describedby="example-description" {onclick} {onkeydown}>
+                { t!("web-canvas-add-example") }
+            </button>
+            <code>{ &example.command }</code>
+        </>
+    }
+}
