@@ -26,19 +26,23 @@ plane-off = aus
 plane-unplugged = ausgesteckt
 plane-controller-manager-role = gleicht Soll und Ist ab
 plane-scheduler-role = wählt den Node
-plane-cloud-controller-manager-role = Load Balancer, Disks
+plane-cloud-controller-manager-role = ruft die Cloud-API auf
 plane-etcd-role = speichert alles
-plane-provider-role = betreibt die VMs
-plane-controller-manager-short = Controller
+plane-provider-role = Cloud-Anbieter
+plane-controller-manager-short = Controller Manager
 plane-scheduler-short = Scheduler
-plane-cloud-short = Cloud
-plane-you = du
-plane-none-pending = keine
-plane-pending-pod = wartet auf Node
+plane-cloud-short = Cloud Controller Manager
+plane-managed = verwaltet
+plane-load-balancer = Load Balancer
+plane-no-load-balancer = Kein Load Balancer
+node-label-cordon = Cordon
+plane-none-pending = Keine wartenden Pods
 plane-api-server-role = bedient alle Komponenten; greift als Einziger auf etcd zu
 
 ## The All nodes grid.
 
+grid-node-off = ausgeschaltet
+grid-ready-count = { $ready } bereit
 grid-all-up = Kein Node ausgefallen
 grid-hint = Wähle eine Zelle aus.
 

@@ -36,12 +36,11 @@ namespace-label-cluster-scoped = Clusterweit
 
 ## node-resources
 
-node-resources-label-requested = Request
 node-resources-label-in-use = genutzt
 node-resources-label-memory = Speicher
-node-resources-label-list = Pods mit CPU- und Speicher-Requests
 node-resources-label-limit = Limit
 node-resources-label-requests = braucht { $amount }
+node-resources-label-no-requests = keine Requests
 node-resources-label-amount-free = { $amount } frei
 
 ## pod

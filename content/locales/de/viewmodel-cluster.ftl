@@ -110,6 +110,9 @@ cluster-view-etcd-leader = Leader
 cluster-view-etcd-follower = Follower
 cluster-view-component-of = Komponente der
 cluster-view-control-plane = Control Plane
+cluster-view-control-plane-title = Control Plane
+cluster-view-load-balancer = Load Balancer für den Service { $service }
+cluster-view-load-balancer-pending = ausstehend
 
 ## The All nodes grid.
 
@@ -118,6 +121,10 @@ grid-pod-count = { $count ->
    *[other] { $count } Pods
 }
 grid-hosts = enthält
+grid-node-count = { $count ->
+    [one] 1 Node
+   *[other] { $count } Nodes
+}
 grid-empty = { $kind ->
     [node] Es gibt keine Nodes.
    *[other] Es gibt keine Pods.

@@ -3,6 +3,8 @@
 handle-add-replica = Ein Replikat zu { $name } hinzufügen
 handle-remove-replica = Ein Replikat von { $name } entfernen
 handle-no-replicas = Es gibt kein Replikat, das sich entfernen ließe.
+handle-cordon = { $name } für neue Pods sperren (Cordon)
+handle-uncordon = { $name } für neue Pods freigeben (Uncordon)
 handle-add-label = Label { $label } zu { $name } hinzufügen
 handle-remove-label = Label { $key } von { $name } entfernen
 handle-selector = Selector von { $name } ändern

@@ -26,19 +26,23 @@ plane-off = off
 plane-unplugged = unplugged
 plane-controller-manager-role = reconciles desired state
 plane-scheduler-role = picks a node
-plane-cloud-controller-manager-role = load balancers, disks
+plane-cloud-controller-manager-role = calls the cloud API
 plane-etcd-role = stores all state
-plane-provider-role = runs the VMs
-plane-controller-manager-short = controllers
+plane-provider-role = Cloud provider
+plane-controller-manager-short = controller manager
 plane-scheduler-short = scheduler
-plane-cloud-short = cloud
-plane-you = you
-plane-none-pending = none
-plane-pending-pod = waiting for a node
+plane-cloud-short = cloud controller manager
+plane-managed = managed
+plane-load-balancer = Load balancer
+plane-no-load-balancer = No load balancer
+node-label-cordon = Cordon
+plane-none-pending = No unscheduled Pods
 plane-api-server-role = serves the API to all components; the only client of etcd
 
 ## The All nodes grid.
 
+grid-node-off = powered off
+grid-ready-count = { $ready } ready
 grid-all-up = No node is down
 grid-hint = Select a cell for details.
 

@@ -36,12 +36,11 @@ namespace-label-cluster-scoped = Cluster-scoped
 
 ## node-resources
 
-node-resources-label-requested = requested
 node-resources-label-in-use = in use
 node-resources-label-memory = Memory
-node-resources-label-list = Pods with their CPU and memory requests
 node-resources-label-limit = limit
 node-resources-label-requests = requests { $amount }
+node-resources-label-no-requests = no requests
 node-resources-label-amount-free = { $amount } free
 
 ## pod

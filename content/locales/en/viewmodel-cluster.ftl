@@ -110,6 +110,9 @@ cluster-view-etcd-leader = leader
 cluster-view-etcd-follower = follower
 cluster-view-component-of = component of
 cluster-view-control-plane = the control plane
+cluster-view-control-plane-title = Control plane
+cluster-view-load-balancer = load balancer for the Service { $service }
+cluster-view-load-balancer-pending = pending
 
 ## The All nodes grid.
 
@@ -118,6 +121,10 @@ grid-pod-count = { $count ->
    *[other] { $count } Pods
 }
 grid-hosts = hosts
+grid-node-count = { $count ->
+    [one] 1 node
+   *[other] { $count } nodes
+}
 grid-empty = { $kind ->
     [node] There are no nodes.
    *[other] There are no Pods.

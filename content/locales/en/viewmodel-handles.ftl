@@ -3,6 +3,8 @@
 handle-add-replica = Add a replica to { $name }
 handle-remove-replica = Remove a replica from { $name }
 handle-no-replicas = There are no replicas to remove.
+handle-cordon = Cordon { $name }
+handle-uncordon = Uncordon { $name }
 handle-add-label = Add the label { $label } to { $name }
 handle-remove-label = Remove the label { $key } from { $name }
 handle-selector = Change the selector of { $name }

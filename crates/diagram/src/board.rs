@@ -99,11 +99,8 @@ impl Board {
                     || parent.as_ref().is_none_or(|parent| self.items.contains_key(parent))
             });
         }
-        // Where Pods are drawn on their nodes, the gaps keep a busy picture still.
-        if !matches!(
-            frame.view,
-            View::Cluster | View::AllNodes | View::NodeResources | View::Application
-        ) {
+        // On the map, the gaps keep a busy picture still.
+        if frame.view != View::Application {
             self.close_up();
         }
         if !pulses.is_empty() {

@@ -75,7 +75,9 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
         return of_kind(kind).next().map(|like| like.parent.clone());
     }
     let pod_count = |key: &str| board.children(Some(key), Kind::Pod).count();
-    let nodes = of_kind(Kind::Node).filter(|node| node.state.mark == StatusIcon::Ready);
+    let nodes = of_kind(Kind::Node).filter(|node| {
+        node.state.mark == StatusIcon::Ready && node.model != protocol::Model::ControlPlaneNode
+    });
     if let Some(node) = nodes.min_by_key(|node| pod_count(&node.key)) {
         return Some(Some(node.key.clone()));
     }

@@ -29,9 +29,9 @@ pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
     }
 }
 
-/// Creates a frame that contains only operations.
+/// Creates a frame that contains only operations. The slots that it frees stay free.
 pub fn frame(ops: Vec<Op>) -> ViewFrame {
-    ViewFrame { view: View::Cluster, reset: None, answer: None, grid: None, choices: None, ops }
+    ViewFrame { view: View::Application, reset: None, answer: None, grid: None, choices: None, ops }
 }
 
 /// Creates a board by applying operations.

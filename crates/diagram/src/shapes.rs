@@ -12,7 +12,7 @@ use protocol::{Item, StatusIcon};
 pub use boxes::{Look, PANEL_RADIUS, REGION_RADIUS};
 pub use controls::{CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob};
 pub use labels::Heading;
-pub use pods::{PillStyle, pill_width, pod_status};
+pub use pods::{PillStyle, is_muted, pill_width, pod_status};
 
 use crate::marks::mark_name;
 use crate::painter::{Painter, n};
@@ -160,71 +160,10 @@ impl Painter {
         self.glyph(crate::marks::dot_of(mark), x, y, CHIP.0);
     }
 
-    /// Draws a node as a panel. Its footer, `lip` high, is for the name and gauges.
-    pub fn tray(&mut self, x: f64, y: f64, w: f64, h: f64, lip: f64) {
-        self.group([x, y, w, h]);
-        let (left, top, side, across) = (n(x), n(y + h - lip), n(lip - 12.0), n(w - 24.0));
-        let d =
-            format!("M{left} {top}v{side}a12 12 0 0 0 12 12h{across}a12 12 0 0 0 12 -12v-{side}z");
-        self.path(d, "tray-footer");
-    }
-
-    /// Marks the box of a cordoned node with a dashed outline, and with a label or a lock in its
-    /// footer. Returns where the node's name must end, or `None` if the node isn't cordoned.
-    pub fn cordon(&mut self, node: &Item, [w, h]: [f64; 2], footer_h: f64) -> Option<f64> {
-        const CLASS: &str = "t12 b text-warning e";
-        let status = node.state.word.split(',').find(|status| *status == "SchedulingDisabled")?;
-        // The outline of a failure matters more.
-        if node.state.mark == StatusIcon::Ready {
-            self.rect(0.0, 0.0, w, h, 12.0, "outline-cordoned");
-        }
-
-        let middle = h - footer_h / 2.0;
-        let name_end = w - 16.0 - width_of(status, CLASS);
-        if name_end < 30.0 + width_of(&node.label, "t13 b") {
-            self.glyph("m-lock", w - 22.0, middle - 7.0, 14.0);
-            return Some(w - 24.0);
-        }
-        self.text(w - 10.0, middle + 4.5, status, CLASS);
-        Some(name_end)
-    }
-
     /// Draws a bar filled to the fraction `share`.
     pub fn gauge(&mut self, x: f64, y: f64, w: f64, h: f64, share: f64) {
         self.rect(x, y, w, h, 3.0, "well");
         self.rect(x, y, w * share.clamp(0.0, 1.0), h, 3.0, "fill");
-    }
-
-    /// Draws a component as a solid box with its name, its role, and an indicator light while it
-    /// runs.
-    pub fn machine(&mut self, at: [f64; 4], name: &str, does: &str, runs: bool) {
-        let [x, y, w, h] = at;
-        self.rect(x, y, w, h, 8.0, if runs { "machine" } else { "machine off" });
-        self.plate(at, name, does, runs);
-    }
-
-    /// Draws a component's name, role and indicator light without the box.
-    pub fn plate(&mut self, [x, y, w, h]: [f64; 4], name: &str, does: &str, runs: bool) {
-        let (bold, quiet) = if runs {
-            ("text-on-steel t13 b", "text-on-steel-quiet t12")
-        } else {
-            ("t13 b", "q t12")
-        };
-        let room = w - 12.0;
-        // Omit the role rather than truncate it.
-        let does = if width_of(does, quiet) <= room - 4.0 { does } else { "" };
-        let lamp = y + if does.is_empty() { h / 2.0 } else { 16.0 };
-        // Omit the light if it would overlap the name. The box also shows whether the component
-        // runs.
-        if runs && width_of(name, bold) + 30.0 <= w {
-            self.circle(x + w - 12.0, lamp, 4.0, "lamp");
-        }
-        if does.is_empty() {
-            self.text(x + 12.0, y + h / 2.0 + 4.5, begin(name, room - 4.0, bold), bold);
-        } else {
-            self.text(x + 12.0, y + h / 2.0 - 4.0, begin(name, room - 4.0, bold), bold);
-            self.text(x + 12.0, y + h / 2.0 + 14.0, does, quiet);
-        }
     }
 
     /// Draws a volume as a cylinder. `class` may add `old` or `ghost`.

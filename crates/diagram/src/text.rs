@@ -81,7 +81,7 @@ fn first_of(text: &str, width: f64, class: &str) -> String {
         }
         out.push(c);
     }
-    if out.is_empty() { out } else { out + "…" }
+    if out.is_empty() || out.ends_with('…') { out } else { out + "…" }
 }
 
 /// Wraps a text into at most `most` lines of `width`, shortening the last one if needed.

@@ -39,10 +39,13 @@ pub enum Model {
     DeletedPod,
     // Cluster and Pods.
     PlacedPod(cluster::PlacedPod),
-    NodeRequests(cluster::NodeRequests),
+    ClusterNode(cluster::ClusterNode),
+    /// A node that runs only the control plane, whose components are drawn instead of its Pods.
+    ControlPlaneNode,
     ClusterService(cluster::ClusterService),
     /// The etcd member that is the Raft leader.
     EtcdLeader,
+    NodeCount(cluster::NodeCount),
     ListedNode(cluster::ListedNode),
     NodeCapacity(Box<node_resources::NodeCapacity>),
     PodResources(node_resources::PodResources),

@@ -62,21 +62,20 @@ fn the_default_cluster_runs_within_a_second() {
 }
 
 #[test]
-fn the_control_plane_node_is_drawn_only_while_it_runs_other_pods() {
+fn the_control_plane_node_joins_the_other_nodes_only_while_it_runs_other_pods() {
     let mut page = running();
-    assert_eq!(page.words(Kind::Node, ""), ["Ready"; 3]);
+    let is_apart = |page: &Page| page.items[&View::Cluster]["node/control-plane"].parent.is_some();
+    assert_eq!(page.words(Kind::Node, ""), ["Ready"; 4]);
+    assert!(is_apart(&page));
     let is_part = |key: &String| key.contains("kube-proxy") || key.contains("control-plane");
     assert!(!page.pods().iter().any(is_part), "{:?}", page.pods());
     let there = r#"{"spec":{"nodeName":"control-plane"}}"#;
     page.run(&format!("kubectl run guest --image=nginx --overrides='{there}'"));
     page.until("the guest is on its node", |page| {
-        page.words(Kind::Pod, "guest") == ["Running"]
-            && page.words(Kind::Node, "control-plane") == ["Ready"]
+        page.words(Kind::Pod, "guest") == ["Running"] && !is_apart(page)
     });
     page.run("kubectl delete pod guest --wait=false");
-    page.until("the control plane node is hidden again", |page| {
-        page.words(Kind::Node, "").len() == 3
-    });
+    page.until("the node stands for the control plane again", is_apart);
 }
 
 #[test]
@@ -89,7 +88,8 @@ fn frames_show_a_deleted_pod_being_replaced() {
     });
     assert!(page.pulses > 0, "no write was animated");
     let deployment = page.items[&View::Deployment].values();
-    assert_eq!(deployment.filter(|item| item.kind == Kind::Pod).count(), 3);
+    let existing = deployment.filter(|item| item.model != protocol::Model::DeletedPod);
+    assert_eq!(existing.filter(|item| item.kind == Kind::Pod).count(), 3);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The handles that several diagrams share. Each diagram's module creates its own from these.
 
+use api::core::v1::Node;
 use api::object::Key;
 use i18n::t;
 use protocol::{Handle, HandleKind, Step};
@@ -11,6 +12,16 @@ pub struct Target<'a> {
     pub resource: &'a str,
     /// The namespace and name.
     pub key: &'a Key,
+}
+
+/// Returns the handle that cordons a node, or uncordons it.
+pub fn cordon(node: &Node) -> Handle {
+    let name = &node.metadata.name;
+    let (verb, label) = match node.spec.unschedulable {
+        true => ("uncordon", t!("handle-uncordon", name)),
+        false => ("cordon", t!("handle-cordon", name)),
+    };
+    Handle::new(HandleKind::Cordon, label, "", &[verb, name])
 }
 
 impl Target<'_> {

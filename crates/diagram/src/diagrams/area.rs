@@ -27,31 +27,41 @@ pub(super) use model;
 impl Area {
     /// Returns the space inside the margins, less what the summary's footer needs.
     pub(super) fn of(board: &Board, size: Size) -> Area {
-        let margin = if size.w < 680.0 { 12.0 } else { 20.0 };
-        let w = size.w - 2.0 * margin;
-        let footer = Scene::footer_h(&board.answer, w);
+        let area = Area::inside_margins(size);
+        let footer = Scene::footer_h(&board.answer, area.w);
         let footer = if footer > 0.0 { footer + 2.0 } else { 0.0 };
-        Area { x: margin, y: TOP + 12.0, w, h: size.h - TOP - 24.0 - footer }
+        Area { h: area.h - footer, ..area }
     }
 
-    /// Ends a layout whose content reaches down to `y`: draws the footer, sets the height, and lets
-    /// the nearest drawn ancestor, or else the first figure, stand in for each item that is left.
+    /// Returns the space inside the margins.
+    pub(super) fn inside_margins(size: Size) -> Area {
+        let margin = if size.w < 680.0 { 12.0 } else { 20.0 };
+        Area { x: margin, y: TOP + 12.0, w: size.w - 2.0 * margin, h: size.h - TOP - 24.0 }
+    }
+
+    /// Ends a layout whose content reaches down to `y`: draws the footer, sets the height, and finds
+    /// stand-ins for the items that are left.
     pub(super) fn finish(self, mut scene: Scene, board: &Board, y: f64) -> Scene {
         let end = scene.footer(&board.answer, [self.x, self.right()], y + 10.0);
         scene.h = end + 2.0;
-        let first = scene.items().next().cloned();
-        for item in board.items() {
-            if scene.figure(&item.key).is_some() {
-                continue;
-            }
-            let parent = |item: &&Rc<Item>| board.item(item.parent.as_deref()?);
-            let mut ancestors = std::iter::successors(Some(item), parent).take(4);
-            let drawn = ancestors.find_map(|item| scene.figure(&item.key)?.item.clone());
-            if let Some(by) = drawn.as_ref().or(first.as_ref()) {
-                scene.stand_in(&item.key, &by.key);
-            }
-        }
+        stand_in_for_hidden(&mut scene, board);
         scene
+    }
+}
+
+/// Lets the nearest drawn ancestor, or else the first figure, stand in for each item that isn't drawn.
+pub fn stand_in_for_hidden(scene: &mut Scene, board: &Board) {
+    let first = scene.items().next().cloned();
+    for item in board.items() {
+        if scene.figure(&item.key).is_some() {
+            continue;
+        }
+        let parent = |item: &&Rc<Item>| board.item(item.parent.as_deref()?);
+        let mut ancestors = std::iter::successors(Some(item), parent).take(4);
+        let drawn = ancestors.find_map(|item| scene.figure(&item.key)?.item.clone());
+        if let Some(by) = drawn.as_ref().or(first.as_ref()) {
+            scene.stand_in(&item.key, &by.key);
+        }
     }
 }
 

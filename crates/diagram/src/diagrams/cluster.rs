@@ -1,60 +1,112 @@
-//! The layout of the cluster diagram. From top to bottom: the control plane components, the API
-//! server, the nodes with their Pods, and the network with external clients and Services.
+//! The layout of the cluster diagram. From top to bottom: the control plane between kubectl and the
+//! cloud provider, the nodes with their Pods, and the network with external clients and Services.
 
+mod component;
 mod network;
 mod nodes;
+mod outside;
 mod plane;
 
 use protocol::{Item, Kind, StatusIcon};
 
-use super::{MARGIN, TOP};
+use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
+use network::Network;
 
-const GAP: f64 = 12.0;
-/// Below this width, names are abbreviated and Pods use fewer columns.
-const NARROW: f64 = 700.0;
+/// Below this width, kubectl and the cloud provider are above the control plane instead of beside it.
+const NARROW_BELOW_W: f64 = 500.0;
 
-/// The dimensions of the regular or the narrow layout.
+/// The heights of everything but the nodes, which get the rest.
 struct Dimensions {
-    narrow: bool,
-    margin: f64,
-    gap: f64,
-    part_h: f64,
-    lane: f64,
-    api_h: f64,
-    /// The gap between the API server and the nodes. `foot` is the gap below the Services.
-    fall: f64,
-    foot: f64,
+    /// The height of the diagram from which these apply.
+    from_h: f64,
+    /// The padding inside the control plane, and the gap between its components.
+    padding: f64,
+    component_h: f64,
+    /// The length of the wires between the components and the API server.
+    wire_h: f64,
+    api_server_h: f64,
+    /// The gap between the control plane and the nodes.
+    gap_h: f64,
+    /// The distance from the nodes to the network's line, and from there to the Services.
+    drop_h: f64,
+    service_h: f64,
 }
+
+/// The dimensions, largest first.
+const DIMENSIONS: [Dimensions; 3] = [
+    Dimensions {
+        from_h: 440.0,
+        padding: 10.0,
+        component_h: 48.0,
+        wire_h: 26.0,
+        api_server_h: 34.0,
+        gap_h: 14.0,
+        drop_h: 11.0,
+        service_h: 34.0,
+    },
+    Dimensions {
+        from_h: 330.0,
+        padding: 8.0,
+        component_h: 40.0,
+        wire_h: 18.0,
+        api_server_h: 28.0,
+        gap_h: 8.0,
+        drop_h: 8.0,
+        service_h: 30.0,
+    },
+    Dimensions {
+        from_h: 0.0,
+        padding: 6.0,
+        component_h: 32.0,
+        wire_h: 16.0,
+        api_server_h: 24.0,
+        gap_h: 6.0,
+        drop_h: 5.0,
+        service_h: 28.0,
+    },
+];
 
 /// Lays out the cluster diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let narrow = size.w < NARROW;
-    let form = if narrow {
-        let (margin, gap, part_h, lane, api_h) = (12.0, 8.0, 32.0, 22.0, 28.0);
-        Dimensions { narrow, margin, gap, part_h, lane, api_h, fall: 18.0, foot: 6.0 }
-    } else {
-        let (margin, gap, part_h, lane, api_h) = (MARGIN, GAP, 52.0, 32.0, 36.0);
-        Dimensions { narrow, margin, gap, part_h, lane, api_h, fall: 20.0, foot: 8.0 }
-    };
-    let w = size.w.max(340.0);
-    let top = TOP + 8.0;
-    let api_y = top + form.part_h + form.lane;
-    let Some(api) = board.root(Kind::ApiServer).map(|seat| seat.item.clone()) else {
-        return scene;
-    };
-    plane::parts(&mut scene, board, &form, &api, (w, top, api_y));
-    plane::api_server(&mut scene, &form, &api, w, api_y);
-    let nodes_y = api_y + form.api_h + form.fall;
-    let services = network::Services::of(board, &form, Size { w, ..size });
-    let limit = size.h - services.height() - form.foot;
-    let bottom = nodes::nodes(&mut scene, board, &form, &api, [w, nodes_y, limit]);
-    scene.h = network::network(&mut scene, board, &form, services, (w, bottom.max(limit)));
+    let Some(api_server) = board.root(Kind::ApiServer).map(|slot| &slot.item) else { return scene };
+
+    // The summary has no footer here, so that a problem doesn't resize the whole cluster.
+    let area = Area::inside_margins(size);
+    let [.., lowest] = &DIMENSIONS;
+    let fitting = DIMENSIONS.iter().find(|it| it.from_h <= area.h && !is_narrow(area));
+    let dimensions = fitting.unwrap_or(lowest);
+
+    let plane = plane::draw(&mut scene, board, api_server, area, dimensions);
+    let network = Network::plan(board, area, dimensions);
+    let below_plane = area.below(plane.area.bottom() + dimensions.gap_h);
+    let (_, nodes_area) = below_plane.split_bottom(network.height(), 0.0);
+
+    let nodes = nodes::draw(&mut scene, board, &plane, nodes_area);
+    let network_area = Area { y: nodes.bottom, h: network.height(), ..area };
+    network.draw(&mut scene, &nodes, plane.load_balancer, network_area);
+
+    scene.h = network_area.bottom() + 4.0;
+    super::area::stand_in_for_hidden(&mut scene, board);
     scene
+}
+
+fn is_narrow(area: Area) -> bool {
+    area.w < NARROW_BELOW_W
 }
 
 fn runs(item: &Item) -> bool {
     item.state.mark != StatusIcon::Off
+}
+
+/// Returns whether no network partition separates an item from the API server.
+fn is_connected(item: &Item, api_server: &Item) -> bool {
+    item.edges.iter().find(|edge| edge.to == api_server.key).is_none_or(|edge| edge.live)
+}
+
+/// Returns the classes of a wire, which is dashed while it carries nothing.
+fn wire_class(is_live: bool) -> &'static str {
+    if is_live { "wire flush" } else { "wire is-absent" }
 }

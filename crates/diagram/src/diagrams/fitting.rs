@@ -7,6 +7,7 @@ use i18n::t;
 use protocol::{Answer, Item, Kind, Listing, Model, Overflow};
 
 use super::{MARGIN, WIDE, severity};
+use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::text::width_of;
@@ -37,6 +38,7 @@ pub fn slots<'a>(board: &'a Board, parent: Option<&str>, kinds: &[Kind]) -> Slot
 pub fn priority(item: &Item) -> u8 {
     let interest = match &item.model {
         Model::PlacedPod(pod) if pod.system => 0,
+        Model::PodResources(pod) if pod.system => 0,
         Model::ClusterService(service) if service.system => 0,
         Model::Backend(backend) if backend.has_left || backend.is_closed => 2,
         _ => 1,
@@ -162,7 +164,8 @@ pub struct Tiles {
     pub w: f64,
     /// The height of a tile.
     pub h: f64,
-    gap: f64,
+    /// The gap between tiles.
+    pub gap: f64,
 }
 
 impl TileSpec {
@@ -196,6 +199,12 @@ impl Tiles {
     pub fn at(&self, position: usize, (x, y): (f64, f64)) -> [f64; 4] {
         let (col, row) = ((position % self.cols) as f64, (position / self.cols) as f64);
         [x + col * (self.w + self.gap), y + row * (self.h + self.gap), self.w, self.h]
+    }
+
+    /// Returns the box of a position in a grid that starts at the top-left corner of `grid`.
+    pub fn area(&self, position: usize, grid: Area) -> Area {
+        let [x, y, w, h] = self.at(position, (grid.x, grid.y));
+        Area { x, y, w, h }
     }
 
     /// Returns the total height.

@@ -35,6 +35,8 @@ pub struct Header<'a> {
     pub item: &'a Rc<Item>,
     /// The subject's kind, as Kubernetes spells it.
     pub kind: &'a str,
+    /// The name of the icon's symbol.
+    pub glyph: &'static str,
     /// The controls, most important first. In a small pane, the last ones are left out.
     pub fields: Vec<Field<'a>>,
     /// The status at the right end, such as `2 of 3 ready`. May be empty.
@@ -117,7 +119,17 @@ impl<'a> Header<'a> {
     /// Creates a header with only a kind and a name.
     pub fn new(item: &'a Rc<Item>, kind: &'a str) -> Header<'a> {
         let (status, note) = (String::new(), String::new());
-        Header { item, kind, fields: Vec::new(), status, note, progress: None, look: Look::Normal }
+        let glyph = glyph_of(item.kind);
+        Header {
+            item,
+            kind,
+            glyph,
+            fields: Vec::new(),
+            status,
+            note,
+            progress: None,
+            look: Look::Normal,
+        }
     }
 
     /// Draws the card across the top of a diagram's area. Returns the area of the card.
@@ -180,7 +192,7 @@ impl<'a> Header<'a> {
     }
 
     fn heading(&self) -> Heading<'_> {
-        Heading { glyph: glyph_of(self.item.kind), caption: self.kind, name: &self.item.label }
+        Heading { glyph: self.glyph, caption: self.kind, name: &self.item.label }
     }
 
     /// Returns the width of everything in one row. A long name counts as if it were shortened.

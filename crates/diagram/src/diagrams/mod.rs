@@ -23,6 +23,7 @@ mod job;
 mod labels;
 mod namespace;
 mod network_policy;
+mod node;
 mod node_resources;
 mod pills;
 mod pod;
@@ -36,7 +37,6 @@ mod statefulset;
 mod storage;
 mod subject;
 mod tiles;
-mod trays;
 mod volumes;
 
 use i18n::t;

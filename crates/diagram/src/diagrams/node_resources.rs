@@ -1,246 +1,178 @@
-//! Lays out the node resources diagram: a bar for CPU, a bar for memory, and a list of the Pods.
-//!
-//! A Pod's block is as wide as its request. The dark bar shows its usage, and the dotted line its
-//! limit. A pending Pod is drawn above the free space, and overhangs the node by the amount that is
-//! missing.
+//! Lays out the Node resources diagram: the node's card above its CPU, its memory and its Pods. A
+//! pending Pod that doesn't fit is outside.
+
+mod bars;
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::model::node_resources::{Capacity, NodeCapacity, PodResources};
-use protocol::{Item, Kind, Model, Overflow, StatusIcon};
+use protocol::model::node_resources::NodeCapacity;
+use protocol::{HandleKind, Item, Kind, StatusIcon};
 
-use super::fitting::{MORE_ROW, Slots, cut, hide, margin, more_row, priority, slots};
-use super::pod_grid::tint;
-use super::{TOP, WIDE, severity};
+use super::fitting::{Slots, slots};
+use super::header::{Field, Header};
+use super::node;
+use super::pods::{PillDemand, Pills, PodGrid};
+use crate::area::Area;
 use crate::board::Board;
-use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{begin, width_of};
+use crate::shapes::{Control, Look, PillStyle};
+use crate::text::width_of;
+use bars::{Bar, CAPTION_H, resources_of};
 
-/// The padding inside the node's panel, and the height of its heading.
-const PAD: f64 = 12.0;
-const HEAD: f64 = 26.0;
-/// The height of the caption above a bar.
-const CAPTION: f64 = 31.0;
+const PADDING: f64 = 10.0;
+const GAP: f64 = 8.0;
 /// The minimum and maximum height of a bar.
-const BAR_H: (f64, f64) = (26.0, 88.0);
-/// The height of the pending Pod.
-const PENDING_H: f64 = 42.0;
-/// The minimum width of a list entry, and the distance between entries.
-const ENTRY: (f64, f64) = (270.0, 27.0);
-/// The width of an amount in the list.
-const AMOUNT_W: f64 = 62.0;
+const BAR_H: (f64, f64) = (24.0, 64.0);
+/// The minimum height of the node's region.
+const REGION_H_MIN: f64 = 2.0 * (CAPTION_H + BAR_H.0 + GAP) + 2.0 * PADDING + 24.0;
+/// Below this width, the pending Pod is below the node instead of beside it.
+const STACKED_BELOW_W: f64 = 500.0;
+/// From this width, the first caption has space for the legend.
+const LEGEND_FROM_W: f64 = 560.0;
+const PENDING_H: f64 = 50.0;
 
-/// Lays out the node resources diagram.
+/// Lays out the Node resources diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(node) = board.root(Kind::Node).map(|seat| &seat.item) else { return scene };
-    let Model::NodeCapacity(capacity) = &node.model else { return scene };
-    let pending = board.root(Kind::Pod).map(|seat| &seat.item);
-    let (left, right) = (margin(size), size.w - margin(size));
-    let overhang = match pending {
-        None => 0.0,
-        Some(_) if size.w < WIDE => 36.0,
-        Some(_) => 104.0,
-    };
-    let top = TOP + 8.0 + if pending.is_some() { PENDING_H + 22.0 } else { 0.0 };
-    let (w, pods) = (right - left - overhang, slots(board, Some(&node.key), &[Kind::Pod]));
-    let inner = w - 2.0 * PAD;
-    let fixed = HEAD + 2.0 * CAPTION + 30.0 + PAD;
-    let free = size.h - top - fixed - 10.0 - Scene::footer_h(&board.answer, right - left);
-    // Wider entries have space for long names, if there is height for their extra rows.
-    let [roomy, tight] =
-        [ENTRY.0 + 90.0, ENTRY.0].map(|w| (((inner + 8.0) / (w + 8.0)) as usize).max(1));
-    let has_height = pods.len().div_ceil(roomy) as f64 * ENTRY.1 + 2.0 * BAR_H.1 <= free;
-    let cols = if has_height { roomy } else { tight };
-    let wanted = pods.len().div_ceil(cols).max(1);
-    let bar_h = ((free - wanted as f64 * ENTRY.1) / 2.0).clamp(BAR_H.0, BAR_H.1).floor();
-    let space = free - 2.0 * bar_h;
-    let fits = capacity.omitted.hidden == 0 && wanted <= ((space / ENTRY.1) as usize).max(4);
-    let rows = if fits {
-        wanted
-    } else {
-        (((space - MORE_ROW) / ENTRY.1) as usize).clamp(3.min(wanted), wanted)
-    };
-    let h = fixed + 2.0 * bar_h + rows as f64 * ENTRY.1 + if fits { 0.0 } else { MORE_ROW };
-    tray(&mut scene, node, [left, top, w, h]);
-    let mut y = top + HEAD;
-    for (index, resource) in capacity.resources.iter().enumerate() {
-        let name = if index == 0 { "CPU" } else { t!("node-resources-label-memory") };
-        let caption = [(name, "t13 b"), (resource.caption.as_str(), "t12 q")];
-        scene.painter().words(left + PAD, y + 19.0, 8.0, &caption);
-        bar(scene.painter(), resource, index, &pods, [left + PAD, y + CAPTION, inner, bar_h]);
-        y += CAPTION + bar_h;
+    let Some(node) = board.root(Kind::Node).map(|slot| &slot.item) else { return scene };
+    let protocol::Model::NodeCapacity(capacity) = &node.model else { return scene };
+
+    let area = Area::of(board, size);
+    let card = header(node, capacity).draw(&mut scene, board, area);
+    let body = area.below(card.bottom() + GAP);
+
+    let pending = board.root(Kind::Pod).map(|slot| &slot.item);
+    let (region, pending_area) = divide(body, pending.is_some());
+    scene.painter().region(region, Look::Normal);
+
+    let pods = slots(board, Some(&node.key), &[Kind::Pod]);
+    let (bars, pods_area) = place_bars(capacity, region.padded(PADDING, PADDING), pods.len());
+    for bar in &bars {
+        bar.draw(scene.painter(), &pods);
     }
-    scene.painter().text(left + PAD, y + 22.0, t!("node-resources-label-list"), "t12 q");
-    list(
-        &mut scene,
-        pods,
-        (capacity.omitted.clone(), &node.key),
-        (cols, rows),
-        [left + PAD, y + 30.0, inner],
-    );
+    if region.w >= LEGEND_FROM_W {
+        let first = bars[0].area;
+        bars::draw_legend(
+            scene.painter(),
+            Area { y: first.y - CAPTION_H, h: 16.0, ..first }.moved(40.0, 0.0),
+        );
+    }
+    draw_pods(&mut scene, pods, capacity, pods_area);
+
+    let mut bottom = region.bottom();
     if let Some(pod) = pending {
-        pending_pod(&mut scene, capacity, pod, [left + PAD, inner, right, top]);
+        draw_shortage(&mut scene, pod, &bars, region, pending_area);
+        scene.pod(pod, pending_area, PillStyle::default());
+        bottom = bottom.max(pending_area.bottom());
     }
-    scene.h = scene.footer(&board.answer, [left, right], top + h + 10.0);
-    scene
+    area.finish(scene, board, bottom)
 }
 
-fn resources_of(pod: &Item) -> Option<&PodResources> {
-    if let Model::PodResources(resources) = &pod.model { Some(resources) } else { None }
+fn header<'a>(item: &'a Rc<Item>, capacity: &NodeCapacity) -> Header<'a> {
+    let switch =
+        Control::Switch { is_on: capacity.is_cordoned, handle: item.handle(HandleKind::Cordon) };
+    let status = match item.state.mark {
+        // The switch says whether the node is cordoned.
+        StatusIcon::Ready => "Ready",
+        _ => node::problem(item).map_or(item.state.word.as_str(), |(problem, _)| problem),
+    };
+
+    Header {
+        fields: vec![Field { label: t!("node-label-cordon"), control: switch }],
+        status: status.into(),
+        look: node::look(item),
+        ..Header::new(item, "Node")
+    }
 }
 
-/// Draws the node's panel, with its name and, if there is space, the legend.
-fn tray(scene: &mut Scene, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    scene.item(node, [x, y, w, h, 12.0], "node", |painter| {
-        painter.group([0.0, 0.0, w, h]);
-        painter.mark(node.state.mark, PAD, 10.0, 14.0);
-        let legend = [
-            t!("node-resources-label-limit"),
-            t!("node-resources-label-in-use"),
-            t!("node-resources-label-requested"),
-        ];
-        let mut right = w - PAD;
-        for (i, label) in legend.into_iter().enumerate().filter(|_| w >= 400.0) {
-            painter.text(right, 21.5, label, "t12 q e");
-            right -= width_of(label, "t12") + 24.0;
-            match i {
-                0 => painter.across(right, right + 18.0, 17.0, "edge limit"),
-                1 => painter.rect(right, 14.0, 18.0, 6.0, 3.0, "fill-bar"),
-                _ => painter.rect(right, 11.0, 18.0, 12.0, 3.0, "card"),
-            }
-            right -= 12.0;
-        }
-        painter.fitted(PAD + 20.0, 21.5, right - PAD - 20.0, &node.label, "t13 b");
+/// Returns the areas of the node's region and of the pending Pod's pill.
+fn divide(body: Area, has_pending: bool) -> (Area, Area) {
+    if !has_pending {
+        return (body.at_least(REGION_H_MIN), Area::default());
+    }
+
+    if body.w < STACKED_BELOW_W {
+        let body = body.at_least(REGION_H_MIN + GAP + PENDING_H);
+        let (below, above) = body.split_bottom(PENDING_H, GAP);
+        return (above.split_right(32.0, 0.0).1, below.split_right(260.0, 0.0).0);
+    }
+    let (beside, region) =
+        body.at_least(REGION_H_MIN).split_right((body.w * 0.27).min(210.0), 10.0);
+    (region, beside.split_bottom(PENDING_H, 0.0).0)
+}
+
+/// Returns the two bars, and the area that is left for `count` Pods.
+fn place_bars(capacity: &NodeCapacity, inner: Area, count: usize) -> ([Bar<'_>; 2], Area) {
+    const PILL_PITCH: (f64, f64) = (150.0, 52.0);
+
+    let columns = ((inner.w / PILL_PITCH.0) as usize).max(1);
+    let pods_h = count.div_ceil(columns).max(1) as f64 * PILL_PITCH.1;
+    let bar_h = ((inner.h - pods_h) / 2.0 - CAPTION_H - GAP).clamp(BAR_H.0, BAR_H.1);
+
+    let mut rest = inner;
+    let bars = [0, 1].map(|index| {
+        let area;
+        (area, rest) = rest.below(rest.y + CAPTION_H).split_top(bar_h, GAP);
+        Bar { index, capacity: &capacity.resources[index], area }
+    });
+    (bars, rest)
+}
+
+/// Draws the Pods. Those that are ready show their requests instead of their status.
+fn draw_pods(scene: &mut Scene, slots: Slots<'_>, capacity: &NodeCapacity, area: Area) {
+    // Taller pills have larger icons, which leave no space for the requests.
+    let pill_h_max = Some(46.0);
+    let grid =
+        PodGrid { slots, unsent: capacity.omitted.clone(), pill_h_max, ..PodGrid::default() };
+    let whole = [Pills::WithStatus, Pills::NameOnly]
+        .into_iter()
+        .find_map(|pills| grid.place_whole(area, PillDemand::default(), pills));
+    let placement = whole.unwrap_or_else(|| grid.place(area));
+
+    let ready = placement.pills.iter().filter(|(pod, _)| pod.state.mark == StatusIcon::Ready);
+    let details: Vec<(&str, String)> =
+        ready.map(|(pod, _)| (pod.key.as_str(), requests_text(pod))).collect();
+    placement.draw(scene, &|pod| {
+        let detail = details.iter().find(|(key, _)| *key == pod.key);
+        PillStyle { detail: detail.map(|(_, text)| text.as_str()), ..PillStyle::default() }
     });
 }
 
-/// Draws the bar of one resource: a block per Pod, then the free amount.
-fn bar(painter: &mut Painter, all: &Capacity, index: usize, pods: &Slots<'_>, at: [f64; 4]) {
-    let [left, y, w, h] = at;
-    // Static Pods can request more than the node has.
-    let scale = w / all.allocatable.max(all.requested).max(1) as f64;
-    let (mut x, taken) = (left, all.requested as f64 * scale);
-    painter.rect(left, y, w, h, 6.0, "well");
-    painter.rect(left, y, taken, h, 6.0, "fill-track");
-    for (pod, resources) in pods.iter().flatten().filter_map(|pod| Some((pod, resources_of(pod)?)))
-    {
-        let demand = &resources.resources[index];
-        let block_w = demand.request as f64 * scale;
-        if demand.request == 0 {
-            continue;
-        }
-        let class = match index == 1 && resources.oom_killed {
-            true => "card bad".to_owned(),
-            false => format!("block {}", tint(&resources.workload)),
-        };
-        painter.rect(x, y, (block_w - 1.0).max(1.0), h, 6.0_f64.min(block_w / 4.0), class);
-        let inset = 8.0_f64.min(block_w / 5.0);
-        let inner = block_w - 1.0 - 2.0 * inset;
-        if inner >= width_of(&resources.workload, "t12 b").min(36.0) {
-            let name = begin(&resources.workload, inner, "t12 b");
-            painter.text(x + inset, y + if h < 40.0 { 14.0 } else { 18.0 }, name, "t12 b");
-        }
-        if h >= 52.0 && width_of(&demand.text, "t12") <= inner {
-            painter.text(x + inset, y + 34.0, demand.text.as_str(), "t12 q");
-        }
-        let used = inner * (demand.used as f64 / demand.request as f64).min(1.0);
-        let thick = if h < 40.0 { 4.0 } else { 7.0 };
-        // Less would look like a scratch.
-        if used >= 3.0 {
-            painter.rect(x + inset, y + h - 2.0 * thick + 1.0, used, thick, 2.0, "fill-bar");
-        }
-        if severity(pod) > 1 && h >= 52.0 && inner >= 80.0 {
-            painter.mark(pod.state.mark, x + block_w - 22.0, y + 24.0, 14.0);
-        }
-        if demand.limit > demand.request {
-            let end = (x + demand.limit as f64 * scale).min(left + w);
-            painter.across(x + inset, end, y - 4.0, "edge limit");
-        }
-        x += block_w;
-    }
-    let free = t!("node-resources-label-amount-free", amount = all.free);
-    let texts = [(free.as_str(), "t15 b m"), (free.as_str(), "t12 b m"), (&all.free, "t12 b m")];
-    let fitting = texts.into_iter().find(|(text, class)| width_of(text, class) + 8.0 <= w - taken);
-    if let Some((text, class)) = fitting {
-        painter.text(left + (taken + w) / 2.0, y + h / 2.0 + 5.0, text, class);
+/// Returns a Pod's requests: `0.5 CPU, 1 GiB`.
+fn requests_text(pod: &Item) -> String {
+    let demands = resources_of(pod).into_iter().flat_map(|pod| &pod.resources);
+    let amounts: Vec<&str> =
+        demands.filter(|it| it.request > 0).map(|it| it.text.as_str()).collect();
+    if amounts.is_empty() {
+        t!("node-resources-label-no-requests").into()
+    } else {
+        amounts.join(", ")
     }
 }
 
-/// Draws the Pods with their requests. If not all fit, those with problems and then the largest
-/// stay.
-fn list(
-    scene: &mut Scene,
-    mut pods: Slots<'_>,
-    (mut omitted, node): (Overflow, &str),
-    (cols, rows): (usize, usize),
-    [left, top, w]: [f64; 3],
-) {
-    let size = |pod: &Item| {
-        let cpu = resources_of(pod).map_or(0, |pod| pod.resources[0].request);
-        24 * priority(pod) + (cpu + 1).ilog2().min(23) as u8
-    };
-    for pod in cut(&mut pods, cols * rows, &size) {
-        hide(&mut omitted, pod);
-        scene.stand_in(&pod.key, node);
-    }
-    let (each, h) = (((w + 8.0) / cols as f64 - 8.0).floor(), ENTRY.1 - 3.0);
-    for (at, pod) in pods.iter().enumerate() {
-        let Some(pod) = pod else { continue };
-        let (x, y) = (left + (at % cols) as f64 * (each + 8.0), top + (at / cols) as f64 * ENTRY.1);
-        scene.item(pod, [x, y, each, h, 6.0], "capsule", |painter| {
-            painter.rect(
-                0.0,
-                0.0,
-                each,
-                h,
-                6.0,
-                if severity(pod) > 1 { "card bad" } else { "card" },
-            );
-            painter.mark(pod.state.mark, 22.0, 5.0, 14.0);
-            painter.pod_name(41.0, 16.5, each - 49.0 - 2.0 * AMOUNT_W, &pod.label, false);
-            let Some(resources) = resources_of(pod) else { return };
-            painter.rect(6.0, 5.0, 11.0, 14.0, 3.0, format!("block {}", tint(&resources.workload)));
-            for (demand, right) in resources.resources.iter().zip([each - AMOUNT_W, each]) {
-                let text = if demand.request == 0 { "–" } else { &demand.text };
-                painter.fitted(right - 8.0, 16.5, AMOUNT_W - 4.0, text, "t12 q e");
-            }
-        });
-    }
-    more_row(scene, vec![omitted], [left, left + w], top + rows as f64 * ENTRY.1);
-}
+/// Draws the pending Pod's request in the bar of the resource that is short, and an arrow from its pill.
+fn draw_shortage(scene: &mut Scene, pod: &Rc<Item>, bars: &[Bar<'_>; 2], region: Area, pill: Area) {
+    const CLASS: &str = "t13 b text-failed";
 
-/// Draws the pending Pod above the free space of a bar that starts at `left` and is `w` wide. The
-/// part that overhangs the node is the amount missing.
-fn pending_pod(scene: &mut Scene, node: &NodeCapacity, pod: &Rc<Item>, at: [f64; 4]) {
-    let [left, w, right, tray] = at;
     let Some(resources) = resources_of(pod) else { return };
     let Some((index, shortfall)) = &resources.shortage else { return };
-    let index = usize::from(*index).min(1);
-    let (all, demand) = (&node.resources[index], &resources.resources[index]);
-    let scale = w / all.allocatable.max(all.requested).max(1) as f64;
-    // Measure from the edge of the node's panel, which is slightly outside the bars.
-    let (wall, from) = (left + w + PAD, left + PAD + all.requested as f64 * scale);
-    // Clip a very large Pod at the canvas edge, and widen a small one to fit its name.
-    let end = (from + demand.request as f64 * scale).max(wall + 24.0).min(right);
-    let (x, y) = (from.min(wall - 136.0).max(left), TOP + 8.0);
-    scene.item(pod, [x, y, end - x, PENDING_H, 8.0], "capsule", |painter| {
-        painter.rect(0.0, 0.0, end - x, PENDING_H, 8.0, "pod p-pending");
-        painter.rect(wall - x, 0.0, end - wall, PENDING_H, 8.0, "over-capacity");
-        painter.mark(StatusIcon::Pending, 10.0, 6.0, 14.0);
-        painter.pod_name(29.0, 17.5, wall - x - 35.0, &pod.label, false);
-        let requests = t!("node-resources-label-requests", amount = demand.text);
-        painter.fitted(10.0, 34.0, wall - x - 16.0, &requests, "t12 q");
-    });
-    scene.painter().down(wall, y + PENDING_H, tray + 12.0, "edge bad");
-    match width_of(shortfall, "t12 b") + 8.0 <= right - wall {
-        true => {
-            scene.painter().text(wall + 8.0, tray - 6.0, shortfall.as_str(), "t12 b text-failed")
-        }
-        false => {
-            scene.painter().text(wall - 8.0, tray - 6.0, shortfall.as_str(), "t12 b text-failed e")
-        }
+    let bar = &bars[usize::from(*index).min(1)];
+
+    let painter = scene.painter();
+    let (wall, right) = (region.right(), pill.right());
+    let block = bar.draw_pending(painter, &resources.resources[bar.index], wall, right);
+    let x = block.right() - 16.0;
+    painter.arrow(&[(x, pill.center_y()), (x, block.bottom())], Look::Failed);
+
+    let above = (wall + 8.0, block.y - CAPTION_H + 8.0);
+    if !painter.label_if_fits(above, right - above.0, shortfall, CLASS) {
+        let w = width_of(shortfall, CLASS);
+        painter.label_if_fits(
+            (pill.x - w - 8.0, pill.center_y()),
+            pill.x - region.x - 8.0,
+            shortfall,
+            CLASS,
+        );
     }
 }

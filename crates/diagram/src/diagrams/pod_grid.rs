@@ -19,14 +19,6 @@ const DOT: f64 = 18.0;
 const GAP: (f64, f64) = (6.0, 4.0);
 /// The minimum and maximum width of a pill.
 const PILL_W: (f64, f64) = (76.0, 280.0);
-/// The number of workload colors in stage.css.
-const TINTS: u32 = 7;
-
-/// Returns the CSS class that colors the Pods of a workload.
-pub fn tint(workload: &str) -> String {
-    let hash = workload.bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31) ^ u32::from(byte));
-    format!("tint{}", hash % TINTS)
-}
 
 /// The Pods to draw in one box.
 pub struct PodGrid<'a> {
@@ -129,7 +121,6 @@ fn is_muted(pod: &Item) -> bool {
 fn pill(scene: &mut Scene, pod: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let class = match &pod.model {
         _ if is_muted(pod) => "capsule dimmed".to_owned(),
-        Model::PlacedPod(placed) => format!("capsule {}", tint(&placed.workload)),
         _ => "capsule".to_owned(),
     };
     let word = (pod.state.mark != StatusIcon::Ready).then(|| word(pod));

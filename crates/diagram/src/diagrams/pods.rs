@@ -1,6 +1,9 @@
 //! Arranges any number of Pods in an area: as the largest pills that fit, then as status dots, and
 //! the rest as a "+N more" button. Pods with a problem are the last to lose their names.
 
+mod row;
+mod whole_names;
+
 use std::rc::Rc;
 
 use i18n::t;
@@ -12,6 +15,7 @@ use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
 use crate::scene::Scene;
 use crate::shapes::{PillStyle, pill_width};
+pub use whole_names::{PillDemand, Pills};
 
 /// A range of pill heights.
 struct Level {
@@ -167,6 +171,10 @@ impl<'a> PodGrid<'a> {
 
     /// Gives pills to as many Pods as leave space for the others' dots, and counts what is left.
     fn fold(mut self, area: Area) -> Placement<'a> {
+        if area.h < BUTTON_H + DOT_PITCHES[3] + 2.0 && self.below_h == 0.0 {
+            return self.place_in_row(area);
+        }
+
         let level = &LEVELS[1];
         let columns = count_fitting(area.w, self.pill_w_min(level, area), level.gap).max(1);
         let pitch = ((area.w + level.gap) / columns as f64, level.h_min + self.below_h + level.gap);

@@ -162,6 +162,28 @@ fn a_failing_pod_keeps_its_name_among_dots() {
 }
 
 #[test]
+fn a_short_canvas_shows_sixteen_nodes() {
+    let size = Size { w: 918.0, h: 372.0 + TOP };
+    let scene = layout(View::Cluster, &board(cluster(16, 0)), size);
+    assert_eq!(scene.items().filter(|item| item.kind == Kind::Node).count(), 16);
+    assert!(scene.h <= size.h, "{}", scene.h);
+}
+
+#[test]
+fn the_cloud_provider_is_reached_only_through_the_cloud_controller_manager() {
+    let mut ops = cluster(3, 3);
+    ops.push(up(item("part/aws", Kind::Provider, None)));
+    ops.push(up(item("service/default/web#load-balancer", Kind::Object, Some("part/aws"))));
+    check(View::Cluster, ops.clone());
+
+    let scene = layout(View::Cluster, &board(ops), Size { w: 994.0, h: 580.0 });
+    let to_provider = scene.ways.iter().filter(|way| [&*way.from, &*way.to].contains(&"part/aws"));
+    let sources: Vec<&str> = to_provider.map(|way| &*way.from).collect();
+    assert_eq!(sources, ["part/cloud-controller-manager"]);
+    assert!(scene.items().any(|item| item.key.ends_with("#load-balancer")));
+}
+
+#[test]
 fn every_member_of_etcd_is_drawn() {
     for count in [2, 3, 5, 7] {
         check(View::Cluster, members(count, 1));
@@ -230,19 +252,40 @@ fn check_still(view: View, before: Vec<Op>, new: Item) {
 
 #[test]
 fn adding_an_item_moves_no_other() {
-    let pod = item("pod/default/new", Kind::Pod, Some("node/node-0"));
-    check_still(View::Cluster, cluster(3, 7), pod);
     let pod = item("pod/new", Kind::Pod, Some("replicaset/web-0"));
     check_still(View::Deployment, deployment(1, 2), pod);
     check_still(View::Service, service(2), item("pod/new", Kind::Pod, Some("service/web")));
 }
 
 #[test]
+fn a_new_pod_moves_only_the_pods_of_its_node() {
+    const NODE: &str = "node/node-1";
+    let elsewhere = |ops: Vec<Op>| {
+        let scene = layout(View::Cluster, &board(ops), Size { w: 994.0, h: 580.0 });
+        let is_on_node =
+            |item: &Item| item.kind == Kind::Pod && item.parent.as_deref() == Some(NODE);
+        let others =
+            scene.figures().filter(|figure| !figure.item.as_deref().is_some_and(is_on_node));
+        others.map(|figure| figure.area()).collect::<Vec<_>>()
+    };
+
+    let mut ops = cluster(3, 7);
+    ops.push(up(item("pod/default/new", Kind::Pod, Some(NODE))));
+    assert_eq!(elsewhere(ops), elsewhere(cluster(3, 7)));
+}
+
+#[test]
 fn a_pod_that_waits_alone_stays_when_another_comes() {
-    for gone in [["w1", "w2"], ["w0", "w2"]] {
-        let mut ops = cluster(3, 7);
-        ops.extend(gone.map(|name| Op::Remove(format!("pod/default/{name}"))));
-        check_still(View::Cluster, ops, item("pod/default/new", Kind::Pod, Some("lane/waiting")));
+    for (gone, stays) in [(["w1", "w2"], "pod/default/w0"), (["w0", "w2"], "pod/default/w1")] {
+        let mut board = board(cluster(3, 7));
+        let mut place_after = |ops: Vec<Op>| {
+            board.apply(&protocol::ViewFrame { view: View::Cluster, ..crate::sample::frame(ops) });
+            layout(View::Cluster, &board, Size { w: 994.0, h: 580.0 }).figure(stays).unwrap().area()
+        };
+
+        let alone = place_after(gone.map(|name| Op::Remove(format!("pod/default/{name}"))).into());
+        let new = item("pod/default/new", Kind::Pod, Some("lane/waiting"));
+        assert_eq!(place_after(vec![up(new)]), alone);
     }
 }
 

@@ -80,7 +80,7 @@ impl PillSize {
 pub fn pill_width(pod: &Item, height: f64) -> f64 {
     let size = SIZES.iter().find(|size| size.height <= height).unwrap_or(&SIZES[3]);
     // The knob counts even while the Pod has none, so that a status change resizes nothing.
-    size.frame_w(true) + width_of(&pod.label, size.name)
+    size.frame_w(!is_muted(pod)) + width_of(&pod.label, size.name)
 }
 
 /// Returns a Pod's status for its pill: `Ready`, `Running, not ready`, or what kubectl prints.
@@ -102,6 +102,16 @@ fn short_status(pod: &Item) -> &str {
         "Running" if pod.state.mark == StatusIcon::NotReady => t!("drawing-pod-not-ready"),
         _ => pod_status(pod),
     }
+}
+
+/// Returns whether a Pod belongs to the system and needs no attention. It's then pale, and has no knob.
+pub fn is_muted(pod: &Item) -> bool {
+    let is_system = match &pod.model {
+        Model::PlacedPod(model) => model.system,
+        Model::PodResources(model) => model.system,
+        _ => false,
+    };
+    is_system && Look::of_problem(pod.state.mark) == Look::Normal
 }
 
 fn is_leaving(pod: &Item) -> bool {
@@ -132,7 +142,9 @@ impl Scene {
         };
 
         let radius = head_h / 2.0;
-        self.item(pod, [area.x, area.y, area.w, area.h, radius], "capsule", |painter| {
+        let class = if is_muted(pod) { "capsule dimmed" } else { "capsule" };
+        let style = PillStyle { is_background: style.is_background || is_muted(pod), ..style };
+        self.item(pod, [area.x, area.y, area.w, area.h, radius], class, |painter| {
             painter.raised(area.local(), radius, look);
             painter.pod_head(Area { h: head_h, ..area.local() }, pod, style);
         });
@@ -141,12 +153,17 @@ impl Scene {
 
     /// Draws a Pod as a status dot that is `size` wide, centered on a point.
     pub fn pod_dot(&mut self, pod: &Rc<Item>, (x, y): Point, size: f64) {
-        self.folding = self.folding.max(Folding::Dots);
+        // A system Pod's name is no reason to draw everything else smaller.
+        if !is_muted(pod) {
+            self.folding = self.folding.max(Folding::Dots);
+        }
 
         let at = [x - size / 2.0, y - size / 2.0, size, size, size / 2.0];
-        self.item(pod, at, "capsule", |painter| {
-            painter.glyph(crate::marks::dot_of(pod.state.mark), 0.0, 0.0, size);
-        });
+        let symbol = match pod.state.mark {
+            StatusIcon::Ready if is_muted(pod) => "c-system".into(),
+            mark => crate::marks::dot_of(mark),
+        };
+        self.item(pod, at, "capsule", |painter| painter.glyph(symbol, 0.0, 0.0, size));
     }
 }
 

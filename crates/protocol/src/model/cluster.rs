@@ -4,22 +4,27 @@ use serde::{Deserialize, Serialize};
 
 use crate::Overflow;
 
+/// The key of the item that stands for the whole control plane. Its nodes are its children.
+pub const CONTROL_PLANE: &str = "lane/control-plane";
+/// The key of the item that counts all nodes.
+pub const ALL_NODES: &str = "lane/nodes";
+
 /// A Pod on a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlacedPod {
-    /// The name of its workload, which determines its color.
-    pub workload: String,
     /// Whether it belongs to Kubernetes or an add-on, and is therefore muted.
     pub system: bool,
 }
 
-/// The share of a node's allocatable resources that its Pods request.
+/// A node that the Cluster diagram draws with its Pods.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct NodeRequests {
-    /// The share of CPU.
+pub struct ClusterNode {
+    /// The share of its allocatable CPU that its Pods request.
     pub cpu_percent: u8,
     /// The share of memory.
     pub memory_percent: u8,
+    /// Whether it accepts no new Pods.
+    pub is_cordoned: bool,
 }
 
 /// A Service below the nodes.
@@ -31,6 +36,15 @@ pub struct ClusterService {
     pub system: bool,
 }
 
+/// The nodes of the cluster.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NodeCount {
+    /// The number of nodes that are ready.
+    pub ready: u32,
+    /// The number of all nodes, including those of the control plane.
+    pub all: u32,
+}
+
 /// A node that the All nodes diagram draws with its Pods.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListedNode {
@@ -38,6 +52,8 @@ pub struct ListedNode {
     pub pod_count: String,
     /// When its Pods are evicted. Empty unless the node is down.
     pub eviction: String,
+    /// Whether it accepts no new Pods.
+    pub is_cordoned: bool,
     /// Its Pods that weren't sent.
     pub omitted: Overflow,
 }

@@ -9,6 +9,8 @@ use crate::Overflow;
 pub struct NodeCapacity {
     /// Its CPU and memory.
     pub resources: [Capacity; 2],
+    /// Whether it accepts no new Pods.
+    pub is_cordoned: bool,
     /// Its Pods that weren't sent.
     pub omitted: Overflow,
 }
@@ -31,8 +33,10 @@ pub struct Capacity {
 pub struct PodResources {
     /// Its CPU and memory.
     pub resources: [Demand; 2],
-    /// The name of its workload, which determines its color.
+    /// The name of its workload, which labels its blocks.
     pub workload: String,
+    /// Whether it belongs to Kubernetes or an add-on, and is therefore muted.
+    pub system: bool,
     /// Whether a container exceeded its memory limit.
     pub oom_killed: bool,
     /// For a pending Pod, the index of the resource that is short, and the formatted shortfall.

@@ -147,7 +147,7 @@ fn services_without_managed_endpoints_are_healthy_and_unready_pods_are_not() {
 
 #[test]
 fn the_namespace_diagram_counts_the_nodes_that_the_cluster_diagram_draws() {
-    let drawn = open(CLUSTER).board.items().filter(|item| item.kind == Kind::Node).count();
+    let drawn = open(CLUSTER).board.children(None, Kind::Node).count();
     let page = open(NAMESPACE);
     let scene = layout(page.view, &page.board, SIZES[2]);
     let picture = svg(&scene.still(&page.board.pulses), page.answer(), "");

@@ -13,9 +13,8 @@ use super::SIZES;
 /// nothing.
 const MAKE_ROOM: &[(View, Kind)] = &[
     (View::Cluster, Kind::Node),
-    (View::Cluster, Kind::Pod),
+    (View::Cluster, Kind::Service),
     (View::DaemonSet, Kind::Node),
-    (View::AllNodes, Kind::Pod),
     (View::Deployment, Kind::Pod),
     (View::Ingress, Kind::Rule),
     (View::Labels, Kind::Pod),
@@ -35,6 +34,9 @@ const MOVES: &[(View, Kind)] = &[
     (View::Deployment, Kind::ReplicaSet),
     // The nodes beside the grid are listed by rank, so that the one with its Pods comes first.
     (View::AllNodes, Kind::Node),
+    // A node's Pods are centered in it, and the system's come last.
+    (View::Cluster, Kind::Pod),
+    (View::AllNodes, Kind::Pod),
     // Each completion shows its last two attempts, in order.
     (View::Job, Kind::Pod),
     // Pods are packed together, so that free capacity is one contiguous bar.

@@ -120,7 +120,8 @@ fn shades_follow_the_pods() {
 fn a_cell_is_reached_by_pointer_and_keys_and_shows_its_pods() {
     let pod = "pod/default/web-1-4";
     let scene = Diagram::of(300, 6).check(Grouping::Zone, ColorBy::Status, Some(pod), "300 ready");
-    assert_eq!(scene.items().map(|item| &*item.key).collect::<Vec<_>>(), ["node/node-4", pod]);
+    let keys: Vec<&str> = scene.items().map(|item| &*item.key).collect();
+    assert_eq!(keys, [protocol::model::cluster::ALL_NODES, "node/node-4", pod]);
     let cells = scene.cells.unwrap();
     let cell = cells.of("node/node-4").unwrap();
     assert_eq!(cells.at(cell.x + 2.0, cell.y + 2.0), Some(cell));

@@ -3,6 +3,7 @@
 mod deployment;
 mod ingress;
 mod labels;
+mod nodes;
 mod service;
 
 use protocol::{Handle, HandleKind, Subscription, View};

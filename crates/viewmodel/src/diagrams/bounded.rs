@@ -5,7 +5,7 @@ use protocol::model::cluster::PlacedPod;
 use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
 
 use super::ADDON;
-use crate::item::{of_pod, plain, workload_name};
+use crate::item::{of_pod, plain};
 use crate::status::{is_failing, pod_problem};
 
 /// Returns whether a "+N more" button counts an object with this status as failing.
@@ -58,11 +58,10 @@ pub fn is_system(namespace: &str) -> bool {
     namespace.starts_with("kube-") || namespace == ADDON
 }
 
-/// Creates the item for a Pod that is drawn inside `parent`, colored by its workload.
+/// Creates the item for a Pod that is drawn inside `parent`.
 pub fn placed_pod(pod: &Pod, parent: &str) -> Item {
     let item = of_pod(pod);
-    let placed =
-        PlacedPod { workload: workload_name(pod).into(), system: is_system(&item.namespace) };
+    let placed = PlacedPod { system: is_system(&item.namespace) };
     Item { parent: Some(parent.into()), model: Model::PlacedPod(placed), ..item }
 }
 

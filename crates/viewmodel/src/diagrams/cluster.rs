@@ -4,13 +4,14 @@
 //! and a count of the rest. A Pod that is shown stays shown, unless a failing Pod needs its place.
 
 mod components;
+mod counts;
 mod items;
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
-use base::{BTreeMap, BTreeSet, Duration, HashMap, HashSet, Instant, Str};
+use base::{BTreeSet, Duration, HashMap, HashSet, Instant, Str};
 use i18n::t;
-use protocol::model::cluster::NodeRequests;
+use protocol::model::cluster::{CONTROL_PLANE, ClusterNode};
 use protocol::{Answer, Count, Edge, Item, Kind, Model, StatusIcon};
 
 use super::bounded::{has_problem, overflow_item};
@@ -18,14 +19,15 @@ use super::config::spoken;
 use super::service_health;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
-use crate::external;
 use crate::item::{component_key, of_object, plain, state};
 use crate::order::counted;
 use crate::status::{is_down, is_failing, node_state, pod_state, running};
 use crate::world::{ChangedObject, World};
-use components::{component_item, unplugged};
+use crate::{external, handles};
+use components::{component_item, control_plane_item, unplugged};
+use counts::{Status, StatusCounts};
 use diagnosis::ServiceFault;
-use items::{gauges, is_system_service, pod_item, service_item};
+use items::{gauges, is_system_service, load_balancer_item, pod_item, service_item};
 
 /// The key of the item that holds unscheduled Pods.
 const WAITING: &str = "lane/waiting";
@@ -41,8 +43,6 @@ const JOINING: Duration = Duration::secs(15);
 const WAITING_MAX: usize = 24;
 /// The maximum number of Services drawn.
 const SERVICES_MAX: usize = 40;
-/// The maximum number of statuses in the summary's counts.
-const COUNTS_MAX: usize = 5;
 
 /// The state of the cluster diagram.
 pub struct Cluster {
@@ -56,8 +56,10 @@ pub struct Cluster {
     begun: bool,
     /// Whether the initial nodes may still be registering.
     is_starting: bool,
-    /// The nodes that are drawn.
+    /// The nodes that are drawn with their Pods.
     nodes: HashSet<Str>,
+    /// The nodes that are drawn as the control plane, because they run nothing else.
+    control_plane_nodes: BTreeSet<Str>,
     /// The nodes that exist but are not drawn.
     nodes_hidden: BTreeSet<Str>,
     /// The Pods on each node. Unscheduled Pods are under the empty name.
@@ -65,7 +67,10 @@ pub struct Cluster {
     /// Each Pod's last known node, requests and status.
     known: HashMap<Key, PodRecord>,
     shown: usize,
-    counts: BTreeMap<(StatusIcon, String), u32>,
+    counts: StatusCounts,
+    /// The status of each Pod that is drawn as a component, and their counts.
+    component_pods: HashMap<Key, Status>,
+    component_counts: StatusCounts,
 }
 
 /// The Pods on one node, and their total requests.
@@ -95,7 +100,7 @@ struct Requests {
 struct PodRecord {
     room: Str,
     ask: Requests,
-    status: (StatusIcon, String),
+    status: Status,
 }
 
 impl Default for Cluster {
@@ -109,11 +114,14 @@ impl Default for Cluster {
             begun: false,
             is_starting: false,
             nodes: HashSet::default(),
+            control_plane_nodes: BTreeSet::new(),
             nodes_hidden: BTreeSet::new(),
             by_node: HashMap::default(),
             known: HashMap::default(),
             shown: 0,
-            counts: BTreeMap::new(),
+            counts: StatusCounts::default(),
+            component_pods: HashMap::default(),
+            component_counts: StatusCounts::default(),
         }
     }
 }
@@ -138,6 +146,7 @@ impl Diagram for Cluster {
         if !std::mem::replace(&mut self.begun, true) {
             self.dirty_pods = world.keys("Pod").cloned().collect();
             self.dirty_nodes = world.keys("Node").map(|key| key.name.clone()).collect();
+            canvas.put(control_plane_item());
             canvas.put(Item {
                 state: state(StatusIcon::Plain, t!("cluster-view-kubectl")),
                 ..plain("client/kubectl", Kind::Client, "kubectl")
@@ -145,7 +154,8 @@ impl Diagram for Cluster {
         }
         if std::mem::take(&mut self.infra_changed) {
             world.infra.parts.iter().for_each(|part| canvas.put(component_item(part)));
-            self.dirty_nodes.extend(self.nodes.iter().cloned());
+            self.services_changed = true;
+            self.dirty_nodes.extend(self.nodes.iter().chain(&self.control_plane_nodes).cloned());
             // `machines` lists only nodes with a fault.
             self.dirty_nodes.extend(world.infra.machines.keys().cloned());
         }
@@ -175,7 +185,7 @@ impl Diagram for Cluster {
         if cx.traffic.has_external() {
             canvas.put(external::item(cx.traffic.external_per_second(cx.now)));
         }
-        let mut counts = self.counts();
+        let mut counts = self.counts.merged(&self.component_counts).summary();
         let (all, lost) = cx.traffic.per_second(cx.now);
         for (mark, word, number) in [
             (StatusIcon::Ready, t!("cluster-view-succeeded-rate"), all - lost),
@@ -193,25 +203,27 @@ impl Cluster {
     fn update_node(&mut self, world: &World, name: &Str, canvas: &mut Canvas) {
         let key = format!("node/{name}");
         let node = world.get::<Node>(&Key::new("", name.clone()));
-        // The control plane is drawn above the nodes. Its own node appears only if other Pods run
-        // there.
-        let Some(node) =
-            node.filter(|node| !is_control_plane_node(node) || self.by_node.contains_key(name))
-        else {
-            self.nodes_hidden.remove(name);
-            if self.nodes.remove(name) {
-                for part in ["kubelet", "kube-proxy"] {
-                    canvas.remove(&component_key(part, name));
-                }
-                canvas.remove(&key);
-                if let Some(next) = self.nodes_hidden.pop_first() {
-                    self.dirty_nodes.insert(next);
-                }
-            }
-            return;
+        self.control_plane_nodes.remove(name);
+        let Some(node) = node else {
+            self.release_slot(name, canvas);
+            return canvas.remove(&key);
         };
+
         let machine = world.infra.machine(name);
         let state = node_state(node, machine.powered);
+        // A control plane node joins the other nodes only if it runs more than the components.
+        if is_control_plane_node(node) && !self.by_node.contains_key(name) {
+            self.release_slot(name, canvas);
+            self.control_plane_nodes.insert(name.clone());
+            return canvas.put(Item {
+                parent: Some(CONTROL_PLANE.into()),
+                model: Model::ControlPlaneNode,
+                spoken: name.to_string(),
+                state,
+                ..of_object(node, &Key::new("", name.clone()))
+            });
+        }
+
         // The initial nodes register in any order, so each takes the slot of its number.
         let number = name.strip_prefix("node-").and_then(|number| number.parse::<usize>().ok());
         let place = number.filter(|_| self.is_starting).and_then(|number| number.checked_sub(1));
@@ -221,7 +233,7 @@ impl Cluster {
             let is_far = more == 0 && place.is_some_and(|place| place >= NODES_MAX);
             if is_far || self.nodes.len() >= NODES_MAX + more {
                 self.nodes_hidden.insert(name.clone());
-                return;
+                return canvas.remove(&key);
             }
             self.nodes_hidden.remove(name);
             self.nodes.insert(name.clone());
@@ -236,8 +248,10 @@ impl Cluster {
         let [cpu_percent, memory_percent] = gauges
             .each_ref()
             .map(|gauge| gauge.value.saturating_mul(100).div_ceil(gauge.max.max(1)).min(100) as u8);
+        let is_cordoned = node.spec.unschedulable;
         canvas.put(Item {
-            model: Model::NodeRequests(NodeRequests { cpu_percent, memory_percent }),
+            model: Model::ClusterNode(ClusterNode { cpu_percent, memory_percent, is_cordoned }),
+            handles: vec![handles::cordon(node)],
             spoken: name.to_string(),
             state,
             seat: place.filter(|place| *place < NODES_MAX).map(|place| place as u8),
@@ -257,6 +271,19 @@ impl Cluster {
         }
     }
 
+    /// Takes a node out of the row of nodes, and gives its place to a hidden one.
+    fn release_slot(&mut self, name: &Str, canvas: &mut Canvas) {
+        self.nodes_hidden.remove(name);
+        if !self.nodes.remove(name) {
+            return;
+        }
+
+        for part in ["kubelet", "kube-proxy"] {
+            canvas.remove(&component_key(part, name));
+        }
+        self.dirty_nodes.extend(self.nodes_hidden.pop_first());
+    }
+
     fn update_pod(
         &mut self,
         world: &World,
@@ -264,13 +291,16 @@ impl Cluster {
         by_node: &mut BTreeSet<Str>,
         canvas: &mut Canvas,
     ) {
-        let pod = world.get::<Pod>(key).filter(|pod| !is_component_pod(pod));
+        let pod = world.get::<Pod>(key);
+        self.count_component_pod(key, pod.filter(|pod| is_component_pod(pod)));
+
+        let pod = pod.filter(|pod| !is_component_pod(pod));
         let now = pod.map(known);
         let was = match &now {
             Some(now) => self.known.insert(key.clone(), now.clone()),
             None => self.known.remove(key),
         };
-        self.tally(was.as_ref(), now.as_ref());
+        self.counts.change(was.as_ref().map(|it| &it.status), now.as_ref().map(|it| &it.status));
         if let Some(was) = was {
             let room = self.by_node.entry(was.room.clone()).or_default();
             room.asked.cpu = room.asked.cpu.saturating_sub(was.ask.cpu);
@@ -318,7 +348,8 @@ impl Cluster {
         canvas.put(pod_item(pod, &now.room, now.ask));
     }
 
-    /// Draws the Services: broken ones first, system Services last, and a count of the rest.
+    /// Draws the Services and their load balancers: broken Services first, system Services last, and
+    /// a count of the rest.
     fn update_services(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
         let all = cx.world.all::<Service>();
         let all: Vec<_> = all
@@ -342,6 +373,9 @@ impl Cluster {
         let mut shown: Vec<Item> = shown
             .map(|(key, service, problem)| service_item(cx.world, key, service, *problem))
             .collect();
+        let balancers =
+            all.iter().filter_map(|(key, service, _)| load_balancer_item(cx.world, key, service));
+        shown.extend(balancers);
         if all.len() > SERVICES_MAX {
             let broken = all.iter().filter(|(.., problem)| problem.is_some()).count();
             let (hidden, failing) = (all.len() - SERVICES_MAX, broken.saturating_sub(SERVICES_MAX));
@@ -380,40 +414,14 @@ impl Cluster {
         }
     }
 
-    /// Moves a Pod from the count of its old status to that of its new one.
-    fn tally(&mut self, was: Option<&PodRecord>, now: Option<&PodRecord>) {
-        if was.map(|was| &was.status) == now.map(|now| &now.status) {
-            return;
-        }
-        if let Some(was) = was
-            && let Some(number) = self.counts.get_mut(&was.status)
-        {
-            *number -= 1;
-            if *number == 0 {
-                self.counts.remove(&was.status);
-            }
-        }
-        if let Some(now) = now {
-            *self.counts.entry(now.status.clone()).or_default() += 1;
-        }
-    }
-
-    /// Returns the counts of Pod statuses: failures, then the most frequent.
-    fn counts(&self) -> Vec<Count> {
-        let counts = self.counts.iter().map(|((mark, word), &number)| Count {
-            mark: *mark,
-            word: match (mark, word.as_str()) {
-                (StatusIcon::NotReady, "Running") => t!("object-status-not-ready").into(),
-                _ => word.clone(),
-            },
-            number,
-        });
-        let mut counts: Vec<Count> = counts.collect();
-        base::sort::by_key(&mut counts, |count| {
-            (!is_failing(count.mark), std::cmp::Reverse(count.number))
-        });
-        counts.truncate(COUNTS_MAX);
-        counts
+    /// Counts a Pod that is drawn as a component, so that the counts match `kubectl get pods -A`.
+    fn count_component_pod(&mut self, key: &Key, pod: Option<&Pod>) {
+        let now = pod.map(pod_state).map(|state| (state.mark, state.word));
+        let was = match &now {
+            Some(now) => self.component_pods.insert(key.clone(), now.clone()),
+            None => self.component_pods.remove(key),
+        };
+        self.component_counts.change(was.as_ref(), now.as_ref());
     }
 
     /// Returns the summary of the most serious problem: unplugged components, then nodes, then
@@ -423,7 +431,8 @@ impl Cluster {
         let served = matches!(cx.traffic.external_per_second(now), (1.., 0));
         let waiting = self.by_node.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
         let all = self.known.len();
-        if let Some(answer) = unplugged(&world.infra, waiting, all, served) {
+        let running = self.counts.total(|(_, word)| word == "Running");
+        if let Some(answer) = unplugged(&world.infra, waiting, running, served) {
             return answer;
         }
         let down: Vec<(&Str, &Node)> = world
@@ -452,16 +461,13 @@ impl Cluster {
         if let Some(problem) = &world.worst_problem {
             return problem.clone();
         }
-        let of = |marks: &[StatusIcon]| -> u32 {
-            let counts = self.counts.iter().filter(|((mark, _), _)| marks.contains(mark));
-            counts.map(|(_, number)| number).sum()
-        };
+        let of = |wanted: StatusIcon| self.counts.total(|(mark, _)| *mark == wanted);
         // A Failed Pod that isn't listed as a problem belongs to a Job that went on to complete.
-        let crashing = of(&[StatusIcon::CrashLoop]) as usize;
-        let starting = of(&[StatusIcon::Creating]) as usize;
+        let crashing = of(StatusIcon::CrashLoop);
+        let starting = of(StatusIcon::Creating);
         match (waiting, crashing, starting) {
             (0, 0, 0) if all == 0 => says(t!("cluster-view-no-pods")),
-            (0, 0, 0) => match (&self.broken_service, of(&[StatusIcon::NotReady]) as usize) {
+            (0, 0, 0) => match (&self.broken_service, of(StatusIcon::NotReady)) {
                 (Some((name, problem)), _) => service_health::fault_summary(*problem, name),
                 (None, 0) => says(t!("cluster-view-healthy")),
                 (None, count) => marked(StatusIcon::NotReady, t!("cluster-view-not-ready", count)),

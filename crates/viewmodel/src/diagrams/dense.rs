@@ -11,18 +11,19 @@ use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::model::cluster::ListedNode;
-use protocol::{Answer, GridOptions, Grouping, Item, Model, StatusIcon};
+use protocol::model::cluster::{ALL_NODES, ListedNode, NodeCount};
+use protocol::{Answer, GridOptions, Grouping, Item, Kind, Model, StatusIcon};
 
 use super::bounded::{keep_pods, none_of, overflow_item, placed_pod};
 use super::cluster::time_to_eviction;
 use super::config::spoken;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
-use crate::item::{fact, of_object};
+use crate::handles;
+use crate::item::{fact, of_object, plain};
 use crate::order::counted;
 use crate::status::{is_down, node_state};
-use crate::world::ChangedObject;
+use crate::world::{ChangedObject, World};
 use cells::Tally;
 use census::PodStats;
 
@@ -47,7 +48,9 @@ impl Diagram for AllNodes {
         let few =
             cx.grid_options == GridOptions::default() && cx.world.keys("Node").nth(FEW).is_none();
         let (grid, tally) = cells::grid(cx, &self.0);
-        canvas.replace(self.listed_nodes(cx, few));
+        let mut items = Vec::from_iter(count_item(cx.world));
+        items.extend(self.listed_nodes(cx, few));
+        canvas.replace(items);
         canvas.cells((!few).then_some(grid));
         sentence(&tally, cx.grid_options.group, &self.0)
     }
@@ -78,6 +81,7 @@ impl AllNodes {
             Vec::from_iter((hidden > 0).then(|| overflow_item("omitted/nodes", hidden, hidden)));
         for (rank, (key, node)) in (0..).zip(nodes) {
             let mut item = Item { state: state(key, node), rank, ..of_object(node, key) };
+            item.handles.push(handles::cordon(node));
             if is_down(&item.state) {
                 item.state.note = downtime(node, cx.now);
             }
@@ -85,6 +89,7 @@ impl AllNodes {
             let mut listed = ListedNode {
                 pod_count: t!("grid-pod-count", count = load.pods.len()),
                 eviction: time_to_eviction(node, cx.now).map(eviction_text).unwrap_or_default(),
+                is_cordoned: node.spec.unschedulable,
                 omitted: none_of("Pod", ""),
             };
             listed.omitted.listing.filter = key.name.to_string();
@@ -101,10 +106,34 @@ impl AllNodes {
             keep_pods(&mut pods, most, &mut listed.omitted);
             let parent = item.key.clone();
             items.push(Item { model: Model::ListedNode(listed), ..item });
-            items.extend(selected.into_iter().chain(pods).map(|pod| placed_pod(pod, &parent)));
+            items.extend(selected.into_iter().chain(pods).map(|pod| pod_item(pod, &parent)));
         }
         items
     }
+}
+
+/// Returns the item that counts the nodes, if there are any.
+fn count_item(world: &World) -> Option<Item> {
+    let mut count = NodeCount::default();
+    for (key, node) in world.all::<Node>() {
+        let state = node_state(node, world.infra.machine(&key.name).powered);
+        count.all += 1;
+        count.ready += u32::from(state.mark == StatusIcon::Ready);
+    }
+
+    let item = plain(ALL_NODES, Kind::Object, &t!("grid-node-count", count = count.all));
+    (count.all > 0).then_some(Item { model: Model::NodeCount(count), ..item })
+}
+
+/// Returns the item of a Pod on a node. An ellipsis replaces the node's name at the end of a static
+/// Pod's name, because the node is drawn around it.
+fn pod_item(pod: &Pod, parent: &str) -> Item {
+    let mut item = placed_pod(pod, parent);
+    let is_static = pod.metadata.owner_references.iter().any(|owner| owner.kind == "Node");
+    if let Some(start) = item.name.strip_suffix(pod.spec.node_name.as_str()).filter(|_| is_static) {
+        item.label = format!("{start}…");
+    }
+    item
 }
 
 /// Returns the summary: the number of unhealthy objects, and their group if they share one.

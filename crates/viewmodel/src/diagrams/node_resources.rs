@@ -8,9 +8,10 @@ use i18n::t;
 use protocol::model::node_resources::{Capacity, Demand, NodeCapacity, PodResources};
 use protocol::{Answer, Gauge, Item, Model, StatusIcon};
 
-use super::bounded::{keep_items, none_of};
+use super::bounded::{is_system, keep_items, none_of};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::facts::Usage;
+use crate::handles;
 use crate::item::{fact, of_object, of_pod};
 use crate::status::node_state;
 
@@ -25,6 +26,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let Some(node) = world.get::<Node>(&cx.about.key) else { return DiagramContent::default() };
     let mut head = of_object(node, &cx.about.key);
     head.state = node_state(node, world.infra.machine(name).powered);
+    head.handles.push(handles::cordon(node));
     let has = |what: &str| node.status.allocatable.get(what).cloned().unwrap_or_default();
     let (cpu, memory) = (milli(&has("cpu")), bytes(&has("memory")));
     let mut items = Vec::new();
@@ -62,7 +64,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut omitted = none_of("Pod", "");
     omitted.listing.filter = name.to_string();
     keep_items(&mut items, PODS_MAX, &mut omitted);
-    head.model = Model::NodeCapacity(Box::new(NodeCapacity { resources, omitted }));
+    let is_cordoned = node.spec.unschedulable;
+    head.model = Model::NodeCapacity(Box::new(NodeCapacity { resources, is_cordoned, omitted }));
     let free = (cpu.saturating_sub(requested.0), memory.saturating_sub(requested.1));
     let mut waiting = world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name.is_empty());
     let stuck = waiting.find_map(|(key, pod)| {
@@ -152,10 +155,9 @@ fn pod_item(usage: Option<&Usage>, pod: &Pod, shortage: Option<(u8, String)>) ->
     }
     let (workload, oom_killed) =
         (crate::item::workload_name(pod).to_owned(), item.state.word == "OOMKilled");
-    Item {
-        model: Model::PodResources(PodResources { resources, workload, oom_killed, shortage }),
-        ..item
-    }
+    let system = is_system(&item.namespace);
+    let model = PodResources { resources, workload, system, oom_killed, shortage };
+    Item { model: Model::PodResources(model), ..item }
 }
 
 fn gauge(name: &str, value: u64, max: u64, text: String) -> Gauge {

@@ -1,217 +1,255 @@
-//! The network below the nodes: the horizontal bus along which requests travel, the external
-//! clients and the Services.
+//! The network below the nodes: the line along which requests travel, the external clients and the
+//! Services.
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Model, StatusIcon};
+use protocol::{EXTERNAL_CLIENT, Item, Kind, Model, StatusIcon};
 
-use super::Dimensions;
+use super::nodes::Nodes;
+use super::{Dimensions, is_narrow};
+use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
 use crate::diagrams::fitting::{cut, hide, priority, slots, unsent};
-use crate::diagrams::{TOP, severity};
+use crate::diagrams::severity;
 use crate::painter::Painter;
-use crate::scene::{Figure, Scene, Size};
-use crate::text::{begin, width_of};
+use crate::scene::Scene;
+use crate::shapes::Look;
+use crate::text::width_of;
 
-/// The distance from the nodes to the bus, and from the bus to the Services.
-const DROP: f64 = 20.0;
-const SERVICE_H: f64 = 38.0;
-/// The padding of the Services' panel, which is also the gap between them.
-const PAD: f64 = 5.0;
-/// The minimum width of a Service in the regular and the narrow layout.
-const SERVICE_W: (f64, f64) = (156.0, 104.0);
+/// The minimum width of a Service in a narrow and in a wide pane, and its maximum width.
+const SERVICE_W_NARROW: f64 = 88.0;
+const SERVICE_W_MIN: f64 = 116.0;
+const SERVICE_W_MAX: f64 = 230.0;
+const SERVICE_RADIUS: f64 = 8.0;
+const GAP: f64 = 6.0;
 /// From this many nodes on, requests between two nodes take no special route.
 const ROUTES_MAX: usize = 13;
-/// The key of the item for external clients.
-const VISITORS: &str = "client/visitors";
 
-/// The grid of Services.
-#[derive(Clone, Copy)]
-pub(super) struct Services {
-    cols: usize,
+/// The plan of the network.
+pub struct Network<'a> {
+    board: &'a Board,
+    dimensions: &'a Dimensions,
+    clients: Option<&'a Rc<Item>>,
+    /// The width of the external clients, including the gap after them.
+    clients_w: f64,
+    /// The grid of Services.
+    columns: usize,
     rows: usize,
 }
 
-impl Services {
-    /// Returns one row, or more on a canvas that has height to spare.
-    pub fn of(board: &Board, form: &Dimensions, size: Size) -> Services {
-        let least = if form.narrow { SERVICE_W.1 } else { SERVICE_W.0 };
-        let cols = (((size.w - 2.0 * form.margin - PAD) / (least + PAD)) as usize).max(2);
-        let rows_max = 1 + ((size.h - TOP - 440.0) / 140.0) as usize;
-        Services {
-            cols,
-            rows: board.capacity(None, Kind::Service).div_ceil(cols).clamp(1, rows_max),
-        }
+/// The route from the network's line up to one node.
+struct Uplink<'a> {
+    node: &'a Item,
+    points: Vec<Point>,
+    is_drawn: bool,
+}
+
+impl<'a> Network<'a> {
+    /// Plans one row of Services, or more if the diagram's area has height to spare.
+    pub fn plan(board: &'a Board, area: Area, dimensions: &'a Dimensions) -> Network<'a> {
+        let clients = board.item(EXTERNAL_CLIENT);
+        let clients_w = clients.map_or(0.0, |_| if is_narrow(area) { 76.0 } else { 170.0 });
+
+        let service_w = if is_narrow(area) { SERVICE_W_NARROW } else { SERVICE_W_MIN };
+        let count = board.capacity(None, Kind::Service).max(1);
+        let columns = count_fitting(area.w - clients_w, service_w, GAP).max(2).min(count);
+        let rows_max = 1 + ((area.h - 420.0) / 140.0) as usize;
+        let rows = count.div_ceil(columns).min(rows_max);
+        Network { board, dimensions, clients, clients_w, columns, rows }
     }
 
     /// Returns the total height below the nodes.
-    pub fn height(self) -> f64 {
-        2.0 * DROP + PAD + self.rows as f64 * (SERVICE_H + PAD)
+    pub fn height(&self) -> f64 {
+        let Dimensions { drop_h, service_h, .. } = self.dimensions;
+        2.0 * drop_h + self.rows as f64 * (service_h + GAP) - GAP
     }
-}
 
-/// The route from the bus up to one node.
-struct Uplink {
-    node: Rc<str>,
-    way: Vec<(f64, f64)>,
-    /// Whether other nodes lie below this one, so that the route passes between them.
-    above: bool,
-}
+    /// Draws the network. `load_balancer` is where a wire from the cloud provider starts.
+    pub fn draw(
+        &self,
+        scene: &mut Scene,
+        nodes: &Nodes<'_>,
+        load_balancer: Option<Point>,
+        area: Area,
+    ) {
+        let y = area.y + self.dimensions.drop_h;
+        let uplinks = uplinks(nodes, area, y);
+        let (clients, services) =
+            area.below(y + self.dimensions.drop_h).split_left(self.clients_w, 0.0);
 
-impl Uplink {
-    /// Returns the routes to all nodes, from a bus that starts at the given point.
-    fn all(scene: &Scene, form: &Dimensions, (left, network): (f64, f64)) -> Vec<Uplink> {
-        const AWAY: f64 = 20.0;
-        let is_node = |item: &Rc<Item>| item.kind == Kind::Node;
-        let nodes = || scene.figures().filter(|figure| figure.item.as_ref().is_some_and(is_node));
-        let last = nodes().map(|node| node.y + node.h).fold(0.0, f64::max);
-        let uplink = |node: &Rc<Figure>| {
-            let (center, y, first) = (node.center().0, node.y + node.h, left + AWAY);
-            let above = y < last;
-            // A node that is only partly above the bus still gets a straight line.
-            let straight = if first <= node.x + node.w - AWAY { center.max(first) } else { center };
-            let aside = node.x - form.gap / 2.0;
-            let aside = if aside < left { node.x + node.w + form.gap / 2.0 } else { aside };
-            let x = if above { aside } else { straight };
-            let mut way = vec![(x.max(first), network)];
-            if first > x {
-                way.extend([(first, last + 8.0), (x, last + 8.0)]);
+        let mut joints = Vec::new();
+        for (index, uplink) in uplinks.iter().enumerate() {
+            if uplink.is_drawn {
+                scene.painter().line(&uplink.points, "wire flush");
+                joints.push(uplink.points[0].0);
             }
-            way.push((x, if above { y + 4.0 } else { y }));
-            Uplink { node: Rc::from(node.key().unwrap_or_default()), way, above }
+            for other in uplinks[index + 1..].iter().filter(|_| uplinks.len() < ROUTES_MAX) {
+                let points = uplink.points.iter().rev().chain(&other.points);
+                scene.route_only(
+                    &uplink.node.key,
+                    &other.node.key,
+                    &points.copied().collect::<Vec<_>>(),
+                );
+            }
+        }
+
+        if let Some(item) = self.clients {
+            let area = Area { w: clients.w - GAP, h: self.dimensions.service_h, ..clients };
+            draw_clients(scene, item, area);
+            joints.push(connect(scene, item, (area.x + 14.0, area.y), y, &uplinks));
+        }
+        joints.extend(self.draw_services(scene, services, y, &uplinks));
+
+        let left = joints.iter().copied().fold(area.right(), f64::min);
+        let right = joints.iter().copied().fold(left, f64::max);
+        let mut line = vec![(left, y), (right, y)];
+        if let Some((x, from_y)) = load_balancer {
+            // The wire passes the nodes in the margin.
+            let aside = area.right() + 7.0;
+            line.extend([(aside, y), (aside, from_y), (x, from_y)]);
+        }
+        scene.painter().wire(&line, Look::Normal);
+    }
+
+    /// Draws the Services below the line, because a Service belongs to no node. Returns the x of each
+    /// of their wires.
+    fn draw_services(
+        &self,
+        scene: &mut Scene,
+        area: Area,
+        line_y: f64,
+        uplinks: &[Uplink<'_>],
+    ) -> Vec<f64> {
+        let positions = self.columns * self.rows;
+        let mut services = slots(self.board, None, &[Kind::Service]);
+        let mut more = unsent(self.board, "omitted/services", "Service", "");
+
+        let is_crowded = more.hidden > 0 || services.iter().flatten().count() > positions;
+        let hidden = cut(&mut services, positions - usize::from(is_crowded), &priority);
+        let last = services.iter().flatten().next_back();
+        for service in hidden {
+            hide(&mut more, service);
+            last.inspect(|last| scene.stand_in(&service.key, &last.key));
+        }
+
+        let grid = area.centered(self.columns as f64 * (SERVICE_W_MAX + GAP) - GAP, area.h);
+        let rows = grid.rows(&vec![1.0; self.rows], GAP).into_iter();
+        let cards: Vec<Area> =
+            rows.flat_map(|row| row.columns(&vec![1.0; self.columns], GAP)).collect();
+
+        let mut joints = Vec::new();
+        for (service, card) in services.iter().zip(&cards) {
+            let Some(service) = service else { continue };
+            // The wire of a Service in a later row is that of its column.
+            joints.push(connect(scene, service, (card.center_x(), grid.y), line_y, uplinks));
+
+            let class = if priority(service) == 0 { "service dimmed" } else { "service" };
+            scene.item(
+                service,
+                [card.x, card.y, card.w, card.h, SERVICE_RADIUS],
+                class,
+                |painter| {
+                    draw_service(painter, service, card.local());
+                },
+            );
+        }
+
+        let button = cards[positions - 1];
+        scene.more([button.x, button.y, button.w, button.h], more);
+        joints
+    }
+}
+
+/// Returns the routes to all nodes, from the line at `y`.
+fn uplinks<'a>(nodes: &Nodes<'a>, area: Area, y: f64) -> Vec<Uplink<'a>> {
+    let last_bottom = nodes.boxes.iter().map(|(_, tile)| tile.bottom()).fold(0.0, f64::max);
+
+    let uplink = |&(node, tile): &(&'a Item, Area)| {
+        let is_in_last_row = tile.bottom() >= last_bottom && !nodes.is_stacked;
+        let points = if is_in_last_row {
+            // The buttons that count hidden nodes may be in between.
+            vec![(tile.center_x(), y), (tile.center_x(), area.y)]
+        } else {
+            let x = tile.x - if nodes.is_stacked { 10.0 } else { 3.0 };
+            vec![(x, y), (x, tile.bottom() - 15.0), (tile.x, tile.bottom() - 15.0)]
         };
-        nodes().map(uplink).collect()
-    }
-}
-
-/// Draws the network below nodes that end at `top`. Returns its bottom edge.
-pub(super) fn network(
-    scene: &mut Scene,
-    board: &Board,
-    form: &Dimensions,
-    grid: Services,
-    (w, top): (f64, f64),
-) -> f64 {
-    let outside = board.item(VISITORS);
-    if board.root(Kind::Service).is_none() && outside.is_none() {
-        return top + form.foot;
-    }
-    let (y, begin) = (top + DROP, form.margin + if form.narrow { 64.0 } else { 196.0 });
-    let uplinks = Uplink::all(scene, form, (outside.map_or(form.margin, |_| begin), y));
-    let (mut left, mut right) = (outside.map_or(w, |_| begin), 0.0_f64);
-    for (i, uplink) in uplinks.iter().enumerate() {
-        if outside.is_some() {
-            scene.route_only(VISITORS, &uplink.node, &[&[(begin, y)], &uplink.way[..]].concat());
-        }
-        for other in uplinks[i + 1..].iter().filter(|_| uplinks.len() < ROUTES_MAX) {
-            let all: Vec<(f64, f64)> = uplink.way.iter().rev().chain(&other.way).copied().collect();
-            scene.route_only(&uplink.node, &other.node, &all);
-        }
-        if !uplink.above {
-            // Leave a gap for the buttons that count hidden nodes.
-            let way = uplink.way.iter().map(|&(x, y)| (x, y.max(top)));
-            scene.painter().line(&way.collect::<Vec<_>>(), "edge");
-        }
-        (left, right) = (left.min(uplink.way[0].0), right.max(uplink.way[0].0));
-    }
-    scene.painter().across(left, right.max(left), y, "edge");
-    if let Some(item) = outside {
-        external_clients(scene, form, item, (y, begin - form.margin - 4.0));
-    }
-    services(scene, board, grid, &uplinks, [form.margin, top, w - form.margin]);
-    top + grid.height() + form.foot
-}
-
-/// Draws the external clients at the start of the bus, with their request rate.
-fn external_clients(
-    scene: &mut Scene,
-    form: &Dimensions,
-    item: &Rc<Item>,
-    (network, w): (f64, f64),
-) {
-    const H: f64 = 36.0;
-    let class = match item.state.mark {
-        StatusIcon::Failed => "t12 b text-failed",
-        StatusIcon::Ready => "t12 b text-ready",
-        _ => "t12 q",
+        Uplink { node, points, is_drawn: is_in_last_row || nodes.is_stacked }
     };
-    scene.item(item, [form.margin, network - H / 2.0, w, H, 4.0], "client", |painter| {
-        painter.rect(0.0, 0.0, w, H, 4.0, "hit");
-        if form.narrow {
-            return painter.fitted(0.0, H / 2.0 + 4.5, w, &item.label, class);
+    nodes.boxes.iter().map(uplink).collect()
+}
+
+/// Draws a wire from an item up to the line, and registers its routes to the nodes. Returns its x.
+fn connect(
+    scene: &mut Scene,
+    item: &Item,
+    from: Point,
+    line_y: f64,
+    uplinks: &[Uplink<'_>],
+) -> f64 {
+    let wire = [from, (from.0, line_y)];
+    scene.painter().line(&wire, "wire flush");
+    for uplink in uplinks {
+        scene.route_only(&item.key, &uplink.node.key, &[&wire, uplink.points.as_slice()].concat());
+    }
+    from.0
+}
+
+/// Draws the external clients, with their request rate if that fits.
+fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
+    let color = match item.state.mark {
+        StatusIcon::Failed => "b text-failed",
+        StatusIcon::Ready => "b text-ready",
+        _ => "q",
+    };
+    let class = format!("t12 {color}");
+
+    scene.item(item, [area.x, area.y, area.w, area.h, 6.0], "client", |painter| {
+        let area = area.local();
+        let (icon, text) = area.split_left(28.0, 2.0);
+        let y = area.center_y();
+        painter.rounded(area, 6.0, "hit");
+        painter.icon((icon.center_x(), y), 24.0, "k-client");
+
+        match painter.label_if_fits((text.x, y + 7.5), text.w, &item.state.word, &class) {
+            true => painter.label((text.x, y - 7.0), text.w, &item.label, "t13 b"),
+            false => painter.label((text.x, y), text.w, &item.label, &class),
         }
-        painter.glyph("k-client", 0.0, 4.0, 28.0);
-        painter.fitted(34.0, 15.0, w - 34.0, &item.label, "t13 b");
-        painter.fitted(34.0, 32.0, w - 34.0, &item.state.word, class);
     });
 }
 
-/// Draws the Services below the bus, because a Service belongs to no node.
-fn services(
-    scene: &mut Scene,
-    board: &Board,
-    grid: Services,
-    uplinks: &[Uplink],
-    [left, top, right]: [f64; 3],
-) {
-    let (room, y) = (right - left, top + 2.0 * DROP);
-    let (mut shown, positions) = (slots(board, None, &[Kind::Service]), grid.cols * grid.rows);
-    let mut more = unsent(board, "omitted/services", "Service", "");
-    let crowded = more.hidden > 0 || shown.iter().flatten().count() > positions;
-    let hidden = cut(&mut shown, positions - usize::from(crowded), &priority);
-    let Some(last) = shown.iter().flatten().next_back() else { return };
-    for item in hidden {
-        hide(&mut more, item);
-        scene.stand_in(&item.key, &last.key);
-    }
-    // All Services share one box, connected to the bus by one line.
-    let hook = match uplinks {
-        // Connect between two nodes. A straight line would suggest that a Service belongs to one
-        // node.
-        [.., second_last, last] if board.item(VISITORS).is_some() => {
-            (second_last.way[0].0 + last.way[0].0) / 2.0
-        }
-        _ => (left + right) / 2.0,
-    };
-    let network = top + DROP;
-    // Draw only the missing part of the bus, because a line drawn twice looks thicker.
-    let from =
-        uplinks.iter().map(|uplink| uplink.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
-    scene.painter().line(&[(from, network), (hook, network), (hook, y)], "edge");
-    scene.painter().group([left, y, room, grid.height() - 2.0 * DROP]);
-    let w = ((room - PAD) / grid.cols as f64 - PAD).floor();
-    let corner = |at: usize| {
-        let (col, row) = ((at % grid.cols) as f64, (at / grid.cols) as f64);
-        (left + PAD + col * (w + PAD), y + PAD + row * (SERVICE_H + PAD))
-    };
-    for (at, item) in shown.iter().enumerate() {
-        let Some(item) = item else { continue };
-        let (up, (x, top)) = ([(hook, y), (hook, network)], corner(at));
-        for uplink in uplinks {
-            scene.route_only(&item.key, &uplink.node, &[&up, &uplink.way[..]].concat());
-        }
-        let class = if priority(item) == 0 { "service dimmed" } else { "service" };
-        scene.item(item, [x, top, w, SERVICE_H, 8.0], class, |painter| service(painter, item, w));
-    }
-    let (x, top) = corner(positions - 1);
-    scene.more([x, top, w, SERVICE_H], more);
-}
+/// Draws a Service's name, and its problem or else its address.
+fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
+    const ICON: f64 = 16.0;
+    const NAME: &str = "t13 b";
 
-/// Draws a Service's name, and below it the address or its problem.
-fn service(painter: &mut Painter, item: &Item, w: f64) {
-    const INSET: f64 = 8.0;
-    let room = w - 2.0 * INSET;
-    painter.card([0.0, 0.0, w, SERVICE_H], 0.0, item.state.mark);
-    if width_of(&item.label, "t13 b") + 22.0 <= room {
-        painter.title([INSET, 16.5, room], "k-service", "Service", &item.label);
+    let has_problem = severity(service) > 0;
+    painter.raised(card, SERVICE_RADIUS, if has_problem { Look::Failed } else { Look::Normal });
+
+    let y = card.center_y();
+    let name_w = width_of(&service.label, NAME);
+    let (icon, mut text) = card.inset(8.0).split_left(ICON, 6.0);
+    let problem = &service.state.word;
+    let is_two_lines = has_problem && name_w + 8.0 + width_of(problem, "t12") > text.w;
+    if width_of(&service.label, "t12 b") <= text.w && !is_two_lines {
+        painter.icon((icon.center_x(), y), ICON, "k-service");
     } else {
-        painter.fitted(INSET, 16.5, room, &item.label, "t12 b");
+        text = card.inset(6.0);
     }
-    if severity(item) > 0 {
-        painter.text(INSET, 31.5, begin(&item.state.word, room, "t12"), "t12 text-warning");
-    } else if let Model::ClusterService(service) = &item.model
-        && width_of(&service.address, "t12") <= room
-    {
-        painter.text(INSET, 31.5, service.address.as_str(), "t12 q");
+
+    if is_two_lines {
+        painter.name((text.x, y - 6.5), text.w, &service.label, "t12 b");
+        return painter.label((text.x, y + 6.0), text.w, problem, "t12 text-failed");
     }
+
+    painter.name(
+        (text.x, y),
+        text.w,
+        &service.label,
+        if name_w <= text.w { NAME } else { "t12 b" },
+    );
+    let (detail, class) = match &service.model {
+        Model::ClusterService(model) if !has_problem => (&model.address, "t12 q e"),
+        _ => (problem, "t12 text-failed e"),
+    };
+    painter.label_if_fits((text.right(), y), text.w - name_w - 8.0, detail, class);
 }

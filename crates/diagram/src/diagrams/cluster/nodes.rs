@@ -2,242 +2,249 @@
 
 use std::rc::Rc;
 
-use i18n::t;
-use protocol::{Item, Kind, Model, Overflow};
+use protocol::{Item, Kind, Overflow};
 
-use super::{Dimensions, runs};
+use super::component::{self, Naming};
+use super::plane::Plane;
+use super::{is_connected, is_narrow, runs, wire_class};
+use crate::area::{Area, Point};
 use crate::board::Board;
-use crate::diagrams::fitting::{MORE_ROW, TileSpec, cut, hide, more_row, slots, unsent};
-use crate::diagrams::pod_grid::PodGrid;
+use crate::diagrams::area::children;
+use crate::diagrams::fitting::{
+    MORE_ROW, Slots, TileSpec, Tiles, cut, hide, more_row, slots, unsent,
+};
+use crate::diagrams::node::{self, NodeBox};
+use crate::diagrams::pods::{PillDemand, PodGrid};
 use crate::diagrams::severity;
-use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::text::width_of;
 
-/// The padding inside a node, and the height of its footer.
-const PAD: f64 = 8.0;
-const LIP: f64 = 28.0;
+/// The minimum sizes of a node with its components, and of a node with one row of dots.
+const DETAILED: (f64, f64) = (156.0, 112.0);
+const SMALLEST: (f64, f64) = (100.0, 50.0);
+/// The minimum height of a node that is as wide as a narrow pane.
+const STACKED_H: f64 = 84.0;
+/// The space on each side of stacked nodes, for their wires.
+const STACKED_MARGINS: (f64, f64) = (14.0, 22.0);
+/// Up to this many nodes are in one row, however tall that makes them.
+const ONE_ROW_MAX: usize = 4;
+const GAP: f64 = 8.0;
 /// The height of kubelet and kube-proxy, and the gap between them.
-const PART_H: f64 = 24.0;
-const PART_GAP: f64 = 6.0;
-/// A node with more Pods than this gets all the width that it can.
-const BUSY: usize = 10;
-/// The minimum size of a node.
-const SMALLEST: (f64, f64) = (100.0, 54.0);
-/// The minimum size of a node that shows kubelet and kube-proxy.
-const DETAILED: (f64, f64) = (190.0, 128.0);
+const COMPONENT_H: f64 = 22.0;
+const COMPONENT_GAP: f64 = 4.0;
+const COMPONENT_W_MAX: f64 = 76.0;
 
-/// Draws the nodes between `top` and `bottom`. Returns their bottom edge, which is lower than
-/// `bottom` if even a few nodes don't fit.
-pub(super) fn nodes(
-    scene: &mut Scene,
-    board: &Board,
-    form: &Dimensions,
-    api: &Item,
-    [w, top, bottom]: [f64; 3],
-) -> f64 {
+/// The drawn nodes.
+pub struct Nodes<'a> {
+    /// Each node with its box.
+    pub boxes: Vec<(&'a Item, Area)>,
+    /// Whether they are in one column, with space for wires on both sides.
+    pub is_stacked: bool,
+    /// The bottom edge, including the buttons that count hidden nodes.
+    pub bottom: f64,
+}
+
+/// Where a node's kubelet and kube-proxy are drawn.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Components {
+    /// On the node's top edge.
+    OnTop,
+    /// Beside the node's name.
+    InBase,
+    Hidden,
+}
+
+/// Draws the nodes in an area, or beyond it if even a few don't fit.
+pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Area) -> Nodes<'a> {
     let mut nodes = slots(board, None, &[Kind::Node]);
     let mut hidden = [("omitted/nodes", "Node"), ("omitted/pods", "Pod")]
         .map(|(key, kind)| unsent(board, key, kind, ""));
-    let least = if form.narrow { (104.0, 82.0) } else { (120.0, 82.0) };
-    let spec = TileSpec { least, aspect: 1.2, gap: form.gap, always: 6 };
-    // A small cluster leaves space for more nodes, unless its Pods need that space.
-    let is_busy = |node: &&Rc<Item>| board.capacity(Some(&node.key), Kind::Pod) > BUSY;
-    let count = match nodes.iter().flatten().any(is_busy) {
-        true => nodes.len(),
-        false => nodes.len().max(if form.narrow { 2 } else { 3 }),
+    let has_hidden = hidden.iter().any(|overflow| overflow.hidden > 0);
+
+    let count = nodes.len().max(1);
+    let is_stacked =
+        is_narrow(area) && !has_hidden && count > 1 && count as f64 * (STACKED_H + GAP) <= area.h;
+    let (grid_area, tiles) = match is_stacked {
+        true => stack(area, count),
+        false => (area, choose_tiles(area, count, has_hidden)),
     };
-    let (across, down) = (w - 2.0 * form.margin, bottom - top);
-    let mut tiles = spec.fit(count, (across, down));
-    // Smaller nodes, with one row of dots, are better than hidden ones.
-    let spec = TileSpec { least: SMALLEST, gap: 6.0, ..spec };
-    if tiles.positions() < nodes.len() {
-        tiles = spec.fit(count, (across, down));
+    drop_least_important(scene, board, plane, &mut nodes, tiles.positions(), &mut hidden);
+
+    let components = match tiles.w >= DETAILED.0 && tiles.h >= DETAILED.1 {
+        _ if is_stacked => Components::InBase,
+        true => Components::OnTop,
+        false => Components::Hidden,
+    };
+    let demand = PillDemand::of_nodes(board, &nodes);
+
+    let mut boxes = Vec::new();
+    for (position, node) in nodes.iter().enumerate() {
+        let Some(node) = node else { continue };
+        let tile = tiles.area(position, grid_area);
+        draw_node(scene, board, node, tile, components, demand);
+
+        if is_stacked {
+            draw_side_wire(scene, plane, node, tile);
+        } else if position < tiles.cols {
+            draw_wires(scene, board, plane, node, tile, components);
+        } else {
+            // A wire would cross the nodes above.
+            scene.route_only(&plane.api_server.key, &node.key, &from_api_server(plane, tile));
+        }
+        boxes.push((&***node, tile));
     }
-    if tiles.positions() < nodes.len() || hidden.iter().any(|omission| omission.hidden > 0) {
-        tiles = spec.fit(count, (across, down - MORE_ROW));
+
+    let bottom = more_row(scene, hidden.into(), [area.x, area.right()], area.y + tiles.height());
+    Nodes { boxes, is_stacked, bottom: bottom.max(area.bottom()) }
+}
+
+/// Returns the area and the tiles of nodes that are one above the other.
+fn stack(area: Area, count: usize) -> (Area, Tiles) {
+    let (left, right) = STACKED_MARGINS;
+    let area = Area { x: area.x + left, w: area.w - left - right, ..area };
+    let h = (area.h + GAP) / count as f64 - GAP;
+    (area, Tiles { cols: 1, rows: count, w: area.w, h, gap: GAP })
+}
+
+/// Returns the largest tiles for the nodes. Small nodes are better than hidden ones.
+fn choose_tiles(area: Area, count: usize, has_hidden: bool) -> Tiles {
+    let fit = |least: (f64, f64), gap: f64, height: f64| {
+        TileSpec { least, aspect: 1.2, gap, always: 1 }.fit(count, (area.w, height))
+    };
+
+    // A few nodes are side by side, so that each has its wires to the API server.
+    let each_w = (area.w + GAP) / count as f64 - GAP;
+    if count <= ONE_ROW_MAX && each_w >= SMALLEST.0 && !has_hidden {
+        return Tiles { cols: count, rows: 1, w: each_w, h: area.h.max(SMALLEST.1), gap: GAP };
     }
-    if count <= 3 {
-        // Put a few nodes side by side, however tall that makes them.
-        let least = (across / count as f64 - form.gap, least.1);
-        tiles = TileSpec { least, aspect: 0.01, ..spec }.fit(count, (across, tiles.height()));
-    }
-    let worst = |node: &Item| {
-        let pods = board.children(Some(&node.key), Kind::Pod).map(|seat| severity(&seat.item));
+
+    let candidates = [fit(DETAILED, GAP, area.h), fit(SMALLEST, 6.0, area.h)];
+    let holds_all =
+        |tiles: &Tiles| !has_hidden && tiles.positions() >= count && tiles.height() <= area.h;
+    candidates.into_iter().find(holds_all).unwrap_or_else(|| fit(SMALLEST, 6.0, area.h - MORE_ROW))
+}
+
+/// Shortens `nodes` to the positions that there are, and counts the others and their Pods in `hidden`.
+fn drop_least_important(
+    scene: &mut Scene,
+    board: &Board,
+    plane: &Plane<'_>,
+    nodes: &mut Slots<'_>,
+    positions: usize,
+    [hidden_nodes, hidden_pods]: &mut [Overflow; 2],
+) {
+    let importance = |node: &Item| {
+        let pods = children(board, Some(&node.key), Kind::Pod).map(|pod| severity(pod));
         3 * severity(node) + pods.max().unwrap_or(0)
     };
-    for node in cut(&mut nodes, tiles.positions(), &worst) {
-        hide_node(scene, board, node, &mut hidden, &api.key);
+
+    for node in cut(nodes, positions, &importance) {
+        let unsent_pods = unsent_pods(board, node);
+        hidden_pods.hidden += unsent_pods.hidden;
+        hidden_pods.failing += unsent_pods.failing;
+        children(board, Some(&node.key), Kind::Pod).for_each(|pod| hide(hidden_pods, pod));
+        hide(hidden_nodes, node);
+
+        // Pulses to the node end at the API server.
+        scene.stand_in(&node.key, &plane.api_server.key);
     }
-    let detailed =
-        tiles.w >= DETAILED.0 && (tiles.h >= DETAILED.1 || tiles.rows == 1) && !form.narrow;
-    if detailed {
-        tiles.h = tiles.h.max(DETAILED.1);
-    }
-    for (at, item) in nodes.iter().enumerate() {
-        let Some(item) = item else { continue };
-        let place = tiles.at(at, (form.margin, top));
-        let parts = node(scene, board, item, place, detailed);
-        if at < tiles.cols {
-            api_links(scene, &parts, item, api, [place[0], top, tiles.w, form.fall]);
-        }
-    }
-    more_row(scene, hidden.into(), [form.margin, w - form.margin], top + tiles.height())
 }
 
 /// Returns the Pods on a node that the worker didn't send.
-fn omitted_pods(board: &Board, node: &Item) -> Overflow {
+fn unsent_pods(board: &Board, node: &Item) -> Overflow {
     unsent(board, &format!("more/{}", node.name), "Pod", &node.name)
 }
 
-/// Counts a node that has no position, and its Pods.
-fn hide_node(scene: &mut Scene, board: &Board, node: &Item, hidden: &mut [Overflow; 2], by: &str) {
-    let ([nodes, pods], omitted) = (hidden, omitted_pods(board, node));
-    hide(nodes, node);
-    pods.hidden += omitted.hidden;
-    pods.failing += omitted.failing;
-    scene.stand_in(&node.key, by);
-    for kind in [Kind::Pod, Kind::Kubelet, Kind::KubeProxy] {
-        for seat in board.children(Some(&node.key), kind) {
-            scene.stand_in(&seat.item.key, by);
-            if kind == Kind::Pod {
-                hide(pods, &seat.item);
-            }
-        }
-    }
+fn components_of<'a>(board: &'a Board, node: &'a Item) -> impl Iterator<Item = &'a Rc<Item>> {
+    [Kind::Kubelet, Kind::KubeProxy]
+        .into_iter()
+        .flat_map(|kind| children(board, Some(&node.key), kind))
 }
 
-/// Returns the width of kubelet and kube-proxy in a node of width `w`.
-fn part_w(w: f64) -> f64 {
-    (w - 2.0 * PAD - PART_GAP) / 2.0
-}
-
-/// Draws the lines from a node's components to the API server.
-fn api_links(scene: &mut Scene, parts: &[&Rc<Item>], node: &Item, api: &Item, at: [f64; 4]) {
-    let ([x, y, w, fall], key) = (at, api.key.as_str());
-    let joined = node.edges.iter().find(|tie| tie.to == key).is_none_or(|tie| tie.live);
-    let class = |part: &Item| {
-        if joined && runs(api) && runs(node) && runs(part) { "edge" } else { "edge gone" }
-    };
-    if parts.is_empty() {
-        return scene.way(
-            key,
-            &node.key,
-            &[(x + w / 2.0, y - fall), (x + w / 2.0, y)],
-            class(node),
-        );
-    }
-    let way = |i: usize| {
-        let center = x + PAD + i as f64 * (part_w(w) + PART_GAP) + part_w(w) / 2.0;
-        [(center, y - fall), (center, y + PAD)]
-    };
-    for (i, part) in parts.iter().enumerate() {
-        scene.way(key, &part.key, &way(i), class(part));
-    }
-    scene.route_only(key, &node.key, &way(0));
-}
-
-/// Draws a node and its Pods. Returns the components that it has space for.
-fn node<'a>(
+/// Draws a node with its components and its Pods.
+fn draw_node(
     scene: &mut Scene,
-    board: &'a Board,
-    item: &Rc<Item>,
-    [x, y, w, h]: [f64; 4],
-    detailed: bool,
-) -> Vec<&'a Rc<Item>> {
-    scene.item(item, [x, y, w, h, 12.0], "node", |painter| {
-        painter.tray(0.0, 0.0, w, h, LIP);
-        if severity(item) > 0 {
-            painter.rect(0.0, 0.0, w, h, 12.0, "outline-failed");
-        }
-        footer(painter, item, w, h);
-    });
-    let key = Some(item.key.as_str());
-    let mut parts: Vec<_> =
-        slots(board, key, &[Kind::Kubelet, Kind::KubeProxy]).into_iter().flatten().collect();
-    if !detailed {
-        parts.drain(..).for_each(|part| scene.stand_in(&part.key, &item.key));
+    board: &Board,
+    node: &Rc<Item>,
+    tile: Area,
+    components: Components,
+    demand: PillDemand,
+) {
+    let is_shown = components != Components::Hidden;
+    let shown: Vec<&Rc<Item>> = components_of(board, node).filter(|_| is_shown).collect();
+    let padding = if tile.w >= 250.0 && components == Components::OnTop { 14.0 } else { 3.0 };
+    let widths: Vec<f64> = shown
+        .iter()
+        .map(|item| component::width(item, Naming::Short).min(COMPONENT_W_MAX) + padding)
+        .collect();
+    let row_w = widths.iter().sum::<f64>() + COMPONENT_GAP * (widths.len() as f64 - 1.0);
+
+    let mut node_box = NodeBox::new(tile);
+    let row = match components {
+        Components::InBase => node_box.reserve_in_base(row_w),
+        Components::OnTop => node_box.reserve_on_top(COMPONENT_H),
+        Components::Hidden => Area::default(),
+    };
+    let pods_area = node_box.draw(scene, node);
+
+    let areas = row.centered(row_w, COMPONENT_H).columns(&widths, COMPONENT_GAP);
+    for (item, area) in shown.iter().zip(areas) {
+        component::draw(scene, item, area, Naming::Short);
     }
-    let half = part_w(w);
-    for (i, part) in parts.iter().enumerate() {
-        let left = x + PAD + i as f64 * (half + PART_GAP);
-        scene.item(part, [left, y + PAD, half, PART_H, 8.0], "part", |painter| {
-            painter.machine([0.0, 0.0, half, PART_H], &part.label, "", runs(part));
-        });
-    }
-    let head = PAD + if detailed { PART_H + PAD } else { 0.0 };
-    let (slots, omitted) = (slots(board, key, &[Kind::Pod]), omitted_pods(board, item));
-    let pods = PodGrid { slots, reserve: if detailed { 6 } else { 3 }, omitted, owner: &item.key };
-    pods.draw(scene, [x + PAD, y + head, w - 2.0 * PAD, h - head - LIP - 4.0]);
-    for seat in board.children(key, Kind::Pod) {
-        let figure = scene.figure(&seat.item.key).filter(|pod| pod.w > pod.h && pod.w < w);
-        let Some((left, mid)) = figure.map(|pod| (pod.x, pod.center().1)) else { continue };
+
+    let slots = slots(board, Some(&node.key), &[Kind::Pod]);
+    let grid = PodGrid { slots, unsent: unsent_pods(board, node), ..PodGrid::default() };
+    for (pod, pill) in node::draw_pods(scene, grid, pods_area, demand) {
         // Requests travel up beside the Pod's column.
-        let way = [(left - 3.0, y + h), (left - 3.0, mid), (left + 12.0, mid)];
-        scene.route_only(&item.key, &seat.item.key, &way);
+        let (x, y) = (pill.x - 3.0, pill.center_y());
+        scene.route_only(&node.key, &pod.key, &[(x, tile.bottom()), (x, y), (pill.x + 12.0, y)]);
     }
-    parts
 }
 
-/// Draws a node's status and name, and beside them its cordon or the resource gauges that fit.
-fn footer(painter: &mut Painter, item: &Item, w: f64, h: f64) {
-    const BAR: f64 = 40.0;
-    let mid = h - LIP / 2.0;
-    painter.mark(item.state.mark, 10.0, mid - 7.0, 14.0);
-    let mut right = w - 10.0;
-    if let Some(name_end) = painter.cordon(item, [w, h], LIP) {
-        right = name_end;
-    } else if let Model::NodeRequests(requests) = &item.model {
-        let gauges =
-            [("CPU", requests.cpu_percent), (t!("plane-memory-short"), requests.memory_percent)];
-        let free = w - 48.0 - width_of(&item.label, "t13 b").clamp(52.0, 150.0);
-        for (name, percent) in gauges.into_iter().take((free / (BAR + 42.0)) as usize).rev() {
-            right -= BAR;
-            painter.gauge(right, mid - 3.0, BAR, 6.0, f64::from(percent) / 100.0);
-            painter.text(right - 5.0, mid + 4.5, name, "t12 q e");
-            right -= width_of(name, "t12") + 15.0;
-        }
+/// Draws the wires from the API server to a node's components, or else to the node.
+fn draw_wires(
+    scene: &mut Scene,
+    board: &Board,
+    plane: &Plane<'_>,
+    node: &Item,
+    tile: Area,
+    components: Components,
+) {
+    let key = &plane.api_server.key;
+    let is_live = is_reachable(node, plane);
+
+    let mut first = None;
+    for item in components_of(board, node).filter(|_| components == Components::OnTop) {
+        let Some(figure) = scene.figure(&item.key) else { continue };
+        let points = from_api_server(plane, figure.area());
+        scene.way(key, &item.key, &points, wire_class(is_live && runs(item)));
+        first.get_or_insert(points);
     }
-    painter.fitted(30.0, mid + 4.5, right - 28.0, &item.label, "t13 b");
+
+    match first {
+        Some(points) => scene.route_only(key, &node.key, &points),
+        None => scene.way(key, &node.key, &from_api_server(plane, tile), wire_class(is_live)),
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use protocol::{Op, View};
+/// Draws the wire from the API server to the base of a stacked node.
+fn draw_side_wire(scene: &mut Scene, plane: &Plane<'_>, node: &Item, tile: Area) {
+    let (x, y) = (tile.right() + 9.0, tile.bottom() - 15.0);
+    let points = [(x, plane.api_server_area.bottom() - 1.0), (x, y), (tile.right(), y)];
+    scene.way(&plane.api_server.key, &node.key, &points, wire_class(is_reachable(node, plane)));
+}
 
-    use super::*;
-    use crate::diagrams::TOP;
-    use crate::sample::{board, item};
-    use crate::scene::Size;
+fn is_reachable(node: &Item, plane: &Plane<'_>) -> bool {
+    runs(plane.api_server) && runs(node) && is_connected(node, plane.api_server)
+}
 
-    fn check_footer(status: &str, width: f64, expected: &[&str]) {
-        let mut node = item("node-1", Kind::Node, None);
-        node.state.word = status.into();
-        node.state.mark = protocol::StatusIcon::Ready;
-        let mut painter = Painter::default();
-        footer(&mut painter, &node, width, 100.0);
-
-        let markup = crate::svg::markup("", &painter.shapes);
-        let mut marks = vec!["node-1", "outline-cordoned", "SchedulingDisabled", "m-lock"];
-        marks.retain(|mark| markup.contains(mark));
-        assert_eq!(marks, expected);
+/// Returns a wire from the API server to the top of a box. It's straight if the box is below the bar.
+fn from_api_server(plane: &Plane<'_>, to: Area) -> Vec<Point> {
+    let bar = plane.api_server_area.inset(12.0);
+    let x = to.center_x().min(bar.right()).max(bar.x);
+    if (to.x + 10.0..=to.right() - 10.0).contains(&x) {
+        return vec![(x, bar.bottom()), (x, to.y)];
     }
 
-    #[test]
-    fn marks_a_cordoned_node_at_any_width() {
-        let cordoned = "Ready,SchedulingDisabled";
-        check_footer("Ready", 280.0, &["node-1"]);
-        check_footer(cordoned, 280.0, &["node-1", "outline-cordoned", "SchedulingDisabled"]);
-        check_footer(cordoned, SMALLEST.0, &["node-1", "outline-cordoned", "m-lock"]);
-    }
-
-    #[test]
-    fn a_short_canvas_shows_sixteen_nodes() {
-        let nodes = (0..16).map(|i| item(&format!("node-{i}"), Kind::Node, None));
-        let items = nodes.chain([item("api", Kind::ApiServer, None)]);
-        let board = board(items.map(Box::new).map(Op::Upsert).collect());
-        let scene = crate::layout(View::Cluster, &board, Size { w: 918.0, h: 372.0 + TOP });
-        assert_eq!(scene.items().filter(|item| item.kind == Kind::Node).count(), 16);
-        assert!(scene.h <= 372.0 + TOP, "{}", scene.h);
-    }
+    let turn_y = (plane.area.bottom() + to.y) / 2.0;
+    vec![(x, bar.bottom()), (x, turn_y), (to.center_x(), turn_y), (to.center_x(), to.y)]
 }

@@ -38,20 +38,17 @@ fn cluster(case: &mut Case, truth: &Truth) {
     // The control plane and kube-proxy are drawn as components.
     let pods = truth
         .pods(|pod| !has_label(pod, "tier=control-plane") && !has_label(pod, "k8s-app=kube-proxy"));
-    let is_used = |node: &&Object| {
-        node.name != "control-plane" || pods.iter().any(|pod| pod.columns[5] == node.name)
-    };
-    let nodes: Vec<Object> = truth.nodes.iter().filter(is_used).cloned().collect();
     case.accounts_for("Pod", &pods);
-    case.accounts_for("Node", &nodes);
+    case.accounts_for("Node", &truth.nodes);
     case.accounts_for("Service", &truth.services);
-    let has_problem = pods.iter().chain(&nodes).chain(&truth.services).any(|object| object.failing);
+    let has_problem =
+        pods.iter().chain(&truth.nodes).chain(&truth.services).any(|object| object.failing);
     let answer = case.board.answer.clone();
     case.expect(
         !has_problem || !matches!(answer.mark, StatusIcon::Plain | StatusIcon::Ready),
         "a problem",
     );
-    let ready = pods.iter().filter(|pod| !pod.failing && pod.columns[1] == "Running").count();
+    let ready = truth.pods(|pod| !pod.failing && pod.columns[1] == "Running").len();
     let counted = answer.counts.iter().find(|count| count.word == "Running");
     case.expect(
         counted.is_none_or(|count| count.number as usize == ready),

@@ -1,6 +1,7 @@
 //! The control plane components of the cluster diagram.
 
 use i18n::t;
+use protocol::model::cluster::CONTROL_PLANE;
 use protocol::{Answer, Edge, Item, Kind, Model, StatusIcon};
 
 use crate::diagrams::marked;
@@ -9,12 +10,11 @@ use crate::item::{component_key, fact, plain, state};
 use crate::status::running;
 
 /// Returns the summary for a failed control plane component: what stops and what keeps running.
-pub fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option<Answer> {
+pub fn unplugged(infra: &Infra, waiting: usize, running: usize, served: bool) -> Option<Answer> {
     let off = infra.parts.iter().find(|part| is_lost(part))?;
-    let others = pods.saturating_sub(waiting);
     let text = match off.kind {
         Kind::ApiServer => {
-            t!("cluster-view-api-server-off", others)
+            t!("cluster-view-api-server-off", others = running)
         }
         Kind::Etcd => {
             let members: Vec<&Component> =
@@ -22,7 +22,7 @@ pub fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Op
             let (all, left) = (members.len(), members.iter().filter(|p| !is_lost(p)).count());
             match 2 * left > all {
                 true => t!("cluster-view-etcd-member-down", name = off.name, left, all),
-                false => t!("cluster-view-etcd-no-quorum", left, all, others),
+                false => t!("cluster-view-etcd-no-quorum", left, all, others = running),
             }
         }
         Kind::Scheduler if waiting > 0 && served => {
@@ -41,8 +41,14 @@ fn is_lost(part: &Component) -> bool {
     !part.running || part.member.is_some_and(|member| !member.joined)
 }
 
-/// Returns the item of a control plane component.
+/// Returns the item that stands for the whole control plane.
+pub fn control_plane_item() -> Item {
+    plain(CONTROL_PLANE, Kind::Object, t!("cluster-view-control-plane-title"))
+}
+
+/// Returns the item of a control plane component, or of the cloud provider.
 pub fn component_item(part: &Component) -> Item {
+    let membership = fact(t!("cluster-view-component-of"), t!("cluster-view-control-plane"));
     let member = part.member.filter(|_| part.running);
     let joined = |member: Member| Edge {
         to: component_key("kube-apiserver", ""),
@@ -64,7 +70,7 @@ pub fn component_item(part: &Component) -> Item {
             Some(Member { joined: true, leads: true, .. }) => Model::EtcdLeader,
             _ => Model::None,
         },
-        facts: vec![fact(t!("cluster-view-component-of"), t!("cluster-view-control-plane"))],
+        facts: Vec::from_iter((part.kind != Kind::Provider).then_some(membership)),
         edges: member.map(joined).into_iter().collect(),
         ..plain(&component_key(&part.name, ""), part.kind, &part.name)
     }

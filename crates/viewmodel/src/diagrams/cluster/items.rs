@@ -1,4 +1,4 @@
-//! The items of the cluster diagram's Pods and Services, and the gauges of its nodes.
+//! The items of the cluster diagram's Pods, Services and load balancers, and the gauges of its nodes.
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
@@ -6,12 +6,12 @@ use base::Str;
 use diagnosis::ServiceFault;
 use i18n::t;
 use protocol::model::cluster::ClusterService;
-use protocol::{Gauge, Item, Model, StatusIcon};
+use protocol::{Gauge, Item, Kind, Model, StatusIcon};
 
 use super::{Requests, WAITING};
 use crate::diagrams::bounded::{is_system, placed_pod};
 use crate::diagrams::service_health;
-use crate::item::{fact, of_object, state};
+use crate::item::{component_key, fact, of_object, state};
 use crate::world::World;
 
 pub(super) fn pod_item(pod: &Pod, room: &Str, ask: Requests) -> Item {
@@ -79,6 +79,31 @@ pub(super) fn service_item(
     }
     let model = Model::ClusterService(ClusterService { address, system: is_system_service(key) });
     Item { state: status, facts, model, ..of_object(service, key) }
+}
+
+/// Returns the item for the load balancer that a Service needs from the cloud provider, if any.
+pub(super) fn load_balancer_item(world: &World, key: &Key, service: &Service) -> Option<Item> {
+    let provider = world.infra.parts.iter().find(|part| part.kind == Kind::Provider)?;
+    if service.spec.type_ != "LoadBalancer" || service.spec.load_balancer_class.is_some() {
+        return None;
+    }
+
+    let ingress = service.status.load_balancer.ingress.first();
+    let address = ingress.map(|it| if it.hostname.is_empty() { &it.ip } else { &it.hostname });
+    let item = of_object(service, key);
+    Some(Item {
+        key: format!("{}#load-balancer", item.key),
+        kind: Kind::Object,
+        parent: Some(component_key(&provider.name, "")),
+        spoken: t!("cluster-view-load-balancer", service = key.to_string()),
+        state: match address {
+            Some(_) => state(StatusIcon::Plain, ""),
+            None => state(StatusIcon::Pending, t!("cluster-view-load-balancer-pending")),
+        },
+        facts: Vec::from_iter(address.map(|it| fact(t!("cluster-view-address"), it.as_str()))),
+        is_deletable: false,
+        ..item
+    })
 }
 
 pub(super) fn is_system_service(key: &Key) -> bool {

@@ -1,0 +1,144 @@
+//! The look of a Kubernetes component: a closed, dark box, which is a dashed outline while the
+//! component is stopped.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Item, Kind, Model};
+
+use super::runs;
+use crate::area::Area;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::text::{lines, width_of};
+
+pub const RADIUS: f64 = 8.0;
+const NAME: &str = "t13 b";
+const SHORT_NAME: &str = "t12 b";
+/// From this height, a box has space for a caption below the name.
+const CAPTION_FROM_H: f64 = 32.0;
+
+/// How a component is named.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Naming {
+    /// By its process, with its role: `kube-scheduler`.
+    Full,
+    /// As in a sentence, on up to two lines: `scheduler`.
+    Short,
+}
+
+/// Returns the width of a box that shows a component's whole name.
+pub fn width(item: &Item, naming: Naming) -> f64 {
+    match naming {
+        Naming::Full if is_etcd_member(item) => 68.0,
+        Naming::Full => width_of(&item.label, NAME).max(width_of(role(item), "t12")) + 20.0,
+        Naming::Short if is_etcd_member(item) => 30.0,
+        Naming::Short => {
+            let name = short_name(item);
+            let (first, last) = name.rsplit_once(' ').unwrap_or((&name, ""));
+            width_of(first, SHORT_NAME).max(width_of(last, SHORT_NAME)) + 9.0
+        }
+    }
+}
+
+/// Draws a component with its name, and its role if that fits.
+pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
+    scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
+        let area = area.local();
+        let [name_color, caption_color] = draw_box(painter, item, area);
+        let (x, y, text_w) = (area.center_x(), area.center_y(), area.w - 4.0);
+
+        let (name, class) = match naming {
+            Naming::Full => (item.label.clone(), NAME),
+            Naming::Short
+                if width_of(&item.label, SHORT_NAME) <= text_w && is_etcd_member(item) =>
+            {
+                (item.label.clone(), SHORT_NAME)
+            }
+            Naming::Short => (short_name(item), SHORT_NAME),
+        };
+        let class = format!("{class} m {name_color}");
+        let name = lines(&name, text_w, &class, 2);
+        if let [first, second] = name.as_slice() {
+            painter.label((x, y - 7.0), text_w, first, &class);
+            return painter.label((x, y + 6.5), text_w, second, &class);
+        }
+
+        let offset = (area.h * 0.2).clamp(7.0, 9.0);
+        let caption = match naming {
+            _ if !runs(item) => t!("plane-unplugged"),
+            // Some roles wouldn't fit, and the row looks better with none.
+            Naming::Short if !is_etcd_member(item) => "",
+            _ => role(item),
+        };
+        let caption_class = format!("t12 m {caption_color}");
+        let has_caption = area.h >= CAPTION_FROM_H
+            && painter.label_if_fits((x, y + offset), text_w - 4.0, caption, &caption_class);
+        painter.label((x, if has_caption { y - offset } else { y }), text_w, &name[0], &class);
+    });
+}
+
+/// Draws the API server as a wide bar, with its role beside its name.
+pub fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, area: Area) {
+    const GAP: f64 = 12.0;
+
+    scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
+        let area = area.local();
+        let [name_color, caption_color] = draw_box(painter, item, area);
+        let class = if area.h >= 28.0 { "t15 b" } else { NAME };
+        let caption = if runs(item) { role(item) } else { t!("plane-unplugged") };
+
+        let name_w = width_of(&item.label, class);
+        let both_w = name_w + GAP + width_of(caption, "t12");
+        let text =
+            area.centered(if both_w + 2.0 * GAP <= area.w { both_w } else { name_w }, area.h);
+        let (name, rest) = text.split_left(name_w, GAP);
+        let y = area.center_y();
+        painter.label((name.x, y), name.w, &item.label, &format!("{class} {name_color}"));
+        painter.label_if_fits((rest.x, y + 0.5), rest.w, caption, &format!("t12 {caption_color}"));
+    });
+}
+
+/// Draws the box, and returns the classes that color its name and its caption.
+fn draw_box(painter: &mut Painter, item: &Item, area: Area) -> [&'static str; 2] {
+    if !runs(item) {
+        painter.rounded(area, RADIUS, "machine off");
+        return ["", "text-failed"];
+    }
+
+    painter.rounded(area, RADIUS, if is_leader(item) { "machine leader" } else { "machine" });
+    ["text-on-steel", "text-on-steel-quiet"]
+}
+
+/// Returns whether an etcd member is the Raft leader.
+pub fn is_leader(member: &Item) -> bool {
+    member.model == Model::EtcdLeader
+}
+
+/// Returns whether a component is one of several etcd members.
+fn is_etcd_member(item: &Item) -> bool {
+    item.kind == Kind::Etcd && item.key != super::plane::ETCD
+}
+
+fn role(item: &Item) -> &str {
+    match item.kind {
+        Kind::ApiServer => t!("plane-api-server-role"),
+        Kind::ControllerManager => t!("plane-controller-manager-role"),
+        Kind::Scheduler => t!("plane-scheduler-role"),
+        Kind::CloudControllerManager => t!("plane-cloud-controller-manager-role"),
+        Kind::Etcd if is_etcd_member(item) => &item.state.word,
+        Kind::Etcd => t!("plane-etcd-role"),
+        _ => "",
+    }
+}
+
+fn short_name(item: &Item) -> String {
+    match item.kind {
+        Kind::ControllerManager => t!("plane-controller-manager-short").into(),
+        Kind::Scheduler => t!("plane-scheduler-short").into(),
+        Kind::CloudControllerManager => t!("plane-cloud-short").into(),
+        // The member's number can then go on a second line.
+        Kind::Etcd => item.label.replace('-', " "),
+        _ => item.label.clone(),
+    }
+}

@@ -1,0 +1,173 @@
+//! What talks to the control plane from outside the cluster: kubectl, and the cloud provider with its
+//! load balancers.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Item, Kind, StatusIcon};
+
+use super::{is_narrow, runs};
+use crate::area::{Area, Point};
+use crate::board::Board;
+use crate::diagrams::area::children;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, PANEL_RADIUS, REGION_RADIUS};
+use crate::text::width_of;
+
+const KUBECTL: &str = "client/kubectl";
+const KUBECTL_W: f64 = 54.0;
+/// The length of the arrow to the cloud provider.
+const ARROW_W: f64 = 16.0;
+const PADDING: f64 = 6.0;
+
+/// The places of the control plane and its neighbors.
+pub struct Places {
+    pub plane: Area,
+    kubectl: Area,
+    provider: Area,
+    /// Whether the neighbors are above the control plane instead of beside it.
+    is_stacked: bool,
+}
+
+impl Places {
+    /// Divides the top of an area, for a control plane that is `height` high.
+    pub fn around(board: &Board, area: Area, height: f64) -> Places {
+        let has_provider = board.root(Kind::Provider).is_some();
+
+        if is_narrow(area) {
+            let (above, rest) = area.split_top(if has_provider { 46.0 } else { 22.0 }, 6.0);
+            let (kubectl, provider) = above.split_left(84.0, 8.0);
+            return Places {
+                plane: Area { h: height, ..rest },
+                kubectl,
+                provider,
+                is_stacked: true,
+            };
+        }
+
+        let (kubectl, rest) = Area { h: height, ..area }.split_left(KUBECTL_W, 8.0);
+        let (provider, plane) = match has_provider {
+            true => rest.split_right((area.w * 0.18).clamp(112.0, 200.0), ARROW_W),
+            false => (Area::default(), rest),
+        };
+        Places { plane, kubectl, provider, is_stacked: false }
+    }
+}
+
+/// Draws kubectl with its wire to the API server's bar.
+pub fn draw_kubectl(
+    scene: &mut Scene,
+    board: &Board,
+    api_server: &Item,
+    places: &Places,
+    bar: Area,
+) {
+    let Some(kubectl) = board.item(KUBECTL) else { return };
+
+    let (area, points) = if places.is_stacked {
+        let area = places.kubectl.split_bottom(22.0, 0.0).0;
+        let x = bar.x + 6.0;
+        (area, vec![(x, area.bottom()), (x, bar.y + 2.0)])
+    } else {
+        let area = Area { h: bar.y - places.kubectl.y - 6.0, ..places.kubectl };
+        let (x, y) = (area.center_x(), bar.center_y());
+        (area, vec![(x, area.bottom()), (x, y), (bar.x, y)])
+    };
+    scene.way(KUBECTL, &api_server.key, &points, super::wire_class(runs(api_server)));
+
+    scene.item(kubectl, [area.x, area.y, area.w, area.h, 6.0], "client", |painter| {
+        let area = area.local();
+        painter.rounded(area, 6.0, "hit");
+        if places.is_stacked {
+            painter.icon((12.0, area.center_y()), 22.0, "k-client");
+            return painter.label((27.0, area.center_y()), area.w - 27.0, &kubectl.label, "t13 b");
+        }
+
+        let (name, above) = area.split_bottom(20.0, 0.0);
+        let size = (above.h - 2.0).min(34.0);
+        painter.icon((area.center_x(), name.y - size / 2.0), size, "k-client");
+        painter.label((area.center_x(), name.center_y()), area.w, &kubectl.label, "t13 b m");
+    });
+}
+
+/// Draws the cloud provider, and the arrow to it from the cloud controller manager. Returns where the
+/// wire from its load balancers starts, if one of them has an address.
+pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Option<Point> {
+    let provider = &board.root(Kind::Provider)?.item;
+    let area = places.provider;
+    let divide = |area: Area| match places.is_stacked {
+        true => area.padded(PADDING, 4.0).split_left(area.w * 0.48, 4.0),
+        false => area.padded(PADDING, PADDING).split_top((area.h - 2.0 * PADDING) * 0.46, 2.0),
+    };
+
+    let balancers: Vec<&Rc<Item>> = children(board, Some(&provider.key), Kind::Object).collect();
+    scene.object(provider, area, REGION_RADIUS, &mut |painter, area| {
+        painter.region(area, Look::Absent);
+
+        let (title, rest) = divide(area);
+        let caption = match runs(provider) {
+            true => (t!("plane-provider-role"), "t12 q"),
+            false => (t!("plane-unplugged"), "t12 text-failed"),
+        };
+        draw_title(painter, title, "k-cloud", &provider.label, caption);
+        if balancers.is_empty() {
+            painter.paragraph(rest, t!("plane-no-load-balancer"), "t12 q");
+        }
+    });
+    draw_cloud_arrow(scene, board, provider, places);
+
+    let (_, card) = divide(area);
+    let is_pending = |balancer: &Item| balancer.state.mark == StatusIcon::Pending;
+    let shown = balancers.iter().find(|it| is_pending(it)).or(balancers.first())?;
+    scene.object(shown, card, PANEL_RADIUS, &mut |painter, card| {
+        painter.panel(card, if is_pending(shown) { Look::Absent } else { Look::Normal });
+
+        let name = match balancers.len() - 1 {
+            _ if is_pending(shown) => format!("{}: {}", shown.label, shown.state.word),
+            0 => shown.label.clone(),
+            others => format!("{} +{others}", shown.label),
+        };
+        let caption = (t!("plane-load-balancer"), "t12 q");
+        draw_title(painter, card.inset(4.0), "k-load-balancer", &name, caption);
+    });
+
+    balancers.iter().any(|it| !is_pending(it)).then_some((card.right(), card.center_y()))
+}
+
+fn draw_cloud_arrow(scene: &mut Scene, board: &Board, provider: &Item, places: &Places) {
+    let Some(manager) = board.root(Kind::CloudControllerManager).map(|slot| &slot.item) else {
+        return;
+    };
+    let Some(from) = scene.figure(&manager.key).map(|figure| figure.area()) else { return };
+
+    let points = match places.is_stacked {
+        true => [(from.center_x(), from.y), (from.center_x(), places.provider.bottom())],
+        false => [(from.right(), from.center_y()), (places.provider.x, from.center_y())],
+    };
+    let look = if runs(manager) && runs(provider) { Look::Normal } else { Look::Failed };
+    scene.painter().arrow(&points, look);
+    scene.route_only(&manager.key, &provider.key, &points);
+}
+
+/// Draws a name below a caption with its classes, after an icon if there is space for one.
+fn draw_title(
+    painter: &mut Painter,
+    area: Area,
+    glyph: &'static str,
+    name: &str,
+    (caption, class): (&str, &str),
+) {
+    const ICON: f64 = 24.0;
+
+    let y = area.center_y();
+    let (icon, mut text) = area.split_left(ICON + 6.0, 4.0);
+    if width_of(caption, class) <= text.w {
+        painter.icon((icon.center_x(), y), ICON, glyph);
+    } else {
+        text = area.inset(3.0);
+    }
+
+    let has_caption = painter.label_if_fits((text.x, y - 7.5), text.w, caption, class);
+    painter.label((text.x, if has_caption { y + 7.0 } else { y }), text.w, name, "t13 b");
+}

@@ -1,0 +1,63 @@
+//! Places Pods in an area that is too low for more than one row of pills.
+
+use std::rc::Rc;
+
+use protocol::Item;
+
+use super::{BUTTON_H, DOT_PITCHES, Placement, PodGrid, dot_positions};
+use crate::area::Area;
+use crate::diagrams::fitting::{cut, hide, priority, promote};
+
+const PITCH: f64 = DOT_PITCHES[3];
+const DOT_SIZE: f64 = 14.0;
+/// The minimum and maximum width of a pill.
+const PILL_W: (f64, f64) = (112.0, 176.0);
+const GAP: f64 = 4.0;
+/// The width of a "+N" button.
+const BUTTON_W: f64 = 38.0;
+
+impl<'a> PodGrid<'a> {
+    /// Places pills, then dots, then a count, from left to right.
+    pub fn place_in_row(mut self, mut area: Area) -> Placement<'a> {
+        self.slots.retain(Option::is_some);
+        let rows = ((area.h / PITCH) as usize).max(1);
+        let dots_w = |count: usize| count.div_ceil(rows) as f64 * PITCH;
+
+        let mut more = None;
+        if self.unsent.hidden > 0 || dots_w(self.slots.len()) > area.w {
+            let button;
+            (button, area) = area.split_right(BUTTON_W.min(area.w), 1.0);
+            for pod in cut(&mut self.slots, rows * (area.w / PITCH) as usize, &priority) {
+                hide(&mut self.unsent, pod);
+            }
+            more = Some((button.centered(button.w, BUTTON_H), self.unsent));
+        }
+
+        let count = self.slots.len();
+        let fits =
+            |named: &usize| *named as f64 * (PILL_W.0 + GAP) + dots_w(count - named) <= area.w;
+        let named = (1..=count).rev().find(fits).filter(|_| area.h >= BUTTON_H).unwrap_or(0);
+        promote(&mut self.slots, named, &priority);
+        let pods: Vec<&Rc<Item>> = self.slots.into_iter().flatten().collect();
+
+        let pill_w = ((area.w - dots_w(count - named)) / named as f64 - GAP).min(PILL_W.1);
+        let mut pills = Vec::new();
+        for pod in &pods[..named] {
+            let pill;
+            (pill, area) = area.split_left(pill_w, GAP);
+            pills.push((*pod, pill));
+        }
+
+        // Rounding errors must not cost a column of dots.
+        let dots_area = Area { w: area.w.max(dots_w(count - named) + 0.01), ..area };
+        let dots = dot_positions(&pods[named..], dots_area, PITCH);
+        Placement { pills, dots, dot_size: DOT_SIZE, more, ..Placement::default() }
+    }
+
+    /// Places the Pods as dots, centered in an area that has space for all of them.
+    pub fn place_dots(self, area: Area) -> Placement<'a> {
+        let pods: Vec<&Rc<Item>> = self.slots.into_iter().flatten().collect();
+        let dots = dot_positions(&pods, area, PITCH);
+        Placement { dots, dot_size: DOT_SIZE, ..Placement::default() }
+    }
+}
