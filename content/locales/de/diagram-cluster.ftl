@@ -56,4 +56,8 @@ lane-preview-endpoints = setzt den Endpoint auf nicht bereit
 lane-preview-kube-proxy = leitet zum Pod, bis die Regeln aktualisiert sind
 lane-requests = Anfragen
 lane-to = an { $target }
+lane-failed = { $count ->
+    [one] 1 fehlgeschlagene Anfrage
+   *[other] { $count } fehlgeschlagene Anfragen
+}
 lane-controller = Controller

@@ -30,8 +30,15 @@ labels-label-selector = Selector
 
 ## namespace
 
-namespace-label-empty = keine Workloads
-namespace-label-others = Andere Namespaces
+namespace-label-empty = Keine Workloads
+namespace-label-quota = Pod-Quota
+namespace-label-add-quota = Pod-Quota anlegen
+namespace-label-delete = Löschen
+namespace-label-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+namespace-label-rejected = { $count } abgelehnt
 namespace-label-cluster-scoped = Clusterweit
 
 ## node-resources
@@ -50,9 +57,6 @@ pod-label-ip = Pod-IP
 
 ## rbac
 
-rbac-label-subject = Subjekt
-rbac-label-binding = Binding
-rbac-label-role = Rolle
 rbac-label-access = { $level ->
     [delete] löschen
     [write] ändern
@@ -62,8 +66,10 @@ rbac-label-access = { $level ->
    *[other] { $level }
 }
 rbac-label-cluster = Cluster
-rbac-label-allowed = erlaubt
-rbac-label-subject-and-role = Subjekt und Rolle
+rbac-label-may = darf
+rbac-label-request = Anfrage
+rbac-label-bindings = Rollenbindungen
+rbac-label-allowed = Erlaubt
 
 ## shared
 

@@ -48,19 +48,10 @@ deployment-label-changed = ReplicaSet · { $images } · { $fields } geändert
 
 ## network-policy
 
-network-policy-label-legend = Pfeil: erlaubt. Balken: blockiert. Punkt: kein Port.
 network-policy-label-ports = nur { $ports }
-network-policy-label-both = Egress und Ingress müssen es erlauben.
-network-policy-label-egress = Egress von { $name }: { $verdict ->
-    [denied] blockiert
-   *[other] erlaubt
-}
-network-policy-label-ingress = Ingress zu { $name }: { $verdict ->
-    [denied] blockiert
-   *[other] erlaubt
-}
+network-policy-label-egress = Egress von { $name }
+network-policy-label-ingress = Ingress zu { $name }
 network-policy-label-none = Keine, also ist aller Traffic erlaubt.
-network-policy-label-workloads = Workloads
 network-policy-label-axes = von ↓ zu →
 network-policy-label-pods = { $count ->
     [one] 1 Pod
@@ -122,17 +113,15 @@ job-label-waited = { $status }, nach { $time }
 hpa-label-minutes-ago = vor { $count } min
 hpa-label-seconds-ago = vor { $count } s
 hpa-label-window = Stabilisierungsfenster
-hpa-label-peak = bis hier { $pods } nötig
-hpa-label-running = { $pods ->
-    [one] 1 Pod läuft
-   *[other] { $pods } Pods laufen
+hpa-label-running = Aktuelle Replikate
+hpa-label-needed = Benötigt
+hpa-label-target = { $resource }, Ziel { $percent } %
+hpa-label-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
 }
-hpa-label-needed-since = seitdem { $need } nötig
-hpa-label-needed = { $need } nötig
-hpa-label-utilization = { $resource }-Nutzung in % der Requests
-hpa-label-range = { $min } bis { $max } Replicas
-hpa-label-down-now = Skaliert sofort herunter.
-hpa-label-down-after = Skaliert nach { $time } herunter.
-hpa-label-up-now = Skaliert sofort hoch.
-hpa-label-target = Ziel: { $percent } %
-hpa-label-scales = Skaliert { $target }.
+hpa-label-desired = Soll: { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+hpa-label-no-desired = Soll: unbekannt

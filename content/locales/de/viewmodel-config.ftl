@@ -70,7 +70,16 @@ namespace-view-rejected-pods = { $count } abgelehnt
 namespace-view-other-pods = Andere Pods
 namespace-view-no-backend = kein Service { $name }
 namespace-view-other-failing = { $failing } von { $pods } Pods gestört
-namespace-view-same-name = auch ein Service { $service }
+namespace-view-also-in = gleicher Name in
+namespace-view-pod-usage = { $used } von { $hard ->
+    [one] 1 Pod
+   *[other] { $hard } Pods
+}
+namespace-view-raise-quota = Pod-Quota von { $name } erhöhen
+namespace-view-lower-quota = Pod-Quota von { $name } senken
+namespace-view-add-quota = Pod-Quota zu { $name } hinzufügen
+namespace-view-quota-zero = Die Quota erlaubt schon jetzt keine Pods.
+namespace-view-quota-exists = Es gibt schon eine ResourceQuota namens { $name }.
 namespace-view-unready = { $unready ->
     [one] 1 Pod von { $pods } im Namespace { $name } ist nicht bereit.
    *[other] { $unready } von { $pods } Pods im Namespace { $name } sind nicht bereit.
@@ -145,8 +154,10 @@ rbac-view-verbs = Verben
 rbac-view-scope = gilt
 rbac-view-cluster-scoped = clusterweite Ressourcen
 rbac-view-denied-request = abgelehnte Anfrage
-rbac-view-request-allowed = { $who }: { $verb }, { $scope }
-rbac-view-request-missing = { $who }: jede Anfrage als { $role }
+rbac-view-request-allowed = { $verb }, { $scope }
+rbac-view-request-missing = jede Anfrage als { $role }
+rbac-view-bind = { $who } in { $space } an { $role } binden
+rbac-view-role-elsewhere = Eine Role gilt nur in ihrem Namespace, und in { $space } gibt es keine Role { $role }.
 rbac-view-no-role = Rolle nicht gefunden
 rbac-view-all-namespaces = alle Namespaces
 rbac-view-in-namespace = in { $space }

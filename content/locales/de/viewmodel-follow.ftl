@@ -123,7 +123,6 @@ pod-timeline-request-count = { $number ->
     [one] { $number } Anfrage
    *[other] { $number } Anfragen
 }
-pod-timeline-pod = der Pod
 pod-timeline-one-of = 1 von { $all } beendeten
 pod-timeline-serving = antwortet
 pod-timeline-stopped = gestoppt: Verbindungen scheitern

@@ -88,7 +88,13 @@ network-policy-view-nothing-denied = Aller Traffic ist erlaubt: { $policies ->
    *[other] { $policies } NetworkPolicies blockieren
 } nichts.
 network-policy-view-two-policies = { $first } und { $second }
-network-policy-view-policies = { $count } NetworkPolicies
+network-policy-view-policies = { $count ->
+    [one] 1 NetworkPolicy
+   *[other] { $count } NetworkPolicies
+}
+network-policy-view-allowed-count = { $allowed } von { $total } erlaubt
+network-policy-view-add-peer = { $peer } zu den Ingress-Peers von { $policy } hinzufügen
+network-policy-view-remove-peer = { $peer } aus den Ingress-Peers von { $policy } entfernen
 network-policy-view-unreachable = unbekannt: ein Node ist nicht erreichbar
 network-policy-view-unchecked = { $count ->
     [one] 1 Verbindung ist

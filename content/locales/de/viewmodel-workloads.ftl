@@ -87,10 +87,15 @@ deployment-view-scaling-down = skaliert herunter
 hpa-view-no-metrics = keine Daten
 hpa-view-line-current = aktuelle Replicas
 hpa-view-line-recommended = empfohlene Replicas
-hpa-view-recommendation = Empfohlen: { $count ->
-    [one] 1 Pod
-   *[other] { $count } Pods
-}
+hpa-view-adjustment = Anpassung
+hpa-view-raised-to-min = Auf minReplicas erhöht
+hpa-view-capped-at-max = Auf maxReplicas begrenzt
+hpa-view-stabilized = Durch Stabilisierung gehalten
+hpa-view-rate-limited = Durch die Scaling-Policy begrenzt
+hpa-view-tolerated = Innerhalb der Toleranz
+hpa-view-set-limit = { $field } von { $name } auf { $value } setzen
+hpa-view-limits-cross = minReplicas darf nicht größer als maxReplicas sein.
+hpa-view-min-is-one = minReplicas muss mindestens 1 sein.
 hpa-view-disabled = Das Autoscaling ist deaktiviert, weil replicas auf 0 steht.
 hpa-view-inactive = Der HPA skaliert nicht.
 hpa-view-waiting = Der HPA wartet auf die ersten Metriken.

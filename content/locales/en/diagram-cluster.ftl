@@ -54,6 +54,10 @@ lane-api-server = API server
 lane-preview-api-server = sets deletionTimestamp
 lane-preview-endpoints = marks the endpoint not ready
 lane-preview-kube-proxy = routes to the Pod until its rules are updated
-lane-requests = requests
+lane-requests = Requests
 lane-to = to { $target }
+lane-failed = { $count ->
+    [one] 1 failed request
+   *[other] { $count } failed requests
+}
 lane-controller = controller

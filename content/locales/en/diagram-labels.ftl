@@ -30,8 +30,15 @@ labels-label-selector = Selector
 
 ## namespace
 
-namespace-label-empty = no workloads
-namespace-label-others = Other namespaces
+namespace-label-empty = No workloads
+namespace-label-quota = Pod quota
+namespace-label-add-quota = Add Pod quota
+namespace-label-delete = Delete
+namespace-label-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+namespace-label-rejected = { $count } rejected
 namespace-label-cluster-scoped = Cluster-scoped
 
 ## node-resources
@@ -50,13 +57,12 @@ pod-label-ip = Pod IP
 
 ## rbac
 
-rbac-label-subject = subject
-rbac-label-binding = binding
-rbac-label-role = role
 rbac-label-access = { $level }
 rbac-label-cluster = cluster
-rbac-label-allowed = allowed
-rbac-label-subject-and-role = subject and role
+rbac-label-may = may
+rbac-label-request = Request
+rbac-label-bindings = Role bindings
+rbac-label-allowed = Allowed
 
 ## shared
 

@@ -48,19 +48,10 @@ deployment-label-changed = ReplicaSet · { $images } · changed { $fields }
 
 ## network-policy
 
-network-policy-label-legend = Arrow: allowed. Bar: denied. Dot: no exposed port.
 network-policy-label-ports = only { $ports }
-network-policy-label-both = Egress and ingress must both allow it.
-network-policy-label-egress = Egress from { $name }: { $verdict ->
-    [denied] denied
-   *[other] allowed
-}
-network-policy-label-ingress = Ingress to { $name }: { $verdict ->
-    [denied] denied
-   *[other] allowed
-}
+network-policy-label-egress = Egress from { $name }
+network-policy-label-ingress = Ingress to { $name }
 network-policy-label-none = None, so all traffic is allowed.
-network-policy-label-workloads = Workloads
 network-policy-label-axes = from ↓ to →
 network-policy-label-pods = { $count ->
     [one] 1 Pod
@@ -122,17 +113,15 @@ job-label-waited = { $status }, waited { $time }
 hpa-label-minutes-ago = { $count } min ago
 hpa-label-seconds-ago = { $count } s ago
 hpa-label-window = stabilization window
-hpa-label-peak = { $pods } needed until here
-hpa-label-running = { $pods ->
+hpa-label-running = Current replicas
+hpa-label-needed = Needed
+hpa-label-target = { $resource }, target { $percent }%
+hpa-label-pods = { $count ->
     [one] 1 Pod
-   *[other] { $pods } Pods
-} running
-hpa-label-needed-since = { $need } needed since then
-hpa-label-needed = { $need } needed
-hpa-label-utilization = { $resource } usage in % of requests
-hpa-label-range = { $min } to { $max } replicas
-hpa-label-down-now = Scales down immediately.
-hpa-label-down-after = Scales down after { $time }.
-hpa-label-up-now = Scales up immediately.
-hpa-label-target = target: { $percent }%
-hpa-label-scales = Scales { $target }.
+   *[other] { $count } Pods
+}
+hpa-label-desired = Desired: { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+hpa-label-no-desired = Desired: unknown

@@ -70,7 +70,16 @@ namespace-view-rejected-pods = { $count } rejected
 namespace-view-other-pods = Other Pods
 namespace-view-no-backend = no Service { $name }
 namespace-view-other-failing = { $failing } of { $pods } Pods failing
-namespace-view-same-name = also a Service { $service }
+namespace-view-also-in = same name in
+namespace-view-pod-usage = { $used } of { $hard ->
+    [one] 1 Pod
+   *[other] { $hard } Pods
+}
+namespace-view-raise-quota = Raise the Pod quota of { $name }
+namespace-view-lower-quota = Lower the Pod quota of { $name }
+namespace-view-add-quota = Add a Pod quota to { $name }
+namespace-view-quota-zero = The quota already allows no Pods.
+namespace-view-quota-exists = A ResourceQuota named { $name } already exists.
 namespace-view-unready = { $unready ->
     [one] 1 Pod of { $pods } in the namespace { $name } is not ready.
    *[other] { $unready } of { $pods } Pods in the namespace { $name } are not ready.
@@ -123,8 +132,10 @@ rbac-view-verbs = verbs
 rbac-view-scope = applies
 rbac-view-cluster-scoped = cluster-scoped resources
 rbac-view-denied-request = denied request
-rbac-view-request-allowed = { $who }: { $verb }, { $scope }
-rbac-view-request-missing = { $who }: any request as { $role }
+rbac-view-request-allowed = { $verb }, { $scope }
+rbac-view-request-missing = any request as { $role }
+rbac-view-bind = Bind { $who } to { $role } in { $space }
+rbac-view-role-elsewhere = A Role applies only in its own namespace, and { $space } has no Role { $role }.
 rbac-view-no-role = role not found
 rbac-view-all-namespaces = all namespaces
 rbac-view-in-namespace = in { $space }

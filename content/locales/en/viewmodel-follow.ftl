@@ -123,7 +123,6 @@ pod-timeline-request-count = { $number ->
     [one] { $number } request
    *[other] { $number } requests
 }
-pod-timeline-pod = the Pod
 pod-timeline-one-of = 1 of { $all } terminated
 pod-timeline-serving = serving
 pod-timeline-stopped = stopped: connections fail

@@ -88,7 +88,13 @@ network-policy-view-nothing-denied = All traffic is allowed: { $policies ->
    *[other] { $policies } NetworkPolicies block
 } nothing.
 network-policy-view-two-policies = { $first } and { $second }
-network-policy-view-policies = { $count } NetworkPolicies
+network-policy-view-policies = { $count ->
+    [one] 1 NetworkPolicy
+   *[other] { $count } NetworkPolicies
+}
+network-policy-view-allowed-count = { $allowed } of { $total } allowed
+network-policy-view-add-peer = Add { $peer } to the ingress peers of { $policy }
+network-policy-view-remove-peer = Remove { $peer } from the ingress peers of { $policy }
 network-policy-view-unreachable = unknown: a node is unreachable
 network-policy-view-unchecked = { $count ->
     [one] 1 connection

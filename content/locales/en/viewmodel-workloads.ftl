@@ -87,10 +87,15 @@ deployment-view-scaling-down = scaling down
 hpa-view-no-metrics = no metrics
 hpa-view-line-current = current replicas
 hpa-view-line-recommended = recommended replicas
-hpa-view-recommendation = Recommended: { $count ->
-    [one] 1 Pod
-   *[other] { $count } Pods
-}
+hpa-view-adjustment = adjustment
+hpa-view-raised-to-min = Raised to minReplicas
+hpa-view-capped-at-max = Capped at maxReplicas
+hpa-view-stabilized = Held by stabilization
+hpa-view-rate-limited = Limited by the scaling policy
+hpa-view-tolerated = Within the tolerance
+hpa-view-set-limit = Set { $field } of { $name } to { $value }
+hpa-view-limits-cross = minReplicas can't be greater than maxReplicas.
+hpa-view-min-is-one = minReplicas must be at least 1.
 hpa-view-disabled = Autoscaling is disabled because replicas is set to 0.
 hpa-view-inactive = The HPA isn't scaling.
 hpa-view-waiting = The HPA is waiting for the first metrics.

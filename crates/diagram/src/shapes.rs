@@ -1,6 +1,7 @@
 //! The shapes of Kubernetes objects. Each has fixed corners and stretches in the middle.
 
 mod boxes;
+mod cards;
 mod controls;
 mod labels;
 mod pods;
@@ -10,9 +11,10 @@ mod wires;
 use protocol::{Item, StatusIcon};
 
 pub use boxes::{Look, PANEL_RADIUS, REGION_RADIUS};
+pub use cards::Card;
 pub use controls::{CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob};
 pub use labels::Heading;
-pub use pods::{PillStyle, is_muted, pill_width, pod_status};
+pub use pods::{PillStyle, is_muted, pill_width, pod_status, short_status};
 
 use crate::marks::mark_name;
 use crate::painter::{Painter, n};

@@ -107,6 +107,8 @@ fn conceal_model(item: &mut Item) {
             item.state = no_status;
         }
         Model::Connection(connection) => {
+            // The handle names the policy and the direction that decide the connection.
+            item.handles.clear();
             for check in &mut connection.checks {
                 item.facts.retain(|fact| fact.value != check.reason);
                 check.reason.clear();

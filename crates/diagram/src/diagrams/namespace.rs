@@ -1,171 +1,312 @@
-//! Lays out the namespace diagram: a panel with the quota, a card per workload and a tile per other
-//! object, next to the other namespaces.
+//! Lays out the Namespace diagram: the namespace and its quota above a region with its objects,
+//! beside the other namespaces. In a narrow pane, those are below it.
 
 mod cards;
+mod others;
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::namespace::NamespaceContents;
-use protocol::{Item, Kind, Model, Overflow};
+use protocol::{Handle, HandleKind, Item, Kind, Model, Overflow, StatusIcon, Step};
 
-use super::fitting::{MORE_ROW, Slots, cut, hide, margin, more_row, more_w, of_kind, slots};
-use super::{TOP, severity};
+use super::area::{children, model};
+use super::fitting::{Slots, cut, hide, more_row, of_kind};
+use super::header::{Field, Header};
+use super::severity;
+use crate::area::{Area, count_fitting};
 use crate::board::Board;
-use crate::marks::glyph_of;
-use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{lines, width_of};
+use crate::shapes::{Card, Control, Look};
+use crate::text::width_of;
+use cards::{WORKLOAD_H_MIN, WORKLOAD_KINDS, WORKLOAD_W_MIN};
 
-/// The padding inside the panel, and the height of its heading.
-const PAD: f64 = 12.0;
-const HEAD: f64 = 38.0;
+/// Below this width, the other namespaces are below the region.
+const STACKED_BELOW_W: f64 = 500.0;
+/// From this width of the region, its name shares a row with the tiles.
+const TITLE_BESIDE_FROM_W: f64 = 560.0;
+/// From this height of the region, a narrow one has a row for its name.
+const TITLE_ABOVE_FROM_H: f64 = 300.0;
 const GAP: f64 = 8.0;
-/// The minimum width of a tile, and its height.
-const TILE: (f64, f64) = (150.0, 40.0);
-/// The minimum width of a quota bar, and the distance between rows of them.
-const QUOTA: (f64, f64) = (140.0, 34.0);
-/// The width of the column of other namespaces, and the canvas width from which there is one.
-const SIDE: f64 = 164.0;
-const SIDE_FROM: f64 = 760.0;
+const PADDING: f64 = 9.0;
+const TILE_H: f64 = 38.0;
+const TILE_W_MIN: f64 = 108.0;
+const TILE_W_MAX: f64 = 230.0;
+const TILE_KINDS: [Kind; 5] =
+    [Kind::Ingress, Kind::Claim, Kind::Quota, Kind::Service, Kind::Object];
 
-/// Lays out the namespace diagram.
+/// The objects of the namespace in focus.
+struct Objects<'a> {
+    board: &'a Board,
+    namespace: &'a Rc<Item>,
+    contents: &'a NamespaceContents,
+    workloads: Slots<'a>,
+    /// The objects other than workloads, their Pods and their Services.
+    tiles: Slots<'a>,
+}
+
+/// The positions of the objects in the region, and the counts of those that have none.
+struct Plan<'a> {
+    title: Option<Area>,
+    tiles: Vec<(&'a Rc<Item>, Area)>,
+    workloads: Vec<(&'a Rc<Item>, Area)>,
+    /// The space of all workloads together.
+    body: Area,
+    hidden: Vec<Overflow>,
+}
+
+/// Lays out the Namespace diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let found = board.children(None, Kind::Namespace).find_map(|seat| match &seat.item.model {
-        Model::NamespaceContents(contents) => Some((&seat.item, contents)),
-        _ => None,
-    });
-    let Some((namespace, contents)) = found else { return scene };
-    let (left, right, top) = (margin(size), size.w - margin(size), TOP + 8.0);
-    let beside = size.w >= SIDE_FROM;
-    let w = right - left - if beside { SIDE + 16.0 } else { 0.0 };
-    let below = if beside { 0.0 } else { TILE.1 + GAP };
-    let extensions_h = extensions(&mut Scene::default(), board, &namespace.key, [left, 0.0, w]);
-    let limit = size.h - below - extensions_h - 10.0 - Scene::footer_h(&board.answer, w);
-    // The panel's height depends on its contents, which are drawn on top of it.
-    let inside = |scene: &mut Scene| {
-        objects(
-            scene,
-            board,
-            namespace,
-            contents,
-            [left + PAD, top + HEAD, w - 2.0 * PAD, limit - PAD],
-        )
+    let Some(objects) = Objects::of(board) else { return scene };
+    let area = Area::of(board, size);
+
+    // A lesson's pane has no width to spare for the Delete button.
+    let has_space = !(STACKED_BELOW_W..700.0).contains(&area.w);
+    let delete = objects.namespace.delete_handle().filter(|_| has_space);
+    let card = header(&objects, delete.as_ref()).draw(&mut scene, board, area);
+
+    let body = area.below(card.bottom() + GAP + 2.0);
+    let is_stacked = area.w < STACKED_BELOW_W;
+    let (side, region) = match is_stacked {
+        true => body.split_bottom(others::stacked_height(board), GAP),
+        false => body.split_right(others::width(board, area.w), GAP + 4.0),
     };
-    let bottom = inside(&mut Scene::default()) + PAD;
-    scene.item(namespace, [left, top, w, bottom - top, 12.0], "plotitem", |painter| {
-        painter.group([0.0, 0.0, w, bottom - top]);
-        heading(painter, namespace, contents, w);
-    });
-    inside(&mut scene);
-    let bottom = extensions(&mut scene, board, &namespace.key, [left, bottom, w]);
-    let y = scene.footer(&board.answer, [left, left + w], bottom + GAP);
-    let mut others = slots(board, None, &[Kind::Namespace]);
-    others.retain(|other| other.is_none_or(|other| other.key != namespace.key));
-    let omitted = of_kind(&mut contents.omitted.clone(), "Namespace", "").clone();
-    scene.h = if beside {
-        let rows = (((size.h - top - 170.0) / (TILE.1 + GAP)) as usize).max(2);
-        let (x, title) = (right - SIDE, t!("namespace-label-others"));
-        scene.painter().fitted(x, top + 14.0, SIDE, title, "t12 b q");
-        let end = namespaces(
-            &mut scene,
-            others,
-            (omitted, &namespace.key),
-            (1, rows),
-            [x, top + 24.0, SIDE],
-        );
-        y.max(cluster_scoped(scene.painter(), contents, x, end + 20.0))
-    } else {
-        let cols = ((w / 110.0) as usize).max(2);
-        namespaces(&mut scene, others, (omitted, &namespace.key), (cols, 1), [left, y, w])
+
+    let cluster_scoped = others::ClusterScoped::fitting(board, side, is_stacked);
+    let (region, plan) = objects.fit(region, &cluster_scoped.hidden);
+    objects.draw(&mut scene, region, plan);
+
+    let side = match is_stacked {
+        true => Area { y: region.bottom() + GAP, ..side },
+        false => Area { h: region.h, ..side },
     };
-    scene
+    others::draw(&mut scene, board, side, objects.contents, &cluster_scoped);
+    area.finish(scene, board, side.bottom())
 }
 
-/// Draws the namespace's name, and the counts of ConfigMaps and Secrets if they fit.
-fn heading(painter: &mut Painter, namespace: &Item, contents: &NamespaceContents, w: f64) {
-    let used =
-        painter.title([PAD, 24.0, w - 2.0 * PAD], "k-namespace", "Namespace", &namespace.label);
-    let mut right = w - PAD;
-    for (kind, count) in contents.counted.iter().rev() {
-        let x = right - width_of(count, "t12") - 20.0;
-        if x > used + 2.0 * PAD {
-            painter.glyph(glyph_of(*kind), x, 11.5, 16.0);
-            painter.text(x + 20.0, 24.0, count.as_str(), "t12 q");
-            right = x - 14.0;
+fn header<'a>(objects: &Objects<'a>, delete: Option<&'a Handle>) -> Header<'a> {
+    let Objects { namespace, contents, .. } = *objects;
+    let quota = match contents.pod_quota {
+        Some(hard) => Field {
+            label: t!("namespace-label-quota"),
+            control: Control::stepper(namespace, HandleKind::PodQuota, hard.to_string()),
+        },
+        None => {
+            let handle = namespace.handle(HandleKind::PodQuota(Step::Up));
+            let label = t!("namespace-label-add-quota");
+            Field { label: "", control: Control::Button { label, handle } }
+        }
+    };
+    let delete = Control::Button { label: t!("namespace-label-delete"), handle: delete };
+
+    let mut header = Header::new(namespace, "Namespace");
+    header.fields = vec![quota, Field { label: "", control: delete }];
+    header.status = t!("namespace-label-pods", count = contents.pods);
+    if namespace.state.mark == StatusIcon::Terminating {
+        header.status.clone_from(&namespace.state.word);
+    } else if let Some(usage) = &contents.usage {
+        header.status.clone_from(&usage.text);
+        header.note.clone_from(&contents.next_usage);
+
+        // An amount of memory doesn't fit in the count of a bar's segments.
+        let unit = usage.max.max(usage.value).div_ceil(1000).max(1);
+        header.progress = Some(((usage.value / unit) as u32, (usage.max / unit) as u32));
+    }
+    header
+}
+
+impl<'a> Objects<'a> {
+    fn of(board: &'a Board) -> Option<Objects<'a>> {
+        let (namespace, contents) =
+            children(board, None, Kind::Namespace).find_map(|item| match &item.model {
+                Model::NamespaceContents(contents) => Some((item, contents)),
+                _ => None,
+            })?;
+        let of_kinds = |kinds: &[Kind]| -> Slots<'a> {
+            let items = kinds.iter().flat_map(|kind| children(board, Some(&namespace.key), *kind));
+            items.map(Some).collect()
+        };
+
+        let workloads = of_kinds(&WORKLOAD_KINDS);
+        let services = workloads.iter().flatten().filter_map(|it| cards::service_of(board, it));
+        let attached: base::BTreeSet<&str> = services.map(|it| it.key.as_str()).collect();
+        let mut tiles = of_kinds(&TILE_KINDS);
+        tiles.retain(|tile| tile.is_some_and(|tile| !attached.contains(tile.key.as_str())));
+        Some(Objects { board, namespace, contents, workloads, tiles })
+    }
+
+    /// Plans the region with space for its "+N more" buttons. It grows if it's too low for that.
+    fn fit(&self, region: Area, also_hidden: &[Overflow]) -> (Area, Plan<'a>) {
+        let inner = region.padded(PADDING, PADDING);
+        let mut buttons_h = 0.0;
+        loop {
+            let mut plan = self.plan(Area { h: inner.h - buttons_h, ..inner });
+            plan.hidden.extend_from_slice(also_hidden);
+
+            let edges = [inner.x, inner.right()];
+            let needed_h = more_row(&mut Scene::default(), plan.hidden.clone(), edges, 0.0);
+            if needed_h <= buttons_h {
+                let bottom = plan.body.bottom() + buttons_h + PADDING;
+                return (region.at_least(bottom - region.y), plan);
+            }
+            buttons_h = needed_h;
         }
     }
-}
 
-/// Draws the contents of the panel, ending near `limit`. Returns their bottom y.
-fn objects(
-    scene: &mut Scene,
-    board: &Board,
-    namespace: &Item,
-    contents: &NamespaceContents,
-    [x, top, w, limit]: [f64; 4],
-) -> f64 {
-    let key = Some(namespace.key.as_str());
-    let mut hidden = contents.omitted.clone();
-    hidden.retain(|omission| omission.listing.kind != "Namespace" && omission.hidden > 0);
-    let quota = board.children(key, Kind::Quota).map(|seat| &seat.item);
-    let quota = quota.min_by_key(|quota| 2 - severity(quota));
-    let top = quota.map_or(top, |quota| quota_bars(scene, quota, [x, top, w]));
-    let workloads = cards::Workloads::of(board, namespace);
-    let mut tiles =
-        slots(board, key, &[Kind::Ingress, Kind::Claim, Kind::Quota, Kind::Service, Kind::Object]);
-    tiles.retain(|tile| tile.is_none_or(|item| Some(item) != quota && !workloads.shows(item)));
-    let cols = (((w + GAP) / (TILE.0 + GAP)) as usize).max(1);
-    let pitch = TILE.1 + GAP;
-    // Tiles get the height that the smallest cards leave, but at least one row.
-    let spare = limit - top - workloads.least_height(w);
-    let rows = tiles.len().div_ceil(cols).min(((spare / pitch) as usize).max(1));
-    let crowded = !hidden.is_empty() || spare < rows as f64 * pitch || tiles.len() > rows * cols;
-    let reserved = if crowded { MORE_ROW * (620.0 / w).ceil() } else { 0.0 };
-    let rows = rows.min((((spare - reserved) / pitch) as usize).max(1));
-    let h = limit - top - reserved - rows as f64 * pitch;
-    let mut y = workloads.draw(scene, &mut hidden, [x, top, w, h]);
-    for item in cut(&mut tiles, rows * cols, &severity) {
-        hide_object(scene, &mut hidden, item, &namespace.key);
-    }
-    let each = ((w + GAP) / cols as f64 - GAP).floor();
-    for (at, item) in tiles.iter().enumerate() {
-        let Some(item) = item else { continue };
-        let (col, row) = ((at % cols) as f64, (at / cols) as f64);
-        tile(scene, item, [x + col * (each + GAP), y + GAP + row * pitch, each]);
-    }
-    y += rows as f64 * pitch;
-    more_row(scene, hidden, [x, x + w], y)
-}
+    fn plan(&self, area: Area) -> Plan<'a> {
+        let mut hidden = self.contents.omitted.clone();
+        hidden.retain(|overflow| overflow.listing.kind != "Namespace");
+        let (title, tiles_area) = self.place_title(area);
 
-/// Draws a row of cluster-scoped objects, such as CRDs, if there are any. Returns the bottom y.
-fn extensions(scene: &mut Scene, board: &Board, namespace: &str, [x, y, w]: [f64; 3]) -> f64 {
-    const TITLE_H: f64 = 26.0;
-    const TILE_W_MIN: f64 = 220.0;
+        // Tiles get the height that the smallest workloads leave, but at least one row.
+        let columns = count_fitting(area.w, WORKLOAD_W_MIN, GAP).max(1);
+        let workloads_h =
+            self.workloads.len().div_ceil(columns).max(1) as f64 * (WORKLOAD_H_MIN + 30.0);
+        let tiles_area = Area { h: tiles_area.h - workloads_h, ..tiles_area };
+        let tiles = self.place_tiles(tiles_area, &mut hidden);
 
-    let mut tiles = slots(board, None, &[Kind::Object]);
-    if tiles.iter().all(Option::is_none) {
-        return y;
+        let above = tiles.iter().map(|(_, area)| *area).chain(title);
+        let top = above.map(|area| area.bottom() + GAP).fold(area.y, f64::max);
+        let body = area.below(top).at_least(WORKLOAD_H_MIN);
+        let workloads = self.place_workloads(body, columns, &mut hidden);
+        Plan { title, tiles, workloads, body, hidden }
     }
 
-    let columns = (((w + GAP) / (TILE_W_MIN + GAP)) as usize).max(1);
-    let mut hidden = Vec::new();
-    for item in cut(&mut tiles, columns, &severity) {
-        hide_object(scene, &mut hidden, item, namespace);
+    /// Returns the position of the region's name, if it has one, and the space that is left.
+    fn place_title(&self, area: Area) -> (Option<Area>, Area) {
+        let row = Area { h: TILE_H, ..area };
+        let name_w = width_of(&self.namespace.label, "t15 b");
+        let text_w = width_of(&self.counts(), "t12").max(name_w).min(200.0);
+        let (title, rest) = area.split_left(text_w + 36.0, GAP);
+
+        let holds_tiles = count_fitting(rest.w, TILE_W_MIN + 20.0, GAP) >= self.tiles.len();
+        if !self.tiles.is_empty() && (holds_tiles || area.w >= TITLE_BESIDE_FROM_W) {
+            return (Some(Area { w: title.w, ..row }), rest);
+        }
+
+        let needed_h =
+            if self.tiles.is_empty() { TITLE_ABOVE_FROM_H / 2.0 } else { TITLE_ABOVE_FROM_H };
+        if area.h >= needed_h { (Some(row), area.below(row.bottom() + 4.0)) } else { (None, area) }
     }
 
-    let pitch = ((w + GAP) / columns as f64).floor();
-    scene.painter().fitted(x, y + 19.0, w, t!("namespace-label-cluster-scoped"), "t12 b q");
-    for (column, item) in tiles.iter().enumerate() {
-        let Some(item) = item else { continue };
-        tile(scene, item, [x + column as f64 * pitch, y + TITLE_H, pitch - GAP]);
+    fn place_tiles(&self, area: Area, hidden: &mut Vec<Overflow>) -> Vec<(&'a Rc<Item>, Area)> {
+        let mut tiles = self.tiles.clone();
+        let widths = tiles.iter().flatten().map(|tile| width_of(&tile.label, "t13 b") + 40.0);
+        let w_min = widths.fold(TILE_W_MIN, f64::max).min(160.0);
+        let columns = count_fitting(area.w, w_min, GAP).clamp(1, tiles.len().max(1));
+        let rows = count_fitting(area.h, TILE_H, GAP).max(1);
+
+        let priority = |tile: &Item| 2 * severity(tile) + u8::from(tile.kind == Kind::Object);
+        for tile in cut(&mut tiles, rows * columns, &priority) {
+            count_hidden(hidden, tile);
+        }
+
+        let w = ((area.w + GAP) / columns as f64 - GAP).min(TILE_W_MAX);
+        let first =
+            Area { w, h: TILE_H, ..area.split_right(columns as f64 * (w + GAP) - GAP, 0.0).0 };
+        let place = |(index, tile): (usize, &'a Rc<Item>)| {
+            let (column, row) = ((index % columns) as f64, (index / columns) as f64);
+            (tile, first.moved(column * (w + GAP), row * (TILE_H + GAP)))
+        };
+        tiles.into_iter().flatten().enumerate().map(place).collect()
     }
-    more_row(scene, hidden, [x, x + w], y + TITLE_H + TILE.1)
+
+    fn place_workloads(
+        &self,
+        area: Area,
+        columns_max: usize,
+        hidden: &mut Vec<Overflow>,
+    ) -> Vec<(&'a Rc<Item>, Area)> {
+        let mut workloads = self.workloads.clone();
+        let rows_max = count_fitting(area.h, WORKLOAD_H_MIN, GAP).max(1);
+        let priority = |workload: &Item| {
+            let service = cards::service_of(self.board, workload);
+            2 * severity(workload) + service.map_or(0, |service| severity(service))
+        };
+        for workload in cut(&mut workloads, rows_max * columns_max, &priority) {
+            self.count_hidden_workload(hidden, workload);
+        }
+
+        let workloads: Vec<&Rc<Item>> = workloads.into_iter().flatten().collect();
+        let rows = workloads.len().div_ceil(columns_max);
+        let mut rest = workloads.as_slice();
+        let mut placed = Vec::new();
+        for (index, row_area) in area.rows(&vec![1.0; rows], GAP).into_iter().enumerate() {
+            // The first rows are the shorter ones, because Deployments have the most Pods.
+            let row;
+            (row, rest) = rest.split_at(rest.len() / (rows - index));
+            placed.extend(row.iter().copied().zip(self.share_row(row, row_area)));
+        }
+        placed
+    }
+
+    /// Divides a row among workloads. Those with many Pods get most of the width that is spare.
+    fn share_row(&self, workloads: &[&Rc<Item>], row: Area) -> Vec<Area> {
+        let demand = |workload: &&Rc<Item>| {
+            let rejected = usize::from(model!(workload, WorkloadCard).rejected > 0);
+            match self.board.capacity(Some(&workload.key), Kind::Pod) + rejected {
+                0 => 0.4,
+                1 | 2 => 1.0,
+                _ => 5.0,
+            }
+        };
+        let spare = (row.w + GAP - workloads.len() as f64 * (WORKLOAD_W_MIN + GAP)).max(0.0);
+        let unit = spare / workloads.iter().map(demand).sum::<f64>();
+        let widths: Vec<f64> =
+            workloads.iter().map(|it| WORKLOAD_W_MIN + unit * demand(it)).collect();
+        row.columns(&widths, GAP)
+    }
+
+    fn count_hidden_workload(&self, hidden: &mut Vec<Overflow>, workload: &Rc<Item>) {
+        let pods = children(self.board, Some(&workload.key), Kind::Pod);
+        for item in
+            [workload].into_iter().chain(cards::service_of(self.board, workload)).chain(pods)
+        {
+            count_hidden(hidden, item);
+        }
+
+        let unsent = model!(workload, WorkloadCard).omitted;
+        let pods = of_kind(hidden, "Pod", &self.namespace.name);
+        pods.hidden += unsent.hidden;
+        pods.failing += unsent.failing;
+    }
+
+    /// Returns the counts of the kinds that are never drawn, such as `2 ConfigMaps, 1 Secret`.
+    fn counts(&self) -> String {
+        let counts: Vec<&str> =
+            self.contents.counted.iter().map(|(_, text)| text.as_str()).collect();
+        counts.join(", ")
+    }
+
+    fn draw(&self, scene: &mut Scene, region: Area, plan: Plan<'_>) {
+        scene.painter().region(region, Look::Normal);
+        if let Some(title) = plan.title {
+            let captions = [&*self.counts()];
+            let name = &self.namespace.label;
+            let card = Card { glyph: "k-namespace", name, captions: &captions, ..Card::default() };
+            scene.painter().card_contents(title.inset(4.0), card);
+        }
+
+        for (tile, area) in &plan.tiles {
+            cards::draw_tile(scene, tile, *area);
+        }
+        let has_services =
+            plan.workloads.iter().any(|(it, _)| cards::service_of(self.board, it).is_some());
+        for (workload, area) in &plan.workloads {
+            cards::draw_workload(scene, self.board, workload, *area, has_services);
+        }
+        if plan.workloads.is_empty() {
+            scene.painter().inner_box(plan.body, Look::Absent);
+            scene.painter().paragraph(plan.body, t!("namespace-label-empty"), "t15 q");
+        }
+
+        more_row(scene, plan.hidden, [plan.body.x, plan.body.right()], plan.body.bottom());
+    }
 }
 
 /// Counts an object that has no position under its kind.
-fn hide_object(scene: &mut Scene, hidden: &mut Vec<Overflow>, item: &Item, by: &str) {
+fn count_hidden(hidden: &mut Vec<Overflow>, item: &Item) {
     let kind = match &item.model {
         Model::Tile(tile) => &tile.kind,
         Model::WorkloadCard(card) => &card.kind,
@@ -175,108 +316,4 @@ fn hide_object(scene: &mut Scene, hidden: &mut Vec<Overflow>, item: &Item, by: &
     if !kind.is_empty() {
         hide(of_kind(hidden, kind, &item.namespace), item);
     }
-    scene.stand_in(&item.key, by);
-}
-
-/// Draws an object with its name, and below it its problem or a detail.
-fn tile(scene: &mut Scene, item: &Rc<Item>, [x, y, w]: [f64; 3]) {
-    let class = if item.kind == Kind::Namespace { "plotitem" } else { "service" };
-    scene.item(item, [x, y, w, TILE.1, 8.0], class, |painter| {
-        painter.card([0.0, 0.0, w, TILE.1], 0.0, item.state.mark);
-        let Model::Tile(tile) = &item.model else {
-            return painter.fitted(10.0, 24.5, w - 20.0, &item.label, "t13 b");
-        };
-        let (glyph, kind) = match item.kind {
-            Kind::Namespace => ("k-namespace", ""),
-            // These kinds have long names, which take the second line.
-            Kind::Object => (glyph_of(Kind::Object), ""),
-            Kind::Claim => ("k-volume", "PVC"),
-            kind => (glyph_of(kind), tile.kind.as_str()),
-        };
-        painter.title([8.0, 17.5, w - 16.0], glyph, kind, &item.label);
-        let (text, class) = problem(item).unwrap_or((&tile.detail, "t12 q"));
-        painter.text(8.0, 33.0, lines(text, w - 16.0, class, 1).concat(), class);
-    });
-}
-
-/// Returns the text and CSS class of an item's problem, if it has one.
-fn problem(item: &Item) -> Option<(&str, &'static str)> {
-    let class =
-        [None, Some("t12 b text-warning"), Some("t12 b text-failed")][usize::from(severity(item))]?;
-    Some((&item.state.word, class))
-}
-
-/// Draws a usage bar for each resource of a ResourceQuota. Returns the next free y.
-fn quota_bars(scene: &mut Scene, quota: &Rc<Item>, [x, y, w]: [f64; 3]) -> f64 {
-    const TITLE: f64 = 28.0;
-    let cols = (((w - 6.0) / (QUOTA.0 + 14.0)) as usize).clamp(1, quota.gauges.len().max(3));
-    let each = (w - 6.0) / cols as f64 - 14.0;
-    let h = TITLE + quota.gauges.len().div_ceil(cols) as f64 * QUOTA.1;
-    scene.item(quota, [x, y, w, h, 8.0], "part", |painter| {
-        painter.card([0.0, 0.0, w, h], 0.0, quota.state.mark);
-        painter.title([10.0, 19.0, w - 20.0], "k-hpa", "ResourceQuota", &quota.label);
-        for (at, gauge) in quota.gauges.iter().enumerate() {
-            let (left, top) =
-                (10.0 + (at % cols) as f64 * (each + 14.0), TITLE + (at / cols) as f64 * QUOTA.1);
-            let full = gauge.value >= gauge.max;
-            let class = if full { "t12 b e text-failed" } else { "t12 e q" };
-            painter.fitted(
-                left,
-                top + 12.0,
-                each - width_of(&gauge.text, class) - 8.0,
-                &gauge.name,
-                "t12 b",
-            );
-            painter.text(left + each, top + 12.0, gauge.text.as_str(), class);
-            let share = if full { 1.0 } else { gauge.value as f64 / gauge.max as f64 };
-            painter.rect(left, top + 18.0, each, 7.0, 3.0, "fill-tray");
-            painter.rect(
-                left,
-                top + 18.0,
-                each * share,
-                7.0,
-                3.0,
-                if full { "fill-failed" } else { "fill-bar" },
-            );
-        }
-    });
-    y + h + GAP
-}
-
-/// Draws the other namespaces in a grid. Returns the bottom y.
-fn namespaces(
-    scene: &mut Scene,
-    mut others: Slots<'_>,
-    (mut omitted, by): (Overflow, &str),
-    (cols, rows): (usize, usize),
-    [x, y, w]: [f64; 3],
-) -> f64 {
-    let crowded = omitted.hidden > 0 || others.iter().flatten().count() > cols * rows;
-    let priority = |item: &Item| 8 * severity(item) + item.rank.clamp(0, 7) as u8;
-    for other in cut(&mut others, cols * rows - usize::from(crowded), &priority) {
-        hide(&mut omitted, other);
-        scene.stand_in(&other.key, by);
-    }
-    let each = ((w + GAP) / cols as f64 - GAP).floor();
-    let place = |at: usize| {
-        (x + (at % cols) as f64 * (each + GAP), y + (at / cols) as f64 * (TILE.1 + GAP))
-    };
-    for (at, other) in others.iter().enumerate() {
-        let Some(other) = other else { continue };
-        tile(scene, other, [place(at).0, place(at).1, each]);
-    }
-    let (left, top) = place(others.len());
-    scene.more([left, top + 8.0, more_w(&omitted).min(each), 24.0], omitted);
-    y + (others.len() + usize::from(crowded)).div_ceil(cols) as f64 * (TILE.1 + GAP)
-}
-
-/// Draws the counts of cluster-scoped objects. Returns the bottom y.
-fn cluster_scoped(painter: &mut Painter, contents: &NamespaceContents, x: f64, mut y: f64) -> f64 {
-    painter.fitted(x, y, SIDE, t!("namespace-label-cluster-scoped"), "t12 b q");
-    for (kind, count) in &contents.cluster_scoped {
-        y += 22.0;
-        painter.glyph(glyph_of(*kind), x, y - 12.5, 16.0);
-        painter.fitted(x + 22.0, y, SIDE - 22.0, count, "t12");
-    }
-    y + 12.0
 }

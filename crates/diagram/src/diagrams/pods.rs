@@ -67,7 +67,8 @@ pub struct Placement<'a> {
     /// The Pods that are drawn as dots, with their centers.
     pub dots: Vec<(&'a Rc<Item>, Point)>,
     dot_size: f64,
-    placeholders: Vec<Area>,
+    /// The positions of the missing Pods.
+    pub placeholders: Vec<Area>,
     more: Option<(Area, Overflow)>,
 }
 

@@ -1,60 +1,166 @@
-//! The layout of the Pod timeline: lanes along a time axis, for either a termination ([`end`]) or a
-//! chain of [`steps`].
+//! Lays out the Pod timeline: a name for each lane beside a time panel, which shows either a
+//! termination ([`end`]) or a chain of [`steps`].
 
 mod end;
+mod requests;
 mod steps;
 
-use protocol::{Item, Kind, Model};
+use std::rc::Rc;
+
+use protocol::model::pod::Window;
+use protocol::{Item, Kind, Model, StatusIcon};
 
 use super::axis::Axis;
-use super::{MARGIN, TOP, WIDE};
+use crate::area::{Area, Point};
 use crate::board::Board;
-use crate::painter::{Painter, n};
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
+use crate::shapes::{Card, Look, PillStyle};
+use crate::text::width_of;
 
-/// The width of the lane headings in the regular and the narrow layout.
-const LABEL_W: (f64, f64) = (150.0, 96.0);
-const FIRST: f64 = TOP + 14.0;
+/// The height of the axis at the top of the panel.
+const AXIS_H: f64 = 32.0;
+/// The minimum distance between lanes.
+const PITCH_MIN: f64 = 20.5;
+/// The radius of a point event.
+const DOT: f64 = 5.5;
+
+/// The geometry of the lanes.
+#[derive(Clone, Copy)]
+struct Lanes {
+    /// The column of the names.
+    names: Area,
+    /// The dark panel.
+    panel: Area,
+    axis: Axis,
+    /// The distance between lanes.
+    pitch: f64,
+}
 
 /// Lays out the Pod timeline.
 pub fn layout(board: &Board, size: Size) -> Scene {
-    let head = [Kind::Service, Kind::Pod, Kind::Object].into_iter().find_map(|k| board.root(k));
-    let Some(head) = head.map(|seat| &seat.item) else { return Scene::default() };
-    let left = MARGIN + if size.w < WIDE { LABEL_W.1 } else { LABEL_W.0 };
-    let Model::Timeline(timeline) = &head.model else { return Scene::default() };
-    let Some(axis) = Axis::over(timeline.window, left, size.w - MARGIN - 16.0) else {
-        return Scene::default();
+    let mut scene = Scene::default();
+    let kinds = [Kind::Service, Kind::Pod, Kind::Object];
+    let Some(head) = kinds.into_iter().find_map(|kind| board.root(kind)) else { return scene };
+    let Model::Timeline(timeline) = &head.item.model else { return scene };
+
+    let area = Area::of(board, size);
+    let bottom = match board.children(Some(&head.item.key), Kind::Cell).next() {
+        Some(_) => steps::draw(&mut scene, board, &head.item, timeline.window, area),
+        None => end::draw(&mut scene, board, &head.item, timeline, area),
     };
-    match board.children(Some(&head.key), Kind::Cell).next() {
-        Some(_) => steps::layout(board, size, head, axis),
-        None => end::layout(board, size, head, axis),
+    area.finish(scene, board, bottom)
+}
+
+impl Lanes {
+    /// Divides an area into `count` lanes, and draws the panel with its axis.
+    fn draw(painter: &mut Painter, area: Area, count: usize, window: Window) -> Lanes {
+        let area = area.at_least(AXIS_H + count as f64 * PITCH_MIN + 4.0);
+        let (names, panel) = area.split_left((area.w * 0.27).clamp(131.0, 196.0), 8.0);
+        let pitch = (area.h - AXIS_H - 4.0) / count as f64;
+
+        let from = (window.from as f64, panel.x + 18.0);
+        let to = (window.to.max(window.from + 1) as f64, panel.right() - 18.0);
+        let axis = Axis { from, to, now: window.now as f64 };
+
+        painter.time_panel(panel);
+        let axis_y = panel.y + AXIS_H - 6.0;
+        match window.now < window.to {
+            true => painter.time_axis([from.1, to.1], axis.x(axis.now), axis_y),
+            // The present is off the axis, so it has no dot.
+            false => painter.across(from.1, to.1, axis_y, "time-past"),
+        }
+        for (at, after) in axis.steps(56.0) {
+            let label = format!("{} s", after / 1e6);
+            painter.label((axis.x(at), panel.y + 13.0), 56.0, &label, "t12 m text-time");
+        }
+        Lanes { names, panel, axis, pitch }
+    }
+
+    /// Returns the y of a lane's center.
+    fn y(&self, lane: usize) -> f64 {
+        self.panel.y + AXIS_H + (lane as f64 + 0.5) * self.pitch
+    }
+
+    fn left(&self) -> f64 {
+        self.axis.from.1
+    }
+
+    fn right(&self) -> f64 {
+        self.axis.to.1
+    }
+
+    fn bar_h(&self) -> f64 {
+        (self.pitch - 8.0).clamp(17.0, 38.0)
+    }
+
+    /// Returns the area of a bar in a lane. Even a very short one is visible.
+    fn bar(&self, lane: usize, (from, to): (f64, f64)) -> Area {
+        let h = self.bar_h();
+        Area { x: from, y: self.y(lane) - h / 2.0, w: (to - from).max(3.0), h }
+    }
+
+    /// Shades a period across all lanes.
+    fn shade(&self, painter: &mut Painter, (from, to): (f64, f64), look: Look) {
+        let lanes = self.panel.below(self.panel.y + AXIS_H - 4.0);
+        let area = Area { x: from, w: to - from, h: lanes.h - 1.0, ..lanes };
+        painter.rounded(area, 0.0, &format!("time-shade {}", look.class()));
+    }
+
+    /// Returns the classes of the text beside an event.
+    fn text_class(&self) -> &'static str {
+        if self.pitch >= 30.0 && self.panel.w >= 400.0 {
+            "t14 text-on-time"
+        } else {
+            "t12 text-on-time"
+        }
+    }
+
+    /// Draws the first of `texts` that fits between `left` and `right`, starting at `left`. Returns
+    /// where it ends.
+    fn caption(
+        &self,
+        painter: &mut Painter,
+        (left, y): Point,
+        right: f64,
+        texts: &[&str],
+    ) -> Option<f64> {
+        let class = self.text_class();
+        let text = texts
+            .iter()
+            .find(|text| painter.label_if_fits((left, y), right - left, text, class))?;
+        Some(left + width_of(text, class))
+    }
+
+    fn name_area(&self, lane: usize) -> Area {
+        let h = (self.pitch - 2.5).min(52.0);
+        Area { y: self.y(lane) - h / 2.0, h, ..self.names }
+    }
+
+    /// Draws a lane's item at its left end: a Pod as a pill, and any other as a panel.
+    fn draw_item(&self, scene: &mut Scene, lane: usize, item: &Rc<Item>, card: Card<'_>) {
+        let area = self.name_area(lane);
+        if item.kind == Kind::Pod {
+            let detail = Some(item.state.note.as_str()).filter(|note| !note.is_empty());
+            let look = (item.state.mark == StatusIcon::Plain).then_some(Look::Absent);
+            return scene.pod(
+                item,
+                area,
+                PillStyle { look, detail, is_background: area.w < 170.0 },
+            );
+        }
+        scene.object(item, area, 8.0, &mut |painter, area| {
+            draw_name(painter, area, card, Look::Normal)
+        });
     }
 }
 
-/// Returns the x coordinate of the start of the axis, relative to a lane.
-fn begins(axis: &Axis) -> f64 {
-    axis.from.1 - MARGIN
+fn draw_name(painter: &mut Painter, area: Area, card: Card<'_>, look: Look) {
+    painter.raised(area, 8.0, look);
+    painter.card_contents(area.inset(9.0).centered(area.w, 42.0), card);
 }
 
-/// Draws a lane's heading and subheading.
-fn names(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, (name, below): (&str, &str)) {
-    let room = begins(axis) - 10.0;
-    let base = if below.is_empty() { mid + 4.5 } else { mid - 2.0 };
-    if item.kind == Kind::Pod {
-        painter.pod_name(0.0, base, room, name, false);
-    } else {
-        painter.fitted(0.0, base, room, name, "t13 b");
-    }
-    painter.fitted(0.0, base + 15.0, room, below, "t12 q");
-}
-
-/// Draws the time axis, labeled in seconds.
-fn scale(scene: &mut Scene, axis: &Axis, y: f64) {
-    let painter = scene.painter();
-    painter.across(axis.from.1, axis.to.1, y + 4.0, "time-line");
-    for (at, after) in axis.steps(60.0) {
-        let x = axis.x(at);
-        painter.path(format!("M{} {}v6", n(x), n(y + 4.0)), "time-line");
-        painter.text(x, y + 26.0, format!("{} s", after / 1e6), "t12 time m");
-    }
+/// Returns a caption and its part before the colon.
+fn forms(caption: &str) -> [&str; 2] {
+    [caption, caption.split(':').next().unwrap_or_default()]
 }

@@ -1,173 +1,286 @@
-//! Lays out the RBAC diagram: one row per subject and binding, with the role and the namespaces
-//! where it applies.
+//! Lays out the RBAC diagram: an example request above a row for each subject of a binding, with a
+//! column for each namespace where it may apply.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::rbac::{Access, AccessTable, Grant};
-use protocol::{Item, Kind, Model};
+use protocol::{Handle, HandleKind, Item, Kind, Model, Overflow};
 
-use super::fitting::{MORE_ROW, buttons, cut, hide, margin, more_row, of_kind, slots};
-use super::{TOP, WIDE, severity};
+use super::area::{children, model};
+use super::fitting::{Slots, cut, hide, more_row, of_kind};
+use super::header::{Field, Header};
+use super::severity;
+use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
+use crate::shapes::{Card, Control, Look, PANEL_RADIUS, REGION_RADIUS};
 use crate::text::width_of;
 
-/// The distance between namespace columns on a wide canvas and on a narrow one.
-const COLUMN: (f64, f64) = (78.0, 58.0);
-/// The minimum and maximum distance between rows.
-const ROW: (f64, f64) = (44.0, 60.0);
-/// The height of the example request.
-const REQUEST_H: f64 = 36.0;
-/// The y of the first row.
-const FIRST: f64 = TOP + 8.0 + REQUEST_H + 34.0;
-/// From this width on, subject, binding and role each get a column.
-const SPREAD_W: f64 = 420.0;
+const GAP: f64 = 6.0;
+const TITLE_H: f64 = 28.0;
+const ROW_H_MIN: f64 = 34.0;
+const ROW_H_MAX: f64 = 96.0;
+/// The minimum and maximum width of a namespace's column.
+const COLUMN_W_MIN: f64 = 58.0;
+const COLUMN_W_MAX: f64 = 130.0;
+/// The share of the width that the bindings take at least.
+const BINDINGS_SHARE: f64 = 0.41;
+/// From this width of a binding, its role is beside its subject, and from the second its name too.
+const ROLE_BESIDE_FROM_W: f64 = 330.0;
+const NAME_FROM_W: f64 = 430.0;
+const KNOB_RADIUS: f64 = 12.0;
+
+/// The columns of the table.
+struct Columns<'a> {
+    bindings: Area,
+    namespaces: Vec<(&'a str, Area)>,
+    /// The column of cluster-scoped resources.
+    cluster: Area,
+}
 
 /// Lays out the RBAC diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let head = board.root(Kind::More).map(|seat| &seat.item.model);
-    let Some(Model::AccessTable(table)) = head else { return scene };
-    let (left, right) = (margin(size), size.w - margin(size));
-    example_request(scene.painter(), table, left, right - left);
-    let mut hidden = table.omitted.clone();
-    let (column, text_w) =
-        if size.w < WIDE { (COLUMN.1, 150.0) } else { (COLUMN.0, SPREAD_W + 60.0) };
-    let count = (((right - left - text_w) / column) as usize).max(2) - 1;
-    let spaces = columns(table, count);
-    of_kind(&mut hidden, "Namespace", "").hidden += (table.namespaces.len() - spaces.len()) as u32;
-    let w = right - left - (spaces.len() + 1) as f64 * column - 2.0;
+    let mut items = board.items();
+    let Some(subject) = items.find(|it| matches!(it.model, Model::AccessTable(_))) else {
+        return scene;
+    };
+    let (table, area) = (model!(subject, AccessTable), Area::of(board, size));
 
-    let mut rows = slots(board, None, &[Kind::Binding]);
-    let space = size.h - FIRST - 12.0 - if board.answer.help.is_empty() { 0.0 } else { 36.0 };
-    let crowded =
-        hidden.iter().any(|omission| omission.hidden > 0) || rows.len() as f64 * ROW.0 > space;
-    let space = space - if crowded { MORE_ROW * (560.0 / size.w).ceil() } else { 0.0 };
-    let denied = |row: &Item| table.denied.as_ref().filter(|(key, _)| *key == row.key);
-    let priority = |row: &Item| severity(row) + u8::from(denied(row).is_some());
-    for row in cut(&mut rows, ((space / ROW.0) as usize).max(4), &priority) {
-        hide(of_kind(&mut hidden, binding_kind(row), ""), row);
+    let card = header(subject, &table).draw(&mut scene, board, area);
+    let body = area.below(card.bottom() + 10.0);
+    let mut hidden = table.omitted.clone();
+    let names = shown_namespaces(&table, body);
+    of_kind(&mut hidden, "Namespace", "").hidden += (table.namespaces.len() - names.len()) as u32;
+
+    let (rows, body, hidden) = fit_rows(board, &table, body, hidden);
+    let columns = Columns::of(&names, body);
+    columns.draw(scene.painter(), &table);
+
+    let all_rows = body.below(body.y + TITLE_H);
+    let all_rows =
+        Area { h: (all_rows.h - GAP).min(rows.len() as f64 * (ROW_H_MAX + GAP)), ..all_rows };
+    for (row, Area { y, h, .. }) in rows.iter().zip(all_rows.rows(&vec![1.0; rows.len()], GAP)) {
+        draw_access(scene.painter(), row, &table, &columns, Area { y, h, ..body });
+        draw_binding(&mut scene, row, Area { y, h, ..columns.bindings });
     }
-    let pitch = (space / rows.len().max(1) as f64).clamp(ROW.0, ROW.1).floor();
-    let (h, x_of) = (rows.len() as f64 * pitch, |at: usize| left + w + 8.0 + at as f64 * column);
-    let painter = scene.painter();
-    let titles = [t!("rbac-label-subject"), t!("rbac-label-binding"), t!("rbac-label-role")];
-    match w >= SPREAD_W {
-        true => (0..3).for_each(|at| {
-            painter.text(left + 12.0 + at as f64 * w / 3.0, FIRST - 10.0, titles[at], "t12 q")
-        }),
-        false => painter.fitted(left, FIRST - 10.0, w, t!("rbac-label-subject-and-role"), "t12 q"),
-    }
-    for (at, space) in spaces.iter().copied().chain([t!("rbac-label-cluster")]).enumerate() {
-        let is_denied = table.denied.as_ref().is_some_and(|(_, name)| name == space);
-        painter.rect(
-            x_of(at),
-            FIRST - 26.0,
-            column - 6.0,
-            h + 24.0,
-            8.0,
-            if is_denied { "fill-failed-soft" } else { "fill-tray" },
-        );
-        let class = if at < spaces.len() { "t12 b m" } else { "t12 q m" };
-        painter.fitted(x_of(at) + column / 2.0 - 3.0, FIRST - 10.0, column - 10.0, space, class);
-    }
-    for (at, row) in rows.iter().enumerate() {
-        let Some((row, Model::Grant(grant))) = row.map(|row| (row, &row.model)) else { continue };
-        let y = FIRST + at as f64 * pitch;
-        card(&mut scene, row, grant, [left, y, w, pitch - 6.0]);
-        let cell = |at: usize| [x_of(at) + 3.0, y + pitch / 2.0 - 15.0, column - 12.0, 24.0];
-        for (at, space) in spaces.iter().enumerate() {
-            if denied(row).is_some_and(|(_, name)| name == space) {
-                let [x, y, w, h] = cell(at);
-                scene.painter().rect(x, y, w, h, 6.0, "outline-missing");
-                scene.painter().cross(x + w / 2.0, y + h / 2.0, 5.0);
-            } else if row.namespace.is_empty() || row.namespace == *space {
-                access(scene.painter(), grant.access, cell(at));
-            }
-        }
-        access(scene.painter(), grant.cluster_access, cell(spaces.len()));
-    }
-    let y = more_row(&mut scene, hidden, [left, right], FIRST + h);
-    scene.h = buttons(&mut scene, &board.answer, [left, right], y + 8.0);
-    scene
+
+    let bottom = more_row(&mut scene, hidden, [area.x, area.right()], body.bottom());
+    area.finish(scene, board, bottom)
 }
 
-/// Returns the first `count` namespaces, but always the one in which the example request fails.
-fn columns(table: &AccessTable, count: usize) -> Vec<&str> {
-    let mut spaces: Vec<&str> = table.namespaces.iter().take(count).map(String::as_str).collect();
-    if let Some((_, denied)) = &table.denied
-        && !spaces.contains(&denied.as_str())
-    {
-        spaces.pop();
-        spaces.push(denied);
+fn header<'a>(subject: &'a Rc<Item>, table: &'a AccessTable) -> Header<'a> {
+    let request =
+        Field { label: t!("rbac-label-request"), control: Control::chip(&table.request, None) };
+    let (status, look) = match table.allowed {
+        true => (t!("rbac-label-allowed"), Look::Normal),
+        false => ("403 Forbidden", Look::Failed),
+    };
+    Header {
+        fields: vec![request],
+        status: status.into(),
+        look,
+        ..Header::new(subject, &table.subject_kind)
     }
-    spaces
+}
+
+/// Returns the first namespaces that fit, but always the one in which the example request fails.
+fn shown_namespaces(table: &AccessTable, body: Area) -> Vec<&str> {
+    let most = count_fitting(body.w * (1.0 - BINDINGS_SHARE), COLUMN_W_MIN, GAP).max(2) - 1;
+    let mut names: Vec<&str> = table.namespaces.iter().take(most).map(String::as_str).collect();
+    if let Some((_, denied)) = &table.denied
+        && !names.contains(&denied.as_str())
+    {
+        names.pop();
+        names.push(denied);
+    }
+    names
+}
+
+/// Returns the rows that fit, the space of the table, and the counts of what is left out.
+fn fit_rows<'a>(
+    board: &'a Board,
+    table: &AccessTable,
+    body: Area,
+    hidden: Vec<Overflow>,
+) -> (Vec<&'a Rc<Item>>, Area, Vec<Overflow>) {
+    let is_denied = |row: &Item| table.denied.as_ref().is_some_and(|(key, _)| *key == row.key);
+    let priority = |row: &Item| severity(row) + u8::from(is_denied(row));
+
+    let mut buttons_h = 0.0;
+    loop {
+        let area =
+            Area { h: body.h - buttons_h, ..body }.at_least(TITLE_H + 2.0 * (ROW_H_MIN + GAP));
+        let mut rows: Slots<'a> = children(board, None, Kind::Binding).map(Some).collect();
+        let mut hidden = hidden.clone();
+        for row in cut(&mut rows, count_fitting(area.h - TITLE_H - GAP, ROW_H_MIN, GAP), &priority)
+        {
+            hide(of_kind(&mut hidden, binding_kind(row), ""), row);
+        }
+
+        let needed_h = more_row(&mut Scene::default(), hidden.clone(), [area.x, area.right()], 0.0);
+        if needed_h <= buttons_h {
+            return (rows.into_iter().flatten().collect(), area, hidden);
+        }
+        buttons_h = needed_h;
+    }
 }
 
 fn binding_kind(row: &Item) -> &'static str {
     if row.namespace.is_empty() { "ClusterRoleBinding" } else { "RoleBinding" }
 }
 
-/// Draws an example request and whether it is allowed or forbidden.
-fn example_request(painter: &mut Painter, table: &AccessTable, x: f64, w: f64) {
-    let (verdict, class) = match table.allowed {
-        true => (t!("rbac-label-allowed"), "t13 b text-ready e"),
-        false => ("403 Forbidden", "t13 b text-failed e"),
-    };
-    painter.card([x, TOP + 8.0, w, REQUEST_H], 0.0, Default::default());
-    painter.glyph("k-client", x + 10.0, TOP + 18.0, 16.0);
-    let font = if w < 500.0 { "t12" } else { "t13 mono" };
-    painter.fitted(x + 32.0, TOP + 30.5, w - 50.0 - width_of(verdict, class), &table.request, font);
-    painter.text(x + w - 10.0, TOP + 30.5, verdict, class);
+impl<'a> Columns<'a> {
+    fn of(names: &[&'a str], body: Area) -> Columns<'a> {
+        let count = names.len() + 1;
+        let share = if body.w >= 800.0 && count <= 6 { 0.5 } else { 1.0 - BINDINGS_SHARE };
+        let (all, bindings) =
+            body.split_right((body.w * share).min(count as f64 * COLUMN_W_MAX), GAP + 2.0);
+
+        let areas = all.columns(&vec![1.0; count], GAP);
+        Columns {
+            bindings,
+            cluster: areas[count - 1],
+            namespaces: names.iter().copied().zip(areas).collect(),
+        }
+    }
+
+    fn draw(&self, painter: &mut Painter, table: &AccessTable) {
+        let title = |painter: &mut Painter, area: Area, text: &str, class: &str| {
+            let size = if area.w >= 76.0 { "t14" } else { "t12" };
+            let at = (area.center_x(), area.y + TITLE_H / 2.0 + 1.0);
+            painter.name(at, area.w - 6.0, text, &format!("{size} {class} m"));
+        };
+
+        for (name, area) in &self.namespaces {
+            let is_denied = table.denied.as_ref().is_some_and(|(_, denied)| denied == name);
+            painter.region(*area, Look::Normal);
+            title(painter, *area, name, if is_denied { "b text-failed" } else { "b" });
+        }
+        painter.rounded(self.cluster, REGION_RADIUS, "divider");
+        title(painter, self.cluster, t!("rbac-label-cluster"), "q");
+
+        let at = (self.bindings.x + 12.0, self.bindings.y + TITLE_H / 2.0 + 1.0);
+        painter.label_if_fits(at, self.bindings.w - 12.0, t!("rbac-label-bindings"), "t13 q");
+    }
 }
 
-/// Draws a subject with its binding and role.
-fn card(scene: &mut Scene, row: &Rc<Item>, grant: &Grant, [x, y, w, h]: [f64; 4]) {
-    let (icon, kind) =
-        if grant.service_account { ("k-account", "ServiceAccount") } else { ("k-client", "") };
-    let quiet = if severity(row) > 0 { "t12 text-failed" } else { "t12 q" };
-    let (upper, lower) = (h / 2.0 - 3.0, h / 2.0 + 12.5);
-    scene.item(row, [x, y, w, h, 8.0], "binding", |painter| {
-        painter.card([0.0, 0.0, w, h], 0.0, row.state.mark);
-        if w < SPREAD_W {
-            painter.title([8.0, upper, w - 16.0], icon, "", &grant.subject);
-            let detail = if severity(row) > 0 { &grant.verbs } else { &grant.scope };
-            return painter.words(8.0, lower, 5.0, &[(&grant.role, "t12"), (detail, quiet)]);
+/// Draws a subject and the role that a binding gives it.
+fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
+    let grant = model!(row, Grant);
+    let look = Look::of_problem(row.state.mark);
+    let glyph = if grant.subject_kind == "ServiceAccount" { "k-account" } else { "k-client" };
+    let subject = Card { glyph, name: &grant.subject, ..Card::default() };
+    let handle = row.handle(HandleKind::RemoveBinding);
+
+    scene.object(row, area, PANEL_RADIUS, &mut |painter, area| {
+        painter.panel(area, look);
+
+        let inner = area.inset(9.0);
+        if area.w >= ROLE_BESIDE_FROM_W {
+            let (knob, inner) = inner.split_right(2.0 * KNOB_RADIUS, 4.0);
+            painter.knob((knob.center_x(), knob.center_y()), KNOB_RADIUS, handle);
+            return draw_chain(painter, row, &grant, subject, inner);
         }
-        let parts = [
-            (icon, &grant.subject, kind, "t12 q"),
-            ("k-binding", &grant.scope, binding_kind(row), "t12 q"),
-            ("k-role", &grant.role, &grant.verbs, quiet),
-        ];
-        for (at, (glyph, name, detail, class)) in parts.into_iter().enumerate() {
-            let (left, room) = (12.0 + at as f64 * w / 3.0, w / 3.0 - 22.0);
-            let base = if detail.is_empty() { h / 2.0 + 4.5 } else { upper };
-            let used = painter.title([left, base, room], glyph, "", name);
-            painter.fitted(left + 22.0, lower, room - 22.0, detail, class);
-            let used = used.max(22.0 + width_of(detail, class));
-            if at < 2 && used + 12.0 < room {
-                painter.across(left + used + 10.0, left + room + 14.0, h / 2.0, "edge arrow");
-            }
-        }
+
+        // The role goes after the subject if it fits there, and otherwise above it.
+        let both = format!("{} → {}", grant.subject, grant.role);
+        let has_both = area.w >= 200.0 && width_of(&both, "t13 b") + 56.0 <= inner.w;
+        let name = if has_both { &both } else { &grant.subject };
+        let caption = match () {
+            () if severity(row) > 0 => &grant.verbs,
+            () if has_both => &row.label,
+            () => &grant.role,
+        };
+        painter.card_contents(inner, Card { name, captions: &[caption], look, handle, ..subject });
     });
 }
 
-/// Draws an access level. Levels that can change objects are dark.
-fn access(painter: &mut Painter, access: Option<Access>, [x, y, w, h]: [f64; 4]) {
-    let Some(access) = access else { return };
-    let (plate, class) = if access >= Access::Write {
-        ("machine", "t12 b m text-on-steel")
-    } else {
-        ("card", "t12 m")
+/// Draws the subject on the left and the role on the right, with the binding as an arrow.
+fn draw_chain(painter: &mut Painter, row: &Item, grant: &Grant, subject: Card<'_>, area: Area) {
+    let look = Look::of_problem(row.state.mark);
+    let arrow_weight = if area.w + 46.0 >= NAME_FROM_W { 1.0 } else { 0.25 };
+    let parts = area.columns(&[1.1, arrow_weight, 1.25], 6.0);
+    painter.card_contents(parts[0], Card { captions: &[&grant.subject_kind], ..subject });
+
+    let (arrow, y) = (parts[1], area.center_y());
+    let at = (arrow.center_x() - 4.0, y - 6.0);
+    let has_name = painter.label_if_fits(at, arrow.w - 8.0, &row.label, "t12 q m");
+    let y = if has_name { y + 7.0 } else { y };
+    painter.arrow(&[(arrow.x, y), (arrow.right(), y)], look);
+
+    let captions = [if severity(row) > 0 { grant.verbs.as_str() } else { &grant.role_kind }];
+    let role = Card { glyph: "k-role", name: &grant.role, captions: &captions, look, handle: None };
+    painter.card_contents(parts[2], role);
+}
+
+/// Draws a row's access in each column, and the handles that grant it where it has none.
+fn draw_access(
+    painter: &mut Painter,
+    row: &Item,
+    table: &AccessTable,
+    columns: &Columns<'_>,
+    line: Area,
+) {
+    let grant = model!(row, Grant);
+    let cell = |column: Area| {
+        Area { x: column.x, w: column.w, ..line }.inset(4.0).centered(column.w, 48.0)
     };
-    painter.rect(x, y, w, h, 6.0, plate);
-    painter.fitted(
-        x + w / 2.0,
-        y + 16.5,
-        w - 2.0,
-        &t!("rbac-label-access", level = access.name()),
-        class,
-    );
+    draw_level(painter, grant.cluster_access, cell(columns.cluster), None);
+
+    if row.namespace.is_empty() {
+        let all = columns.namespaces.iter().map(|(_, column)| *column).reduce(Area::union);
+        return all
+            .map_or((), |all| draw_level(painter, grant.access, cell(all), Some(&grant.scope)));
+    }
+
+    for (name, column) in &columns.namespaces {
+        let add = row.handle_on(HandleKind::AddBinding, name);
+        let area = cell(*column);
+        if row.namespace == *name {
+            draw_level(painter, grant.access, area, None);
+        } else if table
+            .denied
+            .as_ref()
+            .is_some_and(|(key, denied)| *key == row.key && denied == name)
+        {
+            draw_denial(painter, area, add);
+        } else {
+            painter.knob((area.center_x(), area.center_y()), KNOB_RADIUS, add);
+        }
+    }
+}
+
+/// Draws an access level. Those that can change objects are green.
+fn draw_level(painter: &mut Painter, access: Option<Access>, area: Area, scope: Option<&str>) {
+    let Some(access) = access else { return };
+    painter.inner_box(area, if access >= Access::Write { Look::Ready } else { Look::Normal });
+
+    let level = t!("rbac-label-access", level = access.name());
+    let scoped = scope.map(|scope| format!("{level} · {scope}")).unwrap_or_default();
+
+    // Without "may", the box would look like a button that deletes.
+    let (x, y) = (area.center_x(), area.center_y());
+    painter.label((x, y - 8.0), area.w, t!("rbac-label-may"), "t12 q m");
+    let mut texts = [&scoped, &level].into_iter();
+    if !texts.any(|text| painter.label_if_fits((x, y + 6.5), area.w - 10.0, text, "t14 b m")) {
+        painter.label((x, y + 6.5), area.w - 2.0, &level, "t12 b m");
+    }
+}
+
+/// Marks where the example request is forbidden, beside the handle that allows it.
+fn draw_denial(painter: &mut Painter, area: Area, add: Option<&Handle>) {
+    painter.inner_box(area, Look::Failed);
+
+    let (x, y) = (area.center_x(), area.center_y());
+    match add {
+        Some(_) if area.w >= 62.0 => {
+            painter.failure((x - 16.0, y));
+            painter.knob((x + 14.0, y), KNOB_RADIUS, add);
+        }
+        Some(_) => painter.knob((x, y), KNOB_RADIUS, add),
+        None => painter.failure((x, y)),
+    }
 }

@@ -93,7 +93,7 @@ pub fn pod_status(pod: &Item) -> &str {
 }
 
 /// Returns a shorter form of [`pod_status`], for a narrow pill.
-fn short_status(pod: &Item) -> &str {
+pub fn short_status(pod: &Item) -> &str {
     match pod.state.word.as_str() {
         "ContainerCreating" | "PodInitializing" => t!("drawing-pod-starting"),
         "CrashLoopBackOff" => "CrashLoop",

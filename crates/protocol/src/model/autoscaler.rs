@@ -7,8 +7,8 @@ use crate::Micros;
 /// A HorizontalPodAutoscaler and the range of its chart.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Autoscaler {
-    /// The kind and name of the workload.
-    pub target: String,
+    /// The kind of the workload.
+    pub target_kind: String,
     /// `minReplicas`.
     pub min: u32,
     /// `maxReplicas`.
@@ -25,8 +25,12 @@ pub struct Autoscaler {
     pub target_percent: u32,
     /// The calculation of the recommended replicas.
     pub formula: String,
-    /// Its result.
-    pub recommendation: String,
+    /// `status.desiredReplicas`, once the HPA has calculated it.
+    pub desired: Option<u32>,
+    /// Why the desired replicas differ from the result of the formula. May be empty.
+    pub adjustment: String,
+    /// The label selector of the workload's Pods.
+    pub selector: String,
     /// The last time that more replicas were recommended, while that delays scaling down.
     pub peak: Option<Step>,
     /// The start of the chart.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Key, Kind, Overflow};
+use crate::{Gauge, Key, Kind, Overflow};
 
 /// The built-in kinds that extend or restrict the API. The diagram draws them like custom resources.
 pub const EXTENSION_KINDS: [&str; 4] = [
@@ -21,6 +21,14 @@ pub struct NamespaceContents {
     pub counted: Vec<(Kind, String)>,
     /// The formatted counts of cluster-scoped objects.
     pub cluster_scoped: Vec<(Kind, String)>,
+    /// The number of Pods.
+    pub pods: u32,
+    /// The lowest limit that a ResourceQuota sets on the number of Pods.
+    pub pod_quota: Option<u32>,
+    /// The usage of the quota that matters most, with its resource named in the text.
+    pub usage: Option<Gauge>,
+    /// The usage of the next quota, formatted. May be empty.
+    pub next_usage: String,
 }
 
 /// A workload, or the group of Pods that belong to none.
@@ -34,6 +42,12 @@ pub struct WorkloadCard {
     pub readiness: String,
     /// Its Pods that weren't sent.
     pub omitted: Overflow,
+    /// The number of Pods that the API server refuses to create.
+    pub rejected: u32,
+    /// Whether it refuses them because they would exceed a ResourceQuota.
+    pub exceeds_quota: bool,
+    /// Whether both of the compared namespaces have a workload of this kind and name.
+    pub is_name_reused: bool,
 }
 
 /// An object or namespace that is drawn as a small tile.
@@ -43,4 +57,7 @@ pub struct Tile {
     pub kind: String,
     /// The second line, such as a PVC's size.
     pub detail: String,
+    /// Whether both of the compared namespaces have an object of this kind and name. For a
+    /// namespace, whether it's the one that the diagram's subject is compared with.
+    pub is_name_reused: bool,
 }

@@ -7,8 +7,6 @@ use serde::{Deserialize, Serialize};
 pub struct Peer {
     /// The number of Pods in the group.
     pub pods: u32,
-    /// The name of the Pod that was probed.
-    pub example: String,
 }
 
 /// A cell of the matrix. Its parent is the source, and its edge leads to the destination.

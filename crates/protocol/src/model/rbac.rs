@@ -27,6 +27,8 @@ impl Access {
 pub struct AccessTable {
     /// The namespaces that may get a column, most relevant first.
     pub namespaces: Vec<String>,
+    /// The kind of the subject that makes the example request. The item has its name.
+    pub subject_kind: String,
     /// The example request.
     pub request: String,
     /// If that request is forbidden, its row and its namespace.
@@ -42,8 +44,10 @@ pub struct AccessTable {
 pub struct Grant {
     /// The subject's name.
     pub subject: String,
-    /// Whether the subject is a ServiceAccount.
-    pub service_account: bool,
+    /// `User`, `Group` or `ServiceAccount`.
+    pub subject_kind: String,
+    /// `Role` or `ClusterRole`.
+    pub role_kind: String,
     /// The role's name.
     pub role: String,
     /// A summary of the role's verbs.

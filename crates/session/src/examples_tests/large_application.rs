@@ -81,12 +81,14 @@ fn the_namespace_diagram_shows_every_workload_with_its_service() {
     let page = open(NAMESPACE);
     let scene = layout(page.view, &page.board, Size { w: 918.0, h: 590.0 });
     for name in WORKLOADS {
-        let corner = |kind: &str| {
+        let area = |kind: &str| {
             let key = format!("{kind}/default/{name}");
             let figure = scene.figures().find(|figure| figure.key() == Some(&key));
-            figure.map(|figure| (figure.x, figure.y)).expect(&key)
+            figure.map(|figure| figure.area()).expect(&key)
         };
-        assert_eq!(corner("deployment"), corner("service"));
+        let (workload, service) = (area("deployment"), area("service"));
+        assert!((workload.center_x() - service.center_x()).abs() < 1.0, "{name}");
+        assert!((0.0..=24.0).contains(&(workload.y - service.bottom())), "{name}");
     }
 }
 

@@ -12,19 +12,15 @@ use super::SIZES;
 /// Layouts that may grow when a kind reaches a new maximum count. Reusing a freed slot moves
 /// nothing.
 const MAKE_ROOM: &[(View, Kind)] = &[
+    (View::Autoscaler, Kind::Pod),
     (View::Cluster, Kind::Node),
     (View::Cluster, Kind::Service),
     (View::DaemonSet, Kind::Node),
     (View::Deployment, Kind::Pod),
     (View::Ingress, Kind::Rule),
     (View::Labels, Kind::Pod),
-    (View::Namespace, Kind::CronJob),
-    (View::Namespace, Kind::Deployment),
-    (View::Namespace, Kind::Ingress),
     (View::Namespace, Kind::Pod),
-    (View::Namespace, Kind::StatefulSet),
     (View::NetworkPolicies, Kind::Pod),
-    (View::Rbac, Kind::Binding),
     (View::Service, Kind::Pod),
     (View::Storage, Kind::Claim),
 ];
@@ -39,6 +35,16 @@ const MOVES: &[(View, Kind)] = &[
     (View::AllNodes, Kind::Pod),
     // Each completion shows its last two attempts, in order.
     (View::Job, Kind::Pod),
+    // The objects of a namespace share its region, and the bindings share their table.
+    (View::Namespace, Kind::Claim),
+    (View::Namespace, Kind::CronJob),
+    (View::Namespace, Kind::Deployment),
+    (View::Namespace, Kind::Ingress),
+    (View::Namespace, Kind::Namespace),
+    (View::Namespace, Kind::Quota),
+    (View::Namespace, Kind::Service),
+    (View::Namespace, Kind::StatefulSet),
+    (View::Rbac, Kind::Binding),
     // Pods are packed together, so that free capacity is one contiguous bar.
     (View::NodeResources, Kind::Pod),
 ];

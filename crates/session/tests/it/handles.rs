@@ -1,9 +1,13 @@
 //! Checks the command and the effect of every handle, by using the knobs that the page would draw.
 
+mod autoscaler;
 mod deployment;
 mod ingress;
 mod labels;
+mod namespace;
+mod network_policy;
 mod nodes;
+mod rbac;
 mod service;
 
 use protocol::{Handle, HandleKind, Subscription, View};

@@ -2,23 +2,21 @@
 //! namespaces.
 
 pub(super) mod extensions;
+mod quotas;
+mod reuse;
 mod workloads;
 
 use api::apps::v1::Deployment;
-use api::core::v1::{
-    ConfigMap, Namespace, Node, PersistentVolumeClaim, Pod, ResourceQuota, Secret, Service,
-};
+use api::core::v1::{ConfigMap, Namespace, Node, PersistentVolumeClaim, Pod, Secret, Service};
 use api::networking::v1::Ingress;
 use api::object::Key;
-use api::quantity::Quantity;
 use base::Str;
 use i18n::t;
 use protocol::model::namespace::{NamespaceContents, Tile};
-use protocol::{Answer, Edge, Gauge, Item, Kind, Model, Overflow, StatusIcon};
+use protocol::{Answer, Edge, Item, Kind, Model, Overflow, StatusIcon};
 
 use super::bounded::{has_problem, is_system, keep, keep_items, none_of};
 use super::cluster::is_control_plane_node;
-use super::node_resources::{milli, short_cores};
 use super::service_health;
 use super::{DiagramContent, DiagramContext, amount, help, marked};
 use crate::item::{fact, of_object, state};
@@ -40,6 +38,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         return DiagramContent::default();
     };
     let mut head = of_object(space, &cx.about.key);
+    // Kubernetes and its add-ons need their namespaces.
+    head.is_deletable &= name != "default" && !is_system(name);
     if space.metadata.deletion_timestamp.is_some() {
         head.state = state(StatusIcon::Terminating, "Terminating");
     }
@@ -54,10 +54,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let problems = workloads
         .iter()
         .fold((0, 0), |sum, workload| (sum.0 + workload.problems.0, sum.1 + workload.problems.1));
-    let (quotas, full) = quotas(world, name);
+    workloads::add_deleted_pods(cx, &mut workloads);
+
+    let (quotas, full) = quotas::items(world, name);
+    quotas::describe_usage(world, name, &mut contents);
+    head.handles = quotas::handles(world, space);
+
     let mut items = Vec::new();
     for (kind, mut all) in [
-        ("Service", services(cx, &mut workloads)),
+        ("Service", services(cx, name, &mut workloads)),
         ("Ingress", ingresses(world, name)),
         ("PersistentVolumeClaim", claims(world, name)),
         ("ResourceQuota", quotas),
@@ -72,10 +77,18 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         item.parent = Some(head.key.clone());
     }
     items.extend(extensions::items(cx, &head.key, &mut contents.omitted));
-    let (mut others, mut omitted) = (other_namespaces(world, name), none_of("Namespace", ""));
-    keep_items(&mut others, OTHERS_MAX, &mut omitted);
+
+    let mut others = other_namespaces(world, name);
+    let namesakes = reuse::compare(cx, &mut items, &mut others);
+    base::sort::by_key(&mut others, |item| -item.rank);
+    let mut omitted = none_of("Namespace", "");
+    keep(&mut others, OTHERS_MAX, &mut omitted, |other| has_problem(other.state.mark));
     contents.omitted.push(omitted);
+
+    let is_compared_sent = others.iter().any(reuse::is_compared);
     items.extend(others);
+    items.extend(namesakes.into_iter().filter(|_| is_compared_sent));
+
     items.insert(0, Item { model: Model::NamespaceContents(contents), ..head });
     let rejected = world.within::<Deployment>(name).find(|(_, deployment)| is_rejected(deployment));
     let rejected =
@@ -104,7 +117,12 @@ fn counts(world: &World, name: &str) -> NamespaceContents {
         (Kind::StorageClass, t!("namespace-view-classes", count = all("StorageClass"))),
         (Kind::Role, t!("namespace-view-roles", count = all("ClusterRole"))),
     ];
-    NamespaceContents { omitted: Vec::new(), counted: counted.collect(), cluster_scoped }
+    NamespaceContents {
+        counted: counted.collect(),
+        cluster_scoped,
+        pods: world.within::<Pod>(name).count() as u32,
+        ..NamespaceContents::default()
+    }
 }
 
 /// Returns the items of the workloads and their Pods, and counts those that aren't sent.
@@ -134,7 +152,7 @@ fn workload_items(
 
 fn tile(mut item: Item, kind: &str, (name, detail): (&str, String)) -> Item {
     item.facts.extend((!detail.is_empty()).then(|| fact(name, detail.as_str())));
-    Item { model: Model::Tile(Tile { kind: kind.into(), detail }), ..item }
+    Item { model: Model::Tile(Tile { kind: kind.into(), detail, is_name_reused: false }), ..item }
 }
 
 fn edge_to(to: protocol::Key) -> Edge {
@@ -143,10 +161,12 @@ fn edge_to(to: protocol::Key) -> Edge {
 
 /// Returns the items for all Services, and puts each on the card of a workload that it selects and
 /// that has no Service yet.
-fn services(cx: &DiagramContext<'_>, workloads: &mut [Workload<'_>]) -> Vec<Item> {
+fn services(cx: &DiagramContext<'_>, namespace: &str, workloads: &mut [Workload<'_>]) -> Vec<Item> {
     let mut all = Vec::new();
-    for (key, service) in cx.world.within::<Service>(&cx.about.key.name) {
+    for (key, service) in cx.world.within::<Service>(namespace) {
         let (spec, mut item) = (&service.spec, of_object(service, key));
+        item.is_deletable &= key.namespace != "default" || key.name != "kubernetes";
+
         let selected = workloads.iter_mut().filter(|workload| workload.is_selected_by(service));
         let (mut names, mut unplaced) = (Vec::new(), Some(item.key.clone()));
         for workload in selected.take(EACH_MAX) {
@@ -204,25 +224,6 @@ fn claims(world: &World, name: &str) -> Vec<Item> {
     each.collect()
 }
 
-/// Returns the items for all ResourceQuotas, and the first quota and resource that is used up.
-fn quotas(world: &World, name: &str) -> (Vec<Item>, Option<(Str, String)>) {
-    let (mut items, mut full) = (Vec::new(), None);
-    for (key, quota) in world.within::<ResourceQuota>(name) {
-        let mut item = tile(of_object(quota, key), "ResourceQuota", ("", String::new()));
-        for (what, hard) in quota.status.hard.iter() {
-            let used = quota.status.used.get(what).cloned().unwrap_or_default();
-            let gauge = gauge(what, &used, hard);
-            if gauge.value >= gauge.max && gauge.max > 0 {
-                full = full.or(Some((key.name.clone(), gauge.name.clone())));
-                item.state = state(StatusIcon::NotReady, format!("{}: {}", gauge.name, gauge.text));
-            }
-            item.gauges.push(gauge);
-        }
-        items.push(item);
-    }
-    (items, full)
-}
-
 /// Returns the items for the other namespaces. Those that users created and that have Pods rank
 /// highest.
 fn other_namespaces(world: &World, name: &Str) -> Vec<Item> {
@@ -239,45 +240,13 @@ fn other_namespaces(world: &World, name: &Str) -> Vec<Item> {
             item.state =
                 state(StatusIcon::CrashLoop, t!("namespace-view-other-failing", failing, pods));
         }
-        let detail = match common_service(world, name, &key.name) {
-            service if service.is_empty() => t!("shared-view-pods", count = pods),
-            service => t!("namespace-view-same-name", service),
-        };
-        tile(item, "Namespace", (t!("namespace-view-contains"), detail))
+        tile(
+            item,
+            "Namespace",
+            (t!("namespace-view-contains"), t!("shared-view-pods", count = pods)),
+        )
     });
-    let mut items: Vec<Item> = each.collect();
-    base::sort::by_key(&mut items, |item| -item.rank);
-    items
-}
-
-/// Returns the name of a Service that exists in both namespaces, or an empty string.
-fn common_service(world: &World, namespace: &str, other: &str) -> String {
-    let same = world.within::<Service>(namespace).find(|(key, _)| {
-        let same_name = Key::new(other, key.name.clone());
-        world.get::<Service>(&same_name).is_some()
-    });
-    same.map_or_else(String::new, |(key, _)| key.name.to_string())
-}
-
-/// Returns a gauge for one resource of a ResourceQuota.
-fn gauge(what: &str, used: &Quantity, hard: &Quantity) -> Gauge {
-    let cpu = what.ends_with("cpu");
-    let number = |quantity: &Quantity| if cpu { quantity.milli_value() } else { quantity.value() };
-    let name = what.trim_start_matches("requests.").trim_start_matches("count/");
-    Gauge {
-        name: if name == "cpu" { "CPU".into() } else { name.into() },
-        value: number(used).max(0) as u64,
-        max: number(hard).max(0) as u64,
-        text: match name {
-            "cpu" => t!(
-                "shared-view-ratio",
-                count = short_cores(milli(used)),
-                total = short_cores(milli(hard))
-            ),
-            "memory" => amount::share(used, hard),
-            _ => t!("shared-view-ratio", count = used, total = hard),
-        },
-    }
+    each.collect()
 }
 
 fn answer(

@@ -5,17 +5,19 @@
 //! route and passes the same policies as other traffic.
 
 mod describe;
+mod handles;
 mod peers;
 
 use std::ops::Range;
 
+use api::core::v1::Namespace;
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use base::Str;
 use i18n::t;
 use network::{HopKind, Outcome, Payload, Trace};
 use protocol::model::network_policy::{Check, Connection, Policy};
-use protocol::{Answer, Edge, Help, Item, Kind, Model, Overflow, StatusIcon};
+use protocol::{Answer, Edge, Gauge, Help, Item, Kind, Model, Overflow, StatusIcon};
 
 use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
@@ -88,14 +90,35 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     for (i, pair) in pairs.iter().enumerate() {
         if ranks[pair.from].is_some() && ranks[pair.to].is_some() {
             let checks = (chosen == Some(i)).then(|| direction_checks(cx, &peers, pair));
-            items.push(cell(&peers, pair, checks.unwrap_or_default()));
+            let handles = Vec::from_iter(handles::of_pair(cx.world, &peers, pair));
+            items.push(Item { handles, ..cell(&peers, pair, checks.unwrap_or_default()) });
         }
     }
+    items.extend(namespace_item(cx, &pairs, complete));
+
     let mut policies: Vec<(&Key, &NetworkPolicy)> = cx.world.within(space).collect();
     let dropped = truncate(&mut policies, POLICIES_MAX, |_| false);
     items.extend(policies.into_iter().map(|(key, policy)| policy_item(key, policy)));
     items.extend(overflow_item(None, dropped, listing("NetworkPolicy", space, "")));
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
+}
+
+/// Returns the namespace's item. Its status counts the policies, and its gauge the allowed
+/// connections if all of them are known.
+fn namespace_item(cx: &DiagramContext<'_>, pairs: &[Pair], complete: bool) -> Option<Item> {
+    let key = &cx.about.key;
+    let mut item = of_object(cx.world.get::<Namespace>(key)?, key);
+    let count = cx.world.within::<NetworkPolicy>(&key.name).count();
+    item.state = state(StatusIcon::Plain, t!("network-policy-view-policies", count));
+
+    if complete && !pairs.is_empty() && pairs.iter().all(|pair| !pair.ports.is_empty()) {
+        let total = pairs.len() as u64;
+        let allowed = pairs.iter().filter(|pair| pair.fully_denied().is_none()).count() as u64;
+        let text = t!("network-policy-view-allowed-count", allowed, total);
+        let name = t!("network-policy-view-allowed").into();
+        item.gauges.push(Gauge { name, value: allowed, max: total, text });
+    }
+    Some(Item { is_deletable: false, ..item })
 }
 
 fn policy_item(key: &Key, policy: &NetworkPolicy) -> Item {

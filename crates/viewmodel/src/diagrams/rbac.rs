@@ -1,6 +1,8 @@
 //! The RBAC diagram: which subjects are bound to which roles, and the namespaces where each binding
 //! applies.
 
+mod handles;
+
 use api::core::v1::Namespace;
 use api::object::Key;
 use api::rbac::v1::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef};
@@ -11,7 +13,7 @@ use protocol::{Answer, Item, Kind, Model, StatusIcon};
 
 use super::bounded::{keep, none_of};
 use super::{DiagramContent, DiagramContext, help, marked, says, shortened};
-use crate::item::{fact, of_object, plain, state};
+use crate::item::{fact, plain, state};
 use crate::world::World;
 
 /// The maximum number of rows for each kind of binding. Each subject of a binding has one.
@@ -42,12 +44,20 @@ impl Row<'_> {
 }
 
 /// A request that a subject may make in some namespaces, but not in this one.
-struct Denial<'a> {
-    row: &'a Row<'a>,
+struct Denial<'a, 'world> {
+    row: &'a Row<'world>,
     access: Access,
     resource: &'a str,
     namespace: &'a Str,
     allowed_in: Vec<&'a str>,
+}
+
+/// The summary, and the example request that illustrates it.
+struct Summary<'a> {
+    answer: Answer,
+    table: AccessTable,
+    /// The subject that makes the request, or `None` if there are no rows.
+    subject: Option<&'a api::rbac::v1::Subject>,
 }
 
 /// Builds the items and summary of the RBAC diagram.
@@ -55,17 +65,19 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let world = cx.world;
     let mut rows = Vec::new();
     for (key, binding) in world.all::<RoleBinding>() {
-        rows.extend(rows_of(world, of_object(binding, key), &binding.role_ref, &binding.subjects));
+        let item = handles::binding_item(binding, key, &binding.subjects);
+        rows.extend(rows_of(world, item, &binding.role_ref, &binding.subjects));
     }
     for (key, binding) in world.all::<ClusterRoleBinding>() {
-        rows.extend(rows_of(world, of_object(binding, key), &binding.role_ref, &binding.subjects));
+        let item = handles::binding_item(binding, key, &binding.subjects);
+        rows.extend(rows_of(world, item, &binding.role_ref, &binding.subjects));
     }
     let all = rows.len();
     // Hide the cluster's many built-in bindings.
     rows.retain(|row| !is_built_in(row));
     base::sort::by_cached_key(&mut rows, |row| row.grant.subject.clone());
     let mut spaces = columns(world, &rows);
-    let (mut answer, mut table) = summary(&rows, &spaces, all);
+    let Summary { mut answer, mut table, subject } = summary(&rows, &spaces, all);
     if rows.iter().all(|row| row.item.namespace.is_empty()) {
         let line = "kubectl create rolebinding ann-edits --clusterrole=edit --user=ann";
         answer.help.push(help(t!("rbac-view-grant"), line));
@@ -86,16 +98,24 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         sent.extend(example.iter().chain(&others).map(|row| row.item.key.clone()));
         table.omitted.push(omitted);
     }
-    let rows = rows.into_iter().filter(|row| sent.contains(&row.item.key));
+
+    let row_item = |row: &Row<'_>| {
+        let mut item = Item { model: Model::Grant(row.grant.clone()), ..row.item.clone() };
+        item.handles
+            .extend(spaces.iter().filter_map(|space| handles::bind(world, &rows, row, space)));
+        item
+    };
     let mut items: Vec<Item> =
-        rows.map(|row| Item { model: Model::Grant(row.grant), ..row.item }).collect();
+        rows.iter().filter(|row| sent.contains(&row.item.key)).map(row_item).collect();
     if let Some(row) = items.iter_mut().find(|row| row.key == denied.0) {
         row.facts.push(fact(t!("rbac-view-denied-request"), table.request.as_str()));
     }
-    if !items.is_empty() {
+    if let Some(subject) = subject {
+        table.subject_kind = subject.kind.to_string();
+        let kind = if subject.kind == "ServiceAccount" { Kind::Account } else { Kind::Client };
         items.push(Item {
             model: Model::AccessTable(table),
-            ..plain("rbac/table", Kind::More, "RBAC")
+            ..plain("rbac/table", kind, &subject.name)
         });
     }
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
@@ -129,17 +149,16 @@ fn stage_order(name: &str) -> usize {
 
 /// Returns the summary and the example request. A binding to a missing role takes priority over a
 /// denied request. `all` is the number of rows including the built-in ones.
-fn summary(rows: &[Row<'_>], spaces: &[Str], all: usize) -> (Answer, AccessTable) {
+fn summary<'a>(rows: &[Row<'a>], spaces: &[Str], all: usize) -> Summary<'a> {
     let Some(first) = rows.first() else {
-        return (says(t!("rbac-view-none", count = all)), AccessTable::default());
+        let answer = says(t!("rbac-view-none", count = all));
+        return Summary { answer, table: AccessTable::default(), subject: None };
     };
-    if let Some(Row { grant, .. }) = rows.iter().find(|row| row.grant.access.is_none()) {
+    if let Some(Row { grant, subject, .. }) = rows.iter().find(|row| row.grant.access.is_none()) {
         let text = t!("rbac-view-missing-role", role = grant.role, who = grant.subject);
-        let request = t!("rbac-view-request-missing", who = grant.subject, role = grant.role);
-        return (
-            marked(StatusIcon::Failed, text),
-            AccessTable { request, ..AccessTable::default() },
-        );
+        let request = t!("rbac-view-request-missing", role = grant.role);
+        let table = AccessTable { request, ..AccessTable::default() };
+        return Summary { answer: marked(StatusIcon::Failed, text), table, subject: Some(subject) };
     }
     let Some(denial) = rows.iter().find_map(|row| denial(rows, row, spaces)) else {
         let (who, verb, scope) = (&first.grant.subject, &first.item.state.word, &first.grant.scope);
@@ -147,8 +166,9 @@ fn summary(rows: &[Row<'_>], spaces: &[Str], all: usize) -> (Answer, AccessTable
             "" => t!("rbac-view-allowed-everywhere", verb, who),
             space => t!("rbac-view-allowed", verb, who, space),
         };
-        let request = t!("rbac-view-request-allowed", who, verb, scope);
-        return (says(text), AccessTable { request, allowed: true, ..AccessTable::default() });
+        let request = t!("rbac-view-request-allowed", verb, scope);
+        let table = AccessTable { request, allowed: true, ..AccessTable::default() };
+        return Summary { answer: says(text), table, subject: Some(first.subject) };
     };
     let Denial { row, resource: what, namespace: space, .. } = denial;
     let (who, role, verb) = (&row.grant.subject, &row.grant.role, denial.access.name());
@@ -161,13 +181,20 @@ fn summary(rows: &[Row<'_>], spaces: &[Str], all: usize) -> (Answer, AccessTable
         }
         all => t!("rbac-view-denied-many", count = all.len(), who, verb, what, space),
     };
-    let (request, denied) =
-        (format!("{who}: {verb} {what} in {space}"), (row.item.key.clone(), space.to_string()));
-    (says(text), AccessTable { request, denied: Some(denied), ..AccessTable::default() })
+    let table = AccessTable {
+        request: format!("{verb} {what} in {space}"),
+        denied: Some((row.item.key.clone(), space.to_string())),
+        ..AccessTable::default()
+    };
+    Summary { answer: says(text), table, subject: Some(row.subject) }
 }
 
 /// Returns the first namespace in which no binding of the row's subject allows what the row allows.
-fn denial<'a>(rows: &'a [Row<'a>], row: &'a Row<'a>, spaces: &'a [Str]) -> Option<Denial<'a>> {
+fn denial<'a, 'world>(
+    rows: &'a [Row<'world>],
+    row: &'a Row<'world>,
+    spaces: &'a [Str],
+) -> Option<Denial<'a, 'world>> {
     let access = row.grant.access.filter(|_| !row.item.namespace.is_empty())?;
     let resource = example_resource(row.rules, access)?;
     let granting =
@@ -195,6 +222,7 @@ fn rows_of<'a>(
     let access = rules.map(|rules| access_level(rules.iter()).unwrap_or(Access::Use));
     let grant = Grant {
         role: role.name.to_string(),
+        role_kind: role.kind.to_string(),
         verbs: rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs),
         scope: match space {
             "" => t!("rbac-view-all-namespaces").into(),
@@ -218,8 +246,8 @@ fn rows_of<'a>(
         ];
         let cluster_access = grant.cluster_access.map(Access::name);
         item.facts.extend(cluster_access.map(|name| fact(t!("rbac-view-cluster-scoped"), name)));
-        let service_account = subject.kind == "ServiceAccount";
-        let grant = Grant { subject: subject.name.to_string(), service_account, ..grant.clone() };
+        let subject_kind = subject.kind.to_string();
+        let grant = Grant { subject: subject.name.to_string(), subject_kind, ..grant.clone() };
         Row { item, grant, subject, rules: rules.map_or(&[], |rules| &rules[..]) }
     });
     each.collect()

@@ -1,140 +1,200 @@
-//! The workloads of the namespace diagram. Each is a card with its Service as the header band.
+//! The objects in a namespace: a workload with its Pods below its Service, and a tile for any other.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::namespace::WorkloadCard;
-use protocol::{Item, Kind, Model, Overflow};
+use protocol::{Item, Kind, StatusIcon};
 
-use super::{GAP, hide_object, problem};
+use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::fitting::{Slots, TileSpec, cut, of_kind, slots};
-use crate::diagrams::pod_grid::PodGrid;
-use crate::diagrams::{severity, word};
+use crate::diagrams::area::model;
+use crate::diagrams::fitting::slots;
+use crate::diagrams::pods::PodGrid;
+use crate::diagrams::severity;
 use crate::marks::glyph_of;
+use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::text::{begin, width_of};
+use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, pill_width, pod_status, short_status};
+use crate::text::width_of;
 
-const CARDS: TileSpec = TileSpec { least: (150.0, 70.0), aspect: 1.9, gap: GAP, always: 4 };
-/// The width above which a few cards leave positions free, and the maximum height of a card.
-const CARD_MAX: (f64, f64) = (340.0, 180.0);
-/// The height of the Service's band.
-const BAND: f64 = 22.0;
-/// From this height on, a card's Pods don't share a line with its status.
-const DETAILED_H: f64 = 87.0;
-const KINDS: [Kind; 6] =
+/// The minimum size of a workload with its Service.
+pub const WORKLOAD_W_MIN: f64 = 120.0;
+pub const WORKLOAD_H_MIN: f64 = 78.0;
+/// The kinds of workloads. The Pods without one are a `Cell`.
+pub const WORKLOAD_KINDS: [Kind; 6] =
     [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::Job, Kind::Cell];
 
-/// The workloads of a namespace.
-pub(super) struct Workloads<'a> {
-    board: &'a Board,
-    namespace: &'a Item,
-    slots: Slots<'a>,
+const SERVICE_W_MAX: f64 = 210.0;
+/// A narrower tile has no Delete knob, so that a row of them stays calm.
+const KNOB_FROM_W: f64 = 190.0;
+
+/// The heights inside a workload's cell that is at least `from_h` high.
+struct Heights {
+    from_h: f64,
+    service: f64,
+    wire: f64,
+    title: f64,
+    padding: f64,
 }
 
-fn model(workload: &Item) -> Option<&WorkloadCard> {
-    if let Model::WorkloadCard(card) = &workload.model { Some(card) } else { None }
+/// The heights of cells, largest first.
+const HEIGHTS: [Heights; 4] = [
+    Heights { from_h: 230.0, service: 48.0, wire: 22.0, title: 52.0, padding: 8.0 },
+    Heights { from_h: 140.0, service: 38.0, wire: 12.0, title: 40.0, padding: 6.0 },
+    Heights { from_h: 100.0, service: 24.0, wire: 6.0, title: 25.0, padding: 3.0 },
+    Heights { from_h: 0.0, service: 23.0, wire: 4.0, title: 24.0, padding: 3.0 },
+];
+
+/// Returns the Service that is drawn above a workload.
+pub fn service_of<'a>(board: &'a Board, workload: &Item) -> Option<&'a Rc<Item>> {
+    match &workload.model {
+        protocol::Model::WorkloadCard(card) => board.item(card.service.as_deref()?),
+        _ => None,
+    }
 }
 
-impl<'a> Workloads<'a> {
-    pub fn of(board: &'a Board, namespace: &'a Item) -> Self {
-        Workloads { board, namespace, slots: slots(board, Some(&namespace.key), &KINDS) }
+/// Draws a workload with its Pods. With `has_service_row`, the top of the area is for its Service.
+pub fn draw_workload(
+    scene: &mut Scene,
+    board: &Board,
+    workload: &Rc<Item>,
+    area: Area,
+    has_service_row: bool,
+) {
+    let heights = HEIGHTS.iter().find(|heights| heights.from_h <= area.h).unwrap_or(&HEIGHTS[3]);
+    let (service_row, below) = area.split_top(heights.service, heights.wire);
+    let body = if has_service_row { below } else { area };
+
+    if let Some(service) = service_of(board, workload) {
+        let look = if severity(service) > 0 { Look::Failed } else { Look::Normal };
+        let x = area.center_x();
+        scene.painter().wire(&[(x, service_row.bottom()), (x, body.y)], look);
+        draw_tile(scene, service, service_row.centered(SERVICE_W_MAX, service_row.h));
     }
 
-    fn service(&self, workload: &Item) -> Option<&'a Rc<Item>> {
-        self.board.item(model(workload)?.service.as_deref()?)
-    }
+    let card = model!(workload, WorkloadCard);
+    scene.object(workload, body, PANEL_RADIUS, &mut |painter, area| {
+        let look = look_of(workload, card.is_name_reused);
+        painter.rounded(area, PANEL_RADIUS, &format!("shape-panel is-group {}", look.class()));
+        draw_title(painter, workload, &card, Area { h: heights.title, ..area.inset(8.0) });
+    });
 
-    /// Returns whether a Service belongs on a card.
-    pub fn shows(&self, service: &Item) -> bool {
-        let mut cards = self.slots.iter().flatten().filter_map(|workload| model(workload));
-        cards.any(|card| card.service.as_ref() == Some(&service.key))
-    }
+    let pods = body.padded(heights.padding + 1.0, heights.padding).below(body.y + heights.title);
+    draw_pods(scene, board, workload, pods);
+}
 
-    /// Returns the height of all cards at their smallest.
-    pub fn least_height(&self, w: f64) -> f64 {
-        TileSpec { always: usize::MAX, ..CARDS }.fit(self.slots.len(), (w, 0.0)).height()
-    }
+fn draw_title(painter: &mut Painter, workload: &Item, card: &WorkloadCard, area: Area) {
+    let both = format!("{} · {}", card.kind, card.readiness);
+    let captions = match severity(workload) {
+        0 if card.readiness.is_empty() => vec![card.kind.as_str()],
+        0 => vec![both.as_str(), card.kind.as_str()],
+        _ => vec![pod_status(workload), short_status(workload)],
+    };
 
-    /// Draws the cards that fit in a box, and adds the rest to `hidden`. Returns the bottom y.
-    pub fn draw(&self, scene: &mut Scene, hidden: &mut Vec<Overflow>, at: [f64; 4]) -> f64 {
-        let ([x, y, w, h], mut slots) = (at, self.slots.clone());
-        if slots.iter().all(Option::is_none) {
-            scene.painter().text(x + w / 2.0, y + 40.0, t!("namespace-label-empty"), "t13 q m");
-            return y + CARDS.least.1;
+    let delete = workload.delete_handle();
+    let title = Card {
+        glyph: if workload.kind == Kind::Cell { "k-pod" } else { glyph_of(workload.kind) },
+        name: &workload.label,
+        captions: &captions,
+        look: Look::of_problem(workload.state.mark),
+        handle: delete.as_ref(),
+    };
+    painter.card_contents(area, title);
+}
+
+fn draw_pods(scene: &mut Scene, board: &Board, workload: &Item, area: Area) {
+    let card = model!(workload, WorkloadCard);
+    let slots = slots(board, Some(&workload.key), &[Kind::Pod]);
+    let is_elsewhere = workload.parent != board.focus && board.focus.is_some();
+
+    if slots.iter().all(Option::is_none) && card.rejected == 0 {
+        let count = t!("namespace-label-pods", count = card.omitted.hidden);
+        if is_elsewhere || card.omitted.hidden == 0 {
+            return scene.painter().paragraph(area, &count, "t13 q");
         }
-        let count = slots.len().min(slots.iter().flatten().count() + 4);
-        let mut tiles = CARDS.fit(count.max((w / CARD_MAX.0).ceil() as usize), (w, h));
-        tiles.h = tiles.h.min(CARD_MAX.1);
-        let worst = |item: &Item| {
-            2 * severity(item) + self.service(item).map_or(0, |service_item| severity(service_item))
-        };
-        for workload in cut(&mut slots, tiles.positions(), &worst) {
-            let pods = self.board.children(Some(&workload.key), Kind::Pod).map(|seat| &seat.item);
-            for item in [workload].into_iter().chain(self.service(workload)).chain(pods) {
-                hide_object(scene, hidden, item, &self.namespace.key);
-            }
-            if let Some(card) = model(workload) {
-                let pods = of_kind(hidden, "Pod", &self.namespace.name);
-                pods.hidden += card.omitted.hidden;
-                pods.failing += card.omitted.failing;
-            }
-        }
-        for (at, workload) in slots.iter().enumerate() {
-            let Some(workload) = workload else { continue };
-            self.card(scene, workload, tiles.at(at, (x, y)));
-        }
-        y + tiles.height()
     }
 
-    fn card(&self, scene: &mut Scene, workload: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-        let (service, card) =
-            (self.service(workload), model(workload).cloned().unwrap_or_default());
-        let band = if service.is_some() { BAND } else { 0.0 };
-        let detailed = h - band >= DETAILED_H - BAND;
-        let (status, class) = problem(workload).unwrap_or((&card.readiness, "t12 q"));
-        // On a small card, the status shares a line with the dots.
-        let room = w - if detailed { 16.0 } else { 56.0 };
-        let status = if severity(workload) > 0 && width_of(status, class) > room {
-            word(workload)
-        } else {
-            status
-        };
-        let status = begin(status, room, class);
-        let worst = service
-            .filter(|service_item| severity(service_item) > severity(workload))
-            .unwrap_or(workload);
-        scene.item(workload, [x, y, w, h, 8.0], "workload", |painter| {
-            painter.card([0.0, 0.0, w, h], 0.0, worst.state.mark);
-            let glyph = if card.kind.is_empty() { "k-pod" } else { glyph_of(workload.kind) };
-            let kind = if detailed { card.kind.as_str() } else { "" };
-            painter.title([8.0, band + 19.0, w - 14.0], glyph, kind, &workload.label);
-            painter.text(w - 8.0, h - 9.0, status.as_str(), format!("{class} e"));
-        });
-        if let Some(service) = service.filter(|service| scene.figure(&service.key).is_none()) {
-            scene.item(service, [x, y, w, BAND, 8.0], "service", |painter| {
-                painter.band([0.0, 0.0, w, BAND], service.state.mark);
-                painter.glyph("k-service", 8.0, 4.0, 14.0);
-                match problem(service) {
-                    Some((text, class))
-                        if width_of(text, class) + width_of(&service.label, "t12") + 46.0 > w =>
-                    {
-                        painter.text(28.0, 15.5, begin(text, w - 34.0, class), class);
-                    }
-                    problem => {
-                        painter.fitted(28.0, 15.5, w - 36.0, &service.label, "t12 q");
-                        let (text, class) = problem.unwrap_or_default();
-                        painter.text(w - 8.0, 15.5, text, format!("{class} e"));
-                    }
-                }
-            });
+    // A pill without a status line and a knob has more space for the name.
+    let is_narrow = slots.iter().flatten().any(|pod| pill_width(pod, 36.0) > area.w + 6.0);
+    let pill_h_max = Some(if is_narrow { 30.0 } else { 60.0 });
+
+    let missing = usize::from(card.rejected > 0);
+    let unsent = card.omitted.clone();
+    let grid = PodGrid { slots, missing, unsent, pill_h_max, ..PodGrid::default() };
+    let mut placement = grid.place(area);
+
+    for area in std::mem::take(&mut placement.placeholders) {
+        let names_quota = card.exceeds_quota && !board.hides_causes;
+        draw_rejected(scene.painter(), area, card.rejected, names_quota);
+    }
+
+    let folding = scene.folding;
+    placement.draw(scene, &|_| PillStyle { is_background: is_elsewhere, ..PillStyle::default() });
+    // The Pods of the other namespace are only context, and no reason to draw everything smaller.
+    if is_elsewhere {
+        scene.folding = folding;
+    }
+}
+
+/// Draws the outline of the Pods that the API server refuses to create.
+fn draw_rejected(painter: &mut Painter, area: Area, count: u32, names_quota: bool) {
+    painter.rounded(area, area.h / 2.0, "shape-panel is-absent is-rejected");
+
+    let size = if area.h >= 36.0 { 17.0 } else { 14.0 };
+    let (icon, text) = area.inset((area.h * 0.22).min(12.0)).split_left(size, 6.0);
+    painter.mark(StatusIcon::Failed, icon.x, icon.center_y() - size / 2.0, size);
+
+    // The API server's error says this in any language.
+    let cause = "exceeded quota";
+    let has_cause = names_quota && area.h >= 36.0 && width_of(cause, "t12") <= text.w;
+    let y = text.center_y() - if has_cause { 7.5 } else { 0.0 };
+    let class = if area.h >= 36.0 { "t13 b text-failed" } else { "t12 b text-failed" };
+    painter.label((text.x, y), text.w, &t!("namespace-label-rejected", count), class);
+    if has_cause {
+        painter.label((text.x, y + 15.5), text.w, cause, "t12 text-failed");
+    }
+}
+
+/// Draws an object with its name, and its problem or else its kind.
+pub fn draw_tile(scene: &mut Scene, item: &Rc<Item>, area: Area) {
+    let tile = model!(item, Tile);
+    let kind = match tile.kind.as_str() {
+        "PersistentVolumeClaim" => "PVC",
+        "CustomResourceDefinition" => "CRD",
+        kind => kind,
+    };
+    let captions = match (item.kind, severity(item) > 0) {
+        (Kind::Quota, true) => vec![format!("Quota: {}", item.state.word), item.state.word.clone()],
+        (_, true) => vec![item.state.word.clone()],
+        // The namespace in its DNS name is what tells a Service from its namesake.
+        (Kind::Service, _) if tile.is_name_reused => {
+            let dns_name = format!("{}.{}", item.name, item.namespace);
+            vec![format!("{kind} · {dns_name}"), dns_name, kind.into()]
         }
-        let area = match detailed {
-            true => [x + 8.0, y + band + 27.0, w - 16.0, h - band - 51.0],
-            false => [x + 8.0, y + h - 20.0, w - 20.0 - width_of(&status, class), 14.0],
-        };
-        let slots = slots(self.board, Some(&workload.key), &[Kind::Pod]);
-        PodGrid { slots, reserve: 1, omitted: card.omitted, owner: &workload.key }
-            .draw(scene, area);
+        (Kind::Claim | Kind::Ingress, _) => vec![format!("{kind} {}", tile.detail), kind.into()],
+        _ => vec![tile.kind.clone(), kind.into()],
+    };
+    let captions: Vec<&str> = captions.iter().map(String::as_str).collect();
+
+    let delete = item.delete_handle().filter(|_| area.w >= KNOB_FROM_W);
+    let card = Card {
+        glyph: glyph_of(item.kind),
+        name: &item.label,
+        captions: &captions,
+        look: Look::of_problem(item.state.mark),
+        handle: delete.as_ref(),
+    };
+    scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
+        painter.raised(area, PANEL_RADIUS.min(area.h / 3.5), look_of(item, tile.is_name_reused));
+        painter.card_contents(area.inset(8.0), card);
+    });
+}
+
+/// Returns the outline of an object. A problem matters more than a reused name.
+fn look_of(item: &Item, is_name_reused: bool) -> Look {
+    match Look::of_problem(item.state.mark) {
+        Look::Normal if is_name_reused => Look::Active,
+        look => look,
     }
 }

@@ -5,85 +5,82 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, Model, StatusIcon, TimeRange};
+use protocol::model::pod::Timeline;
+use protocol::{Item, Kind, StatusIcon};
 
-use super::{FIRST, begins, names, scale};
+use super::{DOT, Lanes, draw_name, forms, requests};
+use crate::area::{Area, Point};
 use crate::board::Board;
-use crate::diagrams::axis::Axis;
-use crate::diagrams::fitting::buttons;
-use crate::diagrams::{MARGIN, WIDE};
+use crate::diagrams::area::children;
+use crate::diagrams::header::Header;
 use crate::painter::Painter;
-use crate::scene::{Scene, Size};
-use crate::text::{fit, width_of};
+use crate::scene::Scene;
+use crate::shapes::{Card, Look};
+use crate::text::{lines, width_of};
 
-/// The minimum and maximum distance between lanes.
-const PITCH: (f64, f64) = (38.0, 72.0);
-const BAR: f64 = 24.0;
-/// The kinds that have a single lane, from top to bottom.
-const SINGLE: [Kind; 4] = [Kind::Pod, Kind::Kubelet, Kind::ApiServer, Kind::ControllerManager];
+/// The lanes from the top. Those of kube-proxy follow, and then the requests.
+const POD: usize = 0;
+const KUBELET: usize = 1;
+const API_SERVER: usize = 2;
+const ENDPOINTS: usize = 3;
+const FIRST_PROXY: usize = 4;
 /// The number of lanes reserved for kube-proxy.
-const NODES: usize = 2;
-/// The minimum distance between request marks.
-const APART: f64 = 17.0;
-/// The distance between request marks when there are many, and they are drawn smaller in several
-/// rows.
-const CLOSE: f64 = 9.0;
-const ROWS: f64 = 5.0;
+const PROXY_LANES: usize = 2;
+/// From this height, the Service has a header card.
+const HEADER_FROM_H: f64 = 300.0;
+const ARROW_HEAD: f64 = 8.0;
 
-/// Lays out a termination. `head` is the item for the requests lane.
-pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> Scene {
-    let mut scene = Scene::default();
-    let (left, right, tall) = (axis.from.1, axis.to.1, size.w < WIDE);
-    let mut lanes: Vec<(usize, Rc<Item>)> = Vec::new();
-    for (lane, kind) in SINGLE.iter().enumerate() {
-        let first = board.children(Some(&head.key), *kind).next();
-        lanes.extend(first.map(|seat| (lane, seat.item.clone())));
-    }
-    let proxies = board.children(Some(&head.key), Kind::KubeProxy);
-    let mut proxies: Vec<Rc<Item>> = proxies.map(|seat| seat.item.clone()).collect();
-    // Sort by update time, so that arrows to later nodes only cross lanes that are already updated.
-    base::sort::by_key(&mut proxies, |proxy| rules_updated_at(proxy).unwrap_or(u64::MAX));
-    lanes.extend(proxies.into_iter().enumerate().map(|(i, proxy)| (SINGLE.len() + i, proxy)));
-    let last = SINGLE.len() + board.capacity(Some(&head.key), Kind::KubeProxy).max(NODES);
-    lanes.push((last, head.clone()));
-    let below = if tall { 74.0 } else { 42.0 };
-    let pitch = ((size.h - FIRST - below) / (last + 1) as f64).clamp(PITCH.0, PITCH.1);
-    let rows = Rows(pitch);
-    let foot = FIRST + (last + 1) as f64 * pitch;
-
-    tint(&mut scene, &axis, &lanes, foot);
-    let helped = right - if tall { 0.0 } else { Scene::help_w(&board.answer) };
-    // The button changes the Pod, so it goes in the Pod's lane unless it would hide when the Pod
-    // stopped.
-    let has_room = closed(&lanes).is_some_and(|at| axis.x(at) + 60.0 < helped);
-    let button = usize::from(!has_room);
-    for (lane, item) in &lanes {
-        // Arrows to lower nodes run along the EndpointSlice lane and cross the lanes of the nodes
-        // above.
-        let tells = matches!(item.kind, Kind::ControllerManager | Kind::KubeProxy);
-        let below = lanes.iter().filter(|(other, _)| tells && other > lane);
-        let passes = below.filter(|(_, other)| other.kind == Kind::KubeProxy);
-        let passes = passes.filter_map(|(_, other)| rules_updated_at(other));
-        let passes: Vec<f64> = passes.map(|at| axis.x(at as f64) - MARGIN).collect();
-        let end = if *lane == button { helped } else { right };
-        draw_lane(&mut scene, &axis, (rows, *lane), item, (end, &passes));
-    }
-    if find(&lanes, Kind::Pod).is_none() {
-        placeholder(scene.painter(), rows, (left, helped, right));
-    }
-    hops(&mut scene, &axis, rows, &lanes);
-    scale(&mut scene, &axis, foot);
-    scene.h = foot + 40.0;
-    if tall {
-        scene.h = buttons(&mut scene, &board.answer, [MARGIN, right], foot + 36.0);
-    } else {
-        scene.help(&board.answer, right, rows.y_of(button) + 14.0);
-    }
-    scene
+/// The items of a termination.
+struct Termination<'a> {
+    pod: &'a Rc<Item>,
+    kubelet: &'a Rc<Item>,
+    api_server: &'a Rc<Item>,
+    endpoints: &'a Rc<Item>,
+    /// Sorted by the time of their update, so that arrows only cross lanes that are already updated.
+    proxies: Vec<&'a Rc<Item>>,
 }
 
-/// Draws placeholder lanes that describe what happens when a Pod terminates.
-fn placeholder(painter: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
+/// Draws a termination. `head` has the requests. Returns the bottom y.
+pub fn draw(
+    scene: &mut Scene,
+    board: &Board,
+    head: &Rc<Item>,
+    timeline: &Timeline,
+    mut area: Area,
+) -> f64 {
+    let has_header = head.kind == Kind::Service && area.h >= HEADER_FROM_H;
+    if has_header {
+        let failed = head.spans.iter().filter(|span| span.mark == StatusIcon::Failed).count();
+        let status = t!("lane-failed", count = failed);
+        let card = Header { status, ..Header::new(head, "Service") }.draw(scene, board, area);
+        area = area.below(card.bottom() + 10.0);
+    }
+
+    let termination = Termination::of(board, head);
+    let proxy_lanes = match &termination {
+        Some(termination) if termination.proxies.is_empty() => 0,
+        Some(termination) => termination.proxies.len().max(PROXY_LANES),
+        None => 1,
+    };
+    let last = FIRST_PROXY + proxy_lanes;
+    let lanes = Lanes::draw(scene.painter(), area, last + 1, timeline.window);
+    match termination {
+        Some(termination) => termination.draw(scene, &lanes),
+        None => draw_preview(scene.painter(), &lanes),
+    }
+
+    let captions = [&*t!("lane-to", target = timeline.target)];
+    let card = Card { name: t!("lane-requests"), captions: &captions, ..Card::default() };
+    match has_header {
+        true => draw_name(scene.painter(), lanes.name_area(last), card, Look::Normal),
+        false => lanes.draw_item(scene, last, head, card),
+    }
+    requests::draw(scene.painter(), &lanes, last, head);
+    lanes.panel.bottom()
+}
+
+/// Describes what would happen if a Pod terminated.
+fn draw_preview(painter: &mut Painter, lanes: &Lanes) {
     let steps = [
         ("Pod", t!("lane-preview-pod")),
         ("kubelet", t!("lane-preview-kubelet")),
@@ -91,27 +88,110 @@ fn placeholder(painter: &mut Painter, rows: Rows, (left, helped, right): (f64, f
         ("EndpointSlice", t!("lane-preview-endpoints")),
         ("kube-proxy", t!("lane-preview-kube-proxy")),
     ];
-    for (lane, (who, does)) in steps.into_iter().enumerate() {
-        let (y, end) = (rows.y_of(lane), if lane == 1 { helped } else { right });
-        painter.fitted(MARGIN, y + 4.5, left - MARGIN - 4.0, who, "t13 b q");
-        painter.across(left, end, y, "edge hair");
-        painter.fitted(left + 12.0, y - 6.0, end - left - 12.0, does, "t12 q");
+    for (lane, (name, action)) in steps.into_iter().enumerate() {
+        draw_name(painter, lanes.name_area(lane), Card { name, ..Card::default() }, Look::Absent);
+
+        let class = format!("{}-quiet", lanes.text_class());
+        painter.label_if_fits(
+            (lanes.left(), lanes.y(lane)),
+            lanes.right() - lanes.left(),
+            action,
+            &class,
+        );
     }
 }
 
-/// The vertical layout of the lanes, given by the distance between them.
-#[derive(Clone, Copy)]
-struct Rows(f64);
+impl<'a> Termination<'a> {
+    fn of(board: &'a Board, head: &Item) -> Option<Termination<'a>> {
+        let first = |kind: Kind| children(board, Some(&head.key), kind).next();
+        let mut proxies: Vec<_> = children(board, Some(&head.key), Kind::KubeProxy).collect();
+        base::sort::by_key(&mut proxies, |proxy| rules_updated_at(proxy).unwrap_or(u64::MAX));
 
-impl Rows {
-    /// Returns the y coordinate of a lane's center.
-    fn y_of(self, lane: usize) -> f64 {
-        FIRST + (lane as f64 + 0.5) * self.0
+        Some(Termination {
+            pod: first(Kind::Pod)?,
+            kubelet: first(Kind::Kubelet)?,
+            api_server: first(Kind::ApiServer)?,
+            endpoints: first(Kind::ControllerManager)?,
+            proxies,
+        })
     }
-}
 
-fn find(lanes: &[(usize, Rc<Item>)], kind: Kind) -> Option<&(usize, Rc<Item>)> {
-    lanes.iter().find(|(_, item)| item.kind == kind)
+    fn draw(&self, scene: &mut Scene, lanes: &Lanes) {
+        self.draw_names(scene, lanes);
+
+        let painter = scene.painter();
+        let stopped = self.pod.spans.iter().find(|span| span.mark == StatusIcon::Failed);
+        let old_rules = self.proxies.iter().filter_map(|proxy| proxy.spans.first());
+        let to = old_rules.map(|span| lanes.axis.ends(span).1).fold(0.0, f64::max);
+        if let Some(from) = stopped.map(|span| lanes.axis.ends(span).0).filter(|from| *from < to) {
+            lanes.shade(painter, (from, to), Look::Failed);
+        }
+
+        // The arrows to the nodes run along the EndpointSlice lane, and cross the nodes above theirs.
+        let updates = self.proxies.iter().filter_map(|proxy| rules_updated_at(proxy));
+        let updates: Vec<f64> = updates.map(|at| lanes.axis.x(at as f64)).collect();
+        draw_bars(painter, lanes, POD, self.pod, &[]);
+        for (index, proxy) in self.proxies.iter().enumerate() {
+            draw_bars(
+                painter,
+                lanes,
+                FIRST_PROXY + index,
+                proxy,
+                updates.get(index + 1..).unwrap_or_default(),
+            );
+        }
+
+        self.draw_arrows(painter, lanes, &updates);
+        draw_events(painter, lanes, KUBELET, self.kubelet, None);
+        draw_events(painter, lanes, API_SERVER, self.api_server, None);
+        draw_events(painter, lanes, ENDPOINTS, self.endpoints, updates.last().copied());
+    }
+
+    fn draw_names(&self, scene: &mut Scene, lanes: &Lanes) {
+        let mut draw = |lane: usize, item: &Rc<Item>, captions: &[&str]| {
+            lanes.draw_item(
+                scene,
+                lane,
+                item,
+                Card { name: &item.label, captions, ..Card::default() },
+            );
+        };
+        draw(POD, self.pod, &[]);
+        draw(KUBELET, self.kubelet, &[&self.kubelet.name]);
+        draw(API_SERVER, self.api_server, &[]);
+        draw(ENDPOINTS, self.endpoints, &[t!("lane-controller")]);
+
+        for (index, proxy) in self.proxies.iter().enumerate() {
+            let ranked = format!("{}, {}", proxy.name, proxy.state.note);
+            let captions = [ranked.as_str(), proxy.name.as_str()];
+            draw(FIRST_PROXY + index, proxy, &captions[usize::from(proxy.state.note.is_empty())..]);
+        }
+    }
+
+    /// Draws the notifications: from the API server to the kubelet and the Pod, and to the
+    /// EndpointSlice controller and the nodes, whose rules change at the x of `updates`.
+    fn draw_arrows(&self, painter: &mut Painter, lanes: &Lanes, updates: &[f64]) {
+        let event = |lane: usize, item: &Item| {
+            let last = item.spans.iter().rfind(|span| span.to.is_none())?;
+            Some((lanes.axis.x(last.from as f64), lanes.y(lane)))
+        };
+        let Some(deleted) = event(API_SERVER, self.api_server) else { return };
+        let half_bar = lanes.bar_h() / 2.0;
+
+        if let Some((x, y)) = event(KUBELET, self.kubelet) {
+            draw_cause(painter, deleted, (x, y));
+            painter.pointed(&[(x, y), (x, lanes.y(POD) + half_bar)], ARROW_HEAD, "on-time");
+        }
+
+        let Some((x, y)) = event(ENDPOINTS, self.endpoints) else { return };
+        if self.endpoints.edges.iter().any(|edge| edge.live) {
+            draw_cause(painter, deleted, (x, y));
+        }
+        for (index, update) in updates.iter().enumerate() {
+            let (update, top) = (update.max(x), lanes.y(FIRST_PROXY + index) - half_bar);
+            painter.pointed(&[(x, y), (update, y), (update, top)], ARROW_HEAD, "on-time");
+        }
+    }
 }
 
 /// Returns the time at which a node updated its rules.
@@ -119,243 +199,80 @@ fn rules_updated_at(proxy: &Item) -> Option<u64> {
     proxy.spans.iter().find(|span| span.mark == StatusIcon::Ready).map(|span| span.from)
 }
 
-/// Returns the x coordinate of a lane's last point event.
-fn moment(axis: &Axis, item: &Item) -> Option<f64> {
-    item.spans.iter().rev().find(|span| span.to.is_none()).map(|span| axis.x(span.from as f64))
-}
-
-/// Returns the time at which the Pod stopped listening.
-fn closed(lanes: &[(usize, Rc<Item>)]) -> Option<f64> {
-    let (_, pod) = find(lanes, Kind::Pod)?;
-    pod.spans.iter().find(|span| span.mark == StatusIcon::Failed).map(|span| span.from as f64)
-}
-
-/// Shades the period from when the Pod stopped listening until the last node updated its rules.
-fn tint(scene: &mut Scene, axis: &Axis, lanes: &[(usize, Rc<Item>)], foot: f64) {
-    let old = lanes.iter().filter(|(_, item)| item.kind == Kind::KubeProxy);
-    let known = old.filter_map(|(_, item)| item.spans.first()).map(|span| axis.ends(span).1);
-    let to = known.fold(0.0, f64::max);
-    if let Some(from) = closed(lanes).map(|at| axis.x(at)).filter(|from| *from < to) {
-        scene.painter().rect(from, FIRST, to - from, foot - FIRST, 0.0, "fill-failed-soft");
-    }
-}
-
-/// Draws the notification arrows: from the API server to the kubelet and the Pod, and to the
-/// EndpointSlice controller and the nodes.
-fn hops(scene: &mut Scene, axis: &Axis, rows: Rows, lanes: &[(usize, Rc<Item>)]) {
-    let at = |kind: Kind| {
-        let (lane, item) = find(lanes, kind)?;
-        Some((moment(axis, item)?, rows.y_of(*lane), item.clone()))
-    };
-    let Some((x, y, server)) = at(Kind::ApiServer) else { return };
-    if let Some((to, up, kubelet)) = at(Kind::Kubelet) {
-        hop(scene, (&server, x, y - 9.0), (&kubelet, to, up), 9.0);
-        if let Some((lane, pod)) = find(lanes, Kind::Pod) {
-            let foot = rows.y_of(*lane) + BAR / 2.0 + 3.0;
-            let way = [(to, up - 9.0), (to, foot)];
-            scene.way(&kubelet.key, &pod.key, &way, "edge arrow");
+/// Draws an arrow from an event to the one in another lane that it caused.
+fn draw_cause(painter: &mut Painter, (x, y): Point, (to_x, to_y): Point) {
+    let tip_y = to_y + (DOT + 1.0).copysign(y - to_y);
+    let middle = (y + to_y) / 2.0;
+    match to_x - x < 3.0 * DOT {
+        true => painter.pointed(&[(to_x, y), (to_x, tip_y)], ARROW_HEAD, "on-time"),
+        // The later lane has a bar for the wait, so the arrow stays between the lanes.
+        false => {
+            let points = [(x, y), (x, middle), (to_x, middle), (to_x, tip_y)];
+            painter.pointed(&points, ARROW_HEAD, "on-time");
         }
     }
-    let Some((to, down, endpoints)) = at(Kind::ControllerManager) else { return };
-    if endpoints.edges.iter().any(|tie| tie.live) {
-        hop(scene, (&server, x, y + 9.0), (&endpoints, to, down), -9.0);
-    }
-    for (lane, proxy) in lanes.iter().filter(|(_, item)| item.kind == Kind::KubeProxy) {
-        let Some(known) = rules_updated_at(proxy).map(|at| axis.x(at as f64)) else { continue };
-        let top = rows.y_of(*lane) - BAR / 2.0 - 3.0;
-        let way = match known - to < 12.0 {
-            true => vec![(known.max(to), down + 9.0), (known.max(to), top)],
-            false => vec![(to + 9.0, down), (known, down), (known, top)],
-        };
-        scene.way(&endpoints.key, &proxy.key, &way, "edge arrow");
-    }
 }
 
-/// Draws an arrow between events in two lanes. `side` is the vertical offset of its tip if they are
-/// simultaneous.
-fn hop(scene: &mut Scene, from: (&Rc<Item>, f64, f64), to: (&Rc<Item>, f64, f64), side: f64) {
-    let ((a, x, y), (b, to_x, to_y)) = (from, to);
-    let points = match to_x - x < 24.0 {
-        true => vec![(x, y), (x, to_y + side)],
-        false => vec![(x, y), (x, to_y), (to_x - 11.0, to_y)],
-    };
-    scene.way(&a.key, &b.key, &points, "edge arrow");
-}
-
-/// Draws a lane with its heading. Arrows to lower lanes cross it at the x coordinates in `passes`.
-fn draw_lane(
-    scene: &mut Scene,
-    axis: &Axis,
-    (rows, lane): (Rows, usize),
-    item: &Rc<Item>,
-    (right, passes): (f64, &[f64]),
-) {
-    let mid = rows.0 / 2.0;
-    let y = rows.y_of(lane) - mid;
-    let (name, below) = match item.kind {
-        Kind::Service | Kind::Object => match &item.model {
-            Model::Timeline(to) => (t!("lane-requests"), t!("lane-to", target = to.target)),
-            _ => (t!("lane-requests"), String::new()),
-        },
-        Kind::Pod => (item.label.as_str(), item.state.note.clone()),
-        Kind::ControllerManager => (item.label.as_str(), t!("lane-controller").into()),
-        Kind::KubeProxy if !item.state.note.is_empty() => {
-            (item.label.as_str(), format!("{}, {}", item.name, item.state.note))
-        }
-        Kind::Kubelet | Kind::KubeProxy => (item.label.as_str(), item.name.clone()),
-        _ => (item.label.as_str(), String::new()),
-    };
-    scene.item(item, [MARGIN, y, right - MARGIN, rows.0, 4.0], "lane", |painter| {
-        painter.rect(0.0, 0.0, right - MARGIN, rows.0, 4.0, "hit");
-        names(painter, axis, item, mid, (name, &below));
-        match item.kind {
-            Kind::Service | Kind::Object => requests(painter, axis, item, mid, right),
-            Kind::Pod | Kind::KubeProxy => bars(painter, axis, item, mid, (right, passes)),
-            _ => events(painter, axis, item, mid, (right, passes)),
-        }
-    });
-}
-
-/// Draws dots for successful requests, crosses for failed ones, and a note on where later requests
-/// went.
-fn requests(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
-    let x = |span: &TimeRange| axis.x(span.from as f64) - MARGIN;
-    let (later, mut marks): (Vec<&TimeRange>, Vec<&TimeRange>) =
-        item.spans.iter().partition(|span| span.mark == StatusIcon::Plain);
-    base::sort::by_key(&mut marks, |span| span.from);
-    let room = right - axis.from.1;
-    let (apart, size, rows) = match marks.len() as f64 {
-        few if few * APART <= room => (APART, 5.0, 1.0),
-        many => (
-            CLOSE,
-            3.0,
-            (many * CLOSE / room).ceil().clamp(1.0, ROWS.min((2.0 * mid / CLOSE).floor())),
-        ),
-    };
-    let columns = marks.chunks(rows as usize).map(|column| x(column[0])).collect();
-    let places = spaced(columns, apart, right - MARGIN - 6.0);
-    let after = places.last().map_or(begins(axis), |last| last + 14.0);
-    let words = later.first().map(|span| (x(span).max(after) + 8.0, span.word.as_str()));
-    let words = words.filter(|(x, word)| x + width_of(word, "t12") < right - MARGIN);
-    let end = words.map_or(right - MARGIN, |(x, _)| x - 8.0);
-    painter.across(begins(axis), end, mid, "edge hair");
-    if let Some((x, word)) = words {
-        painter.text(x, mid + 4.5, word, "t12 q");
-    }
-    let mut lost = Vec::new();
-    for (column, x) in marks.chunks(rows as usize).zip(places) {
-        for (row, span) in column.iter().enumerate() {
-            let y = mid + (row as f64 - (rows - 1.0) / 2.0) * CLOSE;
-            match span.mark {
-                StatusIcon::Failed => lost.push((x, y)),
-                _ => painter.circle(x, y, size, "dot tone-request"),
-            }
-        }
-    }
-    painter.crosses(lost, size);
-}
-
-/// Spreads out overlapping marks, keeping their order and staying left of `right`.
-fn spaced(mut places: Vec<f64>, apart: f64, right: f64) -> Vec<f64> {
-    let Some(first) = places.first() else { return places };
-    let apart = apart.min((right - first).max(0.0) / places.len() as f64);
-    for i in 1..places.len() {
-        places[i] = places[i].max(places[i - 1] + apart);
-    }
-    let mut most = right;
-    for place in places.iter_mut().rev() {
-        *place = place.min(most);
-        most = *place - apart;
-    }
-    places
-}
-
-/// Returns the whole label if it fits, or else the part before its colon if that fits.
-fn shortest<'a>(words: &'a str, room: f64, class: &str) -> Option<&'a str> {
-    let first = words.split(':').next().unwrap_or_default();
-    [words, first].into_iter().find(|words| width_of(words, class) <= room)
-}
-
-/// Draws a lane's states over time as bars.
-fn bars(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
+/// Draws a lane's states as bars. Arrows cross the lane at the x of `crossings`.
+fn draw_bars(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item, crossings: &[f64]) {
     for span in &item.spans {
-        let (a, b) = axis.ends(span);
-        let (x, w) = (a - MARGIN, b.min(right) - a);
-        let (ground, class) = match (item.kind, span.mark) {
-            (_, StatusIcon::Failed) => ("marker-failed", "t12 b text-failed"),
-            (Kind::Pod, _) | (_, StatusIcon::NotReady) => ("fill-bar", "t12 b text-on-fill"),
-            _ => ("fill-tray", "t12 b q"),
+        let (from, to) = lanes.axis.ends(span);
+        if to <= from {
+            continue;
+        }
+        let look = match (item.kind, span.mark) {
+            (Kind::KubeProxy, StatusIcon::Ready) => Look::Normal,
+            (_, StatusIcon::Ready) => Look::Ready,
+            (_, mark) => Look::of_problem(mark),
         };
-        if w > 0.0 {
-            painter.rect(x, mid - BAR / 2.0, w.max(3.0), BAR, 4.0, ground);
-        }
-        let mut at = x + 9.0;
-        for pass in passes.iter().filter(|pass| **pass < x + w) {
-            if *pass > at - 8.0 && *pass < at + width_of(&span.word, class) + 4.0 {
-                at = pass + 9.0;
-            }
-        }
-        if let Some(words) = shortest(&span.word, x + w - at - 7.0, class) {
-            painter.text(at, mid + 4.5, words, class);
-        } else if span.mark == StatusIcon::Failed
-            && let Some(words) = shortest(&span.word, right - b - 16.0, class)
-        {
-            painter.text(x + w.max(3.0) + 8.0, mid + 4.5, words, class);
+        let bar = lanes.bar(lane, (from, to - 2.0));
+        painter.time_bar(bar, &[], look);
+
+        let class = format!("b {}", lanes.text_class());
+        let text_end = from + 14.0 + width_of(&span.word, &class);
+        let crossing = crossings.iter().rfind(|x| (from..text_end.min(to)).contains(x));
+        let left = crossing.unwrap_or(&from) + 8.0;
+        let at = (left, bar.center_y());
+        let mut texts = forms(&span.word).into_iter();
+        let is_named = texts.any(|text| painter.label_if_fits(at, to - left - 5.0, text, &class));
+        if !is_named && look == Look::Failed {
+            lanes.caption(painter, (bar.right() + 8.0, at.1), lanes.right(), &forms(&span.word));
         }
     }
 }
 
-/// Draws a lane's point events as dots, and its waits as thin bars.
-fn events(
+/// Draws a lane's events as dots and its waits as bars. An arrow runs along it until `arrow_end`.
+fn draw_events(
     painter: &mut Painter,
-    axis: &Axis,
+    lanes: &Lanes,
+    lane: usize,
     item: &Item,
-    mid: f64,
-    (right, passes): (f64, &[f64]),
+    arrow_end: Option<f64>,
 ) {
-    painter.across(begins(axis), right - MARGIN, mid, "edge hair");
-    let mut free = f64::MIN;
+    let y = lanes.y(lane);
     for span in &item.spans {
-        let (a, b) = axis.ends(span);
+        let (from, to) = lanes.axis.ends(span);
         if span.to.is_some() {
-            painter.rect(a - MARGIN, mid - 5.0, b - a, 10.0, 5.0, "fill-time-soft");
-            let word = fit(&span.word, b - a - 14.0, "t12");
-            painter.text((a + b) / 2.0 - MARGIN, mid - 9.0, word, "t12 time m");
+            let bar = lanes.bar(lane, (from, to)).centered(to - from, 20.0);
+            painter.time_bar(bar, &[&span.word], Look::Normal);
             continue;
         }
-        let x = a - MARGIN;
-        painter.circle(x, mid, 6.0, "fill-ink");
-        if x + 12.0 < free {
+
+        painter.circle(from, y, DOT, "time-event");
+        let texts = forms(&span.word);
+        let left = arrow_end.unwrap_or(from).max(from) + 12.0;
+        let right = lanes.right() + 10.0;
+        if lanes.caption(painter, (left, y), right, &texts).is_some() {
             continue;
         }
-        // Move a label to the right of the arrows that it would otherwise cross.
-        let behind = passes.iter().fold(x, |last, pass| last.max(*pass));
-        let fits = behind + 14.0 + width_of(&span.word, "t12 b") <= right - MARGIN;
-        let x = if fits && item.spans.len() == 1 { behind } else { x };
-        if let Some(words) = shortest(&span.word, right - MARGIN - x - 14.0, "t12 b") {
-            painter.text(x + 12.0, mid - 6.0, words, "t12 b");
-            free = x + 20.0 + width_of(words, "t12 b");
-        } else if let Some(words) = shortest(&span.word, x - 12.0 - free.max(begins(axis)), "t12 b")
+
+        if arrow_end.is_some() {
+            lanes.caption(painter, (from + 12.0, y - 10.0), right, &texts);
+        } else if let [first, second] = &lines(&span.word, right - left, "t12", 3)[..]
+            && lanes.pitch >= 40.0
         {
-            painter.text(x - 12.0, mid - 6.0, words, "t12 b e");
-            free = x;
+            painter.label((left, y - 7.5), right - left, first, "t12 text-on-time");
+            painter.label((left, y + 7.5), right - left, second, "t12 text-on-time");
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn check(places: &[f64], want: &[f64]) {
-        assert_eq!(spaced(places.to_vec(), APART, 100.0), want);
-    }
-
-    #[test]
-    fn marks_do_not_hide_each_other() {
-        check(&[], &[]);
-        check(&[10.0, 40.0], &[10.0, 40.0]);
-        check(&[10.0, 12.0, 13.0, 80.0], &[10.0, 27.0, 44.0, 80.0]);
-        check(&[60.0, 98.0, 99.0], &[60.0, 100.0 - 40.0 / 3.0, 100.0]);
     }
 }

@@ -34,9 +34,9 @@ pub fn check(view: View, case: &mut Case, truth: &Truth, page: &mut Page) {
         }
         (View::CronJob, Some(_)) => case.says("Next run in"),
         (View::Autoscaler, Some(generated)) => {
-            let range = format!("{0} to {0} replicas", generated.replicas);
-            let svg = diagram::svg(&case.scenes[3], &case.board.answer, "");
-            case.expect(svg.contains(&range), &range);
+            let limits = format!("minReplicas {0} maxReplicas {0} ", generated.replicas);
+            let texts = case.scenes[3].texts().into_iter().map(|(text, _)| text + " ");
+            case.expect(texts.collect::<String>().contains(&limits), &limits);
         }
         _ => {}
     }

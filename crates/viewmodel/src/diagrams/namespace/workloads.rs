@@ -10,9 +10,10 @@ use i18n::t;
 use protocol::model::namespace::WorkloadCard;
 use protocol::{Item, Kind, Model, StatusIcon};
 
-use crate::diagrams::Subject;
 use crate::diagrams::bounded::{keep_pods, none_of};
-use crate::item::{fact, of_object, of_pod, pairs, plain, state};
+use crate::diagrams::{DiagramContext, Subject};
+use crate::item::{fact, of_deleted_pod, of_object, of_pod, pairs, plain, state, workload_name};
+use crate::memory::DELETED_POD_SHOWN;
 use crate::status::{is_failing, pod_problem};
 use crate::world::World;
 
@@ -26,6 +27,8 @@ pub struct Workload<'a> {
     pub pods: Vec<&'a Pod>,
     /// The number of its Pods that have a problem, and of those that are failing.
     pub problems: (usize, usize),
+    /// The items of its Pods that were deleted moments ago.
+    deleted: Vec<Item>,
     /// The labels of the Pod template.
     labels: Option<&'a api::Map<Str>>,
 }
@@ -37,7 +40,14 @@ impl<'a> Workload<'a> {
         if let Some(labels) = labels {
             card.omitted.listing.selector = pairs(labels.iter()).replace(", ", ",");
         }
-        Workload { item: of_object(object, key), card, pods: Vec::new(), problems: (0, 0), labels }
+        Workload {
+            item: of_object(object, key),
+            card,
+            pods: Vec::new(),
+            problems: (0, 0),
+            deleted: Vec::new(),
+            labels,
+        }
     }
 
     fn ready(mut self, ready: i32, desired: i32) -> Self {
@@ -69,7 +79,8 @@ impl<'a> Workload<'a> {
         keep_pods(&mut self.pods, most, &mut self.card.omitted);
         let parent = Some(self.item.key.clone());
         let mut items = vec![Item { model: Model::WorkloadCard(self.card), ..self.item }];
-        items.extend(self.pods.iter().map(|pod| Item { parent: parent.clone(), ..of_pod(pod) }));
+        let pods = self.pods.into_iter().map(of_pod).chain(self.deleted);
+        items.extend(pods.map(|pod| Item { parent: parent.clone(), ..pod }));
         items
     }
 }
@@ -93,6 +104,7 @@ pub fn all<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
         card: WorkloadCard { omitted: none_of("Pod", name), ..WorkloadCard::default() },
         pods: Vec::new(),
         problems: (0, 0),
+        deleted: Vec::new(),
         labels: None,
     };
     // Pods are sorted by name, so most have the same owner as the one before.
@@ -113,6 +125,17 @@ pub fn all<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
     all
 }
 
+/// Gives each workload of the diagram's namespace its Pods that were deleted moments ago.
+pub fn add_deleted_pods(cx: &DiagramContext<'_>, workloads: &mut [Workload<'_>]) {
+    let deleted = cx.world.memory.deleted_pods(cx.now, DELETED_POD_SHOWN);
+    for (pod, _) in deleted.filter(|(pod, _)| pod.metadata.namespace == cx.about.key.name) {
+        let name = workload_name(pod);
+        if let Some(workload) = workloads.iter_mut().find(|workload| workload.item.name == name) {
+            workload.deleted.push(of_deleted_pod(cx.world, pod));
+        }
+    }
+}
+
 fn without_pods<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
     let mut all = Vec::new();
     for (key, deployment) in world.within::<Deployment>(name) {
@@ -125,6 +148,12 @@ fn without_pods<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
             workload.item.state =
                 state(StatusIcon::Failed, t!("namespace-view-rejected-pods", count));
             workload.item.state.note = "ReplicaFailure".into();
+
+            let mut conditions = deployment.status.conditions.iter();
+            workload.card.rejected = count as u32;
+            workload.card.exceeds_quota = conditions.any(|condition| {
+                condition.type_ == "ReplicaFailure" && condition.message.contains("exceeded quota")
+            });
         }
         all.push(workload);
     }

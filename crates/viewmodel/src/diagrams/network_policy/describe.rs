@@ -87,7 +87,8 @@ fn port(port: &NetworkPolicyPort) -> String {
     }
 }
 
-fn describe_peer(peer: &NetworkPolicyPeer) -> String {
+/// Describes the Pods or addresses that a peer selects.
+pub fn describe_peer(peer: &NetworkPolicyPeer) -> String {
     if let Some(block) = &peer.ip_block {
         return block.cidr.to_string();
     }

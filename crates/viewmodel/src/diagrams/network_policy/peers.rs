@@ -45,7 +45,7 @@ pub struct Peer {
     /// The Pods in the group, with their IP addresses. Only the first two are probed.
     pub pods: Vec<(Key, IpAddr)>,
     /// The ports to probe.
-    ports: Vec<u16>,
+    pub ports: Vec<u16>,
     /// The external requests that lead to this group, each with the name of its Service, Ingress or
     /// Gateway.
     pub entry_points: Vec<(String, Call)>,
@@ -116,8 +116,7 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
         // Probes use the first Pod. One on a lost node would time out before any policy applies.
         base::sort::by_key(&mut end.pods, |(_, ip)| unhealthy.contains(ip));
         end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
-        let (pods, example) = (end.pods.len() as u32, end.pods[0].0.name.to_string());
-        end.item.model = Model::Peer(model::Peer { pods, example });
+        end.item.model = Model::Peer(model::Peer { pods: end.pods.len() as u32 });
     }
     (peers, complete)
 }
@@ -234,7 +233,6 @@ fn dns(world: &World) -> Option<Peer> {
     if let Some(pod) = dns_pod {
         item.state = of_pod(pod).state;
         item.facts.push(fact("example Pod", short_name(pod)));
-        item.model = Model::Peer(model::Peer { pods: 0, example: pod.metadata.name.to_string() });
     }
     Some(end(item, vec![(key.clone(), ip)], 53))
 }

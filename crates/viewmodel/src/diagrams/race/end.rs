@@ -18,7 +18,7 @@ use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon, TimeRange};
 
 use super::{PodFilter, ROUND, axis, seconds, stretch};
 use crate::diagrams::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked, says};
-use crate::item::{component_key, fact, of_object, of_pod, plain, short_name};
+use crate::item::{component_key, fact, of_deleted_pod, of_object, of_pod, plain, short_name};
 use crate::pod_lifecycles::{Asked, Termination, picks};
 
 /// The minimum and maximum length of the visible range, and the margin before the deletion.
@@ -227,9 +227,13 @@ fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
         parent: Some(head.to_owned()),
         ..plain(&component_key(name, node), kind, label)
     };
-    let mut pod = Item { parent: Some(head.to_owned()), ..of_pod(&left.pod) };
+    let pod = match left.gone {
+        Some(_) => of_deleted_pod(cx.world, &left.pod),
+        None => of_pod(&left.pod),
+    };
+    let mut pod = Item { parent: Some(head.to_owned()), is_deletable: false, ..pod };
     pod.state.note = match round.all.len() {
-        1 => t!("pod-timeline-pod").into(),
+        1 => String::new(),
         all => t!("pod-timeline-one-of", all),
     };
     let open = left.closed.or(left.gone);

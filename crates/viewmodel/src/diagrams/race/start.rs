@@ -99,8 +99,11 @@ fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
     let length = if start.over.is_some() { length } else { length.next_power_of_two().max(4) };
     let within = start.made..start.made + Duration::secs(length as i64);
     let mut head = Item { model: axis(&within, cx.now.min(within.end), ""), ..of_pod(pod) };
-    head.state.note =
-        if of == 1 { t!("pod-timeline-pod").into() } else { t!("pod-timeline-slowest", of) };
+    if present(cx, start).is_none() {
+        head.state = state(StatusIcon::Plain, t!("object-status-deleted"));
+        head.is_deletable = false;
+    }
+    head.state.note = if of == 1 { String::new() } else { t!("pod-timeline-slowest", of) };
     head.spans.push(stretch(
         start.made,
         Some(end),

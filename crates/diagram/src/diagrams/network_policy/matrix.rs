@@ -1,0 +1,269 @@
+//! The matrix of connections, with sources as rows and destinations as columns. External hosts come
+//! first, then DNS (as a column only), then the groups of Pods.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Item, Kind, StatusIcon};
+
+use super::Highlight;
+use crate::area::Area;
+use crate::board::Board;
+use crate::diagrams::area::{children, left_out, listing, model, of_kind, unsent};
+use crate::diagrams::fitting::{Slots, cut, slots};
+use crate::diagrams::severity;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Card, Look, PillStyle};
+use crate::text::width_of;
+
+/// The minimum distance between columns, and the minimum and maximum between rows.
+const PITCH_X_MIN: f64 = 25.0;
+const PITCH_Y_MIN: f64 = 24.0;
+const PITCH_Y_MAX: f64 = 84.0;
+const GAP: f64 = 4.0;
+/// The height of one line of column names.
+const NAMES_H: f64 = 17.0;
+/// The width of the number before a row, when the columns are numbered.
+const NUMBER_W: f64 = 20.0;
+
+/// How the columns are named.
+#[derive(Clone, Copy, PartialEq)]
+enum Naming {
+    /// In one line.
+    Level,
+    /// In two lines by turns, so that each name has the width of two columns.
+    Staggered,
+    /// By the number of the group's row.
+    Numbered,
+}
+
+/// The geometry of the matrix.
+struct Matrix {
+    /// The space of the row names.
+    sources: Area,
+    /// The space of the cells, with the gap after the last ones.
+    cells: Area,
+    pitch_x: f64,
+    pitch_y: f64,
+    naming: Naming,
+}
+
+/// Draws as many groups as fit in an area, and counts the others. Returns the bottom y.
+pub fn draw(
+    scene: &mut Scene,
+    board: &Board,
+    namespace: &str,
+    area: Area,
+    highlight: Option<Highlight<'_>>,
+) -> f64 {
+    let unsent = unsent(board, None, listing("Pod", namespace, ""));
+    let mut groups = slots(board, None, &[Kind::Pod]);
+    let widest =
+        groups.iter().flatten().map(|group| width_of(&group.label, "t13 b")).fold(0.0, f64::max);
+    let sources_w =
+        (widest + 64.0).max(area.w * 0.2).clamp(92.0, (area.w * 0.34).clamp(92.0, 220.0));
+
+    let columns_max = (area.w - sources_w) / PITCH_X_MIN - 2.0;
+    let rows_max = (area.h - 2.0 * NAMES_H) / PITCH_Y_MIN - 1.0;
+    cut(&mut groups, (columns_max.min(rows_max) as usize).max(2), &|group| group.rank as u8);
+
+    let mut rows: Slots<'_> = vec![children(board, None, Kind::Client).next()];
+    rows.extend(groups);
+    let mut columns = rows.clone();
+    if let Some(dns) = children(board, None, Kind::Service).next() {
+        columns.insert(1, Some(dns));
+    }
+
+    let matrix = Matrix::of(area, sources_w, rows.len(), &columns);
+    matrix.draw_column_names(scene, &columns, rows.len(), highlight.map(|it| it.to));
+    for (row, from) in rows.iter().enumerate() {
+        let Some(from) = from else { continue };
+        matrix.draw_source(scene, from, row, highlight.is_some_and(|it| it.from == *from));
+        matrix.draw_cells(scene, board, from, row, &columns);
+    }
+
+    // The corner of the matrix counts the groups that are left out, or else explains the axes.
+    let hidden = left_out(scene, &mut of_kind(board, Kind::Pod), unsent);
+    let corner = Area { y: matrix.cells.y - 23.0, h: 21.0, ..matrix.sources };
+    if hidden.hidden == 0 {
+        let at = (corner.x + 8.0, corner.center_y() + 1.5);
+        scene.painter().label_if_fits(
+            at,
+            corner.w - 16.0,
+            t!("network-policy-label-axes"),
+            "t12 q",
+        );
+    }
+    scene.more([corner.x, corner.y, corner.w - 8.0, corner.h], hidden);
+
+    (matrix.cell(0, rows.len()).y - GAP).max(area.bottom())
+}
+
+impl Matrix {
+    fn of(area: Area, sources_w: f64, rows: usize, columns: &Slots<'_>) -> Matrix {
+        let (sources, cells) = area.split_left(sources_w, GAP + 2.0);
+        let pitch_x = (cells.w + GAP) / columns.len() as f64;
+
+        let widths = columns.iter().flatten().map(|column| width_of(&column.label, "t12 b"));
+        let widest = widths.fold(0.0, f64::max);
+        let naming = match () {
+            () if widest <= pitch_x - GAP => Naming::Level,
+            () if widest <= 2.0 * pitch_x - 2.0 * GAP || pitch_x >= 64.0 => Naming::Staggered,
+            () => Naming::Numbered,
+        };
+
+        let names_h = if naming == Naming::Staggered { 2.0 * NAMES_H } else { NAMES_H + 6.0 };
+        let cells = cells.below(area.y + names_h);
+        let pitch_y = ((cells.h + GAP) / rows as f64).clamp(PITCH_Y_MIN, PITCH_Y_MAX);
+        Matrix { sources, cells, pitch_x, pitch_y, naming }
+    }
+
+    fn cell(&self, column: usize, row: usize) -> Area {
+        let first = Area { w: self.pitch_x - GAP, h: self.pitch_y - GAP, ..self.cells };
+        first.moved(column as f64 * self.pitch_x, row as f64 * self.pitch_y)
+    }
+
+    fn draw_column_names(
+        &self,
+        scene: &mut Scene,
+        columns: &Slots<'_>,
+        rows: usize,
+        highlighted: Option<&Rc<Item>>,
+    ) {
+        let y = self.cells.y - 11.0;
+        let fits_large = |item: &&Rc<Item>| width_of(&item.label, "t14 b") <= self.pitch_x - GAP;
+        let size = if columns.iter().flatten().all(fits_large) { "t14" } else { "t12" };
+        for (column, item) in columns.iter().enumerate() {
+            let Some(item) = item else { continue };
+            let color = if highlighted == Some(item) { "text-failed" } else { "" };
+            let class = format!("{size} b m {color}");
+
+            let cell = self.cell(column, 0);
+            let is_raised = self.naming == Naming::Staggered && column % 2 == 0;
+            let at = (cell.center_x(), if is_raised { y - NAMES_H + 2.0 } else { y });
+            match (item.kind, self.naming) {
+                (Kind::Service, _) => {
+                    let area = Area { x: at.0 - 17.0, y: at.1 - 7.0, w: 34.0, h: 14.0 };
+                    scene.object(item, area, 4.0, &mut |painter, area| {
+                        painter.name(
+                            (area.center_x(), area.center_y()),
+                            area.w,
+                            &item.label,
+                            &class,
+                        );
+                    });
+                }
+                (Kind::Client, Naming::Numbered) => scene.painter().icon(at, 14.0, "k-client"),
+                (_, Naming::Numbered) => {
+                    let number = column + rows - columns.len();
+                    scene.painter().label(at, cell.w, &number.to_string(), &class);
+                }
+                _ => {
+                    // The last name may reach into the gap after the matrix, but no further.
+                    let room = 2.0 * (self.cells.right() + 10.0 - at.0).min(self.pitch_x - GAP);
+                    scene.painter().name(at, room, &item.label, &class);
+                }
+            }
+        }
+    }
+
+    fn draw_source(&self, scene: &mut Scene, source: &Rc<Item>, row: usize, is_highlighted: bool) {
+        let Area { y, h, .. } = self.cell(0, row);
+        let mut area = Area { y, h, ..self.sources }.centered(self.sources.w, 52.0);
+        if self.naming == Naming::Numbered {
+            let number;
+            (number, area) = area.split_left(NUMBER_W, 0.0);
+            if row > 0 {
+                let at = (number.right() - 4.0, number.center_y());
+                scene.painter().label(at, NUMBER_W, &row.to_string(), "t12 q e");
+            }
+        }
+
+        let look = is_highlighted.then_some(Look::Failed);
+        if source.kind == Kind::Client {
+            let card = Card { glyph: "k-client", name: &source.label, ..Card::default() };
+            return scene.object(source, area, 8.0, &mut |painter, area| {
+                painter.raised(area, 8.0, look.unwrap_or_default());
+                painter.card_contents(area.inset(7.0).centered(area.w, 38.0), card);
+            });
+        }
+
+        let count = t!("network-policy-label-pods", count = model!(source, Peer).pods);
+        let detail = (severity(source) == 0).then_some(count.as_str());
+        scene.pod(source, area, PillStyle { look, detail, is_background: true });
+    }
+
+    fn draw_cells(
+        &self,
+        scene: &mut Scene,
+        board: &Board,
+        from: &Item,
+        row: usize,
+        columns: &Slots<'_>,
+    ) {
+        let connections: Vec<&Rc<Item>> = children(board, Some(&from.key), Kind::Cell).collect();
+        for (column, to) in columns.iter().enumerate() {
+            let Some(to) = to else { continue };
+            let area = self.cell(column, row);
+
+            match connections.iter().find(|it| it.edges.iter().any(|edge| edge.to == to.key)) {
+                Some(connection) => {
+                    scene.object(connection, area, 8.0, &mut |painter, area| {
+                        draw_connection(painter, connection, area);
+                    });
+                }
+                None => scene.painter().circle(area.center_x(), area.center_y(), 2.0, "fill-edge"),
+            }
+        }
+    }
+}
+
+/// Draws an arrow if a connection is allowed, a cross if it's denied, and a question mark if it
+/// couldn't be checked. The arrow is amber if only some ports are allowed.
+fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
+    let is_open = connection.edges.iter().any(|edge| edge.live);
+    let ports = model!(connection, Connection).only_ports;
+    let (look, class) = match (connection.state.mark, is_open) {
+        (StatusIcon::Failed, _) => (Look::Failed, "shape-inner is-failed"),
+        (StatusIcon::Unknown, _) => (Look::Absent, "shape-inner is-absent"),
+        (_, false) => (Look::Failed, "fill-failed-soft"),
+        (_, true) if ports.is_empty() => (Look::Ready, "shape-panel"),
+        (_, true) => (Look::Warning, "shape-inner is-warning"),
+    };
+    painter.rounded(area, 8.0_f64.min(area.h / 4.0), class);
+
+    let mut sign = area;
+    let knob_radius = if area.h >= 34.0 && area.w >= 64.0 { 12.0 } else { 10.0 };
+    if let Some(handle) = connection.handles.first().filter(|_| area.w >= 30.0) {
+        // The cell's color still tells whether the connection is allowed.
+        if area.w < 44.0 {
+            return painter.knob((area.center_x(), area.center_y()), knob_radius, Some(handle));
+        }
+
+        let knob;
+        (knob, sign) = area.inset(area.w * 0.05).split_right(2.0 * knob_radius, 0.0);
+        painter.knob((knob.center_x(), knob.center_y()), knob_radius, Some(handle));
+    }
+
+    let (x, mut y) = (sign.center_x(), sign.center_y());
+    if look == Look::Warning && sign.h >= 36.0 {
+        let caption = t!("network-policy-label-ports", ports);
+        y -= if painter.label_if_fits((x, y + 9.0), sign.w - 2.0, &caption, "t12 q m") {
+            7.0
+        } else {
+            0.0
+        };
+    }
+    let half = (sign.w * 0.3).clamp(7.0, 15.0);
+    match look {
+        Look::Absent => painter.label((x, y), sign.w, "?", "t14 b q m"),
+        _ if is_open && look != Look::Failed => {
+            painter.arrow(&[(x - half, y), (x + half, y)], look)
+        }
+        _ => {
+            let size = (sign.h.min(sign.w) * 0.6).clamp(14.0, 20.0);
+            painter.mark(StatusIcon::Failed, x - size / 2.0, y - size / 2.0, size);
+        }
+    }
+}
