@@ -21,6 +21,9 @@ use crate::text::lines;
 
 /// Below this width, the region is below the matrix.
 const STACKED_BELOW_W: f64 = 500.0;
+/// Below this height, it stays beside the matrix down to a smaller width.
+const STACKED_FROM_H: f64 = 380.0;
+const BESIDE_W_MIN: f64 = 410.0;
 /// The minimum size of the region.
 const REGION_W_MIN: f64 = 180.0;
 const REGION_H: f64 = 150.0;
@@ -48,7 +51,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let card = header(namespace).draw(&mut scene, board, area);
     let body = area.below(card.bottom() + 10.0);
-    let is_stacked = area.w < STACKED_BELOW_W;
+    let is_stacked = area.w < if area.h < STACKED_FROM_H { BESIDE_W_MIN } else { STACKED_BELOW_W };
     let highlight = highlight(board);
     let is_empty = highlight.is_none() && board.root(Kind::Object).is_none();
     let (region, matrix) = match (is_stacked, is_empty) {

@@ -117,7 +117,7 @@ fn each_time_range_has_its_own_summary() {
     page.until(Duration::secs(500));
     page.says("No Pod has started or terminated here recently.");
     page.choose(28, 50);
-    page.says("web … took … s to start: it waited … s for an image pull.");
+    page.says("web-… took … s to start: it waited … s for an image pull.");
     let whole = (page.answer().clone(), page.steps());
     assert_eq!(whole.1, ("ReplicaSet scheduler kubelet image container".into(), 4));
     page.choose(31, 50);

@@ -116,7 +116,7 @@ fn draw_pods(scene: &mut Scene, board: &Board, workload: &Item, area: Area) {
     }
 
     // A pill without a status line and a knob has more space for the name.
-    let is_narrow = slots.iter().flatten().any(|pod| pill_width(pod, 36.0) > area.w + 6.0);
+    let is_narrow = slots.iter().flatten().any(|pod| pill_width(pod, 36.0) > area.w);
     let pill_h_max = Some(if is_narrow { 30.0 } else { 60.0 });
 
     let missing = usize::from(card.rejected > 0);

@@ -34,7 +34,7 @@ pub fn draw(scene: &mut Scene, board: &Board, head: &Rc<Item>, window: Window, a
         let cause =
             item.edges.first().and_then(|edge| items.iter().position(|it| it.key == edge.to));
         if let Some(cause) = cause {
-            draw_cause(scene.painter(), &lanes, (cause, items[cause]), (lane, item));
+            draw_cause(scene, &lanes, (cause, items[cause]), (lane, item));
         }
     }
     for (lane, item) in items.iter().enumerate() {
@@ -61,7 +61,7 @@ fn ends(lanes: &Lanes, span: &TimeRange) -> (f64, f64) {
 }
 
 /// Draws the arrow to the start of a step from the end of its cause. Each comes with its lane.
-fn draw_cause(painter: &mut Painter, lanes: &Lanes, cause: (usize, &Item), step: (usize, &Item)) {
+fn draw_cause(scene: &mut Scene, lanes: &Lanes, cause: (usize, &Item), step: (usize, &Item)) {
     let Some(first) = step.1.spans.first() else { return };
     let Some(last) = cause.1.spans.iter().rfind(|span| span.from <= first.from) else { return };
 
@@ -75,7 +75,8 @@ fn draw_cause(painter: &mut Painter, lanes: &Lanes, cause: (usize, &Item), step:
         true => &[(to_x, y), (to_x, to_y - half)],
         false => &[(x, y), (x, to_y), (to_x - DOT, to_y)],
     };
-    painter.pointed(points, ARROW_HEAD, "on-time");
+    scene.painter().pointed(points, ARROW_HEAD, "on-time");
+    scene.route_only(&cause.1.key, &step.1.key, points);
 }
 
 /// Draws the bars and dots of a lane. A caption goes inside its bar if it fits, and otherwise beside

@@ -7,6 +7,7 @@ use crate::panes::PLAY;
 
 fn idle_web(limits: &str) -> Demo {
     let commands = [
+        "minikube addons enable metrics-server",
         "kubectl create deployment web --image=nginx:1.27",
         "kubectl set resources deployment web --requests=cpu=500m",
         &format!("kubectl autoscale deployment web --cpu=50% {limits}"),
