@@ -1,10 +1,10 @@
 # after: 50s
-# says: web … took … s to start: it waited … s for an init container.
+# says: web-… took … s to start: it waited … s for an init container.
 # symptom: pod/app=web Initialized at 26s
 # cause: an init container sleeps before the others may start
 # act: deployment/default/web spec.template.spec.initContainers[migrate]
 # repair: kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/initContainers"}]'
-# then: web … took … s to start: it waited … s for its readiness probe.
+# then: web-… took … s to start: it waited … s for its readiness probe.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:

@@ -74,14 +74,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 fn header<'a>(subject: &'a Rc<Item>, table: &'a AccessTable) -> Header<'a> {
     let request =
         Field { label: t!("rbac-label-request"), control: Control::chip(&table.request, None) };
-    let (status, look) = match table.allowed {
-        true => (t!("rbac-label-allowed"), Look::Normal),
-        false => ("403 Forbidden", Look::Failed),
-    };
+    let status = if table.allowed { t!("rbac-label-allowed") } else { "403 Forbidden" };
     Header {
         fields: vec![request],
         status: status.into(),
-        look,
         ..Header::new(subject, &table.subject_kind)
     }
 }

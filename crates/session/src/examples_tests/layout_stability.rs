@@ -19,7 +19,6 @@ const MAKE_ROOM: &[(View, Kind)] = &[
     (View::Deployment, Kind::Pod),
     (View::Ingress, Kind::Rule),
     (View::Labels, Kind::Pod),
-    (View::Namespace, Kind::Pod),
     (View::NetworkPolicies, Kind::Pod),
     (View::Service, Kind::Pod),
     (View::Storage, Kind::Claim),
@@ -41,10 +40,13 @@ const MOVES: &[(View, Kind)] = &[
     (View::Namespace, Kind::Deployment),
     (View::Namespace, Kind::Ingress),
     (View::Namespace, Kind::Namespace),
+    (View::Namespace, Kind::Pod),
     (View::Namespace, Kind::Quota),
     (View::Namespace, Kind::Service),
     (View::Namespace, Kind::StatefulSet),
     (View::Rbac, Kind::Binding),
+    // The steps of a startup share the height.
+    (View::PodTimeline, Kind::Cell),
     // Pods are packed together, so that free capacity is one contiguous bar.
     (View::NodeResources, Kind::Pod),
 ];

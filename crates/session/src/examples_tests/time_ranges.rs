@@ -123,12 +123,12 @@ fn each_time_range_has_its_own_summary() {
     page.choose(31, 50);
     assert_eq!((page.answer().clone(), page.steps()), whole, "it began before the stretch");
     page.choose(28, 31);
-    page.says("web … is not ready after …");
+    page.says("web-… is not ready after …");
     page.choose(59, 63);
     page.says("kubectl created …. No Pod started or terminated.");
     assert!(page.steps().1 >= 2, "{:?}", page.steps());
     page.choose(69, 75);
-    page.says("web … terminated. No requests arrived in that time.");
+    page.says("web-… terminated. No requests arrived in that time.");
     page.choose(200, 203);
     page.says("Nothing changed in these 3.0 s.");
 }

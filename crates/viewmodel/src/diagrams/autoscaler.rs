@@ -223,9 +223,8 @@ fn answer(
             "ScalingDisabled" => t!("hpa-view-disabled"),
             _ => t!("hpa-view-inactive"),
         };
-        return cx.trouble().unwrap_or_else(|| Answer {
-            why: inactive.message.to_string(),
-            ..marked(StatusIcon::Failed, text)
+        return cx.trouble().filter(|diagnosis| !diagnosis.text.is_empty()).unwrap_or_else(|| {
+            Answer { why: inactive.message.to_string(), ..marked(StatusIcon::Failed, text) }
         });
     }
     let (Some(used), Some(needed)) = (model.percent, needed) else {
