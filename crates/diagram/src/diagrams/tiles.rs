@@ -135,11 +135,6 @@ pub fn slots<'a>(board: &'a Board, parent: Option<&str>, kind: Kind) -> Vec<Opti
     all
 }
 
-/// Returns the priority of each slot by its item's status.
-pub fn by_severity(slots: &[Option<&Rc<Item>>]) -> Vec<Option<u8>> {
-    slots.iter().map(|slot| slot.map(|item| severity(item))).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
