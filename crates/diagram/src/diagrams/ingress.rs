@@ -88,20 +88,17 @@ impl Places {
         Places { client, card, rows, is_stacked: false }
     }
 
-    /// Returns the wire from the Ingress to the row whose middle is at `y`.
-    fn route(self, y: f64) -> Vec<Point> {
+    /// Returns the wire that leaves the Ingress at `start_y` for the row whose middle is at `y`.
+    fn route(self, start_y: f64, y: f64) -> Vec<Point> {
         let trunk = self.rows.x - 18.0;
-        if self.is_stacked {
-            return vec![(trunk, self.card.bottom()), (trunk, y), (self.rows.x, y)];
-        }
+        let mut route = match self.is_stacked {
+            true => vec![(trunk, self.card.bottom())],
+            false => vec![(self.card.right(), start_y), (trunk, start_y)],
+        };
 
-        // A row that is level with the card gets a straight wire.
-        let (top, bottom) = (self.card.y + 18.0, self.card.bottom() - 18.0);
-        if (top - 8.0..bottom + 8.0).contains(&y) {
-            return vec![(self.card.right(), y), (self.rows.x, y)];
-        }
-        let start = if y < top { top } else { bottom };
-        vec![(self.card.right(), start), (trunk, start), (trunk, y), (self.rows.x, y)]
+        route.extend([(trunk, y), (self.rows.x, y)]);
+        route.dedup();
+        route
     }
 }
 
@@ -149,10 +146,15 @@ fn draw_rows(
     let above_h = if rules.len() == 1 { level_h } else { spare_h / 2.0 };
     let list = Area { y: space.y + above_h, h: rules_h, ..space };
 
+    // The wires start level with a row if they can, so that none has a small step.
+    let side = places.card.padded(0.0, 12.0);
+    let mut middles = (0..rules.len()).map(|index| list.y + (index as f64 + 0.5) * pitch);
+    let start_y = middles.find(|y| (side.y..side.bottom()).contains(y)).unwrap_or(side.center_y());
+
     let mut bottom = more_row(scene, list, list.bottom(), &[(t!("ingress-label-paths"), hidden)]);
     if let Some(fallback) = fallback {
         let area = Area { y: bottom + 4.0, h: FALLBACK_H - 4.0, ..list };
-        scene.painter().arrow(&places.route(area.center_y()), Look::Normal);
+        scene.painter().arrow(&places.route(start_y, area.center_y()), Look::Normal);
         row::draw_fallback(scene, fallback, area);
         bottom = area.bottom();
     }
@@ -162,7 +164,7 @@ fn draw_rows(
         let Some(rule) = rule else { continue };
         let area = Area { y: list.y + index as f64 * pitch, h: pitch, ..list };
 
-        let route = places.route(area.center_y());
+        let route = places.route(start_y, area.center_y());
         scene.painter().arrow(&route, look);
         scene.route_only(&ingress.key, &rule.key, &route);
         row::draw(scene, board, rule, area);

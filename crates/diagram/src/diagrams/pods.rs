@@ -250,6 +250,11 @@ fn dot_positions<'a>(pods: &[&'a Rc<Item>], area: Area, pitch: f64) -> Vec<(&'a 
 }
 
 impl Placement<'_> {
+    /// Returns whether the grid had no space for every pill with its margins.
+    pub fn is_folded(&self) -> bool {
+        self.dot_size > 0.0
+    }
+
     /// Draws the pills, each in the style that `style` returns, and the dots and the button.
     pub fn draw<'s>(&self, scene: &mut Scene, style: &dyn Fn(&Item) -> PillStyle<'s>) {
         for area in &self.placeholders {

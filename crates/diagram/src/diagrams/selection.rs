@@ -155,6 +155,9 @@ impl<'a> Selected<'a> {
         if !self.details_endpoints && !pod.state.note.is_empty() {
             return pod.state.note.clone();
         }
+        if backend.has_left && !self.details_endpoints {
+            return t!("service-label-not-selected").into();
+        }
         if backend.has_left {
             return choose(&[t!("labels-label-left"), t!("service-label-not-selected")]);
         }

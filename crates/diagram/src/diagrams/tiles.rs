@@ -6,7 +6,6 @@ use std::rc::Rc;
 use protocol::{Item, Kind};
 
 use super::area::{Area, MORE_H};
-use super::severity;
 use crate::board::Board;
 
 /// The distance between adjacent dots.

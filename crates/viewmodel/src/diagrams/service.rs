@@ -225,7 +225,7 @@ fn client(cx: &DiagramContext<'_>, key: &Key, backends: &BTreeMap<Str, Endpoint>
 #[derive(Clone)]
 pub(super) struct Endpoint {
     pub pod: Option<Key>,
-    /// The EndpointSlice's first port, if its protocol is TCP.
+    /// The port that the Service's first TCP port is forwarded to.
     port: Option<u16>,
     ready: bool,
     terminating: bool,
@@ -256,14 +256,17 @@ impl Endpoint {
 
 /// Returns the endpoints of a Service, by IP address.
 pub(super) fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
+    let mut ports = world.get::<Service>(key).into_iter().flat_map(|service| &service.spec.ports);
+    let first_tcp = ports.find(|port| port.protocol == "TCP");
+
     let mut all = BTreeMap::new();
     let ends =
         world.slices_of(key).flat_map(|slice| slice.endpoints.iter().map(move |end| (slice, end)));
     for (slice, endpoint) in ends {
-        let port = slice
-            .ports
-            .first()
-            .filter(|port| port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP"));
+        let port = slice.ports.iter().find(|port| {
+            let is_tcp = port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP");
+            is_tcp && first_tcp.is_none_or(|first| first.name == port.name.as_deref().unwrap_or(""))
+        });
         let Some(ip) = endpoint.addresses.first() else { continue };
         let target = endpoint.target_ref.as_ref().filter(|target| target.kind == "Pod");
         let conditions = &endpoint.conditions;

@@ -265,15 +265,13 @@ fn draw_pods(
         named.filter(|_| area.w >= NAMED_FROM_W && area.h >= 32.0 && placement.pills.len() == count)
     {
         scene.painter().region(area.centered(area.w, pills.h + 12.0), Look::Normal);
-        scene.cover([pills.x, pills.y, pills.w, pills.h]);
         placement.draw(scene, &|_| PillStyle { is_background: true, ..PillStyle::default() });
     } else {
         draw_dots(scene, grid, area);
     }
 
     for pod in children(board, Some(&service.key), Kind::Pod) {
-        let Some(center) = scene.figure(&pod.key).map(|figure| figure.center()) else { continue };
-        scene.route_only(&service.key, &pod.key, &[wire[0], wire[1], center]);
+        scene.route_only(&service.key, &pod.key, &wire);
     }
 }
 

@@ -106,11 +106,13 @@ impl<'a> Plan<'a> {
 /// Rates two groups. The matching Pods matter more, but groups that both have chips end up looking
 /// like the smaller one.
 fn joint_quality(matching: &Group<'_>, others: &Group<'_>) -> f64 {
+    const UNLABELED_PENALTY: f64 = 0.6;
+
     let separate = 1.5 * matching.quality.ln() + others.quality.ln();
     if matching.chips.style.count() == 0 || others.chips.style.count() == 0 {
-        return separate;
+        return separate - UNLABELED_PENALTY;
     }
-    0.8 * 2.5 * matching.quality.min(others.quality).ln() + 0.2 * separate
+    0.95 * 2.5 * matching.quality.min(others.quality).ln() + 0.05 * separate
 }
 
 fn divide(area: Area, split: Split, share: f64) -> (Area, Area) {
@@ -136,7 +138,7 @@ impl<'a> Candidate<'a> {
     /// Returns the best way to draw the Pods in an area.
     fn best(&self, area: Area) -> Group<'a> {
         let mut best = self.place(area, Chips::default(), false, None);
-        if !best.placement.dots.is_empty() || best.placement.pills.is_empty() {
+        if best.placement.is_folded() || best.placement.pills.is_empty() {
             return best;
         }
 
@@ -199,8 +201,8 @@ impl<'a> Candidate<'a> {
             return 1.0;
         }
 
-        let Some((_, pill)) = placement.pills.first().filter(|_| named >= count) else {
-            let share = |part: usize| part as f64 / count as f64;
+        let Some((_, pill)) = placement.pills.first().filter(|_| !placement.is_folded()) else {
+            let share = |part: usize| part as f64 / count.max(1) as f64;
             let is_plain = chips.style == ChipStyle::None && !has_gutters;
             let seen = 8.0 * share(named + placement.dots.len()) + 8.0 * share(named);
             return if is_plain { 4.0 + seen } else { 0.1 };

@@ -111,7 +111,7 @@ impl Source {
     /// Returns the route to a pill, or `None` if it would have to cross other Pods.
     fn to_pod(self, group: &Group<'_>, pill: Area) -> Option<Vec<Point>> {
         let pills = || group.placement.pills.iter().map(|(_, pill)| *pill);
-        let all = pills().reduce(Area::union).filter(|_| group.placement.dots.is_empty())?;
+        let all = pills().reduce(Area::union).filter(|_| !group.placement.is_folded())?;
         let trunk = |pill: Area| pill.x - GUTTER + 1.0;
         let y = pill.center_y();
 

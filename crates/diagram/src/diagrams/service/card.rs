@@ -138,19 +138,13 @@ impl<'a> Card<'a> {
         };
         let mut rows = vec![row(t!("service-label-cluster-ip"), address)];
 
-        let external = match model.external_addresses.as_slice() {
-            [] => (model.type_ == "LoadBalancer").then(|| "<pending>".to_owned()),
-            [only] => Some(only.clone()),
-            [first, others @ ..] => Some(format!("{first} +{}", others.len())),
-        };
+        let pending = (model.type_ == "LoadBalancer").then(|| "<pending>".to_owned());
+        let external = first_and_count(&model.external_addresses).or(pending);
         rows.extend(external.map(|it| row(t!("service-label-external"), Value::Text(it))));
 
-        let ports = &model.ports[..model.ports.len().min(ports_max)];
-        let node_ports = ports.iter().filter(|port| port.node_port != 0);
+        let node_ports = model.ports.iter().filter(|port| port.node_port != 0);
         let node_ports: Vec<String> = node_ports.map(|port| port.node_port.to_string()).collect();
-        if !node_ports.is_empty() {
-            rows.push(row("nodePort", Value::Text(node_ports.join(", "))));
-        }
+        rows.extend(first_and_count(&node_ports).map(|it| row("nodePort", Value::Text(it))));
 
         let selector = selector_chip(self.item, &model.selector, width);
         rows.push(row(t!("labels-label-selector"), Value::Control(selector)));
@@ -186,6 +180,15 @@ impl<'a> Card<'a> {
             format!("{number} →"),
         ];
         Row { labels, value: Value::Control(chip) }
+    }
+}
+
+/// Formats a list as `30080 +2`. The tooltip has all of it.
+fn first_and_count(values: &[String]) -> Option<String> {
+    match values {
+        [] => None,
+        [only] => Some(only.clone()),
+        [first, others @ ..] => Some(format!("{first} +{}", others.len())),
     }
 }
 
