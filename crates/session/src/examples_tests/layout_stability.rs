@@ -18,7 +18,7 @@ const MAKE_ROOM: &[(View, Kind)] = &[
     (View::DaemonSet, Kind::Node),
     (View::Deployment, Kind::Pod),
     (View::Ingress, Kind::Rule),
-    (View::Labels, Kind::Pod),
+    (View::Ingress, Kind::Secret),
     (View::NetworkPolicies, Kind::Pod),
     (View::Service, Kind::Pod),
     (View::Storage, Kind::Claim),
@@ -47,6 +47,10 @@ const MOVES: &[(View, Kind)] = &[
     (View::Rbac, Kind::Binding),
     // The steps of a startup share the height.
     (View::PodTimeline, Kind::Cell),
+    // The matching Pods and the others divide the pane by how many there are of each.
+    (View::Labels, Kind::Pod),
+    // A rule's Pods are centered on its wire.
+    (View::Ingress, Kind::Pod),
     // Pods are packed together, so that free capacity is one contiguous bar.
     (View::NodeResources, Kind::Pod),
 ];

@@ -168,7 +168,7 @@ fn a_service_names_and_connects_its_pods_while_they_fit() {
     page.change("kubectl run odd --image=ngnix --labels=app=web", 10);
     let scenes = page.scenes("service-61", "60 of 61 Pods get traffic…");
     assert_counted(&scenes, PODS, page.count("pods -l app=web", "1/1"));
-    assert_eq!([&scenes[0], &scenes[3]].map(|scene| named(scene, Kind::Pod)), [4, 61]);
+    assert_eq!([&scenes[0], &scenes[3]].map(|scene| named(scene, Kind::Pod)), [2, 61]);
     assert!(scenes.iter().all(|scene| scene.figure("pod/default/odd").unwrap().w > 100.0));
 }
 

@@ -32,7 +32,7 @@ fn certificate_h(card_w: f64) -> f64 {
 
 /// Returns the height that the card takes of the available space, or more if it has to.
 pub fn height(board: &Board, ingress: &Item, space: Area) -> f64 {
-    let count = children(board, Some(&ingress.key), Kind::Secret).count();
+    let count = board.capacity(Some(&ingress.key), Kind::Secret);
     let fixed_h = TITLE_H + STATUS_H + BOTTOM_H;
     let each = certificate_h(space.w);
     if count == 0 {
