@@ -126,7 +126,12 @@ fn draw_clients(scene: &mut Scene, board: &Board, service: &Item, area: Area, so
             if area.h > 100.0 { area.centered(area.w, 64.0) } else { area.centered(220.0, area.h) };
         scene.painter().arrow(&client_route(cell, source), Look::Absent);
         scene.painter().panel(cell, Look::Absent);
-        scene.painter().paragraph(cell.padded(8.0, 4.0), t!("service-label-no-client"), "t13 q");
+
+        // Only requests to a cluster IP can be traced to a Service.
+        let model = model!(service, Service);
+        let has_cluster_ip = model.has_endpoints && model.address != "None";
+        let text = if has_cluster_ip { t!("service-label-no-client") } else { "Clients" };
+        scene.painter().paragraph(cell.padded(8.0, 4.0), text, "t13 q");
         return;
     }
 

@@ -92,18 +92,24 @@ fn draw_wire(scene: &mut Scene, route: &[Point], look: Look) {
 }
 
 impl Source {
-    /// Returns the straight line from the card to the edge of the region.
-    fn to_region(self, region: Area) -> [Point; 2] {
+    /// Returns the wire from the card to the edge of the region.
+    fn to_region(self, region: Area) -> Vec<Point> {
         match self {
             Source::Above(card) => {
-                let x = nearest(region.center_x(), card.x, card.right());
-                let x = nearest(x, region.x, region.right());
-                [(x, card.bottom()), (x, region.y)]
+                let start = nearest(region.center_x(), card.x, card.right());
+                if (region.x + CORNER..region.right() - CORNER).contains(&start) {
+                    return vec![(start, card.bottom()), (start, region.y)];
+                }
+
+                // The last part is long enough for an arrowhead or a cross.
+                let lane = (card.bottom() + 6.0).max(region.y - 26.0);
+                let x = region.center_x();
+                vec![(start, card.bottom()), (start, lane), (x, lane), (x, region.y)]
             }
             Source::Left(card) => {
                 let y = nearest(region.center_y(), card.y, card.bottom());
                 let y = nearest(y, region.y, region.bottom());
-                [(card.right(), y), (region.x, y)]
+                vec![(card.right(), y), (region.x, y)]
             }
         }
     }
