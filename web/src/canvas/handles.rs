@@ -4,8 +4,10 @@
 //! Hover, focus or a first tap shows the preview. A click, Enter or a second tap runs the command,
 //! and Escape cancels. The diagram itself draws the knobs, so the buttons are transparent.
 
+mod button;
 mod drag;
 mod preview;
+mod shown;
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -13,14 +15,14 @@ use std::rc::Rc;
 use diagram::diagrams::TOP;
 use diagram::{Area, Knob, PlacedKnob, Scene};
 use i18n::t;
-use protocol::{Effect, HandleKind};
-use web_sys::HtmlElement;
+use protocol::HandleKind;
 use yew::prelude::*;
 
-use super::{focus, px};
+use super::px;
 use crate::page::{Action, Bus, Dialog, DialogAction};
-use drag::DraggableChip;
+use button::HandleButton;
 use preview::Preview;
+use shown::{Change, Shown};
 
 /// The ID of the preview, which describes the focused button.
 const PREVIEW_ID: &str = "handle-preview";
@@ -38,51 +40,38 @@ pub struct HandlesProps {
     pub has_find: bool,
 }
 
-/// The handle whose preview is shown.
-#[derive(Clone, PartialEq)]
-struct Shown {
-    id: AttrValue,
-    is_editing: bool,
-}
-
 /// Renders the buttons, and the preview of one of them.
 #[component]
 pub fn Handles(props: &HandlesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let shown = use_state_eq(|| None::<Shown>);
+    let shown = use_reducer_eq(Shown::default);
     let knobs =
         use_memo((props.scene.clone(), props.zoom), |(scene, zoom)| in_pixels(scene, *zoom));
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
 
-    let show = use_callback(shown.setter(), |new: Option<Shown>, shown| shown.set(new));
+    let change = use_callback(shown.dispatcher(), |change: Change, shown| shown.dispatch(change));
     let button = |(id, knob): &(AttrValue, Knob)| {
-        // While a field is open, the other handles stay quiet until they are clicked.
-        let state = match &*shown {
-            Some(shown) if shown.id == *id && shown.is_editing => ButtonState::Editing,
-            Some(shown) if shown.id == *id => ButtonState::Previewed,
-            Some(shown) if shown.is_editing => ButtonState::Quiet,
-            _ => ButtonState::Idle,
-        };
+        let is_shown = shown.id.as_ref() == Some(id);
         html! {
-            <HandleButton key={id.as_str()} {id} knob={knob.clone()} {state} show={&show}
+            <HandleButton key={id.as_str()} {id} knob={knob.clone()} {is_shown} change={&change}
                 namespace={&props.namespace} />
         }
     };
 
-    let preview = shown.as_ref().and_then(|Shown { id, is_editing }| {
-        let (_, knob) = knobs.iter().find(|(other, _)| other == id)?;
-        let key = format!("{id} {is_editing}");
-        Some(html! {
-            <Preview {key} knob={knob.clone()} is_editing={*is_editing} room={Area { w, h, x: 0.0, y: 0.0 }}
-                namespace={&props.namespace} close={show.reform(|()| None)} />
-        })
+    let shown_knob = knobs.iter().find(|(id, _)| shown.id.as_ref() == Some(id));
+    let preview = shown_knob.map(|(id, knob)| {
+        let is_editing = shown.is_editing;
+        html! {
+            <Preview key={format!("{id} {is_editing}")} knob={knob.clone()} {is_editing} room={Area { w, h, x: 0.0, y: 0.0 }}
+                namespace={&props.namespace} close={change.reform(|()| Change::Close)} />
+        }
     });
 
-    // A field must not outlive its object, or it would keep the other handles quiet.
-    let is_stale = shown.is_some() && preview.is_none();
-    use_effect_with((is_stale, show.clone()), |(is_stale, show)| {
+    // A field must not outlive its object, or no other handle would show its preview.
+    let is_stale = shown.id.is_some() && preview.is_none();
+    use_effect_with((is_stale, change.clone()), |(is_stale, change)| {
         if *is_stale {
-            show.emit(None);
+            change.emit(Change::Close);
         }
     });
 
@@ -101,122 +90,6 @@ pub fn Handles(props: &HandlesProps) -> Html {
             <div>{ preview.unwrap_or_default() }</div>
         </div>
     }
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum ButtonState {
-    Idle,
-    Previewed,
-    Editing,
-    /// Another handle's field is open.
-    Quiet,
-}
-
-#[derive(PartialEq, Properties)]
-struct HandleButtonProps {
-    id: AttrValue,
-    /// The knob, in pixels of the layer.
-    knob: Knob,
-    state: ButtonState,
-    show: Callback<Option<Shown>>,
-    namespace: AttrValue,
-}
-
-#[component]
-fn HandleButton(props: &HandleButtonProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let button = use_node_ref();
-    // Decided when the finger lands, because focusing the button shows the preview before the click.
-    let is_first_tap = use_mut_ref(|| false);
-    let HandleButtonProps { id, knob, state, show, namespace } = props;
-    let (handle, state) = (knob.handle.clone(), *state);
-
-    let preview = show.reform({
-        let id = id.clone();
-        move |is_editing: bool| Some(Shown { id: id.clone(), is_editing })
-    });
-    let activate = {
-        let (handle, preview, namespace) = (handle.clone(), preview.clone(), namespace.clone());
-        Callback::from(move |()| match (&handle.effect, handle.command("", &namespace)) {
-            (Effect::Run, Ok(line)) => {
-                // The button is about to disappear, and the focus would be lost with it.
-                if handle.kind == HandleKind::Delete {
-                    focus(".stage .canvas");
-                }
-                bus.run.emit(line);
-            }
-            (effect, _) => preview.emit(matches!(effect, Effect::Edit { .. })),
-        })
-    };
-
-    let onpointerdown = {
-        let is_first_tap = is_first_tap.clone();
-        let runs_at_once = handle.effect == Effect::Run;
-        Callback::from(move |event: PointerEvent| {
-            let is_touch = event.pointer_type() == "touch";
-            is_first_tap.replace(is_touch && runs_at_once && state != ButtonState::Previewed);
-        })
-    };
-    let onclick = {
-        let (preview, activate, button) = (preview.clone(), activate.clone(), button.clone());
-        let is_delete = handle.kind == HandleKind::Delete;
-        Callback::from(move |_: MouseEvent| {
-            // Safari doesn't focus a button on a click, and only losing the focus ends a tap's preview.
-            if let Some(button) =
-                button.cast::<HtmlElement>().filter(|_| !is_delete || *is_first_tap.borrow())
-            {
-                let _ = button.focus();
-            }
-            if is_first_tap.take() { preview.emit(false) } else { activate.emit(()) }
-        })
-    };
-
-    let enter = (state == ButtonState::Idle).then(|| preview.reform(|()| false));
-    let leave = (state == ButtonState::Previewed).then(|| show.reform(|()| None));
-    let onkeydown = {
-        let leave = leave.clone();
-        Callback::from(move |event: KeyboardEvent| match leave.as_ref() {
-            Some(leave) if event.key() == "Escape" => {
-                event.stop_propagation();
-                leave.emit(());
-            }
-            _ => keep_activation_keys(event),
-        })
-    };
-
-    let target = knob.body.unwrap_or(knob.area);
-    let is_hot = matches!(state, ButtonState::Previewed | ButtonState::Editing);
-    let is_disabled = matches!(handle.effect, Effect::Disabled(_));
-    html! {
-        <>
-            if let Some((area, text)) = &knob.chip {
-                <DraggableChip area={*area} text={text.clone()} preview={preview.reform(|()| false)}
-                    cancel={show.reform(|()| None)} remove={activate} />
-            }
-            <button ref={button} type="button" class={classes!("handle", is_hot.then_some("hot"))} style={position(target)}
-                aria-label={handle.label.clone()} aria-disabled={is_disabled.then_some("true")}
-                aria-describedby={is_hot.then_some(PREVIEW_ID)}
-                onpointerenter={enter.as_ref().map(unless_touch)} onpointerleave={leave.as_ref().map(unless_touch)}
-                onfocus={enter.map(|enter| enter.reform(|_| ()))} onblur={leave.map(|leave| leave.reform(|_| ()))}
-                {onpointerdown} {onclick} {onkeydown}>
-                if is_hot && !is_disabled {
-                    <svg aria-hidden="true" style={position(knob.area.moved(-target.x, -target.y))}>
-                        <use href={format!("#{}", knob.icon)} />
-                    </svg>
-                }
-            </button>
-        </>
-    }
-}
-
-/// Calls `callback` for a mouse or a pen. A finger doesn't hover.
-fn unless_touch(callback: &Callback<()>) -> Callback<PointerEvent> {
-    let callback = callback.clone();
-    Callback::from(move |event: PointerEvent| {
-        if event.pointer_type() != "touch" {
-            callback.emit(());
-        }
-    })
 }
 
 /// Keeps the canvas from reading Enter and Space as its own shortcuts.

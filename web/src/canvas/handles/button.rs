@@ -1,0 +1,122 @@
+//! The button of one handle, for the mouse, a finger and the keyboard.
+
+use diagram::Knob;
+use protocol::{Effect, HandleKind};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::drag::DraggableChip;
+use super::shown::Change;
+use super::{PREVIEW_ID, keep_activation_keys, position};
+use crate::canvas::focus;
+use crate::page::Bus;
+
+/// Properties of [`HandleButton`].
+#[derive(PartialEq, Properties)]
+pub struct HandleButtonProps {
+    /// Identifies the handle from frame to frame.
+    pub id: AttrValue,
+    /// The knob, in pixels of the layer.
+    pub knob: Knob,
+    /// Whether the handle's preview is shown.
+    pub is_shown: bool,
+    /// Called to show or hide the preview.
+    pub change: Callback<Change>,
+    /// The terminal's default namespace.
+    pub namespace: AttrValue,
+}
+
+/// Renders a transparent button over a knob, which turns solid while its preview is shown.
+#[component]
+pub fn HandleButton(props: &HandleButtonProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let button = use_node_ref();
+    // Decided when the finger lands, because focusing the button shows the preview before the click.
+    let is_first_tap = use_mut_ref(|| false);
+    let (knob, is_shown) = (&props.knob, props.is_shown);
+
+    let emitting = |change: fn(AttrValue) -> Change| {
+        let id = props.id.clone();
+        props.change.reform(move |()| change(id.clone()))
+    };
+    let (enter, leave, edit) =
+        (emitting(Change::Enter), emitting(Change::Leave), emitting(Change::Edit));
+
+    let activate = {
+        let (handle, namespace, enter) =
+            (knob.handle.clone(), props.namespace.clone(), enter.clone());
+        Callback::from(move |()| match (&handle.effect, handle.command("", &namespace)) {
+            (Effect::Edit { .. }, _) => edit.emit(()),
+            (_, Ok(line)) => {
+                // The button is about to disappear, and the focus would be lost with it.
+                if handle.kind == HandleKind::Delete {
+                    focus(".stage .canvas");
+                }
+                bus.run.emit(line);
+            }
+            (_, Err(_)) => enter.emit(()),
+        })
+    };
+
+    let onpointerdown = {
+        let is_first_tap = is_first_tap.clone();
+        let needs_preview = knob.handle.effect == Effect::Run && !is_shown;
+        Callback::from(move |event: PointerEvent| {
+            is_first_tap.replace(needs_preview && is_touch(&event));
+        })
+    };
+    let onclick = {
+        let (enter, activate, button) = (enter.clone(), activate.clone(), button.clone());
+        Callback::from(move |_: MouseEvent| {
+            // Safari doesn't focus a clicked button, and only losing the focus ends a tap's preview.
+            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+
+            if is_first_tap.take() { enter.emit(()) } else { activate.emit(()) }
+        })
+    };
+    let onkeydown = {
+        let leave = leave.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if is_shown && event.key() == "Escape" {
+                event.stop_propagation();
+                leave.emit(());
+            }
+            keep_activation_keys(event);
+        })
+    };
+
+    let target = knob.body.unwrap_or(knob.area);
+    let is_disabled = matches!(knob.handle.effect, Effect::Disabled(_));
+    html! {
+        <>
+            if let Some((area, text)) = &knob.chip {
+                <DraggableChip area={*area} text={text.clone()} preview={&enter} cancel={&leave} remove={activate} />
+            }
+            <button ref={button} type="button" class={classes!("handle", is_shown.then_some("hot"))} style={position(target)}
+                aria-label={knob.handle.label.clone()} aria-disabled={is_disabled.then_some("true")}
+                aria-describedby={is_shown.then_some(PREVIEW_ID)}
+                onpointerenter={on_hover(&enter)} onpointerleave={on_hover(&leave)}
+                onfocus={enter.reform(|_| ())} onblur={leave.reform(|_| ())} {onpointerdown} {onclick} {onkeydown}>
+                if is_shown && !is_disabled {
+                    <svg aria-hidden="true" style={position(knob.area.moved(-target.x, -target.y))}>
+                        <use href={format!("#{}", knob.icon)} />
+                    </svg>
+                }
+            </button>
+        </>
+    }
+}
+
+fn is_touch(event: &PointerEvent) -> bool {
+    event.pointer_type() == "touch"
+}
+
+/// Calls `callback` for a mouse or a pen. A finger doesn't hover.
+fn on_hover(callback: &Callback<()>) -> Callback<PointerEvent> {
+    let callback = callback.clone();
+    Callback::from(move |event: PointerEvent| {
+        if !is_touch(&event) {
+            callback.emit(());
+        }
+    })
+}

@@ -1,0 +1,65 @@
+//! Which handle shows its preview or its field.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+/// The handle whose preview is shown.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Shown {
+    /// The handle's ID.
+    pub id: Option<AttrValue>,
+    /// Whether its field is open.
+    pub is_editing: bool,
+}
+
+/// What the user did with a handle.
+pub enum Change {
+    /// Pointed at it, focused it or tapped it.
+    Enter(AttrValue),
+    /// Moved the pointer or the focus away from it.
+    Leave(AttrValue),
+    /// Opened its field.
+    Edit(AttrValue),
+    /// Submitted or canceled.
+    Close,
+}
+
+impl Reducible for Shown {
+    type Action = Change;
+
+    fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
+        match change {
+            Change::Edit(id) => Rc::new(Shown { id: Some(id), is_editing: true }),
+            Change::Close => Rc::default(),
+            // An open field stays, although it takes the focus from its own button.
+            _ if self.is_editing => self,
+            Change::Enter(id) => Rc::new(Shown { id: Some(id), is_editing: false }),
+            Change::Leave(id) if self.id.as_ref() == Some(&id) => Rc::default(),
+            Change::Leave(_) => self,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(changes: impl IntoIterator<Item = Change>, want: Option<&'static str>) {
+        let shown = changes.into_iter().fold(Rc::default(), Shown::reduce);
+        assert_eq!(shown.id, want.map(AttrValue::from));
+    }
+
+    #[test]
+    fn leaving_one_handle_keeps_the_preview_of_another() {
+        check([Change::Enter("a".into()), Change::Leave("a".into())], None);
+        check([Change::Enter("b".into()), Change::Leave("a".into())], Some("b"));
+    }
+
+    #[test]
+    fn a_field_stays_until_it_is_closed() {
+        let edit = || Change::Edit("a".into());
+        check([edit(), Change::Leave("a".into()), Change::Enter("b".into())], Some("a"));
+        check([edit(), Change::Close], None);
+    }
+}
