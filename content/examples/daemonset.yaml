@@ -1,21 +1,21 @@
 # after: 30s
-# says: fluent-bit has no Pod on node-4 because it doesn't tolerate a taint there.
+# says: fluent-bit has no Pod on node-3 because it doesn't tolerate a taint there.
 # symptom: daemonset/fluent-bit status.currentNumberScheduled
-# cause: kubectl taint node node-4 gpu=true:NoSchedule
-# repair: kubectl taint node node-4 gpu-
-# then: fluent-bit is ready on all 5 nodes.
+# cause: kubectl taint node node-3 gpu=true:NoSchedule
+# repair: kubectl taint node node-3 gpu-
+# then: fluent-bit is ready on all 4 nodes.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: daemonset
   title: Does a DaemonSet run on every node?
-cluster: {nodes: 5, provider: none, addons: [dns]}
+cluster: {nodes: 4, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: daemonset, focus: daemonset/fluent-bit}
 timeline:
-- {at: 10s, run: "kubectl taint node node-4 gpu=true:NoSchedule"}
-- {at: 10s, run: "kubectl taint node node-5 new=true:NoSchedule"}
-- {at: 29s, run: "kubectl taint node node-5 new-"}
+- {at: 10s, run: "kubectl taint node node-3 gpu=true:NoSchedule"}
+- {at: 10s, run: "kubectl taint node node-4 new=true:NoSchedule"}
+- {at: 29s, run: "kubectl taint node node-4 new-"}
 - at: 12s
   apply: |
     apiVersion: apps/v1
@@ -39,7 +39,7 @@ timeline:
     metadata:
       name: train
     spec:
-      nodeSelector: {kubernetes.io/hostname: node-4}
+      nodeSelector: {kubernetes.io/hostname: node-3}
       tolerations:
       - {key: gpu, operator: Exists}
       containers:

@@ -60,15 +60,38 @@ network-policy-label-pods = { $count ->
 
 ## daemonset
 
-daemonset-label-eligible = Ein Pod auf jedem geeigneten Node: { $eligible } von { $nodes }.
+daemonset-label-selector = Node-Selector
+daemonset-label-any-node = jeder Node
+daemonset-label-add-label = Label
+daemonset-label-control-plane = Control Plane
+daemonset-label-no-pod = Kein Pod
+daemonset-label-selector-mismatch = Labels passen nicht
+daemonset-label-affinity-mismatch = Affinity passt nicht
+daemonset-label-control-plane-taint = Control-Plane-Taint
+daemonset-label-taint = Taint { $taint }
+daemonset-label-tainted = Taint
+daemonset-label-not-selected = Nicht gewählt
+daemonset-label-other-pods = { $count ->
+    [one] 1 weiterer Pod
+   *[other] { $count } weitere Pods
+}
 
 ## statefulset
 
-statefulset-label-note = Jeder PVC gehört zu einem Pod-Namen und überlebt den Pod.
+statefulset-label-starts = Startet als { $position }.
+statefulset-label-stopping = Wird entfernt
+statefulset-label-updated = Aktualisiert
+statefulset-label-outdated = Alte Revision
+statefulset-label-updated-count = { $updated } aktualisiert
+statefulset-label-same-data = Die Daten sind noch da
+statefulset-label-same-volume = Dasselbe Volume
+statefulset-label-dns-name = Fester DNS-Name
+statefulset-label-hostname = Fester Hostname
+statefulset-label-no-claim = Noch kein PVC
+statefulset-label-empty = Keine Pods
 statefulset-label-removed = { $name } entfernt
 statefulset-label-retained = PVC bleibt erhalten
-statefulset-label-parallel = Parallel: Alle Pods starten zugleich.
-statefulset-label-ordered = Pods starten der Reihe nach und stoppen umgekehrt.
+statefulset-label-parallel = Parallel
 
 ## ingress
 
@@ -100,13 +123,48 @@ storage-label-default = Standard
 
 ## job
 
-job-label-retry = erneut { $when }
-job-label-backoff = Nächster Backoff: { $delays }
-job-label-failures = Fehlversuche
-job-label-limit = der Job scheitert
-job-label-done = { $done } von { $all } Completions
-job-label-completion = Completion { $number }
-job-label-waited = { $status }, nach { $time }
+job-label-retry = Erneut { $when }
+job-label-failures = { $count ->
+    [one] 1 Fehlschlag
+   *[other] { $count } Fehlschläge
+}
+job-label-done = { $done } von { $all ->
+    [one] 1 Completion
+   *[other] { $all } Completions
+}
+job-label-succeeded = { $done } erfolgreich
+job-label-parallelism = Parallelität
+job-label-at-a-time = { $count ->
+    [one] Ein Pod nach dem anderen
+   *[other] Bis zu { $count } Pods zugleich
+}
+job-label-indexed = Indexed
+job-label-failed = Fehlgeschlagen
+job-label-complete = Abgeschlossen
+job-label-suspended = Pausiert
+job-label-work-queue = Work Queue
+job-label-retry-completed = Wiederholt, fertig
+job-label-exit = { $status }, Exit { $code }
+job-label-not-run = Nie gestartet
+job-label-index = Index { $index }: { $status }
+job-label-pod-deleted = Fertig, Pod gelöscht
+job-label-restarts = { $count ->
+    [one] 1 Neustart
+   *[other] { $count } Neustarts
+}
+job-label-retries = { $failures }, { $count ->
+    [one] 1 Wiederholung
+   *[other] { $count } Wiederholungen
+} erlaubt
+job-label-per-index = { $retries } pro Index
+cronjob-label-schedule = Zeitplan
+cronjob-label-suspend = Pausieren
+cronjob-label-run-now = Jetzt starten
+cronjob-label-run = Start
+cronjob-label-manual = manuell
+cronjob-label-next = Nächster Job in
+cronjob-label-suspended = Pausiert
+cronjob-label-no-jobs = Keine Jobs
 
 ## hpa
 

@@ -5,20 +5,18 @@
 cronjob-view-history = Limits der Job-Historie: { $succeeded } erfolgreich, { $failed } fehlgeschlagen.
 cronjob-view-invalid = Der Zeitplan ist kein gültiger Cron-Ausdruck.
 cronjob-view-never = Der Zeitplan trifft auf kein Datum zu.
-cronjob-view-too-long = { $time }, zu lang
-cronjob-view-next = nächster
+cronjob-view-next = Nächster
+cronjob-view-waiting = Wartet
 cronjob-view-previous-running = voriger Job läuft noch
-cronjob-view-skipped = übersprungen
+cronjob-view-skipped = Ausgelassen
 cronjob-view-previous-was-running = voriger Job lief noch
-cronjob-view-was-suspended = CronJob war pausiert
-cronjob-view-no-job = kein Job
-cronjob-view-no-job-why = gelöscht oder Frist verpasst
-cronjob-view-hourly = stündlich
-cronjob-view-every-minute = jede Minute
-cronjob-view-every-minutes = alle { $step } Minuten
-cronjob-view-daily = täglich um { $time }
+cronjob-view-was-suspended = CronJob ist pausiert
+cronjob-view-no-job = Kein Job
+cronjob-view-hourly = Stündlich
+cronjob-view-every-minute = Jede Minute
+cronjob-view-every-minutes = Alle { $step } Minuten
+cronjob-view-daily = Täglich um { $time }
 cronjob-view-suspended = { $name } ist pausiert und erstellt keine Jobs.
-cronjob-view-resume = CronJob fortsetzen
 cronjob-view-next-run = Nächster Lauf in { $time }.
 cronjob-view-run-skipped = { $next } Der Lauf um { $time } fiel aus: concurrencyPolicy ist Forbid.
 cronjob-view-allow = Parallele Jobs erlauben
@@ -28,7 +26,7 @@ cronjob-view-last-failed = { $next } Der letzte Job ist fehlgeschlagen.
 ## daemonset
 
 daemonset-view-summary = ein Pod auf jedem passenden Node
-daemonset-view-not-tolerated = nicht toleriert
+daemonset-view-not-tolerated = Taint { $taint } nicht toleriert
 daemonset-view-not-selected = nicht ausgewählt
 daemonset-view-no-pod = noch kein Pod
 daemonset-view-tainted = { $name } hat keinen Pod auf { $node }, weil es dort einen Taint nicht toleriert.
@@ -36,11 +34,14 @@ daemonset-view-failing = { $name } ist auf { $ready } von { $total ->
     [one] 1 Node
    *[other] { $total } Nodes
 } bereit: { $status } auf { $node }.
-daemonset-view-untaint = Taint entfernen
 daemonset-view-selected = { $name } läuft auf { $have } von { $total ->
     [one] 1 Node
    *[other] { $total } Nodes
 }. Die übrigen wählt es nicht aus.
+daemonset-view-selected-workers = { $name } läuft auf { $have } von { $total ->
+    [one] 1 Worker
+   *[other] { $total } Workern
+}. Die anderen wählt es nicht aus.
 daemonset-view-starting = { $name } ist auf { $ready } von { $total ->
     [one] 1 Node
    *[other] { $total } Nodes
@@ -50,6 +51,12 @@ daemonset-view-ready = { $name } ist auf { $total ->
     [2] beiden Nodes
    *[other] allen { $total } Nodes
 } bereit.
+daemonset-view-ready-on-workers = { $name } ist auf { $total ->
+    [one] dem einzigen Worker
+    [2] beiden Workern
+   *[other] allen { $total } Workern
+} bereit. Ein Taint hält es von der Control Plane fern.
+daemonset-view-only-control-plane = { $name } hat keinen Pod: Es toleriert den Taint der Control Plane nicht.
 
 ## deployment
 
@@ -117,7 +124,6 @@ job-view-container-running = { $finished } ist fertig, aber { $running } läuft 
 job-view-container-running-why = Der Pod eines Jobs ist fertig, wenn alle Container beendet sind. Sidecar-Container zählen nicht.
 job-view-cannot-start = Ein Pod von { $name } kann nicht starten: { $status }.
 job-view-retry-in = in { $time }
-job-view-starting = startet
 job-view-backoff-limit = { $name } ist { $failed ->
     [one] einmal
    *[other] { $failed }-mal
@@ -129,6 +135,9 @@ job-view-all-complete = Alle { $completions } Completions waren erfolgreich.
 job-view-suspended = { $name } ist pausiert.
 job-view-resume = Job fortsetzen
 job-view-running = { $name } läuft.
+job-view-restart-limit = { $name } hat seine Container zu oft neu gestartet und das backoffLimit überschritten.
+job-view-no-parallelism = { $name } startet keine Pods, weil parallelism 0 ist.
+job-view-work-queue = { $name } ist eine Work Queue: Die Pods laufen, bis keine Arbeit mehr übrig ist.
 job-view-progress = { $done } von { $completions } Completions sind fertig.
 job-view-failures = { $progress } Fehlversuche: { $failed }, backoffLimit: { $limit }.
 
@@ -201,7 +210,6 @@ pod-view-creating = Der Pod startet: { $status }.
 ## shared
 
 shared-view-share = { $used } von { $all } { $unit }
-shared-view-now = jetzt
 shared-view-pods = { $count ->
     [one] 1 Pod
    *[other] { $count } Pods
@@ -220,14 +228,15 @@ shared-view-describe-pod = Pod untersuchen
 
 statefulset-view-failing = { $name }-{ $n } kann nicht starten.
 statefulset-view-not-ready = { $name }-{ $n } ist noch nicht bereit.
-statefulset-view-recreating = wird neu erstellt
 statefulset-view-blocked = { $name }-{ $n } startet nicht, deshalb müssen die folgenden Pods warten.
 statefulset-view-recreated-and-retained = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt. Der PVC von { $name }-{ $removed } bleibt.
 statefulset-view-recreated = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt.
+statefulset-view-updating = Das Pod-Template wurde geändert. { $updated } von { $wanted } Pods haben die neue Revision.
+statefulset-view-terminating = { $name }-{ $n } wird beendet. Sein Ersatz bekommt denselben Namen.
+statefulset-view-recreated-without-pvc = { $name }-{ $n } wird mit demselben Namen neu erstellt.
 statefulset-view-starting-with-pvc = { $name }-{ $n } startet mit festem Namen und eigenem PVC.
 statefulset-view-starting = { $name }-{ $n } startet. Die folgenden Pods warten, bis er bereit ist.
 statefulset-view-retained = { $name }-{ $n } ist entfernt, aber sein PersistentVolumeClaim bleibt.
-statefulset-view-scale-up = Bis { $name }-{ $n } hochskalieren
 statefulset-view-single-with-pvc = { $name }-{ $first } behält Namen und PVC, wenn er neu erstellt wird.
 statefulset-view-single = { $name }-{ $first } behält seinen Namen, wenn er neu erstellt wird.
 statefulset-view-ready-with-pvc = Jeder der { $wanted } Pods hat einen festen Namen und einen eigenen PersistentVolumeClaim.

@@ -60,15 +60,43 @@ network-policy-label-pods = { $count ->
 
 ## daemonset
 
-daemonset-label-eligible = Runs one Pod on each eligible node: { $eligible } of { $nodes }.
+daemonset-label-selector = Node selector
+daemonset-label-any-node = any node
+daemonset-label-add-label = label
+daemonset-label-control-plane = Control plane
+daemonset-label-no-pod = No Pod
+daemonset-label-selector-mismatch = Labels don't match
+daemonset-label-affinity-mismatch = Affinity doesn't match
+daemonset-label-control-plane-taint = Control plane taint
+daemonset-label-taint = Taint { $taint }
+daemonset-label-tainted = Tainted
+daemonset-label-not-selected = Not selected
+daemonset-label-other-pods = { $count ->
+    [one] 1 other Pod
+   *[other] { $count } other Pods
+}
 
 ## statefulset
 
-statefulset-label-note = Each PVC belongs to a Pod name and outlives the Pod.
+statefulset-label-starts = Starts { $position ->
+    [1] 1st
+    [2] 2nd
+    [3] 3rd
+   *[other] { $position }th
+}
+statefulset-label-stopping = Scaling down
+statefulset-label-updated = Updated
+statefulset-label-outdated = Old revision
+statefulset-label-updated-count = { $updated } updated
+statefulset-label-same-data = The data is still here
+statefulset-label-same-volume = The same volume
+statefulset-label-dns-name = Stable DNS name
+statefulset-label-hostname = Stable hostname
+statefulset-label-no-claim = No PVC yet
+statefulset-label-empty = No Pods
 statefulset-label-removed = { $name } removed
 statefulset-label-retained = PVC retained
-statefulset-label-parallel = Parallel: all Pods start at once.
-statefulset-label-ordered = Pods start in this order and stop in reverse.
+statefulset-label-parallel = In parallel
 
 ## ingress
 
@@ -100,13 +128,48 @@ storage-label-default = default
 
 ## job
 
-job-label-retry = retry { $when }
-job-label-backoff = Next backoff: { $delays }
-job-label-failures = Failed Pods
-job-label-limit = the Job fails
-job-label-done = { $done } of { $all } completions
-job-label-completion = Completion { $number }
-job-label-waited = { $status }, waited { $time }
+job-label-retry = Retry { $when }
+job-label-failures = { $count ->
+    [one] 1 failure
+   *[other] { $count } failures
+}
+job-label-done = { $done } of { $all ->
+    [one] 1 completion
+   *[other] { $all } completions
+}
+job-label-succeeded = { $done } succeeded
+job-label-parallelism = Parallelism
+job-label-at-a-time = { $count ->
+    [one] One Pod at a time
+   *[other] Up to { $count } Pods at a time
+}
+job-label-indexed = Indexed
+job-label-failed = Failed
+job-label-complete = Complete
+job-label-suspended = Suspended
+job-label-work-queue = Work queue
+job-label-retry-completed = Retry completed
+job-label-exit = { $status }, exit { $code }
+job-label-not-run = Never started
+job-label-index = Index { $index }: { $status }
+job-label-pod-deleted = Completed, Pod deleted
+job-label-restarts = { $count ->
+    [one] 1 restart
+   *[other] { $count } restarts
+}
+job-label-retries = { $failures }, { $count ->
+    [one] 1 retry
+   *[other] { $count } retries
+} allowed
+job-label-per-index = { $retries } per index
+cronjob-label-schedule = Schedule
+cronjob-label-suspend = Suspend
+cronjob-label-run-now = Run now
+cronjob-label-run = Run
+cronjob-label-manual = manual
+cronjob-label-next = Next Job in
+cronjob-label-suspended = Suspended
+cronjob-label-no-jobs = No Jobs
 
 ## hpa
 

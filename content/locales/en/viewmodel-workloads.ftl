@@ -5,20 +5,18 @@
 cronjob-view-history = Job history limits: { $succeeded } successful, { $failed } failed.
 cronjob-view-invalid = The schedule isn't a valid cron expression.
 cronjob-view-never = The schedule never matches a date.
-cronjob-view-too-long = { $time }, too long
-cronjob-view-next = next
+cronjob-view-next = Next
+cronjob-view-waiting = Waiting
 cronjob-view-previous-running = previous Job is still running
-cronjob-view-skipped = skipped
+cronjob-view-skipped = Skipped
 cronjob-view-previous-was-running = previous Job was still running
-cronjob-view-was-suspended = CronJob was suspended
-cronjob-view-no-job = no Job
-cronjob-view-no-job-why = deleted, or missed its deadline
-cronjob-view-hourly = every hour
-cronjob-view-every-minute = every minute
-cronjob-view-every-minutes = every { $step } minutes
-cronjob-view-daily = every day at { $time }
+cronjob-view-was-suspended = CronJob is suspended
+cronjob-view-no-job = No Job
+cronjob-view-hourly = Every hour
+cronjob-view-every-minute = Every minute
+cronjob-view-every-minutes = Every { $step } minutes
+cronjob-view-daily = Every day at { $time }
 cronjob-view-suspended = { $name } is suspended, so it creates no Jobs.
-cronjob-view-resume = Resume the CronJob
 cronjob-view-next-run = Next run in { $time }.
 cronjob-view-run-skipped = { $next } The { $time } run was skipped: concurrencyPolicy is Forbid.
 cronjob-view-allow = Allow concurrent Jobs
@@ -28,7 +26,7 @@ cronjob-view-last-failed = { $next } The last Job failed.
 ## daemonset
 
 daemonset-view-summary = runs one Pod on every eligible node
-daemonset-view-not-tolerated = not tolerated
+daemonset-view-not-tolerated = taint { $taint } isn't tolerated
 daemonset-view-not-selected = node not selected
 daemonset-view-no-pod = no Pod yet
 daemonset-view-tainted = { $name } has no Pod on { $node } because it doesn't tolerate a taint there.
@@ -36,10 +34,13 @@ daemonset-view-failing = { $name } is ready on { $ready } of { $total ->
     [one] 1 node
    *[other] { $total } nodes
 }: { $status } on { $node }.
-daemonset-view-untaint = Remove the taint
 daemonset-view-selected = { $name } runs on { $have } of { $total ->
     [one] 1 node
    *[other] { $total } nodes
+}. It doesn't select the others.
+daemonset-view-selected-workers = { $name } runs on { $have } of { $total ->
+    [one] 1 worker
+   *[other] { $total } workers
 }. It doesn't select the others.
 daemonset-view-starting = { $name } is ready on { $ready } of { $total ->
     [one] 1 node
@@ -50,6 +51,12 @@ daemonset-view-ready = { $name } is ready on { $total ->
     [2] both nodes
    *[other] all { $total } nodes
 }.
+daemonset-view-ready-on-workers = { $name } is ready on { $total ->
+    [one] the only worker
+    [2] both workers
+   *[other] all { $total } workers
+}. A taint keeps it off the control plane.
+daemonset-view-only-control-plane = { $name } has no Pod: it doesn't tolerate the control plane's taint.
 
 ## deployment
 
@@ -117,7 +124,6 @@ job-view-container-running = { $finished } has finished, but { $running } is sti
 job-view-container-running-why = A Job's Pod completes when all its containers exit. Sidecar containers don't count.
 job-view-cannot-start = A Pod of { $name } can't start: { $status }.
 job-view-retry-in = in { $time }
-job-view-starting = starting
 job-view-backoff-limit = { $name } failed { $failed ->
     [one] once
    *[other] { $failed } times
@@ -129,6 +135,9 @@ job-view-all-complete = All { $completions } completions have succeeded.
 job-view-suspended = { $name } is suspended.
 job-view-resume = Resume the Job
 job-view-running = { $name } is running.
+job-view-restart-limit = { $name } restarted its containers too often and exceeded its backoffLimit.
+job-view-no-parallelism = { $name } starts no Pods because its parallelism is 0.
+job-view-work-queue = { $name } is a work queue: its Pods run until they find no more work.
 job-view-progress = { $done } of { $completions } completions are done.
 job-view-failures = { $progress } { $failed ->
     [one] 1 Pod
@@ -204,7 +213,6 @@ pod-view-creating = The Pod is starting: { $status }.
 ## shared
 
 shared-view-share = { $used } of { $all } { $unit }
-shared-view-now = now
 shared-view-pods = { $count ->
     [one] 1 Pod
    *[other] { $count } Pods
@@ -223,14 +231,15 @@ shared-view-describe-pod = Describe the Pod
 
 statefulset-view-failing = { $name }-{ $n } can't start.
 statefulset-view-not-ready = { $name }-{ $n } isn't ready yet.
-statefulset-view-recreating = being recreated
 statefulset-view-blocked = { $name }-{ $n } can't start, so the Pods after it have to wait.
 statefulset-view-recreated-and-retained = { $name }-{ $n } is recreated with the same name and PVC. { $name }-{ $removed } is gone, but its PVC remains.
 statefulset-view-recreated = { $name }-{ $n } is recreated with the same name and PVC.
+statefulset-view-updating = The Pod template has changed. { $updated } of { $wanted } Pods have the new revision.
+statefulset-view-terminating = { $name }-{ $n } is terminating. Its replacement will have the same name.
+statefulset-view-recreated-without-pvc = { $name }-{ $n } is recreated with the same name.
 statefulset-view-starting-with-pvc = { $name }-{ $n } is starting with a stable name and its own PVC.
 statefulset-view-starting = { $name }-{ $n } is starting. The Pods after it wait until it's ready.
 statefulset-view-retained = { $name }-{ $n } is gone, but its PersistentVolumeClaim remains.
-statefulset-view-scale-up = Scale up to { $name }-{ $n }
 statefulset-view-single-with-pvc = { $name }-{ $first } keeps its name and its PVC when it's recreated.
 statefulset-view-single = { $name }-{ $first } keeps its name when it's recreated.
 statefulset-view-ready-with-pvc = Each of the { $wanted } Pods has a stable name and its own PersistentVolumeClaim.

@@ -96,6 +96,11 @@ fn workload(pod: &Rc<Item>) -> &str {
     pod.label.rsplit_once('-').map_or(&pod.label, |(workload, _)| workload)
 }
 
+/// Returns whether an item is the outline of a missing object.
+pub fn is_outline(item: &Item) -> bool {
+    item.key.starts_with(WANTED)
+}
+
 /// Styles the outlines in a scene, and flags the items in the wrong state.
 pub fn mark(scene: &mut Scene, board: &Board) {
     for part in &mut scene.parts {

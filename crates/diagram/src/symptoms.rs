@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::application::{CallStatus, MapItem, ProblemSource, Role};
+use protocol::model::daemonset::Exclusion;
 use protocol::model::ingress::Hop;
 use protocol::model::labels::Label;
 use protocol::{Fit, Item, Kind, Model, Op, State, StatusIcon, View, ViewFrame};
@@ -98,7 +99,9 @@ fn conceal_model(item: &mut Item) {
         Model::Label(label @ Label::Mistaken) => *label = Label::Differs,
         Model::Route(route) => route.fails_at = route.fails_at.and(Some(Hop::Service)),
         Model::DaemonNode(node) => {
-            node.taint.clear();
+            node.exclusion = node.exclusion.as_ref().map(|_| Exclusion::Hidden);
+            node.labels.clear();
+            item.handles.clear();
             item.state.note.clear();
         }
         Model::Grant(grant) if grant.access.is_none() => {

@@ -59,14 +59,16 @@ pub enum Model {
     Rollout(Box<deployment::Rollout>),
     Revision(Box<deployment::Revision>),
     DaemonSet(daemonset::DaemonSet),
-    DaemonNode(daemonset::DaemonNode),
+    DaemonNode(Box<daemonset::DaemonNode>),
+    /// A Pod that is only context for the diagram's subject.
+    BackgroundPod,
     StatefulSet(Box<statefulset::StatefulSet>),
     Replica(statefulset::Replica),
     Job(Box<job::Job>),
     Completion(job::Completion),
     Attempt(job::Attempt),
     CronJob(Box<cronjob::CronJob>),
-    CronRun(cronjob::Run),
+    CronRun(Box<cronjob::Run>),
     Autoscaler(Box<autoscaler::Autoscaler>),
     Series(autoscaler::Series),
 

@@ -1,6 +1,6 @@
 //! Tests how the CronJob diagram shows scheduled runs whose Jobs start late.
 
-use protocol::{Kind, Start, View};
+use protocol::{Start, View};
 
 use crate::host_tests::Page;
 
@@ -31,7 +31,8 @@ fn check(at: &str, want: &str) {
     let mut page = Page::open(Start::File(FILE.replace("OPENS", at)));
     page.look_at(View::CronJob);
     page.pass(500.0);
-    let firings = page.items[&View::CronJob].values().filter(|item| item.kind == Kind::Cell);
+    let firings =
+        page.items[&View::CronJob].values().filter(|item| item.key.starts_with("firing/"));
     let mut actual: Vec<String> =
         firings.map(|item| format!("{} {}", item.name, item.state.word)).collect();
     actual.sort();
@@ -40,8 +41,8 @@ fn check(at: &str, want: &str) {
 
 #[test]
 fn a_late_run_is_skipped_only_when_a_later_one_replaces_it() {
-    check("2m20s", "00:02 waiting, 00:03 next");
-    check("2m50s", "00:03 next");
-    check("3m20s", "00:03 waiting, 00:04 next");
-    check("4m30s", "00:03 skipped, 00:05 next");
+    check("2m20s", "00:02 Waiting, 00:03 Next");
+    check("2m50s", "00:03 Next");
+    check("3m20s", "00:03 Waiting, 00:04 Next");
+    check("4m30s", "00:03 Skipped, 00:05 Next");
 }

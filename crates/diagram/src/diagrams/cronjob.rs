@@ -1,177 +1,281 @@
-//! Lays out the CronJob diagram: a timeline, with a card hanging from it for each Job and for each
-//! scheduled time that has none.
+//! Lays out the CronJob diagram: the CronJob, a time axis, and a region for each run. Time goes from
+//! left to right, or in a narrow pane from top to bottom.
+
+mod timeline;
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Listing, StatusIcon};
+use i18n::t;
+use protocol::model::cronjob::{self as model, CronJob, Outcome};
+use protocol::model::job::{Job, Phase};
+use protocol::{HandleKind, Item, Kind, Listing, Model, StatusIcon};
 
-use super::area::{Area, MORE_H, children, left_out, listing, model, more_row, unsent};
-use super::axis::Axis;
-use super::pills::{TITLE_H, header_card, tone};
-use super::severity;
+use super::area::{children, listing, model, unsent};
+use super::fitting::hide;
+use super::header::{Field, Header};
+use super::job::completions::Completions;
+use super::job::{look, progress_text};
+use crate::area::Area;
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{begin, fit, width_of};
+use crate::shapes::{Control, Heading, Look, REGION_RADIUS};
+use crate::text::{fit, width_of};
+use timeline::Timeline;
 
-const HEADER_H: f64 = TITLE_H + 44.0;
-/// The height of the timeline: the marker for the current time, the ruler and the bars of the runs.
-const TIMELINE_H: f64 = 66.0;
-const GAP: f64 = 6.0;
+/// Below this width, and from this height below the header, the runs are stacked.
+const STACKED_BELOW_W: f64 = 500.0;
+const STACKED_FROM_H: f64 = 200.0;
+const GAP: f64 = 10.0;
+const PADDING: f64 = 9.0;
+const JOB_H_MIN: f64 = 72.0;
+const JOB_W_MAX: f64 = 420.0;
+
+/// A Job, or a scheduled time without one.
+#[derive(Clone, Copy)]
+struct Run<'a> {
+    item: &'a Rc<Item>,
+    model: &'a model::Run,
+}
+
+impl<'a> Run<'a> {
+    fn job(self) -> Option<&'a Job> {
+        match &self.model.outcome {
+            Outcome::Scheduled(job) | Outcome::Manual(job) => Some(job),
+            Outcome::NoJob | Outcome::Upcoming => None,
+        }
+    }
+
+    fn is_upcoming(self) -> bool {
+        self.model.outcome == Outcome::Upcoming
+    }
+
+    /// Returns the minimum width of the run's region, or its height when stacked.
+    fn length(self, board: &Board, body: Area, is_stacked: bool) -> f64 {
+        match (self.job(), is_stacked) {
+            (Some(_), true) => 100.0,
+            (None, true) => 52.0,
+            (Some(job), false) => {
+                let title_w = width_of(&progress_text(job), "t13 b") + 56.0;
+                let pods_w = Completions::of(board, self.item, job).named_w();
+                (title_w.max(pods_w) + 2.0 * PADDING).min(body.w * 0.66)
+            }
+            (None, false) if self.is_upcoming() => (body.w * 0.16).clamp(100.0, 170.0),
+            (None, false) => 120.0,
+        }
+    }
+}
 
 /// Lays out the CronJob diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(cron) = children(board, None, Kind::CronJob).next() else { return scene };
-    let (model, area, parent) =
-        (model!(cron, CronJob), Area::of(board, size), Some(cron.key.as_str()));
-    header_card(
-        &mut scene,
-        cron,
-        Area { h: HEADER_H, ..area },
-        ["CronJob", &model.schedule],
-        &|painter| {
-            painter.text(10.0, TITLE_H + 18.0, begin(&model.summary, area.w - 20.0, "t12"), "t12");
-            painter.text(
-                10.0,
-                TITLE_H + 35.0,
-                begin(&model.history, area.w - 20.0, "t12"),
-                "t12 q",
-            );
-        },
-    );
-    let top = area.y + HEADER_H + 8.0;
-    if model.to <= model.from {
-        return area.finish(scene, board, top);
-    }
-    let (from, to) = ((model.from as f64, area.x + 20.0), (model.to as f64, area.right() - 20.0));
-    let axis = Axis { from, to, now: model.now as f64 };
-    ruler(scene.painter(), &axis, area.below(top));
-    let runs: Vec<&Rc<Item>> =
-        children(board, parent, Kind::Cell).chain(children(board, parent, Kind::Job)).collect();
-    let all = Listing { filter: cron.name.clone(), ..listing("Job", &cron.namespace, "") };
-    let unsent = unsent(board, parent, all);
-    let mut lanes = area.below(top + TIMELINE_H + 10.0);
-    let mut cards = place(&runs, &axis, lanes);
-    if cards.len() < runs.len() || unsent.hidden > 0 {
-        // Place failing Jobs and missed runs first, then the most recent ones. A time before the
-        // oldest Job has probably only lost its Job to the history limit.
-        let oldest = children(board, parent, Kind::Job).map(|job| model!(job, CronRun).from).min();
-        let mut ranked = runs.clone();
-        base::sort::by_key(&mut ranked, |run| {
-            let from = model!(run, CronRun).from;
-            let urgency = match run.kind {
-                Kind::Job => severity(run),
-                _ => u8::from(run.state.mark != StatusIcon::Plain && Some(from) > oldest),
-            };
-            std::cmp::Reverse((urgency, from))
-        });
-        lanes.h -= MORE_H;
-        cards = place(&ranked, &axis, lanes);
-    }
-    for run in &runs {
-        let card = cards.iter().find(|(placed, _)| placed.key == run.key).map(|(_, at)| *at);
-        bar(scene.painter(), &axis, run, top + TIMELINE_H - 10.0, card);
-    }
-    for (run, at) in &cards {
-        card(&mut scene, run, *at);
-    }
-    let bottom = cards.iter().map(|(_, at)| at.bottom()).fold(lanes.y, f64::max);
-    let hidden = left_out(&scene, &mut children(board, parent, Kind::Job), unsent);
-    let y = more_row(&mut scene, area, bottom, &[("Jobs", hidden)]);
-    area.finish(scene, board, y)
-}
+    let Some(item) = children(board, None, Kind::CronJob).next() else { return scene };
+    let (cron, area) = (model!(item, CronJob), Area::of(board, size));
 
-/// Formats microseconds since the start as a time of day. The cluster starts at midnight.
-fn clock(at: f64, with_seconds: bool) -> String {
-    let seconds = (at / 1e6) as u64 % 86_400;
-    let time = format!("{:02}:{:02}", seconds / 3_600, seconds / 60 % 60);
-    if with_seconds || !seconds.is_multiple_of(60) {
-        format!("{time}:{:02}", seconds % 60)
-    } else {
-        time
-    }
-}
+    let card = header(item, &cron, area).draw(&mut scene, board, area);
+    let below = area.below(card.bottom() + 8.0);
+    let is_stacked = area.w < STACKED_BELOW_W && below.h >= STACKED_FROM_H;
+    let (timeline, body) = Timeline::split(below, is_stacked);
+    let body = body.at_least(JOB_H_MIN);
 
-/// Draws the ruler with the current time above it.
-fn ruler(painter: &mut Painter, axis: &Axis, area: Area) {
-    let (top, bottom) = (area.y + 24.0, area.y + TIMELINE_H);
-    painter.rect(area.x, top, area.w, bottom - top, 8.0, "fill-time-soft");
-    let now = axis.x(axis.now);
-    for at in axis.ticks(72.0) {
-        let (x, text) = (axis.x(at), clock(at, false));
-        painter.down(x, top + 20.0, bottom, "time-line hair grid");
-        if (x - now).abs() > width_of(&text, "t12 b") / 2.0 + 2.0 {
-            painter.text(x, top + 15.0, text, "t12 b time m");
+    let all = runs(board, item);
+    if all.is_empty() {
+        scene.painter().region(below.at_least(JOB_H_MIN), Look::Absent);
+        scene.painter().paragraph(below.at_least(JOB_H_MIN), t!("cronjob-label-no-jobs"), "t15 q");
+        return area.finish(scene, board, body.bottom());
+    }
+    let placed = place(board, &all, body, is_stacked);
+
+    let table = Listing { filter: item.name.clone(), ..listing("Job", &item.namespace, "") };
+    let mut hidden = unsent(board, Some(&item.key), table);
+    let is_placed = |run: &Run<'_>| placed.iter().any(|(shown, _)| shown.item.key == run.item.key);
+    for run in all.iter().filter(|run| run.job().is_some() && !is_placed(run)) {
+        hide(&mut hidden, run.item);
+    }
+    timeline.draw(&mut scene, &cron, &placed, hidden);
+
+    for (run, area) in placed {
+        match run.job() {
+            Some(job) => draw_job(&mut scene, board, run.item, job, area),
+            None => scene.object(run.item, area, REGION_RADIUS, &mut |painter, area| {
+                painter.region(area, Look::Absent);
+                match run.is_upcoming() {
+                    true => draw_upcoming(painter, &cron, area),
+                    false => draw_no_job(painter, run.item, area),
+                }
+            }),
         }
     }
-    let text = clock(axis.now, true);
-    let w = width_of(&text, "t12 b") + 14.0;
-    let left = (now - w / 2.0).clamp(area.x, area.right() - w);
-    painter.down(now, area.y + 20.0, bottom, "time-line");
-    painter.rect(left, area.y, w, 20.0, 4.0, "fill-time");
-    painter.text(left + w / 2.0, area.y + 14.5, text, "t12 b m text-on-fill");
+    area.finish(scene, board, body.bottom())
 }
 
-/// Returns the two lines of a run's card.
-fn texts(run: &Item) -> [String; 2] {
-    match run.kind {
-        Kind::Job => [run.name.clone(), run.state.word.clone()],
-        _ => [format!("{} {}", run.name, run.state.word), run.state.note.clone()],
-    }
-}
+fn header<'a>(item: &'a Rc<Item>, cron: &'a CronJob, area: Area) -> Header<'a> {
+    /// From this width, the schedule's description follows its chip instead of labeling it.
+    const CAPTION_FROM_W: f64 = 840.0;
 
-/// Gives each run, in order, the first lane with space below its time. Omits runs that find none.
-fn place<'a>(runs: &[&'a Rc<Item>], axis: &Axis, area: Area) -> Vec<(&'a Rc<Item>, Area)> {
-    let h = if area.h > 240.0 { 48.0 } else { 38.0 };
-    let lanes = (((area.h + GAP) / (h + GAP)) as usize).max(1);
-    let mut cards: Vec<(&Rc<Item>, Area)> = Vec::new();
-    for run in runs {
-        let [first, second] = texts(run);
-        let w = (width_of(&first, "t12 b").max(width_of(&second, "t12")) + 40.0)
-            .min((area.w * 0.55).min(260.0));
-        let x = (axis.x(model!(run, CronRun).from as f64) - 17.0).clamp(area.x, area.right() - w);
-        let mut free = (0..lanes).map(|lane| Area { x, y: area.y + lane as f64 * (h + GAP), w, h });
-        let touches =
-            |a: &Area, b: &Area| a.y == b.y && a.x < b.right() + GAP && b.x < a.right() + GAP;
-        let at = free.find(|at| !cards.iter().any(|(_, other)| touches(at, other)));
-        cards.extend(at.map(|at| (*run, at)));
-    }
-    cards
-}
-
-/// Draws a run's duration on the ruler at `y`, and the line down to its card.
-fn bar(painter: &mut Painter, axis: &Axis, run: &Item, y: f64, card: Option<Area>) {
-    let time = model!(run, CronRun);
-    if (time.to as f64) < axis.from.0 {
-        return;
-    }
-    let (from, to) = (axis.x(time.from as f64), axis.x(time.to as f64));
-    if let Some(card) = card {
-        painter.down(from, y, card.y, if run.kind == Kind::Job { "edge" } else { "edge gone" });
-    }
-    let class = match run.state.mark {
-        _ if run.kind != Kind::Job => return painter.circle(from, y - 2.0, 4.0, "marker-empty"),
-        StatusIcon::Failed => "fill-failed",
-        StatusIcon::Creating => "fill-ready",
-        _ => "fill-succeeded",
+    let schedule = Control::chip(&cron.schedule, item.handle(HandleKind::Schedule));
+    let mut fields = match cron.description.as_str() {
+        "" => vec![Field { label: t!("cronjob-label-schedule"), control: schedule }],
+        words if area.w < CAPTION_FROM_W => vec![Field { label: words, control: schedule }],
+        words => vec![
+            Field { label: "", control: schedule },
+            Field { label: "", control: Control::Caption(words) },
+        ],
     };
-    painter.rect(from - 1.0, y - 7.0, (to - from).max(6.0), 10.0, 3.0, class);
+
+    let suspend =
+        Control::Switch { is_on: cron.is_suspended, handle: item.handle(HandleKind::Suspend) };
+    // On a phone, the short label keeps the controls in one row.
+    let label = if area.w < 400.0 { t!("cronjob-label-run") } else { t!("cronjob-label-run-now") };
+    let run_now = Control::Button { label, handle: item.handle(HandleKind::RunNow) };
+    fields.push(Field { label: t!("cronjob-label-suspend"), control: suspend });
+    fields.push(Field { label: "", control: run_now });
+    Header { fields, ..Header::new(item, "CronJob") }
 }
 
-fn card(scene: &mut Scene, run: &Rc<Item>, Area { x, y, w, h }: Area) {
-    let ([first, second], mark) = (texts(run), run.state.mark);
-    scene.item(run, [x, y, w, h, 8.0], "workload", |painter| {
-        match run.kind {
-            Kind::Job => painter.card([0.0, 0.0, w, h], 0.0, mark),
-            _ => painter.rect(0.0, 0.0, w, h, 8.0, "tray"),
+/// Returns the runs, newest first.
+fn runs<'a>(board: &'a Board, cron: &Item) -> Vec<Run<'a>> {
+    let of_kind = |kind| children(board, Some(&cron.key), kind);
+    let run = |item: &'a Rc<Item>| match &item.model {
+        Model::CronRun(model) => Some(Run { item, model }),
+        _ => None,
+    };
+    let mut runs: Vec<Run<'a>> =
+        of_kind(Kind::Job).chain(of_kind(Kind::Cell)).filter_map(run).collect();
+    base::sort::by_key(&mut runs, |run| std::cmp::Reverse(run.model.at));
+    runs
+}
+
+/// Chooses the runs that fit, and returns them with their regions, oldest first.
+fn place<'a>(board: &Board, all: &[Run<'a>], body: Area, is_stacked: bool) -> Vec<(Run<'a>, Area)> {
+    let length = |run: &Run<'_>| run.length(board, body, is_stacked);
+    let mut spare = GAP + if is_stacked { body.h } else { body.w };
+    let mut shown: Vec<Run<'a>> = Vec::new();
+    let mut is_full = false;
+    for run in by_importance(all) {
+        // An older Job never takes the place that a newer one didn't get.
+        let fits = length(&run) + GAP <= spare && !(is_full && run.job().is_some());
+        is_full |= !fits && run.job().is_some();
+        if fits {
+            spare -= length(&run) + GAP;
+            shown.push(run);
         }
-        match mark {
-            StatusIcon::Plain => painter.glyph("k-cronjob", 9.0, h / 2.0 - 8.0, 16.0),
-            _ => painter.mark(mark, 10.0, h / 2.0 - 7.0, 14.0),
+    }
+    base::sort::by_key(&mut shown, |run| run.model.at);
+
+    // The Jobs share the spare space, and the last run takes what they can't use.
+    let jobs = shown.iter().filter(|run| run.job().is_some()).count().max(1);
+    let grown = |run: &Run<'_>| match run.job() {
+        Some(_) => (length(run) + spare / jobs as f64).min(JOB_W_MAX),
+        None => length(run),
+    };
+    let mut lengths: Vec<f64> = shown.iter().map(grown).collect();
+    let unused = spare + shown.iter().map(length).sum::<f64>() - lengths.iter().sum::<f64>();
+    if let Some(last) = lengths.last_mut() {
+        *last += unused;
+    }
+
+    let areas = if is_stacked { body.rows(&lengths, GAP) } else { body.columns(&lengths, GAP) };
+    shown.into_iter().zip(areas).collect()
+}
+
+/// Orders runs by how much they deserve space: the next run and the latest Job, then the latest run
+/// without a Job, then running and failed Jobs, then the rest from the newest to the oldest.
+fn by_importance<'a>(all: &[Run<'a>]) -> Vec<Run<'a>> {
+    let (mut jobs, mut skipped) = (0, 0);
+    let rank = |run: &Run<'a>| {
+        let rank = match run.job() {
+            None if run.is_upcoming() => 0,
+            None => {
+                skipped += 1;
+                // More than two would only repeat the same reason.
+                *[2, 5].get(skipped - 1)?
+            }
+            Some(job) => {
+                jobs += 1;
+                match job.phase {
+                    _ if jobs == 1 => 1,
+                    Phase::Running | Phase::Failed => 3,
+                    Phase::Suspended | Phase::Complete => 4,
+                }
+            }
+        };
+        Some((rank, *run))
+    };
+
+    let mut ranked: Vec<(u8, Run<'a>)> = all.iter().filter_map(rank).collect();
+    base::sort::by_key(&mut ranked, |(rank, _)| *rank);
+    ranked.into_iter().map(|(_, run)| run).collect()
+}
+
+fn draw_job(scene: &mut Scene, board: &Board, item: &Rc<Item>, job: &Job, area: Area) {
+    let title_h = if area.h >= 190.0 { 52.0 } else { 42.0 };
+    scene.object(item, area, REGION_RADIUS, &mut |painter, area| {
+        painter.region(area, look(job));
+
+        let (title, _) = area.inset(PADDING + 1.0).split_top(title_h, 0.0);
+        let (mark, text) = title.split_right(20.0, 4.0);
+        if matches!(job.phase, Phase::Complete | Phase::Failed) {
+            painter.mark(item.state.mark, mark.x, mark.center_y() - mark.w / 2.0, mark.w);
         }
-        let baseline = h / 2.0 + if second.is_empty() { 4.5 } else { -3.0 };
-        painter.text(31.0, baseline, fit(&first, w - 38.0, "t12 b"), "t12 b");
-        painter.text(31.0, h / 2.0 + 12.0, begin(&second, w - 38.0, "t12"), tone(mark));
+
+        let caption_w = text.w - 32.0;
+        let mut caption = format!("Job {}", item.name);
+        if width_of(&caption, "t12") > caption_w {
+            caption = fit(&item.name, caption_w, "t12");
+        }
+        let heading = Heading { glyph: "k-job", caption: &caption, name: &progress_text(job) };
+        painter.heading(text.centered(text.w, 36.0), heading);
     });
+
+    let (_, pods) = area.inset(PADDING).split_top(title_h, 0.0);
+    Completions::of(board, item, job).draw(scene, pods);
+}
+
+/// Draws the countdown to the next run.
+fn draw_upcoming(painter: &mut Painter, cron: &CronJob, area: Area) {
+    let (caption, value, color) = match cron.is_suspended {
+        true => (t!("cronjob-label-no-jobs"), t!("cronjob-label-suspended"), "q"),
+        false => (t!("cronjob-label-next"), cron.countdown.as_str(), "time"),
+    };
+    let text_w = area.w - 12.0;
+    let sizes = [("t28", 72.0), ("t20", 0.0), ("t15", 0.0)].into_iter();
+    let mut fitting =
+        sizes.filter(|(size, h)| *h <= area.h && width_of(value, &format!("{size} b")) <= text_w);
+    let size = fitting.next().map_or("t12", |(size, _)| size);
+
+    let has_icon = area.h >= 130.0;
+    let (x, y) = (area.center_x(), area.center_y() + if has_icon { 20.0 } else { 0.0 });
+    if has_icon && cron.is_suspended {
+        painter.mark(StatusIcon::Off, x - 15.0, y - 68.0, 30.0);
+    } else if has_icon {
+        painter.glyph_as("h-clock", x - 19.0, y - 72.0, (38.0, 38.0), "line-icon time-ink");
+    }
+    let pitch = if area.h >= 72.0 { 15.0 } else { 10.0 };
+    painter.label_if_fits((x, y - pitch - 1.0), text_w, caption, "t13 q m");
+    painter.label((x, y + pitch - 1.0), text_w, value, &format!("{size} b m {color}"));
+}
+
+/// Draws why a scheduled time has no Job.
+fn draw_no_job(painter: &mut Painter, item: &Item, area: Area) {
+    let state = &item.state;
+    let note_h = if state.note.is_empty() { 0.0 } else { (area.h - 30.0).min(50.0) };
+    let icon_h = if area.h >= 130.0 { 34.0 } else { 0.0 };
+    let (icon, text) =
+        area.inset(7.0).centered(area.w, icon_h + 20.0 + note_h).split_top(icon_h, 0.0);
+    let (word, note) = text.split_top(20.0, 0.0);
+
+    if icon_h > 0.0 {
+        painter.mark(state.mark, icon.center_x() - 13.0, icon.y, 26.0);
+    }
+    let color = if state.mark == StatusIcon::Pending { "text-warning" } else { "" };
+    painter.label(
+        (word.center_x(), word.center_y()),
+        word.w,
+        &state.word,
+        &format!("t15 b m {color}"),
+    );
+    if note_h >= 49.0 || width_of(&state.note, "t12") <= note.w {
+        painter.paragraph(note, &state.note, "t12 q");
+    }
 }

@@ -1,136 +1,167 @@
-//! Lays out the DaemonSet diagram: a panel per node, with the daemon Pod or the reason that the node
-//! has none.
+//! Lays out the DaemonSet diagram: the DaemonSet above a region for each node. If the regions don't
+//! fit, the nodes with a problem keep theirs, and the others become squares.
+
+mod node;
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, Model, StatusIcon};
+use protocol::model::daemonset::{DaemonSet, Exclusion};
+use protocol::{HandleKind, Item, Kind, Overflow};
 
-use super::area::{Area, children, left_out, listing, model, more_row, of_kind, unsent};
-use super::pills::{Pill, TITLE_H, dot, header_card, pill, short_name, status, tone};
+use super::area::{MORE_H, children, listing, model, more_row, of_kind, unsent};
+use super::fitting::{TileSpec, slots};
+use super::header::{Field, Header};
 use super::severity;
-use super::tiles::{Tile, slots};
+use crate::area::{Area, count_fitting};
 use crate::board::Board;
-use crate::painter::Painter;
-use crate::scene::{Scene, Size};
-use crate::text::{begin, fit};
+use crate::goals::is_outline;
+use crate::scene::{Folding, Scene, Size};
+use crate::shapes::{ChipFill, Control, Look};
+use node::{Needs, Node};
 
-const HEADER_H: f64 = TITLE_H + 28.0;
-/// The sizes of a node. The last has a line of text in place of the Pod's pill.
-const NODES: [Tile; 4] = [
-    Tile::new(200.0, 84.0, 14.0),
-    Tile::new(160.0, 70.0, 8.0),
-    Tile::new(130.0, 70.0, 6.0),
-    Tile::new(104.0, 42.0, 6.0),
-];
+const GAP: f64 = 10.0;
+/// The smallest region, and the gap between such regions.
+const SMALL: (f64, f64) = (96.0, 46.0);
+const SMALL_GAP: f64 = 5.0;
+/// More nodes than this in the smallest regions would be a wall of shortened names.
+const SMALL_COUNT_MAX: usize = 16;
+/// The sizes of a node that is only a square around its Pod's dot, largest first.
+const SQUARE_SIZES: [f64; 4] = [48.0, 40.0, 33.0, 27.0];
+const SQUARE_MIN: f64 = 22.0;
+const SQUARE_GAP: f64 = 3.0;
 
 /// Lays out the DaemonSet diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = children(board, None, Kind::DaemonSet).next() else { return scene };
     let (model, area) = (model!(set, DaemonSet), Area::of(board, size));
-    let ready = t!("workload-label-ready", ready = model.ready, all = model.eligible);
-    header_card(&mut scene, set, Area { h: HEADER_H, ..area }, ["DaemonSet", &ready], &|painter| {
-        let text = t!("daemonset-label-eligible", eligible = model.eligible, nodes = model.nodes);
-        painter.text(10.0, TITLE_H + 18.5, begin(&text, area.w - 20.0, "t12"), "t12 q");
-    });
-    let grid = area.below(area.y + HEADER_H + 22.0);
-    let nodes = slots(board, None, Kind::Node);
-    let priority = |node: &Rc<Item>| match daemon_pod(board, node) {
-        Some(pod) => 2 * severity(pod).max(severity(node)),
-        None => (2 * severity(node)).max(u8::from(!model!(node, DaemonNode).taint.is_empty())),
+
+    let card = header(set, &model).draw(&mut scene, board, area);
+    let nodes = nodes(board);
+    let is_roomy = area.bottom() - card.bottom() >= 250.0 && nodes.len() <= 12;
+    let arrow_h = if is_roomy { 28.0 } else { 14.0 };
+    let body = area.below(card.bottom() + arrow_h).at_least(SMALL.1 + MORE_H);
+
+    let unsent_nodes = unsent(board, None, listing("Node", "", ""));
+    let needs = Needs::of(&nodes);
+    let Some(areas) = place(nodes.len(), needs, body).filter(|_| unsent_nodes.hidden == 0) else {
+        draw_folded(&mut scene, nodes.into_iter().flatten().collect(), needs, body, unsent_nodes);
+        return area.finish(scene, board, body.bottom());
     };
-    let priorities: Vec<_> = nodes.iter().map(|slot| slot.map(priority)).collect();
-    let unsent = unsent(board, None, listing("Node", "", ""));
-    let tile = NODES[Tile::level(&NODES, grid, nodes.len())];
-    let placed = tile.arrange(grid, &priorities, unsent.hidden > 0);
-    for (node, at) in placed.tiles.iter().filter_map(|(i, at)| Some((nodes[*i]?, *at))) {
-        let pod = daemon_pod(board, node);
-        if at.y == grid.y {
-            let class = if pod.is_some() { "edge arrow" } else { "edge gone" };
-            scene.painter().down(at.x + at.w / 2.0, area.y + HEADER_H, at.y, class);
-        }
-        node_tray(&mut scene, node, pod, at);
-    }
-    for (node, (x, y)) in placed.dots.iter().filter_map(|(i, at)| Some((nodes[*i]?, *at))) {
-        let pod = daemon_pod(board, node);
-        scene.item(node, [x - 1.0, y - 1.0, 18.0, 18.0, 4.0], "node", |painter| {
-            painter.rect(
-                0.0,
-                0.0,
-                18.0,
-                18.0,
-                4.0,
-                if severity(node) > 0 { "fill-failed-soft" } else { "fill-track" },
-            );
-        });
-        if let Some(pod) = pod {
-            dot(&mut scene, pod, (x, y), pod.state.mark);
+
+    for (node, area) in nodes.iter().zip(areas) {
+        let Some(node) = node else { continue };
+        let pill = node.draw(&mut scene, area, needs);
+
+        let is_first_row = area.y < body.y + 1.0;
+        if is_first_row && node.model.exclusion.is_none() {
+            let x = pill.center_x();
+            scene.painter().arrow(&[(x, card.bottom()), (x, pill.y)], node.arrow_look());
         }
     }
-    let mut hidden = left_out(&scene, &mut of_kind(board, Kind::Node), unsent);
-    // A node also counts as failing if its Pod is.
-    let is_hidden = |node: &&Rc<Item>| scene.figure(&node.key).is_none() && severity(node) == 0;
-    let pods =
-        of_kind(board, Kind::Node).filter(is_hidden).filter_map(|node| daemon_pod(board, node));
-    hidden.failing += pods.filter(|pod| severity(pod) > 0).count() as u32;
-    let y = more_row(&mut scene, area, placed.bottom, &[("Nodes", hidden)]);
-    area.finish(scene, board, y)
+    area.finish(scene, board, body.bottom())
 }
 
-/// Returns the DaemonSet's Pod on a node.
-fn daemon_pod<'a>(board: &'a Board, node: &Item) -> Option<&'a Rc<Item>> {
-    children(board, Some(&node.key), Kind::Pod).next()
+fn header<'a>(set: &'a Rc<Item>, model: &DaemonSet) -> Header<'a> {
+    let (text, fill) = match model.node_selector.as_str() {
+        "" => (t!("daemonset-label-any-node"), ChipFill::Empty),
+        selector => (selector, ChipFill::Solid),
+    };
+    let selector =
+        Control::Chip { text: text.into(), fill, handle: set.handle(HandleKind::Selector) };
+    Header {
+        fields: vec![Field { label: t!("daemonset-label-selector"), control: selector }],
+        status: t!("workload-label-ready", ready = model.ready, all = model.eligible),
+        ..Header::new(set, "DaemonSet")
+    }
 }
 
-fn node_tray(
+/// Returns the nodes by position. `None` is the position of a node that has been deleted.
+fn nodes(board: &Board) -> Vec<Option<Node<'_>>> {
+    let slots = slots(board, None, &[Kind::Node]).into_iter();
+    let mut nodes: Vec<_> = slots.map(|slot| slot.map(|item| Node::of(board, item))).collect();
+
+    // The outline of a lesson's goal belongs on a node without a daemon Pod, a worker if possible.
+    let mut vacant: Vec<_> = nodes.iter_mut().flatten().filter(|node| node.pod.is_none()).collect();
+    base::sort::by_key(&mut vacant, |node| node.model.is_control_plane);
+    let outlines = of_kind(board, Kind::Pod).filter(|pod| is_outline(pod));
+    for (node, outline) in vacant.into_iter().zip(outlines) {
+        node.pod = Some(outline);
+    }
+    nodes
+}
+
+/// Returns the largest regions that fit.
+fn place(count: usize, needs: Needs, body: Area) -> Option<Vec<Area>> {
+    let named_w = needs.region_w().clamp(132.0, 216.0);
+
+    let specs = [
+        TileSpec { least: (named_w, node::TALL_FROM_H), aspect: 0.8, gap: GAP, always: 0 },
+        TileSpec { least: (named_w, 84.0), aspect: 2.0, gap: GAP, always: 0 },
+        TileSpec { least: (124.0, 68.0), aspect: 2.0, gap: SMALL_GAP, always: 0 },
+        TileSpec { least: SMALL, aspect: 2.6, gap: SMALL_GAP, always: 0 },
+    ];
+    let mut allowed =
+        specs.into_iter().filter(|spec| spec.least != SMALL || count <= SMALL_COUNT_MAX);
+    allowed.find_map(|spec| spec.areas(count, body, (f64::MAX, f64::MAX)))
+}
+
+/// Draws a row of regions for the nodes that matter most, and the others as squares or as a count.
+fn draw_folded(
     scene: &mut Scene,
-    node: &Rc<Item>,
-    pod: Option<&Rc<Item>>,
-    Area { x, y, w, h }: Area,
+    mut nodes: Vec<Node<'_>>,
+    needs: Needs,
+    body: Area,
+    mut hidden: Overflow,
 ) {
-    let is_compact = h < 60.0;
-    let (top, padding) =
-        if is_compact { (21.0, 3.0) } else { (28.0, if h > 80.0 { 10.0 } else { 6.0 }) };
-    let inner = Area { x: padding, y: top, w: w - 2.0 * padding, h: h - top - padding };
-    scene.item(node, [x, y, w, h, 12.0], "node", |painter| {
-        painter.group([0.0, 0.0, w, h]);
-        match node.state.mark {
-            StatusIcon::Ready => painter.glyph("k-node", 9.0, top / 2.0 - 6.0, 14.0),
-            mark => painter.mark(mark, 9.0, top / 2.0 - 6.0, 14.0),
-        }
-        painter.fitted(28.0, top / 2.0 + 5.5, w - 34.0, &node.label, "t12 b");
-        if pod.is_none() {
-            reason(painter, node, inner);
-        }
+    scene.folding = Folding::Dots;
+    base::sort::by_key(&mut nodes, |node| {
+        let is_tainted = matches!(node.model.exclusion, Some(Exclusion::Taint(_)));
+        std::cmp::Reverse((node.severity(), is_tainted))
     });
-    let (Some(pod), at) = (pod, Area { x: x + inner.x, y: y + inner.y, ..inner }) else { return };
-    if !is_compact {
-        return pill(scene, pod, at, Pill::default());
+
+    let named = count_fitting(body.w, 132.0, SMALL_GAP).max(1);
+    let (row, mut rest) = body.split_top(if body.h >= 170.0 { 76.0 } else { SMALL.1 }, 8.0);
+    for (node, area) in nodes.iter().zip(row.columns(&vec![1.0; named], SMALL_GAP)) {
+        node.draw(scene, area, needs);
     }
-    scene.item(pod, [at.x, at.y, at.w, at.h, 9.0], "capsule", |painter| {
-        painter.rect(0.0, 0.0, at.w, at.h, 9.0, "pod");
-        painter.mark(pod.state.mark, 6.0, 3.0, 12.0);
-        let room = at.w - 26.0;
-        let text = match severity(pod) {
-            0 => short_name(&pod.name, room, "t12"),
-            _ => begin(status(pod, room), room, "t12"),
-        };
-        painter.text(22.0, 13.5, text, tone(pod.state.mark));
-    });
+
+    let others = &nodes[named.min(nodes.len())..];
+    let capacity = |area: Area| {
+        count_fitting(area.w, SQUARE_MIN, SQUARE_GAP)
+            * count_fitting(area.h, SQUARE_MIN, SQUARE_GAP)
+    };
+    if hidden.hidden > 0 || others.len() > capacity(rest) {
+        rest.h -= MORE_H;
+    }
+    let (squares, counted) = others.split_at(others.len().min(capacity(rest)));
+
+    let holds_all = |size: &f64| {
+        count_fitting(rest.w, *size, SQUARE_GAP) * count_fitting(rest.h, *size, SQUARE_GAP)
+            >= squares.len()
+    };
+    let size = SQUARE_SIZES.into_iter().find(holds_all).unwrap_or(SQUARE_MIN);
+    let columns = count_fitting(rest.w, size, SQUARE_GAP).max(1);
+    let pitch = ((rest.w + SQUARE_GAP) / columns as f64, size + SQUARE_GAP);
+
+    let first = Area { w: pitch.0 - SQUARE_GAP, h: size, ..rest };
+    for (position, node) in squares.iter().enumerate() {
+        let (column, row) = ((position % columns) as f64, (position / columns) as f64);
+        draw_square(scene, node, first.moved(column * pitch.0, row * pitch.1));
+    }
+
+    hidden.hidden += counted.len() as u32;
+    hidden.failing += counted.iter().filter(|node| node.severity() > 0).count() as u32;
+    more_row(scene, body, body.bottom() - MORE_H, &[("Nodes", hidden)]);
 }
 
-/// Draws the reason that a node has no Pod, in the Pod's place.
-fn reason(painter: &mut Painter, node: &Item, Area { x, y, w, h }: Area) {
-    let taint = model!(node, DaemonNode).taint;
-    let (left, room, middle) = (x + 24.0, w - 30.0, y + h / 2.0);
-    painter.slot(x, y, w, h, "");
-    if matches!(node.model, Model::DaemonNode(_)) {
-        painter.glyph("m-lock", x + 7.0, middle - 6.5, 12.0);
+fn draw_square(scene: &mut Scene, node: &Node<'_>, area: Area) {
+    let look = if severity(node.item) > 0 { Look::Failed } else { Look::Normal };
+    scene.object(node.item, area, 6.0, &mut |painter, area| {
+        painter.rounded(area, 6.0, &format!("shape-region {}", look.class()));
+    });
+    if let Some(pod) = node.pod {
+        scene.pod_dot(pod, (area.center_x(), area.center_y()), (area.h * 0.5).max(14.0));
     }
-    if taint.is_empty() || h < 34.0 {
-        return painter.text(left, middle + 4.5, begin(&node.state.note, room, "t12"), "t12 q");
-    }
-    painter.text(left, middle - 2.5, fit(&format!("Taint {taint}"), room, "t12 b"), "t12 b");
-    painter.text(left, middle + 12.0, begin(&node.state.note, room, "t12"), "t12 q");
 }

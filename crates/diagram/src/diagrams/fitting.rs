@@ -169,6 +169,24 @@ pub struct Tiles {
 }
 
 impl TileSpec {
+    /// Divides an area into `count` tiles, row by row, unless they would be too small. Tiles that
+    /// would be larger than `most` are centered instead.
+    pub fn areas(self, count: usize, area: Area, most: (f64, f64)) -> Option<Vec<Area>> {
+        let mut tiles = self.fit(count, (area.w, area.h));
+        if tiles.positions() < count || tiles.w + 1.0 < self.least.0 || tiles.height() > area.h {
+            return None;
+        }
+
+        let share = |length: f64, parts: usize| (length + self.gap) / parts as f64 - self.gap;
+        tiles.w = share(area.w, tiles.cols).min(most.0);
+        tiles.h = share(area.h, tiles.rows).min(most.1);
+        let all =
+            area.centered(tiles.cols as f64 * (tiles.w + self.gap) - self.gap, tiles.height());
+
+        let boxes = (0..count).map(|position| tiles.at(position, (all.x, all.y)));
+        Some(boxes.map(|[x, y, w, h]| Area { x, y, w, h }).collect())
+    }
+
     /// Returns the grid that fills an area with `count` tiles, or with as many as fit.
     pub fn fit(self, count: usize, (w, h): (f64, f64)) -> Tiles {
         let TileSpec { least, aspect, gap, always } = self;

@@ -1,219 +1,241 @@
-//! Lays out the StatefulSet diagram: a panel per ordinal with its Pod and, as space allows, its DNS
-//! name, PVCs and PVs.
+//! Lays out the StatefulSet diagram: the StatefulSet above a column for each ordinal. If the columns
+//! don't fit, it shows only the Pods and counts the PVCs.
+
+mod column;
 
 use std::rc::Rc;
 
 use base::BTreeMap;
 use i18n::t;
-use protocol::model::statefulset::StatefulSet;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::model::statefulset::{Kept, StatefulSet};
+use protocol::{HandleKind, Item, Kind, Model};
 
-use super::area::{Area, children, left_out, listing, model, more_row, unsent};
-use super::pills::{Pill, TITLE_H, dot, header_card, pill};
-use super::tiles::Tile;
-use super::{severity, volumes};
+use super::area::{MORE_H, children, left_out, listing, model, more_row, unsent};
+use super::fitting::TileSpec;
+use super::header::{Field, Header};
+use super::pods::PodGrid;
+use crate::area::Area;
 use crate::board::Board;
-use crate::scene::{Scene, Size};
-use crate::text::{begin, width_of};
+use crate::goals::is_outline;
+use crate::scene::{Folding, Scene, Size};
+use crate::shapes::{Control, Look};
+use crate::text::width_of;
+use column::{Column, Detail};
 
-const HEADER_H: f64 = TITLE_H + 28.0;
-/// The maximum number of empty panels for Pods that don't exist yet.
+/// The maximum number of columns for Pods that don't exist yet.
 const WAITING_MAX: u32 = 100;
+const GAP: f64 = 10.0;
+/// The width of a column that shows a deleted Pod beside its replacement, in ordinary columns.
+const REPLACED_WEIGHT: f64 = 1.85;
+/// The distance between columns from which their Pods have knobs.
+const KNOB_PITCH: f64 = 152.0;
+const BODY_H_MIN: f64 = 56.0;
 
-/// The heights of the parts of an ordinal's panel. A part with height 0 is left out.
-#[derive(Clone, Copy)]
-struct Detail {
-    w: f64,
-    padding: f64,
-    pod: f64,
-    address: f64,
-    claim: f64,
-    volume: f64,
-    link: f64,
-}
-
-const DETAILS: [Detail; 6] = [
-    Detail {
-        w: 196.0,
-        padding: 10.0,
-        pod: 44.0,
-        address: 40.0,
-        claim: 44.0,
-        volume: 96.0,
-        link: 16.0,
-    },
-    Detail {
-        w: 170.0,
-        padding: 8.0,
-        pod: 36.0,
-        address: 36.0,
-        claim: 26.0,
-        volume: 26.0,
-        link: 8.0,
-    },
-    Detail {
-        w: 128.0,
-        padding: 5.0,
-        pod: 36.0,
-        address: 0.0,
-        claim: 24.0,
-        volume: 24.0,
-        link: 6.0,
-    },
-    Detail { w: 128.0, padding: 5.0, pod: 36.0, address: 0.0, claim: 24.0, volume: 0.0, link: 6.0 },
-    Detail { w: 104.0, padding: 4.0, pod: 24.0, address: 0.0, claim: 22.0, volume: 0.0, link: 3.0 },
-    Detail { w: 104.0, padding: 0.0, pod: 36.0, address: 0.0, claim: 0.0, volume: 0.0, link: 0.0 },
-];
-
-/// The Pod and PVCs of one ordinal.
+/// The Pods and PVCs of one ordinal.
 #[derive(Clone, Default)]
-struct Replica<'a> {
+struct Ordinal<'a> {
+    number: i64,
     pod: Option<&'a Rc<Item>>,
+    deleted_pod: Option<&'a Rc<Item>>,
     claims: Vec<&'a Rc<Item>>,
+    /// Whether the ordinal should have a Pod.
+    is_desired: bool,
+    /// What remains of the deleted Pod, while it's being replaced.
+    kept: Option<Kept>,
 }
 
-impl Detail {
-    /// Returns the height of one PVC with its PV.
-    fn storage_h(self) -> f64 {
-        [self.claim, self.volume].iter().filter(|h| **h > 0.0).map(|h| h + self.link).sum()
-    }
-
-    fn tile(self, claims: u32) -> Tile {
-        let h = 2.0 * self.padding + self.pod + self.address + f64::from(claims) * self.storage_h();
-        Tile::new(self.w, h, self.padding.max(6.0))
-    }
+/// The places of the columns, and what they show.
+struct Plan {
+    areas: Vec<Area>,
+    detail: Detail,
+    /// Whether a deleted Pod has space beside its replacement.
+    shows_replaced: bool,
 }
 
 /// Lays out the StatefulSet diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = children(board, None, Kind::StatefulSet).next() else { return scene };
-    let (model, area, parent) =
-        (model!(set, StatefulSet), Area::of(board, size), Some(set.key.as_str()));
-    let ready = t!("workload-label-ready", ready = model.ready, all = model.replicas);
-    header_card(
-        &mut scene,
-        set,
-        Area { h: HEADER_H, ..area },
-        ["StatefulSet", &ready],
-        &|painter| {
-            let order = if model.parallel {
-                t!("statefulset-label-parallel")
-            } else {
-                t!("statefulset-label-ordered")
-            };
-            painter.text(10.0, TITLE_H + 18.5, begin(order, area.w - 20.0, "t12"), "t12 time");
-            let note = t!("statefulset-label-note");
-            if model.templates > 0
-                && width_of(order, "t12") + width_of(note, "t12") + 44.0 <= area.w
-            {
-                painter.text(area.w - 10.0, TITLE_H + 18.5, note, "t12 q e");
-            }
-        },
-    );
-    let unsent = ["Pod", "PersistentVolumeClaim"]
-        .map(|kind| unsent(board, parent, listing(kind, &set.namespace, &model.selector)));
-    let is_partial = unsent.iter().any(|more| more.hidden > 0);
-    let replicas = replicas(
-        board,
-        set,
-        if is_partial { 0 } else { model.replicas.min(WAITING_MAX) },
-        model.first,
-    );
-    let priority =
-        |it: &Replica<'_>| it.pod.iter().chain(&it.claims).map(|item| severity(item)).max();
-    let priorities: Vec<_> = replicas.iter().map(|(_, it)| priority(it).or(Some(0))).collect();
-    let grid = area.below(area.y + HEADER_H + 12.0);
-    let sizes = DETAILS.map(|detail| detail.tile(model.templates));
-    let level = Tile::level(&sizes, grid, replicas.len());
-    let hides_claims = DETAILS[level].claim == 0.0 && model.templates > 0;
-    // Spare width goes to the DNS names.
-    let dns_w = width_of(&format!("{}-10{}", set.label, model.domain), "t12 mono") + 24.0;
-    let wide = Tile { w: dns_w, w_max: dns_w, ..sizes[level] };
-    let is_wide =
-        level == 0 && dns_w > sizes[0].w && dns_w <= grid.w && replicas.len() <= wide.columns(grid);
-    let tile = if is_wide { wide } else { sizes[level] };
-    let placed = tile.arrange(grid, &priorities, is_partial || hides_claims);
-    for (i, at) in placed.tiles {
-        tray(&mut scene, board, (set, &model), &replicas[i], (at, DETAILS[level]));
+    let (model, area) = (model!(set, StatefulSet), Area::of(board, size));
+
+    let card = header(set, &model).draw(&mut scene, board, area);
+    let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 30.0 } else { 22.0 };
+    let body = area.below(card.bottom() + arrow_h).at_least(BODY_H_MIN);
+
+    let ordinals = ordinals(board, set, &model);
+    if ordinals.is_empty() {
+        scene.painter().region(body, Look::Absent);
+        scene.painter().paragraph(body, t!("statefulset-label-empty"), "t15 q");
+        return area.finish(scene, board, body.bottom());
     }
-    for (i, at) in placed.dots {
-        match &replicas[i].1 {
-            Replica { pod: Some(pod), .. } => dot(&mut scene, pod, at, pod.state.mark),
-            _ => scene.painter().slot(at.0 + 2.0, at.1 + 2.0, 12.0, 12.0, ""),
+
+    let is_partial = children(board, Some(&set.key), Kind::More).next().is_some();
+    let Some(plan) = plan(&ordinals, model.templates, body).filter(|_| !is_partial) else {
+        let x = body.x + 30.0;
+        scene.painter().arrow(&[(x, card.bottom()), (x, body.y)], Look::Normal);
+        draw_pods_only(&mut scene, board, set, &ordinals, body);
+        return area.finish(scene, board, body.bottom());
+    };
+
+    // A large pane enlarges the diagram less if that keeps the PVs and the Delete knobs.
+    let is_narrow = body.w / (ordinals.len() as f64) < KNOB_PITCH;
+    if is_narrow || (plan.detail == Detail::Claims && model.templates > 0) {
+        scene.folding = Folding::Dots;
+    }
+    for (ordinal, area) in ordinals.iter().zip(plan.areas) {
+        let (detail, shows_replaced) = (plan.detail, plan.shows_replaced);
+        let column = Column { board, set, model: &model, ordinal, detail, shows_replaced };
+        let pill = column.draw(&mut scene, area);
+
+        let is_first_row = area.y < body.y + 1.0;
+        if is_first_row && (ordinal.is_desired || ordinal.pod.is_some()) {
+            let between = Area { y: card.bottom(), h: arrow_h, ..area };
+            draw_order(&mut scene, &model, ordinal, between, pill);
         }
     }
-    let [pods, claims] = unsent;
-    let pods = left_out(&scene, &mut children(board, parent, Kind::Pod), pods);
-    let claims = left_out(&scene, &mut children(board, parent, Kind::Claim), claims);
-    let y = more_row(&mut scene, area, placed.bottom, &[("Pods", pods), ("PVCs", claims)]);
-    area.finish(scene, board, y)
+    area.finish(scene, board, body.bottom())
 }
 
-/// Returns the ordinals that have a Pod or a PVC, and the `wanted` ones from `first` on.
-fn replicas<'a>(board: &'a Board, set: &Item, wanted: u32, first: u32) -> Vec<(i64, Replica<'a>)> {
-    let mut all: BTreeMap<i64, Replica<'a>> = BTreeMap::new();
-    for n in 0..wanted {
-        all.entry(i64::from(first) + i64::from(n)).or_default();
+fn header<'a>(set: &'a Rc<Item>, model: &StatefulSet) -> Header<'a> {
+    let replicas = Control::stepper(set, HandleKind::Replicas, model.replicas.to_string());
+    let note = model.updated.map(|updated| t!("statefulset-label-updated-count", updated));
+    Header {
+        fields: vec![Field { label: t!("workload-label-replicas"), control: replicas }],
+        status: t!("workload-label-ready", ready = model.ready, all = model.replicas),
+        note: note.unwrap_or_default(),
+        ..Header::new(set, "StatefulSet")
     }
-    // The outline of a lesson's goal has no ordinal, and an empty panel already marks its place.
-    for pod in
-        children(board, Some(&set.key), Kind::Pod).filter(|pod| pod.state.mark != StatusIcon::Plain)
-    {
-        all.entry(pod.rank).or_default().pod.get_or_insert(pod);
+}
+
+/// Returns the ordinals that have or should have a Pod, or have a PVC.
+fn ordinals<'a>(board: &'a Board, set: &Item, model: &StatefulSet) -> Vec<Ordinal<'a>> {
+    let first = i64::from(model.first);
+    let mut all: BTreeMap<i64, Ordinal<'a>> = BTreeMap::new();
+    for number in first..first + i64::from(model.replicas.min(WAITING_MAX)) {
+        all.entry(number).or_default();
     }
-    for claim in
-        children(board, Some(&set.key), Kind::Claim).filter(|it| it.state.mark != StatusIcon::Plain)
-    {
+
+    let pods = || children(board, Some(&set.key), Kind::Pod);
+    for pod in pods().filter(|pod| !is_outline(pod)) {
+        let ordinal = all.entry(pod.rank).or_default();
+        let is_deleted = pod.model == Model::DeletedPod;
+        if is_deleted { &mut ordinal.deleted_pod } else { &mut ordinal.pod }.get_or_insert(pod);
+    }
+    for claim in children(board, Some(&set.key), Kind::Claim).filter(|claim| !is_outline(claim)) {
         all.entry(claim.rank).or_default().claims.push(claim);
     }
-    all.iter().map(|(ordinal, replica)| (*ordinal, replica.clone())).collect()
+
+    // The outline of a lesson's goal has no ordinal, so it takes the first that has no Pod.
+    let mut number = first;
+    for outline in pods().filter(|pod| is_outline(pod)) {
+        while all.entry(number).or_default().pod.is_some() {
+            number += 1;
+        }
+        all.entry(number).or_default().pod = Some(outline);
+    }
+
+    let complete = |(&number, ordinal): (&i64, &Ordinal<'a>)| {
+        let replacement = model.replacements.iter().find(|it| i64::from(it.ordinal) == number);
+        let is_desired = (0..i64::from(model.replicas)).contains(&(number - first));
+        Ordinal { number, is_desired, kept: replacement.map(|it| it.kept), ..ordinal.clone() }
+    };
+    all.iter().map(complete).collect()
 }
 
-fn tray(
+/// Returns the most detailed arrangement that fits.
+fn plan(ordinals: &[Ordinal<'_>], templates: u32, body: Area) -> Option<Plan> {
+    let claims = f64::from(templates.max(1));
+    let roomy = (Detail::Volumes, ((110.0 * claims).max(150.0), 150.0));
+    let tight = (Detail::Volumes, (100.0 * claims, 112.0));
+    let stacked = (Detail::Claims, (100.0, 46.0 + 28.0 * f64::from(templates)));
+
+    let weight = |ordinal: &Ordinal<'_>| if ordinal.kept.is_some() { REPLACED_WEIGHT } else { 1.0 };
+    let weights: Vec<f64> = ordinals.iter().map(weight).collect();
+    if weights.contains(&REPLACED_WEIGHT)
+        && let Some(areas) = pack(&weights, body, roomy.1).or_else(|| pack(&weights, body, tight.1))
+    {
+        return Some(Plan { areas, detail: Detail::Volumes, shows_replaced: true });
+    }
+
+    [roomy, tight, stacked].into_iter().find_map(|(detail, least)| {
+        let spec = TileSpec { least, aspect: 0.8, gap: GAP, always: 0 };
+        let areas = spec.areas(ordinals.len(), body, (f64::MAX, f64::MAX))?;
+        Some(Plan { areas, detail, shows_replaced: false })
+    })
+}
+
+/// Fills rows with columns of different weights. `least` is the minimum size of a weight of 1.
+fn pack(weights: &[f64], body: Area, least: (f64, f64)) -> Option<Vec<Area>> {
+    let capacity = (body.w + GAP) / (least.0 + GAP);
+    let mut rows: Vec<Vec<f64>> = Vec::new();
+    for weight in weights {
+        match rows.last_mut().filter(|row| row.iter().sum::<f64>() + weight <= capacity) {
+            Some(row) => row.push(*weight),
+            None => rows.push(vec![*weight]),
+        }
+    }
+
+    let row_areas = body.rows(&vec![1.0; rows.len()], GAP);
+    let fits = capacity >= REPLACED_WEIGHT && row_areas[0].h >= least.1;
+    let columns = row_areas.iter().zip(&rows).flat_map(|(area, row)| area.columns(row, GAP));
+    fits.then(|| columns.collect())
+}
+
+/// Draws the arrow from the StatefulSet to a Pod, with the Pod's turn or its part in an update.
+fn draw_order(
+    scene: &mut Scene,
+    model: &StatefulSet,
+    ordinal: &Ordinal<'_>,
+    between: Area,
+    pill: Area,
+) {
+    let position = ordinal.number - i64::from(model.first) + 1;
+    let is_outdated = ordinal.pod.map(|pod| model!(pod, Replica).is_outdated);
+    let (caption, look): (String, _) = match is_outdated.filter(|_| model.updated.is_some()) {
+        _ if ordinal.pod.is_some_and(|pod| is_outline(pod)) => return,
+        _ if !ordinal.is_desired => (t!("statefulset-label-stopping").into(), Look::Normal),
+        Some(true) => (t!("statefulset-label-outdated").into(), Look::Normal),
+        Some(false) => (t!("statefulset-label-updated").into(), Look::Active),
+        None if model.parallel => (t!("statefulset-label-parallel").into(), Look::Normal),
+        None => (t!("statefulset-label-starts", position), Look::Normal),
+    };
+
+    // In a narrow column, the arrow moves left to make space for its caption.
+    let caption_w = width_of(&caption, "t12 b") + 9.0;
+    let fits_beside = pill.w >= 120.0 && pill.center_x() + caption_w <= between.right() + GAP;
+    let x = if fits_beside { pill.center_x() } else { pill.x + 20.0 };
+    let arrow_look = match ordinal.pod {
+        None => Look::Absent,
+        Some(_) if ordinal.kept.is_some() => Look::Active,
+        Some(_) => look,
+    };
+    let painter = scene.painter();
+    painter.arrow(&[(x, between.y), (x, pill.y)], arrow_look);
+
+    let class = format!("t12 b {}", look.text_class());
+    let at = (x + 9.0, between.center_y());
+    painter.label_if_fits(at, between.right() + GAP - at.0, &caption, &class);
+}
+
+fn draw_pods_only(
     scene: &mut Scene,
     board: &Board,
-    (set, model): (&Item, &StatefulSet),
-    (ordinal, replica): &(i64, Replica<'_>),
-    (tray, detail): (Area, Detail),
+    set: &Item,
+    ordinals: &[Ordinal<'_>],
+    body: Area,
 ) {
-    if detail.padding > 0.0 {
-        scene.painter().group([tray.x, tray.y, tray.w, tray.h]);
-    }
-    let mut at = Area { y: tray.y + detail.padding, h: detail.pod, ..tray.inset(detail.padding) };
-    let name = format!("{}-{ordinal}", set.label);
-    let is_wanted = (0..i64::from(model.replicas)).contains(&(ordinal - i64::from(model.first)));
-    match replica.pod {
-        Some(pod) => pill(scene, pod, at, Pill::default()),
-        None if is_wanted => scene.painter().slot(at.x, at.y, at.w, at.h, &name),
-        None => {
-            scene.painter().slot(at.x, at.y, at.w, at.h, &t!("statefulset-label-removed", name))
-        }
-    }
-    if detail.address > 0.0 {
-        let (painter, center) = (scene.painter(), at.x + at.w / 2.0);
-        let class = if replica.pod.is_some() { "t12 mono m" } else { "t12 mono q strike m" };
-        painter.fitted(center, at.bottom() + 18.0, at.w, &format!("{name}{}", model.domain), class);
-        let ip = replica.pod.map(|pod| model!(pod, Replica).ip).unwrap_or_default();
-        let note = match () {
-            () if !ip.is_empty() => &ip,
-            () if is_wanted || replica.pod.is_some() => t!("shared-label-no-ip-yet"),
-            () => t!("statefulset-label-retained"),
-        };
-        painter.fitted(center, at.bottom() + 33.0, at.w, note, "t12 q m");
-    }
-    at.y += detail.pod + detail.address;
-    let shown = if detail.claim > 0.0 { model.templates as usize } else { 0 };
-    for (i, claim) in replica.claims.iter().take(shown).enumerate() {
-        let card =
-            Area { y: at.y + detail.link + i as f64 * detail.storage_h(), h: detail.claim, ..at };
-        if i == 0 {
-            volumes::link(scene, card, detail.link, replica.pod.is_some());
-        }
-        volumes::claim(scene, claim, card);
-        if detail.volume > 0.0 {
-            let at = Area { y: card.bottom() + detail.link, h: detail.volume, ..at };
-            volumes::bound_volume(scene, board, claim, at, detail.link);
-        }
-    }
+    let model = model!(set, StatefulSet);
+    let table = listing("PersistentVolumeClaim", &set.namespace, &model.selector);
+    let unsent_claims = unsent(board, Some(&set.key), table);
+    let claims = left_out(scene, &mut children(board, Some(&set.key), Kind::Claim), unsent_claims);
+
+    let region = Area { h: body.h - if claims.hidden > 0 { MORE_H } else { 0.0 }, ..body };
+    scene.painter().region(region, Look::Normal);
+    more_row(scene, body, region.bottom(), &[("PVCs", claims)]);
+
+    let mut grid = PodGrid::of_children(board, set, &model.selector);
+    grid.slots = ordinals.iter().filter(|it| it.pod.is_some()).map(|it| it.pod).collect();
+    let existing = grid.slots.len() + grid.unsent.hidden as usize;
+    grid.missing = (model.replicas as usize).saturating_sub(existing);
+    grid.draw(scene, region.padded(10.0, ((region.h - 24.0) / 2.0).min(10.0)));
 }

@@ -26,6 +26,7 @@ const RADIUS: f64 = 8.0;
 const VALUE: &str = "t18 b m";
 const CHIP: &str = "t14 mono";
 const BUTTON: &str = "t14 b text-accent";
+const CAPTION: &str = "t15 b";
 const SWITCH: &str = "t14 b m";
 
 /// A drawn handle. The page puts a button over it.
@@ -55,6 +56,8 @@ pub enum Control<'a> {
     Switch { is_on: bool, handle: Option<&'a Handle> },
     /// An action. Without its handle, nothing is drawn.
     Button { label: &'a str, handle: Option<&'a Handle> },
+    /// Text that explains the control before it.
+    Caption(&'a str),
 }
 
 /// The background of a chip.
@@ -113,6 +116,7 @@ impl<'a> Control<'a> {
                     width_of(t!("control-on"), SWITCH).max(width_of(t!("control-off"), SWITCH));
                 KNOB_W + word_w + 16.0
             }
+            Control::Caption(text) => width_of(text, CAPTION),
             Control::Button { handle: None, .. } => 0.0,
             Control::Button { label, handle } => {
                 PADDING + width_of(label, BUTTON) + knob_w(handle) + 2.0
@@ -143,6 +147,7 @@ impl Painter {
             Control::Switch { is_on, handle } => self.switch(area, *is_on, *handle),
             Control::Button { label, handle: Some(handle) } => self.button(area, label, handle),
             Control::Button { handle: None, .. } => {}
+            Control::Caption(text) => self.label((area.x, area.center_y()), area.w, text, CAPTION),
         }
     }
 

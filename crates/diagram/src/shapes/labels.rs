@@ -77,6 +77,11 @@ impl Painter {
         fits
     }
 
+    /// Draws the first of several texts that fits. Returns whether there was one.
+    pub fn first_label(&mut self, at: Point, width: f64, texts: &[&str], class: &str) -> bool {
+        texts.iter().any(|text| self.label_if_fits(at, width, text, class))
+    }
+
     /// Draws text in as many lines as it needs, centered in an area. `class` has no alignment.
     pub fn paragraph(&mut self, area: Area, text: &str, class: &str) {
         let pitch = size_of(class) * 1.35;

@@ -151,6 +151,19 @@ impl Scene {
         area.below(area.y + head_h)
     }
 
+    /// Draws a Pod as a round pill with only its status icon: a failure that has been retried.
+    pub fn pod_mark(&mut self, pod: &Rc<Item>, area: Area) {
+        let look = if is_leaving(pod) { Look::Absent } else { Look::Normal };
+        let mark = if pod.model == Model::DeletedPod { StatusIcon::Off } else { pod.state.mark };
+        let icon = area.local().centered((area.h * 0.42).max(14.0), (area.h * 0.42).max(14.0));
+
+        let radius = area.h / 2.0;
+        self.item(pod, [area.x, area.y, area.w, area.h, radius], "capsule", |painter| {
+            painter.raised(area.local(), radius, look);
+            painter.mark(mark, icon.x, icon.y, icon.w);
+        });
+    }
+
     /// Draws a Pod as a status dot that is `size` wide, centered on a point.
     pub fn pod_dot(&mut self, pod: &Rc<Item>, (x, y): Point, size: f64) {
         // A system Pod's name is no reason to draw everything else smaller.

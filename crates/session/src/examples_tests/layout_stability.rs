@@ -32,7 +32,7 @@ const MOVES: &[(View, Kind)] = &[
     // A node's Pods are centered in it, and the system's come last.
     (View::Cluster, Kind::Pod),
     (View::AllNodes, Kind::Pod),
-    // Each completion shows its last two attempts, in order.
+    // Each completion shows its attempts in order.
     (View::Job, Kind::Pod),
     // The objects of a namespace share its region, and the bindings share their table.
     (View::Namespace, Kind::Claim),
@@ -51,6 +51,9 @@ const MOVES: &[(View, Kind)] = &[
     (View::Labels, Kind::Pod),
     // A rule's Pods are centered on its wire.
     (View::Ingress, Kind::Pod),
+    (View::CronJob, Kind::Pod),
+    // Jobs are in the order of their times.
+    (View::CronJob, Kind::Job),
     // Pods are packed together, so that free capacity is one contiguous bar.
     (View::NodeResources, Kind::Pod),
 ];

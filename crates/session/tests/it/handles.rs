@@ -1,14 +1,18 @@
 //! Checks the command and the effect of every handle, by using the knobs that the page would draw.
 
 mod autoscaler;
+mod cronjob;
+mod daemonset;
 mod deployment;
 mod ingress;
+mod job;
 mod labels;
 mod namespace;
 mod network_policy;
 mod nodes;
 mod rbac;
 mod service;
+mod statefulset;
 
 use protocol::{Handle, HandleKind, Subscription, View};
 
@@ -48,6 +52,17 @@ impl Demo {
     /// Returns a field of an object, such as `get("deployment web", ".spec.replicas")`.
     pub fn get(&mut self, object: &str, path: &str) -> String {
         self.run(&format!("kubectl get {object} -o jsonpath='{{{path}}}'"))
+    }
+
+    /// Returns the diagram's summary.
+    pub fn summary(&self) -> &protocol::Answer {
+        &self.page.boards[&self.view].answer
+    }
+
+    /// Returns the diagram's text, with a space between its lines.
+    pub fn drawn_text(&self) -> String {
+        let (scene, _) = PLAY.draw(self.view, &self.page.boards[&self.view]);
+        scene.texts().into_iter().map(|(text, _)| text).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the first drawn handle of a kind whose accessible name contains `label`.

@@ -251,7 +251,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::DaemonSet,
         about: &["DaemonSet"],
         reads: &["DaemonSet", "Pod", "Node"],
-        ticks: None,
+        ticks: SECOND,
         draws: DrawStrategy::Whole(daemonset::draw),
     },
     Entry {
@@ -329,7 +329,7 @@ pub static ENTRIES: &[Entry] = &[
     Entry {
         view: View::CronJob,
         about: &["CronJob"],
-        reads: &["CronJob", "Job"],
+        reads: &["CronJob", "Job", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(cronjob::draw),
     },

@@ -71,8 +71,8 @@ fn service(case: &mut Case, truth: &Truth) {
 
 fn daemonset(case: &mut Case, truth: &Truth, pods: &[Object]) {
     let has_failing_pod = |node: &Object| {
-        let pod = case.board.children(Some(&node.key), Kind::Pod).next();
-        pod.is_some_and(|seat| pods.iter().any(|pod| pod.key == seat.item.key && pod.failing))
+        let mut on_node = case.board.children(Some(&node.key), Kind::Pod);
+        on_node.any(|seat| pods.iter().any(|pod| pod.key == seat.item.key && pod.failing))
     };
     let node =
         |node: &Object| Object { failing: node.failing || has_failing_pod(node), ..node.clone() };

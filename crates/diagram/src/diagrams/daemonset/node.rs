@@ -1,0 +1,290 @@
+//! Draws one node of the DaemonSet diagram: its daemon Pod or the reason that it has none, its other
+//! Pods, and its name and labels.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::daemonset::{DaemonNode, Exclusion, NodeLabel};
+use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
+
+use crate::area::{Area, count_fitting};
+use crate::board::Board;
+use crate::diagrams::area::{children, model};
+use crate::diagrams::severity;
+use crate::goals::is_outline;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{CONTROL_H, ChipFill, Control, Look, PillStyle, REGION_RADIUS, pill_width};
+use crate::text::width_of;
+
+/// From this height, a node's labels have their own row.
+pub const TALL_FROM_H: f64 = 132.0;
+const PILL_W_MAX: f64 = 300.0;
+/// The height of the lowest pill that has a status line, and the width of its knob.
+const LOW_PILL_H: f64 = 36.0;
+const LOW_KNOB_W: f64 = 24.0;
+const BACKGROUND_W: f64 = 140.0;
+const GAP: f64 = 5.0;
+
+/// A node with its Pods.
+pub struct Node<'a> {
+    pub item: &'a Rc<Item>,
+    pub model: Box<DaemonNode>,
+    /// The daemon Pod.
+    pub pod: Option<&'a Rc<Item>>,
+    deleted_pod: Option<&'a Rc<Item>>,
+    background: Vec<&'a Rc<Item>>,
+}
+
+/// The most that any node needs, so that all of them get the same level of detail.
+#[derive(Clone, Copy)]
+pub struct Needs {
+    /// The width at which a low pill shows a daemon Pod's name and knob.
+    pill_w: f64,
+    other_pods: usize,
+}
+
+impl Needs {
+    pub fn of(nodes: &[Option<Node<'_>>]) -> Needs {
+        let pods = nodes.iter().flatten().filter_map(|node| node.pod);
+        let pill_w = pods.map(|pod| pill_width(pod, LOW_PILL_H)).fold(0.0, f64::max);
+        let other_pods = nodes.iter().flatten().map(|node| node.model.other_pods as usize).max();
+
+        // Steps keep the grid from changing with the letters of each random suffix.
+        Needs { pill_w: (pill_w / 6.0).ceil() * 6.0, other_pods: other_pods.unwrap_or(0) }
+    }
+
+    /// Returns the width of a region in which the daemon Pod's name is whole.
+    pub fn region_w(self) -> f64 {
+        self.pill_w - LOW_KNOB_W + 2.0 * GAP
+    }
+}
+
+impl<'a> Node<'a> {
+    pub fn of(board: &'a Board, item: &'a Rc<Item>) -> Node<'a> {
+        let pods = || children(board, Some(&item.key), Kind::Pod).filter(|pod| !is_outline(pod));
+        Node {
+            item,
+            model: model!(item, DaemonNode),
+            pod: pods().find(|pod| pod.model == Model::None),
+            deleted_pod: pods().find(|pod| pod.model == Model::DeletedPod),
+            background: pods().filter(|pod| pod.model == Model::BackgroundPod).collect(),
+        }
+    }
+
+    /// Returns the higher severity of the node and its daemon Pod.
+    pub fn severity(&self) -> u8 {
+        severity(self.item).max(self.pod.map_or(0, |pod| severity(pod)))
+    }
+
+    /// Returns the look of the arrow from the DaemonSet.
+    pub fn arrow_look(&self) -> Look {
+        match self.pod.map(|pod| pod.state.mark) {
+            None | Some(StatusIcon::Plain) => Look::Absent,
+            Some(StatusIcon::Creating) => Look::Active,
+            Some(_) => Look::Normal,
+        }
+    }
+
+    /// Draws the node, and returns the area of its daemon Pod.
+    pub fn draw(&self, scene: &mut Scene, area: Area, needs: Needs) -> Area {
+        let base_h = match area.h {
+            TALL_FROM_H.. => 74.0,
+            84.0.. => 42.0,
+            68.0.. => 24.0,
+            _ => 18.0,
+        };
+        let look = if severity(self.item) > 1 { Look::Failed } else { Look::Normal };
+        scene.object(self.item, area, REGION_RADIUS, &mut |painter, area| {
+            painter.region_with_base(area, base_h, look);
+            self.draw_base(painter, area.split_bottom(base_h, 0.0).0);
+        });
+
+        let (_, above) = area.split_bottom(base_h, 0.0);
+        let padding =
+            if area.w >= needs.pill_w.max(170.0) + 20.0 && above.h >= 70.0 { 10.0 } else { GAP };
+        let inner = above.padded(padding, if above.h >= 46.0 { padding } else { 2.0 });
+        let pill_h = (inner.h * 0.4).min(inner.w / 3.4).clamp(48.0, 68.0).min(inner.h);
+        let (row, mut rest) = inner.split_top(pill_h, 8.0);
+        let pill = row.centered(PILL_W_MAX, pill_h);
+
+        match self.pod.or(self.deleted_pod) {
+            Some(pod) => draw_daemon_pod(scene, pod, pill, needs),
+            None => self.draw_reason(scene.painter(), pill),
+        }
+        if let Some(deleted) =
+            self.deleted_pod.filter(|_| self.pod.is_some() && rest.h >= LOW_PILL_H)
+        {
+            let row;
+            (row, rest) = rest.split_top(LOW_PILL_H, GAP);
+            scene.pod(deleted, row.centered(pill.w.min(200.0), row.h), PillStyle::default());
+        }
+        self.draw_background(scene, rest, needs);
+        pill
+    }
+
+    /// Draws the reason that the node has no Pod, in the Pod's place.
+    fn draw_reason(&self, painter: &mut Painter, pill: Area) {
+        let (tainted, not_selected) =
+            (t!("daemonset-label-tainted"), t!("daemonset-label-not-selected"));
+        let (reason, short) = match &self.model.exclusion {
+            None => return painter.placeholder(pill, t!("drawing-pod-not-created")),
+            Some(Exclusion::Hidden) => {
+                return painter.placeholder(pill, t!("daemonset-label-no-pod"));
+            }
+            Some(Exclusion::NodeSelector) => {
+                (t!("daemonset-label-selector-mismatch").into(), not_selected)
+            }
+            Some(Exclusion::NodeAffinity) => {
+                (t!("daemonset-label-affinity-mismatch").into(), not_selected)
+            }
+            Some(Exclusion::ControlPlaneTaint) => {
+                (t!("daemonset-label-control-plane-taint").into(), tainted)
+            }
+            Some(Exclusion::Taint(taint)) => (t!("daemonset-label-taint", taint), tainted),
+        };
+        painter.placeholder(pill, "");
+
+        let (x, mut y) = (pill.center_x(), pill.center_y());
+        if pill.h >= LOW_PILL_H {
+            painter.label((x, y - 8.0), pill.w, t!("daemonset-label-no-pod"), "t13 b m");
+            y += 8.0;
+        }
+        painter.first_label((x, y), pill.w - 14.0, &[&reason, short], "t12 q m");
+    }
+
+    /// Stacks the other Pods on the base, and counts those for which there is no space.
+    fn draw_background(&self, scene: &mut Scene, area: Area, needs: Needs) {
+        const COUNT_H: f64 = 16.0;
+        let all = self.model.other_pods as usize;
+        let whole_w = self.background.iter().map(|pod| pill_width(pod, 0.0)).fold(0.0, f64::max);
+
+        let is_roomy = count_fitting(area.h, LOW_PILL_H, GAP) >= needs.other_pods;
+        let h = if is_roomy && area.w >= BACKGROUND_W { LOW_PILL_H } else { 24.0 };
+        let rows = match count_fitting(area.h, h, GAP) >= all {
+            _ if whole_w > area.w + 40.0 => 0,
+            true => all,
+            false => count_fitting(area.h - COUNT_H - GAP, h, GAP),
+        };
+
+        let mut rest = area.centered(BACKGROUND_W.max(whole_w + 20.0), area.h);
+        let shown = &self.background[..rows.min(self.background.len())];
+        for pod in shown {
+            let row;
+            (row, rest) = rest.split_bottom(h, GAP);
+            scene.pod(pod, row, PillStyle { is_background: true, ..PillStyle::default() });
+        }
+
+        if all > shown.len() && rest.h >= COUNT_H - GAP {
+            let text = match all - shown.len() {
+                count if shown.is_empty() => t!("daemonset-label-other-pods", count),
+                count => t!("shared-label-more", count),
+            };
+            let at = (rest.center_x(), rest.bottom() - COUNT_H / 2.0);
+            scene.painter().label_if_fits(at, area.w, &text, "t12 q m");
+        }
+    }
+
+    fn draw_base(&self, painter: &mut Painter, base: Area) {
+        let inner = base.inset(6.0);
+        let mut chips = self.chips();
+
+        let name_row = if base.h > 2.0 * CONTROL_H {
+            let (chip_row, name_row) =
+                inner.padded(0.0, 3.0).moved(0.0, -3.0).split_bottom(CONTROL_H, 0.0);
+            draw_chips(painter, chip_row, &chips);
+            if chips.is_empty() { inner } else { name_row.moved(0.0, 2.0) }
+        } else {
+            let spare_w = inner.w - width_of(&self.item.label, "t13 b") - 2.0 * GAP;
+            chips.retain(|chip| base.h > CONTROL_H && chip.width() <= spare_w);
+            let (chip_row, name_row) =
+                inner.split_right(chips.first().map_or(0.0, Control::width), 0.0);
+            draw_chips(painter, chip_row, &chips);
+            name_row
+        };
+        self.draw_name(painter, name_row);
+    }
+
+    /// Draws the node's icon and name, centered, with its role or its problem below them.
+    fn draw_name(&self, painter: &mut Painter, row: Area) {
+        let (label, state) = (&self.item.label, &self.item.state);
+        let (caption, look) = match state.word.as_str() {
+            "Ready" if self.model.is_control_plane && label != "control-plane" => {
+                (t!("daemonset-label-control-plane"), Look::Normal)
+            }
+            "Ready" => ("", Look::Normal),
+            word => (word.rsplit(',').next().unwrap_or(word), Look::of_problem(state.mark)),
+        };
+
+        let mut y = row.center_y();
+        let class = format!("t12 m {}", look.text_class());
+        let has_caption = row.h >= 30.0
+            && painter.label_if_fits((row.center_x(), y + 5.0), row.w, caption, &class);
+        if has_caption {
+            y -= 9.0;
+        }
+
+        let is_large = !has_caption && row.h >= 30.0 && width_of(label, "t15 b") + 26.0 <= row.w;
+        let (class, icon) = if is_large { ("t15 b", 20.0) } else { ("t13 b", 14.0) };
+        let name_w = width_of(label, class);
+        let has_icon = state.mark != StatusIcon::Ready || name_w + icon + 12.0 <= row.w;
+        let icon_w = if has_icon { icon + 6.0 } else { 0.0 };
+
+        let line = row.centered(icon_w + name_w, row.h);
+        match state.mark {
+            _ if !has_icon => {}
+            StatusIcon::Ready => painter.icon((line.x + icon / 2.0, y), icon, "k-node"),
+            mark => painter.mark(mark, line.x, y - icon / 2.0, icon),
+        }
+        painter.name((line.x + icon_w, y), line.w - icon_w, label, class);
+    }
+
+    /// Returns a chip for each label, and one that adds any label if the node has that handle.
+    fn chips(&self) -> Vec<Control<'a>> {
+        let chip = |label: &NodeLabel| {
+            let (kind, fill) = match (label.is_set, label.is_required) {
+                (true, true) => (HandleKind::RemoveLabel, ChipFill::Solid),
+                (true, false) => (HandleKind::RemoveLabel, ChipFill::Plain),
+                (false, _) => (HandleKind::AddLabel, ChipFill::Empty),
+            };
+            // A prefix such as `kubernetes.io/` would leave no space for the rest.
+            let key = label.key.rsplit('/').next().unwrap_or_default();
+            let handle = self.item.handle_on(kind, &label.key);
+
+            // Without its handle, the chip of a missing label would read as if the node had it.
+            let text = format!("{key}={}", label.value);
+            (label.is_set || handle.is_some()).then_some(Control::Chip { text, fill, handle })
+        };
+        let mut chips: Vec<Control<'a>> = self.model.labels.iter().filter_map(chip).collect();
+
+        if let handle @ Some(_) = self.item.handle_on(HandleKind::AddLabel, "") {
+            let text = t!("daemonset-label-add-label").into();
+            chips.push(Control::Chip { text, fill: ChipFill::Empty, handle });
+        }
+        chips
+    }
+}
+
+fn draw_daemon_pod(scene: &mut Scene, pod: &Rc<Item>, pill: Area, needs: Needs) {
+    // The knob gives way if the name is then whole.
+    let lack = needs.pill_w - pill.w;
+    let is_background = lack > 0.0 && lack <= LOW_KNOB_W;
+
+    let is_failing = Look::of_problem(pod.state.mark) == Look::Failed;
+    let look = (!is_failing).then_some(Look::Active);
+    scene.pod(pod, pill, PillStyle { look, is_background, detail: None });
+}
+
+/// Draws the first chip, and as many more as fit, centered in a row.
+fn draw_chips(painter: &mut Painter, row: Area, chips: &[Control<'_>]) {
+    let mut widths: Vec<f64> = chips.iter().map(Control::width).collect();
+    let total = |widths: &[f64]| widths.iter().map(|w| w + GAP).sum::<f64>() - GAP;
+    while widths.len() > 1 && total(&widths) > row.w {
+        widths.pop();
+    }
+
+    let areas = row.centered(total(&widths), row.h).columns(&widths, GAP);
+    for (chip, area) in chips.iter().zip(areas) {
+        painter.control(area, chip);
+    }
+}
