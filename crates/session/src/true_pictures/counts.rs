@@ -123,7 +123,10 @@ fn expected(api: &Api, view: View, claim: &Claim<'_>) -> Option<Vec<Ratio>> {
             } else {
                 [reported, ready]
             };
-            Some(ratios(&parts, &[desired, api.all("node").count()]))
+            let is_counted = |node: &&ApiObject| {
+                !says("worker") || node.label("node-role.kubernetes.io/control-plane").is_none()
+            };
+            Some(ratios(&parts, &[desired, api.all("node").filter(is_counted).count()]))
         }
         "statefulset" if claim.before.is_empty() && says("Pods has") => {
             Some(ratios(&[ready], &[replicas(owner)?.1]))
