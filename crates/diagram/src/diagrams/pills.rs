@@ -1,4 +1,4 @@
-//! Pods as pills and dots, and the card at the top of a workload's diagram.
+//! Pods as pills and dots.
 
 use std::rc::Rc;
 
@@ -6,13 +6,9 @@ use protocol::{Item, StatusIcon};
 
 use super::area::Area;
 use super::word;
-use crate::marks::{glyph_of, mark_name};
-use crate::painter::Painter;
+use crate::marks::mark_name;
 use crate::scene::Scene;
 use crate::text::{begin, fit, width_of};
-
-/// The height of a header card's title band.
-pub const TITLE_H: f64 = 28.0;
 
 /// What a pill shows besides the Pod's name.
 #[derive(Clone, Copy, Default)]
@@ -95,24 +91,4 @@ pub fn short_name(name: &str, room: f64, class: &str) -> String {
 /// Draws an object as a status dot.
 pub fn dot(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), mark: StatusIcon) {
     scene.item(item, [x, y, 16.0, 16.0, 8.0], "capsule", |painter| painter.chip(1.0, 1.0, mark));
-}
-
-/// Draws the card of a diagram's subject: its kind and name, `status` on the right, and `body`.
-pub fn header_card(
-    scene: &mut Scene,
-    item: &Rc<Item>,
-    Area { x, y, w, h }: Area,
-    [kind, status]: [&str; 2],
-    body: &dyn Fn(&mut Painter),
-) {
-    scene.cover([x, y, w, h]);
-    scene.item(item, [x, y, w, h, 8.0], "workload", |painter| {
-        painter.card([0.0, 0.0, w, h], TITLE_H, StatusIcon::Plain);
-        let name_w = (width_of(&item.label, "t13 b") + 54.0).min(w / 2.0);
-        let status = fit(status, w - name_w, "t12");
-        let room = w - 32.0 - width_of(&status, "t12");
-        painter.title([10.0, 18.5, room], glyph_of(item.kind), kind, &item.label);
-        painter.text(w - 10.0, 18.5, status, "t12 e");
-        body(painter);
-    });
 }
