@@ -2,17 +2,20 @@
 
 ## config
 
-config-label-edit = Key ändern
-config-label-secret-note = Die Werte sind base64-kodiert, nicht verschlüsselt. Wer Lesezugriff hat, sieht sie.
-config-label-configmap-note = Gemountete Dateien ändern sich binnen 90 s, Umgebungsvariablen beim Neustart.
-config-label-others = Weitere Pods, die es verwenden
-config-label-unused = hier ungenutzt
-config-label-show = zeigen
+config-label-secret-note = Base64-kodiert, nicht verschlüsselt
+config-label-others = Auch genutzt von
 config-label-no-pod = Von keinem Pod genutzt
 config-label-env = Umgebungsvariable
-config-label-env-detail = behält ihren Wert bis zum Neustart
-config-label-file = eingebundene Datei
-config-label-file-detail = wird binnen 90 s aktualisiert
+config-label-env-detail = Behält ihren Wert bis zum Neustart
+config-label-file = Datei
+config-label-file-detail = Wird binnen 90 s aktualisiert
+config-label-after-edit = nach der Änderung
+config-label-was = vorher { $value }
+config-label-no-keys = Keine Keys
+config-label-set-at-start = Beim Start gesetzt
+config-label-kept-in-sync = Bleibt synchron
+config-label-sub-path = subPath: kein Sync
+config-label-immutable = Unveränderlich
 
 ## labels
 
@@ -52,8 +55,16 @@ node-resources-label-amount-free = { $amount } frei
 
 ## pod
 
-pod-label-shared = Von allen Containern geteilt
-pod-label-ip = Pod-IP
+pod-label-ip = IP-Adresse
+pod-label-back-off = Back-off
+pod-label-no-ip = Keine
+pod-label-restart = Neu starten
+pod-label-init = Init-Container
+pod-label-sidecar = Sidecar-Container
+pod-label-application = Anwendungscontainer
+pod-label-finish-first = Muss zuerst enden
+pod-label-probes-failed = Fehlgeschlagene Probes: { $probes }
+pod-label-probe-failed = Probe-Fehler
 
 ## rbac
 

@@ -106,20 +106,22 @@ ingress-label-paths = Pfade
 
 ## storage
 
-storage-label-step-3-dynamic = StorageClass { $class } erstellt es, und es überlebt den Pod.
-storage-label-step-3-static = Es gibt keine StorageClass, du musst es selbst erstellen.
-storage-label-step-1 = Ein Pod bindet einen PVC ein
-storage-label-step-1-detail = Er nennt den PersistentVolumeClaim beim Namen.
-storage-label-step-2 = Der PVC fordert Speicher an
-storage-label-step-2-detail = Er gibt Größe und Access Mode an.
-storage-label-step-3 = Ein PV wird gebunden
 storage-label-on-node = auf { $node }
-storage-label-no-pod = noch kein Pod
-storage-label-no-claim = noch kein PVC
-storage-label-claim-deleted = PVC gelöscht
-storage-label-no-class = Keine StorageClass: Erstelle PVs manuell.
+storage-label-no-pod = Kein Pod
+storage-label-no-claim = Kein PVC
 storage-label-stored = { $stored } von { $size }
-storage-label-default = Standard
+storage-label-no-volume = Kein PV
+storage-label-no-disk = Kein Datenträger
+storage-label-claim-purpose = Fordert Speicher an
+storage-label-volume-purpose = Zeigt auf einen Datenträger
+storage-label-write = Datei schreiben
+storage-label-replaced = Ersetzt
+storage-label-files-unknown = Dateien erscheinen nach dem Mounten
+storage-label-no-files = Noch keine Dateien
+storage-label-outlived = Überlebt den Pod
+storage-label-data = Daten
+storage-label-volume-and-disk = Volume und Datenträger
+storage-label-classes = Klassen
 
 ## job
 

@@ -6,18 +6,26 @@ config-view-binary = Binärdaten
 config-view-changed = geändert
 config-view-ago = vor { $time }
 config-view-keys = Schlüssel
-config-view-source = Quelle
 config-view-read-with = lesen mit
-config-view-edit-with = bearbeiten mit
-config-view-restart-effect = lädt die Variablen neu
-config-view-fix-effect = lässt den Pod starten
-config-view-no-key = Key fehlt
-config-view-stale = alt bis zum Neustart
-config-view-updated = aktualisiert
-config-view-updating = aktuell in max. 90 s
-config-view-found = Key gefunden
-config-view-current = aktuell
-config-view-all-keys = alle Keys
+config-view-no-key = Kein Key „{ $key }“
+config-view-stale = Alt bis zum Container-Neustart
+config-view-updated = Ohne Neustart aktualisiert
+config-view-updating = Wartet auf den nächsten Abgleich
+config-view-current = Aktuell
+config-view-stale-pod = Alt, bis der Pod ersetzt wird
+config-view-no-object = { $kind } nicht gefunden
+config-view-not-running = Kein Wert bis zum Start
+config-view-no-value = Kein Wert
+config-view-missing-object = { $kind } { $name } existiert nicht, aber { $count ->
+    [one] 1 Pod verweist
+   *[other] { $count } Pods verweisen
+} darauf.
+config-view-updating-pods = { $name } wurde geändert: Das kubelet muss die Dateien von { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+} noch aktualisieren.
+handle-value = Den Wert von { $key } ändern
+handle-immutable = Ein unveränderliches Objekt lässt sich nicht ändern. Lösche es und erstelle es neu.
 config-view-fix-key = Key korrigieren
 config-view-misspelled-key = { $workload } startet nicht: Verlangt ist der Key „{ $key }“, in { $kind } steht „{ $near }“.
 config-view-missing-key = { $workload } startet nicht: In { $kind } fehlt der Key „{ $key }“.
@@ -169,7 +177,6 @@ rbac-view-other-verbs = andere Verben
 
 ## storage
 
-storage-view-claim-deleted = PVC gelöscht
 storage-view-create-claim = PVC mit 1 GB erstellen
 storage-view-waits-for-pod = braucht Pod
 storage-view-waits-for-pod-why = WaitForFirstConsumer: Das PV entsteht, sobald ein Pod einen Node hat
@@ -179,6 +186,21 @@ storage-view-no-class = Klasse fehlt
 storage-view-no-class-why = StorageClass { $name } existiert nicht
 storage-view-no-provisioner = { $name } hat keinen Provisioner, erstelle zuerst ein PV
 storage-view-provisioning = wird erstellt
+storage-view-in-use = ein Pod verwendet ihn noch
+storage-view-disk = Datenträger
+storage-view-files = Dateien
+storage-view-missing-claim = { $workload } startet nicht: Der PVC { $name } existiert nicht.
+storage-view-terminating = Der PVC { $name } bleibt Terminating, bis kein Pod ihn mehr verwendet.
+storage-view-deleting = Der PVC { $name } wird gelöscht.
+handle-shrink = { $name } verkleinern
+handle-expand = { $name } vergrößern
+handle-never-smaller = Ein Volume kann wachsen, aber nicht schrumpfen.
+handle-not-bound = Nur ein gebundener PVC lässt sich vergrößern.
+handle-not-expandable = Zum Vergrößern braucht es eine StorageClass mit allowVolumeExpansion: true.
+handle-reclaim-policy = Die Reclaim Policy von { $name } auf { $policy } setzen
+handle-write = Eine Datei in { $directory } schreiben
+handle-no-touch = Das Image hat keinen Befehl touch.
+handle-read-only = Der Container kann dort nicht schreiben: Der Mount ist schreibgeschützt, oder seinem Benutzer fehlt die Berechtigung.
 storage-view-available = ein PVC kann es binden
 storage-view-released = die Daten bleiben
 storage-view-reclaim-failed = Reclaim fehlgeschlagen

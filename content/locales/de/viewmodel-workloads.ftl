@@ -170,8 +170,7 @@ labels-view-missing-label = fehlendes Label { $label }
 ## pod
 
 pod-view-unscheduled = noch ohne Node
-pod-view-on-node = auf { $node }
-pod-view-sidecar-running = läuft neben der App
+pod-view-sidecar-running = Sidecar läuft weiter
 pod-view-role = Rolle
 pod-view-sidecar = Sidecar-Container
 pod-view-init = Init-Container
@@ -184,8 +183,18 @@ pod-view-probe-threshold = Neustart bei { $count ->
 }
 pod-view-probe-ready = erhält Traffic
 pod-view-probe-not-ready = kein Traffic
-pod-view-backoff = Backoff { $time }
-pod-view-not-ready = läuft, nicht bereit
+pod-view-backoff = Back-off { $time }
+pod-view-not-ready = Nicht bereit
+pod-view-running = Läuft
+pod-view-waiting = Wartet
+pod-view-restarted = Neu gestartet
+handle-restart = Den Container { $container } neu starten
+handle-not-running = Der Container läuft nicht.
+handle-terminating = Der Pod wird beendet, seine Container starten also nicht neu.
+handle-no-shell = Das Image hat keine Shell für kill. Lösche stattdessen den Pod.
+handle-shared-pids = Der Pod teilt einen Prozess-Namespace, PID 1 gehört also nicht zu diesem Container.
+handle-restart-policy = Die restartPolicy ist nicht Always, der Container könnte also gestoppt bleiben.
+handle-ignores-sigterm = Der Hauptprozess endet nicht bei SIGTERM: PID 1 ignoriert ein Signal, für das er keinen Handler hat. Lösche stattdessen den Pod.
 pod-view-oom-limit = { $name } wurde { $count }-mal am Limit von { $limit } beendet (OOMKilled).
 pod-view-oom = { $name } wurde { $count }-mal wegen Speichermangels beendet (OOMKilled).
 pod-view-crashed = { $name } ist { $count }-mal abgestürzt.

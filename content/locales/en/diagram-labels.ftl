@@ -2,17 +2,20 @@
 
 ## config
 
-config-label-edit = Edit a key
-config-label-secret-note = Values are base64-encoded, not encrypted. Anyone with read access can see them.
-config-label-configmap-note = Mounted files update within 90 s. Env variables update on restart.
-config-label-others = Other Pods that use it
-config-label-unused = not used here
-config-label-show = show
+config-label-secret-note = Base64-encoded, not encrypted
+config-label-others = Also used by
 config-label-no-pod = No Pod uses it yet
-config-label-env = environment variable
-config-label-env-detail = keeps its value until the container restarts
-config-label-file = mounted file
-config-label-file-detail = updates within 90 s of a change
+config-label-env = Environment variable
+config-label-env-detail = Keeps its value until the container restarts
+config-label-file = File
+config-label-file-detail = Updates within 90 s of a change
+config-label-after-edit = after the edit
+config-label-was = was { $value }
+config-label-no-keys = No keys
+config-label-set-at-start = Set at start
+config-label-kept-in-sync = Kept in sync
+config-label-sub-path = subPath: no sync
+config-label-immutable = Immutable
 
 ## labels
 
@@ -52,8 +55,16 @@ node-resources-label-amount-free = { $amount } free
 
 ## pod
 
-pod-label-shared = Shared by all containers
-pod-label-ip = Pod IP
+pod-label-ip = IP address
+pod-label-back-off = Back-off
+pod-label-no-ip = None
+pod-label-restart = Restart
+pod-label-init = Init container
+pod-label-sidecar = Sidecar container
+pod-label-application = Application container
+pod-label-finish-first = Must finish first
+pod-label-probes-failed = Failed probes: { $probes }
+pod-label-probe-failed = Failed probes
 
 ## rbac
 

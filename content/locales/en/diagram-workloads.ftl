@@ -111,20 +111,22 @@ ingress-label-paths = Paths
 
 ## storage
 
-storage-label-step-3-dynamic = StorageClass { $class } provisions it, and it outlives the Pod.
-storage-label-step-3-static = There is no StorageClass, so you have to create it yourself.
-storage-label-step-1 = A Pod mounts a PVC
-storage-label-step-1-detail = It refers to the PersistentVolumeClaim by name.
-storage-label-step-2 = The PVC requests storage
-storage-label-step-2-detail = It specifies a size and an access mode.
-storage-label-step-3 = A PersistentVolume is bound
 storage-label-on-node = on { $node }
-storage-label-no-pod = no Pod yet
-storage-label-no-claim = no PVC yet
-storage-label-claim-deleted = PVC deleted
-storage-label-no-class = No StorageClass: create PVs manually.
+storage-label-no-pod = No Pod
+storage-label-no-claim = No PVC
 storage-label-stored = { $stored } of { $size }
-storage-label-default = default
+storage-label-no-volume = No PV
+storage-label-no-disk = No disk
+storage-label-claim-purpose = Asks for storage
+storage-label-volume-purpose = Points to a disk
+storage-label-write = Write a file
+storage-label-replaced = Replaced
+storage-label-files-unknown = Mount it to see its files
+storage-label-no-files = No files yet
+storage-label-outlived = Outlived the Pod
+storage-label-data = Data
+storage-label-volume-and-disk = Volume and disk
+storage-label-classes = Classes
 
 ## job
 

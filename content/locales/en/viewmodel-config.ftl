@@ -6,18 +6,26 @@ config-view-binary = binary data
 config-view-changed = changed
 config-view-ago = { $time } ago
 config-view-keys = keys
-config-view-source = source
 config-view-read-with = read with
-config-view-edit-with = edit with
-config-view-restart-effect = reloads env variables
-config-view-fix-effect = lets the Pod start
-config-view-no-key = key not found
-config-view-stale = stale until restart
-config-view-updated = updated
-config-view-updating = updates within 90 s
-config-view-found = key found
-config-view-current = up to date
-config-view-all-keys = all keys
+config-view-no-key = No key "{ $key }"
+config-view-stale = Old until the container restarts
+config-view-updated = Updated without a restart
+config-view-updating = Waiting for the next sync
+config-view-current = Up to date
+config-view-stale-pod = Old until the Pod is replaced
+config-view-no-object = { $kind } not found
+config-view-not-running = No value until it runs
+config-view-no-value = No value
+config-view-missing-object = { $kind } { $name } doesn't exist, but { $count ->
+    [one] 1 Pod refers
+   *[other] { $count } Pods refer
+} to it.
+config-view-updating-pods = { $name } changed: the kubelet has yet to update the files of { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}.
+handle-value = Change the value of { $key }
+handle-immutable = An immutable object can't be changed. Delete it and create it again.
 config-view-fix-key = Fix the key
 config-view-misspelled-key = { $workload } can't start: it needs the key "{ $key }", but the { $kind } has "{ $near }".
 config-view-missing-key = { $workload } can't start: the { $kind } has no key "{ $key }".
@@ -147,7 +155,6 @@ rbac-view-other-verbs = other verbs
 
 ## storage
 
-storage-view-claim-deleted = PVC deleted
 storage-view-create-claim = Create a 1 GB PVC
 storage-view-waits-for-pod = needs a Pod
 storage-view-waits-for-pod-why = WaitForFirstConsumer: the PV is created once a Pod is scheduled
@@ -157,6 +164,21 @@ storage-view-no-class = class not found
 storage-view-no-class-why = StorageClass { $name } doesn't exist
 storage-view-no-provisioner = { $name } has no provisioner, so create a PV first
 storage-view-provisioning = provisioning
+storage-view-in-use = a Pod still uses it
+storage-view-disk = Disk
+storage-view-files = files
+storage-view-missing-claim = { $workload } can't start: the PVC { $name } doesn't exist.
+storage-view-terminating = The PVC { $name } stays Terminating until no Pod uses it.
+storage-view-deleting = The PVC { $name } is being deleted.
+handle-shrink = Shrink { $name }
+handle-expand = Expand { $name }
+handle-never-smaller = A volume can grow, but it can't shrink.
+handle-not-bound = Only a Bound PVC can be expanded.
+handle-not-expandable = Expanding needs a StorageClass with allowVolumeExpansion: true.
+handle-reclaim-policy = Set the reclaim policy of { $name } to { $policy }
+handle-write = Write a file in { $directory }
+handle-no-touch = The image has no touch command.
+handle-read-only = The container can't write there: the mount is read-only, or its user has no permission.
 storage-view-available = a PVC can bind to it
 storage-view-released = its data is retained
 storage-view-reclaim-failed = reclaiming failed

@@ -173,8 +173,7 @@ labels-view-missing-label = missing label { $label }
 ## pod
 
 pod-view-unscheduled = not scheduled yet
-pod-view-on-node = on { $node }
-pod-view-sidecar-running = runs alongside the app
+pod-view-sidecar-running = Sidecar keeps running
 pod-view-role = role
 pod-view-sidecar = sidecar container
 pod-view-init = init container
@@ -187,8 +186,18 @@ pod-view-probe-threshold = restart on { $count ->
 }
 pod-view-probe-ready = ready for traffic
 pod-view-probe-not-ready = gets no traffic
-pod-view-backoff = backoff { $time }
-pod-view-not-ready = running, not ready
+pod-view-backoff = Back-off { $time }
+pod-view-not-ready = Not ready
+pod-view-running = Running
+pod-view-waiting = Waiting
+pod-view-restarted = Restarted
+handle-restart = Restart the container { $container }
+handle-not-running = The container isn't running.
+handle-terminating = The Pod is terminating, so its containers won't restart.
+handle-no-shell = The image has no shell to run kill in. Delete the Pod instead.
+handle-shared-pids = The Pod shares a process namespace, so PID 1 isn't this container's.
+handle-restart-policy = The restartPolicy isn't Always, so the container might stay stopped.
+handle-ignores-sigterm = The main process doesn't stop on SIGTERM: PID 1 ignores a signal that it has no handler for. Delete the Pod instead.
 pod-view-oom-limit = { $name } was OOMKilled { $count } times at its { $limit } limit.
 pod-view-oom = { $name } was OOMKilled { $count } times.
 pod-view-crashed = { $name } crashed { $count } times.

@@ -8,6 +8,11 @@ use crate::process::Pid;
 use crate::{Body, Cluster};
 
 impl Cluster {
+    /// Returns the contents of a disk that any node can attach, or `None` if no Pod has used it.
+    pub fn disk(&self, name: &str) -> Option<&shell::files::Tree> {
+        self.disks.get(name).map(|tree| &**tree)
+    }
+
     /// Returns the total size of the files on a disk in bytes, or `None` if no Pod has used it.
     pub fn stored_on(&self, disk: &str) -> Option<u64> {
         let Some(content) = self.disks.get(disk) else { return self.stored_on_node(disk) };

@@ -16,6 +16,7 @@ mod field_ref;
 mod finding;
 pub mod fixes;
 mod hints;
+pub mod inside;
 pub mod lookup;
 mod path;
 mod pod_status;

@@ -89,7 +89,6 @@ fn conceal_model(item: &mut Item) {
             item.state = no_status;
             item.edges.clear();
         }
-        Model::ConfigSource(source) => source.remedy.clear(),
         Model::Service(service) => service.ports.iter_mut().for_each(|port| port.is_wrong = false),
         Model::Backend(backend) => {
             backend.is_closed = false;

@@ -84,6 +84,7 @@ pub enum Model {
     Claim(Box<storage::Claim>),
     Volume(Box<storage::Volume>),
     StorageClass(Box<storage::Class>),
+    StorageChain(Box<storage::Chain>),
     // Configuration and access.
     ConfigSource(Box<config::ConfigSource>),
     ConfigKey(config::ConfigKey),

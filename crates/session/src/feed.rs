@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use api::core::v1::{Event, Pod};
+use api::core::v1::{Event, PersistentVolume, Pod};
 use api::object::Key;
 use api::wire::{Change as WatchChange, Trigger, WatchEvent, WatchSpec};
 use api::{Kind as _, KindInfo};
@@ -10,7 +10,7 @@ use apiserver::WatchId;
 use apiserver::ledger::WriteRecord;
 use base::{BTreeMap, Instant};
 use cluster::{Body, Cluster, ComponentKind, MemberState, Process};
-use diagnosis::problems;
+use diagnosis::{inside, problems};
 use kubelet::LifecycleEvent;
 use network::Family;
 use protocol::{Answer, Kind, View};
@@ -297,6 +297,14 @@ impl Facts for ClusterFacts<'_> {
 
     fn stored(&self, volume: &str) -> Option<u64> {
         self.1.stored_on(volume)
+    }
+
+    fn container(&self, pod: &Pod, name: &str) -> Option<inside::RunningContainer<'_>> {
+        inside::RunningContainer::find(self.1, pod, name)
+    }
+
+    fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {
+        inside::files_on(self.1, volume, node)
     }
 
     fn is_closed(&self, pod: &Pod, port: u16) -> bool {

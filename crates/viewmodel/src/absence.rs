@@ -26,12 +26,12 @@ impl Absence {
         };
 
         let key = key_of_subject(subject).unwrap_or_default();
-        canvas.put(Item {
+        canvas.replace(vec![Item {
             state: state(StatusIcon::Plain, status),
             spoken: summary.clone(),
             model: Model::Absent,
             ..plain(&key, Kind::Object, &object)
-        });
+        }]);
         says(summary)
     }
 }

@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
-use api::core::v1::Pod;
+use api::core::v1::{PersistentVolume, Pod};
 use api::object::{Key, KindInfo};
 use base::{BTreeMap, Instant};
+use diagnosis::inside::{DiskEntry, RunningContainer};
 use diagnosis::problems::{Problem, Report, Watchlist};
 use network::{Call, Certificate, IpAddr, SocketAddr, Trace};
 use protocol::{Answer, Help, Verdict};
@@ -118,6 +119,17 @@ pub trait Facts {
 
     /// Returns the number of bytes stored on a volume, or `None` if unknown.
     fn stored(&self, _volume: &str) -> Option<u64> {
+        None
+    }
+
+    /// Returns a running container, for a look at its variables, files and main process.
+    fn container(&self, _pod: &Pod, _name: &str) -> Option<RunningContainer<'_>> {
+        None
+    }
+
+    /// Returns the entries of a volume's top directory, or `None` if they are unknown. `node` is the
+    /// node to look on if the volume is a directory of its host.
+    fn files_on(&self, _volume: &PersistentVolume, _node: &str) -> Option<Vec<DiskEntry>> {
         None
     }
 

@@ -1,11 +1,11 @@
 //! Recent history that API objects don't keep: earlier container runs, probe results, ConfigMap
-//! changes and HPA decisions. A Pod's status holds only a container's last run, but diagrams show
+//! and Secret changes, and HPA decisions. A Pod's status holds only a container's last run, but diagrams show
 //! several.
 
 use std::collections::VecDeque;
 
 use api::autoscaling::v2::HorizontalPodAutoscaler;
-use api::core::v1::{ConfigMap, ContainerStatus, Pod};
+use api::core::v1::{ConfigMap, ContainerStatus, Pod, Secret};
 use api::object::Key;
 use api::{Object, time::Time};
 use base::{BTreeMap, Duration, Instant, Str};
@@ -18,11 +18,11 @@ use crate::words::replicas;
 const PODS_MAX: usize = 300;
 /// The maximum number of runs recorded per container.
 const RUNS_MAX: usize = 6;
-/// The maximum number of ConfigMaps with recorded changes, and of changes per key.
+/// The maximum number of ConfigMaps and Secrets with recorded changes, and of changes per key.
 const CONFIG_MAPS_MAX: usize = 200;
 const CHANGES_MAX: usize = 4;
 /// The maximum length of a value preview, in characters.
-const VALUE_MAX: usize = 24;
+const VALUE_MAX: usize = 60;
 /// The maximum number of recorded replica changes. A write marker reads them soon afterward.
 const SCALED_MAX: usize = 32;
 /// The maximum number of HPAs with recorded history, and of samples per HPA.
@@ -71,23 +71,26 @@ pub struct Point {
     pub percent: Option<u32>,
 }
 
-/// A change to the value of a ConfigMap key.
+/// A change to the value of a key of a ConfigMap or Secret.
 #[derive(Clone, Debug)]
-struct Change {
-    at: Instant,
-    /// A preview of the previous value.
-    was: String,
+pub struct Change {
+    /// The time of the change.
+    pub at: Instant,
+    /// A preview of the previous value. Empty if it's secret, had several lines or didn't exist.
+    pub was: String,
 }
 
-/// Returns a quoted, truncated preview of a value, or its line count if it has several lines.
+/// Returns the start of a value, or its line count if it has several lines.
 pub fn preview(value: &str) -> String {
-    let lines = value.lines().count();
-    if lines > 1 {
-        return t!("value-line-count", lines);
+    let text = value.trim_end();
+    match text.lines().count() {
+        0 => "\"\"".into(),
+        1 if text.chars().nth(VALUE_MAX).is_some() => {
+            text.chars().take(VALUE_MAX).chain(['…']).collect()
+        }
+        1 => text.into(),
+        lines => t!("value-line-count", lines),
     }
-    let short: String = value.trim_end().chars().take(VALUE_MAX).collect();
-    let more = if value.trim_end().chars().nth(VALUE_MAX).is_some() { "…" } else { "" };
-    format!("\"{short}{more}\"")
 }
 
 /// The recorded history, shared by all diagrams.
@@ -95,7 +98,7 @@ pub fn preview(value: &str) -> String {
 pub struct Memory {
     runs: BTreeMap<Key, BTreeMap<Str, ContainerHistory>>,
     order: VecDeque<Key>,
-    changed: BTreeMap<Key, BTreeMap<Str, VecDeque<Change>>>,
+    changed: BTreeMap<(&'static str, Key), BTreeMap<Str, VecDeque<Change>>>,
     hpa_samples: BTreeMap<Key, VecDeque<Point>>,
     /// Recent replica changes, as the revision and the previous replica count.
     scaled: VecDeque<(Str, usize)>,
@@ -128,7 +131,23 @@ impl Memory {
         } else if let (Some(old), Some(new)) =
             (before.and_then(|object| object.get::<ConfigMap>()), after.get::<ConfigMap>())
         {
-            self.settings(now, key, old, new);
+            let changed = new.data.iter().filter(|(name, value)| old.data.get(name) != Some(value));
+            for (name, _) in changed {
+                let was = old.data.get(name).filter(|value| !value.trim_end().contains('\n'));
+                let was = was.map(|value| preview(value)).unwrap_or_default();
+                self.record_change(("ConfigMap", key.clone()), name, Change { at: now, was });
+            }
+        } else if let (Some(old), Some(new)) =
+            (before.and_then(|object| object.get::<Secret>()), after.get::<Secret>())
+        {
+            let changed = new.data.iter().filter(|(name, value)| old.data.get(name) != Some(value));
+            for (name, _) in changed {
+                self.record_change(
+                    ("Secret", key.clone()),
+                    name,
+                    Change { at: now, was: String::new() },
+                );
+            }
         } else if let Some(scaler) = after.get::<HorizontalPodAutoscaler>() {
             self.record_hpa(now, key, scaler);
         }
@@ -221,24 +240,16 @@ impl Memory {
         self.runs.entry(key.clone()).or_default()
     }
 
-    fn settings(&mut self, now: Instant, key: &Key, old: &ConfigMap, new: &ConfigMap) {
-        let differs = |name: &&Str| old.data.get(name) != new.data.get(name);
-        let changed: Vec<Str> = new.data.keys().filter(differs).cloned().collect();
-        if changed.is_empty() {
-            return;
-        }
-        if self.changed.len() == CONFIG_MAPS_MAX && !self.changed.contains_key(key) {
+    fn record_change(&mut self, object: (&'static str, Key), name: &Str, change: Change) {
+        if self.changed.len() == CONFIG_MAPS_MAX && !self.changed.contains_key(&object) {
             self.changed.pop_first();
         }
-        let all = self.changed.entry(key.clone()).or_default();
-        for name in changed {
-            let was = old.data.get(&name).map_or_else(String::new, |value| preview(value));
-            let changes = all.entry(name).or_default();
-            if changes.len() == CHANGES_MAX {
-                changes.pop_front();
-            }
-            changes.push_back(Change { at: now, was });
+
+        let changes = self.changed.entry(object).or_default().entry(name.clone()).or_default();
+        if changes.len() == CHANGES_MAX {
+            changes.pop_front();
         }
+        changes.push_back(change);
     }
 
     fn record_hpa(&mut self, now: Instant, key: &Key, scaler: &HorizontalPodAutoscaler) {
@@ -308,15 +319,9 @@ impl Memory {
         self.runs.get(pod)?.get(container)
     }
 
-    /// Returns the time at which a ConfigMap key last changed, or `None` if it never did.
-    pub fn changed(&self, settings: &Key, name: &str) -> Option<Instant> {
-        Some(self.changed.get(settings)?.get(name)?.back()?.at)
-    }
-
-    /// Returns a preview of a ConfigMap key's value at `at`, if it has changed since.
-    pub fn value_at(&self, settings: &Key, name: &str, at: Instant) -> Option<&str> {
-        let changes = self.changed.get(settings)?.get(name)?;
-        changes.iter().find(|change| change.at > at).map(|change| change.was.as_str())
+    /// Returns the last change to a key of a ConfigMap or Secret.
+    pub fn last_change(&self, kind: &'static str, object: &Key, name: &str) -> Option<&Change> {
+        self.changed.get(&(kind, object.clone()))?.get(name)?.back()
     }
 
     /// Returns an HPA's samples, oldest first.

@@ -14,8 +14,8 @@ use crate::absence::Absence;
 use crate::activity_log::ActivityLog;
 use crate::canvas::Canvas;
 use crate::diagrams::{
-    CLIENTS, Diagram, DiagramContext, Entry, Subject, client_key, entry, is_sent_from_outside,
-    request_pulse, settings_shown,
+    CLIENTS, Diagram, DiagramContext, Entry, Subject, client_key, entry, is_referenced,
+    is_sent_from_outside, request_pulse, settings_shown,
 };
 use crate::facts::Facts;
 use crate::infra::Infra;
@@ -417,7 +417,9 @@ impl Views {
                     wanted: open.wanted.as_ref(),
                     grid_options: open.grid_options,
                 };
-                let mut summary = match open.absence {
+                // A missing ConfigMap or Secret is drawn with the Pods that refer to it.
+                let absence = open.absence.filter(|_| !is_referenced(&self.world, &open.about));
+                let mut summary = match absence {
                     Some(absence) => absence.draw(&open.about, &mut open.canvas),
                     None => open.diagram.draw(&cx, &mut open.canvas),
                 };

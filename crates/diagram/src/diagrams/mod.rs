@@ -12,6 +12,7 @@ mod autoscaler;
 mod axis;
 mod cluster;
 mod config;
+mod containers;
 mod cronjob;
 mod daemonset;
 mod dense;

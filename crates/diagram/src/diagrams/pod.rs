@@ -1,237 +1,334 @@
-//! Lays out the Pod diagram: one timeline lane per container, above the IP address and volumes that
-//! they share.
+//! Lays out the Pod diagram: the open Pod with its IP address, containers and volumes, and beside or
+//! below it a time panel with each container's history.
 
+mod history;
+
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::model::pod::{PodDetail, ProbeRow};
-use protocol::{Item, Kind, Model, StatusIcon};
+use protocol::model::pod::{ContainerRole, PodDetail};
+use protocol::{Item, Kind, StatusIcon};
 
-use super::axis::Axis;
-use super::fitting::{MORE_ROW, buttons, margin, more_w, slots};
-use super::{TOP, WIDE, severity};
+use self::history::Lane;
+use super::area::{children, left_out, model};
+use super::containers::{fitting_class, notable_status, restart_button};
+use super::severity;
+use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::text::{fit, width_of};
+use crate::shapes::{CONTROL_H, Heading, Look, PillStyle};
+use crate::text::width_of;
 
-/// The height of the Pod's header band, and the padding inside its card.
-const HEAD: f64 = 32.0;
-const PAD: f64 = 12.0;
-/// The minimum and maximum height of a lane's bars, including the gap below them.
-const LANE: (f64, f64) = (34.0, 64.0);
-/// The width of the lane headings on a wide canvas, and their height on a narrow one.
-const HEADING: (f64, f64) = (210.0, 18.0);
-/// The height of a probe's results.
-const PROBE: f64 = 22.0;
-/// The height of the labels of the time axis.
-const RULER: f64 = 32.0;
-/// The minimum width of the IP address or a volume, and the distance between rows of them.
-const SHARED: (f64, f64) = (140.0, 38.0);
+/// Below this width, the time panel is below the Pod. If the height is low too, it's left out.
+const STACKED_BELOW_W: f64 = 520.0;
+const STACKED_FROM_H: f64 = 300.0;
+const POD_H_MIN: f64 = 150.0;
+/// The heights of a container: with one line, with its knob, with its role, and with its image.
+const ROW_H_MIN: f64 = 24.0;
+const ROW_H_KNOB: f64 = 34.0;
+const ROW_H_ROLE: f64 = 52.0;
+const ROW_H_TALL: f64 = 140.0;
+const ROW_GAP_MIN: f64 = 4.0;
+/// The distance between the containers that are only dots.
+const DOT_PITCH: f64 = 19.0;
+const VOLUME_H_MIN: f64 = 54.0;
+const VOLUMES_MAX: usize = 4;
+const COUNT_H: f64 = 24.0;
 
-/// The dimensions that all lanes share.
-#[derive(Clone, Copy)]
-struct Lanes {
-    left: f64,
-    /// The height of a heading above its lane, or 0 if headings are on the left.
-    above: f64,
-    h: f64,
-    axis: Axis,
-}
+/// An item with its place.
+type Placed<'a> = (&'a Rc<Item>, Area);
 
-/// Lays out the Pod diagram. It shows every container and volume, and scrolls if it has to.
+/// Lays out the Pod diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(pod) = board.root(Kind::Pod).map(|seat| &seat.item) else { return scene };
-    let Model::PodDetail(detail) = &pod.model else { return scene };
-    let children = |kinds| slots(board, Some(&pod.key), kinds).into_iter().flatten();
-    let containers: Vec<_> = children(&[Kind::Container]).collect();
-    let volumes: Vec<_> = children(&[Kind::Volume, Kind::ConfigMap, Kind::Secret]).collect();
-    let (x, y, w) = (margin(size), TOP + 8.0, size.w - 2.0 * margin(size));
-    let (beside, above) = if size.w < WIDE { (0.0, HEADING.1) } else { (HEADING.0, 0.0) };
-    let Some(axis) = Axis::over(detail.window, x + PAD + beside, x + w - PAD - 8.0) else {
-        return scene;
+    let Some(pod) = children(board, None, Kind::Pod).next() else { return scene };
+    let detail = model!(pod, PodDetail);
+    let area = Area::of(board, size).at_least(POD_H_MIN);
+
+    let is_beside = area.w >= STACKED_BELOW_W;
+    let (pod_area, panel) = if is_beside {
+        let (panel, rest) =
+            area.split_right(area.w * if area.w < 700.0 { 0.3 } else { 0.38 }, 14.0);
+        (rest, Some(panel))
+    } else if area.h >= STACKED_FROM_H {
+        let containers = children(board, Some(&pod.key), Kind::Container).count() as f64;
+        let (panel, rest) = area.split_bottom((72.0 + containers * 52.0).min(area.h * 0.42), 12.0);
+        (rest, Some(panel))
+    } else {
+        (area, None)
     };
-    let cols = (((w - 4.0 * PAD) / SHARED.0) as usize).clamp(1, 6);
-    let more_h = if detail.omitted.hidden > 0 { MORE_ROW } else { 0.0 };
-    let shared_h = 28.0 + (1 + volumes.len()).div_ceil(cols) as f64 * SHARED.1 + more_h;
-    let extra = |item: &Item| above + probes(item).len() as f64 * (PROBE + above);
-    let fixed = HEAD
-        + 2.0 * PAD
-        + RULER
-        + shared_h
-        + containers.iter().map(|container| extra(container)).sum::<f64>();
-    let count = containers.len().max(1) as f64;
-    let lane_h = ((size.h - y - 46.0 - fixed) / count).clamp(LANE.0, LANE.1).floor();
-    let (h, lanes) = (fixed + count * lane_h, Lanes { left: x + PAD, above, h: lane_h, axis });
-    scene.item(pod, [x, y, w, h, 8.0], "capsule", |painter| header(painter, pod, detail, (w, h)));
-    let (mut top, foot) = (y + HEAD + PAD, y + h - PAD - shared_h - RULER);
-    ruler(scene.painter(), &axis, top, foot);
-    for item in containers {
-        lane(&mut scene, item, lanes, top);
-        top += lane_h + extra(item);
-    }
-    axis.now(scene.painter(), y + HEAD + PAD, foot, t!("shared-label-now"));
-    shared(&mut scene, detail, &volumes, cols, [x + PAD, foot + RULER, w - 2.0 * PAD, shared_h]);
-    scene.h = buttons(&mut scene, &board.answer, [x, x + w], y + h + 10.0);
-    scene
-}
 
-fn probes(container: &Item) -> &[ProbeRow] {
-    if let Model::ContainerLane(lane) = &container.model { &lane.probes } else { &[] }
-}
+    let head_h = (pod_area.h * 0.18).clamp(42.0, 64.0);
+    let padding = if pod_area.w < 480.0 { 10.0 } else { 18.0 };
+    let body = scene.open_pod(pod, pod_area, head_h, PillStyle::default()).inset(padding);
+    scene.offer_choices(board, pod, &pod.label);
+    let rows = draw_contents(
+        &mut scene,
+        board,
+        pod,
+        &detail,
+        Area { h: body.h - padding.max(14.0), ..body },
+    );
 
-/// Draws the Pod's card with its name, node and status.
-fn header(painter: &mut Painter, pod: &Item, detail: &PodDetail, (w, h): (f64, f64)) {
-    painter.card([0.0, 0.0, w, h], HEAD, pod.state.mark);
-    let class = if severity(pod) > 1 { "t12 b text-failed e" } else { "t12 b e" };
-    let status = fit(&pod.state.word, w * 0.45, class);
-    let end = w - PAD - width_of(&status, class) - 20.0;
-    painter.mark(pod.state.mark, end, 9.0, 14.0);
-    painter.text(w - PAD, 20.5, status, class);
-    let used = PAD + 8.0 + painter.title([PAD, 20.5, end - 2.0 * PAD], "k-pod", "Pod", &pod.label);
-    if end - used > 70.0 {
-        painter.fitted(used, 20.5, end - used - 8.0, &detail.placement, "t12 q");
-    }
-}
-
-/// Draws the time axis, with a grid line and the elapsed time at each tick.
-fn ruler(painter: &mut Painter, axis: &Axis, top: f64, foot: f64) {
-    let now = axis.x(axis.now);
-    for (at, after) in axis.steps(72.0) {
-        let x = axis.x(at);
-        if (x - now).abs() > 8.0 {
-            painter.down(x, top, foot, "time-line hair grid");
-        }
-        let seconds = (after / 1e6).round() as u64;
-        let words = if axis.to.0 - axis.from.0 < 150e6 {
-            format!("{seconds} s")
-        } else {
-            format!("{}:{:02}", seconds / 60, seconds % 60)
-        };
-        // Skip labels that the "now" marker would cover.
-        if (x - now).abs() > 36.0 && x < axis.to.1 - 14.0 {
-            painter.text(x, foot + 18.5, words, "t12 time m");
+    if let Some(panel) = panel {
+        let lanes = rows.into_iter().map(|(container, row)| Lane::new(container, row)).collect();
+        match is_beside {
+            true => history::draw_beside(scene.painter(), panel, head_h, &detail, lanes),
+            false => history::draw_below(scene.painter(), panel, &detail, lanes),
         }
     }
-    painter.across(axis.from.1, axis.to.1, foot, "time-line");
+    area.finish(scene, board, area.bottom())
 }
 
-/// Draws a container's runs, and below them the results of its probes.
-fn lane(scene: &mut Scene, item: &Rc<Item>, lanes: Lanes, y: f64) {
-    let Lanes { left, above, h, axis } = lanes;
-    let role = if let Model::ContainerLane(lane) = &item.model { lane.role.as_str() } else { "" };
-    let (w, bar_h) = (axis.to.1 - left, h - 10.0);
-    scene.item(item, [left, y, w, above + h - 4.0, 4.0], "lane", |painter| {
-        painter.rect(0.0, 0.0, w, above + h - 4.0, 4.0, "hit");
-        let class = if severity(item) > 1 { "t13 b text-failed" } else { "t13 b" };
-        if above > 0.0 {
-            painter.words(0.0, 12.0, 8.0, &[(&item.label, class), (role, "t12 q")]);
-        } else {
-            painter.fitted(0.0, bar_h / 2.0, HEADING.0 - PAD, &item.label, class);
-            painter.text(0.0, bar_h / 2.0 + 14.0, role, "t12 q");
-        }
-        runs(painter, &axis, item, [left, above + 2.0, bar_h]);
-    });
-    let painter = scene.painter();
-    for (i, probe) in probes(item).iter().enumerate() {
-        let top = y + above + h + i as f64 * (PROBE + above);
-        let room = if above > 0.0 { w } else { HEADING.0 - PAD } - width_of(&probe.name, "t12 b");
-        let status = fit(&probe.status, room - 6.0, "t12");
-        painter.words(left, top + 12.0, 6.0, &[(&probe.name, "t12 b"), (&status, "t12 q")]);
-        for result in &probe.results {
-            let (from, to) = axis.ends(result);
-            answer(painter, (from, to), top + above + 8.0, result.mark);
-            // Point from the failure that reached `failureThreshold` to the run that it ended.
-            if result.mark == StatusIcon::CrashLoop && i == 0 && above == 0.0 {
-                painter.down(from, top + 2.0, top - 9.0, "edge arrow");
-            }
-        }
-    }
-}
+/// Draws the IP address, the containers and the volumes. Returns the containers that have a row.
+fn draw_contents<'a>(
+    scene: &mut Scene,
+    board: &'a Board,
+    pod: &Item,
+    detail: &PodDetail,
+    body: Area,
+) -> Vec<Placed<'a>> {
+    let of_kind = |kind| children(board, Some(&pod.key), kind);
+    let volumes: Vec<_> =
+        [Kind::Volume, Kind::ConfigMap, Kind::Secret].into_iter().flat_map(of_kind).collect();
+    let (containers, body) = fold(scene, of_kind(Kind::Container).collect(), body);
 
-/// Draws a container's runs and backoff delays as bars of height `h` at `top`. `left` is the x of
-/// the lane's item.
-fn runs(painter: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
-    let mid = top + h / 2.0;
-    for span in &item.spans {
-        let (from, to) = axis.ends(span);
-        let (x, w) = (from - left, (to - from).max(3.0));
-        let word = |room: f64| {
-            if width_of(&span.word, "t12 b") + 12.0 <= room { span.word.as_str() } else { "" }
-        };
-        match span.mark {
-            StatusIcon::Pending => {
-                painter.rect(x, top, w, h, 4.0, "fill-time-hatched");
-                let text = word(w - 8.0);
-                if !text.is_empty() {
-                    let plate = width_of(text, "t12 b") + 10.0;
-                    // Keep the label clear of the "now" line if it fits on either side.
-                    let now = axis.x(axis.now).clamp(from, to) - left;
-                    let side =
-                        [(x, now), (now, x + w)].into_iter().find(|(a, b)| b - a >= plate + 8.0);
-                    let center = side.map_or(x + w / 2.0, |(a, b)| (a + b) / 2.0);
-                    painter.rect(center - plate / 2.0, mid - 9.0, plate, 18.0, 4.0, "fill-card");
-                    painter.text(center, mid + 4.5, text, "t12 time m b");
-                }
-            }
-            StatusIcon::Succeeded => {
-                painter.rect(x, top, w, h, 4.0, "fill-succeeded");
-                // Put the label beside a bar that is too short for it.
-                match word(w) {
-                    "" => painter.text(x + w + 6.0, mid + 4.5, span.word.as_str(), "t12 b q"),
-                    word => painter.text(x + 8.0, mid + 4.5, word, "t12 b text-on-fill"),
-                }
-            }
-            StatusIcon::Failed => {
-                painter.rect(x, top, w, h, 4.0, "machine-inset");
-                let text = word(w - 20.0);
-                painter.text(x + 8.0, mid + 4.5, text, "t12 b text-on-steel");
-                if w >= 18.0 {
-                    painter.glyph("m-failed", x + w - 18.0, mid - 8.0, 16.0);
-                }
-            }
-            _ => {
-                painter.rect(x, top, w, h, 4.0, "machine-inset");
-                painter.text(x + 8.0, mid + 4.5, word(w), "t12 b text-on-steel");
-            }
-        }
-    }
-}
+    let gap = (body.w * 0.055).clamp(10.0, 32.0);
+    let side_w = (body.w * 0.2).max(66.0);
+    let (address, rest) = body.split_left(side_w.max(width_of(&detail.ip, "t12 b") + 8.0), gap);
+    let (shelf, column) = match volumes.is_empty() && detail.omitted.hidden == 0 {
+        true => (Area::default(), rest),
+        false => rest.split_right(side_w, gap + 4.0),
+    };
 
-/// Draws a probe result as a tick or a cross, or as a bar for a range of results.
-fn answer(painter: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIcon) {
-    match (mark, to > from) {
-        (StatusIcon::Ready, false) => {
-            painter.rect(from - 2.0, y - 6.0, 4.0, 12.0, 2.0, "fill-ready")
-        }
-        (_, false) => painter.cross(from, y, 4.5),
-        (StatusIcon::Ready, true) => {
-            painter.rect(from, y - 5.0, to - from, 10.0, 3.0, "fill-ready")
-        }
-        (_, true) => painter.rect(from, y - 5.0, to - from, 10.0, 3.0, "fill-failed"),
-    }
-}
+    let row_gap = (column.h / containers.len().max(1) as f64 / 8.0).clamp(ROW_GAP_MIN, 12.0);
+    let places = column.rows(&vec![1.0; containers.len()], row_gap);
+    let rows: Vec<Placed<'a>> = containers.into_iter().zip(places).collect();
 
-/// Draws the Pod's IP address and the volumes that its containers can mount.
-fn shared(scene: &mut Scene, detail: &PodDetail, volumes: &[&Rc<Item>], cols: usize, at: [f64; 4]) {
-    let [x, y, w, h] = at;
-    let each = ((w - 2.0 * PAD) / cols as f64).floor();
-    let painter = scene.painter();
-    painter.rect(x, y, w, h, 8.0, "inset");
-    painter.text(x + PAD, y + 18.0, t!("pod-label-shared"), "t12 q");
-    let address = if detail.ip.is_empty() { t!("shared-label-no-ip-yet") } else { &detail.ip };
-    painter.fitted(x + PAD, y + 39.0, each - 8.0, address, "t13 b mono");
-    painter.text(x + PAD, y + 55.0, t!("pod-label-ip"), "t12 q");
-    for (at, item) in (1..).zip(volumes) {
-        let (left, top) =
-            (x + PAD + (at % cols) as f64 * each, y + 26.0 + (at / cols) as f64 * SHARED.1);
-        scene.item(item, [left, top, each - 8.0, 34.0, 4.0], "volume", |painter| {
-            painter.rect(0.0, 0.0, each - 8.0, 34.0, 4.0, "hit");
-            painter.title([0.0, 13.0, each - 8.0], glyph_of(item.kind), "", &item.label);
-            painter.fitted(22.0, 29.0, each - 30.0, &item.state.word, "t12 q");
+    draw_address(scene.painter(), address, &detail.ip);
+    let drawn = draw_volumes(scene, &volumes, detail, shelf);
+    for (container, row) in &rows {
+        draw_wires(scene.painter(), (container, *row), address, &drawn);
+        scene.object(container, *row, 9.0, &mut |painter, area| {
+            draw_container(painter, area, container)
         });
     }
-    scene.more([x + PAD, y + h - MORE_ROW, more_w(&detail.omitted), 24.0], detail.omitted.clone());
+    rows
+}
+
+/// Draws the containers for which there is no row as dots at the bottom. Those with a problem keep
+/// their rows. Returns the other containers, and the space that is left.
+fn fold<'a>(
+    scene: &mut Scene,
+    containers: Vec<&'a Rc<Item>>,
+    body: Area,
+) -> (Vec<&'a Rc<Item>>, Area) {
+    if containers.len() <= count_fitting(body.h, ROW_H_MIN, ROW_GAP_MIN) {
+        return (containers, body);
+    }
+
+    let columns = count_fitting(body.w, DOT_PITCH, 0.0).max(1);
+    let dots_h = (containers.len() - 1).div_ceil(columns) as f64 * DOT_PITCH;
+    let (dots, rest) = body.split_bottom(dots_h, 6.0);
+
+    let mut named = containers.clone();
+    base::sort::by_key(&mut named, |container| Reverse(severity(container)));
+    named.truncate(count_fitting(rest.h, ROW_H_KNOB, ROW_GAP_MIN).max(1));
+    let (named, hidden): (Vec<_>, Vec<_>) =
+        containers.into_iter().partition(|it| named.contains(it));
+
+    let columns = hidden.len().div_ceil(hidden.len().div_ceil(columns));
+    let dots = dots
+        .centered(columns as f64 * DOT_PITCH, hidden.len().div_ceil(columns) as f64 * DOT_PITCH);
+    for (at, container) in hidden.iter().enumerate() {
+        let x = dots.x + ((at % columns) as f64 + 0.5) * DOT_PITCH;
+        let y = dots.y + ((at / columns) as f64 + 0.5) * DOT_PITCH;
+        scene.pod_dot(container, (x, y), 15.0);
+    }
+    (named, rest)
+}
+
+fn draw_address(painter: &mut Painter, area: Area, ip: &str) {
+    let (look, name) = match ip {
+        "" => (Look::Absent, t!("pod-label-no-ip")),
+        ip => (Look::Normal, ip),
+    };
+    painter.inner_box(area, look);
+    draw_side_heading(
+        painter,
+        area,
+        Heading { glyph: "k-port", caption: t!("pod-label-ip"), name },
+    );
+}
+
+/// Draws an icon above a caption and a name, in a narrow box.
+fn draw_side_heading(painter: &mut Painter, area: Area, heading: Heading<'_>) {
+    const TEXT_H: f64 = 36.0;
+    let icon = (area.h - TEXT_H - 10.0).min(36.0);
+    let icon_h = if icon >= 18.0 { icon + 8.0 } else { 0.0 };
+    let (top, text) = area.centered(area.w - 6.0, icon_h + TEXT_H).split_top(icon_h, 0.0);
+
+    let x = area.center_x();
+    if icon_h > 0.0 {
+        painter.icon((x, top.y + icon / 2.0), icon, heading.glyph);
+    }
+    let class = fitting_class(heading.caption, text.w - 16.0, &["t13 q m", "t12 q m"]);
+    painter.label_if_fits((x, text.y + 9.0), text.w, heading.caption, class);
+    let class =
+        fitting_class(heading.name, text.w - 10.0, &["t18 b m", "t15 b m", "t13 b m", "t12 b m"]);
+    painter.name((x, text.y + 27.0), text.w, heading.name, class);
+}
+
+/// Draws as many volumes as fit, and counts the rest. Returns the sides of their cylinders.
+fn draw_volumes<'a>(
+    scene: &mut Scene,
+    volumes: &[&'a Rc<Item>],
+    detail: &PodDetail,
+    shelf: Area,
+) -> Vec<Placed<'a>> {
+    const GAP: f64 = 6.0;
+    let capacity = |area: Area| count_fitting(area.h, VOLUME_H_MIN, GAP).min(VOLUMES_MAX);
+    let has_count = volumes.len() > capacity(shelf) || detail.omitted.hidden > 0;
+    let (count, space) = if has_count { shelf.split_bottom(COUNT_H, GAP) } else { (shelf, shelf) };
+
+    let shown = &volumes[..volumes.len().min(capacity(space))];
+    let mut sides = Vec::new();
+    for (volume, area) in shown.iter().zip(space.rows(&vec![1.0; shown.len()], GAP)) {
+        scene.object(volume, area, 9.0, &mut |painter, local| {
+            let side = painter.cylinder(local, Look::Normal);
+            let glyph = if volume.kind == Kind::Volume { "k-file" } else { glyph_of(volume.kind) };
+            draw_side_heading(
+                painter,
+                side,
+                Heading { glyph, caption: &volume.state.word, name: &volume.label },
+            );
+        });
+        sides.push((*volume, area.padded(0.0, 18.0)));
+    }
+
+    let hidden = left_out(scene, &mut volumes.iter().copied(), detail.omitted.clone());
+    scene.count_context(count, hidden);
+    sides
+}
+
+/// Connects a container to the IP address, and to the volumes that it mounts.
+fn draw_wires(
+    painter: &mut Painter,
+    (container, row): Placed<'_>,
+    address: Area,
+    volumes: &[Placed<'_>],
+) {
+    let is_running = matches!(container.state.mark, StatusIcon::Ready | StatusIcon::NotReady);
+    let look = if is_running { Look::Normal } else { Look::Absent };
+    painter.wire(&[(address.right(), row.center_y()), (row.x, row.center_y())], look);
+
+    let is_mounted = |volume: &Item| container.edges.iter().any(|edge| edge.to == volume.key);
+    let mounted: Vec<_> =
+        volumes.iter().enumerate().filter(|(_, (volume, _))| is_mounted(volume)).collect();
+    for (number, (index, (_, side))) in mounted.iter().enumerate() {
+        // Each volume has its own track, so that two wires meet only if they lead to the same one.
+        let from_y = row.y + row.h * (number + 1) as f64 / (mounted.len() + 1) as f64;
+        let track =
+            row.right() + (side.x - row.right()) * (index + 1) as f64 / (volumes.len() + 1) as f64;
+        let to_y = if (side.y - 8.0..side.bottom() + 8.0).contains(&from_y) {
+            from_y
+        } else {
+            side.center_y()
+        };
+
+        let mut points =
+            vec![(row.right(), from_y), (track, from_y), (track, to_y), (side.x, to_y)];
+        points.dedup();
+        painter.wire(&points, look);
+    }
+}
+
+fn draw_container(painter: &mut Painter, area: Area, container: &Item) {
+    painter.inner_box(area, Look::of_problem(container.state.mark));
+
+    let lane = model!(container, ContainerLane);
+    let [role, short_role] = match lane.role {
+        ContainerRole::Init => [t!("pod-label-init"), "Init"],
+        ContainerRole::Sidecar => [t!("pod-label-sidecar"), "Sidecar"],
+        ContainerRole::Application => [t!("pod-label-application"), "Container"],
+    };
+    let (_, inner) = area.split_left(if area.w < 220.0 { 7.0 } else { 13.0 }, 0.0);
+    let inner = Area { w: inner.w - if area.w < 220.0 { 4.0 } else { 8.0 }, ..inner };
+
+    if area.h >= ROW_H_TALL {
+        draw_tall(painter, area.inset(8.0), container, [role, short_role], &lane.image);
+    } else if area.h >= ROW_H_ROLE {
+        draw_with_role(painter, inner, container, [role, short_role]);
+    } else {
+        let caption = if lane.role == ContainerRole::Application { "" } else { short_role };
+        painter.container_row(inner, container, caption);
+    }
+}
+
+/// Draws a container's role or status above its name.
+fn draw_with_role(
+    painter: &mut Painter,
+    area: Area,
+    container: &Item,
+    [role, short_role]: [&str; 2],
+) {
+    const ICON: f64 = 20.0;
+    let (caption, row) = area.centered(area.w, 62.0).padded(0.0, 2.0).split_top(16.0, 0.0);
+
+    let status = notable_status(container);
+    let class = format!("t13 {}", Look::of_problem(container.state.mark).text_class());
+    let captions = match status {
+        "" => vec![role.to_owned(), short_role.to_owned()],
+        _ => vec![
+            format!("{role} · {status}"),
+            format!("{short_role} · {status}"),
+            status.to_owned(),
+        ],
+    };
+    let at = (caption.x, caption.center_y() + 2.0);
+    if !captions.iter().any(|text| painter.label_if_fits(at, caption.w, text, &class)) {
+        painter.label_if_fits(at, caption.w, status, &class.replace("t13", "t12"));
+    }
+
+    let rest =
+        painter.restart_at_end(row, container, ICON + 6.0 + width_of(&container.label, "t18 b"));
+    let (icon, text) = rest.split_left(ICON, 5.0);
+    painter.mark(container.state.mark, icon.x, row.center_y() - ICON / 2.0, ICON);
+    let class =
+        fitting_class(&container.label, text.w, &["t20 b", "t18 b", "t15 b", "t13 b", "t12 b"]);
+    painter.name((text.x, row.center_y()), text.w, &container.label, class);
+}
+
+/// Draws a container that has the Pod nearly to itself, centered and with its image.
+fn draw_tall(painter: &mut Painter, area: Area, container: &Item, roles: [&str; 2], image: &str) {
+    const ICON: f64 = 22.0;
+    let button = restart_button(container);
+    let button_h = if button.width() > 0.0 { CONTROL_H + 8.0 } else { 0.0 };
+    let (button_area, text) =
+        area.centered(area.w, 112.0 + button_h).padded(0.0, 4.0).split_bottom(button_h, 0.0);
+    let lines = text.rows(&[1.0, 1.7, 1.0, 1.0], 0.0);
+    let middle = |line: usize| (area.center_x(), lines[line].center_y());
+
+    let _ = roles.iter().any(|role| painter.label_if_fits(middle(0), area.w, role, "t13 q m"));
+
+    let name_w = area.w - ICON - 6.0;
+    let class =
+        fitting_class(&container.label, name_w, &["t28 b", "t24 b", "t18 b", "t15 b", "t13 b"]);
+    let title = lines[1].centered(ICON + 6.0 + width_of(&container.label, class), ICON);
+    painter.mark(container.state.mark, title.x, title.y, ICON);
+    painter.name((title.x + ICON + 6.0, title.center_y()), name_w, &container.label, class);
+
+    let image = image.rsplit('/').next().unwrap_or(image);
+    painter.name(
+        middle(2),
+        area.w,
+        image,
+        fitting_class(image, area.w, &["t13 mono q m", "t12 mono q m"]),
+    );
+    let class = format!("t13 m {}", Look::of_problem(container.state.mark).text_class());
+    painter.label(middle(3), area.w, &container.state.word, &class);
+    painter.control(button_area.centered(button.width(), button_h).moved(0.0, 4.0), &button);
 }

@@ -1,202 +1,176 @@
-//! Lays out the Storage diagram: each PVC with its Pod above and its PV below, then the
-//! StorageClasses.
+//! Lays out the Storage diagram: a Pod, its claim, the volume and the disk from left to right, above
+//! a time panel and a row of the other objects. In a narrow pane, the chain turns a corner.
 //!
-//! An unbound PVC shows what it is waiting for. A PV without a PVC is Available or Released.
+//! What doesn't exist is dashed, and an unbound claim's volume says what it's waiting for.
+
+mod cards;
+mod history;
+mod others;
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Kind, StatusIcon};
+use protocol::model::storage::Chain;
+use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
 
-use super::area::{Area, children, left_out, listing, model, more_row, of_kind, unsent};
-use super::pills::{Pill, dot, pill};
-use super::tiles::{Tile, select, slots};
-use super::{severity, volumes};
+use super::area::{children, model};
+use super::fitting::more_w;
+use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::text::{begin, lines, width_of};
+use crate::shapes::{CONTROL_H, Control, Look, PillStyle, pill_width};
 
-const CLASS_H: f64 = 42.0;
+/// Below this width, the chain has two rows.
+const TWO_ROWS_BELOW_W: f64 = 540.0;
+/// The height that a row of the chain needs, and that it keeps before there is a time panel.
+const ROW_H_MIN: f64 = 118.0;
+const ROW_H_ROOMY: f64 = 164.0;
+const GAP: f64 = 10.0;
+const COUNT_H: f64 = 24.0;
 
-/// The minimum width of a column, and the heights of its Pod, PVC, PV and the lines between them.
-/// The smallest shows only the PVC.
-const DETAILS: [(f64, [f64; 4]); 5] = [
-    (160.0, [40.0, 46.0, 104.0, 20.0]),
-    (170.0, [36.0, 40.0, 40.0, 10.0]),
-    (160.0, [24.0, 40.0, 24.0, 6.0]),
-    (104.0, [24.0, 40.0, 24.0, 6.0]),
-    (124.0, [0.0, 40.0, 0.0, 0.0]),
-];
+/// The places of the chain's four parts.
+struct Places {
+    pods: Area,
+    claim: Area,
+    volume: Area,
+    disk: Area,
+}
 
 /// Lays out the Storage diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
-    let (mut scene, area) = (Scene::default(), Area::of(board, size));
-    let grid = Area { h: area.h - CLASS_H - 12.0, ..area };
-    let mut all = slots(board, None, Kind::Claim);
-    all.extend(slots(board, None, Kind::Volume));
-    if all.iter().all(Option::is_none) {
-        let y = empty_state(&mut scene, board, grid);
-        let y = classes(&mut scene, board, area.below(y + 12.0));
-        return area.finish(scene, board, y);
+    let mut scene = Scene::default();
+    let disk = children(board, None, Kind::Object).next();
+    let chain = disk.map(|disk| model!(disk, StorageChain)).unwrap_or_default();
+    let item = |key: &Option<String>| board.item(key.as_deref()?);
+    let (claim, volume) = (item(&chain.claim), item(&chain.volume));
+
+    let others = others::Others::of(board, &chain);
+    let others_h = if others.has_row() { others::ROW_H + GAP } else { 0.0 };
+    let area = Area::of(board, size);
+    let rows = if area.w < TWO_ROWS_BELOW_W { 2.0 } else { 1.0 };
+    let area = area.at_least(rows * (ROW_H_MIN + GAP) + others_h);
+
+    let mut space = Area { h: area.h - others_h, ..area };
+    let spare_h = space.h - rows * (ROW_H_ROOMY + GAP);
+    if spare_h >= history::H_MIN && chain.data_span.is_some() {
+        let panel;
+        (panel, space) =
+            space.split_bottom((spare_h * 0.55).clamp(history::H_MIN, history::H_MAX), GAP);
+        history::draw(scene.painter(), panel, &chain);
     }
-    let priority = |item: &Rc<Item>| {
-        let pods = children(board, Some(&item.key), Kind::Pod).map(|pod| severity(pod).min(1));
-        (2 * severity(subject(board, item))).max(pods.max().unwrap_or(0))
+
+    // Steps keep the columns from changing with the letters of each random suffix.
+    let name_w =
+        item(&chain.pod).or(item(&chain.former_pod)).map_or(0.0, |pod| pill_width(pod, 36.0));
+    let pill_w = (name_w / 32.0).ceil() * 32.0;
+    let places = if rows > 1.0 { in_two_rows(space, pill_w) } else { in_one_row(space, pill_w) };
+
+    let is_claimed = claim.is_some_and(|claim| claim.model != Model::Absent);
+    let link = |is_live: bool| if is_live { Look::Ready } else { Look::Absent };
+    scene
+        .painter()
+        .arrow(&between(places.claim, places.volume), link(is_claimed && volume.is_some()));
+    scene.painter().arrow(&between(places.volume, places.disk), link(volume.is_some()));
+
+    cards::draw_claim(&mut scene, board, claim, &chain, places.claim);
+    cards::draw_volume(&mut scene, board, volume, claim, &chain, places.volume);
+    cards::draw_disk(&mut scene, disk.filter(|_| volume.is_some()), &chain, places.disk);
+    draw_pods(&mut scene, board, &chain, &places, is_claimed);
+    others.draw(&mut scene, area.split_bottom(others::ROW_H, 0.0).0);
+    area.finish(scene, board, area.bottom())
+}
+
+fn in_one_row(area: Area, pill_w: f64) -> Places {
+    let gap = if area.w < 760.0 { 18.0 } else { area.w * 0.045 };
+    let (pods, rest) = area.split_left(pill_w.clamp(area.w * 0.24, area.w * 0.31), gap);
+    let columns = rest.columns(&[1.1, 1.0, 0.9], gap);
+    Places { pods, claim: columns[0], volume: columns[1], disk: columns[2] }
+}
+
+fn in_two_rows(area: Area, pill_w: f64) -> Places {
+    const ARROW: f64 = 20.0;
+    let rows = area.rows(&[1.0, 1.0], ARROW - 2.0);
+    let left_w = pill_w.clamp(area.w * 0.47, area.w * 0.53);
+    let (pods, claim) = rows[0].split_left(left_w, ARROW);
+    let (disk, volume) = rows[1].split_left(left_w, ARROW);
+    Places { pods, claim, volume, disk }
+}
+
+/// Returns the straight line from one area to its neighbor on the right, below or on the left.
+fn between(from: Area, to: Area) -> [Point; 2] {
+    let (x, y) = (from.center_x(), from.center_y());
+    if to.x >= from.right() {
+        [(from.right(), y), (to.x, y)]
+    } else if to.y >= from.bottom() {
+        [(x, from.bottom()), (x, to.y)]
+    } else {
+        [(from.x, y), (to.right(), y)]
+    }
+}
+
+/// Draws the Pod that mounts the claim, the Pod that it replaces above it, and its Write button.
+fn draw_pods(scene: &mut Scene, board: &Board, chain: &Chain, places: &Places, is_claimed: bool) {
+    let item = |key: &Option<String>| board.item(key.as_deref()?);
+    let (pod, former) = (item(&chain.pod), item(&chain.former_pod));
+    let write = Control::Button {
+        label: t!("storage-label-write"),
+        handle: pod.and_then(|pod| pod.handle(HandleKind::Write)),
     };
-    let priorities: Vec<_> = all.iter().map(|slot| slot.map(priority)).collect();
-    let sizes = DETAILS.map(|(w, [pod, claim, volume, link])| {
-        Tile::new(w, pod + claim + volume + 2.0 * link, (link + 6.0).min(18.0))
-    });
-    let level = Tile::level(&sizes, grid, all.len());
-    let [claims, volumes] = ["PersistentVolumeClaim", "PersistentVolume"]
-        .map(|kind| unsent(board, None, listing(kind, "", "")));
-    let has_more = level + 1 == sizes.len() || claims.hidden + volumes.hidden > 0;
-    // Spare space goes to long names.
-    let names = of_kind(board, Kind::Claim).map(|claim| width_of(&claim.label, "t13 b") + 44.0);
-    let name_w = names.fold(sizes[level].w, f64::max).min(2.0 * sizes[level].w).min(grid.w);
-    let wide = Tile { w: name_w, w_max: sizes[level].w_max.max(name_w), ..sizes[level] };
-    let fits = !has_more && wide.columns(grid) * wide.rows(grid.h) >= all.len();
-    let placed = if fits { wide } else { sizes[level] }.arrange(grid, &priorities, has_more);
-    for (item, at) in placed.tiles.iter().filter_map(|(i, at)| Some((all[*i]?, *at))) {
-        column(&mut scene, board, subject(board, item), at, DETAILS[level].1);
+
+    let area = places.pods;
+    let count_h = if chain.other_pods.hidden > 0 { COUNT_H + 4.0 } else { 0.0 };
+    let button_h = if write.width() > 0.0 { CONTROL_H + 8.0 } else { 0.0 };
+    let free_h = area.h - count_h - button_h;
+    // The former Pod gives way to the handle and the count.
+    let former = former.filter(|_| free_h >= 2.0 * 28.0 + 8.0);
+    let arrow_h = if former.is_some() { (free_h - 2.0 * 48.0).clamp(8.0, 46.0) } else { 0.0 };
+    let pills = 1.0 + f64::from(former.is_some());
+    let pill_h = ((free_h - arrow_h) / pills).min(if area.w >= 190.0 { 62.0 } else { 48.0 });
+
+    let total_h = pills * pill_h + arrow_h + button_h + count_h;
+    let level = Area { y: area.center_y() - pill_h / 2.0, ..area };
+    let mut rest = area.centered(area.w, total_h);
+    if former.is_none() && level.y + total_h <= area.bottom() {
+        rest.y = level.y;
     }
-    for (item, at) in placed.dots.iter().filter_map(|(i, at)| Some((subject(board, all[*i]?), *at)))
-    {
-        dot(&mut scene, item, at, item.state.mark);
-    }
-    for claim in of_kind(board, Kind::Claim) {
-        // A column has one place for a PV.
-        let mut bound = children(board, Some(&claim.key), Kind::Volume);
-        if let Some(first) = bound.next() {
-            bound.for_each(|other| scene.stand_in(&other.key, &first.key));
+
+    if let Some(former) = former {
+        let pill;
+        (pill, rest) = rest.split_top(pill_h, arrow_h);
+        scene.painter().wire(&between(pill, places.claim), Look::Absent);
+        scene.pod(former, pill, PillStyle::default());
+        if chain.is_replacement && arrow_h >= 22.0 {
+            let x = pill.x + pill.w * 0.22;
+            scene.painter().arrow(&[(x, pill.bottom() + 4.0), (x, rest.y - 3.0)], Look::Active);
+            let at = (x + 14.0, pill.bottom() + arrow_h / 2.0);
+            scene.painter().label_if_fits(
+                at,
+                pill.right() - at.0,
+                t!("storage-label-replaced"),
+                "t14 b text-accent",
+            );
         }
     }
-    let (deleted, existing): (Vec<_>, Vec<_>) =
-        of_kind(board, Kind::Claim).partition(|it| it.state.mark == StatusIcon::Off);
-    let claims = left_out(&scene, &mut existing.into_iter(), claims);
-    let volumes = left_out(&scene, &mut of_kind(board, Kind::Volume), volumes);
-    for claim in deleted {
-        scene.stand_in(&claim.key, &subject(board, claim).key);
-    }
-    let y = more_row(&mut scene, area, placed.bottom, &[("PVCs", claims), ("PVs", volumes)]);
-    let y = classes(&mut scene, board, area.below(y + 12.0));
-    area.finish(scene, board, y)
-}
 
-/// Returns the object that a slot shows. A released PV keeps the slot of its deleted PVC.
-fn subject<'a>(board: &'a Board, item: &'a Rc<Item>) -> &'a Rc<Item> {
-    let volume = children(board, Some(&item.key), Kind::Volume).next();
-    volume.filter(|_| item.state.mark == StatusIcon::Off).unwrap_or(item)
-}
-
-/// Draws a PVC with its Pod and PV, or a PV that has no PVC.
-fn column(
-    scene: &mut Scene,
-    board: &Board,
-    item: &Rc<Item>,
-    at: Area,
-    [pod_h, claim_h, volume_h, link]: [f64; 4],
-) {
-    let claim = Area { y: at.y + pod_h + link, h: claim_h, ..at };
-    let volume = Area { y: claim.bottom() + link, h: volume_h, ..at };
-    if item.kind == Kind::Volume {
-        if volume_h == 0.0 {
-            return volumes::volume(scene, item, claim);
-        }
-        let text = if model!(item, Volume).released {
-            t!("storage-label-claim-deleted")
-        } else {
-            t!("storage-label-no-claim")
-        };
-        scene.painter().rect(claim.x, claim.y, claim.w, claim.h, 8.0, "slot");
-        scene.painter().fitted(
-            at.x + at.w / 2.0,
-            claim.y + claim.h / 2.0 + 4.5,
-            at.w - 8.0,
-            text,
-            "t12 q m",
-        );
-        return volumes::volume(scene, item, volume);
-    }
-    volumes::claim(scene, item, claim);
-    if volume_h == 0.0 {
-        return;
-    }
-    let pod = children(board, Some(&item.key), Kind::Pod).next();
-    volumes::link(scene, claim, link, pod.is_some());
-    let others = model!(item, Claim).users.saturating_sub(1);
-    let count = if others > 0 { format!("+{others}") } else { String::new() };
+    let (pill, rest) = rest.split_top(pill_h, 8.0);
+    scene.painter().arrow(&between(pill, places.claim), mount_look(board, pod, is_claimed));
     match pod {
-        Some(pod) => {
-            pill(scene, pod, Area { h: pod_h, ..at }, Pill { count: &count, ..Pill::default() })
-        }
-        None => scene.painter().slot(at.x, at.y, at.w, pod_h, t!("storage-label-no-pod")),
+        Some(pod) => scene.pod(pod, pill, PillStyle::default()),
+        None => scene.painter().placeholder(pill, t!("storage-label-no-pod")),
     }
-    volumes::bound_volume(scene, board, item, volume, link);
+
+    let (button, rest) =
+        rest.split_top((button_h - 8.0).max(0.0), if button_h > 0.0 { 4.0 } else { -4.0 });
+    scene.painter().control(button.centered(write.width(), CONTROL_H), &write);
+    let count = Area { h: COUNT_H, ..rest }.centered(more_w(&chain.other_pods), COUNT_H);
+    scene.count_context(count, chain.other_pods.clone());
 }
 
-/// Draws a placeholder Pod, PVC and PV with an explanation. Returns the bottom y.
-fn empty_state(scene: &mut Scene, board: &Board, area: Area) -> f64 {
-    let provisions = match children(board, None, Kind::StorageClass).next() {
-        Some(class) => t!("storage-label-step-3-dynamic", class = class.label),
-        None => t!("storage-label-step-3-static").into(),
-    };
-    let steps = [
-        ("Pod", t!("storage-label-step-1"), t!("storage-label-step-1-detail")),
-        ("PVC", t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
-        ("PV", t!("storage-label-step-3"), provisions.as_str()),
-    ];
-    let (painter, w) = (scene.painter(), (area.w * 0.2).min(160.0));
-    let (pitch, left) = ((area.h / 3.0).clamp(58.0, 88.0), area.x + w + 18.0);
-    for (i, (kind, title, detail)) in steps.into_iter().enumerate() {
-        let y = area.y + i as f64 * pitch;
-        if i == 2 {
-            painter.drum(area.x, y, w, 48.0, 6.0, "ghost");
-        } else {
-            painter.rect(area.x, y, w, 44.0, if i == 0 { 22.0 } else { 8.0 }, "next");
-            painter.down(area.x + w / 2.0, y + 44.0, y + pitch, "edge gone");
-        }
-        painter.text(area.x + w / 2.0, y + if i == 2 { 33.0 } else { 26.5 }, kind, "t13 b q m");
-        painter.fitted(left, y + 16.0, area.right() - left, title, "t13 b");
-        for (i, line) in lines(detail, area.right() - left, "t12", 2).into_iter().enumerate() {
-            painter.text(left, y + 33.0 + 15.0 * i as f64, line, "t12 q");
-        }
+/// Returns the look of the arrow from a Pod to its claim.
+fn mount_look(board: &Board, pod: Option<&Rc<Item>>, is_claimed: bool) -> Look {
+    match pod.map(|pod| pod.state.mark) {
+        Some(_) if !is_claimed && !board.hides_causes => Look::Failed,
+        Some(StatusIcon::Ready | StatusIcon::NotReady) => Look::Ready,
+        _ => Look::Absent,
     }
-    area.y + 2.0 * pitch + 54.0
-}
-
-/// Draws one row of StorageClasses at the top of `area`. Returns the bottom y.
-fn classes(scene: &mut Scene, board: &Board, area: Area) -> f64 {
-    let all = slots(board, None, Kind::StorageClass);
-    if all.iter().all(Option::is_none) {
-        scene.painter().slot(area.x, area.y, area.w, CLASS_H, t!("storage-label-no-class"));
-        return area.y + CLASS_H;
-    }
-    let (tile, mut row) = (Tile::new(280.0, CLASS_H, 10.0), area);
-    let unsent = unsent(board, None, listing("StorageClass", "", ""));
-    if all.iter().flatten().count() > tile.columns(row) || unsent.hidden > 0 {
-        row.w -= 96.0;
-    }
-    let priorities: Vec<_> = all
-        .iter()
-        .map(|slot| slot.map(|it| u8::from(model!(it, StorageClass).is_default)))
-        .collect();
-    for (i, index) in select(&priorities, tile.columns(row)).into_iter().enumerate() {
-        let Some(class) = index.and_then(|index| all[index]) else { continue };
-        let (model, Area { x, y, w, h }) = (model!(class, StorageClass), tile.at(row, i));
-        scene.item(class, [x, y, w, h, 12.0], "class", |painter| {
-            painter.group([0.0, 0.0, w, h]);
-            let room = w - if model.is_default { 84.0 } else { 20.0 };
-            painter.title([10.0, 18.0, room], "k-class", "StorageClass", &class.label);
-            if model.is_default {
-                painter.text(w - 12.0, 18.0, t!("storage-label-default"), "t12 q e");
-            }
-            let settings =
-                format!("{} · reclaimPolicy: {}", model.binding_mode, model.reclaim_policy);
-            painter.text(11.0, 34.0, begin(&settings, w - 20.0, "t12"), "t12 q");
-        });
-    }
-    let hidden = left_out(scene, &mut all.into_iter().flatten(), unsent);
-    scene.more([area.right() - 88.0, area.y + 9.0, 88.0, 24.0], hidden);
-    area.y + CLASS_H
 }

@@ -20,21 +20,36 @@ pub struct Window {
 pub struct PodDetail {
     /// The time axis of its containers.
     pub window: Window,
-    /// Where it runs, such as `on node-1`.
-    pub placement: String,
+    /// When it was created. The axis is labeled with the time since then.
+    pub created: Micros,
     /// Its IP address. Empty if it has none yet.
     pub ip: String,
     /// Its containers and volumes that weren't sent.
     pub omitted: Overflow,
 }
 
-/// A container. Its item's spans are its runs and backoff delays.
+/// A container. Its item's spans are its runs and back-off delays, and its edges lead to the volumes
+/// that it mounts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContainerLane {
-    /// Its role, such as `init container`.
-    pub role: String,
+    /// Its role in the Pod.
+    pub role: ContainerRole,
+    /// Its image.
+    pub image: String,
     /// Its probes.
     pub probes: Vec<ProbeRow>,
+}
+
+/// When a container starts, and whether it keeps running.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ContainerRole {
+    /// Must finish before the next container starts.
+    Init,
+    /// Starts before the application, and keeps running.
+    Sidecar,
+    /// Starts last.
+    #[default]
+    Application,
 }
 
 /// One probe of a container.
@@ -44,8 +59,8 @@ pub struct ProbeRow {
     pub name: String,
     /// Its current effect, such as `gets no traffic`.
     pub status: String,
-    /// Its results. Those too close together to draw are merged into a range.
-    pub results: Vec<TimeRange>,
+    /// Its failures. Those too close together to draw are merged into a range.
+    pub failures: Vec<TimeRange>,
 }
 
 /// The lane of the Pod timeline that all other lanes belong to.

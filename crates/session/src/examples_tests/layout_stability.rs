@@ -21,7 +21,6 @@ const MAKE_ROOM: &[(View, Kind)] = &[
     (View::Ingress, Kind::Secret),
     (View::NetworkPolicies, Kind::Pod),
     (View::Service, Kind::Pod),
-    (View::Storage, Kind::Claim),
 ];
 /// Exceptions, where an item's position carries meaning.
 const MOVES: &[(View, Kind)] = &[
@@ -56,6 +55,12 @@ const MOVES: &[(View, Kind)] = &[
     (View::CronJob, Kind::Job),
     // Pods are packed together, so that free capacity is one contiguous bar.
     (View::NodeResources, Kind::Pod),
+    // The objects that aren't shown large are packed into one row, which appears with the first.
+    (View::ConfigMap, Kind::Pod),
+    (View::Secret, Kind::Pod),
+    (View::Storage, Kind::Claim),
+    (View::Storage, Kind::StorageClass),
+    (View::Storage, Kind::Volume),
 ];
 
 /// Returns the diagram's violations of layout stability.

@@ -197,8 +197,8 @@ fn crash_loop_backoff_doubles() {
     let mut page = Page::open(&std::fs::read_to_string(file).unwrap());
     page.until(Duration::secs(120));
     let words = page.board.items().flat_map(|item| &item.spans).map(|span| span.word.as_str());
-    let waits: Vec<&str> = words.filter(|word| word.starts_with("backoff")).collect();
-    assert_eq!(waits, ["backoff 10 s", "backoff 20 s", "backoff 40 s"]);
+    let waits: Vec<&str> = words.filter(|word| word.starts_with("Back-off")).collect();
+    assert_eq!(waits, ["Back-off 10 s", "Back-off 20 s", "Back-off 40 s"]);
 }
 
 #[test]

@@ -108,8 +108,8 @@ fn a_diagnosis_step_shows_the_symptom_but_not_the_cause() {
 
     let board = board(&start, &view);
     let symptoms = drawn(&diagram::symptoms_only(view.view, &board));
-    assert!(drawn(&board).contains("key not found"));
-    assert!(symptoms.contains("CreateContainerConfigError") && !symptoms.contains("key not found"));
+    assert!(drawn(&board).contains("No key"));
+    assert!(symptoms.contains("CreateContainerConfigError") && !symptoms.contains("No key"));
 }
 
 /// Runs `command`, and checks that a diagram names `cause` except in a diagnosis step.

@@ -3,6 +3,7 @@
 mod autoscaler;
 mod cronjob;
 mod daemonset;
+mod config;
 mod deployment;
 mod ingress;
 mod job;
@@ -11,8 +12,10 @@ mod namespace;
 mod network_policy;
 mod nodes;
 mod rbac;
+mod pod;
 mod service;
 mod statefulset;
+mod storage;
 
 use protocol::{Handle, HandleKind, Subscription, View};
 

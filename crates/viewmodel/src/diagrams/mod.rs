@@ -10,6 +10,7 @@ mod autoscaler;
 mod bounded;
 mod cluster;
 mod config;
+mod containers;
 mod cronjob;
 mod daemonset;
 mod dense;
@@ -44,6 +45,7 @@ use crate::world::{ChangedObject, World};
 pub(crate) use application::dependencies::DependencyTracker;
 pub use application::observed::ObservedCalls;
 pub(crate) use bounded::is_system;
+pub(crate) use config::is_referenced;
 pub use config::shown as settings_shown;
 pub(crate) use labels::CLIENTS;
 pub(crate) use namespace::extensions::is_extension;
@@ -302,22 +304,22 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Storage,
         about: &[],
         reads: &["PersistentVolumeClaim", "PersistentVolume", "StorageClass", "Pod"],
-        ticks: Some(Duration::secs(5)),
-        draws: DrawStrategy::Whole(storage::draw),
+        ticks: SECOND,
+        draws: DrawStrategy::Kept(|| Box::new(storage::Storage::default())),
     },
     Entry {
         view: View::ConfigMap,
         about: &["ConfigMap"],
         reads: &["ConfigMap", "Pod"],
         ticks: SECOND,
-        draws: DrawStrategy::Whole(config::config_map),
+        draws: DrawStrategy::Whole(config::draw),
     },
     Entry {
         view: View::Secret,
         about: &["Secret"],
         reads: &["Secret", "Pod"],
-        ticks: None,
-        draws: DrawStrategy::Whole(config::secret),
+        ticks: SECOND,
+        draws: DrawStrategy::Whole(config::draw),
     },
     Entry {
         view: View::Job,

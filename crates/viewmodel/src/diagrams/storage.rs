@@ -1,5 +1,10 @@
-//! The storage diagram: PersistentVolumeClaims with their Pods and PersistentVolumes, and the
-//! StorageClasses.
+//! The Storage diagram: one PersistentVolumeClaim with its Pod, PersistentVolume and disk, beside the
+//! other claims and volumes and the StorageClasses.
+
+mod chain;
+mod focus;
+mod handles;
+mod summary;
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
@@ -9,10 +14,11 @@ use i18n::t;
 use protocol::model::storage as model;
 use protocol::{Answer, Fit, Item, Kind, Model, StatusIcon, Tag};
 
+use self::focus::Featured;
 use super::limit::{has_problem, listing, overflow_item, truncate};
-use super::{DiagramContent, DiagramContext, amount, create, help, in_namespace, marked, says};
-use crate::item::{fact, key_of, of_object, of_pod, plain, state};
-use crate::status::pod_problem;
+use super::{Diagram, DiagramContext, amount};
+use crate::canvas::Canvas;
+use crate::item::{fact, of_object, state};
 use crate::world::World;
 
 /// The maximum number of PVCs shown, and of unbound PVs.
@@ -23,85 +29,85 @@ const CLASSES_MAX: usize = 8;
 const PODS_MAX: usize = 20_000;
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
-/// Builds the items and summary of the storage diagram.
-pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
-    let world = cx.world;
-    let users = users(world);
-    let pods_of = |key: &Key| users.get(key).map_or(&[][..], Vec::as_slice);
-    let with_mark =
-        |(key, claim)| (key, claim, status(world, claim, !pods_of(key).is_empty()).0.mark);
-    let mut claims: Vec<_> = world.all::<PersistentVolumeClaim>().map(with_mark).collect();
-    let mut volumes: Vec<&PersistentVolume> = world
-        .all()
-        .map(|(_, volume)| volume)
-        .filter(|volume| is_unclaimed(world, volume))
-        .collect();
-    let having = |wanted: StatusIcon| claims.iter().filter(move |(.., mark)| *mark == wanted);
-    let waits: Vec<&Key> = having(StatusIcon::Pending).map(|(key, ..)| *key).collect();
-    let misses =
-        having(StatusIcon::Failed).map(|(key, claim, _)| (*key, is_class_missing(world, claim)));
-    let counts = (claims.len(), having(StatusIcon::Ready).count());
-    let mut answer = answer(world, counts, &waits, &misses.collect::<Vec<_>>(), volumes.len());
-    let mut classes: Vec<(&Key, &StorageClass)> = world.all().collect();
-    if claims.is_empty() && classes.iter().any(|(_, class)| is_default(class)) {
-        answer.help.push(help(t!("storage-view-create-claim"), create(&example_claim())));
-    }
-    let mut dropped = [
-        (
-            "PersistentVolumeClaim",
-            truncate(&mut claims, CLAIMS_MAX, |(.., mark)| has_problem(*mark)),
-        ),
-        ("PersistentVolume", truncate(&mut volumes, CLAIMS_MAX, |it| it.status.phase == "Failed")),
-        ("StorageClass", truncate(&mut classes, CLASSES_MAX, |(_, class)| is_default(class))),
-    ];
-    let mut items = Vec::new();
-    for (key, claim, _) in claims {
-        add_claim(cx, (key, claim), pods_of(key), &mut items);
-    }
-    for volume in volumes {
-        // Keep a released PV in its deleted PVC's position, unless a new PVC has taken that name.
-        let gone = claim_of(volume).filter(|key| world.get::<PersistentVolumeClaim>(key).is_none());
-        let gone = gone.map(|key| {
-            let claim_key = key_of(<PersistentVolumeClaim as api::Kind>::INFO, &key);
-            let deleted = state(StatusIcon::Off, t!("storage-view-claim-deleted"));
-            Item { state: deleted, ..plain(&claim_key, Kind::Claim, &key.name) }
-        });
-        let first = gone.filter(|gone| items.iter().all(|item: &Item| item.key != gone.key));
-        let parent = first.as_ref().map(|gone| gone.key.clone());
-        items.extend(first);
-        items.push(Item { parent, ..volume_item(cx, volume) });
-    }
-    items.extend(classes.into_iter().map(|(key, class)| class_item(key, class)));
-    // The PVs of the dropped PVCs are left out too.
-    let sent = items.iter().filter(|item| item.kind == Kind::Volume).count();
-    dropped[1].1.hidden = world.keys("PersistentVolume").count().saturating_sub(sent) as u32;
-    for (kind, dropped) in dropped {
-        items.extend(overflow_item(None, dropped, listing(kind, "", "")));
-    }
-    DiagramContent { items, answer, ..DiagramContent::default() }
+/// The Pods that use each PVC, including PVCs that don't exist.
+type Users<'a> = BTreeMap<Key, Vec<&'a Pod>>;
+
+/// The Storage diagram.
+#[derive(Default)]
+pub struct Storage {
+    /// What was shown large last time. It stays until something else needs attention.
+    featured: Option<Featured>,
 }
 
-/// Adds the items for a PVC, its PV and one of its Pods, a failing one if there is any.
-fn add_claim(
-    cx: &DiagramContext<'_>,
-    (key, claim): (&Key, &PersistentVolumeClaim),
-    users: &[&Pod],
-    items: &mut Vec<Item>,
-) {
-    let world = cx.world;
-    let item = claim_item(world, key, claim, users.len());
-    let parent = Some(item.key.clone());
-    items.push(item);
-    let pods = users.iter();
-    let pod = pods.clone().find(|pod| pod_problem(pod).is_some()).or(pods.clone().next());
-    if let Some(mut pod) = pod.map(|pod| of_pod(pod)) {
-        // A Pod that mounts several PVCs is drawn above each of them.
-        if items.iter().any(|item| item.key == pod.key) {
-            pod.key = format!("{}#{}", pod.key, key.name);
-        }
-        items.push(Item { parent: parent.clone(), ..pod });
+impl Diagram for Storage {
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        let users = users(cx.world);
+        self.featured = focus::choose(cx, &users, self.featured.as_ref());
+
+        let featured = self.featured.as_ref();
+        let mut items = featured.map(|it| chain::items(cx, &users, it)).unwrap_or_default();
+        add_others(cx, &users, &mut items);
+
+        canvas.replace(items);
+        canvas.set_choices(focus::choices(cx.world, &users));
+        summary::answer(cx.world, &users)
     }
-    items.extend(bound_volume(world, claim).map(|it| Item { parent, ..volume_item(cx, it) }));
+}
+
+/// Adds the PVCs and unclaimed PVs that `items` doesn't have yet, and the StorageClasses.
+fn add_others(cx: &DiagramContext<'_>, users: &Users<'_>, items: &mut Vec<Item>) {
+    let world = cx.world;
+    let is_other = |kind: Kind, key: &Key| {
+        let is_same = |item: &Item| {
+            key.namespace == item.namespace.as_str() && key.name == item.name.as_str()
+        };
+        !items.iter().any(|item| item.kind == kind && is_same(item))
+    };
+
+    let mut claims: Vec<(&Key, &PersistentVolumeClaim)> =
+        world.all().filter(|(key, _)| is_other(Kind::Claim, key)).collect();
+    let unsent_claims = truncate(&mut claims, CLAIMS_MAX, |(key, claim)| {
+        has_problem(status(world, claim, users.contains_key(key)).0.mark)
+    });
+
+    // The PVs of the other PVCs are only counted.
+    let mut volumes: Vec<(&Key, &PersistentVolume)> =
+        world.all().filter(|(key, _)| is_other(Kind::Volume, key)).collect();
+    let other_volumes = volumes.len();
+    volumes.retain(|(_, volume)| is_unclaimed(world, volume));
+    let mut unsent_volumes =
+        truncate(&mut volumes, CLAIMS_MAX, |(_, it)| it.status.phase == "Failed");
+    unsent_volumes.hidden = (other_volumes - volumes.len()) as u32;
+
+    let mut classes: Vec<(&Key, &StorageClass)> = world.all().collect();
+    let unsent_classes = truncate(&mut classes, CLASSES_MAX, |(_, class)| is_default(class));
+
+    for (key, claim) in claims {
+        items.push(claim_item(world, key, claim, users.get(key).map_or(0, Vec::len)));
+    }
+    items.extend(volumes.into_iter().map(|(_, volume)| volume_item(cx, volume)));
+    items.extend(classes.into_iter().map(|(key, class)| class_item(key, class)));
+    for (kind, unsent) in [
+        ("PersistentVolumeClaim", unsent_claims),
+        ("PersistentVolume", unsent_volumes),
+        ("StorageClass", unsent_classes),
+    ] {
+        items.extend(overflow_item(None, unsent, listing(kind, "", "")));
+    }
+}
+
+/// Returns the PVCs that don't exist, each with a Pod that waits for it.
+fn missing_claims<'a>(
+    world: &'a World,
+    users: &'a Users<'a>,
+) -> impl Iterator<Item = (&'a Key, &'a Pod)> {
+    let missing = users.iter().filter(|(key, _)| world.get::<PersistentVolumeClaim>(key).is_none());
+    missing.filter_map(|(key, pods)| {
+        let is_waiting = |pod: &&&Pod| {
+            pod.status.phase == "Pending" && pod.metadata.deletion_timestamp.is_none()
+        };
+        Some((key, *pods.iter().find(is_waiting)?))
+    })
 }
 
 /// Returns the PVC that a PV is or was reserved for.
@@ -141,27 +147,9 @@ pub fn claim_item(world: &World, key: &Key, claim: &PersistentVolumeClaim, users
     item
 }
 
-/// Returns the manifest of a 1 GB PVC that uses the default StorageClass.
-fn example_claim() -> String {
-    let spec = r#"{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1G"}}}"#;
-    let head = r#""apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data"}"#;
-    format!(r#"{{{head},"spec":{spec}}}"#)
-}
-
-/// Returns the manifest of a Pod that mounts a PVC and has the same name.
-fn example_pod(claim: &Key) -> String {
-    let Key { namespace, name } = claim;
-    let meta = format!(r#"{{"name":"{name}","namespace":"{namespace}"}}"#);
-    let volume = format!(r#"{{"name":"disk","persistentVolumeClaim":{{"claimName":"{name}"}}}}"#);
-    let mount = r#"{"name":"disk","mountPath":"/data"}"#;
-    let container = format!(r#"{{"name":"redis","image":"redis:7","volumeMounts":[{mount}]}}"#);
-    let spec = format!(r#"{{"volumes":[{volume}],"containers":[{container}]}}"#);
-    format!(r#"{{"apiVersion":"v1","kind":"Pod","metadata":{meta},"spec":{spec}}}"#)
-}
-
 /// Maps each PVC to the Pods that use it.
-fn users(world: &World) -> BTreeMap<Key, Vec<&Pod>> {
-    let mut users: BTreeMap<Key, Vec<&Pod>> = BTreeMap::new();
+fn users(world: &World) -> Users<'_> {
+    let mut users = Users::new();
     for (key, pod) in world.all::<Pod>().take(PODS_MAX) {
         for claim in pod.spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref()) {
             let claim = Key::new(key.namespace.clone(), claim.claim_name.clone());
@@ -195,6 +183,10 @@ fn is_class_missing(world: &World, claim: &PersistentVolumeClaim) -> bool {
 /// Returns a PVC's status, and a note that explains why it isn't bound.
 fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol::State, String) {
     match claim.status.phase.as_str() {
+        _ if claim.metadata.deletion_timestamp.is_some() => {
+            let note = if used { t!("storage-view-in-use") } else { "" };
+            return (state(StatusIcon::Terminating, "Terminating"), note.into());
+        }
         "Bound" => return (state(StatusIcon::Ready, "Bound"), String::new()),
         "Lost" => return (state(StatusIcon::Failed, "Lost"), String::new()),
         _ => {}
@@ -290,64 +282,4 @@ fn class_item(key: &Key, class: &StorageClass) -> Item {
     ];
     item.model = Model::StorageClass(Box::new(model));
     item
-}
-
-fn answer(
-    world: &World,
-    (all, bound): (usize, usize),
-    waits: &[&Key],
-    misses: &[(&Key, bool)],
-    kept: usize,
-) -> Answer {
-    if all == 0 {
-        return match kept {
-            0 => says(t!("storage-view-no-claims")),
-            _ => says(t!("storage-view-only-volumes", kept)),
-        };
-    }
-    if let Some((Key { namespace, name }, no_class)) = misses.first() {
-        let missing = if *no_class { "class" } else { "volume" };
-        let text = match waits.first() {
-            Some(Key { name: other, .. }) => {
-                t!("storage-view-stuck-and-waiting", bound, all, other, name, missing)
-            }
-            None => t!("storage-view-stuck", bound, all, name, missing),
-        };
-        let class = missing_class(world, misses[0].0).filter(|_| *no_class);
-        let line = format!("kubectl describe pvc {name}{}", in_namespace(namespace));
-        let help = match class {
-            Some(class) => help(t!("storage-view-create-class"), create(&class)),
-            None => help(t!("storage-view-describe"), line),
-        };
-        return Answer { help: vec![help], ..marked(StatusIcon::Failed, text) };
-    }
-    if let Some(claim) = waits.first() {
-        let name = &claim.name;
-        let text = match all {
-            1 => t!("storage-view-only-waiting", name),
-            _ => t!("storage-view-waiting", bound, all, name),
-        };
-        let start = help(t!("storage-view-create-pod"), create(&example_pod(claim)));
-        return Answer { help: vec![start], ..marked(StatusIcon::Pending, text) };
-    }
-    if bound < all {
-        let text = t!("storage-view-some-provisioning", bound, all);
-        return marked(StatusIcon::Creating, text);
-    }
-    let text = match (all, kept) {
-        (_, 0) => t!("storage-view-all-bound", all),
-        _ => t!("storage-view-bound-and-unbound", bound, all, kept),
-    };
-    marked(StatusIcon::Ready, text)
-}
-
-/// Returns a manifest for the missing StorageClass that a PVC names, using an existing class's
-/// provisioner.
-fn missing_class(world: &World, claim: &Key) -> Option<String> {
-    let claim = world.get::<PersistentVolumeClaim>(claim)?;
-    let name = claim.spec.storage_class_name.as_deref()?;
-    let mut classes = world.all::<StorageClass>().map(|(_, class)| &class.provisioner);
-    let from = classes.find(|from| *from != "kubernetes.io/no-provisioner")?;
-    let head = r#""apiVersion":"storage.k8s.io/v1","kind":"StorageClass""#;
-    Some(format!(r#"{{{head},"metadata":{{"name":"{name}"}},"provisioner":"{from}"}}"#))
 }

@@ -194,7 +194,7 @@ fn config(case: &mut Case, truth: &Truth, view: View, namespace: &str) {
     };
     if view == View::ConfigMap && users().any(lacks_key) {
         let is_missing = |item: &std::rc::Rc<protocol::Item>| {
-            item.kind == Kind::Container && item.state.mark == StatusIcon::Failed
+            item.kind == Kind::Cell && item.state.mark == StatusIcon::Failed
         };
         case.expect(
             case.scenes.iter().all(|scene| scene.items().any(is_missing)),

@@ -1,0 +1,185 @@
+//! Looks inside running containers and volumes, without changing them.
+
+use std::sync::Arc;
+
+use api::core::v1::{PersistentVolume, Pod};
+use base::{Duration, Instant, Rng, Str};
+use cluster::{Body, Cluster, ComponentKind};
+use runtime::container::Host;
+use runtime::files::{self, Mount, Node, Tree};
+use runtime::machine::HOST;
+use runtime::{Container, ExecIo, Machine, Sandbox};
+
+use crate::lookup::kubelet_runtime;
+
+/// The command that asks a container's main process to stop.
+pub const STOP_COMMAND: [&str; 3] = ["sh", "-c", "kill 1"];
+
+/// How long, and for how many steps, a trial waits for the main process to stop.
+const STOP_WITHIN: Duration = Duration::secs(30);
+const STOP_STEPS_MAX: usize = 8;
+/// The permission bit for writing.
+const WRITE: u16 = 2;
+
+/// A container that is running.
+#[derive(Clone, Copy)]
+pub struct RunningContainer<'a> {
+    machine: &'a Machine,
+    sandbox: &'a Sandbox,
+    container: &'a Container,
+    now: Instant,
+}
+
+/// A file or directory at the top of a volume.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DiskEntry {
+    /// The name.
+    pub name: String,
+    /// Whether it's a directory.
+    pub is_directory: bool,
+    /// The modification time.
+    pub modified: Instant,
+}
+
+impl<'a> RunningContainer<'a> {
+    /// Finds a container of a Pod. Returns `None` unless it's running.
+    pub fn find(cluster: &'a Cluster, pod: &Pod, name: &str) -> Option<RunningContainer<'a>> {
+        let mut specs = pod.spec.init_containers.iter().chain(&pod.spec.containers);
+        let index = specs.position(|spec| spec.name == name)?;
+
+        let machine = kubelet_runtime(cluster, pod)?;
+        let sandbox = machine.pod(&pod.metadata.uid)?;
+        let container = machine.container(&pod.metadata.uid, index)?;
+        let is_running = container.running() && cluster.has_power(&pod.spec.node_name);
+        is_running.then(|| RunningContainer { machine, sandbox, container, now: cluster.now() })
+    }
+
+    /// Returns when the container started.
+    pub fn started(self) -> Instant {
+        self.container.started
+    }
+
+    /// Returns the value of an environment variable.
+    pub fn variable(self, name: &str) -> Option<&'a Str> {
+        self.container.set.env.get(name)
+    }
+
+    /// Returns the text of a file in a mounted volume.
+    pub fn mounted_file(self, path: &str) -> Option<&'a Str> {
+        self.mounted(path)?.1?.text()
+    }
+
+    /// Returns whether a file or directory exists in a mounted volume.
+    pub fn has_mounted(self, path: &str) -> bool {
+        self.mounted(path).is_some_and(|(_, node)| node.is_some())
+    }
+
+    /// Returns whether the container's user can create files in a directory of a mounted volume.
+    pub fn can_write_in(self, directory: &str) -> bool {
+        let is_writable = |node: &Node| node.is_dir() && self.container.set.user.may(node, WRITE);
+        self.mounted(directory)
+            .is_some_and(|(mount, node)| !mount.read_only && node.is_none_or(is_writable))
+    }
+
+    /// Returns whether the image has a program, such as `sh`.
+    pub fn has_program(self, name: &str) -> bool {
+        let settings = &self.container.set;
+        let context = &settings.image_context;
+        context.image.shell && !runtime::rootfs::at(settings.system).lacks(context, name)
+    }
+
+    /// Returns whether [`STOP_COMMAND`] ends the container, by trying it on a copy. PID 1 ignores a
+    /// signal that it has no handler for. Returns `None` for guest code, which is too costly to try.
+    pub fn stops_on_sigterm(self) -> Option<bool> {
+        if self.container.runs_code() {
+            return None;
+        }
+
+        let mut volumes: Vec<Arc<Tree>> =
+            (0..self.sandbox.volumes.len()).filter_map(|at| self.volume(at).cloned()).collect();
+        let mut host = Host {
+            now: self.now,
+            rng: &mut Rng::new(0),
+            volumes: &mut volumes,
+            pod: &self.sandbox.name,
+            hostname: &self.sandbox.hostname,
+            ip: self.sandbox.ip,
+            calls: &mut Vec::new(),
+            next_call: &mut 0,
+            sockets: &mut Default::default(),
+            quota: &mut self.machine.quota.clone(),
+            streams: &mut Default::default(),
+            free: self.machine.free,
+            cpu_level: None,
+            assumed: &mut Vec::new(),
+            taken: &[],
+        };
+
+        let mut copy = self.container.clone();
+        let io = ExecIo { stdin: false, tty: false, is_unattended: false };
+        copy.exec(&STOP_COMMAND.map(Str::from), u32::MAX, io, Default::default(), &mut host);
+        for _ in 0..STOP_STEPS_MAX {
+            let Some(wake) = copy.wake.filter(|wake| *wake <= self.now + STOP_WITHIN) else {
+                break;
+            };
+            host.now = host.now.max(wake);
+            copy.run(&mut host);
+        }
+        Some(!copy.running())
+    }
+
+    /// Returns the innermost mount that contains a path, and what is at that path.
+    fn mounted(self, path: &str) -> Option<(&'a Mount, Option<&'a Node>)> {
+        let containing = self.container.set.mounts.iter().filter_map(|mount| {
+            let rest = path.strip_prefix(mount.path.as_str())?;
+            (rest.is_empty() || rest.starts_with('/')).then_some((mount, rest))
+        });
+        let (mount, rest) = containing.max_by_key(|(mount, _)| mount.path.len())?;
+
+        let inner = files::clean(&format!("/{}{rest}", mount.sub_path));
+        Some((mount, self.volume(mount.volume)?.get(inner.trim_start_matches('/'))))
+    }
+
+    fn volume(self, index: usize) -> Option<&'a Arc<Tree>> {
+        let disk = self.sandbox.disks.get(index).and_then(|name| self.machine.disk(name));
+        disk.or(self.sandbox.volumes.get(index))
+    }
+}
+
+/// Returns the entries of a volume's top directory, or `None` if no Pod has used the volume. `node`
+/// is the node to look on if the volume is a directory of its host.
+pub fn files_on(
+    cluster: &Cluster,
+    volume: &PersistentVolume,
+    node: &str,
+) -> Option<Vec<DiskEntry>> {
+    let share = volume
+        .spec
+        .nfs
+        .as_ref()
+        .map(|nfs| format!("nfs:{}:{}", nfs.server, nfs.path.trim_end_matches('/')));
+    if let Some(tree) = cluster.disk(share.as_deref().unwrap_or(&volume.metadata.name)) {
+        return Some(entries(tree, ""));
+    }
+
+    let host_path = volume.spec.host_path.as_ref().map(|source| &source.path);
+    let directory = host_path.or(volume.spec.local.as_ref().map(|source| &source.path))?;
+    let directory = directory.trim_matches('/');
+    let Body::Kubelet(kubelet) = &cluster.process(ComponentKind::Kubelet, node)?.body else {
+        return None;
+    };
+    let tree = kubelet.runtime().disk(HOST)?;
+    tree.contains_key(directory).then(|| entries(tree, &format!("{directory}/")))
+}
+
+fn entries(tree: &Tree, prefix: &str) -> Vec<DiskEntry> {
+    let top = files::below(tree, prefix).filter(|(name, node)| {
+        !name.is_empty() && !name.contains('/') && node.kind != files::Kind::Gone
+    });
+    let entry = |(name, node): (&str, &Node)| DiskEntry {
+        name: name.into(),
+        is_directory: node.is_dir(),
+        modified: node.time,
+    };
+    top.map(entry).collect()
+}

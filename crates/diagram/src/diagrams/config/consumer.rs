@@ -1,0 +1,226 @@
+//! The open Pod of the ConfigMap and Secret diagrams: its containers, with their files and variables.
+
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::config::{ConfigSource, Delivery};
+use protocol::{Item, Kind, StatusIcon};
+
+use super::Placed;
+use crate::area::Area;
+use crate::board::Board;
+use crate::diagrams::area::{children, left_out, model};
+use crate::diagrams::containers::fitting_class;
+use crate::diagrams::severity;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, PillStyle};
+use crate::text::width_of;
+
+const GAP: f64 = 4.0;
+const ROW_H_MIN: f64 = 34.0;
+const ROW_H_MAX: f64 = 96.0;
+/// From this height, a row has larger text.
+const ROW_H_ROOMY: f64 = 52.0;
+/// The space around a container's rows.
+const PADDING: f64 = 7.0;
+
+/// A container with the files and variables that are drawn in it.
+struct Group<'a> {
+    container: &'a Rc<Item>,
+    rows: Vec<&'a Rc<Item>>,
+}
+
+/// Returns how the kubelet treats a value, for the wire that carries it.
+pub fn delivery_caption(delivery: Delivery) -> &'static str {
+    match delivery {
+        Delivery::Variable => t!("config-label-set-at-start"),
+        Delivery::File => t!("config-label-kept-in-sync"),
+        Delivery::SubPath => t!("config-label-sub-path"),
+        Delivery::ImmutableFile => t!("config-label-immutable"),
+    }
+}
+
+/// Draws the Pod. Returns its files and variables with their places. With `names_delivery`, each
+/// says how it's delivered, because its wire can't.
+pub fn draw<'a>(
+    scene: &mut Scene,
+    board: &'a Board,
+    pod: &Rc<Item>,
+    source: &ConfigSource,
+    area: Area,
+    names_delivery: bool,
+) -> Vec<Placed<'a>> {
+    let is_roomy = area.h >= 260.0;
+    let (head_h, title_h, margin) = if is_roomy { (54.0, 44.0, 14.0) } else { (42.0, 34.0, 9.0) };
+    let body = scene.open_pod(pod, area, head_h, PillStyle::default()).inset(margin);
+    let body = Area { h: body.h - margin, ..body };
+
+    let all: Vec<Group<'a>> = children(board, Some(&pod.key), Kind::Container)
+        .map(|container| Group {
+            container,
+            rows: children(board, Some(&container.key), Kind::Cell).collect(),
+        })
+        .collect();
+    let frame_h = title_h + PADDING;
+    let groups = keep_fitting(&all, body.h, frame_h);
+
+    let count: usize = groups.iter().map(|group| group.rows.len()).sum();
+    let row_h = (body.h + GAP - groups.len() as f64 * frame_h) / count.max(1) as f64 - GAP;
+    let heights: Vec<f64> =
+        groups.iter().map(|it| frame_h - GAP + it.rows.len() as f64 * (row_h + GAP)).collect();
+
+    let mut placed = Vec::new();
+    for (group, area) in groups.iter().zip(body.rows(&heights, GAP)) {
+        scene.object(group.container, area, 9.0, &mut |painter, local| {
+            painter.inner_box(local, Look::Normal);
+            painter.container_row(
+                Area { h: title_h, ..local.inset(PADDING + 2.0) },
+                group.container,
+                "Container",
+            );
+        });
+
+        let space = Area { h: area.h - frame_h, ..area.inset(PADDING).below(area.y + title_h) };
+        let space = space.centered(space.w, group.rows.len() as f64 * (ROW_H_MAX + GAP));
+        for (row, area) in group.rows.iter().zip(space.rows(&vec![1.0; group.rows.len()], GAP)) {
+            scene.object(row, area, 9.0, &mut |painter, local| {
+                draw_row(painter, local, row, names_delivery)
+            });
+            placed.push((*row, area));
+        }
+    }
+
+    // The count goes between the Pod's name and its knob.
+    let mut rows = all.iter().flat_map(|group| &group.rows).copied();
+    let hidden = left_out(scene, &mut rows, source.omitted_references.clone());
+    let w = if area.w >= 420.0 { 96.0 } else { 44.0 };
+    let count_area =
+        Area { x: area.right() - 50.0 - w, y: area.y + head_h / 2.0 - 12.0, w, h: 24.0 };
+    let name_right = scene.figure(&pod.key).map_or(0.0, |figure| {
+        figure
+            .shapes
+            .iter()
+            .filter_map(|shape| shape.text_box())
+            .fold(0.0, |right, text| text[2].max(right))
+    });
+    if area.x + name_right < count_area.x {
+        scene.count_context(count_area, hidden);
+    } else if let Some(last) = groups.first().and_then(|group| scene.figure(&group.container.key)) {
+        let beside_knob =
+            Area { x: last.x + last.w - 88.0, y: last.y + title_h / 2.0 - 12.0, w: 44.0, h: 24.0 };
+        scene.count_context(beside_knob, hidden);
+    }
+    placed
+}
+
+/// Returns the rows that fit a height, in their order. Those with a problem or a change come first.
+fn keep_fitting<'a>(all: &[Group<'a>], height: f64, frame_h: f64) -> Vec<Group<'a>> {
+    let mut wanted: Vec<&Rc<Item>> = all.iter().flat_map(|group| &group.rows).copied().collect();
+    base::sort::by_key(&mut wanted, |row| {
+        Reverse((severity(row), row.state.mark != StatusIcon::Plain))
+    });
+
+    let mut kept: Vec<&Rc<Item>> = Vec::new();
+    let mut left = height + GAP;
+    for row in wanted {
+        let has_frame = kept.iter().any(|other| other.parent == row.parent);
+        let needed = ROW_H_MIN + GAP + if has_frame { 0.0 } else { frame_h };
+        if needed <= left || kept.is_empty() {
+            left -= needed;
+            kept.push(row);
+        }
+    }
+
+    let shorten = |group: &Group<'a>| {
+        let rows: Vec<_> = group.rows.iter().copied().filter(|row| kept.contains(row)).collect();
+        (!rows.is_empty()).then_some(Group { container: group.container, rows })
+    };
+    all.iter().filter_map(shorten).collect()
+}
+
+/// Draws a file or variable: its kind and name on the left, its value and status on the right.
+fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool) {
+    let model = model!(row, ConfigReference);
+    let look = match row.state.mark {
+        StatusIcon::Ready => Look::Ready,
+        StatusIcon::Creating => Look::Selected,
+        mark => Look::of_problem(mark),
+    };
+    match look {
+        Look::Normal => painter.rounded(area, 9.0, "shape-panel"),
+        _ => painter.inner_box(area, look),
+    }
+
+    let is_roomy = area.h >= ROW_H_ROOMY;
+    let text = draw_icon(painter, area, model.delivery);
+    let offset = if is_roomy { 11.0 } else { 7.5 };
+    let (top, bottom) = (area.center_y() - offset, area.center_y() + offset);
+
+    let name_classes: &[&str] = if is_roomy {
+        &["t15 mono b", "t13 mono b", "t12 mono b"]
+    } else {
+        &["t13 mono b", "t12 mono b"]
+    };
+    let value_w = width_of(&model.value, "t13 b").min(text.w * 0.45);
+    let name_class = fitting_class(&row.label, text.w - value_w - 10.0, name_classes);
+    let name_w = width_of(&row.label, name_class).min(text.w - value_w - 10.0);
+    painter.name((text.x, top), name_w, &row.label, name_class);
+
+    let color = if look == Look::Normal { "" } else { look.text_class() };
+    let value_w = text.w - name_w - 10.0;
+    let value_classes: &[&str] =
+        if is_roomy { &["t20 b e", "t15 b e", "t13 b e"] } else { &["t15 b e", "t13 b e"] };
+    let class = format!("{} {color}", fitting_class(&model.value, value_w, value_classes));
+    painter.label((text.right(), top), value_w, &model.value, &class);
+
+    let status_class = format!("t12 e {}", look.text_class());
+    let status_w = width_of(&row.state.word, &status_class).min(text.w);
+    painter.label((text.right(), bottom + 0.5), status_w, &row.state.word, &status_class);
+
+    let kind = if model.delivery == Delivery::Variable {
+        t!("config-label-env")
+    } else {
+        t!("config-label-file")
+    };
+    let delivery = delivery_caption(model.delivery);
+    let captions =
+        if names_delivery { [&format!("{kind} · {delivery}"), delivery] } else { [kind, ""] };
+    let _ = captions.iter().any(|it| {
+        painter.label_if_fits((text.x, bottom + 0.5), text.w - status_w - 8.0, it, "t12 q")
+    });
+}
+
+/// Draws the icon of a file or a variable at the start of a row. Returns the space for text.
+fn draw_icon(painter: &mut Painter, area: Area, delivery: Delivery) -> Area {
+    let size = if area.h >= ROW_H_ROOMY && area.w >= 320.0 { 24.0 } else { 16.0 };
+    let (icon, text) = area.inset(size / 2.0).split_left(size, size / 3.0);
+    let center = (icon.center_x(), icon.center_y());
+    match delivery {
+        Delivery::Variable => {
+            painter.label(center, size, "$", if size > 16.0 { "t24 mono m" } else { "t15 mono m" })
+        }
+        _ => painter.icon(center, size, "k-file"),
+    }
+    text
+}
+
+/// Draws a dashed Pod with the two ways to read an object that no Pod uses yet. It has no rows.
+pub fn draw_placeholder<'a>(painter: &mut Painter, area: Area) -> Vec<Placed<'a>> {
+    painter.raised(area, 26.0, Look::Absent);
+    let (title, rest) = area.padded(14.0, 12.0).centered(area.w, 230.0).split_top(30.0, 6.0);
+    painter.paragraph(title, t!("config-label-no-pod"), "t15 b q");
+
+    let ways = [
+        (Delivery::File, t!("config-label-file"), t!("config-label-file-detail")),
+        (Delivery::Variable, t!("config-label-env"), t!("config-label-env-detail")),
+    ];
+    for ((delivery, kind, detail), row) in ways.into_iter().zip(rest.rows(&[1.0, 1.0], 8.0)) {
+        painter.inner_box(row, Look::Absent);
+        let text = draw_icon(painter, row, delivery);
+        painter.label((text.x, row.center_y() - 8.0), text.w, kind, "t14 b q");
+        painter.label_if_fits((text.x, row.center_y() + 9.0), text.w, detail, "t12 q");
+    }
+    Vec::new()
+}

@@ -1,0 +1,114 @@
+//! What the diagrams with an open Pod or a chain of objects share: a container's title row, the
+//! chevron that chooses another subject, and counts of secondary objects.
+
+use i18n::t;
+use protocol::{HandleKind, Item, Overflow, StatusIcon};
+
+use crate::area::Area;
+use crate::board::Board;
+use crate::painter::{Painter, Shape};
+use crate::scene::Scene;
+use crate::shapes::{CONTROL_H, Control, Look};
+use crate::text::width_of;
+
+/// The width that the chevron takes after a name.
+pub const CHEVRON_W: f64 = 22.0;
+/// A lower row has no space for a knob.
+const KNOB_FROM_H: f64 = 32.0;
+
+/// Returns a container's Restart button.
+pub fn restart_button(container: &Item) -> Control<'_> {
+    Control::Button {
+        label: t!("pod-label-restart"),
+        handle: container.handle(HandleKind::Restart),
+    }
+}
+
+/// Returns the first of `classes` at which a text fits, or else the last.
+pub fn fitting_class<'a>(text: &str, width: f64, classes: &[&'a str]) -> &'a str {
+    let fitting = classes.iter().find(|class| width_of(text, class) <= width);
+    fitting.or(classes.last()).copied().unwrap_or_default()
+}
+
+/// Returns a container's status, unless it's running and ready.
+pub fn notable_status(container: &Item) -> &str {
+    if container.state.mark == StatusIcon::Ready { "" } else { &container.state.word }
+}
+
+impl Painter {
+    /// Draws a container's Restart button at the right end of a row, or only its knob if the name
+    /// needs the space. Returns the rest of the row.
+    pub(super) fn restart_at_end(&mut self, row: Area, container: &Item, name_w: f64) -> Area {
+        let button = restart_button(container);
+        if button.width() == 0.0 || row.h < KNOB_FROM_H {
+            return row;
+        }
+
+        let has_label = row.h >= CONTROL_H + 4.0 && name_w + button.width() + 6.0 <= row.w;
+        let (end, rest) = row.split_right(if has_label { button.width() } else { 30.0 }, 3.0);
+        match has_label {
+            true => self.control(end, &button),
+            false => {
+                let center = (end.center_x(), end.center_y());
+                self.knob(center, 13.0, container.handle(HandleKind::Restart));
+            }
+        }
+        rest
+    }
+
+    /// Draws a container in one row: its status icon, its name, its status or else `caption` if that
+    /// fits, and its Restart button.
+    pub(super) fn container_row(&mut self, row: Area, container: &Item, caption: &str) {
+        const ICON: f64 = 16.0;
+        let rest =
+            self.restart_at_end(row, container, ICON + 6.0 + width_of(&container.label, "t15 b"));
+        let (icon, text) = rest.split_left(ICON, 6.0);
+        let y = row.center_y();
+        self.mark(container.state.mark, icon.x, y - ICON / 2.0, ICON);
+
+        let class = fitting_class(&container.label, text.w, &["t15 b", "t13 b", "t12 b"]);
+        self.name((text.x, y), text.w, &container.label, class);
+
+        let (_, after) = text.split_left(width_of(&container.label, class), 9.0);
+        let note = Some(notable_status(container)).filter(|it| !it.is_empty()).unwrap_or(caption);
+        let class = format!("t12 {}", Look::of_problem(container.state.mark).text_class());
+        self.label_if_fits((after.x, y + 1.0), after.w, note, &class);
+    }
+}
+
+impl Scene {
+    /// Draws a chevron after an item's name, which then opens the list of other subjects.
+    pub(super) fn offer_choices(&mut self, board: &Board, item: &Item, shown_name: &str) {
+        let Some(figure) = self.figure(&item.key).filter(|_| board.choices.len() > 1).cloned()
+        else {
+            return;
+        };
+        // The name may have been shortened.
+        let is_name = |shape: &&Shape| {
+            let Shape::Text { runs, .. } = shape else { return false };
+            runs.first().is_some_and(|run| match run.text.split_once('…') {
+                Some((start, _)) => shown_name.starts_with(start),
+                None => run.text == shown_name,
+            })
+        };
+        let Some([left, top, right, bottom]) =
+            figure.shapes.iter().find(is_name).and_then(Shape::text_box)
+        else {
+            return;
+        };
+
+        let name =
+            Area { x: left, y: top, w: right - left, h: bottom - top }.moved(figure.x, figure.y);
+        let (x, y) = (name.right() + 3.0, name.center_y() - 7.0);
+        self.painter().glyph_as("h-choose", x, y, (16.0, 16.0), "line-icon quiet");
+        self.name_area = Some(Area { w: name.w + CHEVRON_W, ..name.padded(0.0, -2.0) });
+    }
+
+    /// Draws a "+N more" button for objects that are only context, and so no reason to draw the rest
+    /// of the diagram smaller.
+    pub(super) fn count_context(&mut self, area: Area, overflow: Overflow) {
+        let folding = self.folding;
+        self.more([area.x, area.y, area.w, area.h], overflow);
+        self.folding = folding;
+    }
+}

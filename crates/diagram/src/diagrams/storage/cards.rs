@@ -1,0 +1,349 @@
+//! The large claim, volume and disk of the Storage diagram.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::storage::{Chain, DiskFile};
+use protocol::{HandleKind, Item, Model, StatusIcon};
+
+use crate::area::{Area, count_fitting};
+use crate::board::Board;
+use crate::diagrams::area::model;
+use crate::diagrams::containers::{CHEVRON_W, fitting_class};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{CONTROL_H, Control, Heading, KNOB_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS};
+use crate::text::width_of;
+
+const PADDING: f64 = 8.0;
+const LINE_H: f64 = 19.0;
+/// The heights of a heading: with a small name, with a large one, and with an icon too.
+const HEADING_H_MIN: f64 = 40.0;
+const HEADING_H_NAME: f64 = 56.0;
+const HEADING_H_MAX: f64 = 104.0;
+const FILE_H_MIN: f64 = 24.0;
+const FILE_H_MAX: f64 = 40.0;
+const FILE_GAP: f64 = 6.0;
+
+/// The contents of a claim or a volume, from top to bottom.
+struct Contents<'a> {
+    glyph: &'static str,
+    /// The kind, and its abbreviation.
+    kinds: [&'a str; 2],
+    name: &'a str,
+    /// What the object does. It's the first to be left out.
+    purpose: &'a str,
+    /// The status and other details, most important first. Those that fit share a line.
+    details: Vec<String>,
+    look: Look,
+    control_h: f64,
+    /// Whether a chevron follows the name.
+    has_choices: bool,
+}
+
+impl Contents<'_> {
+    /// Draws the text, and returns the space for the control.
+    fn draw(&self, painter: &mut Painter, area: Area) -> Area {
+        let spare_h = area.h - self.control_h - HEADING_H_MIN;
+        let has_details = spare_h >= LINE_H;
+        let has_purpose = !self.purpose.is_empty() && spare_h >= 2.0 * LINE_H + 36.0;
+        let lines_h = (f64::from(has_details) + f64::from(has_purpose)) * LINE_H;
+        let gap = ((spare_h - lines_h - 50.0) / 3.0).clamp(0.0, 10.0);
+
+        let heading_h = if self.glyph.is_empty() { HEADING_H_NAME } else { HEADING_H_MAX };
+        let all = area.centered(area.w, heading_h + lines_h + self.control_h + 2.0 * gap);
+        let (control, rest) = all.split_bottom(self.control_h, gap);
+        let (lines, heading) = rest.split_bottom(lines_h, gap);
+        painter.stacked_heading(self.name_space(heading), self.heading(heading));
+
+        let x = area.center_x();
+        if has_purpose {
+            painter.label_if_fits((x, lines.y + LINE_H / 2.0), area.w, self.purpose, "t13 q m");
+        }
+        if has_details {
+            let class = format!("t12 m {}", self.look.text_class());
+            let at = (x, lines.bottom() - LINE_H / 2.0);
+            let mut texts =
+                (1..=self.details.len()).rev().map(|count| self.details[..count].join(" · "));
+            let _ = texts.any(|text| painter.label_if_fits(at, area.w, &text, &class));
+        }
+        control
+    }
+
+    /// Returns the part of the heading's area that leaves space for a chevron after the name.
+    fn name_space(&self, area: Area) -> Area {
+        let needs_margin =
+            self.has_choices && width_of(self.name, "t24 b") + 2.0 * CHEVRON_W > area.w;
+        if needs_margin { area.inset(CHEVRON_W - 6.0) } else { area }
+    }
+
+    /// Returns the heading, with the kind abbreviated if it's too wide or would touch the knob.
+    fn heading(&self, area: Area) -> Heading<'_> {
+        let [kind, abbreviation] = self.kinds;
+        let is_beside_knob = !self.glyph.is_empty() && area.h < HEADING_H_NAME + 20.0;
+        let knobs_w = if is_beside_knob { 4.0 * KNOB_RADIUS + 8.0 } else { 0.0 };
+        let fits = width_of(kind, "t13") + knobs_w <= self.name_space(area).w;
+        Heading {
+            glyph: self.glyph,
+            caption: if fits { kind } else { abbreviation },
+            name: self.name,
+        }
+    }
+}
+
+fn known<const N: usize>(details: [String; N]) -> Vec<String> {
+    details.into_iter().filter(|detail| !detail.is_empty()).collect()
+}
+
+/// Draws the claim, or a dashed card if there is none.
+pub fn draw_claim(
+    scene: &mut Scene,
+    board: &Board,
+    claim: Option<&Rc<Item>>,
+    chain: &Chain,
+    area: Area,
+) {
+    let Some(claim) = claim else {
+        scene.painter().panel(area, Look::Absent);
+        return draw_note(
+            scene.painter(),
+            area,
+            t!("storage-label-no-claim"),
+            t!("storage-label-claim-purpose"),
+            Look::Absent,
+        );
+    };
+
+    let exists = claim.model != Model::Absent;
+    // The reason why a claim is Pending is drawn in place of its volume.
+    let phase = match claim.state.mark {
+        StatusIcon::Plain if board.hides_causes => "",
+        StatusIcon::Pending | StatusIcon::Creating | StatusIcon::Failed
+            if claim.state.word != "Lost" =>
+        {
+            "Pending"
+        }
+        _ => &claim.state.word,
+    };
+    let is_wanted = !exists && chain.pod.is_some();
+    let contents = Contents {
+        glyph: "k-claim",
+        kinds: ["PersistentVolumeClaim", "PVC"],
+        name: &claim.label,
+        purpose: if exists { t!("storage-label-claim-purpose") } else { "" },
+        details: known([phase.into(), model!(claim, Claim).modes, chain.class.clone()]),
+        look: if is_wanted { Look::Failed } else { Look::of_problem(claim.state.mark) },
+        control_h: if exists { CONTROL_H } else { 0.0 },
+        has_choices: board.choices.len() > 1,
+    };
+
+    scene.object(claim, area, PANEL_RADIUS, &mut |painter, local| {
+        let is_leaving = !exists || claim.state.mark == StatusIcon::Terminating;
+        painter.panel(local, if is_leaving { Look::Absent } else { contents.look });
+        painter.knob(
+            (local.right() - 19.0, 19.0),
+            KNOB_RADIUS - 1.0,
+            claim.delete_handle().as_ref(),
+        );
+
+        let control = contents.draw(painter, local.padded(4.0, PADDING));
+        if exists {
+            let size = Control::stepper(claim, HandleKind::Size, chain.size.clone());
+            painter.control(control.centered(size.width(), CONTROL_H), &size);
+        }
+    });
+    scene.offer_choices(board, claim, &claim.label);
+}
+
+/// Draws the volume, or in its place the reason why the claim has none.
+pub fn draw_volume(
+    scene: &mut Scene,
+    board: &Board,
+    volume: Option<&Rc<Item>>,
+    claim: Option<&Rc<Item>>,
+    chain: &Chain,
+    area: Area,
+) {
+    let claim = claim.filter(|claim| claim.model != Model::Absent);
+    let Some(volume) = volume else {
+        let side = scene.painter().cylinder(area, Look::Absent);
+        return match claim.map(|claim| &claim.state) {
+            Some(state) => draw_note(
+                scene.painter(),
+                side,
+                &state.word,
+                &state.note,
+                Look::of_problem(state.mark),
+            ),
+            None => draw_note(
+                scene.painter(),
+                side,
+                t!("storage-label-no-volume"),
+                t!("storage-label-volume-purpose"),
+                Look::Absent,
+            ),
+        };
+    };
+
+    let model = model!(volume, Volume);
+    let node = if model.node.is_empty() {
+        String::new()
+    } else {
+        t!("storage-label-on-node", node = model.node)
+    };
+    let size = match model.stored.as_str() {
+        "" => model.size.clone(),
+        stored => t!("storage-label-stored", stored, size = model.size),
+    };
+    let retain =
+        Control::Switch { is_on: chain.is_retained, handle: volume.handle(HandleKind::Retain) };
+    let label_w = width_of("Retain", "t13 b") + 8.0;
+    let is_inline = label_w + retain.width() + PADDING <= area.w;
+
+    let name = short_name(&volume.label);
+    let contents = Contents {
+        glyph: "",
+        kinds: ["PersistentVolume", "PV"],
+        name: &name,
+        purpose: t!("storage-label-volume-purpose"),
+        details: known([volume.state.word.clone(), size, node]),
+        look: Look::of_problem(volume.state.mark),
+        control_h: CONTROL_H + if is_inline { 0.0 } else { 16.0 },
+        has_choices: chain.claim.is_none() && board.choices.len() > 1,
+    };
+
+    scene.object(volume, area, PANEL_RADIUS, &mut |painter, local| {
+        let side = painter.cylinder(local, contents.look);
+        let control = contents.draw(painter, Area { h: side.h - 3.0, ..side.inset(4.0) });
+
+        let row =
+            control.centered(retain.width() + if is_inline { label_w } else { 0.0 }, control.h);
+        let (switch, _) = row.split_right(retain.width(), 0.0);
+        match is_inline {
+            true => painter.label((row.x, row.center_y()), label_w, "Retain", "t13 b"),
+            false => painter.label((row.center_x(), row.y + 7.0), row.w, "Retain", "t12 b m"),
+        }
+        painter.control(switch.split_bottom(CONTROL_H, 0.0).0, &retain);
+
+        // Deleting a volume that is bound would only leave it Terminating.
+        let delete = volume.delete_handle().filter(|_| claim.is_none());
+        painter.knob((local.right() - 19.0, 17.0), KNOB_RADIUS - 1.0, delete.as_ref());
+    });
+    if chain.claim.is_none() {
+        scene.offer_choices(board, volume, &name);
+    }
+}
+
+/// Shortens the generated name of a provisioned volume: `pvc-81d2…`.
+pub fn short_name(name: &str) -> String {
+    const GENERATED_LEN: usize = 40;
+    match name.get(..8) {
+        Some(start) if start.starts_with("pvc-") && name.len() == GENERATED_LEN => {
+            format!("{start}…")
+        }
+        _ => name.into(),
+    }
+}
+
+/// Draws a title, and below it an explanation if that fits.
+fn draw_note(painter: &mut Painter, area: Area, title: &str, detail: &str, look: Look) {
+    const PITCH: f64 = 17.0;
+    let area = area.inset((area.w * 0.08).min(14.0));
+    let lines = crate::text::lines(detail, area.w, "t12", usize::MAX);
+    let is_whole = !detail.is_empty() && lines.iter().all(|line| !line.contains('…'));
+    let detail_h = lines.len() as f64 * PITCH;
+    let detail_h = if is_whole && detail_h + 24.0 <= area.h { detail_h } else { 0.0 };
+
+    let (top, below) = area.centered(area.w, 24.0 + detail_h).split_top(24.0, 0.0);
+    let class = format!(
+        "{} {}",
+        fitting_class(title, area.w, &["t15 b m", "t13 b m", "t12 b m"]),
+        look.text_class()
+    );
+    painter.label((top.center_x(), top.center_y()), area.w, title, &class);
+    if detail_h > 0.0 {
+        painter.paragraph(below, detail, "t12 q");
+    }
+}
+
+/// Draws the disk with its files, or a dashed one if there is no volume.
+pub fn draw_disk(scene: &mut Scene, disk: Option<&Rc<Item>>, chain: &Chain, area: Area) {
+    let Some(disk) = disk else {
+        scene.painter().region(area, Look::Absent);
+        return draw_note(scene.painter(), area, t!("storage-label-no-disk"), "", Look::Absent);
+    };
+
+    scene.object(disk, area, REGION_RADIUS, &mut |painter, local| {
+        let base_h = (local.h * 0.22).clamp(28.0, 50.0);
+        painter.region_with_base(local, base_h, Look::Normal);
+        let (base, above) = local.split_bottom(base_h, 0.0);
+        let class = if base_h >= 40.0 { "t20 b" } else { "t15 b" };
+        painter.label((14.0, base.center_y()), base.w - 20.0, &disk.label, class);
+        if base.w >= width_of(&disk.label, class) + 80.0 {
+            for slit in 0..4 {
+                let x = base.right() - 16.0 - f64::from(slit) * 11.0;
+                painter.wire(
+                    &[(x, base.y + base_h * 0.32), (x, base.y + base_h * 0.68)],
+                    Look::Normal,
+                );
+            }
+        }
+
+        let space = above.padded(
+            if local.w < 150.0 { 6.0 } else { 13.0 },
+            if local.h < 170.0 { 7.0 } else { 13.0 },
+        );
+        match chain.files.as_deref() {
+            None => painter.paragraph(space, t!("storage-label-files-unknown"), "t12 q"),
+            Some([]) => painter.paragraph(space, t!("storage-label-no-files"), "t13 q"),
+            Some(files) => draw_files(painter, space, files, chain.file_count as usize),
+        }
+    });
+}
+
+/// Draws the newest of `total` files in the order of their names, and counts the others.
+fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usize) {
+    let has_survivors = files.iter().any(|file| file.has_outlived_pod);
+    let note = t!("storage-label-outlived");
+    let has_note = has_survivors && area.h >= FILE_H_MIN + 2.0 * LINE_H;
+    let (note_area, area) = area.split_bottom(if has_note { LINE_H } else { 0.0 }, 0.0);
+    if has_note {
+        let class = fitting_class(note, area.w, &["t14 b m text-ready", "t12 b m text-ready"]);
+        painter.label_if_fits(
+            (area.center_x(), note_area.center_y() + 4.0),
+            area.w + 8.0,
+            note,
+            class,
+        );
+    }
+
+    let capacity = |h: f64| count_fitting(h, FILE_H_MIN, FILE_GAP).min(files.len());
+    let count_h = if total > capacity(area.h) { LINE_H } else { 0.0 };
+    let mut shown: Vec<&DiskFile> = files.iter().take(capacity(area.h - count_h)).collect();
+    base::sort::by_key(&mut shown, |file| file.name.clone());
+
+    let file_h =
+        ((area.h - count_h + FILE_GAP) / shown.len().max(1) as f64 - FILE_GAP).min(FILE_H_MAX);
+    let mut rest = area;
+    for file in &shown {
+        let row;
+        (row, rest) = rest.split_top(file_h, FILE_GAP);
+        match file.has_outlived_pod {
+            true => painter.inner_box(row, Look::Ready),
+            false => painter.rounded(row, 9.0, "shape-panel"),
+        }
+
+        let mut text = row.inset(7.0);
+        if text.w >= 110.0 {
+            painter.icon((text.x + 9.0, row.center_y()), 17.0, "k-file");
+            (_, text) = text.split_left(18.0, 6.0);
+        }
+        let class = fitting_class(&file.name, text.w, &["t14 mono b", "t12 mono b"]);
+        painter.name((text.x, row.center_y()), text.w, &file.name, class);
+    }
+
+    if total > shown.len() {
+        let text = t!("shared-label-more", count = total - shown.len());
+        painter.label((area.center_x(), rest.y + 6.0), area.w, &text, "t12 q m");
+    }
+}

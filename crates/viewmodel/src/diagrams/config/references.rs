@@ -1,0 +1,169 @@
+//! Finds the environment variables and files through which a Pod reads a ConfigMap or Secret.
+
+use api::core::v1::{Container, KeyToPath, Pod, Volume, VolumeMount};
+use base::Str;
+use protocol::model::config::Delivery;
+
+use crate::diagrams::Subject;
+use crate::diagrams::containers::containers_of;
+
+/// A container's reference to a ConfigMap or Secret.
+pub struct Reference {
+    /// The name of the container.
+    pub container: Str,
+    /// How the value gets into the container.
+    pub delivery: Delivery,
+    /// The name of the environment variable, or the path of the file.
+    pub name: String,
+    /// The referenced key, or `None` for all keys of an object that has none.
+    pub key: Option<Str>,
+    /// Whether the container starts without the object or the key.
+    pub is_optional: bool,
+}
+
+/// The keys of the object that a volume contains.
+struct Projection<'a> {
+    /// Empty for all keys.
+    items: &'a [KeyToPath],
+    is_optional: bool,
+}
+
+/// Returns a Pod's references to an object with these keys. Each container's files come first.
+pub fn of_pod(pod: &Pod, object: &Subject, keys: &[Str]) -> Vec<Reference> {
+    let mut all = Vec::new();
+    for container in containers_of(pod) {
+        for mount in &container.volume_mounts {
+            let volume = pod.spec.volumes.iter().find(|volume| volume.name == mount.name);
+            for projection in volume.map(|volume| projections(volume, object)).unwrap_or_default() {
+                all.extend(files(container, mount, &projection, keys));
+            }
+        }
+        all.extend(named_variables(container, object));
+        all.extend(imported_variables(container, object, keys));
+    }
+    all
+}
+
+fn is_named(object: &Subject, kind: &str, name: &Str) -> bool {
+    object.kind == kind && object.key.name == *name
+}
+
+fn projections<'a>(volume: &'a Volume, object: &Subject) -> Vec<Projection<'a>> {
+    let mut all = Vec::new();
+    let mut add = |kind: &str, name: &Str, items: &'a [KeyToPath], optional: Option<bool>| {
+        if is_named(object, kind, name) {
+            all.push(Projection { items, is_optional: optional == Some(true) });
+        }
+    };
+
+    if let Some(map) = &volume.config_map {
+        add("ConfigMap", &map.name, &map.items, map.optional);
+    }
+    if let Some(secret) = &volume.secret {
+        add("Secret", &secret.secret_name, &secret.items, secret.optional);
+    }
+    for source in volume.projected.iter().flat_map(|projected| &projected.sources) {
+        // Nearly every Pod has the cluster's CA certificate beside its ServiceAccount token.
+        if let Some(map) = source.config_map.as_ref().filter(|map| map.name != "kube-root-ca.crt") {
+            add("ConfigMap", &map.name, &map.items, map.optional);
+        }
+        if let Some(secret) = &source.secret {
+            add("Secret", &secret.name, &secret.items, secret.optional);
+        }
+    }
+    all
+}
+
+fn files(
+    container: &Container,
+    mount: &VolumeMount,
+    projection: &Projection<'_>,
+    keys: &[Str],
+) -> Vec<Reference> {
+    let directory = mount.mount_path.trim_end_matches('/');
+    let is_sub_path = !mount.sub_path.is_empty();
+    let file = |name: String, key: Option<&Str>| Reference {
+        container: container.name.clone(),
+        delivery: if is_sub_path { Delivery::SubPath } else { Delivery::File },
+        name,
+        key: key.cloned(),
+        is_optional: projection.is_optional,
+    };
+
+    // A mount with subPath has only that file or directory of the volume.
+    let listed = |item: &KeyToPath| {
+        let path = match item.path.strip_prefix(mount.sub_path.as_str())? {
+            rest if !is_sub_path => format!("{directory}/{rest}"),
+            rest if rest.is_empty() || rest.starts_with('/') => format!("{directory}{rest}"),
+            _ => return None,
+        };
+        Some(file(path, Some(&item.key)))
+    };
+
+    if !projection.items.is_empty() {
+        projection.items.iter().filter_map(listed).collect()
+    } else if keys.is_empty() {
+        vec![file(mount.mount_path.to_string(), None)]
+    } else if is_sub_path {
+        // Without that key, the kubelet mounts an empty directory.
+        vec![Reference { is_optional: true, ..file(directory.into(), Some(&mount.sub_path)) }]
+    } else {
+        keys.iter().map(|key| file(format!("{directory}/{key}"), Some(key))).collect()
+    }
+}
+
+fn variable(
+    container: &Container,
+    name: String,
+    key: Option<&Str>,
+    optional: Option<bool>,
+) -> Reference {
+    Reference {
+        container: container.name.clone(),
+        delivery: Delivery::Variable,
+        name,
+        key: key.cloned(),
+        is_optional: optional == Some(true),
+    }
+}
+
+/// Returns the references in `env`.
+fn named_variables(container: &Container, object: &Subject) -> Vec<Reference> {
+    let each = container.env.iter().filter_map(|entry| {
+        let from = entry.value_from.as_ref()?;
+        let (key, optional) = match (&from.config_map_key_ref, &from.secret_key_ref) {
+            (Some(map), _) if is_named(object, "ConfigMap", &map.name) => (&map.key, map.optional),
+            (_, Some(secret)) if is_named(object, "Secret", &secret.name) => {
+                (&secret.key, secret.optional)
+            }
+            _ => return None,
+        };
+        Some(variable(container, entry.name.to_string(), Some(key), optional))
+    });
+    each.collect()
+}
+
+/// Returns the references in `envFrom`.
+fn imported_variables(container: &Container, object: &Subject, keys: &[Str]) -> Vec<Reference> {
+    let mut all = Vec::new();
+    for from in &container.env_from {
+        let optional = match (&from.config_map_ref, &from.secret_ref) {
+            (Some(map), _) if is_named(object, "ConfigMap", &map.name) => map.optional,
+            (_, Some(secret)) if is_named(object, "Secret", &secret.name) => secret.optional,
+            _ => continue,
+        };
+
+        let before = all.len();
+        for key in keys {
+            let name = format!("{}{key}", from.prefix);
+            // An entry of `env` takes precedence.
+            if container.env.iter().all(|entry| entry.name != name.as_str()) {
+                all.push(variable(container, name, Some(key), optional));
+            }
+        }
+        if all.len() == before {
+            all.push(variable(container, "envFrom".into(), None, optional));
+        }
+    }
+    all
+}

@@ -1,0 +1,116 @@
+//! The item of a container, with its Restart handle.
+
+use api::core::v1::{Container, ContainerStatus, Pod};
+use api::object::Key;
+use diagnosis::inside::STOP_COMMAND;
+use i18n::t;
+use protocol::model::pod::ContainerRole;
+use protocol::{Handle, HandleKind, Item, Kind, State, StatusIcon};
+
+use super::DiagramContext;
+use crate::item::{fact, plain, state};
+
+/// Returns a Pod's containers in the order in which they start.
+pub fn containers_of(pod: &Pod) -> impl Iterator<Item = &Container> {
+    pod.spec.init_containers.iter().chain(&pod.spec.containers)
+}
+
+/// Returns a container's status, once the kubelet has reported one.
+pub fn status_of<'a>(pod: &'a Pod, container: &Container) -> Option<&'a ContainerStatus> {
+    let mut all = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
+    all.find(|status| status.name == container.name)
+}
+
+/// Returns a container's role in its Pod.
+pub fn role_of(pod: &Pod, container: &Container) -> ContainerRole {
+    let is_init = pod.spec.init_containers.iter().any(|init| init.name == container.name);
+    match (is_init, container.restart_policy.as_deref()) {
+        (false, _) => ContainerRole::Application,
+        (true, Some("Always")) => ContainerRole::Sidecar,
+        (true, _) => ContainerRole::Init,
+    }
+}
+
+/// Creates the item for a container. `parent` is the key of its Pod's item.
+pub fn container_item(
+    cx: &DiagramContext<'_>,
+    pod: &Pod,
+    container: &Container,
+    parent: &str,
+) -> Item {
+    let key = format!("container/{}/{}", Key::of(&pod.metadata), container.name);
+    let mut item = plain(&key, Kind::Container, &container.name);
+    item.parent = Some(parent.into());
+    item.facts.push(fact("image", container.image.as_str()));
+
+    let status = status_of(pod, container);
+    item.state = status.map_or_else(waiting, container_state);
+    if let Some(status) = status.filter(|status| status.restart_count > 0) {
+        item.facts.push(fact(t!("object-status-restarts-label"), status.restart_count.to_string()));
+    }
+
+    if role_of(pod, container) != ContainerRole::Init {
+        item.handles.push(restart(cx, pod, container));
+    }
+    item
+}
+
+fn waiting() -> State {
+    state(StatusIcon::Pending, t!("pod-view-waiting"))
+}
+
+fn container_state(status: &ContainerStatus) -> State {
+    let now = &status.state;
+    match (&now.running, &now.terminated, &now.waiting) {
+        (Some(_), ..) if status.ready => state(StatusIcon::Ready, t!("pod-view-running")),
+        (Some(_), ..) => state(StatusIcon::NotReady, t!("pod-view-not-ready")),
+        (_, Some(ended), _) if ended.exit_code == 0 => state(StatusIcon::Succeeded, "Completed"),
+        (_, Some(ended), _) if ended.reason == "OOMKilled" => {
+            state(StatusIcon::Failed, "OOMKilled")
+        }
+        (_, Some(ended), _) => state(StatusIcon::Failed, format!("exit {}", ended.exit_code)),
+        (_, _, Some(waits)) => {
+            let is_starting = matches!(&*waits.reason, "ContainerCreating" | "PodInitializing");
+            let mark = if is_starting { StatusIcon::Creating } else { StatusIcon::CrashLoop };
+            state(mark, waits.reason.as_str())
+        }
+        _ => waiting(),
+    }
+}
+
+/// Returns the handle that stops a container's main process, so that the kubelet restarts it.
+fn restart(cx: &DiagramContext<'_>, pod: &Pod, container: &Container) -> Handle {
+    let name = container.name.as_str();
+    let mut words = vec!["exec", &pod.metadata.name, "-c", name, "--"];
+    words.extend(STOP_COMMAND);
+
+    let label = t!("handle-restart", container = name);
+    let handle = Handle::new(HandleKind::Restart, label, &pod.metadata.namespace, &words);
+    handle.on(name).unless(restart_obstacle(cx, pod, container))
+}
+
+/// Returns why stopping PID 1 would not restart a container.
+fn restart_obstacle(
+    cx: &DiagramContext<'_>,
+    pod: &Pod,
+    container: &Container,
+) -> Option<&'static str> {
+    let Some(running) = cx.facts.container(pod, &container.name) else {
+        return Some(t!("handle-not-running"));
+    };
+    let policy = container.restart_policy.as_deref().unwrap_or(&pod.spec.restart_policy);
+
+    if pod.metadata.deletion_timestamp.is_some() {
+        Some(t!("handle-terminating"))
+    } else if !running.has_program("sh") {
+        Some(t!("handle-no-shell"))
+    } else if pod.spec.host_pid || pod.spec.share_process_namespace == Some(true) {
+        Some(t!("handle-shared-pids"))
+    } else if policy != "Always" {
+        Some(t!("handle-restart-policy"))
+    } else if running.stops_on_sigterm() == Some(false) {
+        Some(t!("handle-ignores-sigterm"))
+    } else {
+        None
+    }
+}

@@ -1,0 +1,116 @@
+//! Chooses the claim or volume that the Storage diagram shows large.
+
+use api::Kind as _;
+use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
+use api::object::Key;
+use protocol::{Choice, StatusIcon};
+
+use super::{Users, claim_of, is_unclaimed, missing_claims, status};
+use crate::diagrams::{CHOICES_MAX, DiagramContext, Subject};
+use crate::item::key_of;
+use crate::status::pod_problem;
+use crate::world::World;
+
+/// What the diagram shows large.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Featured {
+    /// A PVC that exists, or that a Pod waits for.
+    Claim(Key),
+    /// A PV without a PVC.
+    Volume(Key),
+}
+
+/// Returns what the user asked for. Otherwise, `previous` stays unless something is more urgent.
+pub fn choose(
+    cx: &DiagramContext<'_>,
+    users: &Users<'_>,
+    previous: Option<&Featured>,
+) -> Option<Featured> {
+    let world = cx.world;
+    if let Some(wanted) = cx.wanted.and_then(|subject| fitting(world, users, subject)) {
+        return Some(wanted);
+    }
+
+    let previous = previous.and_then(|featured| match featured {
+        Featured::Claim(key) => of_claim(world, users, key),
+        Featured::Volume(key) => of_volume(world, key),
+    });
+    let rating = |featured: &Featured| {
+        let is_used = matches!(featured, Featured::Claim(key) if users.contains_key(key));
+        (urgency(world, users, featured), Some(featured) == previous.as_ref(), is_used)
+    };
+    all(world, users).into_iter().rev().max_by_key(rating)
+}
+
+/// Returns everything that the diagram can show large.
+pub fn choices(world: &World, users: &Users<'_>) -> Vec<Choice> {
+    let choice = |featured: Featured| {
+        let (info, key) = match featured {
+            Featured::Claim(key) => (PersistentVolumeClaim::INFO, key),
+            Featured::Volume(key) => (PersistentVolume::INFO, key),
+        };
+        Choice { key: key_of(info, &key), label: key.to_string() }
+    };
+    all(world, users).into_iter().take(CHOICES_MAX).map(choice).collect()
+}
+
+fn all(world: &World, users: &Users<'_>) -> Vec<Featured> {
+    let missing = missing_claims(world, users).map(|(key, _)| key);
+    let claims = missing.chain(world.keys("PersistentVolumeClaim")).cloned().map(Featured::Claim);
+    let volumes = world.all::<PersistentVolume>().filter(|(_, volume)| is_unclaimed(world, volume));
+    claims.chain(volumes.map(|(key, _)| Featured::Volume(key.clone()))).collect()
+}
+
+/// Rates how much something needs attention, in the order in which the summary names problems.
+fn urgency(world: &World, users: &Users<'_>, featured: &Featured) -> u8 {
+    let Featured::Claim(key) = featured else { return 0 };
+    let Some(claim) = world.get::<PersistentVolumeClaim>(key) else { return 4 };
+
+    let pods = users.get(key).map_or(&[][..], Vec::as_slice);
+    match status(world, claim, !pods.is_empty()).0.mark {
+        StatusIcon::Failed => 3,
+        StatusIcon::Pending => 2,
+        _ => u8::from(pods.iter().any(|pod| pod_problem(pod).is_some())),
+    }
+}
+
+/// Returns the best way to show a claim, a volume, a class or a Pod.
+fn fitting(world: &World, users: &Users<'_>, subject: &Subject) -> Option<Featured> {
+    let key = &subject.key;
+    match subject.kind {
+        "PersistentVolumeClaim" => of_claim(world, users, key),
+        "PersistentVolume" => of_volume(world, key),
+        "StorageClass" => {
+            let mut claims = world.all::<PersistentVolumeClaim>();
+            let found =
+                claims.find(|(_, claim)| claim.spec.storage_class_name.as_ref() == Some(&key.name));
+            found.map(|(key, _)| Featured::Claim(key.clone()))
+        }
+        "Pod" => {
+            let (claim, _) = users
+                .iter()
+                .find(|(_, pods)| pods.iter().any(|pod| Key::of(&pod.metadata) == *key))?;
+            of_claim(world, users, claim)
+        }
+        _ => None,
+    }
+}
+
+/// Returns a claim, or the volume that remains of it.
+fn of_claim(world: &World, users: &Users<'_>, key: &Key) -> Option<Featured> {
+    let exists = world.get::<PersistentVolumeClaim>(key).is_some();
+    if exists || missing_claims(world, users).any(|(missing, _)| missing == key) {
+        return Some(Featured::Claim(key.clone()));
+    }
+
+    let mut volumes = world.all::<PersistentVolume>();
+    let (released, _) = volumes.find(|(_, volume)| claim_of(volume).as_ref() == Some(key))?;
+    Some(Featured::Volume(released.clone()))
+}
+
+/// Returns a volume's claim, or else the volume.
+fn of_volume(world: &World, key: &Key) -> Option<Featured> {
+    let volume = world.get::<PersistentVolume>(key)?;
+    let claim = claim_of(volume).filter(|_| !is_unclaimed(world, volume));
+    Some(claim.map_or_else(|| Featured::Volume(key.clone()), Featured::Claim))
+}
