@@ -49,6 +49,11 @@ impl Canvas {
         }
     }
 
+    /// Starts over with another focus, for a cluster-wide diagram that chooses its own.
+    pub fn refocus(&mut self, focus: Option<Key>) {
+        *self = Canvas { choices_changed: true, ..Canvas::new(self.view, focus) };
+    }
+
     /// Adds or updates an item.
     pub fn put(&mut self, item: Item) {
         let old = match self.items.get_mut(&item.key) {

@@ -37,6 +37,8 @@ type Users<'a> = BTreeMap<Key, Vec<&'a Pod>>;
 pub struct Storage {
     /// What was shown large last time. It stays until something else needs attention.
     featured: Option<Featured>,
+    /// The focus that the page was last sent.
+    focus: Option<protocol::Key>,
 }
 
 impl Diagram for Storage {
@@ -45,6 +47,12 @@ impl Diagram for Storage {
         self.featured = focus::choose(cx, &users, self.featured.as_ref());
 
         let featured = self.featured.as_ref();
+        let focus = featured.and_then(|featured| featured.focus(cx.world));
+        if focus != self.focus {
+            canvas.refocus(focus.clone());
+            self.focus = focus;
+        }
+
         let mut items = featured.map(|it| chain::items(cx, &users, it)).unwrap_or_default();
         add_others(cx, &users, &mut items);
 

@@ -20,6 +20,24 @@ pub enum Featured {
     Volume(Key),
 }
 
+impl Featured {
+    /// Returns the key of the object's item, unless it's a claim that doesn't exist.
+    pub fn focus(&self, world: &World) -> Option<protocol::Key> {
+        match self {
+            Featured::Claim(key) if world.get::<PersistentVolumeClaim>(key).is_none() => None,
+            _ => Some(self.choice().key),
+        }
+    }
+
+    fn choice(&self) -> Choice {
+        let (info, key) = match self {
+            Featured::Claim(key) => (PersistentVolumeClaim::INFO, key),
+            Featured::Volume(key) => (PersistentVolume::INFO, key),
+        };
+        Choice { key: key_of(info, key), label: key.to_string() }
+    }
+}
+
 /// Returns what the user asked for. Otherwise, `previous` stays unless something is more urgent.
 pub fn choose(
     cx: &DiagramContext<'_>,
@@ -44,14 +62,7 @@ pub fn choose(
 
 /// Returns everything that the diagram can show large.
 pub fn choices(world: &World, users: &Users<'_>) -> Vec<Choice> {
-    let choice = |featured: Featured| {
-        let (info, key) = match featured {
-            Featured::Claim(key) => (PersistentVolumeClaim::INFO, key),
-            Featured::Volume(key) => (PersistentVolume::INFO, key),
-        };
-        Choice { key: key_of(info, &key), label: key.to_string() }
-    };
-    all(world, users).into_iter().take(CHOICES_MAX).map(choice).collect()
+    all(world, users).iter().take(CHOICES_MAX).map(Featured::choice).collect()
 }
 
 fn all(world: &World, users: &Users<'_>) -> Vec<Featured> {
