@@ -8,13 +8,13 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::config::{ConfigSource, Delivery};
-use protocol::{Item, Kind, StatusIcon};
+use protocol::{Item, Kind, Model, Overflow, StatusIcon};
 
 use super::area::{children, model};
 use super::containers::fitting_class;
-use super::fitting::slots;
-use super::pods::PodGrid;
-use crate::area::Area;
+use super::fitting::{Slots, cut, hide, more_w, slots};
+use super::severity;
+use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
@@ -127,13 +127,33 @@ fn draw_others(scene: &mut Scene, board: &Board, source: &ConfigSource, area: Ar
             scene.pod(pod, place, PillStyle::default());
         }
     } else {
-        // These Pods are only context, and no reason to draw everything smaller.
-        let folding = scene.folding;
-        PodGrid { slots: others, unsent: source.omitted_pods.clone(), ..PodGrid::default() }
-            .draw(scene, pods);
-        scene.folding = folding;
+        draw_dots(scene, others, source.omitted_pods.clone(), pods);
     }
     rest
+}
+
+/// Draws as many Pods as fit in a row as dots, those with a problem first, and counts the rest.
+fn draw_dots(scene: &mut Scene, mut pods: Slots<'_>, mut omitted: Overflow, row: Area) {
+    const PITCH: f64 = 20.0;
+    const COUNT_W: f64 = 132.0;
+
+    // These Pods are only context, and no reason to draw everything smaller.
+    let folding = scene.folding;
+    pods.retain(|pod| pod.is_some_and(|pod| pod.model != Model::DeletedPod));
+    if omitted.hidden > 0 || pods.len() > count_fitting(row.w, PITCH, 0.0) {
+        for pod in cut(&mut pods, count_fitting(row.w - COUNT_W, PITCH, 0.0), &severity) {
+            hide(&mut omitted, pod);
+        }
+    }
+
+    let mut x = row.x;
+    for pod in pods.into_iter().flatten() {
+        scene.pod_dot(pod, (x + PITCH / 2.0, row.center_y()), 15.0);
+        x += PITCH;
+    }
+    let w = more_w(&omitted).min(row.right() - x - 4.0);
+    scene.more([x + 4.0, row.y, w, row.h], omitted);
+    scene.folding = folding;
 }
 
 /// Draws the wires from the keys to the kubelet, and from there to each file and variable.

@@ -238,6 +238,9 @@ pub fn volume_item(cx: &DiagramContext<'_>, volume: &PersistentVolume) -> Item {
         released: matches!(volume.status.phase.as_str(), "Released" | "Failed"),
     };
     let (mark, word, note) = match volume.status.phase.as_str() {
+        _ if volume.metadata.deletion_timestamp.is_some() => {
+            (StatusIcon::Terminating, "Terminating", "")
+        }
         "Bound" => (StatusIcon::Ready, "Bound", ""),
         "Available" => (StatusIcon::Plain, "Available", t!("storage-view-available")),
         "Released" => (StatusIcon::Plain, "Released", t!("storage-view-released")),

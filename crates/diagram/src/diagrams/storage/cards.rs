@@ -105,13 +105,7 @@ pub fn draw_claim(
 ) {
     let Some(claim) = claim else {
         scene.painter().panel(area, Look::Absent);
-        return draw_note(
-            scene.painter(),
-            area,
-            t!("storage-label-no-claim"),
-            t!("storage-label-claim-purpose"),
-            Look::Absent,
-        );
+        return draw_note(scene.painter(), area, t!("storage-label-no-claim"), "", Look::Absent);
     };
 
     let exists = claim.model != Model::Absent;
@@ -175,13 +169,9 @@ pub fn draw_volume(
                 &state.note,
                 Look::of_problem(state.mark),
             ),
-            None => draw_note(
-                scene.painter(),
-                side,
-                t!("storage-label-no-volume"),
-                t!("storage-label-volume-purpose"),
-                Look::Absent,
-            ),
+            None => {
+                draw_note(scene.painter(), side, t!("storage-label-no-volume"), "", Look::Absent)
+            }
         };
     };
 
