@@ -4,7 +4,7 @@
 # cause: the Pod needs the Service db, which doesn't exist
 # act: pod/default/web spec.containers[api]
 # repair: kubectl create service clusterip db --tcp=5432
-# then: All 2 containers are running and ready.
+# then: Both containers are running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
