@@ -1,6 +1,7 @@
 //! Claims, disks and classes in any number.
 
-use protocol::{Item, Kind, Op, State, StatusIcon};
+use protocol::model::storage::Chain;
+use protocol::{Item, Kind, Model, Op, State, StatusIcon};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
@@ -14,15 +15,33 @@ fn storage(claims: usize, free: usize, classes: usize) -> Vec<Op> {
         let note = "it names the class shared, which does not exist".into();
         let state = State { mark, word: word.into(), note };
         ops.push(up(Item { state, ..item(&key, Kind::Claim, None) }));
-        if mark == StatusIcon::Ready {
-            ops.push(up(item(&format!("persistentvolume/pvc-{n}"), Kind::Volume, Some(&key))));
+        if n == 0 {
+            ops.push(up(item(&format!("persistentvolume/pvc-{n}"), Kind::Volume, None)));
             ops.push(up(item(&format!("pod/default/p{n}"), Kind::Pod, Some(&key))));
         }
     }
     ops.extend((0..free).map(|n| up(item(&format!("persistentvolume/f{n}"), Kind::Volume, None))));
     let class = |n| item(&format!("storageclass/a-class-{n}"), Kind::StorageClass, None);
     ops.extend((0..classes).map(|n| up(class(n))));
+    ops.extend((claims + free > 0).then(|| up(disk(claims > 0))));
     ops
+}
+
+/// Returns the item that shows the first claim large, or else the first volume.
+fn disk(has_claim: bool) -> Item {
+    let claim = "persistentvolumeclaim/default/a-claim-with-a-long-name-0";
+    let chain = Chain {
+        pod: has_claim.then(|| "pod/default/p0".into()),
+        claim: has_claim.then(|| claim.into()),
+        volume: Some(
+            if has_claim { "persistentvolume/pvc-0" } else { "persistentvolume/f0" }.into(),
+        ),
+        ..Chain::default()
+    };
+    Item {
+        model: Model::StorageChain(Box::new(chain)),
+        ..item("disk/featured", Kind::Object, None)
+    }
 }
 
 #[test]
