@@ -28,7 +28,6 @@ mod node;
 mod node_resources;
 mod pills;
 mod pod;
-mod pod_grid;
 mod pods;
 mod race;
 mod rbac;

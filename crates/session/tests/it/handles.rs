@@ -1,9 +1,9 @@
 //! Checks the command and the effect of every handle, by using the knobs that the page would draw.
 
 mod autoscaler;
+mod config;
 mod cronjob;
 mod daemonset;
-mod config;
 mod deployment;
 mod ingress;
 mod job;
