@@ -2,8 +2,6 @@
 
 use protocol::TimeRange;
 
-use crate::painter::Painter;
-
 /// Maps a range of virtual time to x coordinates.
 #[derive(Clone, Copy, Debug)]
 pub struct Axis {
@@ -57,17 +55,5 @@ impl Axis {
         let shifted = Axis { from: (ends.0, self.from.1), to: (ends.1, self.to.1), now: 0.0 };
         let past = shifted.ticks(least).into_iter().filter(|at| *at < 0.0);
         past.map(|at| (self.now + at, -at)).collect()
-    }
-
-    /// Draws the marker for the current time, with its label below `y`.
-    pub fn now(&self, painter: &mut Painter, top: f64, y: f64, words: &str) {
-        let x = self.x(self.now);
-        let w = crate::text::width_of(words, "t12 b") + 14.0;
-        // The label may overhang the axis by up to the diagram's margin.
-        let end = self.to.1 - w + (w / 2.0).min(20.0);
-        let plate = (x - w / 2.0).clamp(self.from.1, end);
-        painter.down(x, top, y, "time-line");
-        painter.rect(plate, y + 4.0, w, 20.0, 4.0, "fill-time");
-        painter.text(plate + w / 2.0, y + 18.5, words, "t12 b m text-on-fill");
     }
 }

@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Answer, Item, Kind, Listing, Model, Overflow};
+use protocol::{Item, Kind, Listing, Model, Overflow};
 
-use super::{MARGIN, WIDE, severity};
+use super::severity;
 use crate::area::Area;
 use crate::board::Board;
-use crate::scene::{Scene, Size};
+use crate::scene::Scene;
 use crate::text::width_of;
 
 /// The height of a row of "+N more" buttons, including the gap above it.
@@ -17,11 +17,6 @@ pub const MORE_ROW: f64 = 30.0;
 
 /// Items by position. `None` is a free position.
 pub type Slots<'a> = Vec<Option<&'a Rc<Item>>>;
-
-/// Returns the left and right margin for a canvas.
-pub fn margin(size: Size) -> f64 {
-    if size.w < WIDE { 12.0 } else { MARGIN }
-}
 
 /// Returns a parent's children by kind and then by slot.
 pub fn slots<'a>(board: &'a Board, parent: Option<&str>, kinds: &[Kind]) -> Slots<'a> {
@@ -133,11 +128,6 @@ pub fn more_row(scene: &mut Scene, all: Vec<Overflow>, [left, right]: [f64; 2], 
         x += name_w + w + 14.0;
     }
     bottom
-}
-
-/// Draws a summary's buttons without its explanation. Returns the bottom y.
-pub fn buttons(scene: &mut Scene, answer: &Answer, between: [f64; 2], y: f64) -> f64 {
-    scene.footer(&Answer { help: answer.help.clone(), ..Answer::default() }, between, y)
 }
 
 /// The requirements for a grid of equal tiles.

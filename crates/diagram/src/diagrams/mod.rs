@@ -26,7 +26,6 @@ mod namespace;
 mod network_policy;
 mod node;
 mod node_resources;
-mod pills;
 mod pod;
 mod pods;
 mod race;
@@ -36,8 +35,6 @@ mod service;
 mod statefulset;
 mod storage;
 mod subject;
-mod tiles;
-mod volumes;
 
 use i18n::t;
 use protocol::{Item, StatusIcon, View};
@@ -52,19 +49,6 @@ pub const TOP: f64 = 48.0;
 pub const MARGIN: f64 = 24.0;
 /// The minimum width of a diagram. A narrower viewport scrolls.
 const LEAST_W: f64 = 340.0;
-/// Below this width, a layout uses narrow margins and stacks what it would put side by side.
-const WIDE: f64 = 680.0;
-
-/// Returns a Pod's status, abbreviated to fit below its name.
-fn word(pod: &Item) -> &str {
-    match pod.state.word.as_str() {
-        "ImagePullBackOff" => "ImagePull",
-        "ContainerCreating" | "PodInitializing" => t!("drawing-pod-starting"),
-        "CrashLoopBackOff" => "CrashLoop",
-        "Running" if pod.state.mark == StatusIcon::NotReady => t!("drawing-pod-not-ready"),
-        other => other,
-    }
-}
 
 /// Returns how urgently an item should be shown: 0 if it has no problem, 2 if it is failing.
 fn severity(item: &Item) -> u8 {
