@@ -87,4 +87,3 @@ rbac-label-allowed = Erlaubt
 shared-label-now = jetzt
 shared-label-no-selector = kein Selector
 shared-label-more = und { $count } weitere
-shared-label-no-ip-yet = noch keine IP

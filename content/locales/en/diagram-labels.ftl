@@ -80,4 +80,3 @@ rbac-label-allowed = Allowed
 shared-label-now = now
 shared-label-no-selector = no selector
 shared-label-more = and { $count } more
-shared-label-no-ip-yet = no IP yet
