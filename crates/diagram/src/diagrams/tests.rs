@@ -251,10 +251,14 @@ fn check_still(view: View, before: Vec<Op>, new: Item) {
 }
 
 #[test]
-fn adding_an_item_moves_no_other() {
-    let pod = item("pod/new", Kind::Pod, Some("replicaset/web-0"));
-    check_still(View::Deployment, deployment(1, 2), pod);
-    check_still(View::Service, service(2), item("pod/new", Kind::Pod, Some("service/web")));
+fn a_pod_that_fills_a_free_position_moves_no_other() {
+    let mut ops = deployment(1, 3);
+    ops.push(Op::Remove("pod/s0p2".into()));
+    check_still(View::Deployment, ops, item("pod/new", Kind::Pod, Some("replicaset/web-0")));
+
+    let mut ops = service(3);
+    ops.push(Op::Remove("pod/p2".into()));
+    check_still(View::Service, ops, item("pod/p2", Kind::Pod, Some("service/web")));
 }
 
 #[test]
@@ -301,19 +305,15 @@ fn no_item_is_hidden_while_a_position_is_free() {
 }
 
 #[test]
-fn an_old_pod_stands_before_the_line_where_there_is_room() {
-    let size = Size { w: 994.0, h: 580.0 };
-    let mut ops = deployment(2, 4);
-    let left = |ops: Vec<Op>| {
-        let scene = layout(View::Deployment, &board(ops), size);
-        scene.figure("pod/s0p3").expect("it is drawn").x
+fn old_pods_keep_their_places_during_a_rollout() {
+    let place = |ops: Vec<Op>| {
+        let scene = layout(View::Deployment, &board(ops), Size { w: 994.0, h: 580.0 });
+        scene.figure("pod/s0p1").expect("it is drawn").area()
     };
-    let beyond = left(ops.clone());
-    ops.push(Op::Remove("pod/s0p1".into()));
-    let hollow = layout(View::Deployment, &board(deployment(2, 4)), size);
-    let hollow = hollow.figure("pod/s0p1").expect("it is drawn").x;
-    assert!(beyond > hollow);
-    assert_eq!(left(ops), hollow, "three are kept, and it is one of them");
+
+    let mut ops = deployment(2, 4);
+    ops.extend(["pod/s0p2", "pod/s0p3"].map(|key| Op::Remove(key.into())));
+    assert_eq!(place(ops), place(deployment(2, 4)));
 }
 
 #[test]

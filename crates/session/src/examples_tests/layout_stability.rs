@@ -24,7 +24,7 @@ const MAKE_ROOM: &[(View, Kind)] = &[
 ];
 /// Exceptions, where an item's position carries meaning.
 const MOVES: &[(View, Kind)] = &[
-    // The newest revision is on top.
+    // The revisions are in order, and share the width.
     (View::Deployment, Kind::ReplicaSet),
     // The nodes beside the grid are listed by rank, so that the one with its Pods comes first.
     (View::AllNodes, Kind::Node),

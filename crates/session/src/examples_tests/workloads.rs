@@ -210,7 +210,7 @@ fn unusual_services_are_described_truthfully() {
 }
 
 #[test]
-fn a_deployment_keeps_names_and_limits_as_it_grows() {
+fn a_deployment_keeps_names_as_it_grows_and_shows_limits_only_in_a_rollout() {
     let mut page = open("{nodes: 3}", &app("web", 80).replace("replicas: 2", "replicas: 5"), 20);
     page.show(View::Deployment, "deployment/default/web");
     for n in 0..12 {
@@ -221,18 +221,18 @@ fn a_deployment_keeps_names_and_limits_as_it_grows() {
     for scene in &scenes {
         let picture = svg(scene, page.answer(), "");
         assert_eq!(named(scene, Kind::Pod), 5);
-        assert!(
-            picture.contains("≥ 4 ready (maxUnavailable)")
-                && picture.contains("≤ 7 Pods (maxSurge)")
-        );
+        assert!(picture.contains("5 of 5 ready") && !picture.contains("Rollout minimum"));
     }
-    assert!(svg(&scenes[2], page.answer(), "").contains("changed: env"));
+    assert!(svg(&scenes[2], page.answer(), "").contains("changed env"));
+
     page.change("kubectl scale deployment web --replicas=60", 25);
     page.change("kubectl set image deployment/web web=ngnix:1.27", 25);
     let scenes = page
         .scenes("deployment-60", "The new revision can't start. 45 old Pods are still serving.");
     assert_counted(&scenes, PODS, page.count("pods", "1/1"));
     assert_eq!(named(&scenes[3], Kind::Pod), 75);
+    assert!(svg(&scenes[3], page.answer(), "").contains("Rollout minimum: 45"));
+
     page.change(
         "kubectl rollout undo deployment/web && kubectl scale deployment web --replicas=0",
         15,
