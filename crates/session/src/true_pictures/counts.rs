@@ -90,7 +90,10 @@ fn expected(api: &Api, view: View, claim: &Claim<'_>) -> Option<Vec<Ratio>> {
             it.column("Status") == "Bound"
         })]);
     }
-    if claim.after.starts_with("node") && matches!(view, View::Cluster | View::AllNodes) {
+    let is_header = view == View::AllNodes && claim.owner.is_none() && claim.after == "ready";
+    if is_header
+        || claim.after.starts_with("node") && matches!(view, View::Cluster | View::AllNodes)
+    {
         let is_ready = |node: &ApiObject| node.column("Status").starts_with("Ready");
         return says("ready").then(|| vec![share(api.all("node"), is_ready)]);
     }

@@ -57,12 +57,8 @@ pub fn check(picture: &mut Picture<'_>) {
     }
 }
 
+/// A stand-in doesn't count, because every hidden item has one for its pulses.
 fn is_drawn(scene: &Scene, object: &ApiObject) -> bool {
-    scene.figure(&object.key).is_some() || has_own_figure(scene, object)
-}
-
-/// Returns whether an object is drawn itself, rather than represented by another figure.
-fn has_own_figure(scene: &Scene, object: &ApiObject) -> bool {
     scene.items().any(|item| object_key(&item.key) == object.key)
 }
 
@@ -84,7 +80,7 @@ fn accounts_for(picture: &mut Picture<'_>, objects: Vec<&ApiObject>) {
     // A button may also count related objects, and a CronJob's may count runs without a Job.
     let counted_max = match picture.view {
         View::CronJob => usize::MAX,
-        _ => picture.api.all(kind).filter(|object| !has_own_figure(scene, object)).count(),
+        _ => picture.api.all(kind).filter(|object| !is_drawn(scene, object)).count(),
     };
     let is_true = (hidden.len()..=counted_max).contains(&counted);
     picture.expect(is_true, || format!("{hidden:?} aren't drawn, and the buttons count {counted}"));

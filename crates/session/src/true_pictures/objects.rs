@@ -10,13 +10,12 @@ const ABSENT: [&str; 6] =
     ["deleted", "not found", "doesn't exist", "missing", "not created", "gone"];
 
 /// The Pod statuses that a drawing may show, each with the values of STATUS that it stands for.
-const POD_STATUSES: [(&str, &[&str]); 16] = [
+const POD_STATUSES: [(&str, &[&str]); 15] = [
     ("Running", &["Running"]),
     ("Pending", &["Pending"]),
     ("Starting", &["ContainerCreating", "PodInitializing"]),
     ("ContainerCreating", &["ContainerCreating"]),
     ("Completed", &["Completed"]),
-    ("Terminating", &["Terminating"]),
     ("Error", &["Error"]),
     ("Evicted", &["Evicted"]),
     ("OOMKilled", &["OOMKilled"]),
@@ -67,7 +66,7 @@ pub fn check(picture: &mut Picture<'_>) {
 fn check_name(picture: &mut Picture<'_>, item: &Item, object: &ApiObject, texts: &[String]) {
     let key = &item.key;
     if object.kind == "pod" {
-        let label = &item.label;
+        let label = item.label.trim_start_matches(&format!("{}/", object.namespace));
         picture.expect(abbreviates(label, &object.name), || format!("{key} is called {label}"));
     }
 
@@ -113,6 +112,8 @@ fn check_pod(picture: &mut Picture<'_>, item: &Item, pod: &ApiObject, texts: &[S
         let known = POD_STATUSES.iter().find(|(word, _)| word == text);
         let is_true = match (text.as_str(), known) {
             ("Ready", _) => is_ready,
+            // kubectl prints Completed for a finished Pod that a finalizer holds.
+            ("Terminating", _) => pod.is_terminating(),
             ("Not ready", _) => !is_ready,
             ("Running, not ready", _) => !is_ready && status == "Running",
             (_, Some((_, statuses))) => statuses.contains(&status.as_str()),
