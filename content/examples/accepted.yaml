@@ -4,7 +4,7 @@
 # cause: the Deployment names a ServiceAccount that does not exist
 # act: deployment/default/web spec.template.spec.serviceAccountName
 # repair: kubectl create serviceaccount robot
-# then: All 2 Pods are running nginx:1.27.
+# then: Both Pods are running nginx:1.27.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:

@@ -141,7 +141,8 @@ fn expected(api: &Api, view: View, claim: &Claim<'_>) -> Option<Vec<Ratio>> {
         "service" if says("Pods respond") => None,
         "service" if says("Pods get traffic") && claim.before.is_empty() => {
             // The total includes the Pods that the selector was probably meant to match.
-            Some(ratios(&[endpoints(api, owner).part], &[claim.ratio.whole.max(pods.len())]))
+            let active = pods.iter().filter(|pod| pod.is_active()).count();
+            Some(ratios(&[endpoints(api, owner).part], &[claim.ratio.whole.max(active)]))
         }
         "service"
             if is_about_ready || says("Pod") || says("endpoint") || claim.after.is_empty() =>

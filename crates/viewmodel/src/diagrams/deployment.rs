@@ -170,8 +170,11 @@ fn progress(
     undo: Option<protocol::Help>,
 ) -> Answer {
     let wanted = deployment.spec.replicas.unwrap_or(1).max(0) as usize;
-    let (new, image) = (set.status.ready_replicas.max(0) as usize, images(&set.spec.template));
+    let image = images(&set.spec.template);
     let new_pods = || cx.world.owned::<ReplicaSet, Pod>(key).map(|(_, pod)| pod);
+
+    // While the controller manager is stopped, the status still counts Pods that are gone.
+    let new = (set.status.ready_replicas.max(0) as usize).min(new_pods().count());
     let mut unschedulable = new_pods().filter(|pod| {
         let mut conditions = pod.status.conditions.iter();
         conditions.any(|condition| condition.reason == "Unschedulable")
