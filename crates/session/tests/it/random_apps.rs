@@ -8,7 +8,7 @@ mod cluster_checks;
 mod workload_checks;
 
 use application::Application;
-use diagram::{Board, Figure, Scene, Size, diagrams::TOP, layout};
+use diagram::{Board, Scene, Size, diagrams::TOP, layout};
 use protocol::{ROWS, Subscription, View};
 
 use crate::page::{Object, Page};
@@ -96,13 +96,11 @@ impl Case {
             let mut errors = scene.faults();
             let is_too_wide = scene.w > w + 0.5;
             errors.extend(is_too_wide.then(|| format!("is {} wide", scene.w)));
-            let figures: Vec<&Figure> = scene.figures().map(|figure| &**figure).collect();
-            for (at, a) in figures.iter().enumerate() {
-                if a.x < 0.0 || a.y < TOP || a.w <= 0.0 || a.h <= 0.0 {
-                    errors.push(format!("{:?} is cut off", a.key()));
+            errors.extend(scene.overlaps());
+            for figure in scene.figures() {
+                if figure.x < 0.0 || figure.y < TOP || figure.w <= 0.0 || figure.h <= 0.0 {
+                    errors.push(format!("{:?} is cut off", figure.key()));
                 }
-                let crossing = figures[at + 1..].iter().filter(|b| collide(a, b));
-                errors.extend(crossing.map(|b| format!("{:?} and {:?} overlap", a.key(), b.key())));
             }
             self.errors.extend(errors.iter().take(3).map(|error| format!("at {w}: {error}")));
         }
@@ -150,16 +148,6 @@ impl Case {
             std::fs::write(dir.join(format!("{name}-{w}.svg")), svg).unwrap();
         }
     }
-}
-
-/// Returns whether two figures overlap, other than one containing the other.
-fn collide(a: &Figure, b: &Figure) -> bool {
-    let shared = |from: f64, size: f64, other: f64, other_size: f64| {
-        (from + size).min(other + other_size) - from.max(other)
-    };
-    let (w, h) = (shared(a.x, a.w, b.x, b.w), shared(a.y, a.h, b.y, b.h));
-    let is_inside = |figure: &Figure| w >= figure.w - 1.0 && h >= figure.h - 1.0;
-    w > 1.0 && h > 1.0 && !is_inside(a) && !is_inside(b)
 }
 
 /// Returns the errors in all diagrams of one application.
