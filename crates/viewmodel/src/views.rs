@@ -435,6 +435,8 @@ impl Views {
                 continue;
             }
             let frame = frame.unwrap_or_else(|| empty(view));
+            // A diagram that resets its own canvas also clears the page's summary.
+            let answer = answer.or_else(|| frame.reset.as_ref().and(open.answer.clone()));
             let choices = list.map(|list| list.iter().filter_map(choice).collect());
             frames.push(ViewFrame { answer, choices: choices.or(frame.choices), ..frame });
         }
