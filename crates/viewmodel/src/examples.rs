@@ -181,11 +181,9 @@ fn adapt(example: &mut Example, view: View, world: &World) {
                 prepend(example, &command, t!("example-labels-nodes"));
             }
         }
-        View::Autoscaler => {
-            if world.get::<Deployment>(&Key::new("kube-system", "metrics-server")).is_none() {
-                let command = format!("kubectl apply -f {METRICS_SERVER_URL}");
-                prepend(example, &command, t!("example-installs-metrics"));
-            }
+        View::Autoscaler if !has_metrics_server(world) => {
+            let command = format!("kubectl apply -f {METRICS_SERVER_URL}");
+            prepend(example, &command, t!("example-installs-metrics"));
         }
         View::Ingress => {
             // The client finds the controller by name, and cluster DNS can't be installed later.
@@ -200,6 +198,10 @@ fn adapt(example: &mut Example, view: View, world: &World) {
         }
         _ => {}
     }
+}
+
+fn has_metrics_server(world: &World) -> bool {
+    world.get::<Deployment>(&Key::new("kube-system", "metrics-server")).is_some()
 }
 
 fn apply(file: &str) -> String {
