@@ -3,7 +3,6 @@
 # symptom: rolebinding/dev/ann-edits roleRef
 # cause: a RoleBinding in dev names a ClusterRole
 # act: rolebinding/dev/ann-edits
-# gap: a binding in prod is missing, and ann may no more there without the one in dev
 # repair: kubectl create rolebinding ann-edits -n prod --clusterrole=edit --user=ann
 # then: ann can't delete pods in test, only in dev and prod.
 apiVersion: orrery.dev/v1

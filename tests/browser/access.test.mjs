@@ -215,9 +215,9 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   const chosen = await page.evaluate(() => document.activeElement.ariaLabel);
   assert.match(chosen, /^pod default\/web-/);
   await advance(page, 0);
-  await tabTo("Delete");
-  await keys(page, "Enter");
   const name = /web-[^,]+/.exec(chosen)[0];
+  await tabTo(`Delete pod default/${name}`);
+  await keys(page, "Enter");
   await waitForOutline(page, `${name} is replaced`, (items) => alive(items) && !web(items).some((pod) => pod.name === name));
 
   await tabTo("Editor");

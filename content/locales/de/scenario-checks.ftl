@@ -7,7 +7,7 @@ check-changes = { $count ->
     [one] { $count } solche Änderung
    *[other] { $count } solche Änderungen
 }
-check-no-command = kein solcher Befehl
+check-no-command = noch nicht ausgeführt
 check-some-match = { $count } von { $min }
 check-some-match-other = { $count } von { $min }; ein weiteres Objekt hat { $other }
 check-status-from = HTTP { $status } von { $url }

@@ -7,7 +7,7 @@ check-changes = { $count ->
     [one] { $count } such change
    *[other] { $count } such changes
 }
-check-no-command = no such command
+check-no-command = not run yet
 check-some-match = { $count } of { $min }
 check-some-match-other = { $count } of { $min }; another has { $other }
 check-status-from = HTTP { $status } from { $url }

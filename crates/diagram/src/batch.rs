@@ -129,7 +129,8 @@ mod tests {
                 let pod = Rc::new(item(&format!("pod/{node}-{slot}"), Kind::Pod, None));
                 let mark = if slot == 0 { StatusIcon::Failed } else { StatusIcon::Ready };
                 let at = [x + 4.0, f64::from(slot) * 20.0, CHIP.0, CHIP.1, 7.0];
-                scene.item(&pod, at, "capsule", |painter| painter.chip(0.0, 0.0, mark));
+                let dot = crate::marks::dot_of(mark);
+                scene.item(&pod, at, "capsule", |painter| painter.glyph(dot, 0.0, 0.0, CHIP.0));
             }
         }
         scene

@@ -154,9 +154,10 @@ impl Board {
         self.items.is_empty()
     }
 
-    /// Returns a copy without handles, for an exam or a task that teaches a command.
+    /// Returns a copy without handles or suggested commands, for an exam or a task that teaches a command.
     pub fn without_handles(&self) -> Board {
         let mut board = self.clone();
+        Rc::make_mut(&mut board.answer).help.clear();
         for slot in board.items.values_mut() {
             let item = Rc::make_mut(&mut slot.item);
             item.handles.clear();

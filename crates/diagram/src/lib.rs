@@ -34,7 +34,7 @@ pub use marks::{DEFS, glyph_of, mark_name};
 pub use painter::{Class, Painter, Run, Shape};
 pub use scale::{PROJECTED_SCALE, at_scale, fill, scale_for};
 pub use scene::{Figure, Folding, Part, PlacedKnob, Scene, Size, Way, along};
-pub use shapes::{BAND, Knob, pod_status};
+pub use shapes::{Knob, pod_status};
 pub use svg::{STYLE, markup, svg};
 pub use symptoms::symptoms_only;
 pub use text::{fit, width_of};

@@ -66,7 +66,14 @@ pub fn object_problems(document: &Document, path: &str, object: &Json) -> Vec<Pr
 pub fn explains(problem: &Problem, printed: &str) -> bool {
     // After bad indentation, kubectl may stop at another error than the first one found here.
     let is_indentation = problem.advice == explain_mistake(MistakeKind::UnicodeSpace);
-    is_indentation || (!problem.advice.is_empty() && printed.contains(&problem.message))
+
+    // kubectl rejects an object without a name itself, before the API server can see the cause.
+    let is_about_name = problem.message == "unknown field \"name\""
+        || problem.message.starts_with("metadata.name:");
+    let lacks_name = is_about_name && printed.contains("resource name may not be empty");
+
+    is_indentation
+        || (!problem.advice.is_empty() && (lacks_name || printed.contains(&problem.message)))
 }
 
 /// Returns whether `value` is a list of objects, as `kubectl get -o yaml` prints.

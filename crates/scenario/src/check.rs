@@ -229,9 +229,13 @@ impl Progress {
         };
 
         let found = t!("check-found", actual = failure.actual.trim_end_matches('.'));
+        // A list of container statuses is too nested to help a beginner.
+        let is_nested = ["containerStatuses (", "initContainerStatuses ("]
+            .iter()
+            .any(|list| failure.actual.starts_with(list));
         match &check.why {
             None => found,
-            Some(why) if *why == self.why => format!("{why} {found}"),
+            Some(why) if *why == self.why && !is_nested => format!("{why} {found}"),
             // The placeholders already show what the author thought relevant.
             Some(_) => self.why.clone(),
         }

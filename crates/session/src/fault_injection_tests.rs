@@ -66,8 +66,8 @@ fn a_stateful_set_and_its_claim() {
 fn a_daemon_set() {
     let (mut page, key) = (example("daemonset", 40), "daemonset/default/fluent-bit");
     let ask = "sleep 20; kubectl get daemonset fluent-bit";
-    check(&mut page, key, "image", ask, ["4 4 4 4 4", "4 4 3 1 3"]);
-    check(&mut page, key, "nodeSelector", ask, ["4 4 4 4 4", "0 0 0 0 0"]);
+    check(&mut page, key, "image", ask, ["3 3 3 3 3", "3 3 2 1 2"]);
+    check(&mut page, key, "nodeSelector", ask, ["3 3 3 3 3", "0 0 0 0 0"]);
 }
 
 #[test]

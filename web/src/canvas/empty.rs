@@ -28,7 +28,7 @@ fn offer(view: View, example: &Example, bus: &Bus) -> Html {
         let (bus, example) = (bus.clone(), example.clone());
         move |_: MouseEvent| {
             bus.run.emit(example.command.clone());
-            bus.act.emit(Action::Stage(StageAction::Focus(view, example.focus.clone())));
+            bus.act.emit(Action::Stage(StageAction::FocusExample(view, example.focus.clone())));
         }
     };
     // The canvas has its own shortcuts for the keys that press a button.

@@ -68,6 +68,8 @@ pub struct SideState {
     pub problems: Rc<ProblemList>,
     /// The number of problems when the user closed the panel. It opens again for more.
     pub dismissed_problems: u32,
+    /// The same for the simulator's assumptions, which must not go unnoticed either.
+    pub dismissed_assumptions: usize,
     /// The tab that the user chose. Cleared when the selection changes.
     pub tab: Option<SideTab>,
     /// Whether the user has changed the cluster, which ends the introduction.
@@ -79,6 +81,7 @@ pub struct SideState {
 impl SideState {
     pub(super) fn set_problems(&mut self, problems: ProblemList) {
         self.dismissed_problems = self.dismissed_problems.min(problems.total);
+        self.dismissed_assumptions = self.dismissed_assumptions.min(problems.assumptions.len());
         self.problems = Rc::new(problems);
     }
 
@@ -120,6 +123,7 @@ impl Page {
             SideAction::Close => {
                 self.select(None);
                 self.run.side.dismissed_problems = self.run.side.problems.total;
+                self.run.side.dismissed_assumptions = self.run.side.problems.assumptions.len();
                 self.run.link_steps = Rc::default();
                 self.guide.is_active = false;
             }
@@ -252,6 +256,7 @@ impl Page {
         side.selected.is_some()
             || side.tab.is_some()
             || self.shown_problems().total > side.dismissed_problems
+            || side.problems.assumptions.len() > side.dismissed_assumptions
             || self.guide.is_active
             || !self.run.link_steps.is_empty()
     }

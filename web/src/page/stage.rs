@@ -29,6 +29,8 @@ pub struct StageState {
     pub shows_resilience: bool,
     /// The HTML of the Resilience test view, in parts.
     pub resilience: Rc<Vec<String>>,
+    /// The ID of the terminal command that added an example last.
+    example_command: Option<u32>,
 }
 
 /// An action that changes what the stage shows.
@@ -38,6 +40,8 @@ pub enum StageAction {
     Show(View),
     /// Sets the object that a diagram focuses on.
     Focus(View, Key),
+    /// Focuses a diagram on the example that the last command adds, and keeps the diagram in view.
+    FocusExample(View, Key),
     /// Switches to a diagram and focuses it on an object, without changing the right panel.
     ShowObject(View, Key),
     /// Opens the Resources view, or returns to the diagram.
@@ -128,7 +132,15 @@ impl Page {
                 self.focus_on_problem();
             }
             StageAction::Focus(view, key) if key.is_empty() => drop(stage.focus.remove(&view)),
+            StageAction::FocusExample(view, key) => {
+                self.run.stage.focus.insert(view, key);
+                self.run.stage.example_command = self.last_command();
+            }
             StageAction::Focus(view, key) => drop(stage.focus.insert(view, key)),
+            StageAction::FocusExample(view, key) => {
+                self.apply_stage(StageAction::Focus(view, key));
+                self.run.stage.example_command = self.last_command();
+            }
             StageAction::ShowObject(view, key) => {
                 self.show(view);
                 self.run.stage.focus.insert(view, key);
@@ -197,10 +209,20 @@ impl Page {
         let run = &self.run;
         let is_guided =
             self.learn.lesson.is_some() || run.tutorial.is_some() || run.story.is_some();
-        if !is_guided && run.time.compared.is_none() && !crate::query::is_figure() {
+        let is_chosen = is_guided || self.is_adding_example() || run.time.compared.is_some();
+        if !is_chosen && !crate::query::is_figure() {
             self.run.stage.focus.remove(&View::Application);
             self.show(View::Application);
         }
+    }
+
+    /// Returns whether the terminal's last command came from a diagram's "Add an example" button.
+    pub(super) fn is_adding_example(&self) -> bool {
+        self.run.stage.example_command.is_some_and(|id| self.last_command() == Some(id))
+    }
+
+    fn last_command(&self) -> Option<u32> {
+        self.terminal.tab().entries.last().map(|entry| entry.id)
     }
 
     /// Stores the state of Follow mode.

@@ -56,6 +56,10 @@ impl Page {
         let entry = self.terminal.tab().entries.iter().rfind(|entry| entry.id == command_id);
         entry.is_some_and(|entry| {
             let has_failed = entry.code.is_some_and(|code| code != 0);
+            // The diagram shows what an example's command created.
+            if self.is_adding_example() {
+                return has_failed;
+            }
             one_line(entry).is_none() || (has_failed && !self.shows_command_bar())
         })
     }
@@ -76,8 +80,10 @@ impl Page {
 
 #[cfg(test)]
 mod tests {
+    use protocol::View;
+
     use super::*;
-    use crate::page::Pane;
+    use crate::page::{Pane, StageAction};
 
     /// Runs a command that prints `text` and exits with `code`, or else waits for input.
     fn run(page: &mut Page, text: &str, code: Option<i32>) {
@@ -110,6 +116,18 @@ mod tests {
         assert!(opens_terminal("a\nb\nc\n", Some(0)));
         assert!(opens_terminal("NAME   READY\nweb    1/1\n", Some(0)));
         assert!(opens_terminal("/ # ", None));
+    }
+
+    #[test]
+    fn adding_an_example_keeps_its_diagram_in_view() {
+        let mut page = Page { view: View::Ingress, ..Page::default() };
+        page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl apply".into() });
+        page.apply_stage(StageAction::FocusExample(View::Ingress, "ingress/shop/store".into()));
+        run(&mut page, "a created\nb created\nc created\n", Some(0));
+        page.show_new_workloads();
+
+        assert_eq!(page.view, View::Ingress);
+        assert!(page.shows_command_bar());
     }
 
     #[test]

@@ -75,7 +75,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let total = if diagnosis == Diagnosis::Shown { side.problems.total } else { 0 };
     let lists_problems = props.selected.is_none()
         && diagnosis == Diagnosis::Shown
-        && (side.has_acted || total > 0)
+        && (side.has_acted || total > 0 || !side.problems.assumptions.is_empty())
         && !props.intro.is_in_progress();
     let open =
         side.tab.unwrap_or(if lists_problems { SideTab::Problems } else { SideTab::Inspector });

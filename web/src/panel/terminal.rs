@@ -268,7 +268,10 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
         let more = more.clone();
         Callback::from(move |_: MouseEvent| more.set(*more + SHOWN))
     };
-    let has_failed = entry.code.is_some_and(|code| code != 0);
+    // `kubectl diff` exits with 1 when it finds differences.
+    let first_text = entry.blocks.first().and_then(|block| block.pieces.first()).map(Piece::text);
+    let is_diff = entry.code == Some(1) && first_text.is_some_and(|text| text.starts_with("diff "));
+    let has_failed = entry.code.is_some_and(|code| code != 0) && !is_diff;
     let is_table = entry.blocks.first().is_some_and(|block| table::is_table(&block.pieces));
     html! {
         <div class={classes!(props.elsewhere.map(|_| "elsewhere"))}>

@@ -54,7 +54,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 48.0 } else { 28.0 };
     let mut body = area.below(card.bottom() + arrow_h).at_least(SET_H_MIN);
-    let is_stacked = area.w < STACKED_BELOW_W;
+    let has_height = !is_rolling || body.h >= 2.0 * SET_H_MIN + GAP + MORE_H;
+    let is_stacked = area.w < STACKED_BELOW_W && has_height;
     let all_sets = sets.len();
     keep_fitting(&mut sets, body, is_stacked);
 

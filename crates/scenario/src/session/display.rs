@@ -101,13 +101,16 @@ fn targets(lesson: &Scenario, step: &Step, known: &mut Vec<Mention>) -> [Vec<Men
     known.extend(checked.iter().chain(&kept).cloned());
     known.retain(|object| !object.name.is_empty());
 
+    let usual = lesson.view.as_ref().and_then(subscription).and_then(|view| view.focus);
     [checked, solved, kept].map(|group| {
-        group.iter().map(|target| owner(target, known).unwrap_or(target).clone()).collect()
+        let owner_of = |target| owner(target, known, usual.as_ref()).unwrap_or(target).clone();
+        group.iter().map(owner_of).collect()
     })
 }
 
-/// Returns the object whose diagram includes `target`, such as the workload of some Pods.
-fn owner<'a>(target: &Mention, known: &'a [Mention]) -> Option<&'a Mention> {
+/// Returns the object whose diagram includes `target`, such as the workload of some Pods. If several
+/// have the Pods' labels, the lesson's `usual` object wins.
+fn owner<'a>(target: &Mention, known: &'a [Mention], usual: Option<&Key>) -> Option<&'a Mention> {
     let kinds: &[&str] = match (target.kind.as_str(), target.name.as_str()) {
         ("pod" | "replicaset" | "job", "") => &WORKLOADS,
         ("pod", name) => {
@@ -127,7 +130,9 @@ fn owner<'a>(target: &Mention, known: &'a [Mention]) -> Option<&'a Mention> {
         !target.links.is_empty() && target.links.iter().all(|value| object.links.contains(value))
     };
     let by_name = candidates.clone().rfind(|object| target.links.contains(&object.name));
-    by_name.or_else(|| candidates.rfind(has_labels))
+    let by_default =
+        candidates.clone().filter(has_labels).find(|object| object.key().as_ref() == usual);
+    by_name.or(by_default).or_else(|| candidates.rfind(has_labels))
 }
 
 /// Chooses a step's diagram. The lesson's own kind of diagram is kept if it can show the object.
@@ -324,6 +329,13 @@ steps:
             View::DaemonSet,
             "daemonset/default/agent",
         );
+    }
+
+    #[test]
+    fn a_shared_label_leads_to_the_lessons_own_workload() {
+        let displays = of_steps(&crate::catalog::lesson("labels").unwrap());
+        let diagram = displays[1].diagram.clone().unwrap();
+        assert_eq!(diagram.focus.as_deref(), Some("deployment/default/web"));
     }
 
     #[test]

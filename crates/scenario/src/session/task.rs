@@ -77,7 +77,11 @@ fn with_button(blocks: &[Block], is_wanted: &dyn Fn(&UserAction) -> bool) -> Opt
             sentences(spans).into_iter().skip_while(|it| !has_button(it)).flatten().collect()
         }
         (list, Some(Block::Paragraph(introduction))) => {
-            with_items(sentences(introduction).pop().unwrap_or_default(), list)
+            // The last sentence alone may continue an instruction: "Then run it again".
+            let sentences = sentences(introduction);
+            let goal = sentences.iter().position(|sentence| is_goal(sentence));
+            let start = goal.unwrap_or(sentences.len().saturating_sub(1));
+            with_items(sentences[start..].concat(), list)
         }
         (list, _) => with_items(Vec::new(), list),
     };
@@ -99,9 +103,7 @@ fn last_goal(blocks: &[Block]) -> Option<StepTask> {
         (has(GOAL_VERBS), !leads_to_commands(*index), has(GENERAL_VERBS))
     })?;
 
-    let is_goal =
-        |it: &Vec<Span>| is_imperative(it, GOAL_VERBS) || is_imperative(it, GENERAL_VERBS);
-    let goal = sentences.iter().position(is_goal).unwrap_or(0);
+    let goal = sentences.iter().position(|sentence| is_goal(sentence)).unwrap_or(0);
     let start = if plain_text(&sentences[..goal].concat()).len() > LEAD_IN_MAX { goal } else { 0 };
 
     let summary = sentences[start..].concat();
@@ -120,6 +122,10 @@ fn with_items(mut summary: Vec<Span>, block: &Block) -> Vec<Span> {
         }
     }
     summary
+}
+
+fn is_goal(sentence: &[Span]) -> bool {
+    is_imperative(sentence, GOAL_VERBS) || is_imperative(sentence, GENERAL_VERBS)
 }
 
 /// Returns whether a clause of the sentence starts with one of the space-separated `verbs`.
@@ -251,6 +257,10 @@ mod tests {
 
     #[test]
     fn a_guided_task_is_the_passage_that_starts_the_solution() {
+        check_task(
+            "A shell has a directory. Get its name. Then run it again:\n\n- `pwd`{run}",
+            "Get its name. Then run it again: pwd",
+        );
         check_task(
             "Try `date`{run}\n\nTheory. Look:\n\n- `ls`{run}\n- `pwd`{run}",
             "Look: ls; pwd",

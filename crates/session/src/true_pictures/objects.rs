@@ -1,6 +1,6 @@
 //! Checks each drawn object: that it exists, and has its own name and status.
 
-use protocol::{Item, Kind, Model, StatusIcon, View};
+use protocol::{Item, Kind, Model, StatusIcon};
 
 use super::Picture;
 use super::api_objects::{Api, ApiObject};
@@ -49,8 +49,6 @@ pub fn check(picture: &mut Picture<'_>) {
             check_name(picture, item, object, &texts);
         }
         match object.kind {
-            // There, one Pod stands for all with its labels, and has the worst of their statuses.
-            "pod" if picture.view == View::NetworkPolicies => {}
             "pod" if item.kind == Kind::Pod && !is_marked_absent => {
                 check_pod(picture, item, object, &texts)
             }

@@ -502,6 +502,7 @@ fn apply_explains_a_mistake_at_the_line_to_fix() {
             ("web\nspec", "web\n  labels:\n    v: 1\nspec", 6, "in quotes"),
             ("web\nspec", "web\n  labels:\n    v:a\nspec", 6, "space after the colon"),
             ("web\nspec", "Web\nspec", 4, "lowercase"),
+            ("  name: web\nspec", "name: web\nspec", 4, "inside `metadata`"),
         ] {
             page.send(Command::Apply { yaml: POD.replace(right, wrong) });
             page.pass(100.0);

@@ -41,10 +41,11 @@ pub fn Preview(props: &PreviewProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let handle = &props.knob.handle;
     let field = use_node_ref();
-    let text = use_state(|| match &handle.effect {
-        Effect::Edit { value, .. } => value.clone(),
+    let typed = use_state(|| None::<String>);
+    let text = match (&*typed, &handle.effect) {
+        (Some(text), _) | (None, Effect::Edit { value: text, .. }) => text.clone(),
         _ => String::new(),
-    });
+    };
     use_effect_with(field.clone(), |field| {
         if let Some(field) = field.cast::<HtmlInputElement>() {
             // If focusing fails, the user can still click the field.
@@ -106,9 +107,9 @@ pub fn Preview(props: &PreviewProps) -> Html {
         })
     };
     let oninput = {
-        let text = text.setter();
+        let typed = typed.setter();
         Callback::from(move |event: InputEvent| {
-            text.set(event.target_unchecked_into::<HtmlInputElement>().value())
+            typed.set(Some(event.target_unchecked_into::<HtmlInputElement>().value()))
         })
     };
 
@@ -118,7 +119,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
             <div class="handle-backdrop" onclick={props.close.reform(|_| ())} />
             <form class={classes!("handle-preview", "editing", side(props.knob.area, props.room))} {style} {onsubmit} {onkeydown}>
                 <div>
-                    <input ref={field} value={(*text).clone()} aria-label={handle.label.clone()} aria-describedby={PREVIEW_ID}
+                    <input ref={field} value={text} aria-label={handle.label.clone()} aria-describedby={PREVIEW_ID}
                         autocomplete="off" autocapitalize="off" spellcheck="false" {oninput} />
                     <button type="submit" disabled={command.is_err()}>{ t!("web-handle-run") }</button>
                     <button type="button" onclick={move |_| finish()}>{ t!("web-handle-cancel") }</button>

@@ -153,8 +153,8 @@ fn every_kind_of_check_has_an_expected_and_an_actual_value() {
         ("request: {get: 'http://web/a'}", "HTTP 200 from http://web/a", "HTTP 404"),
         ("script: echo broken; false", "exit code 0", "broken"),
         ("component: {name: kubelet, is: stopped}", "kubelet is stopped", "kubelet is running"),
-        ("all: [{ran: 'true'}, {ran: ls}]", "ls", "no such command"),
-        ("any: [{ran: cat}, {ran: ls}]", "cat or ls", "no such command"),
+        ("all: [{ran: 'true'}, {ran: ls}]", "ls", "not run yet"),
+        ("any: [{ran: cat}, {ran: ls}]", "cat or ls", "not run yet"),
     ] {
         let failure = progress(&a_check(yaml), "true").failure.expect(yaml);
         assert_eq!((&*failure.expected, &*failure.actual), (expected, actual));

@@ -96,8 +96,11 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
             Some(group) => {
                 let peer = &mut peers[fixed + group];
                 peer.pods.push((key.clone(), ip));
-                if let Some(state) = pod_problem(pod).filter(|_| !is_failing(peer.item.state.mark))
-                {
+
+                // A group without an owner is named after its first Pod, and has that Pod's status.
+                let keeps_state =
+                    peer.item.key.starts_with("pod/") || is_failing(peer.item.state.mark);
+                if let Some(state) = pod_problem(pod).filter(|_| !keeps_state) {
                     peer.item.state = state;
                 }
             }
