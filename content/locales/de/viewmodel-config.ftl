@@ -35,6 +35,7 @@ config-view-stale-pods = { $name } wurde geändert: { $count ->
     [one] 1 Pod behält
    *[other] { $count } Pods behalten
 } bis zum Neustart die alten Werte.
+config-view-partly-stale = { $name } wurde geändert: Synchronisierte Dateien folgen bald. Der Rest braucht einen Neustart.
 config-view-restart = Pods neu starten
 config-view-unused = Kein Pod nutzt { $kind } { $name }.
 config-view-in-use = { $users ->

@@ -35,6 +35,7 @@ config-view-stale-pods = { $name } changed: { $count ->
     [one] 1 Pod keeps
    *[other] { $count } Pods keep
 } the old values until restarted.
+config-view-partly-stale = { $name } changed: synced files follow soon. The rest needs a restart.
 config-view-restart = Restart the Pods
 config-view-unused = No Pod uses the { $kind } { $name }.
 config-view-in-use = { $users ->

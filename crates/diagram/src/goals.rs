@@ -82,7 +82,10 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
         return Some(Some(node.key.clone()));
     }
     // Use the newest parent that has, or will have, this workload's Pods.
-    let pods = of_kind(Kind::Pod).filter(|pod| workload(pod) == name);
+    // The Namespace diagram also shows a neighbor, whose workloads can have the same names.
+    let focused = board.focus.as_deref().and_then(|focus| focus.strip_prefix("namespace/"));
+    let is_in_focus = |pod: &&Rc<Item>| focused.is_none_or(|namespace| pod.namespace == namespace);
+    let pods = of_kind(Kind::Pod).filter(is_in_focus).filter(|pod| workload(pod) == name);
     let holders = pods.filter_map(|pod| board.item(pod.parent.as_deref()?));
     let sets = of_kind(Kind::ReplicaSet).filter(|set| {
         set.parent.as_deref().and_then(|key| board.item(key)).is_some_and(|of| of.name == name)
@@ -186,6 +189,22 @@ mod tests {
         let outlines = scene.figures().filter(|figure| figure.class.contains("wanted"));
         assert_eq!((outlines.count(), scene.faults()), (2, vec![]));
     }
+
+    #[test]
+    fn missing_pods_stay_in_the_focused_namespace() {
+        let mut ops = Vec::new();
+        for namespace in ["dev", "prod"] {
+            let pod = item(&format!("pod/{namespace}/web-a"), Kind::Pod, Some(namespace));
+            ops.push(up(namespace, Kind::Deployment, None));
+            ops.push(Op::Upsert(Box::new(Item { namespace: namespace.into(), ..pod })));
+        }
+        let mut board = aims(vec![missing(Kind::Pod, "web", 1)], ops);
+        board.focus = Some("namespace/dev".into());
+
+        let full = with_outlines(&board).expect("one is missing");
+        assert_eq!(full.children(Some("dev"), Kind::Pod).count(), 2);
+    }
+
     #[test]
     fn goals_outside_the_diagram_get_no_outline() {
         let board =

@@ -205,7 +205,12 @@ impl<'a> Header<'a> {
         let text_w = width_of(&self.status, arrangement.status_class);
         // Steps keep the controls in place while the numbers change.
         let stable_w = (text_w / 20.0).ceil() * 20.0;
-        if arrangement.has_progress { stable_w.max(PROGRESS_W) + PADDING } else { stable_w }
+        if !arrangement.has_progress {
+            return stable_w;
+        }
+
+        let with_note_w = text_w + 10.0 + width_of(&self.note, LABEL);
+        with_note_w.max(stable_w).max(PROGRESS_W) + PADDING
     }
 
     /// Draws the row with the name, and returns the area of the name.

@@ -91,8 +91,10 @@ fn old_values(source: &Source<'_>, stale: &[&User<'_>]) -> Answer {
         let is_updated = user.with(Freshness::Updated).any(|file| file.key == variable.key);
         variable.key.as_ref().filter(|_| is_updated)
     });
+    let awaits_files = stale.iter().any(|user| user.with(Freshness::Updating).next().is_some());
     let text = match both.filter(|key| key.chars().count() <= KEY_LEN_MAX) {
         Some(key) => t!("config-view-file-updated", key),
+        None if awaits_files => t!("config-view-partly-stale", name),
         None => t!("config-view-stale-pods", count = stale.len(), name),
     };
 
