@@ -15,7 +15,7 @@ test("pale outlines stand where the missing pods will appear, and go when they a
   const opened = await open("#lesson/self-heal@4/2");
   const { page } = opened;
   const outlines = page.locator(".stage .figure.wanted");
-  await outlines.getByText("missing").nth(1).waitFor();
+  await outlines.getByText("Your goal").nth(1).waitFor();
   assert.equal(await outlines.count(), 2);
   await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
@@ -29,7 +29,7 @@ test("pale outlines stand where the missing pods will appear, and go when they a
 
 test("the key tells only of goals that the stage draws", async () => {
   const { page } = await open("#lesson/cluster@1");
-  const key = page.getByText("Marks a missing object");
+  const key = page.getByText("Marks your goal");
   await key.waitFor({ state: "attached" });
   assert.equal(await key.isVisible(), false);
   await page.evaluate(() => void (location.hash = "#lesson/self-heal@4/2."));

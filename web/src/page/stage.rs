@@ -132,10 +132,6 @@ impl Page {
                 self.focus_on_problem();
             }
             StageAction::Focus(view, key) if key.is_empty() => drop(stage.focus.remove(&view)),
-            StageAction::FocusExample(view, key) => {
-                self.run.stage.focus.insert(view, key);
-                self.run.stage.example_command = self.last_command();
-            }
             StageAction::Focus(view, key) => drop(stage.focus.insert(view, key)),
             StageAction::FocusExample(view, key) => {
                 self.apply_stage(StageAction::Focus(view, key));
