@@ -190,8 +190,8 @@ test("everyday tasks, by keyboard", async (t) => {
     await page.getByText("service/web patched").waitFor();
     await toStage(page);
     const chosen = page.locator('[role=treeitem][data-key="service/default/web"][aria-selected=true]');
-    for (let left = 12; left > 0 && (await chosen.count()) === 0; left--) {
-      await keys(page, "ArrowDown");
+    for (let left = 18; left > 0 && (await chosen.count()) === 0; left--) {
+      await keys(page, left > 6 ? "ArrowDown" : "ArrowLeft");
       await settled(page);
     }
     await page.getByRole("heading", { name: "web", exact: true }).waitFor();
