@@ -21,7 +21,7 @@ test("pale outlines stand where the missing pods will appear, and go when they a
   assert.deepEqual(await faults(page), []);
   await page.locator(".lesson button.run").first().click();
   await advanceUntil(page, async () => (await outlines.count()) === 0);
-  const pods = page.locator('.stage .figure[data-key^="pod/"]');
+  const pods = page.locator('.stage .figure[data-key^="pod/"]', { hasNotText: "Deleted" });
   await pods.nth(4).waitFor();
   assert.equal(await pods.count(), 5);
   assertQuiet(opened);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { advanceUntil } from "./clock.mjs";
+import { advance, advanceUntil } from "./clock.mjs";
 import { diagram, settled } from "./hands.mjs";
 import { assertQuiet, close, play, type, violations } from "./harness.mjs";
 
@@ -101,10 +101,12 @@ test("a first tap previews and a second runs", async () => {
   };
 
   await tap();
-  await preview(page).getByText("--replicas=4").waitFor();
+  await preview(page).waitFor();
+  await advance(page, 2);
+  assert.equal(await preview(page).textContent(), "kubectl scale deployment/web --replicas=4", "nothing has run");
+
   await tap();
   await drawn(page, "4 of 4 ready");
-  assert.equal(await page.getByText("kubectl scale deployment/web --replicas=4").filter({ visible: true }).count(), 1);
   assertQuiet(opened);
 });
 

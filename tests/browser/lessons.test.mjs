@@ -11,7 +11,7 @@ import { assertQuiet, close, editorText, open, play, podsOf, press, type as run,
 after(close);
 
 /** A button of the lesson by its accessible name, once it can be used. */
-const button = (page, name) => page.getByRole("region", { name: "Learn" }).getByRole("button", { name });
+const button = (page, name) => page.getByRole("region", { name: "Learn" }).getByRole("button", { name }).filter({ hasNotText: "Your task" });
 
 /** Opens an incident and does what its solution says; `use` works a button. */
 async function repair(name, use) {
@@ -106,6 +106,7 @@ test("on a laptop, help scrolls into view, and a learner can reread and skip ste
   const { page } = opened;
   const { steps } = lessonFile("self-heal");
   const heading = (index) => page.getByRole("heading", { name: steps[index].heading }).waitFor();
+  await press(page, "Take the tour");
   await press(page, "Take the first lesson");
   await page.getByText("must be true at the end").waitFor();
   assert.equal(await button(page, steps[0].answer).count(), 0, "the quiz comes after the action");

@@ -138,6 +138,7 @@ for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
     const page = await context.newPage();
     await page.goto(await baseUrl());
 
+    await page.getByText("Take the tour").first().click();
     await page.getByText(action).click();
     await advanceUntil(page, page.locator(result));
     if (result.startsWith(".lesson")) {

@@ -29,7 +29,7 @@ async function live(browser) {
  * @param {string} output
  */
 async function run(browser, line, output) {
-  await browser.click(button("Terminal"));
+  await browser.click(`//*[@id='open-terminal'] | ${button("Terminal")}`);
   await browser.type(PROMPT, line + ENTER);
   await browser.find(`//pre[contains(., "${output}")]`);
 }
