@@ -189,9 +189,9 @@ test("everyday tasks, by keyboard", async (t) => {
     await page.keyboard.type(`${MISSPELLED}\n`);
     await page.getByText("service/web patched").waitFor();
     await toStage(page);
-    const chosen = page.locator('[role=treeitem][data-key="service/default/web"][aria-selected=true]');
-    for (let left = 18; left > 0 && (await chosen.count()) === 0; left--) {
-      await keys(page, left > 6 ? "ArrowDown" : "ArrowLeft");
+    // Down leads to the middle of the five Services, and web is the first.
+    for (const key of [...Array(10).fill("ArrowDown"), "ArrowLeft", "ArrowLeft"]) {
+      await keys(page, key);
       await settled(page);
     }
     await page.getByRole("heading", { name: "web", exact: true }).waitFor();

@@ -138,7 +138,7 @@ for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
     const page = await context.newPage();
     await page.goto(await baseUrl());
 
-    await page.getByText("Take the tour").first().click();
+    await page.getByRole("button", { name: "Take the tour" }).click();
     await page.getByText(action).click();
     await advanceUntil(page, page.locator(result));
     if (result.startsWith(".lesson")) {
