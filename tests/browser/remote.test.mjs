@@ -71,7 +71,7 @@ test("a lesson opens only after consent, without credentials, and resumes withou
   await waitForOutline(page, "the cluster behind the dialog", () => true);
   assert.deepEqual([requests.length, await faults(page), await violations(page)], [0, [], []]);
   await press(page, `Download from ${host}`);
-  await page.getByText("Create a ConfigMap.").waitFor();
+  await page.getByText("Create a ConfigMap.").first().waitFor();
   assert.equal(new URL(page.url()).hash, hash);
   await type(page, "kubectl create configmap a");
   await autosaved(page, "configmap a");
@@ -144,7 +144,7 @@ test("a course from an address lists its lessons and keeps their progress", asyn
   await press(page, `Download from ${host}`);
   await page.getByText("Start here.").waitFor();
   await page.getByRole("button", { name: /^Open ours/ }).click();
-  await page.getByText("Create a ConfigMap.").waitFor();
+  await page.getByText("Create a ConfigMap.").first().waitFor();
   await type(page, "kubectl create configmap a");
   await advanceUntil(page, page.getByText("Done.", { exact: true }));
   await autosaved(page, "configmap a");
@@ -166,7 +166,7 @@ test("a site's own course is its Learn page, also with other hosts turned off", 
   await page.keyboard.press("Escape");
   await press(page, "Learn");
   await page.getByRole("button", { name: /^Open ours/ }).click();
-  await page.getByText("Create a ConfigMap.").waitFor();
+  await page.getByText("Create a ConfigMap.").first().waitFor();
   assert.equal(other.requests.length, 0);
   assertQuiet(opened);
 });
