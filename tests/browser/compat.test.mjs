@@ -76,7 +76,8 @@ test("a folder, a downloaded course and a lesson draft that f2b31c35 stored open
   await page.getByText("kubectl create namespace harbor").waitFor();
 
   await go(draft);
-  await page.getByText("Store the timetable").first().waitFor();
+  // The outline becomes a menu as soon as the draft's file opens in the editor.
+  await page.getByText("Store the timetable").first().waitFor({ state: "attached" });
   await type(page, "echo $(cat glossary.txt; grep kind board.yaml)");
   await prints("A berth is where a ferry docks kind: Service");
   assertQuiet(opened);
