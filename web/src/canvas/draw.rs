@@ -223,7 +223,7 @@ impl SceneDom {
             (Part::Figure(was), Part::Figure(is)) => (was.x, was.y) != (is.x, is.y),
             _ => false,
         });
-        let is_sliding = has_moved && layer.closest(".slides")?.is_some();
+        let is_sliding = has_moved && layer.closest(".slides:not(.batched)")?.is_some();
         if is_sliding && is_rearranged {
             // An element that changed its place in the DOM slides only from a computed position.
             layer.get_bounding_client_rect();

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use diagram::{
-    Board, PROJECTED_SCALE, Scene, Size, at_scale, cluster_layout, fill, layout, scale_for,
+    BATCH_FROM, Board, PROJECTED_SCALE, Scene, Size, at_scale, cluster_layout, fill, layout,
+    scale_for,
 };
 use protocol::View;
 
@@ -30,7 +31,10 @@ impl LastScale {
     pub fn draw(&mut self, view: View, board: &Board, size: Size, presenting: bool) -> Scaled {
         let last =
             self.0.filter(|(last_view, last_size, _)| (*last_view, *last_size) == (view, size));
-        let held = last.filter(|_| !board.is_empty() && found(".stage .canvas:hover").is_some());
+
+        // Asking the browser for `:hover` recalculates styles, and a crowded diagram has one scale anyway.
+        let can_change = (1..BATCH_FROM).contains(&board.len());
+        let held = last.filter(|_| can_change && found(".stage .canvas:hover").is_some());
 
         let (scene, scale) = match held {
             Some((.., scale)) => {
