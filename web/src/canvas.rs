@@ -154,7 +154,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let larger = use_zoom(frame.clone(), props.view);
     let (scene, zoom) = (drawn.scene.clone(), drawn.scale * larger.times);
     let high = (scene.h - TOP).max(0.0);
-    let overflows = scene.w * zoom > size.w + 1.0 || high * zoom > size.h + 1.0;
+    let overflows = !scene.fits(*size, zoom);
     map::use_retry(&map, is_map);
     let fit = {
         let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale);
