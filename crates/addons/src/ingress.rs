@@ -28,7 +28,10 @@ use api::wire::{Cause, Change, Request, Trigger, WatchEvent, WatchSpec};
 use api::{Key, Kind, KindInfo, Object};
 use base::{BTreeMap, Duration, HashMap, Instant, ShardedMap, Str, lit};
 use client::{Component, EventSpec, Input, Outbox, Recorder};
-use network::{Certificate, HttpRequest, HttpResponse, IpAddr, Payload, Reply, Response};
+use network::{
+    Certificate, ChosenBackend, HttpRequest, HttpResponse, IpAddr, MatchedRule, Payload, Reply,
+    Response, Routing,
+};
 
 use annotations::Annotations;
 use auth::BasicAuth;
@@ -73,6 +76,8 @@ pub struct IngressController {
     /// The cached responses, by host and path.
     cache: Arc<BTreeMap<Str, network::http_cache::Entry>>,
     gateways: Gateways,
+    /// The lookups for the last request, until its trace takes them.
+    routing: Option<Routing>,
     recorder: Recorder,
     /// Ingresses whose status may have to be written.
     status_dirty: BTreeMap<Key, Trigger>,
@@ -106,6 +111,7 @@ impl IngressController {
             skipped_turns: 0,
             cache: Arc::default(),
             gateways: Gateways::default(),
+            routing: None,
             recorder: Recorder::new("nginx-ingress-controller", "", "nginx-ingress-controller"),
             status_dirty: BTreeMap::new(),
             in_flight: BTreeMap::new(),
@@ -164,10 +170,13 @@ impl IngressController {
 
     /// Handles a request that arrived on the right port for its scheme.
     pub fn answer(&mut self, request: &HttpRequest, client: IpAddr) -> Reply {
+        let host = request.hostname();
+        let path = request.bare_path().into();
+        self.routing = Some(Routing { host: host.into(), path, ..Routing::default() });
         if let Some(reply) = self.through_gateway(request, client) {
             return reply;
         }
-        let host = request.hostname();
+
         let Some(route) = self.routes.find(host, request.bare_path()) else {
             return match self.config.default_backend.clone() {
                 Some(service) => {
@@ -176,6 +185,8 @@ impl IngressController {
                 None => respond(page::error(404)),
             };
         };
+        self.note_rule("Ingress", &route.ingress, &route.host, &route.path);
+
         let declared = request.header("Content-Length").and_then(|size| size.parse().ok());
         if declared.unwrap_or_else(|| shell::bytes::len(&request.body) as u64)
             > route.body_bytes_max
@@ -210,6 +221,36 @@ impl IngressController {
         self.proxy_request(&next, client, backend, route.https)
     }
 
+    /// Removes the lookups that were made for the last request.
+    pub fn take_routing(&mut self) -> Option<Routing> {
+        self.routing.take()
+    }
+
+    fn note_rule(&mut self, kind: &'static str, object: &Key, host: &str, path: &str) {
+        if let Some(routing) = &mut self.routing {
+            let Key { namespace, name } = object.clone();
+            let (host, path) = (host.into(), path.into());
+            routing.rule = Some(MatchedRule { kind, namespace, name, host, path });
+        }
+    }
+
+    fn note_backend(&mut self, backend: &Backend, has_endpoint: bool) {
+        let Some(routing) = &mut self.routing else { return };
+        let service = self.services.get(&backend.service);
+        routing.backend = Some(ChosenBackend {
+            namespace: backend.service.namespace.clone(),
+            name: backend.service.name.clone(),
+            port: match &backend.port {
+                PortRef::Number(number) => number.to_string().into(),
+                PortRef::Name(name) => name.clone(),
+                PortRef::First => Str::new(),
+            },
+            has_service: service.is_some(),
+            has_port: has_endpoint || service.is_some_and(|it| backend.port.find(&it.spec).is_some()),
+            has_endpoint,
+        });
+    }
+
     /// Proxies a request to one of a backend's Pods.
     fn proxy_request(
         &mut self,
@@ -218,7 +259,10 @@ impl IngressController {
         to: &Backend,
         tls: bool,
     ) -> Reply {
-        let Some((to, port)) = self.pick(to) else { return respond(page::error(503)) };
+        let endpoint = self.pick(to);
+        self.note_backend(to, endpoint.is_some());
+        let Some((to, port)) = endpoint else { return respond(page::error(503)) };
+
         let mut next = HttpRequest { tls, ..request.clone() };
         let proto = if request.tls { lit!("https") } else { lit!("http") };
         let client = Str::from(client.to_string());

@@ -36,6 +36,7 @@ pub mod registry;
 mod renewals;
 mod reset;
 pub mod select;
+pub mod stages;
 mod storage;
 mod subresource;
 mod table;
@@ -75,6 +76,7 @@ pub struct ApiServer {
     pub(crate) hub: Hub,
     pub(crate) ledger: Ledger,
     pub(crate) refusals: evidence::Refusals,
+    pub(crate) reporter: stages::Reporter,
     pub(crate) usage: limits::Usage,
     pub(crate) rng: Rng,
     /// The RNG that picks cluster IPs and node ports.
@@ -223,6 +225,7 @@ impl ApiServer {
             hub: Hub::default(),
             ledger: Ledger::default(),
             refusals: evidence::Refusals::default(),
+            reporter: stages::Reporter::default(),
             usage: limits::Usage::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
             service_rng: Rng::stream(seed, "kube-apiserver/services"),
@@ -277,7 +280,11 @@ impl ApiServer {
             self.assume_reported(&write, event);
             return Ok(Answer::Object(object.clone(), true));
         }
-        self.answer(&mut write, request)
+
+        self.begin_typed_report(&request);
+        let reply = self.answer(&mut write, request);
+        self.end_typed_report(&reply);
+        reply
     }
 
     fn answer_in_any_version(&mut self, write: &mut Write, request: Request) -> Reply {
@@ -430,6 +437,11 @@ impl ApiServer {
     /// Drains the pending events of all watches, in order.
     pub fn take_events(&mut self) -> Vec<(WatchId, WatchEvent)> {
         self.hub.take()
+    }
+
+    /// Returns the pending events of all watches, in order.
+    pub fn pending_events(&self) -> &[(WatchId, WatchEvent)] {
+        self.hub.pending()
     }
 
     /// Returns whether any watch events are pending.

@@ -136,6 +136,8 @@ impl ApiServer {
             time: write.now,
         });
 
+        self.report_write(object, revision);
+
         let row_index = registry::index_of(row.info).expect("the row is registered");
         self.hub.publish(row, row_index, old, new, revision);
 

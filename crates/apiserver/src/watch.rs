@@ -132,6 +132,11 @@ impl Hub {
         std::mem::take(&mut self.events)
     }
 
+    /// Returns the pending events, in order.
+    pub fn pending(&self) -> &[(WatchId, WatchEvent)] {
+        &self.events
+    }
+
     /// Returns whether any events are pending.
     pub fn has_events(&self) -> bool {
         !self.events.is_empty()

@@ -82,6 +82,17 @@ pub enum CloudRequest {
 }
 
 impl CloudRequest {
+    /// Returns whether the request changes nothing.
+    pub fn is_lookup(&self) -> bool {
+        matches!(
+            self,
+            CloudRequest::Machine { .. }
+                | CloudRequest::FindBalancer(_)
+                | CloudRequest::Routes
+                | CloudRequest::Groups
+        )
+    }
+
     /// Returns the name of the operation.
     pub fn name(&self) -> &'static str {
         match self {

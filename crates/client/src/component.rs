@@ -7,6 +7,7 @@ use base::{Instant, Str};
 use network::{Call, Trace};
 
 use crate::cloud::{CloudReply, CloudRequest};
+use crate::decision::Decided;
 
 /// A cluster component, such as the scheduler, a kubelet or the controller manager.
 ///
@@ -77,6 +78,10 @@ pub struct Outbox {
     pub cloud: Vec<(u64, CloudRequest)>,
     /// Records of decisions, each with the name of the component or controller that decided.
     pub evidence: Vec<(Str, Evidence)>,
+    /// What the component decided, for its diagram.
+    pub decisions: Vec<Decided>,
+    /// Set by the cluster if it wants the reports that take time to build.
+    pub is_reporting: bool,
     /// Set when the process exits and should be restarted.
     pub exits: bool,
 }

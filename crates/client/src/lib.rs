@@ -4,6 +4,7 @@
 pub mod cache;
 pub mod cloud;
 pub mod component;
+pub mod decision;
 pub mod events;
 pub mod leader;
 mod lru;
@@ -19,6 +20,7 @@ pub mod testing;
 pub use cache::{Caches, Delta, Lister};
 pub use cloud::{CloudAnswer, CloudError, CloudReply, CloudRequest};
 pub use component::{Component, Input, Outbox};
+pub use decision::{Comparison, Counted};
 pub use events::Recorder;
 pub use leader::Elector;
 pub use plan::{CloudCall, EventSpec, Failure, Plan, Write};

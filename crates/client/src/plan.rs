@@ -9,6 +9,7 @@ use api::wire::{Patch, Request, Subresource, Verb};
 use base::{Duration, Str};
 
 use crate::cloud::CloudRequest;
+use crate::decision::{Comparison, Counted};
 use crate::owner::reference_to;
 
 /// The result of reconciling one key: ordered steps, events and a requeue time.
@@ -19,6 +20,7 @@ pub struct Plan {
     pub(crate) steps: Vec<Step>,
     pub(crate) notes: Vec<EventSpec>,
     pub(crate) evidence: Vec<Evidence>,
+    pub(crate) comparisons: Vec<Comparison>,
     pub(crate) again: Option<Duration>,
     pub(crate) retry: bool,
 }
@@ -255,11 +257,23 @@ impl Plan {
         self.retry = true;
     }
 
+    /// Reports a comparison that the plan rests on, for the controller's diagram.
+    pub fn compared(&mut self, comparison: Comparison) {
+        self.comparisons.push(comparison);
+    }
+
+    /// Reports a comparison of two counts.
+    pub fn counted<N: TryInto<i64>>(&mut self, of: Counted, desired: N, current: N) {
+        let [desired, current] = [desired, current].map(|n| n.try_into().unwrap_or(i64::MAX));
+        self.compared(Comparison::Count { of, desired, current });
+    }
+
     /// Appends another plan.
     pub fn then(&mut self, other: Plan) {
         self.steps.extend(other.steps);
         self.notes.extend(other.notes);
         self.evidence.extend(other.evidence);
+        self.comparisons.extend(other.comparisons);
         self.retry |= other.retry;
         if let Some(wait) = other.again {
             self.again(wait);

@@ -7,6 +7,7 @@ use base::{HashMap, Instant, Str};
 use crate::cache::{Caches, Delta};
 use crate::cloud::CloudReply;
 use crate::component::{Component, Input, Outbox};
+use crate::decision::{Action, Decided, Reconciliation};
 use crate::events::Recorder;
 use crate::leader::Elector;
 use crate::queue::WorkQueue;
@@ -400,7 +401,9 @@ impl Runner {
     fn proceed(&mut self, now: Instant, slot_index: usize, key: &Key, out: &mut Outbox) {
         let slot = &mut self.slots[slot_index];
         let run = slot.runs.get_mut(key).expect("the key is being processed");
-        let Some(step) = run.steps.pop_front() else { return self.finish(now, slot_index, key) };
+        let Some(step) = run.steps.pop_front() else {
+            return self.finish(now, slot_index, key, out);
+        };
         run.open = step.writes.len();
         run.writes.clear();
 
@@ -463,6 +466,8 @@ impl Runner {
         let Some(run) = slot.runs.get_mut(&key) else { return };
         let Some(cloud_call) = run.ask.take() else { return };
         let trigger = run.cause.trigger;
+        let call = Box::new((cloud_call.request.clone(), reply.clone()));
+        run.report.actions.push(Action::Cloud(call));
 
         match reply {
             Ok(answer) => {
@@ -518,9 +523,13 @@ impl Runner {
         self.proceed(now, slot_index, key, out);
     }
 
-    fn finish(&mut self, now: Instant, slot_index: usize, key: &Key) {
+    fn finish(&mut self, now: Instant, slot_index: usize, key: &Key, out: &mut Outbox) {
         let slot = &mut self.slots[slot_index];
         let Some(run) = slot.runs.remove(key) else { return };
+        if !run.report.actions.is_empty() {
+            let report = Reconciliation { retries: run.retry, ..run.report };
+            out.decisions.push(Decided::Reconciled(report));
+        }
 
         if run.retry {
             slot.triggers.entry(key.clone()).or_insert(run.cause.trigger);

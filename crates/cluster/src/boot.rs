@@ -85,6 +85,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         moments: Default::default(),
         omitted: None,
         evidence: Default::default(),
+        decisions: Default::default(),
         system_pods: BTreeMap::new(),
         scraper: None,
         terminals: Default::default(),

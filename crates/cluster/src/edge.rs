@@ -283,7 +283,10 @@ impl Cluster {
         let call =
             self.call_for(from, url).inspect_err(|_| self.outcomes.end_request(command, None))?;
         let sent = self.begin_unattended_request(&call, Some(command));
-        Ok(sent.inspect(|trace| self.outcomes.end_request(command, Some(trace))))
+        Ok(sent.inspect(|trace| {
+            self.outcomes.end_request(command, Some(trace));
+            self.note_user_request(&call, trace);
+        }))
     }
 
     /// Records a command in the input log and runs it.

@@ -8,6 +8,7 @@ use client::{Input, Outbox};
 use network::{Call, Journey, Segment, Trace};
 
 use crate::command::TIMELINE;
+use crate::decisions::Topic;
 use crate::parked::ApiRequest;
 use crate::process::{Activity, Body, Pid};
 use crate::quorum::Waits;
@@ -245,7 +246,9 @@ impl Cluster {
             };
             (reply, admission.latency)
         } else {
-            (self.server.handle(self.now, request), Duration::ZERO)
+            let reply = self.server.handle(self.now, request);
+            self.note_api_request();
+            (reply, Duration::ZERO)
         };
 
         // The request's watch events are scheduled before its response.
@@ -301,6 +304,7 @@ impl Cluster {
         self.resume_before_input(pid);
 
         let now = self.now;
+        let is_reporting = self.is_recording(Topic::Scheduler);
         let process = &mut self.processes[pid];
         if process.epoch != epoch || !process.running {
             return self.input_without_kubelet(pid, &input);
@@ -310,7 +314,8 @@ impl Cluster {
             kubelet.share_disks(&mut self.disks);
             kubelet.share_quota(&mut self.quota);
         }
-        let out = process.handle(now, input);
+        let mut out = Outbox { is_reporting, ..Outbox::default() };
+        process.body.part().handle(now, input, &mut out);
         self.schedule_output(pid, out);
 
         if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
@@ -322,6 +327,7 @@ impl Cluster {
         let now = self.now;
         let epoch = self.processes[pid].epoch;
         self.keep_evidence(out.evidence);
+        self.note_decisions(pid, out.decisions);
 
         for (id, request) in out.requests {
             match self.processes[pid].arrival(now) {

@@ -10,6 +10,7 @@ pub mod command;
 pub mod config;
 mod containers;
 mod control_plane;
+pub mod decisions;
 mod disks;
 pub mod download;
 mod edge;
@@ -143,6 +144,7 @@ pub struct Cluster {
     /// The number of a command to skip, in a replay that tests its effect.
     omitted: Option<u32>,
     evidence: evidence::EvidenceLog,
+    decisions: decisions::Decisions,
     events_done: u64,
     trace: u64,
     traced: i64,
@@ -359,6 +361,8 @@ impl Cluster {
 
     /// Adds the writes since the last call to the trace hash and the outcomes of commands.
     fn note_writes(&mut self) {
+        self.note_revisions(self.traced);
+
         let fresh = self.server.writes().take_while(|record| record.revision > self.traced);
         let mut fresh = fresh.inspect(|record| self.outcomes.note_write(record));
         if let Some(newest) = fresh.next() {

@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use api::wire::WatchEvent;
 use base::{Duration, Instant, Rng, Shared, Str};
-use client::{Component, Input, Outbox};
+use client::Component;
 use sim::{Link, Queue, Ticket};
 
 use crate::engine::Event;
@@ -154,13 +154,6 @@ impl Process {
     /// Returns the arrival time of a message sent over the link now, or `None` if it is lost.
     pub fn arrival(&mut self, now: Instant) -> Option<Instant> {
         self.link.deliver_at(now, &mut self.rng)
-    }
-
-    /// Delivers an input to the component and returns its output.
-    pub fn handle(&mut self, now: Instant, input: Input) -> Outbox {
-        let mut out = Outbox::default();
-        self.body.part().handle(now, input, &mut out);
-        out
     }
 
     /// Returns whether the process's timer is due.

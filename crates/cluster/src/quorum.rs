@@ -197,6 +197,14 @@ impl Cluster {
 
         for (number, etcd_result) in quorum.members.take_done() {
             let waiting = self.quorum.as_mut().and_then(|quorum| quorum.waiting.remove(&number));
+            match etcd_result {
+                Ok(()) => self.begin_commit(),
+                Err(error) => {
+                    let is_from_user = !matches!(waiting, Some(Waits::Component { .. }));
+                    self.note_etcd_failure(error, is_from_user);
+                }
+            }
+
             match waiting {
                 Some(Waits::Component { from, epoch, id, request }) => match etcd_result {
                     Ok(()) if self.server_running => {
@@ -218,6 +226,7 @@ impl Cluster {
                 Some(Waits::Command(id)) => self.resume_command(id, etcd_result),
                 None => {}
             }
+            self.end_commit();
         }
 
         self.set_members_wake();

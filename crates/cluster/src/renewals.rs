@@ -221,6 +221,7 @@ impl Cluster {
         let arrival =
             self.processes[pid].arrival(now).expect("the link was up when skipping began");
         node.message = Some(self.queue.schedule(arrival, Event::Renewed(pid)));
+        self.note_revisions(revision - 1);
     }
 
     /// Handles the response to a skipped renewal.

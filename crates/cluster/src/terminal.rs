@@ -309,9 +309,13 @@ impl Cluster {
         let folder = Directory::local(all.state.as_ref().map_or(HOME, |state| &state.cwd));
         let now = self.now;
         let mut watches = context::Watches::default();
+
+        // These lookups aren't logged, so a replay wouldn't count them.
+        let decisions = self.decisions.clone();
         let found = all.with_context(self, 0, &folder, &mut watches, EtcdResult::Not, |context| {
             terminal::complete(line, now, context, &home)
         });
+        self.decisions = decisions;
         self.terminals = all;
         found
     }

@@ -66,6 +66,7 @@ impl Cluster {
             let response = submit(&mut self.server);
             admission.calls = std::mem::take(self.server.webhook_calls());
             if admission.calls.wanted.is_empty() {
+                self.note_api_request();
                 return Some(response);
             }
             self.call_webhooks(admission);

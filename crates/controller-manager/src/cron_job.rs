@@ -18,7 +18,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::time::Time;
 use base::{HashSet, Instant, Str, list, lit};
 use client::owner::{controller_reference, reference_to};
-use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
+use client::{Comparison, Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::claim::is_kind;
 use crate::job::finished_condition;
@@ -221,6 +221,9 @@ impl Sync<'_> {
             }
             return;
         };
+
+        let last_started = self.status.last_schedule_time.map(Instant::from);
+        self.plan.compared(Comparison::Schedule { due: at, last_started });
 
         // Times that have missed the starting deadline are never returned, so upstream's
         // MissSchedule event can't occur.

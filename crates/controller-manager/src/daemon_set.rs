@@ -16,7 +16,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
 use client::owner::{controller_of, selects};
-use client::{Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Write};
+use client::{Counted, Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Write};
 
 use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 use crate::{claim, pods, revisions, template};
@@ -224,9 +224,13 @@ impl<'a> DaemonSetSync<'a> {
     fn manage(&mut self) -> bool {
         let mut missing = Vec::new();
         let mut surplus: Vec<&Pod> = Vec::new();
+        let mut nodes_desired = 0;
+        let mut nodes_with_pod = 0;
         let nodes = std::mem::take(&mut self.nodes);
         for &(node, Eligibility { should_run, may_stay }) in &nodes {
             let pods = self.by_node.get(&node.metadata.name).cloned().unwrap_or_default();
+            nodes_desired += usize::from(should_run || may_stay && !pods.is_empty());
+            nodes_with_pod += usize::from(!pods.is_empty());
             if !may_stay {
                 surplus.extend(pods.iter().filter(|pod| pod.metadata.deletion_timestamp.is_none()));
             } else if pods.is_empty() {
@@ -238,6 +242,7 @@ impl<'a> DaemonSetSync<'a> {
             }
         }
         self.nodes = nodes;
+        self.plan.counted(Counted::Nodes, nodes_desired, nodes_with_pod);
 
         for (name, pods) in &self.by_node {
             let is_node_gone = !name.is_empty() && self.cx.nodes().named("", name).is_none();

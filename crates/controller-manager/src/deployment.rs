@@ -14,7 +14,7 @@ use api::selector::Selector;
 use api::wire::{Verb, time_of};
 use base::{Duration, Instant, Str, lit};
 use client::owner::{controller_of, selects};
-use client::{Cx, Delta, Enqueue, Failure, Plan, Reconcile};
+use client::{Counted, Cx, Delta, Enqueue, Failure, Plan, Reconcile};
 
 use crate::claim;
 
@@ -133,6 +133,9 @@ impl Rollout<'_> {
     }
 
     fn sync(&mut self) {
+        let total = self.sets.iter().map(replicas).fold(0, i32::saturating_add);
+        self.plan.counted(Counted::Replicas, self.desired_replicas(), total);
+
         if self.deployment.metadata.deletion_timestamp.is_some() {
             self.split_sets(false);
             return self.write_status();

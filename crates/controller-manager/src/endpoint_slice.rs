@@ -18,7 +18,7 @@ use api::evidence::Topic;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 use base::{BTreeMap, BTreeSet, List, Str, list, lit};
-use client::{Cx, Delta, Enqueue, Plan, Reconcile};
+use client::{Counted, Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::{pods, services};
 
@@ -111,13 +111,20 @@ impl Reconcile for EndpointSlices {
         let families = families(service);
         let mut complete = true;
         let mut work = fill::Work::new(service, changed_at);
+        let mut desired = EndpointCounts::default();
         for family in &families {
             let mut groups = desired_endpoints(cx, service, &pods, *family, &mut complete);
             self.sync_zone_hints(cx, service, *family, &mut groups, &mut plan);
+            desired.add(groups.values().flatten());
             let existing =
                 slices.iter().filter(|slice| slice.address_type == family.name()).copied();
             work.reconcile(*family, existing.collect(), groups);
         }
+
+        let mut current = EndpointCounts::default();
+        current.add(slices.iter().flat_map(|slice| &slice.endpoints));
+        plan.counted(Counted::ReadyEndpoints, desired.ready, current.ready);
+        plan.counted(Counted::Endpoints, desired.all, current.all);
 
         // Slices are left over when the Service drops an IP family.
         let has_served_family = |slice: &&&EndpointSlice| {
@@ -205,6 +212,21 @@ fn families(service: &Service) -> Vec<Family> {
 
 /// Endpoints by the ports that they serve; each list is ordered by the names of the Pods.
 type Groups = BTreeMap<Ports, Vec<Endpoint>>;
+
+#[derive(Default)]
+struct EndpointCounts {
+    ready: usize,
+    all: usize,
+}
+
+impl EndpointCounts {
+    fn add<'a>(&mut self, endpoints: impl Iterator<Item = &'a Endpoint>) {
+        for endpoint in endpoints {
+            self.ready += usize::from(endpoint.conditions.ready != Some(false));
+            self.all += 1;
+        }
+    }
+}
 /// Name, protocol, number and application protocol of each port, in that order.
 type Ports = Vec<(Str, Str, Option<i32>, Option<Str>)>;
 

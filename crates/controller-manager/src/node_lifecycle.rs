@@ -14,7 +14,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::time::{MicroTime, Time};
 use api::wire::time_of;
 use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
-use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
+use client::{Comparison, Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 
@@ -147,6 +147,11 @@ impl Reconcile for NodeLifecycle {
         let mut plan = Plan::settled();
 
         let grace_left = self.grace_remaining(cx.now, node);
+        if let Some(health) = self.health.get(&node.metadata.name) {
+            let age = cx.now - health.last_seen;
+            plan.compared(Comparison::Heartbeat { grace: age + grace_left, age });
+        }
+
         let mut new = node.clone();
         if grace_left <= Duration::ZERO {
             declare_unknown(cx.now, &mut new);

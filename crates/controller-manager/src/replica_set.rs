@@ -14,7 +14,7 @@ use api::selector::Selector;
 use api::wire::{Verb, time_of};
 use base::{Duration, Instant, lit};
 use client::owner::{controller_of, selects};
-use client::{Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Write};
+use client::{Counted, Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Write};
 
 use crate::{claim, pods, template};
 
@@ -94,6 +94,7 @@ impl ReplicaSets {
         }
 
         let mut plan = Plan::settled();
+        plan.counted(Counted::Pods, desired_replicas(set), counts.active as usize);
         if set.metadata.deletion_timestamp.is_none() {
             create_pods(set, set, missing, &mut plan);
         }
@@ -126,6 +127,7 @@ pub(crate) fn sync(
 
     let active: Vec<&Pod> =
         claimed.owned.iter().copied().filter(|pod| pods::is_active(pod)).collect();
+    plan.counted(Counted::Pods, desired_replicas(set), active.len());
     if set.metadata.deletion_timestamp.is_none() {
         scale(cx, set, owner, &active, &mut plan);
     }

@@ -15,7 +15,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 use base::{BTreeMap, Str};
 use client::owner::selects;
-use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
+use client::{Counted, Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::{claim, pods, revisions};
 
@@ -239,6 +239,9 @@ impl<'a> StatefulSetSync<'a> {
 
     /// Creates missing Pods, then removes surplus ones, then replaces outdated ones.
     fn sync_pods(&mut self) {
+        let existing = self.replicas.len() + self.condemned.len();
+        self.plan.counted(Counted::Pods, self.ordinals().len(), existing);
+
         let mut created = 0;
         for ordinal in self.ordinals() {
             let Some(pod) = self.replicas.get(&ordinal).copied() else {

@@ -10,6 +10,7 @@ use api::selector::FieldSelector;
 use api::wire::{self, Answer, Cause, Change, Request, Trigger, Verb, WatchEvent, WatchSpec};
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str, UidMap, intern};
 use client::component::{Component, Input, Outbox};
+use client::decision::{Decided, PodStep};
 use client::{EventSpec, Recorder};
 use network::Trace;
 
@@ -60,6 +61,8 @@ pub(crate) struct KubeletState {
     pub recorder: Recorder,
     /// The records of decisions that haven't been sent yet.
     pub evidence: Vec<(Str, api::evidence::Evidence)>,
+    /// The steps that haven't been reported yet.
+    pub steps: Vec<PodStep>,
     pub refs: References,
     pub trigger: Trigger,
     pub requests: Vec<(u64, Request)>,
@@ -131,6 +134,7 @@ impl KubeletState {
             execs: HashMap::default(),
             port_calls: HashMap::default(),
             evidence: Vec::new(),
+            steps: Vec::new(),
             recorder: Recorder::new("kubelet", config.name.clone(), "kubelet")
                 .remembering(EVENTS_MAX),
             refs: References::default(),
@@ -257,12 +261,11 @@ impl Kubelet {
             field_path: index.map(|index| worker.field_path(index)).unwrap_or_default(),
         };
 
-        self.note(EventSpec {
-            about,
-            type_: intern(type_),
-            reason: intern(reason),
-            message: message.into(),
-        });
+        let message = message.into();
+        if reason != EventSpec::ASSUMPTION {
+            self.report_step(uid, index, (type_, reason), message.clone());
+        }
+        self.note(EventSpec { about, type_: intern(type_), reason: intern(reason), message });
     }
 
     pub(crate) fn note(&mut self, note: EventSpec) {
@@ -438,6 +441,8 @@ impl Kubelet {
 
     fn flush(&mut self, out: &mut Outbox) {
         out.evidence.append(&mut self.agent.evidence);
+        let steps = std::mem::take(&mut self.agent.steps);
+        out.decisions.extend(steps.into_iter().map(Decided::Synced));
         for (uid, message) in std::mem::take(&mut self.machine.assumed) {
             self.assume(&uid, message);
         }

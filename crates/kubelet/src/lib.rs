@@ -31,6 +31,7 @@ mod networking;
 mod node;
 mod pods;
 mod probes;
+mod progress;
 mod publish;
 mod pull;
 mod refresh;
@@ -52,6 +53,7 @@ mod worker;
 pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
 pub use node::lease::renewed;
+pub use progress::{ContainerProgress, PodProgress};
 pub use runtime::probe::{Kind as Probe, Probed};
 pub use runtime::{
     DefaultResponse, Image, ImageRegistry, LifecycleEvent, LogOptions, PodEvent, PodIpChange,
@@ -59,3 +61,4 @@ pub use runtime::{
 };
 pub use sessions::failure;
 pub use stats::ContainerStats;
+pub use worker::{Job, Stage};

@@ -105,6 +105,7 @@ impl Kubelet {
             failed: None,
             rejected: false,
             job: Job::Idle,
+            job_times: None,
             serial: 0,
             queue: VecDeque::new(),
             errors: false,

@@ -12,6 +12,7 @@
 
 use api::object::Key;
 use base::{Duration, Str};
+use client::decision::PodStep;
 
 use crate::attach;
 use crate::env::{self, Source};
@@ -158,6 +159,7 @@ impl Kubelet {
                 worker.mounted = Some(now);
                 worker.mounting = None;
                 self.plan_refresh(uid);
+                self.report_step(uid, None, ("Normal", PodStep::MOUNTED), Str::new());
 
                 if let Some(pod) = self.machine.pod_mut(uid) {
                     // The sandbox survived a kubelet restart.
@@ -320,6 +322,7 @@ impl Kubelet {
     pub(crate) fn set_job(&mut self, uid: &Str, job: Job, time: Option<Duration>) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.job = job;
+        worker.job_times = time.map(|time| (self.now, self.now + time));
         worker.serial += 1;
         let serial = worker.serial;
         if let Some(time) = time {
@@ -338,6 +341,7 @@ impl Kubelet {
             }
             Job::Sandbox => {
                 self.sandbox_ready(uid);
+                self.report_step(uid, None, ("Normal", PodStep::SANDBOX_READY), Str::new());
                 self.start_next(uid);
             }
             Job::Pulling(index) => self.pulled(uid, index),

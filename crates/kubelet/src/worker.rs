@@ -26,6 +26,8 @@ pub(crate) struct Worker {
     pub rejected: bool,
     /// The operation in progress.
     pub job: Job,
+    /// When the operation began and when it ends, if it takes a known time.
+    pub job_times: Option<(Instant, Instant)>,
     /// A serial number used to ignore stale operation timers.
     pub serial: u32,
     /// Containers still to start in this sync.
@@ -80,7 +82,7 @@ pub(crate) struct Worker {
 
 /// The lifecycle stage of a Pod worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub enum Stage {
     /// The Pod is being reconciled with its spec.
     Syncing,
     /// The containers are being stopped.
@@ -93,7 +95,7 @@ pub(crate) enum Stage {
 
 /// The operation that a Pod worker is waiting on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Job {
+pub enum Job {
     /// No operation.
     Idle,
     /// Fetching ConfigMaps, Secrets and other referenced objects.

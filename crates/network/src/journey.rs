@@ -9,10 +9,13 @@ mod lookup;
 mod routing;
 mod waiting;
 
+use std::sync::Arc;
+
 use base::{Duration, Instant, Str};
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
 
 use crate::connection::Connection;
+use crate::destination::Destination;
 use crate::dns::QUERY_TIMEOUT;
 use crate::evaluate::{Entry, Verdict, evaluate};
 use crate::packet::{HttpRequest, HttpResponse, Packet, Payload, Protocol};
@@ -45,6 +48,7 @@ const PROXY_READ_TIMEOUT: Duration = Duration::secs(60);
 #[derive(Clone, Debug)]
 pub struct Journey {
     caller: Origin,
+    destination: Destination,
     /// The client's [`Call::host_pod`].
     host_pod: Option<Str>,
     /// The current call: the client's, or that of a proxy forwarding it.
@@ -142,6 +146,7 @@ impl Journey {
     pub fn new(call: Call, now: Instant) -> Journey {
         Journey {
             caller: call.from.clone(),
+            destination: Destination::of(&call),
             host_pod: call.host_pod.clone(),
             streams: call.streams,
             call,
@@ -166,6 +171,11 @@ impl Journey {
     /// Returns the request's origin.
     pub fn caller(&self) -> &Origin {
         &self.caller
+    }
+
+    /// Returns what the client asked for.
+    pub fn destination(&self) -> &Destination {
+        &self.destination
     }
 
     /// Returns the UID of the host-network Pod that sent the request, if any.
@@ -357,7 +367,8 @@ impl Journey {
             return self.retry_or_end(world, Outcome::ConnectTimeout(to));
         }
         let listening = !matches!(reply, Reply::NotListening);
-        self.hop(round_trip, HopKind::Arrive { place: place.clone(), client, listening });
+        let routing = world.site.take_routing(&place).map(Arc::new);
+        self.hop(round_trip, HopKind::Arrive { place: place.clone(), client, listening, routing });
         self.place = Some(place.clone());
         if self.spent >= self.call.timeout {
             return self.end(Outcome::ConnectTimeout(to));

@@ -148,6 +148,13 @@ pub trait Environment {
         false
     }
 
+    /// Removes the lookups that the process at `place` made for the last [`Environment::answer`], if
+    /// it's an ingress controller.
+    fn take_routing(&mut self, place: &Place) -> Option<crate::Routing> {
+        let _ = place;
+        None
+    }
+
     /// Returns whether the API server listens on `place`. The caller handles such requests: see
     /// [`Step::Asks`].
     fn is_api_server(&self, place: &Place) -> bool {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 
 use crate::certificate::{Certificate, CertificateError};
+use crate::destination::Routing;
 use crate::dns;
 use crate::evaluate::{Evaluation, Verdict};
 use crate::packet::{HttpResponse, Protocol};
@@ -132,6 +133,8 @@ pub enum HopKind {
         client: IpAddr,
         /// Whether a process listens on the port.
         listening: bool,
+        /// The lookups that the process made, if it's an ingress controller.
+        routing: Option<Arc<Routing>>,
     },
     /// The server presented its TLS certificate.
     TlsHandshake {
@@ -360,7 +363,7 @@ impl fmt::Display for HopKind {
             }
             HopKind::Admitted { place, by } => write!(f, "{by} allows traffic to {place}"),
             HopKind::Denied { place, by } => write!(f, "no rule in {by} allows traffic to {place}"),
-            HopKind::Arrive { place, client, listening: true } => {
+            HopKind::Arrive { place, client, listening: true, .. } => {
                 write!(f, "{place} accepts the connection from {client}")
             }
             HopKind::Arrive { place, listening: false, .. } => {

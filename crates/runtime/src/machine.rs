@@ -496,6 +496,12 @@ impl Machine {
         true
     }
 
+    /// Returns whether a network call in flight comes from a command that a user runs with `exec`.
+    pub fn is_exec_call(&self, id: u64) -> bool {
+        let caller = self.calls.get(&id).and_then(|(uid, index, _)| self.container(uid, *index));
+        caller.is_some_and(|container| container.is_exec_call(id))
+    }
+
     /// Allocates an ID for a network call made by the kubelet.
     pub fn call_number(&mut self) -> u64 {
         self.next_call += 1;

@@ -29,6 +29,8 @@ pub struct Outcome {
     pub chosen: Result<NodeId, Diagnosis>,
     /// The per-node results, if requested.
     pub reports: Vec<NodeReport>,
+    /// The filter plugins that ran.
+    pub filters: Filters,
 }
 
 /// The filter plugins that are active for one Pod, as indexes into the profile.
@@ -114,7 +116,8 @@ impl Cycle<'_> {
             Ok(filters) => filters,
             Err((plugin, verdict)) => {
                 diagnosis.before_filtering = Some((plugin, verdict));
-                return Outcome { chosen: Err(diagnosis), reports: Vec::new() };
+                let filters = Filters::default();
+                return Outcome { chosen: Err(diagnosis), reports: Vec::new(), filters };
             }
         };
 
@@ -134,7 +137,7 @@ impl Cycle<'_> {
             }
             _ => Ok(feasible[choose(&self.score(pod, &feasible, &mut reports), rng)]),
         };
-        Outcome { chosen, reports }
+        Outcome { chosen, reports, filters }
     }
 
     /// Finds nodes that pass all filters, up to the sample size.

@@ -7,6 +7,7 @@
 //! Upstream: `pkg/scheduler/framework/types.go`.
 
 use base::{BTreeMap, Instant, Str};
+pub use client::decision::NodeReport;
 
 use crate::cache::NodeId;
 use crate::plugins::{Plugins, Verdict, set_of};
@@ -25,19 +26,6 @@ pub struct Decision {
     pub message: Str,
     /// The per-node results, if they were kept.
     pub nodes: Vec<NodeReport>,
-}
-
-/// The filter result and scores of one node.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct NodeReport {
-    /// The node.
-    pub node: Str,
-    /// The filter plugin that rejected the node and its reasons, if any.
-    pub rejected: Option<(&'static str, Vec<Str>)>,
-    /// Each plugin's name, raw score, normalized score and weight.
-    pub scores: Vec<(&'static str, i64, i64, i64)>,
-    /// The weighted sum.
-    pub total: i64,
 }
 
 /// Why no node is feasible for a Pod.

@@ -13,6 +13,7 @@ mod candidate;
 #[cfg(test)]
 mod component_tests;
 pub mod cycle;
+mod cycle_report;
 pub mod decision;
 pub mod devices;
 mod evidence;

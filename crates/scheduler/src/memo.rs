@@ -9,6 +9,7 @@ use std::sync::Arc;
 use base::{BTreeMap, HashMap, Str};
 
 use crate::cache::{Cache, ClassId, NodeId};
+use crate::cycle::Filters;
 use crate::decision::{Diagnosis, NodeReport};
 use crate::plugins::{Incoming, Scope, State, Verdict};
 use crate::preemption;
@@ -48,6 +49,8 @@ pub struct Failure {
     pub preemption: Option<preemption::Outcome>,
     /// The per-node results.
     pub reports: Vec<NodeReport>,
+    /// The filter plugins that ran.
+    pub filters: Filters,
 }
 
 /// The memos of the most recently used classes.

@@ -229,6 +229,11 @@ impl Queue {
         (self.active.len(), backoff, self.unschedulable.len())
     }
 
+    /// The Pods in the active queue, in the order in which they will be tried.
+    pub fn active(&self) -> impl Iterator<Item = &Key> {
+        self.active.iter().map(|(_, key)| key)
+    }
+
     /// A waiting Pod.
     pub fn get(&self, key: &Key) -> Option<&Waiting> {
         self.pods.get(key)

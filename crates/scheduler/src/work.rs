@@ -14,6 +14,7 @@ use client::Outbox;
 use crate::binding::InFlight;
 use crate::cache::Placed;
 use crate::cycle::{self, Cycle, Outcome, REPORT_NODES_MAX};
+use crate::cycle_report;
 use crate::decision::Decision;
 use crate::evidence;
 use crate::memo::{Failure, Memo};
@@ -90,21 +91,24 @@ impl Scheduler {
         }
         memo.failure = None;
 
-        let report = self.cache.order.len() <= REPORT_NODES_MAX;
+        let keeps_reports = self.cache.order.len() <= REPORT_NODES_MAX;
         let percentage = profile.percentage_of_nodes.unwrap_or(self.config.percentage_of_nodes);
         let mut cycle = Cycle {
             cache: &mut self.cache,
             profile: &profile,
             memo: &mut memo,
             percentage,
-            report,
+            report: keeps_reports || out.is_reporting,
         };
-        let Outcome { chosen, reports } = cycle.run(&mut self.cursor, &mut self.rng, &incoming);
+        let Outcome { chosen, reports, filters } =
+            cycle.run(&mut self.cursor, &mut self.rng, &incoming);
 
         match chosen {
             Ok(node) => {
                 self.memos.give(&self.cache, incoming.class, &owner, memo);
                 let name = cycle::name_of(&self.cache, node).clone();
+                let report =
+                    out.is_reporting.then(|| self.report_cycle(&incoming, &filters, &reports));
                 let steps = self.reserve(waiting, &incoming, node, out);
 
                 // Assume that the binding will succeed, so that the next cycle sees the Pod on its
@@ -113,8 +117,10 @@ impl Scheduler {
                 self.cache.place(&waiting.pod, &name);
 
                 let message = format!("Successfully assigned {key} to {name}").into();
+                out.decisions.push(cycle_report::decided(&incoming, report, Some(&name), &message));
                 let node = Some(name.clone());
-                self.keep_decision(key, Decision { at: now, node, message, nodes: reports });
+                let nodes = if keeps_reports { reports } else { Vec::new() };
+                self.keep_decision(key, Decision { at: now, node, message, nodes });
                 self.queue.remove(key);
                 self.begin_binding(now, key, waiting, name, steps, out);
             }
@@ -132,7 +138,8 @@ impl Scheduler {
 
                 let stamp = (self.cache.generation(), self.changes);
                 let diagnosis = Arc::new(diagnosis);
-                let failure = Failure { stamp, diagnosis, preemption, reports };
+                let reports = if keeps_reports { reports } else { Vec::new() };
+                let failure = Failure { stamp, diagnosis, preemption, reports, filters };
                 memo.failure = Some(failure.clone());
                 self.memos.give(&self.cache, incoming.class, &owner, memo);
                 self.failed(now, key, waiting, &incoming, failure, out);
@@ -186,7 +193,7 @@ impl Scheduler {
         out: &mut Outbox,
     ) {
         let pod = &waiting.pod;
-        let Failure { diagnosis, preemption: outcome, reports, .. } = failure;
+        let Failure { diagnosis, preemption: outcome, reports, filters, .. } = failure;
         let evidence = evidence::unschedulable(&self.cache, incoming, &diagnosis);
         out.evidence.push((self.name_for(pod), evidence));
 
@@ -219,6 +226,14 @@ impl Scheduler {
         }
 
         let text = message.as_str().into();
+        let mut report =
+            out.is_reporting.then(|| self.report_failed_cycle(incoming, &filters, &diagnosis));
+        if let (Some(report), Some(best), Some(node)) = (&mut report, &candidate, &nominated) {
+            let victims = best.victims.iter().map(|(victim, _)| victim.clone());
+            report.preemption = Some((node.clone(), victims.collect()));
+        }
+        out.decisions.push(cycle_report::decided(incoming, report, None, &text));
+
         self.keep_decision(key, Decision { at: now, node: None, message: text, nodes: reports });
         self.record(
             now,

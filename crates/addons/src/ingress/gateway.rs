@@ -137,6 +137,8 @@ impl IngressController {
     ) -> Option<Reply> {
         let table = Arc::clone(&self.gateways.table);
         let (rule, prefix) = table.find(request)?;
+        self.note_rule("HTTPRoute", &rule.route, "", prefix);
+
         if let Some((status, to)) = filter::redirect(&rule.filters, request, prefix) {
             return Some(redirect(status, to));
         }

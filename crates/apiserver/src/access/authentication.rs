@@ -12,7 +12,7 @@ use base::{Instant, Str, list, lit};
 use super::{ACCOUNT_PREFIX, account_groups, admin, unauthorized};
 use crate::errors::Refusal;
 use crate::http_request::{HttpRequest, Transport};
-use crate::{ApiServer, registry};
+use crate::{ApiServer, registry, stages};
 
 /// The header that names the user on a [`Transport::Local`] request.
 const REMOTE_USER: &str = "x-remote-user";
@@ -32,6 +32,16 @@ enum Credential {
 }
 
 impl Credential {
+    fn kind(&self) -> stages::Credential {
+        match self {
+            Credential::User(user) if user.username == "system:anonymous" => {
+                stages::Credential::Anonymous
+            }
+            Credential::Admin | Credential::User(_) => stages::Credential::Certificate,
+            Credential::Token(_) => stages::Credential::Token,
+        }
+    }
+
     fn of(request: &HttpRequest) -> Credential {
         let is_local = match &request.transport {
             Transport::Certificate(user) => return Credential::User((**user).clone()),
@@ -97,7 +107,10 @@ impl ApiServer {
         now: Instant,
         request: &HttpRequest,
     ) -> Result<UserInfo, Refusal> {
-        match Credential::of(request) {
+        let credential = Credential::of(request);
+        self.report(|report| report.credential = credential.kind());
+
+        match credential {
             Credential::Admin => Ok(admin()),
             Credential::User(user) if !user.username.is_empty() => Ok(user),
             Credential::Token(token) if is_for_api_server(&token) => self.token_user(now, &token),

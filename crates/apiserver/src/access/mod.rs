@@ -21,6 +21,7 @@ use base::{Instant, List, Str, list, lit};
 use crate::ApiServer;
 use crate::errors::Refusal;
 use crate::http_request::HttpRequest;
+use crate::stages::Stage;
 
 pub use crate::http_request::Transport;
 pub use authentication::bearer_token;
@@ -41,11 +42,23 @@ impl ApiServer {
     /// Authenticates a request and returns its user, after impersonation. Fails with 401 for
     /// invalid credentials and 403 for forbidden impersonation.
     pub fn user_of(&self, now: Instant, request: &HttpRequest) -> Result<UserInfo, Refusal> {
-        let user = self.authenticate(now, request)?;
-        match impersonation::requested_user(request)? {
-            Some(target) => self.impersonated(&user, target),
-            None => Ok(user),
-        }
+        let user = self.authenticate(now, request);
+        self.report(|report| report.note(Stage::Authentication, &user));
+        let user = user?;
+        self.report_user(&user);
+
+        let Some(target) = impersonation::requested_user(request)? else { return Ok(user) };
+        let target = self.impersonated(&user, target)?;
+        self.report_user(&target);
+        self.report(|report| report.impersonator = Some(user.username.clone()));
+        Ok(target)
+    }
+
+    fn report_user(&self, user: &UserInfo) {
+        self.report(|report| {
+            report.user = user.username.clone();
+            report.groups = user.groups.clone();
+        });
     }
 }
 

@@ -11,6 +11,7 @@ use base::Str;
 
 use crate::errors::Refusal;
 use crate::registry;
+use crate::stages::{Grant, Stage};
 use crate::{ApiServer, Authorization};
 
 /// The attributes of a request to authorize, for either a resource or a non-resource URL.
@@ -31,6 +32,35 @@ pub(crate) struct Action<'a> {
 pub(crate) struct Decision {
     pub allowed: bool,
     pub reason: String,
+    pub grant: Option<Grant>,
+}
+
+/// A binding that applies to a user.
+pub(crate) struct Bound<'a> {
+    kind: &'static str,
+    name: &'a Str,
+    /// Empty for a ClusterRoleBinding.
+    namespace: &'a str,
+    role: &'a RoleRef,
+    /// The description of the subject that matches the user.
+    subject: String,
+}
+
+impl Bound<'_> {
+    /// Returns the decision that the binding allows a request.
+    fn allows(&self) -> Decision {
+        let Bound { kind, name, namespace, role, subject } = self;
+        let binding = match *namespace {
+            "" => crate::go_quoted(name),
+            namespace => crate::go_quoted(&format!("{name}/{namespace}")),
+        };
+        let role_name = crate::go_quoted(&role.name);
+        let reason =
+            format!("RBAC: allowed by {kind} {binding} of {} {role_name} to {subject}", role.kind);
+
+        let grant = Grant::Binding { kind, name: (*name).clone(), role: role.name.clone() };
+        Decision { allowed: true, reason, grant: Some(grant) }
+    }
 }
 
 impl ApiServer {
@@ -39,15 +69,16 @@ impl ApiServer {
         // `system:masters` bypasses RBAC, so deleting a binding doesn't revoke its access.
         let allows_all = self.options.authorization == Authorization::AlwaysAllow;
         if allows_all || user.groups.iter().any(|group| group == "system:masters") {
-            return Decision { allowed: true, reason: String::new() };
+            let grant = if allows_all { Grant::AlwaysAllow } else { Grant::Masters };
+            return Decision { allowed: true, reason: String::new(), grant: Some(grant) };
         }
 
         // RBAC has no deny rules, so the first rule that matches decides.
         let mut decision = Decision::default();
-        self.rules_of(user, action.namespace, &mut |rule, reason| {
+        self.rules_of(user, action.namespace, &mut |rule, binding| {
             let covers = covers(rule, action);
             if covers {
-                decision = Decision { allowed: true, reason: reason() };
+                decision = binding.allows();
             }
             !covers
         });
@@ -58,10 +89,23 @@ impl ApiServer {
 
     /// Authorizes a request, failing with upstream's 403 message if it is denied.
     pub(crate) fn authorize(&self, user: &UserInfo, action: &Action<'_>) -> Result<(), Refusal> {
-        if self.decide(user, action).allowed {
-            return Ok(());
-        }
+        let decision = self.decide(user, action);
+        let result = match decision.allowed {
+            true => Ok(()),
+            false => Err(self.forbidden(user, action)),
+        };
 
+        // An allowed impersonation is followed by the authorization of the request itself.
+        if result.is_err() || action.verb != "impersonate" {
+            self.report(|report| {
+                report.note(Stage::Authorization, &result);
+                report.grant = decision.grant;
+            });
+        }
+        result
+    }
+
+    fn forbidden(&self, user: &UserInfo, action: &Action<'_>) -> Refusal {
         let username = crate::go_quoted(&user.username);
         let verb = action.verb;
         if !action.path.is_empty() {
@@ -69,7 +113,7 @@ impl ApiServer {
             let text = format!("forbidden: User {username} cannot {verb} path {path}");
             let mut status = failure(403, "Forbidden", text);
             status.details = Some(Box::default());
-            return Err(status);
+            return status;
         }
 
         let kind = match action.group {
@@ -102,7 +146,7 @@ impl ApiServer {
             kind: action.resource.into(),
             ..StatusDetails::default()
         }));
-        Err(status)
+        status
     }
 
     /// Visits the user's rules, cluster-wide ones first, until `visit` returns false.
@@ -110,14 +154,14 @@ impl ApiServer {
         &self,
         user: &UserInfo,
         namespace: &str,
-        visit: &mut dyn FnMut(&PolicyRule, &dyn Fn() -> String) -> bool,
+        visit: &mut dyn FnMut(&PolicyRule, &Bound<'_>) -> bool,
     ) {
         let row = registry::of(ClusterRoleBinding::INFO).expect("registered");
         for binding in self.objects(row, "").filter_map(|o| o.get::<ClusterRoleBinding>()) {
             let Some(subject) = subject_of(&binding.subjects, user, "") else { continue };
-            let name = &binding.metadata.name;
-            let reason = || allow_reason("ClusterRoleBinding", name, &binding.role_ref, &subject);
-            if !self.visit_role(&binding.role_ref, "", &reason, visit) {
+            let (name, role) = (&binding.metadata.name, &binding.role_ref);
+            let bound = Bound { kind: "ClusterRoleBinding", name, namespace: "", role, subject };
+            if !self.visit_role(&bound, visit) {
                 return;
             }
         }
@@ -129,9 +173,9 @@ impl ApiServer {
         let row = registry::of(RoleBinding::INFO).expect("registered");
         for binding in self.objects(row, namespace).filter_map(|o| o.get::<RoleBinding>()) {
             let Some(subject) = subject_of(&binding.subjects, user, namespace) else { continue };
-            let name = format!("{}/{namespace}", binding.metadata.name);
-            let reason = || allow_reason("RoleBinding", &name, &binding.role_ref, &subject);
-            if !self.visit_role(&binding.role_ref, namespace, &reason, visit) {
+            let (name, role) = (&binding.metadata.name, &binding.role_ref);
+            let bound = Bound { kind: "RoleBinding", name, namespace, role, subject };
+            if !self.visit_role(&bound, visit) {
                 return;
             }
         }
@@ -139,28 +183,21 @@ impl ApiServer {
 
     fn visit_role(
         &self,
-        role: &RoleRef,
-        namespace: &str,
-        reason: &dyn Fn() -> String,
-        visit: &mut dyn FnMut(&PolicyRule, &dyn Fn() -> String) -> bool,
+        bound: &Bound<'_>,
+        visit: &mut dyn FnMut(&PolicyRule, &Bound<'_>) -> bool,
     ) -> bool {
+        let Bound { role, namespace, .. } = *bound;
         let info = if role.kind == "Role" { Role::INFO } else { ClusterRole::INFO };
         let role_namespace = if role.kind == "Role" { namespace } else { "" };
         let row = registry::of(info).expect("registered");
         let Some(object) = self.stored(row, role_namespace, &role.name) else { return true };
-        rules(object).iter().all(|rule| visit(rule, reason))
+        rules(object).iter().all(|rule| visit(rule, bound))
     }
 }
 
 fn rules(object: &Object) -> &[PolicyRule] {
     let cluster = object.get::<ClusterRole>().map(|role| &role.rules);
     cluster.or_else(|| object.get::<Role>().map(|role| &role.rules)).map_or(&[], |rules| rules)
-}
-
-fn allow_reason(kind: &str, name: &str, role: &RoleRef, subject: &str) -> String {
-    let name = crate::go_quoted(name);
-    let role = format!("{} {}", role.kind, crate::go_quoted(&role.name));
-    format!("RBAC: allowed by {kind} {name} of {role} to {subject}")
 }
 
 /// Describes the subject that matches the user, if any.

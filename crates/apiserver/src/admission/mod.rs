@@ -30,11 +30,13 @@ use api::wire::Subresource;
 
 use crate::errors::Refusal;
 use crate::registry::Row;
+use crate::stages::Stage;
 use crate::{ApiServer, Write};
 
 use dynamic::Attributes;
 pub use memo::SpecMemo;
-use plugins::Plugin;
+pub(crate) use memo::SubmittedSpec;
+pub(crate) use plugins::Plugin;
 pub use plugins::Plugins;
 
 /// Runs the checks that every create must pass, even on a cache hit in `memo`.
@@ -150,8 +152,10 @@ fn admit_pod(server: &mut ApiServer, write: &Write, object: &mut Object) -> Resu
 }
 
 impl ApiServer {
-    /// Returns whether a plugin is enabled.
+    /// Returns whether a plugin is enabled. The chain asks just before it runs the plugin, so a
+    /// refusal is reported as that of the last one asked about.
     fn admits(&self, plugin: Plugin) -> bool {
+        self.report(|report| report.last_plugin = Some(plugin));
         !self.options.disabled.has(plugin)
     }
 }
@@ -270,12 +274,15 @@ pub(crate) fn validate_delete(
     row: &'static Row,
     old: &Object,
 ) -> Result<(), Refusal> {
-    if server.admits(Plugin::NamespaceLifecycle) {
-        namespace_lifecycle::delete(row, old)?;
-    }
+    let lifecycle = match server.admits(Plugin::NamespaceLifecycle) {
+        true => namespace_lifecycle::delete(row, old),
+        false => Ok(()),
+    };
+    server.report_stage(Stage::MutatingAdmission, row.info, lifecycle)?;
+
     if server.has_dynamic_admission(write) {
         let request = Attributes::new(write, row, Some(old), None);
         server.admit_dynamically(write, request)?;
     }
-    Ok(())
+    server.report_stage(Stage::ValidatingAdmission, row.info, Ok(()))
 }

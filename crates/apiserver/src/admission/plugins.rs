@@ -85,6 +85,12 @@ impl Plugins {
     }
 }
 
+impl Plugin {
+    pub(crate) fn name(self) -> &'static str {
+        NAMES.iter().find(|(_, plugin)| *plugin == Some(self)).map_or("", |(name, _)| name)
+    }
+}
+
 fn bit(plugin: Plugin) -> u32 {
     1 << plugin as u32
 }

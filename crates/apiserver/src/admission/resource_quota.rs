@@ -20,6 +20,7 @@ use base::Str;
 
 use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
+use crate::stages::QuotaCharge;
 use crate::{ApiServer, Write};
 
 /// Charges the namespace's quotas for the increase from `old` to `new`, or rejects the request.
@@ -60,7 +61,17 @@ pub(super) fn charge(
         if touched.is_empty() {
             continue;
         }
-        charged.push((object.clone(), check_within_quota(server, row, quota, new, &touched)?));
+        let used = check_within_quota(server, row, quota, new, &touched)?;
+        if server.is_reporting() {
+            let charge = QuotaCharge {
+                quota: quota.metadata.name.clone(),
+                resources: touched.iter().map(|(name, _)| (*name).clone()).collect(),
+                used: used.clone(),
+                hard: quota.status.hard.clone(),
+            };
+            server.report(|report| report.charges.push(charge));
+        }
+        charged.push((object.clone(), used));
     }
 
     if write.dry_run {

@@ -35,6 +35,7 @@ use crate::{ApiServer, Needs};
 
 pub use crate::http_request::HttpRequest;
 pub use negotiate::{Format, accepted};
+pub(crate) use resource::subresource_name;
 pub use stream::Stream;
 
 impl HttpRequest {
@@ -187,10 +188,15 @@ impl ApiServer {
         let target = path::parse(&request.path);
         let query = query::Query::parse(&request.query);
 
+        self.begin_report(resource::report_of(self, request, &target, &query));
         let outcome = match (self.user_of(now, request), &target) {
             (Err(status), _) => Err(status),
             (Ok(user), path::Target::Resource(target)) => {
-                match resource::answer(self, now, user, request, target, &query) {
+                let outcome = resource::answer(self, now, user, request, target, &query);
+
+                // A request that reached its verb has ended its report already.
+                self.end_report(outcome.as_ref().map(|_| 200));
+                match outcome {
                     Ok(resource::Outcome::Reply(reply)) => Ok(reply),
                     Ok(resource::Outcome::Watch(stream)) => return HttpAnswer::Watch(stream),
                     Ok(resource::Outcome::Kubelet(forward)) => {
@@ -212,6 +218,8 @@ impl ApiServer {
                 }
             }
         };
+
+        self.end_report(outcome.as_ref().map(|reply| reply.code));
 
         let format = negotiate::encoding(request);
         let response = match outcome {

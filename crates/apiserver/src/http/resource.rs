@@ -9,16 +9,17 @@ use api::authentication::v1::UserInfo;
 use api::meta::v1::StatusDetails;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::{FieldSelector, Selector};
-use api::wire::{Answer, ListOptions, Request, Subresource, Verb, WatchSpec, failure};
+use api::wire::{ListOptions, Request, Subresource, Verb, WatchSpec, failure};
 use base::{Instant, Str};
 
-use super::path::ResourcePath;
+use super::path::{ResourcePath, Target};
 use super::query::Query;
 use super::{Forward, HttpRequest, Reply, Response, Stream};
 use super::{bad, body, connect, metrics, negotiate, render, stream};
 use crate::access::Action;
 use crate::errors::{self, Refusal};
 use crate::registry::Row;
+use crate::stages::{self, RequestReport};
 use crate::{ApiServer, Write, verbs};
 
 pub(super) enum Outcome {
@@ -115,7 +116,14 @@ pub(super) fn answer(
     write.verb = verbs::name(&typed);
     warn_about_orphans(row, &typed, &mut write);
 
-    let answer = match server.answer(&mut write, typed) {
+    server.report(|report| {
+        report.key.name.clone_from(&typed.name);
+        report.is_dry_run = write.dry_run;
+    });
+
+    let reply = server.answer(&mut write, typed);
+    server.end_typed_report(&reply);
+    let answer = match reply {
         Ok(answer) => answer,
         Err(status) => {
             return Ok(Outcome::Reply(Reply {
@@ -125,13 +133,31 @@ pub(super) fn answer(
         }
     };
 
-    let code = match (&answer, method) {
-        (Answer::Object(_, true), _) => 201,
-        (Answer::Status(status), _) => status.code.filter(|c| *c > 0).unwrap_or(200) as u16,
-        _ => 200,
-    };
+    let code = stages::status_code(&answer);
     let content = render::answer(now, row.info, &answer, format, query);
     Ok(Outcome::Reply(Reply { code, warnings: write.warnings, content }))
+}
+
+/// Starts the report of a request from its method and URL.
+pub(super) fn report_of(
+    server: &ApiServer,
+    request: &HttpRequest,
+    target: &Target,
+    query: &Query,
+) -> RequestReport {
+    // The requests of Pods and add-ons belong to no command.
+    let command = Some(request.command).filter(|number| *number > 0 && request.cause.is_none());
+    let path = request.path.as_str().into();
+    let report = RequestReport { verb: "get", path, command, ..RequestReport::default() };
+
+    let Target::Resource(path) = target else { return report };
+    RequestReport {
+        verb: verb_of(request, path, query),
+        kind: server.find(&path.group, &path.version, &path.resource).map(|row| row.info),
+        subresource: path.subresource.clone().into(),
+        key: Key::new(path.namespace.as_str(), path.name.as_str()),
+        ..report
+    }
 }
 
 /// Warns a client that deletes a Job without a propagation policy, which leaves its Pods behind.
@@ -182,21 +208,28 @@ fn no_such_resource(server: &ApiServer, path: &ResourcePath) -> Result<Outcome, 
     Ok(Outcome::Reply(super::text(404, "404 page not found\n".into())))
 }
 
+/// The subresources that have a typed request, by their names in a URL.
+const SUBRESOURCES: [(&str, Subresource); 11] = [
+    ("", Subresource::None),
+    ("status", Subresource::Status),
+    ("scale", Subresource::Scale),
+    ("binding", Subresource::Binding),
+    ("eviction", Subresource::Eviction),
+    ("ephemeralcontainers", Subresource::EphemeralContainers),
+    ("resize", Subresource::Resize),
+    ("log", Subresource::Log),
+    ("token", Subresource::Token),
+    ("approval", Subresource::Approval),
+    ("finalize", Subresource::Finalize),
+];
+
 fn subresource(name: &str) -> Option<Subresource> {
-    Some(match name {
-        "" => Subresource::None,
-        "status" => Subresource::Status,
-        "scale" => Subresource::Scale,
-        "binding" => Subresource::Binding,
-        "eviction" => Subresource::Eviction,
-        "ephemeralcontainers" => Subresource::EphemeralContainers,
-        "resize" => Subresource::Resize,
-        "log" => Subresource::Log,
-        "token" => Subresource::Token,
-        "approval" => Subresource::Approval,
-        "finalize" => Subresource::Finalize,
-        _ => return None,
-    })
+    SUBRESOURCES.iter().find(|(known, _)| *known == name).map(|(_, subresource)| *subresource)
+}
+
+/// Returns a subresource's name in a URL.
+pub(crate) fn subresource_name(subresource: Subresource) -> &'static str {
+    SUBRESOURCES.iter().find(|(_, known)| *known == subresource).map_or("", |(name, _)| name)
 }
 
 /// The kind of the objects that a subresource reads and writes.

@@ -13,6 +13,7 @@ use base::Str;
 use crate::errors::{self, Refusal};
 use crate::object_fields;
 use crate::registry::{self, Row};
+use crate::stages::Stage;
 use crate::{ApiServer, Write, admission, defaults, storage, validation};
 
 /// The longest prefix of a generated name; five random characters follow.
@@ -50,18 +51,7 @@ impl ApiServer {
         write.labels_defaulted = object.meta().labels.is_empty();
         // A mutating policy or webhook may treat each replica differently.
         let submitted = admission::SpecMemo::capture(&object).filter(|_| !self.dynamic.mutates());
-        let is_cached = self.recall(&mut object, submitted.as_ref());
-        if is_cached {
-            admission::gate(self, write, row, &object)?;
-        } else {
-            defaults::apply(&mut object);
-            (row.settle)(&mut object);
-            if let Some(custom) = row.custom {
-                custom.default(&mut object);
-            }
-            crate::managed::on_create(write, row, &mut object);
-            admission::admit_create(self, write, row, &mut object)?;
-        }
+        let is_cached = self.admit_new(write, row, &mut object, submitted.as_ref())?;
 
         self.set_server_fields(write, row, &mut object)?;
 
@@ -87,6 +77,42 @@ impl ApiServer {
             return Ok(object);
         }
         self.put(write, row, None, object)
+    }
+
+    /// Applies the defaults and mutating admission to a new object, or the cached result of both.
+    /// Returns whether that was cached.
+    fn admit_new(
+        &mut self,
+        write: &mut Write,
+        row: &'static Row,
+        object: &mut Object,
+        submitted: Option<&admission::SubmittedSpec>,
+    ) -> Result<bool, Refusal> {
+        let mut before = self.is_reporting().then(|| object.clone());
+        let is_cached = self.recall(object, submitted);
+
+        let admitted = if is_cached {
+            // The cached spec has its defaults, which aren't admission's doing.
+            if let Some(before) = &mut before {
+                defaults::apply(before);
+                (row.settle)(before);
+            }
+            admission::gate(self, write, row, object)
+        } else {
+            defaults::apply(object);
+            (row.settle)(object);
+            if let Some(custom) = row.custom {
+                custom.default(object);
+            }
+            crate::managed::on_create(write, row, object);
+
+            before = before.map(|_| object.clone());
+            admission::admit_create(self, write, row, object)
+        };
+
+        self.report_stage(Stage::MutatingAdmission, row.info, admitted)?;
+        self.report_mutation(before, object);
+        Ok(is_cached)
     }
 
     /// Sets the server-controlled fields of a new object.
@@ -169,9 +195,11 @@ impl ApiServer {
                 None => validation::create(object, &cx),
             },
         };
-        if !field_errors.is_empty() {
-            return Err(errors::invalid(row.info, object.name(), &field_errors));
-        }
+        let validated = match field_errors.is_empty() {
+            true => Ok(()),
+            false => Err(errors::invalid(row.info, object.name(), &field_errors)),
+        };
+        self.report_stage(Stage::Validation, row.info, validated)?;
         if write.is_http {
             write.warnings.extend(validation::warnings(object, None));
         }
@@ -189,7 +217,8 @@ impl ApiServer {
         // Validating admission comes last, so that quota is charged only for an object that passed
         // every other check.
         self.usage.check(None, object)?;
-        admission::validate_create(self, write, row, object, is_cached)
+        let admitted = admission::validate_create(self, write, row, object, is_cached);
+        self.report_stage(Stage::ValidatingAdmission, row.info, admitted)
     }
 
     /// Returns the Namespace, if it exists.

@@ -13,6 +13,7 @@ use base::{Str, lit};
 use crate::errors::{self, Refusal};
 use crate::object_fields;
 use crate::registry::Row;
+use crate::stages::Stage;
 use crate::{ApiServer, Write, admission, defaults, validation};
 
 impl ApiServer {
@@ -83,7 +84,10 @@ impl ApiServer {
         keep_unwritten_fields(row, write.subresource, &old, &mut new);
         crate::managed::on_update(write, row, &old, &mut new, &|| self.last_writer(&old));
 
-        admission::admit_update(self, write, row, &old, &mut new)?;
+        let before = self.is_reporting().then(|| new.clone());
+        let admitted = admission::admit_update(self, write, row, &old, &mut new);
+        self.report_stage(Stage::MutatingAdmission, row.info, admitted)?;
+        self.report_mutation(before, &new);
         if self.dynamic.mutates() {
             // A policy or webhook must not change what the client couldn't.
             keep_server_fields(&old, &mut new);
@@ -141,15 +145,18 @@ impl ApiServer {
             }
             None => validation::update(new, old, &write.validation()),
         };
-        if !field_errors.is_empty() {
-            return Err(errors::invalid(row.info, new.name(), &field_errors));
-        }
+        let validated = match field_errors.is_empty() {
+            true => Ok(()),
+            false => Err(errors::invalid(row.info, new.name(), &field_errors)),
+        };
+        self.report_stage(Stage::Validation, row.info, validated)?;
 
         if write.is_http {
             write.warnings.extend(validation::warnings(new, Some(old)));
         }
         self.usage.check(Some(old), new)?;
-        admission::validate_update(self, write, row, old, new)
+        let admitted = admission::validate_update(self, write, row, old, new);
+        self.report_stage(Stage::ValidatingAdmission, row.info, admitted)
     }
 }
 

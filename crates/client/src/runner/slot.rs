@@ -8,6 +8,7 @@ use base::{BTreeMap, Duration, HashMap, Instant, Str};
 
 use super::expect::Expectation;
 use crate::cache::revision_of;
+use crate::decision::{Action, Reconciliation, WriteResult};
 use crate::events::Recorder;
 use crate::plan::{CloudCall, Failure, Plan, Step, Write};
 use crate::queue::WorkQueue;
@@ -53,6 +54,7 @@ pub(super) struct Run {
     pub again: Option<Duration>,
     pub retry: bool,
     pub cause: Cause,
+    pub report: Reconciliation,
 }
 
 impl Slot {
@@ -114,6 +116,16 @@ impl Slot {
             self.recorder.record(now, note, cause.trigger);
         }
 
+        let report = Reconciliation {
+            controller: self.logic.name(),
+            key: key.clone(),
+            trigger: cause.trigger,
+            began: now,
+            queued: self.queue.len(),
+            comparisons: plan.comparisons,
+            actions: Vec::new(),
+            retries: false,
+        };
         let run = Run {
             steps: plan.steps.into(),
             writes: Vec::new(),
@@ -126,6 +138,7 @@ impl Slot {
             again: plan.again,
             retry: plan.retry,
             cause,
+            report,
         };
         self.runs.insert(key.clone(), run);
     }
@@ -137,6 +150,7 @@ impl Slot {
             return false;
         };
         let trigger = run.cause.trigger;
+        run.report.actions.extend(action_of(&write.request, &reply));
 
         match reply {
             Ok(answer) => {
@@ -199,4 +213,32 @@ impl Run {
             self.updated.push((kind, key, meta.resource_version.clone()));
         }
     }
+}
+
+/// Describes a write and its result. Returns `None` for a read.
+fn action_of(request: &Request, reply: &Reply) -> Option<Action> {
+    let verb = match request.verb {
+        Verb::Get | Verb::List(_) => return None,
+        Verb::Create(_) => "create",
+        Verb::Update(_) => "update",
+        Verb::Patch(_) => "patch",
+        Verb::Delete(_) | Verb::DeleteCollection(..) => "delete",
+    };
+
+    // Only the response has a generated name.
+    let stored = match reply {
+        Ok(Answer::Object(object, _)) if object.info() == request.kind => Some(object.meta()),
+        _ => None,
+    };
+    let requested = || Key::new(request.namespace.clone(), request.name.clone());
+    Some(Action::Write(WriteResult {
+        verb,
+        kind: request.kind,
+        key: stored.map_or_else(requested, |meta| Key::of(meta)),
+        subresource: request.subresource,
+        result: match reply {
+            Ok(_) => Ok(stored.map(|meta| revision_of(meta))),
+            Err(status) => Err(status.clone()),
+        },
+    }))
 }

@@ -306,6 +306,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         self.once(["record", url], &mut |context| {
             if let Some(call) = &call {
                 context.cluster.record_request(&trace, &call.from);
+                context.cluster.note_user_request(call, &trace);
             }
             let at = context.cluster.now;
             let asked = Asked { at, from: from.into(), url: url.into(), trace: trace.clone() };

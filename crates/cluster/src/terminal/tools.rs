@@ -47,6 +47,7 @@ impl Cluster {
                 let sent = self.begin_unattended_request(&call, None);
                 let trace = sent.unwrap_or_else(|id| self.forecast_response(id));
                 self.record_request(&trace, &call.from);
+                self.note_user_request(&call, &trace);
                 let (out, err, status) = tool.finish(&trace, files);
                 ProgramAction::Ends(trace.latency, out, err, status)
             }

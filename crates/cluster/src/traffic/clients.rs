@@ -5,9 +5,10 @@ use network::journey::Step;
 use network::{Call, Journey, Origin, Outcome, Trace};
 
 use super::exchanges::{Server, Side, Socket};
+use crate::decisions::Sender;
 use crate::engine::Event;
 use crate::parked::ParkedId;
-use crate::process::Pid;
+use crate::process::{Body, Pid};
 use crate::terminal::TERMINAL_PID;
 use crate::{Cluster, local_engine};
 
@@ -195,6 +196,9 @@ impl Cluster {
         journey: &Journey,
         trace: Box<Trace>,
     ) -> Instant {
+        if let Some(sender) = self.sender_of(client) {
+            self.note_network_request(sender, journey.caller(), journey.destination(), &trace);
+        }
         if matches!(client, Client::Process { .. }) {
             self.record_request(&trace, journey.caller());
             if let Some(uid) = journey.host_pod() {
@@ -208,6 +212,21 @@ impl Cluster {
         }
         self.queue.schedule(at, Event::Called { client, trace });
         at
+    }
+
+    /// Returns who a request that is being delivered is from, unless its caller notes it.
+    fn sender_of(&self, client: Client) -> Option<Sender> {
+        match client {
+            Client::Process { pid, id, .. } => {
+                let is_exec = match self.processes.get(pid).map(|process| &process.body) {
+                    Some(Body::Kubelet(kubelet)) => kubelet.runtime().is_exec_call(id),
+                    _ => false,
+                };
+                Some(if is_exec { Sender::User } else { Sender::Program })
+            }
+            Client::Polling { command: Some(_), .. } => Some(Sender::User),
+            _ => None,
+        }
     }
 
     /// Hands a request's result to its client.

@@ -364,6 +364,8 @@ impl Environment for Hosts<'_> {
         {
             return controller.relay(&exchange.0, &exchange.1, now);
         }
+        // Requests in a batch have no traces, so they leave their lookups behind.
+        self.take_routing(place);
         let request = match payload {
             Payload::Http(request)
                 if self.ingress.is_some() && self.is_ingress_controller(place) =>
@@ -384,6 +386,11 @@ impl Environment for Hosts<'_> {
             }
             (other, _) => other,
         }
+    }
+
+    fn take_routing(&mut self, place: &Place) -> Option<network::Routing> {
+        let routing = self.ingress.as_mut()?.take_routing();
+        routing.filter(|_| self.is_ingress_controller(place))
     }
 
     fn next_upstream(

@@ -28,6 +28,13 @@ impl DaemonSetSync<'_> {
     pub(super) fn roll(&mut self) {
         let should_run = self.nodes.iter().filter(|(_, eligibility)| eligibility.should_run);
         let nodes: Vec<Str> = should_run.map(|(node, _)| node.metadata.name.clone()).collect();
+
+        let has_current = |node: &&Str| {
+            self.by_node.get(*node).is_some_and(|pods| pods.iter().any(|pod| self.is_current(pod)))
+        };
+        let updated = nodes.iter().filter(has_current).count();
+        self.plan.counted(client::Counted::UpdatedPods, nodes.len(), updated);
+
         let (surge, unavailable) = fenceposts(self.set, nodes.len() as i64);
         if surge == 0 { self.replace(&nodes, unavailable) } else { self.surge(&nodes, surge) }
     }

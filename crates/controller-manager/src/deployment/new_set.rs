@@ -31,6 +31,9 @@ impl Rollout<'_> {
         self.new = index.map(|index| sets.remove(index));
         self.old = sets;
 
+        let updated = self.new.as_ref().map_or(0, super::replicas);
+        self.plan.counted(client::Counted::UpdatedReplicas, self.desired_replicas(), updated);
+
         if self.new.is_some() {
             self.refresh_new();
         } else if create {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use api::batch::v1::Job;
 use api::core::v1::{Container, EnvVar, EnvVarSource, ObjectFieldSelector, Pod, PodTemplateSpec};
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Str, lit};
-use client::{EventSpec, Write};
+use client::{Counted, EventSpec, Write};
 
 use super::indexes::{INDEX, index_of};
 use super::{BURST_MAX, Sync, TRACKING, backoff, claimed, condition, is_indexed, is_suspended};
@@ -88,6 +88,10 @@ impl Sync<'_> {
             (_, None) => parallelism(job),
             (_, Some(completions)) => (completions - self.succeeded).clamp(0, parallelism(job)),
         };
+        self.plan.counted(Counted::Pods, desired, self.active_count);
+        if let Some(completions) = job.spec.completions {
+            self.plan.counted(Counted::Completions, completions, self.succeeded);
+        }
 
         let surplus = usize::try_from(self.active_count - desired).unwrap_or(0);
         let mut to_delete = self.surplus(surplus);

@@ -35,6 +35,10 @@ impl StatefulSetSync<'_> {
 
     /// Replaces outdated Pods, up to maxUnavailable at a time.
     pub(super) fn roll(&mut self) {
+        let outdated = self.replicas.values().filter(|pod| self.is_outdated(pod)).count();
+        let count = self.replicas.len();
+        self.plan.counted(client::Counted::UpdatedPods, count, count - outdated);
+
         let partition = self.partition();
         let max = self.unavailable_max();
         let replicas: Vec<(i32, &Pod)> =

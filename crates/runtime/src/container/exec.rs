@@ -19,6 +19,17 @@ pub struct ExecIo {
 }
 
 impl Container {
+    /// Returns whether a network call in flight comes from a command that a user runs with `exec`.
+    pub fn is_exec_call(&self, id: u64) -> bool {
+        let Some(table) = self.process_table.as_ref().filter(|table| !table.streams.is_empty())
+        else {
+            return false;
+        };
+        let commands: Vec<u32> = table.streams.iter().map(|(pid, _)| *pid).collect();
+        let call = table.calls.iter().find(|(call, ..)| *call == id);
+        call.is_some_and(|(_, ask, _)| table.processes.is_attended_below(*ask, &commands))
+    }
+
     /// Runs a command in the container, sending its output to `stream`.
     pub fn exec(&mut self, words: &[Str], stream: u32, io: ExecIo, more: Env, host: &mut Host<'_>) {
         let set = self.set.clone();

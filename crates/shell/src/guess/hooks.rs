@@ -17,6 +17,16 @@ impl Processes {
         }
     }
 
+    /// Returns whether the process that waits for the host command `id` descends from one of `roots`,
+    /// and a user reads its output.
+    pub fn is_attended_below(&self, id: u64, roots: &[u32]) -> bool {
+        let waiter = self.list.iter().find(|process| process.wait == Wait::Host(id));
+        let mut ancestors = std::iter::successors(waiter, |child| {
+            self.list.iter().find(|process| process.pid == child.parent && process.pid != child.pid)
+        });
+        ancestors.any(|process| roots.contains(&process.pid) && !process.guesses.is_unattended)
+    }
+
     /// Notes what the result of the host command `id` rests on. Call it before [`Processes::answer`].
     pub fn note_basis(&mut self, id: u64, basis: Basis) {
         if let Some(process) = self.list.iter_mut().find(|process| process.wait == Wait::Host(id)) {

@@ -24,6 +24,7 @@ use base::Str;
 
 use super::plugins::Plugin;
 use crate::errors::Refusal;
+use crate::stages::Stage;
 use crate::{ApiServer, Write};
 
 pub(crate) use attributes::{Attributes, Operation};
@@ -109,8 +110,13 @@ impl ApiServer {
         write: &mut Write,
         mut request: Attributes,
     ) -> Result<Option<Object>, Refusal> {
-        self.mutate_dynamically(write, &mut request, &|_, _, _| Ok(()))?;
-        self.validate_dynamically(write, &request)?;
+        let mutated = self.mutate_dynamically(write, &mut request, &|_, _, _| Ok(()));
+        self.report(|report| report.note(Stage::MutatingAdmission, &mutated));
+        mutated?;
+
+        let validated = self.validate_dynamically(write, &request);
+        self.report(|report| report.note(Stage::ValidatingAdmission, &validated));
+        validated?;
         Ok(request.object)
     }
 }
