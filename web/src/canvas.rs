@@ -8,10 +8,12 @@ mod export;
 mod focus;
 mod handles;
 mod highlight;
+mod links;
 mod map;
 mod map_guide;
 mod options;
 mod overflow;
+mod playback;
 mod scale;
 mod spotlight;
 mod table;
@@ -21,7 +23,7 @@ mod zoom;
 use std::rc::Rc;
 
 use diagram::diagrams::{TOP, application};
-use diagram::{BATCH_FROM, Board, Scene, Size, whole};
+use diagram::{BATCH_FROM, Board, LinkTarget, Scene, Size, whole};
 use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
 use wasm_bindgen::JsCast;
@@ -46,6 +48,7 @@ use handles::Handles;
 use highlight::HopHighlight;
 use map::use_map;
 use options::Options;
+use playback::use_playback;
 pub use scale::drawn;
 use scale::{LastScale, Scaled, is_projected};
 use spotlight::Spotlight;
@@ -153,6 +156,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     );
     let larger = use_zoom(frame.clone(), props.view);
     let (scene, zoom) = (drawn.scene.clone(), drawn.scale * larger.times);
+    let playback = use_playback(scene.decision);
     let high = (scene.h - TOP).max(0.0);
     let overflows = !scene.fits(*size, zoom);
     map::use_retry(&map, is_map);
@@ -169,10 +173,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let select = {
         let bus = bus.clone();
         Callback::from(move |key: Key| {
-            bus.act.emit(match is_map && map::is_tray(&key) {
-                true => Action::Stage(StageAction::Focus(View::Application, key)),
-                false => Action::Select(Some(key)),
-            })
+            bus.act.emit(Action::Stage(match is_map && map::is_tray(&key) {
+                true => StageAction::Focus(View::Application, key),
+                false => StageAction::Click(key),
+            }))
         })
     };
     let onkeydown = {
@@ -215,7 +219,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     // Large diagrams skip fade-ins, which would blur together and need a compositor
                     // layer each.
                     <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("batched"),
-                        drawn.slides.then_some("slides"))}
+                        drawn.slides.then_some("slides"), playback)}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
                             run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::Stage(StageAction::OpenDiagram)))} />
@@ -283,6 +287,11 @@ pub fn use_size(frame: NodeRef, as_table: bool) -> UseStateHandle<Size> {
 
 fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, zoom: &Zoom) {
     let Some(key) = shortcut_for(event) else { return };
+    if let Some(target) = link_for(key, props) {
+        event.prevent_default();
+        return deferred::run(|| links::follow(&target, bus)).unwrap_or_default();
+    }
+
     // Leave Escape to the global handler, which returns to the bookmark or exits Present mode.
     if matches!(key, Shortcut::Close) && (props.presenting || props.selected.is_none()) {
         return;
@@ -317,6 +326,9 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         }),
         Shortcut::Close => return bus.act.emit(Action::Select(None)),
         Shortcut::Inspect => {
+            if let Some(key) = selected.filter(|key| View::opening(key).is_some()) {
+                return bus.act.emit(Action::Stage(StageAction::Click(key.into())));
+            }
             if selected.is_some() {
                 bus.act.emit(Action::Side(SideAction::Tab(SideTab::Inspector)));
             }
@@ -363,6 +375,19 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
     };
     if let Some(key) = to.and_then(|figure| figure.key()) {
         bus.act.emit(Action::Select(Some(key.to_owned())));
+    }
+}
+
+/// Returns the link that a key follows in a component's diagram, while nothing in it is selected.
+fn link_for(key: Shortcut, props: &CanvasProps) -> Option<LinkTarget> {
+    if !props.view.is_inside() || props.selected.is_some() || props.stop.is_some() {
+        return None;
+    }
+    match key {
+        Shortcut::Go(Move::Left) => Some(LinkTarget::Previous),
+        Shortcut::Go(Move::Right) => Some(LinkTarget::Next),
+        Shortcut::Close => Some(LinkTarget::Diagram(View::Cluster, None)),
+        _ => None,
     }
 }
 

@@ -61,3 +61,21 @@ lane-failed = { $count ->
    *[other] { $count } fehlgeschlagene Anfragen
 }
 lane-controller = Controller
+
+# The frame around an opened component.
+inside-back = Zurück zum Cluster
+inside-control-plane = Control Plane
+inside-short-controllers = Controller
+inside-short-cloud = Cloud
+inside-open = Öffnen: { $title }
+inside-open-on-node = Öffnen: { $title } auf { $node }
+inside-more-nodes = { $count ->
+    [one] +1 Node
+   *[other] +{ $count } Nodes
+}
+inside-choose-node = Anderen Node wählen
+inside-previous = Vorherige Entscheidung
+inside-next = Nächste Entscheidung
+inside-unplug = Ausstecken
+inside-plug = Einstecken
+inside-preview = Vorschau

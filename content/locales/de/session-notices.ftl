@@ -63,3 +63,6 @@ lesson-editor-different-lesson = Diese Datei beschreibt eine andere Lektion oder
 
 lesson-rebuilt = Eine frühere Änderung machte diesen Schritt unlösbar. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.
 lesson-skipped-rebuilt = Schritt { $number } übersprungen. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.
+notice-no-previous-decision = Der Verlauf enthält keine frühere Entscheidung dieser Komponente.
+notice-no-next-decision = Die Komponente trifft in den nächsten zwei Minuten keine weitere Entscheidung.
+notice-decision-out-of-reach = Diese Entscheidung ist nicht mehr im Verlauf enthalten.

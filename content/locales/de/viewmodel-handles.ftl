@@ -31,3 +31,5 @@ handle-paused = Ein pausiertes Deployment lässt sich nicht zurückrollen. Setze
 handle-add-probe = Readiness-Probe auf einem Port von { $container } hinzufügen
 handle-remove-probe = Readiness-Probe von { $container } entfernen
 object-status-deleted = Gelöscht
+handle-unplug = { $name } ausstecken, was den Prozess stoppt
+handle-plug = { $name } einstecken

@@ -100,6 +100,7 @@ web-inspector-verdicts = Scheduling-Ergebnis für jeden Node
 web-inspector-causes = Ursachen, neueste zuerst
 web-inspector-fixes = Lösungsvorschläge
 web-inspector-written = Wer diesen Wert gesetzt hat, und warum
+web-inspector-scheduling = Entscheidung des Schedulers zeigen
 web-inspector-find-cause = Ursache finden
 web-inspector-go-to-time = Zu diesem Zeitpunkt springen
 web-run-hint = Im Terminal ausführen

@@ -59,6 +59,8 @@ web-compare-removed = Nur rechts
 web-compare-changed = Geändert
 web-compare-same = Zu diesem Zeitpunkt unterscheiden sich die Zweige nicht.
 
+web-follow-refusal = Stufe zeigen
+web-follow-path = Pfad zeigen
 web-follow-hint = Uhr anhalten und Schritt für Schritt verfolgen
 web-follow = Verfolgen
 web-follow-last = Letzte Änderung verfolgen

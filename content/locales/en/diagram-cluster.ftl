@@ -61,3 +61,21 @@ lane-failed = { $count ->
    *[other] { $count } failed requests
 }
 lane-controller = controller
+
+# The frame around an opened component.
+inside-back = Back to the cluster
+inside-control-plane = control plane
+inside-short-controllers = Controllers
+inside-short-cloud = Cloud
+inside-open = Open: { $title }
+inside-open-on-node = Open: { $title } on { $node }
+inside-more-nodes = { $count ->
+    [one] +1 node
+   *[other] +{ $count } nodes
+}
+inside-choose-node = Choose another node
+inside-previous = Previous decision
+inside-next = Next decision
+inside-unplug = Unplug
+inside-plug = Plug in
+inside-preview = Preview

@@ -63,3 +63,6 @@ lesson-editor-different-lesson = This file describes a different lesson or clust
 
 lesson-rebuilt = An earlier change made this step unsolvable, so the cluster was rebuilt from the lesson's solutions.
 lesson-skipped-rebuilt = Skipped step { $number }. The cluster was rebuilt from the lesson's solutions.
+notice-no-previous-decision = This run's history has no earlier decision of this component.
+notice-no-next-decision = The component makes no further decision in the next two minutes.
+notice-decision-out-of-reach = That decision is no longer in the run's history.

@@ -41,6 +41,7 @@ follow-step-request-scale = { $replicas ->
    *[other] { $actor } asks the API server to scale { $kind } { $name } to { $replicas } replicas.
 }
 follow-step-request-update = { $actor } asks the API server to update { $kind } { $name }.
+follow-step-stages = The API server authenticates, authorizes, admits and validates the request.
 follow-step-stored = The API server validates the change, and etcd stores it as revision { $revision }.
 follow-step-revision = revision { $revision }
 follow-step-watch = The API server notifies everything that watches { $kinds }. { $actor } reacts.

@@ -31,3 +31,5 @@ handle-paused = A paused Deployment can't be rolled back. Resume it first.
 handle-add-probe = Add a readiness probe on a port of { $container }
 handle-remove-probe = Remove the readiness probe of { $container }
 object-status-deleted = Deleted
+handle-unplug = Unplug { $name }, which stops its process
+handle-plug = Plug in { $name }

@@ -100,6 +100,7 @@ web-inspector-verdicts = Scheduling result for each node
 web-inspector-causes = Causes, newest first
 web-inspector-fixes = Suggested fixes
 web-inspector-written = Who set this value, and why
+web-inspector-scheduling = Show the scheduler's decision
 web-inspector-find-cause = Find root cause
 web-inspector-go-to-time = Go to this time
 web-run-hint = Run in the terminal

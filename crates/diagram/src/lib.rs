@@ -6,7 +6,7 @@
 //! Kubernetes objects.
 //!
 //! Lengths are in CSS pixels before [`fill`] enlarges a scene, and text is at least 12 pixels high.
-//! The classes are defined in `web/styles/stage.css` and `shapes.css`.
+//! The classes are defined in `web/styles/stage.css`, `shapes.css` and `inside.css`.
 
 mod area;
 mod batch;
@@ -33,7 +33,7 @@ pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use painter::{Class, Painter, Run, Shape};
 pub use scale::{PROJECTED_SCALE, at_scale, fill, scale_for};
-pub use scene::{Figure, Folding, Part, PlacedKnob, Scene, Size, Way, along};
+pub use scene::{Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, Size, Way, along};
 pub use shapes::{Knob, pod_status};
 pub use svg::{STYLE, markup, svg};
 pub use symptoms::symptoms_only;
@@ -44,5 +44,9 @@ i18n::catalog!(
     "diagram-application",
     "diagram-labels",
     "diagram-cluster",
+    "diagram-inside-api",
+    "diagram-inside-controllers",
+    "diagram-inside-pods",
+    "diagram-inside-requests",
     "diagram-workloads"
 );

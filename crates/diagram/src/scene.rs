@@ -1,19 +1,22 @@
 //! A laid-out diagram: figures for items, background shapes, and the routes between items.
 
 mod buttons;
+mod links;
 mod measure;
+mod reveal;
 mod routes;
 mod text_fit;
 
 use std::rc::Rc;
 
 use base::BTreeMap;
-use protocol::{Item, Overflow};
+use protocol::{DecisionId, Item, Overflow};
 
 use crate::area::Area;
 use crate::cells::Cells;
 use crate::diagrams::TOP;
 use crate::painter::{Class, Painter, Shape};
+pub use links::{Link, LinkTarget};
 pub use measure::PlacedKnob;
 pub use routes::along;
 
@@ -98,6 +101,10 @@ pub struct Scene {
     pub cells: Option<Rc<Cells>>,
     /// How much detail was given up for lack of space.
     pub folding: Folding,
+    /// The areas that lead to another diagram or decision.
+    pub links: Vec<Link>,
+    /// The decision that is drawn. The page plays its steps when it changes.
+    pub decision: Option<DecisionId>,
     pub(crate) name_area: Option<Area>,
     painter: Painter,
     /// The boxes that hide pulses, as left, top, right and bottom.

@@ -5,6 +5,7 @@ mod cards;
 mod controls;
 mod labels;
 mod pods;
+mod steel;
 mod time;
 mod wires;
 
@@ -12,9 +13,10 @@ use protocol::StatusIcon;
 
 pub use boxes::{Look, PANEL_RADIUS, REGION_RADIUS};
 pub use cards::Card;
-pub use controls::{CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob};
+pub use controls::{CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob, small_button_width};
 pub use labels::Heading;
 pub use pods::{PillStyle, is_muted, pill_width, pod_status, short_status};
+pub use steel::{Badge, Steel};
 
 use crate::marks::mark_name;
 use crate::painter::{Painter, n};

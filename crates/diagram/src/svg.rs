@@ -16,6 +16,7 @@ pub const STYLE: &str = concat!(
     include_str!("../../../web/styles/tokens.css"),
     include_str!("../../../web/styles/stage.css"),
     include_str!("../../../web/styles/shapes.css"),
+    include_str!("../../../web/styles/inside.css"),
     include_str!("../../../web/styles/map.css")
 );
 

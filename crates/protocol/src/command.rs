@@ -157,6 +157,8 @@ pub enum Command {
     Browser(BrowserCommand),
     /// Controls Follow, which steps through the effects of a change or request.
     Follow(FollowCommand),
+    /// Steps through the decisions of the open component.
+    Decision(crate::DecisionCommand),
     /// Navigates the run's history and branches.
     Time(TimeCommand),
     /// Creates a share link for the cluster.

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Key, Micros, Tone};
+use crate::{DecisionId, Key, Micros, Tone, View};
 
 /// Commands that start, navigate and end Follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -12,6 +12,8 @@ pub enum FollowCommand {
     Change(Option<u32>),
     /// Follows the request with this trace ID.
     Request(u32),
+    /// Shows one decision in its diagram, without moving the timeline.
+    Decision(DecisionId),
     /// Goes to a 0-based step. Going past the last step resumes the clock.
     Go(u32),
     /// Ends Follow and resumes the clock.
@@ -33,6 +35,17 @@ pub struct Stop {
     pub tone: Tone,
     /// The object that the step is about.
     pub about: Option<Key>,
+    /// The component that the step enters. With `None`, it's shown in the Cluster diagram.
+    pub inside: Option<StopInside>,
+}
+
+/// Where a step of Follow is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StopInside {
+    /// The diagram.
+    pub view: View,
+    /// The write that the step is about, or 0 for a network request.
+    pub revision: i64,
 }
 
 /// The change or request being followed.

@@ -7,7 +7,9 @@ use base::words::shell_quote;
 use i18n::t;
 use serde::{Deserialize, Serialize};
 
-/// A control that runs one kubectl command.
+use crate::Fault;
+
+/// A control that runs one command, or injects a fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Handle {
     /// What the handle changes.
@@ -18,10 +20,23 @@ pub struct Handle {
     pub label: String,
     /// The namespace of the object. Empty for cluster-scoped objects.
     pub namespace: String,
-    /// The arguments of kubectl, unquoted. [`Handle::INPUT`] marks where a field's text goes.
+    /// The program to run.
+    pub program: Program,
+    /// The program's arguments, unquoted. [`Handle::INPUT`] marks where a field's text goes.
     pub words: Vec<String>,
     /// What activating the handle does.
     pub effect: Effect,
+}
+
+/// The program that a handle runs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Program {
+    /// kubectl.
+    Kubectl,
+    /// kubectl, with this text on its standard input. It can contain [`Handle::INPUT`].
+    KubectlReading(String),
+    /// curl, from outside the cluster.
+    Curl,
 }
 
 /// What a handle changes. A stepper has one handle for each direction.
@@ -57,6 +72,18 @@ pub enum HandleKind {
     AddBinding,
     RemoveBinding,
     Cordon,
+    /// Stops a component, or cuts a connection.
+    Unplug,
+    Plug,
+    /// A switch that powers a node or an etcd member.
+    Power,
+    Crash,
+    Send,
+    User,
+    Url,
+    ServiceType,
+    /// A slider.
+    Amount,
 }
 
 /// The direction of a stepper's handle.
@@ -79,8 +106,26 @@ pub enum Effect {
         /// What the text may be, and how it's written into the command.
         syntax: Syntax,
     },
+    /// Is a slider, whose position becomes part of the command. Dragging it previews the result.
+    Slide {
+        /// The positions, from left to right.
+        notches: Vec<Notch>,
+        /// The index of the current position.
+        at: usize,
+    },
+    /// Injects or repairs a fault, instead of running a command.
+    Fault(Fault),
     /// Does nothing, and says why.
     Disabled(String),
+}
+
+/// One position of a slider.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Notch {
+    /// The text that replaces [`Handle::INPUT`]: `1500m`.
+    pub value: String,
+    /// The text for a screen reader: `1.5 CPU`.
+    pub label: String,
 }
 
 /// The syntax of a handle's text field.
@@ -109,9 +154,25 @@ impl Handle {
             target: String::new(),
             label,
             namespace: namespace.into(),
+            program: Program::Kubectl,
             words: words.iter().map(|word| (*word).to_owned()).collect(),
             effect: Effect::Run,
         }
+    }
+
+    /// Creates a handle that injects or repairs a fault. Its preview is its label.
+    pub fn fault(kind: HandleKind, label: String, fault: Fault) -> Handle {
+        Handle { effect: Effect::Fault(fault), ..Handle::new(kind, label, "", &[]) }
+    }
+
+    /// Makes the handle run another program, or feed kubectl a manifest.
+    pub fn running(self, program: Program) -> Handle {
+        Handle { program, ..self }
+    }
+
+    /// Makes the handle a slider that is at the notch with this index.
+    pub fn sliding(self, notches: Vec<Notch>, at: usize) -> Handle {
+        Handle { effect: Effect::Slide { notches, at }, ..self }
     }
 
     /// Sets the label, key or container that the handle is about.
@@ -134,12 +195,14 @@ impl Handle {
 
     /// Returns the command line, or a message that says why there is none.
     ///
-    /// `input` is the text of the handle's field. `context_namespace` is the terminal's default
+    /// `input` is the text of the handle's field, or the value of a notch. `context_namespace` is the terminal's default
     /// namespace: the command names the object's namespace only if it's another.
     pub fn command(&self, input: &str, context_namespace: &str) -> Result<String, String> {
         let input = match &self.effect {
             Effect::Run => String::new(),
             Effect::Edit { syntax, .. } => syntax.encode(input)?,
+            Effect::Slide { .. } => word(input)?.to_owned(),
+            Effect::Fault(_) => return Err(self.label.clone()),
             Effect::Disabled(reason) => return Err(reason.clone()),
         };
 
@@ -151,7 +214,13 @@ impl Handle {
             let end = self.words.iter().position(|word| word == "--").unwrap_or(words.len());
             words.insert(end, format!("-n {}", shell_word(&self.namespace)));
         }
-        Ok(format!("kubectl {}", words.join(" ")))
+
+        let arguments = words.join(" ");
+        Ok(match &self.program {
+            Program::Kubectl => format!("kubectl {arguments}"),
+            Program::KubectlReading(text) => format!("echo {} | kubectl {arguments}", fill(text)),
+            Program::Curl => format!("curl {arguments}"),
+        })
     }
 }
 

@@ -13,6 +13,7 @@ mod browser;
 mod class;
 mod command;
 mod course;
+mod decision;
 mod editor;
 mod exam;
 mod example;
@@ -46,6 +47,7 @@ pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{Assigned, AssignmentOutline, ClassCommand, ClassLink, ClassMessage, Locks};
 pub use command::{Clock, Command, Fault, Start, Subscription};
 pub use course::{Course, FROM, FetchRequest, FetchResult, RemoteFile};
+pub use decision::{DecisionCommand, DecisionId};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
 pub use exam::{
     CheckResult, EXAM_DOMAINS, EXAM_PASS_PERCENT, Exam, ExamResults, ExamTask, TaskResult,
@@ -56,12 +58,12 @@ pub use files::{
     Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
     ShownFile, StoredFiles,
 };
-pub use follow::{FollowCommand, FollowState, Stop};
+pub use follow::{FollowCommand, FollowState, Stop, StopInside};
 pub use grades::{
     ClassReport, Graded, HelpUsed, StepResult, Stopped, StudentTotal, TranscriptEntry,
 };
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
-pub use handle::{Effect, Handle, HandleKind, Step, Syntax, json_string};
+pub use handle::{Effect, Handle, HandleKind, Notch, Program, Step, Syntax, json_string};
 pub use inspect::{
     Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,
 };

@@ -236,6 +236,14 @@ pub enum Message {
         /// The ID of the request's trace.
         number: u32,
     },
+    /// A terminal command led to a decision that a diagram explains: a refusal by the API server, or a
+    /// request from a container.
+    Decided {
+        /// The ID of the terminal command.
+        line: u32,
+        /// The decision.
+        decision: crate::DecisionId,
+    },
     /// The state of Follow, sent at each step. `None` when Follow ends and the clock resumes.
     Follow(Option<Box<FollowState>>),
     /// A message about history and branches.

@@ -11,6 +11,7 @@ pub mod cronjob;
 pub mod daemonset;
 pub mod deployment;
 pub mod ingress;
+pub mod inside;
 pub mod job;
 pub mod labels;
 pub mod namespace;
@@ -96,6 +97,16 @@ pub enum Model {
     Grant(rbac::Grant),
     // The application map.
     Application(application::MapItem),
+    // The insides of components.
+    Frame(Box<inside::Frame>),
+    ApiServer(Box<inside::api_server::Part>),
+    Etcd(Box<inside::etcd::Part>),
+    Controllers(Box<inside::controllers::Part>),
+    Scheduler(Box<inside::scheduler::Part>),
+    Cloud(Box<inside::cloud::Part>),
+    Kubelet(Box<inside::kubelet::Part>),
+    KubeProxy(Box<inside::kube_proxy::Part>),
+    RequestPath(Box<inside::request_path::Part>),
 }
 
 /// Objects that a diagram counts but doesn't draw. Shown as a "+N more" button.

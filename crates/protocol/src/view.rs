@@ -3,7 +3,7 @@
 use i18n::{Message, msg};
 use serde::{Deserialize, Serialize};
 
-use crate::{Example, StatusIcon};
+use crate::{Example, Key, StatusIcon};
 
 /// A diagram. Each has an entry in [`ROWS`], a module in `viewmodel` that turns cluster state into
 /// items, and a layout in `diagram`.
@@ -46,6 +46,22 @@ pub enum View {
     Rbac,
     /// The Application map: all workloads, and the calls between them.
     Application,
+    /// The API server: the stages of one request.
+    ApiServer,
+    /// etcd: the latest revisions, and the members that stored one.
+    Etcd,
+    /// The controller manager: one reconcile of one controller.
+    Controllers,
+    /// The scheduler: the filters and scores of one scheduling cycle.
+    Scheduler,
+    /// The cloud controller manager, between the API server and the provider.
+    Cloud,
+    /// A kubelet: the steps that start a Pod, and its probes.
+    Kubelet,
+    /// kube-proxy: the iptables rules that one connection passed.
+    KubeProxy,
+    /// The hops of one network request.
+    RequestPath,
 }
 
 /// The static description of a diagram.
@@ -64,7 +80,7 @@ pub struct Row {
 }
 
 /// All diagrams in course order.
-pub static ROWS: [Row; 21] = [
+pub static ROWS: [Row; 29] = [
     row(
         View::Cluster,
         "cluster",
@@ -214,6 +230,62 @@ pub static ROWS: [Row; 21] = [
             msg!("view-application-empty"),
         ],
     ),
+    row(
+        View::ApiServer,
+        "inside-apiserver",
+        [
+            msg!("view-api-server-title"),
+            msg!("view-api-server-question"),
+            msg!("view-inside-empty"),
+        ],
+    ),
+    row(
+        View::Etcd,
+        "inside-etcd",
+        [msg!("view-etcd-title"), msg!("view-etcd-question"), msg!("view-inside-empty")],
+    ),
+    row(
+        View::Controllers,
+        "inside-controllers",
+        [
+            msg!("view-controllers-title"),
+            msg!("view-controllers-question"),
+            msg!("view-inside-empty"),
+        ],
+    ),
+    row(
+        View::Scheduler,
+        "inside-scheduler",
+        [msg!("view-scheduler-title"), msg!("view-scheduler-question"), msg!("view-inside-empty")],
+    ),
+    row(
+        View::Cloud,
+        "inside-cloud",
+        [msg!("view-cloud-title"), msg!("view-cloud-question"), msg!("view-inside-empty")],
+    ),
+    row(
+        View::Kubelet,
+        "inside-kubelet",
+        [msg!("view-kubelet-title"), msg!("view-kubelet-question"), msg!("view-inside-empty")],
+    ),
+    row(
+        View::KubeProxy,
+        "inside-kube-proxy",
+        [
+            msg!("view-kube-proxy-title"),
+            msg!("view-kube-proxy-question"),
+            msg!("view-inside-empty"),
+        ],
+    ),
+    row(
+        View::RequestPath,
+        "request-path",
+        [
+            msg!("view-request-path-title"),
+            msg!("view-request-path-question"),
+            msg!("view-inside-empty"),
+        ],
+    ),
 ];
 
 const fn row(view: View, name: &'static str, [title, asks, empty]: [Message; 3]) -> Row {
@@ -231,6 +303,32 @@ impl View {
     pub fn named(name: &str) -> Option<View> {
         let name = if name == "architecture" { "cluster" } else { name };
         ROWS.iter().find(|row| row.name == name).map(|row| row.view)
+    }
+
+    /// Returns whether the diagram shows one decision of a component, or one request.
+    pub fn is_inside(self) -> bool {
+        self >= View::ApiServer
+    }
+
+    /// Returns the diagram that opens a component, and the node that the component runs on.
+    pub fn opening(key: &str) -> Option<(View, Option<Key>)> {
+        let mut parts = key.strip_prefix("part/")?.split('/');
+        let view = match parts.next()? {
+            "kube-apiserver" => View::ApiServer,
+            "kube-controller-manager" => View::Controllers,
+            "kube-scheduler" => View::Scheduler,
+            "cloud-controller-manager" => View::Cloud,
+            "kubelet" => View::Kubelet,
+            "kube-proxy" => View::KubeProxy,
+            name if name.starts_with("etcd") && !name.contains('#') => View::Etcd,
+            _ => return None,
+        };
+
+        // A `#` suffix marks something inside the component.
+        match parts.next() {
+            Some(node) if node.contains('#') => None,
+            node => Some((view, node.map(|node| format!("node/{node}")))),
+        }
     }
 
     /// Returns the diagram that shows an object best, based on the kind in its key.
@@ -300,6 +398,16 @@ mod tests {
         }
         assert_eq!(View::named("architecture"), Some(View::Cluster));
         assert_eq!(View::named("deployment-tree"), None);
+    }
+
+    #[test]
+    fn a_component_opens_its_diagram() {
+        assert_eq!(View::opening("part/etcd-2"), Some((View::Etcd, None)));
+        let node = Some("node/node-1".to_owned());
+        assert_eq!(View::opening("part/kubelet/node-1"), Some((View::Kubelet, node)));
+        assert_eq!(View::opening("part/kubelet/node-1#probes"), None);
+        assert_eq!(View::opening("part/kube-scheduler#filter"), None);
+        assert_eq!(View::opening("pod/default/etcd"), None);
     }
 
     #[test]

@@ -3,8 +3,9 @@
 //! `cargo run --package session --example drawings -- OUT.html SOURCE [STEP…]`
 //!
 //! `SOURCE` is the name of a file in `content/examples`, or the path of a scenario. The steps run in
-//! order: `5s` lets time pass, `@service` or `@service=KEY` shows another diagram, and anything else
-//! is a command for the terminal.
+//! order: `5s` lets time pass, `@service` or `@service=KEY` shows another diagram, `<` and `>` go to a
+//! component's previous and next decision, `unplug=KEY` and `off=KEY` stop a component and a node, and
+//! anything else is a command for the terminal.
 
 // The tests use more of these modules.
 #![allow(dead_code)]
@@ -21,7 +22,7 @@ use diagram::STYLE;
 use diagram::diagrams::TOP;
 use page::Page;
 use panes::PANES;
-use protocol::{Subscription, View};
+use protocol::{Command, DecisionCommand, Fault, Subscription, View};
 
 const USAGE: &str = "usage: drawings OUT.html SOURCE [STEP…]";
 const FONT: &str = "node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2";
@@ -40,6 +41,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         if let Some(seconds) = step.strip_suffix('s').and_then(|number| number.parse::<f64>().ok())
         {
             page.pass((seconds * 1e3) as u64);
+        } else if let Some(command) = command_of(&step) {
+            page.send(command);
+            page.pass(1);
         } else if let Some(shown) = step.strip_prefix('@') {
             let (name, focus) =
                 shown.split_once('=').map_or((shown, None), |(name, key)| (name, Some(key)));
@@ -74,4 +78,15 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     println!("Summary: {}", board.answer.text);
     Ok(std::fs::write(out, html)?)
+}
+
+/// Returns the page's command for a step, if it is one.
+fn command_of(step: &str) -> Option<Command> {
+    Some(match step.split_once('=').unwrap_or((step, "")) {
+        ("<", _) => Command::Decision(DecisionCommand::Previous),
+        (">", _) => Command::Decision(DecisionCommand::Next),
+        ("unplug", key) => Command::Fault(Fault::Unplug(key.into())),
+        ("off", key) => Command::Fault(Fault::NodeOff(key.into())),
+        _ => return None,
+    })
 }

@@ -69,6 +69,7 @@ impl Host {
             BrowserCommand::Refresh => {}
         }
         if is_real {
+            run.decisions.release(&mut run.views);
             // Run simulator events with the same timestamp first, as a replay of the log will.
             run.cluster.run_until(run.cluster.now());
             self.timer_lookahead = None;

@@ -14,7 +14,8 @@ use protocol::{
 use scenario::History;
 use viewmodel::{HistorySnapshot, Views, key_of, who};
 
-use crate::feed::{ClusterFacts, Feed, micros};
+use crate::decisions::{Decisions, Displayed};
+use crate::feed::{Feed, micros};
 use crate::run::Run;
 use crate::sliced_seek::SlicedSeek;
 use crate::why::shown;
@@ -33,6 +34,7 @@ pub struct Comparison {
     left: VecDeque<Entry>,
     feed: Feed,
     views: Views,
+    decisions: Decisions,
     /// The seek to the displayed time, while one is in progress.
     pub(crate) seek: Option<SlicedSeek>,
     /// When the branches diverged, and the request counts at that time.
@@ -60,6 +62,7 @@ impl Comparison {
             left,
             feed,
             views: comparison_views,
+            decisions: Decisions::default(),
             seek: None,
             parted,
             sent: None,
@@ -232,8 +235,11 @@ impl Host {
 
     /// Returns the pending updates of the comparison diagram.
     pub(crate) fn comparison_frame(&mut self) -> Vec<ViewFrame> {
-        let Some(comparison) = &mut self.comparison else { return Vec::new() };
-        comparison.views.frame(&ClusterFacts(&comparison.feed, &comparison.cluster)).0
+        let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) else {
+            return Vec::new();
+        };
+        let Comparison { cluster, feed, of, views, decisions, .. } = comparison;
+        decisions.frame(views, Displayed { cluster, feed, past: &run.past, branch: *of }).0
     }
 
     /// Makes the next frame contain the whole comparison diagram instead of only its changes.

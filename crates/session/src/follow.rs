@@ -5,13 +5,15 @@
 //! hops, and another is displayed and steps through them. The live cluster waits, then catches up
 //! with the displayed copy. Runs are deterministic, so all three agree.
 
+mod inside;
+
 use std::collections::VecDeque;
 
 use base::Duration;
 use cluster::{Cluster, Entry};
 use history::step;
 use i18n::t;
-use protocol::{FollowCommand, FollowState, Message, Stop};
+use protocol::{FollowCommand, FollowState, Message, Stop, View};
 use viewmodel::{ChangeTracker, Write};
 
 use crate::Host;
@@ -76,9 +78,16 @@ impl Host {
             }
             FollowCommand::Request(id) => {
                 self.end_follow(wall);
-                let story = self.requests.find(id).cloned();
-                self.following = story.map(|story| Following { story, before: None });
+                let (Some(run), Some(sent)) = (&mut self.run, self.requests.find(id)) else {
+                    return;
+                };
+                run.decisions.pin(&mut run.views, View::RequestPath, sent.path.clone());
+                self.following = Some(Following { story: sent.story.clone(), before: None });
                 self.hold(0);
+            }
+            FollowCommand::Decision(id) => {
+                self.end_follow(wall);
+                self.show_decision(id);
             }
             FollowCommand::Go(at) => {
                 let stops = self.following.as_ref().map_or(0, |now| now.story.stops.len());
@@ -130,6 +139,15 @@ impl Host {
                 run.show(before.clone(), log.clone(), until);
             }
             while at > 0 && !run.advance_to(until) {}
+
+            // Without its decision, a step stays in the Cluster diagram.
+            let stop = &mut following.story.stops[at];
+            run.decisions.release(&mut run.views);
+            match stop.inside.and_then(|inside| Some((inside.view, inside::decision(run, inside)?)))
+            {
+                Some((view, decision)) => run.decisions.pin(&mut run.views, view, decision),
+                None => stop.inside = None,
+            }
         }
         following.story.at = at as u32;
         self.out.push(Message::Follow(Some(Box::new(following.story.clone()))));
@@ -142,6 +160,7 @@ impl Host {
         let (Some(run), Some(following)) = (&mut self.run, self.following.take()) else { return };
         if following.before.is_some() {
             let at = run.cluster.now();
+            run.decisions.release(&mut run.views);
             run.back();
             run.cluster.run_until(at.max(run.cluster.now()));
         }

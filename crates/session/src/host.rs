@@ -198,6 +198,10 @@ impl Host {
             Command::Ack { seq } => self.in_flight &= seq != self.seq,
             Command::Subscribe(views) => {
                 if let Some(run) = &mut self.run {
+                    // Follow changes the diagram itself.
+                    if self.following.is_none() {
+                        run.decisions.resubscribe(&mut run.views, &self.views, &views);
+                    }
                     run.views.subscribe(&views);
                 }
                 self.views = views;
@@ -229,6 +233,7 @@ impl Host {
             Command::Translation(catalogs) => self.set_translation(&catalogs),
             Command::Browser(command) => self.browse(command),
             Command::Follow(command) => self.follow(command, wall),
+            Command::Decision(command) => self.decision(command, wall),
             Command::Time(command) => self.time(command, wall),
             Command::Link(command) => self.link(command),
             Command::Author(command) => self.author(command, wall),
@@ -241,6 +246,7 @@ impl Host {
     pub(crate) fn execute_input(&mut self, command: Command, wall: f64) {
         if input(&command).is_some() || matches!(command, Command::Lesson(_)) {
             self.end_follow(wall);
+            self.release_decision();
             self.timer_lookahead = None;
             if self.history_view.is_some() && self.try_read_only(&command, wall) {
                 return;

@@ -17,6 +17,7 @@ mod course_files;
 mod crash_record;
 #[cfg(test)]
 mod cron_job_tests;
+mod decisions;
 mod downloads;
 mod editor;
 #[cfg(test)]

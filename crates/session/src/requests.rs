@@ -2,9 +2,11 @@
 //! terminal.
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 use base::Instant;
 use cluster::Asked;
+use cluster::decisions::{Decision, NetworkRequest, Position, Report, Sort};
 use network::Trace;
 use protocol::{FollowState, Key, Message};
 
@@ -21,15 +23,25 @@ const TERMINAL: &str = "client/kubectl";
 /// The hops of recent requests, by trace ID.
 #[derive(Default)]
 pub struct RecentRequests {
-    kept: VecDeque<(u32, FollowState)>,
+    kept: VecDeque<(u32, SentRequest)>,
     /// The latest dry run.
-    preview: Option<FollowState>,
+    preview: Option<SentRequest>,
     sent: u32,
+}
+
+/// A request that Follow can step through.
+#[derive(Clone)]
+pub struct SentRequest {
+    /// Its hops.
+    pub story: FollowState,
+    /// Its path, for the diagram. A dry run is no decision of the cluster, so the page's own trace is
+    /// always used.
+    pub path: Arc<Decision>,
 }
 
 impl RecentRequests {
     /// Returns the hops of request `id`, if it is still stored.
-    pub fn find(&self, id: u32) -> Option<&FollowState> {
+    pub fn find(&self, id: u32) -> Option<&SentRequest> {
         let kept = self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story);
         kept.or(self.preview.as_ref().filter(|_| id == PREVIEW_ID))
     }
@@ -90,10 +102,26 @@ impl CommandContext<'_> {
     }
 
     /// Returns a request's steps for Follow.
-    fn story(&self, at: Instant, from: &Key, url: &str, trace: &Trace) -> FollowState {
+    fn story(&self, at: Instant, from: &Key, url: &str, trace: &Trace) -> SentRequest {
         let service = self.run.views.service_asked(trace).map(|key| format!("service/{key}"));
         let stops = viewmodel::of_request(at, from, url, service.as_ref(), trace);
-        FollowState { title: url.into(), stops, at: 0 }
+        let story = FollowState { title: url.into(), stops, at: 0 };
+
+        let sender = sender(from);
+        let outside = network::Origin::Outside(network::Ipv4Addr::UNSPECIFIED.into());
+        let request = NetworkRequest {
+            origin: self.run.cluster.origin(sender).unwrap_or(outside),
+            pod: sender.split_once('/').map(|(namespace, name)| api::Key::new(namespace, name)),
+            url: url.into(),
+            trace: trace.clone(),
+        };
+        let report = Report::NetworkRequest(Box::new(request));
+        let path = Decision {
+            position: Position::start_of(at),
+            sort: Sort::of_user_request(trace),
+            report,
+        };
+        SentRequest { story, path: Arc::new(path) }
     }
 
     /// Reports the trace of a request that a terminal command sent, and links it to that command.

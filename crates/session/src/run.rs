@@ -18,6 +18,7 @@ use viewmodel::{HistorySnapshot, Views};
 
 use crate::actions;
 use crate::branch::{BranchState, SuspendedCluster};
+use crate::decisions::{Decisions, Displayed};
 use crate::feed::{ClusterFacts, Feed};
 use crate::lesson_editor::LessonEditor;
 use crate::questions::QuestionThread;
@@ -48,6 +49,8 @@ pub struct Run {
     pub undone: Vec<BranchId>,
     /// The view model of the diagrams.
     pub views: Views,
+    /// What a component's diagram shows besides the latest decision.
+    pub(crate) decisions: Decisions,
     /// Running commands, by the cluster's shell session number.
     pub running_commands: BTreeMap<usize, OutputTarget>,
     /// The number of workloads that each running command has created so far.
@@ -329,6 +332,7 @@ impl Run {
             others: BTreeMap::new(),
             undone: Vec::new(),
             views: Views::default(),
+            decisions: Decisions::default(),
             running_commands: BTreeMap::new(),
             created_workloads: BTreeMap::new(),
             replay: VecDeque::new(),
@@ -386,9 +390,11 @@ impl Run {
         self.feed.turn(&mut self.cluster, &mut self.views, memory);
     }
 
-    /// Returns the pending diagram updates and event log lines.
-    pub fn frame(&mut self) -> (Vec<ViewFrame>, Vec<LogLine>) {
-        let (views, log) = self.views.frame(&ClusterFacts(&self.feed, &self.cluster));
+    /// Returns the pending diagram updates and event log lines. `branch` is the displayed one.
+    pub fn frame(&mut self, branch: BranchId) -> (Vec<ViewFrame>, Vec<LogLine>) {
+        let Run { cluster, feed, past, .. } = self;
+        let displayed = Displayed { cluster, feed, past, branch };
+        let (views, log) = self.decisions.frame(&mut self.views, displayed);
         self.unsent_log.extend(log);
         (views, std::mem::take(&mut self.unsent_log))
     }

@@ -69,6 +69,7 @@ impl CommandContext<'_> {
 
                 let session = self.run.cluster.sessions();
                 self.run.running_commands.insert(session, OutputTarget::Line(id));
+                self.run.decisions.skip_earlier(&self.run.cluster);
                 self.change(input, Some(id));
                 self.printed();
                 self.send_prompt();

@@ -186,6 +186,7 @@ impl Host {
     /// `ended`.
     fn announce_branch_change(&mut self, ended: Vec<u32>, wall: f64) {
         let played = self.history_view.take().is_some_and(|history_view| history_view.played);
+        self.release_decision();
         let Some(run) = &self.run else { return };
         self.playback.play(played || self.playback.playing(), wall, run.cluster.now());
         self.boots += 1;

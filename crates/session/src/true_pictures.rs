@@ -81,7 +81,9 @@ pub(crate) fn check_all(cluster: &Cluster, shown: &Subscription) -> Tally {
         true => shown.clone(),
         false => Subscription::new(view, None),
     };
-    let subscriptions: Vec<Subscription> = ROWS.iter().map(|row| subscribe(row.view)).collect();
+    // A component's diagram shows a past decision, which `tests/it/inside` compares with its outcome.
+    let views = ROWS.iter().map(|row| row.view).filter(|view| !view.is_inside());
+    let subscriptions: Vec<Subscription> = views.map(subscribe).collect();
 
     let api = Api::read(cluster);
     let mut tally = Tally::default();
@@ -95,7 +97,9 @@ pub(crate) fn check_all(cluster: &Cluster, shown: &Subscription) -> Tally {
 /// Checks one diagram of a cluster.
 pub(crate) fn check_board(cluster: &Cluster, view: View, board: &Board) -> Tally {
     let mut tally = Tally::default();
-    check_sizes(&Api::read(cluster), view, board, &[LARGE, SMALL], &mut tally);
+    if !view.is_inside() {
+        check_sizes(&Api::read(cluster), view, board, &[LARGE, SMALL], &mut tally);
+    }
     tally
 }
 

@@ -38,7 +38,7 @@ struct Template {
 
 /// Returns a diagram's example, unless it has been added or the user has objects to show.
 pub fn offer(view: View, world: &World) -> Option<Example> {
-    let template = template(view);
+    let template = template(view)?;
     if template.kinds.iter().any(|kind| has_users_object(world, kind)) {
         return None;
     }
@@ -67,10 +67,11 @@ pub fn offer(view: View, world: &World) -> Option<Example> {
 
 /// Returns whether an object is the main one of a diagram's example.
 pub fn is_example(view: View, subject: &Subject) -> bool {
-    subject_of(template(view).object).as_ref() == Some(subject)
+    template(view).and_then(|template| subject_of(template.object)).as_ref() == Some(subject)
 }
 
-fn template(view: View) -> Template {
+/// Returns a diagram's example. A component has none, because its handles make it decide something.
+fn template(view: View) -> Option<Template> {
     let shop = |object, kinds| Template {
         file: "service",
         description: msg!("example-service"),
@@ -78,7 +79,15 @@ fn template(view: View) -> Template {
         kinds,
     };
 
-    match view {
+    Some(match view {
+        View::ApiServer
+        | View::Etcd
+        | View::Controllers
+        | View::Scheduler
+        | View::Cloud
+        | View::Kubelet
+        | View::KubeProxy
+        | View::RequestPath => return None,
         View::Application | View::Cluster | View::AllNodes | View::NodeResources => {
             shop("deployment/orrery-examples/shop", &["Pod", "Deployment", "StatefulSet"])
         }
@@ -164,7 +173,7 @@ fn template(view: View) -> Template {
             object: "rolebinding/orrery-examples/monitor",
             kinds: &["RoleBinding", "ClusterRoleBinding"],
         },
-    }
+    })
 }
 
 /// Adds the steps that a manifest can't express, and the add-ons that the cluster lacks.

@@ -9,6 +9,7 @@ use i18n::t;
 use protocol::{Fact, Item, Key, Kind, State, StatusIcon};
 
 use crate::diagrams::Subject;
+use crate::diagrams::inside::CONTROLLER;
 use crate::status::pod_state;
 use crate::world::World;
 
@@ -50,12 +51,16 @@ pub fn reference(key: &str) -> Option<(&'static KindInfo, ObjectKey)> {
 pub const DEFINED: [(&str, &str); 3] =
     [("Gateway", "gateway"), ("GatewayClass", "gatewayclass"), ("HTTPRoute", "httproute")];
 
-/// Parses an item key of a built-in or supported custom kind.
+/// Parses an item key of a built-in or supported custom kind, or of a controller.
 pub fn subject_of(key: &str) -> Option<Subject> {
     if let Some((info, key)) = reference(key) {
         return Some(Subject { kind: info.kind, key });
     }
     let (singular, rest) = key.split('#').next()?.split_once('/')?;
+    if singular == "controller" && !rest.contains('/') {
+        return Some(Subject { kind: CONTROLLER, key: ObjectKey::new("", rest) });
+    }
+
     let (kind, _) = DEFINED.iter().find(|(_, known)| *known == singular)?;
     let (namespace, name) = rest.split_once('/')?;
     Some(Subject { kind, key: ObjectKey::new(namespace, name) })

@@ -41,6 +41,7 @@ mod words;
 mod world;
 mod write_markers;
 
+pub use diagrams::inside::{Cursor, DecisionSource};
 pub use examples::EXAMPLES_URL;
 pub use facts::{Assumption, Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};
@@ -64,6 +65,10 @@ i18n::catalog!(
     "viewmodel-config",
     "viewmodel-handles",
     "viewmodel-cluster",
+    "viewmodel-inside-api",
+    "viewmodel-inside-controllers",
+    "viewmodel-inside-pods",
+    "viewmodel-inside-requests",
     "viewmodel-examples",
     "viewmodel-inspector",
     "viewmodel-why",

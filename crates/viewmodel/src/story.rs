@@ -11,7 +11,7 @@ use api::{Kind as _, Object};
 use base::{BTreeMap, BTreeSet, Duration, Instant};
 use i18n::t;
 use network::{HopKind, Outcome, Response, Trace, Verdict};
-use protocol::{Key, StatusIcon, Stop, Tone};
+use protocol::{Key, StatusIcon, Stop, StopInside, Tone, View};
 
 use crate::changes::micros;
 use crate::inspect::causes::who;
@@ -139,17 +139,26 @@ impl ChangeTracker {
         true
     }
 
-    /// Adds the two steps of the first write: the API request, and its storage in etcd.
+    /// Adds the steps of the first write: the request, the API server's stages, and its storage in etcd.
     fn begin(&mut self, write: &Write, object: &Option<Object>) {
         let api = component_key("kube-apiserver", "");
         let from = sender(write, None).unwrap_or_else(|| "client/kubectl".into());
         let text = request_text(write, object.as_ref());
         let word = words::of_write(write, object.as_ref());
         self.stops.push(Stop { path: vec![from, api.clone()], word, ..stop(write, text) });
+
+        let text = t!("follow-step-stages").into();
+        self.stops.push(Stop { inside: inside(View::ApiServer, write), ..stop(write, text) });
+
         let text = t!("follow-step-stored", revision = write.revision);
         let word = t!("follow-step-revision", revision = write.revision);
         let path = vec![api, component_key("etcd", "")];
-        self.stops.push(Stop { path, word, ..stop(write, text) });
+        self.stops.push(Stop {
+            path,
+            word,
+            inside: inside(View::Etcd, write),
+            ..stop(write, text)
+        });
         self.root = Some((write.kind, write.key.clone(), write.revision));
     }
 
@@ -278,12 +287,14 @@ impl ChangeTracker {
             }
         };
         let from = sender(write, Some(node.as_str()).filter(|node| !node.is_empty()));
+        let component = from.as_deref().and_then(View::opening);
+        let inside = component.and_then(|(view, _)| inside(view, write));
         let path = from.into_iter().chain([component_key("kube-apiserver", "")]).collect();
         let word = match pod {
             None if self.pods.contains_key(&write.key) => t!("marker-removed", name),
             _ => words::of_write(write, object.as_ref()),
         };
-        Some((sort, Stop { path, word, tone, ..stop(write, text) }))
+        Some((sort, Stop { path, word, tone, inside, ..stop(write, text) }))
     }
 
     /// Returns the time of the last write caused by the command, capped at shortly after the last
@@ -329,6 +340,7 @@ impl ChangeTracker {
             path: Vec::new(),
             tone: if good { Tone::Write } else { Tone::Failed },
             about: Some(about),
+            inside: None,
         });
         self.stops
     }
@@ -342,7 +354,12 @@ fn stop(write: &Write, text: String) -> Stop {
         path: Vec::new(),
         tone: Tone::Write,
         about: Some(key_of(write.kind, &write.key)),
+        inside: None,
     }
+}
+
+fn inside(view: View, write: &Write) -> Option<StopInside> {
+    Some(StopInside { view, revision: write.revision })
 }
 
 /// Describes the API request behind a write that the command made directly.
@@ -381,7 +398,8 @@ pub fn of_request(
     };
     let hop = |text: String, path: Vec<Key>, tone: Tone| {
         let about = path.last().cloned().or_else(|| Some(from.clone()));
-        Stop { at: micros(at), text, word: String::new(), path, tone, about }
+        let inside = Some(StopInside { view: View::RequestPath, revision: 0 });
+        Stop { at: micros(at), text, word: String::new(), path, tone, about, inside }
     };
     let mut stops =
         vec![hop(t!("follow-step-send", client = short, url), Vec::new(), Tone::Request)];

@@ -13,6 +13,7 @@ use protocol::{Answer, Choice, Found, GridOptions, LogLine, Subscription, Tone, 
 use crate::absence::Absence;
 use crate::activity_log::ActivityLog;
 use crate::canvas::Canvas;
+use crate::diagrams::inside::{Cursor, DecisionSource};
 use crate::diagrams::{
     CLIENTS, Diagram, DiagramContext, Entry, Subject, client_key, entry, is_referenced,
     is_sent_from_outside, request_pulse, settings_shown,
@@ -379,6 +380,25 @@ impl Views {
 
     /// Returns the diagram changes and activity log entries since the last frame.
     pub fn frame(&mut self, facts: &dyn Facts) -> (Vec<ViewFrame>, Vec<LogLine>) {
+        self.frame_with(facts, None)
+    }
+
+    /// Returns what each open diagram of a component has drawn last. The page opens one at a time.
+    pub fn cursors(&self) -> impl Iterator<Item = &Cursor> {
+        self.open.iter().filter_map(|open| open.diagram.cursor())
+    }
+
+    /// Marks the diagrams of components for redrawing.
+    pub fn refresh_components(&mut self) {
+        self.open.iter_mut().for_each(|open| open.dirty |= open.entry.view.is_inside());
+    }
+
+    /// Like [`Views::frame`], with the decisions that a component's diagram needs.
+    pub fn frame_with(
+        &mut self,
+        facts: &dyn Facts,
+        decisions: Option<&dyn DecisionSource>,
+    ) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let fewer = self.traffic.forget(self.now);
         self.pod_lifecycles.follow(self.now, &self.world, facts);
         self.problems.refresh(&DiagramContext {
@@ -390,6 +410,7 @@ impl Views {
             about: &Subject::default(),
             wanted: None,
             grid_options: GridOptions::default(),
+            decisions: None,
         });
         if *self.problems.worst() != self.world.worst_problem {
             self.world.worst_problem = self.problems.worst().clone();
@@ -416,6 +437,7 @@ impl Views {
                     about: &open.about,
                     wanted: open.wanted.as_ref(),
                     grid_options: open.grid_options,
+                    decisions,
                 };
                 // A missing ConfigMap or Secret is drawn with the Pods that refer to it.
                 let absence = open.absence.filter(|_| !is_referenced(&self.world, &open.about));

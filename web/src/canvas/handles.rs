@@ -8,6 +8,7 @@ mod button;
 mod drag;
 mod preview;
 mod shown;
+mod slider;
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -15,14 +16,15 @@ use std::rc::Rc;
 use diagram::diagrams::TOP;
 use diagram::{Area, Knob, PlacedKnob, Scene};
 use i18n::t;
-use protocol::HandleKind;
+use protocol::{Effect, HandleKind};
 use yew::prelude::*;
 
-use super::px;
+use super::{links, px};
 use crate::page::{Action, Bus, Dialog, DialogAction};
 use button::HandleButton;
 use preview::Preview;
 use shown::{Change, Shown};
+use slider::Slider;
 
 /// The ID of the preview, which describes the focused button.
 const PREVIEW_ID: &str = "handle-preview";
@@ -51,6 +53,10 @@ pub fn Handles(props: &HandlesProps) -> Html {
 
     let change = use_callback(shown.dispatcher(), |change: Change, shown| shown.dispatch(change));
     let button = |(id, knob): &(AttrValue, Knob)| {
+        if matches!(knob.handle.effect, Effect::Slide { .. }) {
+            return html! { <Slider key={id.as_str()} knob={knob.clone()} namespace={&props.namespace} /> };
+        }
+
         let is_shown = shown.id.as_ref() == Some(id);
         html! {
             <HandleButton key={id.as_str()} {id} knob={knob.clone()} {is_shown} change={&change}
@@ -86,6 +92,7 @@ pub fn Handles(props: &HandlesProps) -> Html {
     html! {
         <div class="handles" style={format!("width: {}px; height: {}px", px(w), px(h))}>
             <div>{ name.unwrap_or_default() }</div>
+            <div>{ for props.scene.links.iter().map(|link| links::link(link, props.zoom, &bus)) }</div>
             <div>{ for knobs.iter().map(button) }</div>
             <div>{ preview.unwrap_or_default() }</div>
         </div>
@@ -93,7 +100,7 @@ pub fn Handles(props: &HandlesProps) -> Html {
 }
 
 /// Keeps the canvas from reading Enter and Space as its own shortcuts.
-fn keep_activation_keys(event: KeyboardEvent) {
+pub(super) fn keep_activation_keys(event: KeyboardEvent) {
     if matches!(event.key().as_str(), "Enter" | " ") {
         event.stop_propagation();
     }
@@ -107,6 +114,7 @@ fn in_pixels(scene: &Scene, zoom: f64) -> Vec<(AttrValue, Knob)> {
         let kind = match knob.handle.kind {
             HandleKind::AddLabel => HandleKind::RemoveLabel,
             HandleKind::AddPeer => HandleKind::RemovePeer,
+            HandleKind::Plug => HandleKind::Unplug,
             HandleKind::AddBinding => HandleKind::RemoveBinding,
             kind => kind,
         };
@@ -126,11 +134,11 @@ fn in_pixels(scene: &Scene, zoom: f64) -> Vec<(AttrValue, Knob)> {
     scene.knobs().into_iter().map(convert).collect()
 }
 
-fn to_pixels(area: Area, zoom: f64) -> Area {
+pub(super) fn to_pixels(area: Area, zoom: f64) -> Area {
     Area { x: area.x * zoom, y: (area.y - TOP) * zoom, w: area.w * zoom, h: area.h * zoom }
 }
 
 /// Returns the style that places an element over an area.
-fn position(Area { x, y, w, h }: Area) -> String {
+pub(super) fn position(Area { x, y, w, h }: Area) -> String {
     format!("left: {x:.1}px; top: {y:.1}px; width: {w:.1}px; height: {h:.1}px")
 }

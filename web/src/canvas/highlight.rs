@@ -23,7 +23,8 @@ pub struct HopHighlightProps {
 #[component]
 pub fn HopHighlight(props: &HopHighlightProps) -> Html {
     let Some(stop) = &props.stop else { return Html::default() };
-    let way = props.scene.route(&stop.path);
+    // A component's diagram shows the way itself.
+    let way = if stop.inside.is_some() { Vec::new() } else { props.scene.route(&stop.path) };
     let tone = match stop.tone {
         Tone::Failed => "failed",
         Tone::Request => "request",

@@ -81,7 +81,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             }
             if props.problems > 0 {
                 <button type="button" class="to-problems" onclick={show_problems}>{ t!("web-problems-count", total = props.problems) }</button>
-            } else {
+            } else if !props.view.is_inside() {
                 <span class="knob-hint">{ icon(icon::PLUS) }{ t!("web-canvas-knob-hint") }</span>
             }
             { props.children.clone() }

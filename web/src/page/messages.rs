@@ -45,6 +45,11 @@ impl Page {
             Message::Asked { line, number } => {
                 self.offer_follow(line, FollowCommand::Request(number));
             }
+            // A component's inside explains faults, as Why? does.
+            Message::Decided { .. } if self.diagnosis().is_off() => {}
+            Message::Decided { line, decision } => {
+                self.offer_follow(line, FollowCommand::Decision(decision));
+            }
             Message::Files(message) => self.files_changed(message),
             Message::Applied { lines, problems } => {
                 self.run.applied = Some(Rc::new(Applied { lines, problems }));

@@ -38,6 +38,10 @@ pub struct StageState {
 pub enum StageAction {
     /// Switches to a diagram.
     Show(View),
+    /// Switches to a diagram with exactly this focus, whatever is selected.
+    Open(View, Option<Key>),
+    /// Opens a component that the user has clicked, or selects any other item.
+    Click(Key),
     /// Sets the object that a diagram focuses on.
     Focus(View, Key),
     /// Focuses a diagram on the example that the last command adds, and keeps the diagram in view.
@@ -131,6 +135,8 @@ impl Page {
                 self.show(view);
                 self.focus_on_problem();
             }
+            StageAction::Open(view, focus) => self.open(view, focus),
+            StageAction::Click(key) => self.click(key),
             StageAction::Focus(view, key) if key.is_empty() => drop(stage.focus.remove(&view)),
             StageAction::Focus(view, key) => drop(stage.focus.insert(view, key)),
             StageAction::FocusExample(view, key) => {
@@ -174,16 +180,42 @@ impl Page {
 
         // The worker resolves the selection to an object that this diagram can show.
         // The map's focus is its namespace filter, which a selection doesn't change.
-        let selected = self.run.side.selected.clone().filter(|_| view != View::Application);
+        // A component shows its latest decision, unless a link asks for another.
+        let takes_selection = view != View::Application && !view.is_inside();
+        let selected = self.run.side.selected.clone().filter(|_| takes_selection);
         self.run.stage.focus.extend(selected.map(|key| (view, key)));
         if let Some(board) = self.run.stage.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
         }
     }
 
+    fn open(&mut self, view: View, focus: Option<Key>) {
+        self.show(view);
+        self.apply_stage(StageAction::Focus(view, focus.unwrap_or_default()));
+    }
+
+    fn click(&mut self, key: Key) {
+        // A component's inside explains faults, as Why? does.
+        let may_open = !self.diagnosis().is_off();
+        match View::opening(&key).filter(|(view, _)| may_open && *view != self.view) {
+            Some((view, focus)) => {
+                self.select(None);
+                self.open(view, focus);
+            }
+            None => self.select(Some(key)),
+        }
+    }
+
     /// Opens the selected object's diagram. During a lesson, presentation or comparison, or in
     /// Follow mode, keeps the current diagram and focuses it on the object if possible.
     pub(super) fn closer(&mut self) {
+        // This is how a node is chosen among thousands.
+        if let Some(node) = self.run.side.selected.clone().filter(|key| key.starts_with("node/"))
+            && matches!(self.view, View::Kubelet | View::KubeProxy)
+        {
+            return self.open(self.view, Some(node));
+        }
+
         let free = self.screen == Screen::Play
             && self.run.story.is_none()
             && self.run.time.compared.is_none();
@@ -205,6 +237,7 @@ impl Page {
         let run = &self.run;
         let is_guided =
             self.learn.lesson.is_some() || run.tutorial.is_some() || run.story.is_some();
+        let is_guided = is_guided || self.view.is_inside();
         let is_chosen = is_guided || self.is_adding_example() || run.time.compared.is_some();
         if !is_chosen && !crate::query::is_figure() {
             self.run.stage.focus.remove(&View::Application);
@@ -223,10 +256,16 @@ impl Page {
 
     /// Stores the state of Follow mode.
     pub(super) fn follow(&mut self, story: Option<Rc<FollowState>>) {
-        if story.is_some() && self.run.story.is_none() {
-            // Hops are animated between components, which only the cluster view shows.
-            if self.view != View::Cluster || !self.run.stage.shows_diagram() {
-                self.show(View::Cluster);
+        // Hops between components are animated in the cluster view, and the others enter a component.
+        let view_of = |story: &Rc<FollowState>| {
+            let inside = story.stops.get(story.at as usize).and_then(|stop| stop.inside);
+            inside.map_or(View::Cluster, |inside| inside.view)
+        };
+
+        let before = self.run.story.as_ref().map(view_of);
+        if let Some(view) = story.as_ref().map(view_of).filter(|view| Some(*view) != before) {
+            if self.view != view || !self.run.stage.shows_diagram() {
+                self.show(view);
             }
             self.open_bottom_tab(BottomTab::Diagram);
         }

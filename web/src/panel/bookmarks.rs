@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Clock, Command, Micros, TerminalCommand, TimeCommand};
+use protocol::{Clock, Command, DecisionCommand, Micros, TerminalCommand, TimeCommand};
 use yew::prelude::*;
 
 use crate::display::minutes;
@@ -35,6 +35,7 @@ pub fn leaves(command: &Command) -> bool {
         | Command::Clock(Clock::Play | Clock::Step)
         | Command::Terminal(TerminalCommand::Run { .. })
         | Command::Follow(_)
+        | Command::Decision(DecisionCommand::Previous | DecisionCommand::Next)
         | Command::Fault(_) => true,
         _ => false,
     }

@@ -4,13 +4,13 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, FollowCommand, FollowState};
+use protocol::{Command, FollowCommand, FollowState, View};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::canvas::focus;
-use crate::page::{Action, Bus, PresentAction, Screen};
+use crate::page::{Action, Bus, PresentAction, Screen, StageAction};
 use crate::panel::bookmarks;
 use crate::presentation::Presentation;
 
@@ -31,11 +31,26 @@ pub struct FollowProps {
 pub fn Follow(props: &FollowProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let what = props.what;
-    let onclick = Callback::from(move |_: MouseEvent| ask(&bus, what));
+    let view = match what {
+        FollowCommand::Decision(decision) => Some(decision.view),
+        _ => None,
+    };
+    let (label, hint) = match view {
+        None => (t!("web-follow"), t!("web-follow-hint")),
+        Some(View::ApiServer) => (t!("web-follow-refusal"), View::ApiServer.row().asks.text()),
+        Some(view) => (t!("web-follow-path"), view.row().asks.text()),
+    };
+
+    let onclick = Callback::from(move |_: MouseEvent| {
+        ask(&bus, what);
+        if let Some(view) = view {
+            bus.act.emit(Action::Stage(StageAction::Show(view)));
+        }
+    });
     html! {
-        <button type="button" class="button follow" {onclick} title={t!("web-follow-hint")}>
+        <button type="button" class="button follow" {onclick} title={hint}>
             <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M2 8h9M8 4.5 11.5 8 8 11.5M14 3v10" /></svg>
-            { t!("web-follow") }
+            { label }
         </button>
     }
 }

@@ -91,7 +91,9 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
 pub fn ViewTabs(navigation: &Navigation) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let open_group = groups().find(|group| group.contains(navigation.current));
-    let Some(group) = open_group.filter(|group| group.tabs.len() > 1) else {
+    // An opened component has its own way back.
+    let is_tab = navigation.current == navigation.current.tab();
+    let Some(group) = open_group.filter(|group| is_tab && group.tabs.len() > 1) else {
         return Html::default();
     };
 
@@ -137,7 +139,8 @@ pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
         })
     };
     let current = props.navigation.current;
-    let current_tab = groups().flat_map(|group| group.tabs).find(|tab| tab.destination == current);
+    let current_tab =
+        groups().flat_map(|group| group.tabs).find(|tab| tab.destination == current.tab());
 
     // The workbench has no chooser in its toolbar, so there the menu names and chooses the object.
     let view = current.view().filter(|_| props.workbench.is_some());

@@ -20,6 +20,7 @@ mod deployment;
 mod fitting;
 mod header;
 mod ingress;
+mod inside;
 mod job;
 mod labels;
 mod namespace;
@@ -82,6 +83,14 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         View::CronJob => cronjob::layout,
         View::Namespace => namespace::layout,
         View::Rbac => rbac::layout,
+        View::ApiServer => inside::api_server::layout,
+        View::Etcd => inside::etcd::layout,
+        View::Controllers => inside::controllers::layout,
+        View::Scheduler => inside::scheduler::layout,
+        View::Cloud => inside::cloud::layout,
+        View::Kubelet => inside::kubelet::layout,
+        View::KubeProxy => inside::kube_proxy::layout,
+        View::RequestPath => inside::request_path::layout,
     };
     arrange(view, board, size, place)
 }

@@ -26,6 +26,7 @@ const RADIUS: f64 = 8.0;
 const VALUE: &str = "t18 b m";
 const CHIP: &str = "t14 mono";
 const BUTTON: &str = "t14 b text-accent";
+const SMALL_BUTTON: &str = "t12 b text-accent";
 const CAPTION: &str = "t15 b";
 const SWITCH: &str = "t14 b m";
 
@@ -167,6 +168,52 @@ impl Painter {
         self.chip_knob(area, text, handle.map(|it| knob(right_knob(area), KNOB_RADIUS, it)));
     }
 
+    /// Draws a slider across an area, with a knob as high as the area. Draws nothing without a handle.
+    pub fn slider(&mut self, area: Area, handle: Option<&Handle>) {
+        let Some(handle @ Handle { effect: Effect::Slide { notches, at }, .. }) = handle else {
+            return;
+        };
+        let radius = area.h / 2.0;
+        let track = area.inset(radius).centered(area.w, 5.0);
+        let filled_w = track.w * *at as f64 / (notches.len().max(2) - 1) as f64;
+        self.rounded(track, 2.5, "slider-track");
+        self.rounded(Area { w: filled_w, ..track }, 2.5, "control solid");
+
+        let center = (track.x + filled_w, area.center_y());
+        let knob = Knob { body: Some(area), ..knob(center, radius, handle) };
+        self.shapes.push(Shape::Knob(Box::new(knob)));
+    }
+
+    /// Draws a switch without a word that fills a small area.
+    pub fn small_switch(&mut self, area: Area, is_on: bool, handle: Option<&Handle>) {
+        let radius = area.h / 2.0;
+        self.rounded(area, radius, if is_on { "control solid" } else { "control" });
+
+        let x = if is_on { area.right() - radius } else { area.x + radius };
+        let Some(handle) = handle else {
+            return self.circle(x, area.center_y(), radius - 4.0, "knob disabled");
+        };
+        let icon = if is_on { "h-on" } else { "h-off" };
+        let knob =
+            Knob { icon, body: Some(area), ..knob((x, area.center_y()), radius - 2.0, handle) };
+        self.shapes.push(Shape::Knob(Box::new(knob)));
+    }
+
+    /// Draws a button that fills an area lower than a control. If its label doesn't fit, only its knob
+    /// is drawn. Draws nothing without a handle.
+    pub fn small_button(&mut self, area: Area, label: &str, handle: Option<&Handle>) {
+        let Some(handle) = handle else { return };
+        let (knob_area, rest) = area.split_right(area.h, 0.0);
+        let mut knob = knob((knob_area.center_x(), area.center_y()), area.h / 2.0 - 3.0, handle);
+
+        if small_button_width(label, area.h) <= area.w + 0.01 {
+            self.rounded(area, RADIUS - 1.0, "control");
+            self.label((area.x + 9.0, area.center_y()), rest.w, label, SMALL_BUTTON);
+            knob.body = Some(area);
+        }
+        self.shapes.push(Shape::Knob(Box::new(knob)));
+    }
+
     /// Draws a chip that fills an area lower than a control, with small text and a small knob.
     pub fn small_chip(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
         const PADDING: f64 = 7.0;
@@ -235,6 +282,11 @@ impl Painter {
     }
 }
 
+/// Returns the width that [`Painter::small_button`] needs for its label at a height.
+pub fn small_button_width(label: &str, height: f64) -> f64 {
+    9.0 + width_of(label, SMALL_BUTTON) + 2.0 + height
+}
+
 fn knob((x, y): Point, radius: f64, handle: &Handle) -> Knob {
     let area = Area { x: x - radius, y: y - radius, w: 2.0 * radius, h: 2.0 * radius };
     Knob {
@@ -260,11 +312,15 @@ fn icon_of(kind: HandleKind) -> &'static str {
         Delete => "h-delete",
         Restart => "h-restart",
         RollBack => "h-undo",
-        RunNow => "h-run",
+        RunNow | Send => "h-run",
+        Unplug | Crash => "h-bolt",
+        Plug => "h-plug",
+        Amount => "h-slide",
         AddLabel | AddPeer | AddBinding | Write => "h-plus",
         RemoveLabel | RemovePeer | RemoveBinding => "h-remove",
-        Selector | TargetPort | Image | Schedule | Path | Backend | Value => "h-edit",
-        Pause | Probe | Suspend | Retain | Cordon => "h-off",
+        Selector | TargetPort | Image | Schedule | Path | Backend | Value | User | Url
+        | ServiceType => "h-edit",
+        Pause | Probe | Suspend | Retain | Cordon | Power => "h-off",
         Replicas(step) | MinReplicas(step) | MaxReplicas(step) | Parallelism(step) | Size(step)
         | PodQuota(step) => match step {
             Step::Down => "h-minus",

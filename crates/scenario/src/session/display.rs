@@ -192,6 +192,11 @@ fn show_extension(step: &Step, target: &Mention, known: &[Mention]) -> Option<Su
 }
 
 fn subscription(spec: &ViewSpec) -> Option<Subscription> {
+    // A controller is no API object.
+    if let Some(controller) = spec.focus.as_deref().filter(|key| key.starts_with("controller/")) {
+        return Some(Subscription::new(View::named(&spec.diagram)?, Some(controller.into())));
+    }
+
     let focus = spec.focus.as_deref().and_then(Mention::from_key).and_then(|object| object.key());
     Some(Subscription::new(View::named(&spec.diagram)?, focus))
 }

@@ -2,9 +2,10 @@
 
 use cluster::{Command as Input, Fault};
 use i18n::t;
-use protocol::{Command, FROM, LessonCommand, LogLine, Message};
+use protocol::{Command, DecisionId, FROM, LessonCommand, LogLine, Message};
 use scenario::{Share, ViewSpec};
 
+use crate::decisions::LINKED_VIEWS;
 use crate::requests::RecentRequests;
 use crate::run::{OutputTarget, Run};
 use crate::workspace::Workspace;
@@ -81,6 +82,7 @@ impl CommandContext<'_> {
                     self.out.push(terminal::printed(&self.run.cluster, id, &output));
                     self.out.extend(terminal::paged(&output));
                     output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
+                    self.link_decisions(id);
                 }
                 Some(OutputTarget::Editor(yaml, text)) => {
                     text.push_str(&output.text);
@@ -94,6 +96,24 @@ impl CommandContext<'_> {
             if output.done.is_some() {
                 self.run.running_commands.remove(&output.session);
             }
+        }
+    }
+
+    /// Links a command that has just printed to the API server's refusal of its request, or to the
+    /// path of a request that it sent from a container.
+    fn link_decisions(&mut self, line: u32) {
+        // A command in the past runs on a copy that history doesn't have.
+        if self.run.copy_ends().is_some() {
+            return;
+        }
+
+        for view in LINKED_VIEWS {
+            let Some(position) = self.run.decisions.take_new(&self.run.cluster, view) else {
+                continue;
+            };
+            let decision =
+                DecisionId { view, at: feed::micros(position.at), number: position.number };
+            self.out.push(Message::Decided { line, decision });
         }
     }
 

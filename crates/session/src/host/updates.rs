@@ -153,6 +153,7 @@ impl Host {
 
     /// Queues a frame, unless the previous one is unacknowledged or nothing changed.
     fn frame(&mut self, wall: f64) {
+        let branch = self.shown_branch();
         let Some(run) = &mut self.run else { return };
         if self.in_flight || self.views.is_empty() {
             return;
@@ -160,7 +161,7 @@ impl Host {
         run.views.set_wall_clock(wall);
         let lesson = run.branch_state.session.as_ref();
         run.views.withhold_problems(lesson.map_or(&[], |lesson| lesson.later_faults()));
-        let (views, mut log) = run.frame();
+        let (views, mut log) = run.frame(branch);
         self.out.extend(run.views.take_problems().map(Message::Problems));
         if run.copy_ends().is_some() {
             // The page already has the log lines of replayed history.

@@ -17,7 +17,7 @@ mod service;
 mod statefulset;
 mod storage;
 
-use protocol::{Handle, HandleKind, Subscription, View};
+use protocol::{Command, Effect, Handle, HandleKind, Subscription, View};
 
 use crate::page::Page;
 use crate::panes::PLAY;
@@ -85,5 +85,20 @@ impl Demo {
         self.run(&command);
         self.page.pass(SETTLE_MS);
         command
+    }
+
+    /// Uses a handle that injects or repairs a fault, and lets the cluster react.
+    pub fn inject(&mut self, kind: HandleKind, label: &str) {
+        let Effect::Fault(fault) = self.handle(kind, label).effect else {
+            panic!("{label} is no fault")
+        };
+        self.page.send(Command::Fault(fault));
+        self.page.pass(SETTLE_MS);
+    }
+
+    /// Shows a diagram of a cluster that the test has set up itself.
+    pub fn of(mut page: Page, view: View, focus: Option<&str>) -> Demo {
+        page.show(vec![Subscription::new(view, focus.map(Into::into))]);
+        Demo { page, view }
     }
 }

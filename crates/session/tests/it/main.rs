@@ -2,6 +2,7 @@
 
 mod cells;
 mod handles;
+mod inside;
 mod layout;
 mod page;
 mod panes;

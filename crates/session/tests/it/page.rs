@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use diagram::Board;
-use protocol::{Command, Message, Start, Subscription, TerminalCommand, TerminalMessage, View};
+use protocol::{
+    Command, DecisionId, FollowState, Message, Start, Subscription, TerminalCommand,
+    TerminalMessage, View,
+};
 use session::Host;
 
 /// A running cluster and the diagrams that it has sent.
@@ -16,6 +19,11 @@ pub struct Page {
     pub boards: BTreeMap<View, Board>,
     /// The diagram that the scenario asks for.
     pub opening_view: Option<Subscription>,
+    /// The decision that a terminal command linked to last.
+    pub linked: Option<DecisionId>,
+    /// The state of Follow.
+    pub story: Option<Box<FollowState>>,
+    trace_hash: String,
     printed: String,
     code: Option<i32>,
 }
@@ -69,7 +77,8 @@ impl Page {
         self.pass(1_500);
     }
 
-    fn send(&mut self, command: Command) {
+    /// Sends a command, and receives what the worker has to say at once.
+    pub fn send(&mut self, command: Command) {
         let wall = self.wall_ms;
         self.host.handle(command, &|| wall, &|| 0.0);
         self.receive();
@@ -90,6 +99,9 @@ impl Page {
                     self.printed.push_str(&text);
                     self.code = code;
                 }
+                Message::Decided { decision, .. } => self.linked = Some(decision),
+                Message::Follow(story) => self.story = story,
+                Message::Share { moment: Some(moment), .. } => self.trace_hash = moment.trace,
                 Message::Refused { reason: why } | Message::Crashed { message: why, .. } => {
                     panic!("{why}")
                 }
@@ -109,10 +121,22 @@ impl Page {
         }
     }
 
-    /// Runs a command. Returns its exit code and output.
-    pub fn run(&mut self, line: &str) -> (i32, String) {
+    /// Returns the hash of all writes so far.
+    pub fn trace_hash(&mut self) -> String {
+        self.send(Command::Share { from_start: false });
+        assert!(!self.trace_hash.is_empty());
+        std::mem::take(&mut self.trace_hash)
+    }
+
+    /// Starts a command without waiting for it.
+    pub fn start(&mut self, line: &str) {
         (self.printed, self.code) = (String::new(), None);
         self.send(Command::Terminal(TerminalCommand::Run { id: 1, line: line.into() }));
+    }
+
+    /// Runs a command. Returns its exit code and output.
+    pub fn run(&mut self, line: &str) -> (i32, String) {
+        self.start(line);
         for _ in 0..600 {
             if let Some(code) = self.code {
                 return (code, std::mem::take(&mut self.printed));

@@ -7,7 +7,7 @@ mod application;
 mod cluster_checks;
 mod workload_checks;
 
-use application::Application;
+pub use application::Application;
 use diagram::{Board, Scene, Size, diagrams::TOP, layout};
 use protocol::{ROWS, Subscription, View};
 

@@ -16,6 +16,7 @@ mod daemonset;
 mod dense;
 mod deployment;
 mod ingress;
+pub(crate) mod inside;
 mod job;
 mod labels;
 mod limit;
@@ -80,6 +81,8 @@ pub struct DiagramContext<'a> {
     pub wanted: Option<&'a Subject>,
     /// The grid options.
     pub grid_options: GridOptions,
+    /// The components and their decisions, if the caller has a history to search.
+    pub decisions: Option<&'a dyn inside::DecisionSource>,
 }
 
 impl DiagramContext<'_> {
@@ -148,6 +151,11 @@ pub trait Diagram {
 
     /// Updates the canvas and returns the summary.
     fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer;
+
+    /// Returns the decision that was drawn last, if the diagram shows a component's inside.
+    fn cursor(&self) -> Option<&inside::Cursor> {
+        None
+    }
 }
 
 /// A diagram that is rebuilt from scratch each time. The canvas computes the difference.
@@ -374,6 +382,14 @@ pub static ENTRIES: &[Entry] = &[
         ticks: None,
         draws: DrawStrategy::Whole(rbac::draw),
     },
+    inside::entry(View::ApiServer, || inside::open(View::ApiServer)),
+    inside::entry(View::Etcd, || inside::open(View::Etcd)),
+    inside::entry(View::Controllers, || inside::open(View::Controllers)),
+    inside::entry(View::Scheduler, || inside::open(View::Scheduler)),
+    inside::entry(View::Cloud, || inside::open(View::Cloud)),
+    inside::entry(View::Kubelet, || inside::open(View::Kubelet)),
+    inside::entry(View::KubeProxy, || inside::open(View::KubeProxy)),
+    inside::entry(View::RequestPath, || inside::open(View::RequestPath)),
 ];
 
 /// Returns a diagram's registration.

@@ -1,7 +1,7 @@
 //! The button of one handle, for the mouse, a finger and the keyboard.
 
 use diagram::Knob;
-use protocol::{Effect, HandleKind};
+use protocol::{Command, Effect, HandleKind};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -47,6 +47,7 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
             (knob.handle.clone(), props.namespace.clone(), enter.clone());
         Callback::from(move |()| match (&handle.effect, handle.command("", &namespace)) {
             (Effect::Edit { .. }, _) => edit.emit(()),
+            (Effect::Fault(fault), _) => bus.send.emit(Command::Fault(fault.clone())),
             (_, Ok(line)) => {
                 // The button is about to disappear, and the focus would be lost with it.
                 if handle.kind == HandleKind::Delete {
@@ -60,7 +61,8 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
 
     let onpointerdown = {
         let is_first_tap = is_first_tap.clone();
-        let needs_preview = knob.handle.effect == Effect::Run && !is_shown;
+        let needs_preview =
+            matches!(knob.handle.effect, Effect::Run | Effect::Fault(_)) && !is_shown;
         Callback::from(move |event: PointerEvent| {
             is_first_tap.replace(needs_preview && is_touch(&event));
         })

@@ -2,14 +2,14 @@
 
 use i18n::t;
 use protocol::{
-    Cause, Command, FollowCommand, Help, Inspection, StatusIcon, TimeCommand, Value, Verdict,
+    Cause, Command, FollowCommand, Help, Inspection, StatusIcon, TimeCommand, Value, Verdict, View,
     Written,
 };
 use yew::prelude::*;
 
 use super::link;
 use crate::display::minutes;
-use crate::page::Bus;
+use crate::page::{Action, Bus, StageAction};
 use crate::panel::follow::Follow;
 
 /// Renders the "Why?" tab.
@@ -34,6 +34,7 @@ pub fn why(inspection: &Inspection, bus: &Bus) -> Html {
                     <tbody>{ for inspection.verdicts.iter().map(|verdict| verdict_row(verdict, bus)) }</tbody>
                 </table>
             }
+            { scheduling_link(inspection, bus) }
             if !inspection.causes.is_empty() {
                 { chain(&inspection.causes, t!("web-inspector-causes"), bus) }
             }
@@ -48,6 +49,20 @@ pub fn why(inspection: &Inspection, bus: &Bus) -> Html {
             }
         </>
     }
+}
+
+/// Renders the button that leads from a Pod that no node can take to the scheduler's decision.
+fn scheduling_link(inspection: &Inspection, bus: &Bus) -> Html {
+    let is_pending =
+        inspection.answer.mark == StatusIcon::Pending || !inspection.verdicts.is_empty();
+    if !is_pending || !inspection.key.starts_with("pod/") {
+        return Html::default();
+    }
+
+    let pod = inspection.key.split('#').next().map(str::to_owned);
+    let onclick =
+        bus.act.reform(move |_| Action::Stage(StageAction::Open(View::Scheduler, pod.clone())));
+    html! { <p><button type="button" class="button" {onclick}>{ t!("web-inspector-scheduling") }</button></p> }
 }
 
 /// Renders the origin of the value that the user clicked.

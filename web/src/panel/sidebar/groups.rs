@@ -101,6 +101,7 @@ pub static SECTIONS: [&[Group]; 4] = [
                 tab(View::Service, icon::SERVICE).titled(msg!("web-tab-endpoints")),
                 tab(View::Labels, icon::TAG),
                 tab(View::NetworkPolicies, icon::FENCE),
+                tab(View::RequestPath, icon::TIMELINE),
             ],
         },
         Group {
@@ -150,8 +151,9 @@ pub fn diagram_for_digit(digit: usize, current: View) -> Option<View> {
 }
 
 impl Group {
-    /// Returns whether one of the row's tabs opens `destination`.
+    /// Returns whether `destination` is one of the row's tabs, or opens from one.
     pub fn contains(&self, destination: Destination) -> bool {
+        let destination = destination.tab();
         self.tabs.iter().any(|tab| tab.destination == destination)
     }
 }
@@ -176,6 +178,16 @@ impl Destination {
             Destination::Resilience
         } else {
             Destination::Diagram(page.view)
+        }
+    }
+
+    /// Returns the tab from which the destination is reached. Components open from the Cluster diagram.
+    pub fn tab(self) -> Destination {
+        match self.view() {
+            Some(view) if view.is_inside() && view != View::RequestPath => {
+                Destination::Diagram(View::Cluster)
+            }
+            _ => self,
         }
     }
 
@@ -224,7 +236,8 @@ mod tests {
         assert_eq!(groups().count(), 12);
         for row in &protocol::ROWS {
             let tabs = groups().flat_map(|group| group.tabs);
-            let count = tabs.filter(|tab| tab.destination.view() == Some(row.view)).count();
+            let count =
+                tabs.filter(|tab| tab.destination == Destination::Diagram(row.view).tab()).count();
             assert_eq!(count, 1, "{}", row.name);
         }
     }

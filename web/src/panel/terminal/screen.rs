@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Completion, FollowCommand, Key, Mention, Micros, TerminalMessage};
+use protocol::{Completion, FollowCommand, Key, Mention, Micros, TerminalMessage, View};
 
 /// The maximum number of commands per tab.
 const LINES_MAX: usize = 200;
@@ -234,15 +234,20 @@ impl Screen {
         }
     }
 
-    /// Sets the target of a command's Follow button. A change takes precedence over a request.
+    /// Sets the target of a command's Follow button. A refusal takes precedence over a change, and a
+    /// change over a request.
     pub fn leads(&mut self, id: u32, what: FollowCommand) {
+        let rank = |what: FollowCommand| match what {
+            FollowCommand::Decision(decision) if decision.view == View::ApiServer => 3,
+            FollowCommand::Change(_) => 2,
+            FollowCommand::Request(_) => 1,
+            _ => 0,
+        };
+
         for tab in &mut self.tabs {
             let Some(at) = tab.entries.iter().position(|entry| entry.id == id) else { continue };
             let entry = Rc::make_mut(&mut Rc::make_mut(tab).entries[at]);
-            if !matches!(
-                (entry.follow, what),
-                (Some(FollowCommand::Change(_)), FollowCommand::Request(_))
-            ) {
+            if entry.follow.is_none_or(|old| rank(old) <= rank(what)) {
                 entry.follow = Some(what);
             }
         }

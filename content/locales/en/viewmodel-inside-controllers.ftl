@@ -1,0 +1,1 @@
+# The diagrams of the controller manager and the cloud controller manager.

@@ -1,0 +1,1 @@
+# The kube-proxy and request path diagrams.

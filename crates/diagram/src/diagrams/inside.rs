@@ -1,0 +1,170 @@
+//! The layouts that show one decision of a component, and the frame around each.
+//!
+//! A layout starts with [`Frame::new`], fills [`Frame::body`], and ends with [`Frame::finish`].
+
+pub mod api_server;
+pub mod cloud;
+pub mod controllers;
+pub mod etcd;
+pub mod kube_proxy;
+pub mod kubelet;
+pub mod request_path;
+pub mod scheduler;
+mod strip;
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::{self as model, FRAME};
+use protocol::{Handle, HandleKind, Item, Model, View};
+
+use super::TOP;
+use super::area::{Area, stand_in_for_hidden};
+use crate::board::Board;
+use crate::painter::n;
+use crate::scene::{LinkTarget, Scene, Size};
+use crate::shapes::small_button_width;
+
+/// The height of the strip and of the row of controls.
+const ROW_H: f64 = 26.0;
+/// The gap between the strip and the body, which the beam crosses.
+const BEAM_H: f64 = 9.0;
+/// The least height at which the controls get their own row, with the command.
+const TALL_FROM: f64 = 340.0;
+/// The least width at which the controls fit beside the strip.
+const WIDE_FROM: f64 = 520.0;
+const GAP: f64 = 6.0;
+
+/// The frame of a component's diagram: the strip of components above, and the controls.
+pub struct Frame<'a> {
+    /// The space for the diagram itself.
+    pub body: Area,
+    /// Whether the open component runs.
+    pub is_running: bool,
+    board: &'a Board,
+    item: Option<&'a Rc<Item>>,
+    model: model::Frame,
+    whole: Area,
+    /// The open component's place in the strip.
+    open_chip: Option<Area>,
+}
+
+impl<'a> Frame<'a> {
+    /// Draws the strip and the controls.
+    pub fn new(scene: &mut Scene, view: View, board: &'a Board, size: Size) -> Frame<'a> {
+        let item = board.item(FRAME);
+        let model = match item.map(|item| &item.model) {
+            Some(Model::Frame(model)) => (**model).clone(),
+            _ => model::Frame::default(),
+        };
+        // Replaying each preview would hide what the slider changes.
+        scene.decision = model.decision.filter(|_| !model.is_preview);
+
+        let inside = Area::of(board, size);
+        let margin = (inside.x - 12.0).max(0.0);
+        let whole = Area { y: TOP + 7.0, h: inside.h + 10.0, ..inside.inset(-margin) };
+        let (strip, body) = whole.split_top(ROW_H, BEAM_H);
+        let is_running = model.components.iter().all(|it| it.view != view || it.is_running);
+        let mut frame = Frame { body, is_running, board, item, model, whole, open_chip: None };
+
+        let strip = if whole.h >= TALL_FROM || whole.w < WIDE_FROM {
+            let (row, body) = body.split_bottom(ROW_H, GAP);
+            frame.body = body;
+            frame.draw_control_row(scene, row);
+            strip
+        } else {
+            let rest = frame.draw_plug(scene, strip, whole.w >= 800.0);
+            let (steps, rest) = rest.split_right(2.0 * ROW_H + 4.0, GAP);
+            draw_steps(scene, steps);
+            rest
+        };
+        frame.open_chip = strip::draw(scene, strip, view, &frame.model);
+        frame
+    }
+
+    /// Returns whether the pane is too narrow for a row of stages, as on a phone.
+    pub fn is_narrow(&self) -> bool {
+        self.body.w < WIDE_FROM
+    }
+
+    /// Returns the handle that plugs the stopped component in, for a layout that repeats it.
+    pub fn plug_handle(&self) -> Option<&'a Handle> {
+        self.item?.handle(HandleKind::Plug)
+    }
+
+    /// Joins the open component in the strip to its enlargement. Call it before drawing that.
+    pub fn beam(&self, scene: &mut Scene, component: Area) {
+        let Some(chip) = self.open_chip else { return };
+        let (left, right, top) = (n(chip.x + 3.0), n(chip.right() - 3.0), n(chip.bottom()));
+        let (low_left, low_right) = (n(component.x + 9.0), n(component.right() - 9.0));
+        let (edge, low) = (n(self.whole.y + ROW_H), n(component.y + 1.0));
+
+        let outline =
+            format!("M{left} {top}H{right}V{edge}L{low_right} {low}H{low_left}L{left} {edge}z");
+        scene.painter().path(outline, "beam");
+    }
+
+    /// Ends the layout.
+    pub fn finish(self, mut scene: Scene) -> Scene {
+        let Area { x, .. } = self.whole;
+        let end =
+            scene.footer(&self.board.answer, [x, self.whole.right()], self.whole.bottom() + 5.0);
+        scene.h = end + 2.0;
+        stand_in_for_hidden(&mut scene, self.board);
+        scene
+    }
+
+    fn draw_control_row(&self, scene: &mut Scene, row: Area) {
+        let (steps, rest) = row.split_left(2.0 * ROW_H + 4.0, 2.0 * GAP);
+        draw_steps(scene, steps);
+        let mut rest = self.draw_plug(scene, rest, true);
+        if self.model.command.is_empty() || self.is_narrow() {
+            return;
+        }
+
+        if self.model.is_preview {
+            let (tag, line) = rest.split_left(64.0, GAP);
+            scene.painter().label(
+                (tag.x, tag.center_y()),
+                tag.w,
+                t!("inside-preview"),
+                "t12 b time",
+            );
+            rest = line;
+        }
+
+        // The start of a command says what it is, so a long one is left out rather than cut.
+        let line = format!("$ {}", self.model.command);
+        scene.painter().label_if_fits((rest.x, rest.center_y()), rest.w, &line, "t12 mono time");
+    }
+
+    /// Draws Unplug or Plug in at the right end of a row, and returns the rest of the row.
+    fn draw_plug(&self, scene: &mut Scene, row: Area, has_label: bool) -> Area {
+        let Some(handle) = self.item.and_then(|item| item.handles.first()) else { return row };
+        let label = match handle.kind {
+            HandleKind::Plug => t!("inside-plug"),
+            _ => t!("inside-unplug"),
+        };
+
+        let width = if has_label { small_button_width(label, row.h) } else { row.h };
+        let (button, rest) = row.split_right(width, GAP);
+        scene.painter().small_button(button, label, Some(handle));
+        rest
+    }
+}
+
+/// Draws the buttons for the previous and the next decision.
+fn draw_steps(scene: &mut Scene, area: Area) {
+    let (previous, rest) = area.split_left(area.h, 0.0);
+    let (next, _) = rest.split_right(area.h, 0.0);
+
+    for (button, icon, label, target) in [
+        (previous, "h-left", t!("inside-previous"), LinkTarget::Previous),
+        (next, "h-right", t!("inside-next"), LinkTarget::Next),
+    ] {
+        let Area { x, y, w, h } = button.centered(14.0, 14.0);
+        scene.painter().rounded(button, button.h / 2.0, "shape-panel");
+        scene.painter().glyph_as(icon, x, y, (w, h), "line-icon heavy");
+        scene.lead(button, label, target);
+    }
+}

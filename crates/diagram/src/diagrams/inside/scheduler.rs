@@ -1,0 +1,17 @@
+//! The scheduler: the filters and scores of one scheduling cycle.
+
+use protocol::View;
+
+use super::Frame;
+use crate::board::Board;
+use crate::scene::{Scene, Size};
+
+/// Lays out the diagram.
+pub fn layout(board: &Board, size: Size) -> Scene {
+    let mut scene = Scene::default();
+    let frame = Frame::new(&mut scene, View::Scheduler, board, size);
+
+    frame.beam(&mut scene, frame.body);
+    scene.painter().component_body(frame.body, frame.is_running);
+    frame.finish(scene)
+}

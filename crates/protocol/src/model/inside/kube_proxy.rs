@@ -1,0 +1,10 @@
+//! kube-proxy: the iptables rules that one connection passed.
+
+use serde::{Deserialize, Serialize};
+
+/// The data of one of the diagram's items.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Part {
+    /// The component.
+    Component,
+}

@@ -1,0 +1,1 @@
+//! Checks the diagram against the outcome of each decision, and its handles.

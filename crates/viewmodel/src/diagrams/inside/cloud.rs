@@ -1,0 +1,13 @@
+//! The cloud controller manager, between the API server and the provider.
+
+use cluster::decisions::{Query, Topic};
+
+use super::{Inside, Picture};
+use crate::diagrams::says;
+
+/// Builds the diagram.
+pub fn draw(inside: &Inside<'_>) -> Picture {
+    let steps = Query::all(Topic::Cloud);
+    let decision = inside.decision([steps.clone().notable(), steps.clone()]);
+    Picture { decision, ..Picture::new(says(""), steps) }
+}

@@ -1,0 +1,13 @@
+//! The scheduler: the filters and scores of one scheduling cycle.
+
+use cluster::decisions::{Query, Topic};
+
+use super::{Inside, Picture};
+use crate::diagrams::says;
+
+/// Builds the diagram.
+pub fn draw(inside: &Inside<'_>) -> Picture {
+    let steps = Query::all(Topic::Scheduler);
+    let decision = inside.decision([steps.clone().notable(), steps.clone()]);
+    Picture { decision, ..Picture::new(says(""), steps) }
+}

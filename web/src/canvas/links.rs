@@ -1,0 +1,45 @@
+//! The buttons over a diagram's links: to other components, and to the previous and next decision.
+//!
+//! The diagram itself draws them, so the buttons are transparent.
+
+use diagram::{Link, LinkTarget};
+use protocol::{Command, DecisionCommand};
+use yew::prelude::*;
+
+use super::focus;
+use super::handles::{keep_activation_keys, position, to_pixels};
+use crate::page::{Action, Bus, Dialog, DialogAction, StageAction};
+
+/// Renders the button of one link.
+pub fn link(link: &Link, zoom: f64, bus: &Bus) -> Html {
+    let onclick = {
+        let (target, bus) = (link.target.clone(), bus.clone());
+        Callback::from(move |_: MouseEvent| follow(&target, &bus))
+    };
+
+    // Previous and Next keep the focus from one decision to the next.
+    let key = match &link.target {
+        LinkTarget::Diagram(view, focus) => format!("{view:?} {focus:?} {}", link.label),
+        _ => link.label.clone(),
+    };
+    html! {
+        <button {key} type="button" class="subject" style={position(to_pixels(link.area, zoom))}
+            aria-label={link.label.clone()} title={link.label.clone()} {onclick} onkeydown={keep_activation_keys} />
+    }
+}
+
+/// Goes where a link leads.
+pub fn follow(target: &LinkTarget, bus: &Bus) {
+    let open = |dialog| bus.act.emit(Action::Dialog(DialogAction::Open(dialog)));
+    match target {
+        LinkTarget::Diagram(view, subject) => {
+            // The button is about to disappear, and the focus would be lost with it.
+            focus(".stage .canvas");
+            bus.act.emit(Action::Stage(StageAction::Open(*view, subject.clone())));
+        }
+        LinkTarget::Previous => bus.send.emit(Command::Decision(DecisionCommand::Previous)),
+        LinkTarget::Next => bus.send.emit(Command::Decision(DecisionCommand::Next)),
+        LinkTarget::Find => open(Dialog::Find),
+        LinkTarget::NewCluster => open(Dialog::NewCluster),
+    }
+}
