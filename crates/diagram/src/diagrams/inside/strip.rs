@@ -117,7 +117,6 @@ fn trays(open: View, frame: &Frame, detail: Detail) -> Vec<Tray> {
 
     // With the kubelet or kube-proxy open, the node's name matters more than the other nodes do.
     if detail >= Detail::NoTitles
-        && detail < Detail::Neighbors
         && runs_on_node(open)
         && let Some(node) = trays.last_mut()
     {
