@@ -116,6 +116,30 @@ for (const [state, init] of Object.entries(BROKEN_STORAGE)) {
   });
 }
 
+test("a save that times out is repeated, and isn't reported as full storage", async () => {
+  const { page } = await play("", { fresh: true });
+  await mark(page, "first");
+  await autosaved(page, "mark-first");
+  // The next save gets no answer, and its time is up at once.
+  await page.evaluate(() => {
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...args) {
+      if (args[1] !== "readwrite") return transaction.apply(this, args);
+      IDBDatabase.prototype.transaction = transaction;
+
+      const wait = globalThis.setTimeout;
+      globalThis.setTimeout = (expire, _, reason) => {
+        globalThis.setTimeout = wait;
+        return wait(expire, 0, reason);
+      };
+      return { objectStore: () => ({ get: () => ({}) }) };
+    };
+  });
+  await mark(page, "slow");
+  await autosaved(page, "mark-slow");
+  assert.equal(await page.getByText("can't be saved").count(), 0);
+});
+
 test("a run that outgrows a link says so at once, in Share and after a reload", async () => {
   const { page } = await play("", { fresh: true });
   await more(page, "New cluster");

@@ -186,7 +186,8 @@ pub fn App() -> Html {
                         terminal_status={page.learn.author.as_ref().map(|state| deferred::html(|| author::recording_mark(state, &bus)))}>
                         { deferred::panel(|| html! { <Terminal screen={page.terminal.clone()} {elsewhere} /> }) }
                         { deferred::panel(|| html! { <Editor files={page.editor.files.clone()} run={page.editor.files_run} applied={page.run.applied.clone()} change={page.run.edited} /> }) }
-                        { deferred::panel(|| html! { <Browser state={page.run.traffic.browser.clone()} open={page.shows(BottomTab::Browser)} /> }) }
+                        { deferred::panel(|| html! { <Browser state={page.run.traffic.browser.clone()} open={page.shows(BottomTab::Browser)}
+                            lesson_url={page.learn.lesson.as_ref().and_then(|lesson| crate::panel::browser::url_in(&lesson.steps.last()?.text))} /> }) }
                         { deferred::panel(|| html! { <Traffic board={cluster} traces={page.run.traffic.traces.clone()} requests={page.run.traffic.requests} /> }) }
                         { deferred::panel(|| html! { <Events track={page.run.time.track.clone()} at={page.run.time.at} branch={page.run.time.look.as_ref().map(|look| look.branch)}
                             filter={page.filter} selected={page.run.side.selected.clone()}
@@ -418,6 +419,11 @@ fn use_global_handlers(bus: &Bus) {
     let act = bus.act.clone();
     use_window_event("orrery-save-failed", move |_| {
         let notice = Notice::unsaved(t!("web-notice-save-failed"));
+        act.emit(Action::Toast(ToastAction::Show(notice.with(NoticeAction::SaveFile))));
+    });
+    let act = bus.act.clone();
+    use_window_event("orrery-save-stalled", move |_| {
+        let notice = Notice::unsaved(t!("web-notice-save-stalled"));
         act.emit(Action::Toast(ToastAction::Show(notice.with(NoticeAction::SaveFile))));
     });
     let act = bus.act.clone();

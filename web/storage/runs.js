@@ -33,6 +33,10 @@
 const NAME = `orrery:${location.protocol === "file:" ? "file" : new URL(".", location.href).pathname}`;
 /** Some browsers never answer a request, which must not keep the page from starting. */
 const WAIT_MS_MAX = 15_000;
+/** Why a request was given up. A busy machine or another tab can cause it, so it doesn't mean that storage is unavailable. */
+const TIMED_OUT = "timed out";
+/** How long saves may keep timing out before the user is told. */
+const STALLED_MS_MAX = 45_000;
 const CLASS_LINK = "#class/";
 /** The IDs of stored folders consist of this, the Unix milliseconds of saving and a random part. */
 const FOLDERS = "folders";
@@ -56,6 +60,8 @@ let chosen;
 /** @type {Promise<IDBDatabase> | undefined} */
 let connection;
 let isFailing = false;
+/** @type {{since: number, hasWarned: boolean} | undefined} Set while saves time out. */
+let stall;
 /** @type {Map<string, object[]>} The folders that aren't in the database yet, by their ID. */
 const unsavedFolders = new Map();
 /** @type {OpenRun | undefined} The run that takes over the editor files of an earlier release. */
@@ -80,13 +86,14 @@ function connect() {
       resolve(request.result);
     };
     request.onerror = reject;
-    setTimeout(reject, WAIT_MS_MAX);
+    setTimeout(reject, WAIT_MS_MAX, TIMED_OUT);
   });
 }
 
 /**
- * Runs one transaction, and resolves to whether it was committed. After a failure, the next one reconnects.
+ * Runs one transaction, and resolves to its outcome. One that is slow may still commit. Unless it was committed, the next one reconnects.
  * @param {(runs: IDBObjectStore, imported: IDBObjectStore) => void} body
+ * @returns {Promise<"committed" | "slow" | "failed">}
  */
 async function transact(body) {
   const settled = new AbortController();
@@ -97,15 +104,20 @@ async function transact(body) {
       transaction.onabort = reject;
       // A page in the back/forward cache can't finish its transaction, which would block every other tab.
       addEventListener("pagehide", ({ persisted }) => persisted && transaction.abort(), { signal: settled.signal });
-      setTimeout(reject, WAIT_MS_MAX);
+      setTimeout(reject, WAIT_MS_MAX, TIMED_OUT);
       body(transaction.objectStore("runs"), transaction.objectStore("imported"));
     });
     isFailing = false;
-  } catch {
-    [connection, isFailing] = [undefined, true];
+    return "committed";
+  } catch (reason) {
+    connection = undefined;
+    if (reason === TIMED_OUT) return "slow";
+
+    isFailing = true;
+    return "failed";
+  } finally {
+    settled.abort();
   }
-  settled.abort();
-  return !isFailing;
 }
 
 /**
@@ -116,7 +128,7 @@ async function transact(body) {
 async function update(run, change) {
   /** @type {Run | undefined} */
   let record;
-  const isCommitted = await transact((store, imported) => {
+  const outcome = await transact((store, imported) => {
     store.get(run.id).onsuccess = ({ target }) => {
       try {
         record = change(/** @type {IDBRequest} */ (target).result, imported);
@@ -126,8 +138,8 @@ async function update(run, change) {
       }
     };
   });
-  if (isCommitted && record) channel?.postMessage(record);
-  return isCommitted;
+  if (outcome === "committed" && record) channel?.postMessage(record);
+  return outcome;
 }
 
 /**
@@ -149,7 +161,7 @@ async function write(run) {
   const { revision, foldersId = "" } = run;
   runs.set(run.id, run);
   rememberTab();
-  const isCommitted = await update(run, (stored, imported) => {
+  const outcome = await update(run, (stored, imported) => {
     const folders = unsavedFolders.get(foldersId);
     if (folders) imported.put({ id: foldersId, folders });
     if (stored?.id === run.id && isChangedElsewhere(run, stored)) {
@@ -159,6 +171,10 @@ async function write(run) {
     }
     return run.text ? run : undefined;
   });
+  if (outcome === "slow") return retry(run, revision);
+
+  stall = undefined;
+  const isCommitted = outcome === "committed";
   if (isCommitted) {
     run.base = revision;
     unsavedFolders.delete(foldersId);
@@ -166,6 +182,20 @@ async function write(run) {
   } else if (!run.hasWarned) dispatchEvent(new Event("orrery-save-failed"));
   run.hasWarned = !isCommitted;
   rememberTab();
+}
+
+/**
+ * Repeats a write that timed out, unless the run has since been deleted or a later write has taken over.
+ * @param {OpenRun} run
+ * @param {string} revision
+ */
+function retry(run, revision) {
+  stall ??= { since: Date.now() - WAIT_MS_MAX, hasWarned: false };
+  if (!stall.hasWarned && Date.now() - stall.since >= STALLED_MS_MAX) {
+    stall.hasWarned = true;
+    dispatchEvent(new Event("orrery-save-stalled"));
+  }
+  if (runs.get(run.id) === run && run.revision === revision) void write(run);
 }
 
 function rememberTab() {
@@ -202,7 +232,7 @@ function legacyRuns() {
 /** Reads all runs, and imports those of earlier releases once. They stay in local storage for other sites on this origin. */
 export async function load() {
   const legacy = [...legacyRuns().values()];
-  const isLoaded = await transact((store, imported) => {
+  const outcome = await transact((store, imported) => {
     imported.getAllKeys().onsuccess = ({ target }) => {
       const known = /** @type {IDBRequest<string[]>} */ (target).result;
       for (const run of legacy.filter(({ id }) => !known.includes(id))) {
@@ -218,7 +248,8 @@ export async function load() {
       };
     };
   });
-  if (!isLoaded) for (const run of legacy) if (!runs.has(run.id)) runs.set(run.id, run);
+  isFailing = outcome !== "committed";
+  if (isFailing) for (const run of legacy) if (!runs.has(run.id)) runs.set(run.id, run);
   try {
     ({ visited = {}, open } = JSON.parse(sessionStorage.getItem(NAME) ?? "{}"));
     channel = Object.assign(new BroadcastChannel(NAME), { onmessage: changedElsewhere });

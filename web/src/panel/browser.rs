@@ -5,7 +5,9 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use i18n::t;
-use protocol::{BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, WebPage};
+use protocol::{
+    Block, BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Span, WebPage,
+};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -44,6 +46,20 @@ pub struct BrowserProps {
     pub state: Rc<BrowserState>,
     /// Whether the tab is visible. A hidden tab doesn't reload.
     pub open: bool,
+    /// The address that the current lesson step asks for.
+    pub lesson_url: Option<AttrValue>,
+}
+
+/// Returns the first address that a step's text names on its own, outside of a command.
+pub fn url_in(text: &[Block]) -> Option<AttrValue> {
+    let paragraphs = text.iter().filter_map(|block| match block {
+        Block::Paragraph(spans) => Some(spans),
+        _ => None,
+    });
+    paragraphs.flatten().find_map(|span| match span {
+        Span::Code(code) if code.starts_with("http://") => Some(code.clone().into()),
+        _ => None,
+    })
 }
 
 /// Loads a URL in the Browser tab.
@@ -95,7 +111,7 @@ pub fn Browser(props: &BrowserProps) -> Html {
                 { content(page, &bus) }
                 { status_line(page, &bus) }
             } else {
-                { empty(&bus) }
+                { empty(props.lesson_url.as_ref(), &bus) }
             }
         </div>
     }
@@ -148,7 +164,9 @@ fn inspect(class: &'static str, label: &str, key: &str, bus: &Bus) -> Html {
     button(class, label.into(), bus, Rc::new(move |bus| bus.act.emit(select.clone())))
 }
 
-fn empty(bus: &Bus) -> Html {
+fn empty(lesson_url: Option<&AttrValue>, bus: &Bus) -> Html {
+    let url = lesson_url.cloned().unwrap_or(AttrValue::Static(FIRST_URL));
+    let label = t!("browser-open", url = url.as_str());
     let demo = |bus: &Bus| {
         bus.run.emit(DEMO_COMMAND.into());
         bus.perform(&protocol::UserAction::Open(DEMO_URL.into()));
@@ -157,8 +175,10 @@ fn empty(bus: &Bus) -> Html {
         <div class="browser-message">
             <p>{ t!("browser-empty") }</p>
             <p>
-                { button("button primary", t!("browser-open", url = FIRST_URL), bus, Rc::new(|bus| open(bus, FIRST_URL))) }
-                { button("button", t!("browser-demo").into(), bus, Rc::new(demo)) }
+                { button("button primary", label, bus, Rc::new(move |bus| open(bus, &url))) }
+                if lesson_url.is_none() {
+                    { button("button", t!("browser-demo").into(), bus, Rc::new(demo)) }
+                }
             </p>
         </div>
     }
@@ -232,4 +252,16 @@ fn Sandbox(props: &SandboxProps) -> Html {
         });
     }
     html! { <iframe ref={frame} class="browser-page" sandbox="allow-same-origin" title={t!("browser-page")} /> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_step_suggests_the_address_that_it_names() {
+        let code = |text: &str| Span::Code(text.into());
+        let text = [Block::Paragraph(vec![code("curl http://web"), code("http://cafe")])];
+        assert_eq!(url_in(&text).as_deref(), Some("http://cafe"));
+    }
 }
