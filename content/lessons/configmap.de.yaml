@@ -172,7 +172,8 @@ steps:
 
     - `kubectl edit configmap worker`{run}
 
-    Öffne sie dann erneut, versuche einen Wert zu ändern und lies die Fehlermeldung.
+    Öffne sie dann erneut, ändere einen Wert und wende sie an. kubectl öffnet die Datei noch einmal, mit dem Fehler des
+    API-Servers im Kommentar ganz oben. Um die Änderung aufzugeben, klicke im Terminal auf **Stopp**.
   checks:
   - {text: Die ConfigMap worker ist immutable, why: Die ConfigMap lässt sich noch ändern.}
   - {text: Die ConfigMap hat noch ihre Daten}

@@ -448,7 +448,8 @@ steps:
 
     - `kubectl edit configmap worker`{run}
 
-    Then open it again, try to change a value, and read the error.
+    Then open it again, change a value, and apply it. kubectl reopens the file, with the API server's error in the comment
+    at the top. To give up the edit, click **Stop** in the Terminal.
   checks:
   - expect: {apiVersion: v1, kind: ConfigMap, metadata: {name: worker}, immutable: true}
     text: The worker ConfigMap is immutable

@@ -48,11 +48,13 @@ steps:
     4. Ein **Volume** ist ein Verzeichnis, das Container mounten können.
 
     Der Pod hängt bei `Init:0/2`, weil `wait-for-db` auf einen Service namens `db` wartet. Ein Service gibt Pods einen
-    DNS-Namen. Lies die Logs dieses Containers, den du mit `-c` auswählst, und erstelle dann den Service:
+    DNS-Namen. Lies die Logs von `wait-for-db` und erstelle dann den Service. `-c` wählt den Container aus:
 
     - `kubectl get pod shop`{run}
     - `kubectl logs shop -c wait-for-db --tail=5`{run}
     - `kubectl create service clusterip db --tcp=5432`{run}
+
+    Diese Lektion braucht nur den Namen. Hinter dem Service stehen keine Pods, deshalb meldet **Probleme**, dass er keine Endpoints hat.
   checks:
   - {text: wait-for-db ist abgeschlossen, why: Der Init-Container wartet noch auf db.}
   - {text: Der ClusterIP-Service db hat den Port 5432}
@@ -107,6 +109,8 @@ steps:
     Beende den Hauptprozess des Sidecars und beobachte im Diagramm beide Container:
 
     - `kubectl exec shop -c log-shipper -- kill 1`{run}
+
+    Die beiden Services unter **Probleme** kannst du ignorieren. Sie haben keine Endpoints, aber `shop` schlägt nur ihre Namen nach.
   checks:
   - {text: Der Sidecar wurde neu gestartet, why: Er hat noch 0 Neustarts.}
   - {text: Der Container web läuft, why: Der Container web ist nicht bereit.}

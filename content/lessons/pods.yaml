@@ -140,11 +140,13 @@ steps:
     4. A **volume** is a directory that containers can mount.
 
     The Pod is stuck at `Init:0/2`, because `wait-for-db` is waiting for a Service named `db`. A Service gives Pods a DNS
-    name. Read that container's logs, choosing it with `-c`, and then create the Service:
+    name. Read the logs of `wait-for-db`, and then create the Service. `-c` chooses the container:
 
     - `kubectl get pod shop`{run}
     - `kubectl logs shop -c wait-for-db --tail=5`{run}
     - `kubectl create service clusterip db --tcp=5432`{run}
+
+    The name is all that this lesson needs. No Pods are behind the Service, so **Problems** will report that it has no endpoints.
   checks:
   - expect:
       apiVersion: v1
@@ -229,6 +231,8 @@ steps:
     Stop the sidecar's main process, and watch both containers in the diagram:
 
     - `kubectl exec shop -c log-shipper -- kill 1`{run}
+
+    You can ignore the two Services under **Problems**. They have no endpoints, but `shop` only looks up their names.
   checks:
   - expect:
       apiVersion: v1
@@ -276,6 +280,7 @@ steps:
 
     - `kubectl delete pods --all`{run}
     - `kubectl get pods`{run}
+  view: {diagram: namespace, focus: namespace/default}
   predict: {ask: "Which Pod won't be replaced?", pick: pod, answer: shop}
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: shop}}
