@@ -68,6 +68,7 @@ namespace-view-objects = { $count ->
 namespace-view-quota-exceeded = { $name } hat seine ResourceQuota erreicht: { $workload } kann Replica { $number } nicht erstellen.
 namespace-view-rejected = Der API-Server lehnt Replica { $number } von { $workload } in { $name } ab.
 namespace-view-rejected-why = Der Fehler steht in den Events des ReplicaSets von { $workload }.
+namespace-view-retrying = Die Quota erlaubt jetzt mehr Pods. Das ReplicaSet von { $workload } versucht es erneut.
 namespace-view-describe-quota = Quota anzeigen
 namespace-view-quota-full = { $name } hat seine ResourceQuota für { $resource } ausgeschöpft.
 namespace-view-elsewhere = Der Namespace { $name } hat keine Pods, aber { $other } hat { $pods }.

@@ -68,6 +68,7 @@ namespace-view-objects = { $count ->
 namespace-view-quota-exceeded = { $name } is at its ResourceQuota: { $workload } can't create replica { $number }.
 namespace-view-rejected = The API server rejects replica { $number } of { $workload } in { $name }.
 namespace-view-rejected-why = See the events of the { $workload } ReplicaSet for the error.
+namespace-view-retrying = The quota allows more Pods now. The { $workload } ReplicaSet will try again.
 namespace-view-describe-quota = Describe the quota
 namespace-view-quota-full = { $name } has used up its ResourceQuota for { $resource }.
 namespace-view-elsewhere = The namespace { $name } has no Pods, but { $other } has { $pods }.

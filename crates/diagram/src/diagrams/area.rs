@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
+use protocol::{Item, Kind, Listing, Model, Overflow};
 
-use super::{TOP, severity};
+use super::TOP;
+use super::fitting::hide;
 pub use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
@@ -92,11 +93,8 @@ pub fn left_out(
     items: &mut dyn Iterator<Item = &Rc<Item>>,
     mut unsent: Overflow,
 ) -> Overflow {
-    // A Pod without a status has been deleted, or is the outline of a lesson's goal.
-    let exists = |item: &Item| item.kind != Kind::Pod || item.state.mark != StatusIcon::Plain;
-    for item in items.filter(|item| exists(item) && scene.figure(&item.key).is_none()) {
-        unsent.hidden += 1;
-        unsent.failing += u32::from(severity(item) > 0);
+    for item in items.filter(|item| scene.figure(&item.key).is_none()) {
+        hide(&mut unsent, item);
     }
     unsent
 }

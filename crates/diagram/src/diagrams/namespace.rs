@@ -177,7 +177,7 @@ impl<'a> Objects<'a> {
     fn place_title(&self, area: Area) -> (Option<Area>, Area) {
         let row = Area { h: TILE_H, ..area };
         let name_w = width_of(&self.namespace.label, "t15 b");
-        let text_w = width_of(&self.counts(), "t12").max(name_w).min(200.0);
+        let text_w = width_of(&self.caption(), "t12").max(name_w).min(200.0);
         let (title, rest) = area.split_left(text_w + 36.0, GAP);
 
         let holds_tiles = count_fitting(rest.w, TILE_W_MIN + 20.0, GAP) >= self.tiles.len();
@@ -272,17 +272,16 @@ impl<'a> Objects<'a> {
         pods.failing += unsent.failing;
     }
 
-    /// Returns the counts of the kinds that are never drawn, such as `2 ConfigMaps, 1 Secret`.
-    fn counts(&self) -> String {
-        let counts: Vec<&str> =
-            self.contents.counted.iter().map(|(_, text)| text.as_str()).collect();
-        counts.join(", ")
+    /// Returns the kind, and the counts of those that are never drawn: `Namespace · 2 ConfigMaps`.
+    fn caption(&self) -> String {
+        let counts = self.contents.counted.iter().map(|(_, text)| text.as_str());
+        ["Namespace"].into_iter().chain(counts).collect::<Vec<_>>().join(" · ")
     }
 
     fn draw(&self, scene: &mut Scene, region: Area, plan: Plan<'_>) {
         scene.painter().region(region, Look::Normal);
         if let Some(title) = plan.title {
-            let captions = [&*self.counts()];
+            let captions = [&*self.caption(), "Namespace"];
             let name = &self.namespace.label;
             let card = Card { glyph: "k-namespace", name, captions: &captions, ..Card::default() };
             scene.painter().card_contents(title.inset(4.0), card);

@@ -161,7 +161,14 @@ impl<'a> Selected<'a> {
         if backend.has_left {
             return choose(&[t!("labels-label-left"), t!("service-label-not-selected")]);
         }
-        if !self.details_endpoints || !backend.routed {
+        if !self.details_endpoints {
+            // As many of the labels without a chip as fit.
+            let labels = chips::without_chip(self.board, pod, chips);
+            let lists: Vec<String> =
+                (1..=labels.len()).rev().map(|count| labels[..count].join(", ")).collect();
+            return choose(&lists.iter().map(String::as_str).collect::<Vec<_>>());
+        }
+        if !backend.routed {
             return String::new();
         }
 

@@ -197,7 +197,14 @@ impl Painter {
         let text_w = area.w - size.frame_w(handle.is_some());
         let name_class = format!("{} {}", size.name, if is_leaving(pod) { "q" } else { "" });
         if size.status.is_empty() {
-            return self.name((x, y), text_w, &pod.label, &name_class);
+            // The rounded end needs more space than a name leaves free.
+            let width = text_w - 2.0;
+            let Some((name, status)) = failure_line(pod, width, size.name) else {
+                return self.name((x, y), text_w, &pod.label, &name_class);
+            };
+            let class = format!("t12 e {}", Look::Failed.text_class());
+            self.name((x, y), width_of(&name, size.name), &name, &name_class);
+            return self.label((x + width, y), width_of(status, "t12"), status, &class);
         }
         self.name((x, y - size_of(size.status) * 0.64), text_w, &pod.label, &name_class);
 
@@ -214,6 +221,24 @@ impl Painter {
     }
 }
 
+/// Returns the name and the status of a failing Pod, shortened so that they share one line.
+fn failure_line<'a>(pod: &'a Item, width: f64, name_class: &str) -> Option<(String, &'a str)> {
+    if Look::of_problem(pod.state.mark) != Look::Failed || pod.state.word.is_empty() {
+        return None;
+    }
+
+    // A generated name's suffix is enough to tell the Pods apart.
+    let suffix = pod.label.find('…').map(|start| &pod.label[start..]);
+    let names = [Some(pod.label.as_str()), suffix];
+    let mut lines = [pod_status(pod), short_status(pod)]
+        .into_iter()
+        .flat_map(|status| names.into_iter().flatten().map(move |name| (name, status)));
+    let fits = |(name, status): &(&str, &str)| {
+        width_of(name, name_class) + TEXT_GAP + width_of(status, "t12") <= width
+    };
+    lines.find(fits).map(|(name, status)| (name.to_owned(), status))
+}
+
 /// Returns the largest size that the height allows and at which the whole name fits.
 fn size_for(pod: &Item, area: Area, has_knob: bool) -> &'static PillSize {
     let [two_lines @ .., one_line] = &SIZES;
@@ -223,4 +248,27 @@ fn size_for(pod: &Item, area: Area, has_knob: bool) -> &'static PillSize {
     let fits =
         |size: &&PillSize| size.frame_w(has_knob) + width_of(&pod.label, size.name) <= area.w;
     sizes.find(fits).unwrap_or(smallest)
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::Kind;
+
+    use super::*;
+    use crate::sample::item;
+
+    #[test]
+    fn a_failing_pod_keeps_its_status_in_a_pill_of_one_line() {
+        let mut pod = Item { label: "web-…4rzjf".into(), ..item("pod/web", Kind::Pod, None) };
+        pod.state.word = "ImagePullBackOff".into();
+        pod.state.mark = StatusIcon::Failed;
+        let line = |width| {
+            failure_line(&pod, width, "t12 b").map(|(name, status)| format!("{name} {status}"))
+        };
+
+        assert_eq!(line(200.0).unwrap(), "web-…4rzjf ImagePullBackOff");
+        assert_eq!(line(160.0).unwrap(), "…4rzjf ImagePullBackOff");
+        assert_eq!(line(112.0).unwrap(), "…4rzjf ImagePull");
+        assert_eq!(line(70.0), None);
+    }
 }

@@ -10,7 +10,7 @@ use i18n::t;
 use protocol::model::autoscaler::{Autoscaler, Series, Step};
 use protocol::{Answer, Gauge, Handle, HandleKind, Item, Kind, Model, StatusIcon};
 
-use super::limit::count;
+use super::bounded::count;
 use super::{DiagramContent, DiagramContext, marked};
 use crate::changes::micros;
 use crate::handles::Target;

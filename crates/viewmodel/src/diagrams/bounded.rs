@@ -1,6 +1,9 @@
 //! Limits the number of objects that a diagram sends, and counts the rest.
 
 use api::core::v1::Pod;
+use api::meta::v1::LabelSelector;
+use api::selector::Selector;
+use i18n::t;
 use protocol::model::cluster::PlacedPod;
 use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
 
@@ -15,25 +18,36 @@ pub fn has_problem(mark: StatusIcon) -> bool {
 
 /// Returns an overflow of no objects that lists a kind in a namespace.
 pub fn none_of(kind: &str, namespace: &str) -> Overflow {
-    let listing = Listing { kind: kind.into(), namespace: namespace.into(), ..Listing::default() };
-    Overflow { listing, ..Overflow::default() }
+    Overflow { listing: listing(kind, namespace, ""), ..Overflow::default() }
 }
 
-/// Keeps at most `most` objects, in their order, and counts the others in `omitted`. Objects with a
-/// problem are kept first.
-pub fn keep<T>(all: &mut Vec<T>, most: usize, omitted: &mut Overflow, fails: impl Fn(&T) -> bool) {
+/// Shortens `all` to `most` entries in their original order, dropping healthy ones first. Returns
+/// what was dropped.
+pub fn truncate<T>(all: &mut Vec<T>, most: usize, is_failing: impl Fn(&T) -> bool) -> Overflow {
     if all.len() <= most {
-        return;
+        return Overflow::default();
     }
-    let fails: Vec<bool> = all.iter().map(fails).collect();
-    let failing = fails.iter().filter(|fails| **fails).count();
-    omitted.hidden += (all.len() - most) as u32;
-    omitted.failing += failing.saturating_sub(most) as u32;
-    let (mut left, mut fails) = ([most.saturating_sub(failing), most], fails.into_iter());
+    let flags: Vec<bool> = all.iter().map(is_failing).collect();
+    let failing = flags.iter().filter(|flag| **flag).count();
+    let hidden = (all.len() - most) as u32;
+
+    let mut failing_left = most;
+    let mut healthy_left = most.saturating_sub(failing);
+    let mut flags = flags.into_iter();
     all.retain(|_| {
-        let left = &mut left[usize::from(fails.next() == Some(true))];
-        std::mem::replace(left, left.saturating_sub(1)) > 0
+        let left = if flags.next() == Some(true) { &mut failing_left } else { &mut healthy_left };
+        let is_kept = *left > 0;
+        *left = left.saturating_sub(1);
+        is_kept
     });
+    Overflow { hidden, failing: failing.saturating_sub(most) as u32, ..Overflow::default() }
+}
+
+/// Like [`truncate`], but adds what was dropped to `omitted`.
+pub fn keep<T>(all: &mut Vec<T>, most: usize, omitted: &mut Overflow, fails: impl Fn(&T) -> bool) {
+    let dropped = truncate(all, most, fails);
+    omitted.hidden += dropped.hidden;
+    omitted.failing += dropped.failing;
 }
 
 /// Like [`keep`], for items.
@@ -50,7 +64,34 @@ pub fn keep_pods(all: &mut Vec<&Pod>, most: usize, omitted: &mut Overflow) {
 pub fn overflow_item(key: &str, hidden: usize, failing: usize) -> Item {
     let (hidden, failing) = (hidden as u32, failing as u32);
     let model = Model::Overflow(Overflow { hidden, failing, ..Overflow::default() });
-    Item { model, ..plain(key, Kind::More, &i18n::t!("shared-view-more", count = hidden)) }
+    Item { model, ..plain(key, Kind::More, &t!("shared-view-more", count = hidden)) }
+}
+
+/// Returns the item that counts the dropped objects of a listing, or `None` if there are none.
+pub fn dropped_item(parent: Option<&str>, dropped: Overflow, listing: Listing) -> Option<Item> {
+    (dropped.hidden > 0).then(|| {
+        let key = format!("more/{}/{}", listing.kind, parent.unwrap_or_default());
+        let item = plain(&key, Kind::More, &t!("shared-view-more", count = dropped.hidden));
+        let model = Model::Overflow(Overflow { listing, ..dropped });
+        Item { parent: parent.map(Into::into), model, ..item }
+    })
+}
+
+/// Returns the listing of a kind's objects that match a label selector.
+pub fn listing(kind: &str, namespace: &str, selector: &str) -> Listing {
+    let (kind, namespace, selector) = (kind.into(), namespace.into(), selector.into());
+    Listing { kind, namespace, selector, filter: String::new() }
+}
+
+/// Formats a label selector as `kubectl get -l` takes it.
+pub fn selector_text(selector: Option<&LabelSelector>) -> String {
+    let selector = selector.and_then(|selector| Selector::of(selector).ok());
+    selector.map(|selector| selector.to_string()).unwrap_or_default()
+}
+
+/// Converts a count from an API object, which validation keeps from being negative.
+pub fn count(number: i32) -> u32 {
+    number.max(0) as u32
 }
 
 /// Returns whether a namespace belongs to Kubernetes or an add-on.

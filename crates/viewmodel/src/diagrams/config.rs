@@ -9,12 +9,12 @@ mod summary;
 mod usage;
 
 use api::core::v1::Pod;
-use base::Duration;
+use base::{Duration, Instant};
 use protocol::model::config::ConfigSource;
 use protocol::{Item, Model};
 
 use self::source::Source;
-use self::usage::User;
+use self::usage::{Freshness, User};
 use super::bounded::{keep, keep_items, keep_pods, none_of};
 use super::containers::{container_item, containers_of};
 use super::{DiagramContent, DiagramContext, Subject, system_rank};
@@ -29,6 +29,8 @@ const ROWS_MAX: usize = 24;
 const PODS_MAX: usize = 2_000;
 /// The maximum number of Pods sent.
 const USERS_MAX: usize = 200;
+/// How long the diagram stays with a Pod after one of its containers ended.
+const RESTART_SHOWN: Duration = Duration::secs(60);
 
 /// Builds the items and summary of the ConfigMap or Secret diagram. A Secret's values are masked.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
@@ -53,7 +55,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     model.omitted_references = model.omitted_keys.clone();
 
     let mut items = Vec::new();
-    if let Some(at) = (0..users.len()).rev().max_by_key(|at| interest(&users[*at])) {
+    if let Some(at) = (0..users.len()).rev().max_by_key(|at| interest(&users[*at], cx.now)) {
         items = featured_items(&source, &users.remove(at), &mut model);
     }
 
@@ -81,9 +83,18 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 }
 
 /// Rates how much a Pod has to show. The diagram opens the Pod with the highest rating.
-fn interest(user: &User<'_>) -> impl Ord + use<> {
+fn interest(user: &User<'_>, now: Instant) -> impl Ord + use<> {
     let is_staying = user.pod.metadata.deletion_timestamp.is_none();
-    (is_staying, user.worst(), pod_problem(user.pod).is_some())
+    let lacks_key = user.worst() == Some(Freshness::Missing);
+    let has_problem = pod_problem(user.pod).is_some();
+    (is_staying, lacks_key, has_problem, has_just_restarted(user.pod, now), user.worst())
+}
+
+/// Returns whether a container ended moments ago. Its Pod stays open, to show the new values.
+fn has_just_restarted(pod: &Pod, now: Instant) -> bool {
+    let states = pod.status.container_statuses.iter().flat_map(|it| [&it.state, &it.last_state]);
+    let mut ends = states.filter_map(|state| state.terminated.as_ref()?.finished_at);
+    ends.any(|end| now.since(end.instant()) < RESTART_SHOWN)
 }
 
 /// Returns the items of a Pod, of its containers that read the object, and of their references.

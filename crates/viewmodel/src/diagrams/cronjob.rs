@@ -12,7 +12,7 @@ use i18n::t;
 use protocol::model::cronjob::{self as model, Outcome};
 use protocol::{Answer, Item, Kind, Listing, Model, State, StatusIcon};
 
-use super::limit::{listing, overflow_item, truncate};
+use super::bounded::{dropped_item, listing, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, job, marked};
 use crate::changes::micros;
 use crate::item::{fact, of_object, plain, state};
@@ -76,7 +76,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let dropped = truncate(&mut runs, JOBS_MAX, |run| run.failed);
     items.extend(runs.iter().flat_map(|run| run.items(cx, &parent)));
     let table = Listing { filter: key.name.to_string(), ..listing("Job", &key.namespace, "") };
-    items.extend(overflow_item(Some(&parent), dropped, table));
+    items.extend(dropped_item(Some(&parent), dropped, table));
 
     let past = gaps.iter().map(|(at, gap)| time_item(cx, *at, Some(*gap)));
     let times = past.chain(next.map(|next| time_item(cx, next, None)));

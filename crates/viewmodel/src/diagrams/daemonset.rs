@@ -11,9 +11,8 @@ use i18n::t;
 use protocol::model::daemonset::{self as model, Exclusion};
 use protocol::{Answer, Edge, Item, Model, State, StatusIcon};
 
-use super::bounded::is_system;
+use super::bounded::{dropped_item, has_problem, is_system, listing, truncate};
 use super::cluster::is_control_plane_node;
-use super::limit::{has_problem, listing, overflow_item, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_deleted_pod, of_object, of_pod, pairs, state};
 use crate::memory::DELETED_POD_SHOWN;
@@ -79,7 +78,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         items.push(node);
         items.extend(pods.into_iter().map(|pod| Item { parent: parent.clone(), ..pod }));
     }
-    items.extend(overflow_item(None, dropped, listing("Node", "", "")));
+    items.extend(dropped_item(None, dropped, listing("Node", "", "")));
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 

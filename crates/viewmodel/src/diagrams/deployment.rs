@@ -9,7 +9,7 @@ use i18n::t;
 use protocol::model::deployment::{Revision, Rollout};
 use protocol::{Answer, Gauge, Item, Model, Overflow, StatusIcon};
 
-use super::limit::{count, has_problem, listing, overflow_item, selector_text, truncate};
+use super::bounded::{count, dropped_item, has_problem, listing, selector_text, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_deleted_pod, of_object, of_pod, state};
 use crate::memory::DELETED_POD_SHOWN;
@@ -52,7 +52,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     }
     let all =
         listing("ReplicaSet", &key.namespace, &selector_text(Some(&deployment.spec.selector)));
-    items.extend(overflow_item(Some(&parent), dropped, all));
+    items.extend(dropped_item(Some(&parent), dropped, all));
     DiagramContent {
         items,
         answer: answer(cx, deployment, key, &sets),
@@ -334,6 +334,6 @@ fn pod_items(cx: &DiagramContext<'_>, (key, set): (&Key, &ReplicaSet), parent: &
     let all = pods.into_iter().map(of_pod).chain(deleted);
     let mut items: Vec<Item> = all.map(|pod| Item { parent: Some(parent.into()), ..pod }).collect();
     let table = listing("Pod", &key.namespace, &selector_text(Some(&set.spec.selector)));
-    items.extend(overflow_item(Some(parent), dropped, table));
+    items.extend(dropped_item(Some(parent), dropped, table));
     items
 }

@@ -19,7 +19,7 @@ use network::{Call, HopKind, HttpRequest, To, Trace};
 use protocol::model::ingress::Entrypoint;
 use protocol::{Answer, Fit, Item, Kind, Listing, Model, StatusIcon, Tag};
 
-use super::limit::{has_problem, listing, overflow_item, truncate};
+use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::service::alike;
 use super::{DiagramContent, DiagramContext, marked, shortened};
 use crate::external::VISITORS;
@@ -113,11 +113,11 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         false => Listing { filter: key.name.to_string(), ..listing("Ingress", &key.namespace, "") },
     };
     head.model = Model::Entrypoint(Box::new(model));
-    items.extend(overflow_item(Some(&head.key), dropped, rules));
+    items.extend(dropped_item(Some(&head.key), dropped, rules));
     let mut secrets: Vec<Item> = certificates.iter().map(|known| known.item(&head.key)).collect();
     let dropped = truncate(&mut secrets, CERTIFICATES_MAX, |item| has_problem(item.state.mark));
     items.extend(secrets);
-    items.extend(overflow_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
+    items.extend(dropped_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
     items.extend(other.as_ref().map(|trace| fallback(&head.key, default.as_ref(), trace)));
     let answer = unserved_reason
         .or_else(|| no_response(&entry_point, traces.first().or(other.as_ref())))

@@ -10,7 +10,7 @@ use i18n::t;
 use protocol::model::job::{self as model, Phase};
 use protocol::{Answer, Gauge, Handle, HandleKind, Item, Model, StatusIcon, Step};
 
-use super::limit::{count, selector_text};
+use super::bounded::{count, selector_text};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::handles::Target;
 use crate::item::{fact, of_object, state};

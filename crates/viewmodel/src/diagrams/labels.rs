@@ -10,7 +10,7 @@ use protocol::model::labels::Selection;
 use protocol::model::service::Backend;
 use protocol::{Answer, Edge, HandleKind, Help, Item, Kind, Model, StatusIcon};
 
-use super::limit::{count, listing, overflow_item, truncate};
+use super::bounded::{count, dropped_item, listing, truncate};
 use super::selection::{HASH, LABELED_MAX, PodSelector, selector_handle};
 use super::service::backends;
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
@@ -165,11 +165,11 @@ fn matching_items(
         if replacement == Some(&pod.metadata.name) {
             item.state.note = t!("labels-view-replacement").into();
         }
-        items.extend(with_labels(item, selector, pod, pods.len()));
+        items.extend(with_labels(cx, item, selector, pod, pods.len()));
     }
 
     let table = listing("Pod", &key.namespace, &selector.0.to_string());
-    items.extend(overflow_item(Some(head), dropped, table));
+    items.extend(dropped_item(Some(head), dropped, table));
     items
 }
 
@@ -188,16 +188,24 @@ fn other_items(cx: &DiagramContext<'_>, selector: &PodSelector, mut pods: Vec<&P
         if is_released(cx, selector, pod) {
             item.state.note = t!("labels-view-orphaned").into();
         }
-        items.extend(with_labels(item, selector, pod, pods.len()));
+        items.extend(with_labels(cx, item, selector, pod, pods.len()));
     }
 
-    items.extend(overflow_item(None, dropped, listing("Pod", &cx.about.key.namespace, "")));
+    items.extend(dropped_item(None, dropped, listing("Pod", &cx.about.key.namespace, "")));
     items
 }
 
 /// Returns a Pod's item with its labels as tags, followed by their items unless the group is large.
-fn with_labels(item: Item, selector: &PodSelector, pod: &Pod, group_size: usize) -> Vec<Item> {
-    let labels = selector.labels(pod, false);
+fn with_labels(
+    cx: &DiagramContext<'_>,
+    item: Item,
+    selector: &PodSelector,
+    pod: &Pod,
+    group_size: usize,
+) -> Vec<Item> {
+    let mut labels = selector.labels(pod, false);
+    labels.prefer_changed(cx.world, pod);
+
     let mut items = if group_size <= LABELED_MAX { labels.items(&item) } else { Vec::new() };
     items.insert(0, Item { tags: labels.tags(), ..item });
     items

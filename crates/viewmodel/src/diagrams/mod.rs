@@ -19,7 +19,6 @@ mod ingress;
 pub(crate) mod inside;
 mod job;
 mod labels;
-mod limit;
 mod namespace;
 mod network_policy;
 mod node_resources;

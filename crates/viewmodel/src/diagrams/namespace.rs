@@ -91,9 +91,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     items.insert(0, Item { model: Model::NamespaceContents(contents), ..head });
     let rejected = world.within::<Deployment>(name).find(|(_, deployment)| is_rejected(deployment));
-    let rejected =
-        rejected.map(|(key, deployment)| (key.name.clone(), deployment.status.replicas + 1));
-    let answer = answer(cx, name, rejected, full, problems);
+    let answer = answer(cx, name, rejected.map(|(_, deployment)| deployment), full, problems);
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
@@ -252,12 +250,20 @@ fn other_namespaces(world: &World, name: &Str) -> Vec<Item> {
 fn answer(
     cx: &DiagramContext<'_>,
     name: &base::Str,
-    rejected: Option<(base::Str, i32)>,
+    rejected: Option<&Deployment>,
     full: Option<(base::Str, String)>,
     (unready, failing): (usize, usize),
 ) -> Answer {
     let world = cx.world;
-    if let Some((workload, next)) = rejected {
+    if let Some(deployment) = rejected {
+        let (workload, next) = (&deployment.metadata.name, deployment.status.replicas + 1);
+
+        // The condition stays until the ReplicaSet's next attempt, also if the quota has grown.
+        let mut conditions = deployment.status.conditions.iter();
+        if full.is_none() && conditions.any(|it| it.message.contains("requested: pods=1, used")) {
+            return marked(StatusIcon::Pending, t!("namespace-view-retrying", workload));
+        }
+
         let mut answer = marked(
             StatusIcon::Failed,
             match full {

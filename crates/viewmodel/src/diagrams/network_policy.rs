@@ -19,7 +19,7 @@ use network::{HopKind, Outcome, Payload, Trace};
 use protocol::model::network_policy::{Check, Connection, Policy};
 use protocol::{Answer, Edge, Gauge, Help, Item, Kind, Model, Overflow, StatusIcon};
 
-use super::limit::{has_problem, listing, overflow_item, truncate};
+use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
@@ -86,7 +86,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut items: Vec<Item> = shown
         .filter_map(|(peer, rank)| Some(Item { rank: (*rank)?, ..peer.item.clone() }))
         .collect();
-    items.extend(overflow_item(None, dropped, listing("Pod", space, "")));
+    items.extend(dropped_item(None, dropped, listing("Pod", space, "")));
     for (i, pair) in pairs.iter().enumerate() {
         if ranks[pair.from].is_some() && ranks[pair.to].is_some() {
             let checks = (chosen == Some(i)).then(|| direction_checks(cx, &peers, pair));
@@ -99,7 +99,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut policies: Vec<(&Key, &NetworkPolicy)> = cx.world.within(space).collect();
     let dropped = truncate(&mut policies, POLICIES_MAX, |_| false);
     items.extend(policies.into_iter().map(|(key, policy)| policy_item(key, policy)));
-    items.extend(overflow_item(None, dropped, listing("NetworkPolicy", space, "")));
+    items.extend(dropped_item(None, dropped, listing("NetworkPolicy", space, "")));
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
 }
 

@@ -120,6 +120,17 @@ impl PodLabels<'_> {
         self.0.retain(|label| label.status != Label::Untested);
     }
 
+    /// Among the labels that the selector doesn't test, puts those first that were set after the Pod
+    /// was created.
+    pub fn prefer_changed(&mut self, world: &World, pod: &Pod) {
+        let Some((original, _)) = world.memory.before_relabeling(pod).last() else { return };
+        base::sort::by_key(&mut self.0, |label| {
+            let is_untested = label.status == Label::Untested;
+            let original = original.metadata.labels.get(label.key).map(Str::as_str);
+            (is_untested, is_untested && original == Some(label.value))
+        });
+    }
+
     /// Returns the labels that the Pod has.
     pub fn tags(&self) -> Vec<Tag> {
         let tag = |label: &PodLabel<'_>| {

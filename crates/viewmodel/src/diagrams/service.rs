@@ -12,7 +12,7 @@ use i18n::t;
 use protocol::model::service as model;
 use protocol::{Answer, Edge, Item, Kind, Model, StatusIcon};
 
-use super::limit::{has_problem, listing, overflow_item, truncate};
+use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::selection::{LABELED_MAX, PodSelector, selector_handle};
 use super::service_health;
 use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
@@ -69,7 +69,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     items.extend(unselected_items(cx, &pod_selector, &near, &head.key));
 
     let pods = listing("Pod", &key.namespace, &selector(service));
-    items.extend(overflow_item(Some(&head.key), dropped, pods));
+    items.extend(dropped_item(Some(&head.key), dropped, pods));
 
     items.extend(external_client(service));
     items.extend(client_pods(cx).take(CLIENTS_MAX).filter_map(|key| client(cx, key, &backends)));
@@ -112,7 +112,7 @@ fn unselected_items(
     }));
 
     add_labels(cx.world, selector, &mut items);
-    items.extend(overflow_item(None, dropped, listing("Pod", namespace, "")));
+    items.extend(dropped_item(None, dropped, listing("Pod", namespace, "")));
     items
 }
 

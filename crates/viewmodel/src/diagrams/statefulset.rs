@@ -10,7 +10,7 @@ use i18n::t;
 use protocol::model::statefulset::{self as model, Kept, Replacement};
 use protocol::{Answer, Item, Model, Overflow, StatusIcon};
 
-use super::limit::{count, has_problem, listing, overflow_item, selector_text, truncate};
+use super::bounded::{count, dropped_item, has_problem, listing, selector_text, truncate};
 use super::storage::{bound_volume, claim_item, volume_item};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::handles::Target;
@@ -71,7 +71,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     for (kind, dropped) in [("Pod", pods), ("PersistentVolumeClaim", claims)] {
         let table = listing(kind, &key.namespace, &model.selector);
-        items.extend(overflow_item(Some(&parent), dropped, table));
+        items.extend(dropped_item(Some(&parent), dropped, table));
     }
     DiagramContent { items, answer, ..DiagramContent::default() }
 }

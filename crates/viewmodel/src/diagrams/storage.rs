@@ -15,7 +15,7 @@ use protocol::model::storage as model;
 use protocol::{Answer, Fit, Item, Kind, Model, StatusIcon, Tag};
 
 use self::focus::Featured;
-use super::limit::{has_problem, listing, overflow_item, truncate};
+use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::{Diagram, DiagramContext, amount};
 use crate::canvas::Canvas;
 use crate::item::{fact, of_object, state};
@@ -100,7 +100,7 @@ fn add_others(cx: &DiagramContext<'_>, users: &Users<'_>, items: &mut Vec<Item>)
         ("PersistentVolume", unsent_volumes),
         ("StorageClass", unsent_classes),
     ] {
-        items.extend(overflow_item(None, unsent, listing(kind, "", "")));
+        items.extend(dropped_item(None, unsent, listing(kind, "", "")));
     }
 }
 

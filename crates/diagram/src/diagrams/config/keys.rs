@@ -64,7 +64,9 @@ pub fn draw<'a>(
 
         let (title, rest) = local.inset(PADDING).split_top(title_h, 0.0);
         let kind = if head.kind == Kind::Secret { "Secret" } else { "ConfigMap" };
-        let heading = Heading { glyph: glyph_of(head.kind), caption: kind, name: &head.label };
+        let is_immutable = head.facts.iter().any(|fact| fact.name == "immutable");
+        let caption = if is_immutable { t!("config-label-immutable") } else { kind };
+        let heading = Heading { glyph: glyph_of(head.kind), caption, name: &head.label };
         painter.heading(Area { w: title.w - CHEVRON_W + 8.0, ..title.padded(0.0, 5.0) }, heading);
         painter.across(title.x, title.right(), title.bottom(), "divider");
 

@@ -109,6 +109,12 @@ fn labels<'a>(
     (0..style.count() as i64).filter_map(with_rank)
 }
 
+/// Returns those of a Pod's labels for which a style has no chip, as `key=value`.
+pub fn without_chip(board: &Board, pod: &Item, style: ChipStyle) -> Vec<String> {
+    let all = pod.tags.iter().map(|tag| format!("{}={}", tag.key, tag.value));
+    all.filter(|text| labels(board, pod, style).all(|chip| chip.label != *text)).collect()
+}
+
 /// Draws the chips of a Pod whose pill is at `pill`.
 pub fn draw(scene: &mut Scene, board: &Board, pod: &Item, pill: Area, chips: Chips) {
     let style = chips.style;

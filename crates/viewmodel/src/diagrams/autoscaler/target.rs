@@ -9,7 +9,7 @@ use api::selector::Selector;
 use protocol::Item;
 
 use crate::diagrams::DiagramContext;
-use crate::diagrams::limit::{listing, overflow_item, truncate};
+use crate::diagrams::bounded::{dropped_item, listing, truncate};
 use crate::item::{key_of, of_deleted_pod, of_object, of_pod};
 use crate::memory::DELETED_POD_SHOWN;
 use crate::status::pod_problem;
@@ -43,7 +43,7 @@ pub fn items(
     let parent = Some(workload.key.clone());
     let mut items = vec![workload];
     items.extend(pods.map(|pod| Item { parent: parent.clone(), ..pod }));
-    items.extend(overflow_item(
+    items.extend(dropped_item(
         parent.as_deref(),
         dropped,
         listing("Pod", namespace, selector_text),

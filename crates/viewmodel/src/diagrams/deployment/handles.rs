@@ -6,7 +6,7 @@ use api::object::Key;
 use i18n::t;
 use protocol::{Handle, HandleKind, Syntax, json_string};
 
-use crate::diagrams::limit::count;
+use crate::diagrams::bounded::count;
 use crate::handles::Target;
 
 /// The port that the Probe field starts with if the container declares none.

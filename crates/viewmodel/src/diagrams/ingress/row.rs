@@ -13,7 +13,7 @@ use protocol::{
 use super::endpoint_counts;
 use super::probe::{ProbeResult, backend_pod};
 use super::routing::PathRule;
-use crate::diagrams::limit::{listing, overflow_item, truncate};
+use crate::diagrams::bounded::{dropped_item, listing, truncate};
 use crate::diagrams::service_key;
 use crate::external::VISITORS;
 use crate::handles::Target;
@@ -58,7 +58,7 @@ impl Row<'_> {
             parent: Some(parent.clone()),
             ..pod
         }));
-        items.extend(overflow_item(Some(&parent), dropped, listing("Pod", &key.namespace, "")));
+        items.extend(dropped_item(Some(&parent), dropped, listing("Pod", &key.namespace, "")));
         items
     }
 

@@ -9,8 +9,8 @@ use protocol::model::job::{self as model, Phase};
 use protocol::{Item, Kind, Model, Overflow, StatusIcon};
 
 use crate::diagrams::DiagramContext;
+use crate::diagrams::bounded::{dropped_item, has_problem, listing, truncate};
 use crate::diagrams::config::spoken;
-use crate::diagrams::limit::{has_problem, listing, overflow_item, truncate};
 use crate::item::{fact, of_deleted_pod, of_pod, plain, state};
 use crate::memory::DELETED_POD_SHOWN;
 use crate::status::pod_state;
@@ -86,7 +86,7 @@ pub fn items(cx: &DiagramContext<'_>, parent: &Item, job: &model::Job, most: usi
     }
 
     let table = listing("Pod", &key.namespace, &job.selector);
-    items.extend(overflow_item(Some(&parent.key), dropped, table));
+    items.extend(dropped_item(Some(&parent.key), dropped, table));
     items
 }
 
