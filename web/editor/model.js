@@ -3,6 +3,10 @@ import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, hoverTooltip, ViewPlugin, WidgetType } from "@codemirror/view";
 
 const COMPARE_AFTER_MS = 400;
+/** How often notes are refreshed, because a command in the terminal can outdate them. */
+const COMPARE_AGAIN_MS = 2000;
+/** The characters that a note's margins and the line numbers take up. */
+const NOTE_MARGIN = 9;
 
 let asked = 0;
 
@@ -79,6 +83,14 @@ class Note extends WidgetType {
   }
 }
 
+/** Puts a note behind its line, or below it if the pane would cut it off. */
+function placeNote(view, line, text) {
+  const columns = view.scrollDOM.clientWidth / view.defaultCharacterWidth;
+  const isCut = columns > 0 && line.length + text.length * 0.85 + NOTE_MARGIN > columns;
+  if (isCut) return Decoration.line({ attributes: { "data-differs": text } }).range(line.from);
+  return Decoration.widget({ widget: new Note(text), side: 1 }).range(line.to);
+}
+
 const told = StateEffect.define();
 const differences = StateField.define({
   create: () => Decoration.none,
@@ -101,10 +113,11 @@ export const comparing = (ask) => [
       if (gone || view.state.doc !== doc) return;
       const lines = new Map();
       for (const { line, message } of Remarks) lines.set(line, [...(lines.get(line) ?? []), message]);
-      const notes = [...lines].sort(([a], [b]) => a - b).map(([line, messages]) =>
-        Decoration.widget({ widget: new Note(messages.join("; ")), side: 1 }).range(doc.line(line).to),
-      );
-      view.dispatch({ effects: told.of(Decoration.set(notes)) });
+      const notes = [...lines].map(([line, messages]) => placeNote(view, doc.line(line), messages.join("; ")));
+      view.dispatch({ effects: told.of(Decoration.set(notes, true)) });
+
+      clearTimeout(timer);
+      if (notes.length > 0) timer = setTimeout(compare, COMPARE_AGAIN_MS);
     };
     const soon = () => {
       clearTimeout(timer);

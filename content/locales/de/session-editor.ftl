@@ -23,6 +23,8 @@ folder-rendered =
     }
 
 advice-duplicate = `{ $name }` kommt zweimal vor. Entferne einen Eintrag oder trenne zwei Objekte mit einer Zeile `---`.
+advice-equals-sign = YAML verwendet einen Doppelpunkt statt `=`. Schreibe `{ $key }: { $value }`.
+advice-pod-immutable = Das lässt sich in einem bestehenden Pod nicht ändern. Führe `{ $command }` aus und wende die Datei erneut an.
 file-unreadable = { $name } lässt sich nicht öffnen. { $reason }
 file-conflict-command = Der Befehl hat die Terminal-Version von { $path } verwendet. Wähle im Editor eine Version.
 file-read-indirectly = Der Befehl liest { $path } über ein Skript oder eine Variable. Geteilte Links enthalten die Datei deshalb jetzt.

@@ -23,6 +23,8 @@ folder-rendered =
     }
 
 advice-duplicate = `{ $name }` appears twice. Remove one, or separate two objects with a `---` line.
+advice-equals-sign = YAML uses a colon instead of `=`. Write `{ $key }: { $value }`.
+advice-pod-immutable = This can't be changed in an existing Pod. Run `{ $command }`, and apply the file again.
 file-unreadable = Can't open { $name }. { $reason }
 file-conflict-command = The command used the terminal's version of { $path }. Choose a version in the editor.
 file-read-indirectly = The command reads { $path } through a script or a variable, so share links now contain that file.

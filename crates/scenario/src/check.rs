@@ -135,12 +135,15 @@ pub struct Failure {
     pub actual: String,
     /// The reason as a sentence: the check's `why`, if it has one.
     pub message: String,
+    /// Whether `actual` adds something to a `why` that a beginner can read, and isn't the answer.
+    is_worth_adding: bool,
 }
 
 impl Failure {
     fn new(expected: String, actual: String) -> Failure {
         let actual = phrase::shorten(&actual);
-        Failure { message: t!("check-expected-found", expected, actual), expected, actual }
+        let message = t!("check-expected-found", expected, actual);
+        Failure { expected, actual, message, is_worth_adding: true }
     }
 
     fn no_cluster() -> Failure {
@@ -149,6 +152,11 @@ impl Failure {
 
     fn saying(self, message: String) -> Failure {
         Failure { message, ..self }
+    }
+
+    /// Keeps the actual value from being shown after the check's `why`.
+    fn covered_by_why(self) -> Failure {
+        Failure { is_worth_adding: false, ..self }
     }
 }
 
@@ -184,6 +192,8 @@ pub struct Progress {
     pub why: String,
     /// The expected and actual values, while the condition is false.
     pub failure: Option<Failure>,
+    /// The actual value of the first failure, before the learner had tried anything.
+    first_actual: Option<String>,
 }
 
 impl Progress {
@@ -196,6 +206,7 @@ impl Progress {
                 self.true_since = None;
                 self.done = false;
                 self.why = failure.message.clone();
+                self.first_actual.get_or_insert_with(|| failure.actual.clone());
             }
             None => {
                 let now = world.now();
@@ -214,30 +225,36 @@ impl Progress {
         }
     }
 
-    /// Returns the reason to show to the learner. It has the actual value, but not the expected one,
-    /// which the learner may have to work out.
+    /// Returns the reason to show to the learner. It never has the expected value, which the learner
+    /// may have to work out.
     pub(crate) fn feedback(&self, check: &Check) -> String {
-        let has_value = !matches!(
-            check.goal,
-            Goal::History { .. }
-                | Goal::Ran { .. }
-                | Goal::Component { .. }
-                | Goal::Script { output: None, .. }
-        );
-        let Some(failure) = self.failure.as_ref().filter(|_| has_value) else {
+        let has_value = |goal: &Goal| {
+            !matches!(
+                goal,
+                Goal::History { .. }
+                    | Goal::Ran { .. }
+                    | Goal::Component { .. }
+                    | Goal::Script { output: None, .. }
+            )
+        };
+        let is_explained = match &check.why {
+            Some(_) => check.goals().into_iter().all(has_value),
+            None => has_value(&check.goal),
+        };
+        let Some(failure) = self.failure.as_ref().filter(|_| is_explained) else {
             return self.why.clone();
         };
 
         let found = t!("check-found", actual = failure.actual.trim_end_matches('.'));
-        // A list of container statuses is too nested to help a beginner.
-        let is_nested = ["containerStatuses (", "initContainerStatuses ("]
-            .iter()
-            .any(|list| failure.actual.starts_with(list));
-        match &check.why {
-            None => found,
-            Some(why) if *why == self.why && !is_nested => format!("{why} {found}"),
-            // The placeholders already show what the author thought relevant.
-            Some(_) => self.why.clone(),
+        let Some(why) = &check.why else { return found };
+
+        // Placeholders already show what the author thought relevant. And until the learner has
+        // tried something, the actual value only names the field that they have to find.
+        let has_placeholders = *why != self.why;
+        let has_changed = self.first_actual.as_ref() != Some(&failure.actual);
+        match failure.is_worth_adding && has_changed && !has_placeholders {
+            true => format!("{why} {found}"),
+            false => self.why.clone(),
         }
     }
 

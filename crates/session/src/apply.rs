@@ -1,7 +1,8 @@
 //! Validates editor text before it is applied, and maps kubectl's output back to positions in it.
 
+use cluster::Cluster;
 use i18n::t;
-use manifest::{Document, Duplicate};
+use manifest::{Document, Duplicate, MistakeKind};
 use protocol::{AppliedLine, Problem};
 use scenario::Scenario;
 
@@ -27,12 +28,26 @@ pub fn problems(text: &str) -> Vec<Problem> {
         Some(mistake) if mistake.line != reported.0 => (mistake.line, 0),
         _ => reported,
     };
+    let advice = mistake.map(|mistake| {
+        let pair =
+            pair_with_equals_sign(text, line).filter(|_| mistake.kind == MistakeKind::MissingColon);
+        match pair {
+            Some((key, value)) => t!("advice-equals-sign", key, value),
+            None => scenario::explain_mistake(mistake.kind),
+        }
+    });
     vec![Problem {
         line: line as u32,
         column: column as u32,
         message: error.reason().to_owned(),
-        advice: mistake.map(|mistake| scenario::explain_mistake(mistake.kind)).unwrap_or_default(),
+        advice: advice.unwrap_or_default(),
     }]
+}
+
+/// Returns the key and the value if the 1-based `line` is written as for kubectl: `team=shop`.
+fn pair_with_equals_sign(text: &str, line: usize) -> Option<(&str, &str)> {
+    let (key, value) = text.lines().nth(line.checked_sub(1)?)?.split_once('=')?;
+    Some((key.trim(), value.trim())).filter(|(key, _)| !key.is_empty() && !key.contains(' '))
 }
 
 /// Validates a scenario or lesson file, which the editor opens instead of applying. Returns `None`
@@ -61,7 +76,7 @@ fn duplicate_key(duplicate: &Duplicate) -> Problem {
 
 /// Splits the output of `kubectl apply` into result lines and errors with their positions in
 /// `text`.
-pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
+pub fn outcome(text: &str, printed: &str, cluster: &Cluster) -> (Vec<AppliedLine>, Vec<Problem>) {
     let documents = manifest::parse(text).unwrap_or_default();
     let (mut lines, mut wrong) = (Vec::new(), Vec::<String>::new());
     for line in printed.lines().filter(|line| !line.trim().is_empty()) {
@@ -85,6 +100,10 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
     // The editor's own check finds the same mistakes, and knows their lines and how to fix them.
     let mut known = if wrong.is_empty() { Vec::new() } else { crate::editor::problems(text) };
     let explain = |(at, line): (usize, &String)| {
+        if let Some(problem) = pod_update_problem(line, searched(at), cluster) {
+            return problem;
+        }
+
         let problem = problem(line, searched(at));
         let same_error = known.iter().position(|known| is_same_error(line, &known.message));
         match same_error
@@ -95,6 +114,31 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
         }
     };
     (lines, wrong.iter().enumerate().map(explain).collect())
+}
+
+/// Explains the rejected update of a Pod. Its message names only the fields that may change, so the
+/// line comes from a comparison with the live Pod.
+fn pod_update_problem(printed: &str, documents: &[Document], cluster: &Cluster) -> Option<Problem> {
+    if !printed.contains("pod updates may not") {
+        return None;
+    }
+    let name = printed.split_once("Pod \"")?.1.split('"').next()?;
+    let document = documents.iter().find(|document| {
+        let text = |path: &[&str]| document.value.at(path).and_then(api::Json::as_str);
+        text(&["kind"]) == Some("Pod") && text(&["metadata", "name"]) == Some(name)
+    })?;
+
+    // A field that was removed has no line of its own.
+    let path = crate::editor::immutable_pod_field(document, cluster);
+    let at = document.locate(path.as_deref().unwrap_or("spec"))?.mark();
+    let namespace = document.value.at(&["metadata", "namespace"]).and_then(api::Json::as_str);
+    let flag = namespace.map(|namespace| format!(" -n {namespace}")).unwrap_or_default();
+    Some(Problem {
+        line: at.line as u32,
+        column: at.column as u32,
+        message: shortened(printed.trim()),
+        advice: t!("advice-pod-immutable", command = format!("kubectl delete pod {name}{flag}")),
+    })
 }
 
 /// Returns whether kubectl's `printed` error reports what the editor's check calls `message`.
@@ -212,7 +256,7 @@ mod tests {
         "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replica: 3\n";
 
     fn check(printed: &str, want: &str) {
-        let (lines, problems) = outcome(TEXT, printed);
+        let (lines, problems) = outcome(TEXT, printed, &Cluster::new(Default::default()));
         let lines = lines
             .iter()
             .map(|line| format!("{} {}", line.text, line.key.as_deref().unwrap_or("-")));
@@ -252,5 +296,11 @@ mod tests {
         let problems = problems("a: b\n  c: d\n");
         assert_eq!(problems.len(), 1);
         assert!(problems[0].line > 0, "{problems:?}");
+    }
+
+    #[test]
+    fn a_label_with_an_equals_sign_gets_its_yaml_form() {
+        let problems = problems("labels:\n  app: blog\n  team=shop\n  tier: front\n");
+        assert!(problems[0].advice.contains("`team: shop`"), "{problems:?}");
     }
 }

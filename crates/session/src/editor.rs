@@ -18,6 +18,7 @@ use crate::Host;
 
 pub(crate) use check::problems;
 pub(crate) use clean::clean;
+pub(crate) use compare::immutable_pod_field;
 pub(crate) use folder::{Folder, Reach};
 pub use structure::levels;
 
@@ -37,6 +38,8 @@ impl Host {
             Ask::Look { text, line, column } => {
                 completion::look(&text, line as usize, column as usize, cluster)
             }
+            // The notes would point at the lines that a faulty release changes.
+            Ask::Compare { .. } if self.is_diagnosing() => EditorReply::Remarks(Vec::new()),
             Ask::Compare { text } => EditorReply::Remarks(
                 cluster.map_or_else(Vec::new, |cluster| compare::diagnostics(&text, cluster)),
             ),
@@ -51,6 +54,11 @@ impl Host {
             Ask::Templates => EditorReply::Templates(templates()),
         };
         Message::Editor(protocol::EditorMessage { number: command.number, answer })
+    }
+
+    fn is_diagnosing(&self) -> bool {
+        let step = self.lesson.as_ref().and_then(|lesson| lesson.steps.last());
+        step.is_some_and(|step| step.hide_diagnosis)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests that a learner sees what a step is about, and can always go on.
 
 mod every_step;
+mod fundamentals;
 mod listed_problems;
 
 use protocol::{

@@ -43,6 +43,20 @@ pub(super) fn actual(world: &dyn World, difference: &Difference, object: &Json) 
     }
 }
 
+/// Returns whether the `actual` part of a difference reads well as a phrase, and keeps the answer
+/// back. A missing field would be named, and a status's lists are too nested for a beginner.
+pub(super) fn is_plain(actual: &Json) -> bool {
+    let has_list = |status: &Json| contains(status, &|value| matches!(value, Json::Array(_)));
+    text_at(actual, &["status", "phase"]) == "Pending"
+        || !(contains(actual, &Json::is_null) || actual.get("status").is_some_and(has_list))
+}
+
+/// Returns whether `value` or anything in it passes `test`.
+fn contains(value: &Json, test: &dyn Fn(&Json) -> bool) -> bool {
+    let fields = value.fields().iter().map(|(_, field)| field);
+    test(value) || value.items().iter().chain(fields).any(|child| contains(child, test))
+}
+
 /// Returns whether `claim` is a PVC that binds only once a Pod uses it, and none does.
 fn is_waiting_for_pod(world: &dyn World, claim: &Json) -> bool {
     let class = text_at(claim, &["spec", "storageClassName"]);

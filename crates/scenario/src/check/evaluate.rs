@@ -6,7 +6,7 @@ use base::{BTreeSet, Str};
 use i18n::t;
 
 use super::describe::{counted, fields_of, subject};
-use super::pattern::{Difference, Matcher, lookup, scalar_text, text_at};
+use super::pattern::{Difference, Matcher, lookup, mapping, scalar_text, text_at};
 use super::phrase::{either, phrase};
 use super::{Check, Failure, Goal, circumstances, script};
 use crate::template;
@@ -20,9 +20,8 @@ const UPDATED: [&str; 2] = ["updatedReplicas", "updatedNumberScheduled"];
 pub(super) struct Outcome {
     /// Why the goal isn't met, or `None` if it is.
     pub failure: Option<Failure>,
-    /// Whether the nearest object's Pod template differs from the expected one. If so, none of its
-    /// Pods count as updated.
-    has_other_template: bool,
+    /// The number of Pods with the expected template, if the nearest object now has another.
+    with_expected_template: Option<i64>,
     /// The object that `why` placeholders read: the first one that doesn't match, or else the last
     /// one found.
     nearest: Option<Json>,
@@ -41,8 +40,10 @@ impl Outcome {
         if let Some((_, value)) = self.facts.iter().find(|(fact, _)| *fact == name) {
             return value.clone();
         }
-        if UPDATED.contains(&name.trim_start_matches("status.")) && self.has_other_template {
-            return "0".to_owned();
+        if UPDATED.contains(&name.trim_start_matches("status."))
+            && let Some(count) = self.with_expected_template
+        {
+            return count.to_string();
         }
         if let Some(value) = self.nearest.as_ref().and_then(|object| lookup(object, name)) {
             return scalar_text(value);
@@ -128,7 +129,7 @@ fn any(checks: &[Check], matcher: Matcher<'_>) -> Option<Failure> {
     }
 
     actual.dedup();
-    Some(Failure::new(either(expected), actual.join("; ")))
+    Some(Failure::new(either(expected), actual.join("; ")).covered_by_why())
 }
 
 fn count_facts(count: u32, at_least: u32) -> Vec<(&'static str, String)> {
@@ -176,15 +177,15 @@ fn expect(matcher: Matcher<'_>, pattern: &Json, at_least: u32, at_most: Option<u
 
     let has_other_template =
         differences.first().is_some_and(|first| first.expected.at(&["spec", "template"]).is_some());
+    let with_expected_template = first_different
+        .filter(|_| has_other_template)
+        .map(|workload| count_with_template(matcher, pattern, workload));
     let wanted = || counted(pattern, at_least, at_most);
     let failure = match Difference::nearest(differences) {
         _ if is_too_many => {
             let objects = format!("{} {}", text_at(pattern, &["kind"]), matching.join(", "));
-            Failure::new(wanted(), fields_of(objects, pattern)).saying(t!(
-                "check-too-many",
-                count,
-                max = at_most.unwrap_or_default()
-            ))
+            let message = t!("check-too-many", count, max = at_most.unwrap_or_default());
+            Failure::new(wanted(), fields_of(objects, pattern)).saying(message).covered_by_why()
         }
         _ if found.is_empty() => {
             let subject = subject(pattern);
@@ -195,14 +196,19 @@ fn expect(matcher: Matcher<'_>, pattern: &Json, at_least: u32, at_most: Option<u
                         .saying(t!("check-found-elsewhere", subject, actual, expected))
                 }
                 None => Failure::new(wanted(), t!("check-no-field", name = subject))
-                    .saying(t!("check-not-found", subject)),
+                    .saying(t!("check-not-found", subject))
+                    .covered_by_why(),
             }
         }
         Some(nearest) if at_least == 1 => {
             // Among several candidates, the first need not be the nearest.
             let object = first_different.filter(|_| found.len() == 1).unwrap_or(&Json::Null);
             let actual = circumstances::actual(matcher.world, &nearest, object);
-            Failure::new(phrase(&nearest.expected), actual)
+            let failure = Failure::new(phrase(&nearest.expected), actual);
+            match found.len() == 1 && circumstances::is_plain(&nearest.actual) {
+                true => failure,
+                false => failure.covered_by_why(),
+            }
         }
         nearest => {
             let actual = match nearest {
@@ -214,16 +220,33 @@ fn expect(matcher: Matcher<'_>, pattern: &Json, at_least: u32, at_most: Option<u
                 ),
                 None => t!("check-some-match", count, min = at_least),
             };
-            Failure::new(wanted(), actual).saying(t!("check-too-few", count, min = at_least))
+            let message = t!("check-too-few", count, min = at_least);
+            Failure::new(wanted(), actual).saying(message).covered_by_why()
         }
     };
     Outcome {
         failure: Some(failure),
-        has_other_template,
+        with_expected_template,
         nearest: first_different.or(found.last()).cloned(),
         pattern: Some(pattern.clone()),
         facts: count_facts(count, at_least),
     }
+}
+
+/// Counts the Pods in those of a workload's ReplicaSets that have the pattern's Pod template.
+fn count_with_template(matcher: Matcher<'_>, pattern: &Json, workload: &Json) -> i64 {
+    let Some(template) = pattern.at(&["spec", "template"]) else { return 0 };
+    let pattern = mapping("spec", mapping("template", template.clone()));
+    let is_owned = |set: &&Json| {
+        let owners = set.at(&["metadata", "ownerReferences"]).map(Json::items).unwrap_or_default();
+        owners.iter().any(|owner| owner.get("uid") == workload.at(&["metadata", "uid"]))
+    };
+
+    let namespace = text_at(workload, &["metadata", "namespace"]);
+    let sets = matcher.world.objects(&Query::new("ReplicaSet", namespace, ""));
+    let matching =
+        sets.iter().filter(is_owned).filter(|set| matcher.difference(&pattern, set).is_none());
+    matching.filter_map(|set| set.at(&["status", "replicas"])?.as_i64()).sum()
 }
 
 fn request(

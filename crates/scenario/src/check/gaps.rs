@@ -63,6 +63,8 @@ impl Check {
                 *at_least,
                 *at_most,
             ),
+            // These fail for lack of Pods, also while the Service is right.
+            Goal::Request { distinct_pods, .. } if self.keep || *distinct_pods > 1 => Vec::new(),
             Goal::Request { url, .. } => service(world, url).into_iter().collect(),
             Goal::Component { name, node, .. } => {
                 vec![Mismatch::Component { name: name.clone(), node: node.clone() }]

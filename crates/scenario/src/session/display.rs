@@ -8,6 +8,7 @@ use protocol::{Key, StepTask, Subscription, View};
 
 use super::mentions::{self, COMPONENT, Mention};
 use super::task;
+use crate::check::Check;
 use crate::file::{Scenario, Step, TimelineEvent, ViewSpec};
 use crate::markdown;
 
@@ -29,7 +30,7 @@ pub(super) fn of_steps(lesson: &Scenario) -> Vec<StepDisplay> {
     let mut known = mentions::in_manifests(&lesson.manifests);
     known.extend(lesson.timeline.iter().flat_map(|event| mentions::in_action(&event.what, lesson)));
 
-    let mut displays = Vec::new();
+    let mut displays: Vec<StepDisplay> = Vec::new();
     let mut subjects = Vec::new();
     for step in &lesson.steps {
         let earlier = known.len();
@@ -41,9 +42,16 @@ pub(super) fn of_steps(lesson: &Scenario) -> Vec<StepDisplay> {
                 || step.text.contains(&format!("`{}`", object.name))
         };
         let fixed: Vec<_> = known.iter().filter(has_fixed_name).cloned().collect();
+        let previous = displays.last().and_then(|display| display.diagram.as_ref());
+        let continued = previous.filter(|previous| goes_on_with(previous, step)).cloned();
+
+        // Otherwise the editor would go on showing a file that this step has nothing to do with.
+        let has_editor = displays.iter().any(|display| display.file.is_some());
+        let replacement = || applied_file(lesson, step).filter(|_| has_editor);
+
         displays.push(StepDisplay {
-            diagram: diagram(lesson, step, &targets, &fixed),
-            file: file(lesson, step),
+            diagram: continued.or_else(|| diagram(lesson, step, &targets, &fixed)),
+            file: file(lesson, step).or_else(replacement),
             task: task::find(step, &markdown::blocks(&step.text)),
             has_handles: task::has_handles(lesson, step),
             later_faults: Vec::new(),
@@ -94,12 +102,21 @@ fn targets(lesson: &Scenario, step: &Step, known: &mut Vec<Mention>) -> [Vec<Men
     let solved: Vec<_> = actions.flat_map(|action| mentions::in_action(action, lesson)).collect();
     known.extend(solved.iter().cloned());
 
-    let [checked, kept] = [false, true].map(|keep| {
+    let [mut checked, kept] = [false, true].map(|keep| {
         let checks = step.checks.iter().filter(|check| check.keep == keep);
         checks.flat_map(|check| mentions::in_goal(&check.goal, known)).collect::<Vec<_>>()
     });
     known.extend(checked.iter().chain(&kept).cloned());
     known.retain(|object| !object.name.is_empty());
+
+    // A diagnosis is about the object whose symptom its commands show, not about side tasks.
+    if step.hide_diagnosis {
+        let commands = code_spans(step).flat_map(|code| mentions::in_script(code, known));
+        let shown: Vec<_> = commands.filter_map(|object| object.key()).collect();
+        base::sort::by_key(&mut checked, |object| {
+            !object.key().is_some_and(|key| shown.contains(&key))
+        });
+    }
 
     let usual = lesson.view.as_ref().and_then(subscription).and_then(|view| view.focus);
     [checked, solved, kept].map(|group| {
@@ -135,6 +152,19 @@ fn owner<'a>(target: &Mention, known: &'a [Mention], usual: Option<&Key>) -> Opt
     by_name.or(by_default).or_else(|| candidates.rfind(has_labels))
 }
 
+/// Returns whether a step keeps the `previous` step's Labels diagram, which has all Pods, because it
+/// checks nothing but Pods' labels.
+fn goes_on_with(previous: &Subscription, step: &Step) -> bool {
+    let is_about_pods = |check: &Check| {
+        let objects = mentions::in_goal(&check.goal, &[]);
+        !objects.is_empty() && objects.iter().all(|it| it.kind == "pod" && it.name.is_empty())
+    };
+    previous.view == View::Labels
+        && step.view.is_none()
+        && !step.checks.is_empty()
+        && step.checks.iter().all(is_about_pods)
+}
+
 /// Chooses a step's diagram. The lesson's own kind of diagram is kept if it can show the object.
 fn diagram(
     lesson: &Scenario,
@@ -158,6 +188,13 @@ fn diagram(
     if let Some(named) = named.or(lesson_view.clone().filter(is_step_view)) {
         let focused = targets.iter().find_map(|group| within(named.view, group));
         return Some(focused.filter(|_| named.focus.is_none()).unwrap_or(named));
+    }
+
+    // A request to another namespace doesn't move the learner there.
+    if lesson_view.as_ref().is_some_and(|usual| usual.view == View::Namespace)
+        && let Some(namespace) = mentions::exec_namespace(&step.solution)
+    {
+        return Some(Subscription::new(View::Namespace, Some(format!("namespace/{namespace}"))));
     }
 
     let chosen = targets.iter().find_map(|group| {
@@ -264,8 +301,7 @@ fn file(lesson: &Scenario, step: &Step) -> Option<String> {
         return (!name.is_empty()).then(|| name.to_string());
     }
 
-    let mut code_spans = step.text.split('`').skip(1).step_by(2);
-    let edited = code_spans.clone().find_map(|code| match code.split_once(' ')? {
+    let edited = code_spans(step).find_map(|code| match code.split_once(' ')? {
         // An absolute path is usually a file on a node.
         ("nano" | "vi" | "vim", name) if !name.contains(' ') && !name.starts_with('/') => {
             Some(name)
@@ -279,12 +315,24 @@ fn file(lesson: &Scenario, step: &Step) -> Option<String> {
     let starter = match step.hide_diagnosis {
         // If the text names several files, finding the faulty one is part of the task.
         true => {
-            let mut named = code_spans.flat_map(str::split_whitespace).filter(is_starter);
+            let mut named = code_spans(step).flat_map(str::split_whitespace).filter(is_starter);
             named.next().filter(|first| named.all(|other| other == *first))
         }
-        false => code_spans.find(is_starter),
+        false => code_spans(step).find(is_starter),
     };
     edited.or(starter.filter(|_| needs_manifest)).map(str::to_owned)
+}
+
+/// Returns the starter file that a command in the text applies, unless the step has to hide it.
+fn applied_file(lesson: &Scenario, step: &Step) -> Option<String> {
+    let mut applied = code_spans(step).filter_map(|code| code.strip_prefix("kubectl apply -f "));
+    let starter = applied.find(|path| lesson.files.iter().any(|(name, _)| name == path));
+    starter.filter(|_| step.file.is_none() && !step.hide_diagnosis).map(str::to_owned)
+}
+
+/// Returns the parts of a step's text that are in backticks.
+fn code_spans(step: &Step) -> impl Iterator<Item = &str> {
+    step.text.split('`').skip(1).step_by(2)
 }
 
 #[cfg(test)]
@@ -341,6 +389,26 @@ steps:
         let displays = of_steps(&crate::catalog::lesson("labels").unwrap());
         let diagram = displays[1].diagram.clone().unwrap();
         assert_eq!(diagram.focus.as_deref(), Some("deployment/default/web"));
+    }
+
+    fn built_in(lesson: &str, step: usize) -> StepDisplay {
+        of_steps(&crate::catalog::lesson(lesson).unwrap()).remove(step - 1)
+    }
+
+    #[test]
+    fn a_step_shows_what_the_learner_works_on() {
+        let focus = |lesson, step| built_in(lesson, step).diagram.unwrap().focus.unwrap();
+        assert_eq!(focus("labels", 4), "service/default/web");
+        assert_eq!(focus("service", 5), "service/default/web");
+        assert_eq!(focus("namespace", 4), "namespace/shop-dev");
+    }
+
+    #[test]
+    fn the_file_that_a_step_applies_replaces_an_earlier_one() {
+        for (lesson, step) in [("deployment", 7), ("service", 9), ("configmap", 7)] {
+            assert_eq!(built_in(lesson, step).file.as_deref(), Some("cafe.yaml"), "{lesson}");
+        }
+        assert_eq!(built_in("configmap", 3).file, None);
     }
 
     #[test]

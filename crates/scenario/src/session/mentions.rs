@@ -105,6 +105,14 @@ pub(super) fn in_action(action: &TimelineEvent, lesson: &Scenario) -> Vec<Mentio
     }
 }
 
+/// Returns the namespace of the Pod in which a solution of one `kubectl exec` runs, if it names one.
+pub(super) fn exec_namespace(solution: &[TimelineEvent]) -> Option<&str> {
+    let [TimelineEvent::Run(line)] = solution else { return None };
+    let arguments = line.strip_prefix("kubectl exec ")?.split_whitespace();
+    let words: Vec<&str> = arguments.take_while(|word| *word != "--").collect();
+    Some(namespace_flag(&words)).filter(|namespace| !namespace.is_empty())
+}
+
 /// Returns the objects in YAML. Text that can't be parsed has none.
 pub(super) fn in_manifests(yaml: &str) -> Vec<Mention> {
     let documents = manifest::parse(yaml).unwrap_or_default();
@@ -148,7 +156,7 @@ fn behind_url(url: &str, namespace: &str, known: &[Mention]) -> Option<Mention> 
 }
 
 /// Returns the objects that a script requests or passes to kubectl.
-fn in_script(script: &str, known: &[Mention]) -> Vec<Mention> {
+pub(super) fn in_script(script: &str, known: &[Mention]) -> Vec<Mention> {
     let sends_requests = CLIENTS.iter().any(|client| script.contains(client));
     let mut mentions = Vec::new();
     for command in script.split(['\n', ';', '|', '&', '(', ')']) {

@@ -230,7 +230,18 @@ impl OpenStep {
     pub fn lacks(&self, step: &Step, world: &dyn World) -> Vec<Mismatch> {
         let open = self.progress.iter().zip(&step.checks);
         let open = open.filter(|(progress, _)| !self.checked && !progress.is_true());
-        open.flat_map(|(_, check)| check.lacks(world, self.at)).collect()
+        let lacks = open.flat_map(|(_, check)| check.lacks(world, self.at));
+
+        // A marker on one of a prediction's options would give the answer away.
+        let predict =
+            step.predict.as_ref().filter(|_| self.picked.is_none() && self.came.is_none());
+        let is_option = |lack: &Mismatch| match (lack, predict) {
+            (Mismatch::Wrong { kind, .. }, Some(predict)) => {
+                kind.eq_ignore_ascii_case(&predict.pick)
+            }
+            _ => false,
+        };
+        lacks.filter(|lack| !is_option(lack)).collect()
     }
 
     pub fn missing(&self, step: &Step) -> Vec<String> {

@@ -7,13 +7,20 @@ use crate::{actions, catalog, markdown};
 
 /// The verbs that set a goal, in the languages of the built-in lessons.
 const GOAL_VERBS: &str = "add allow bring build change complete configure correct create delete \
-    edit expose find finish fix get give grant make mount move put release remove repair replace \
-    restore return roll scale send set suspend switch take update upgrade write \
-    ändere behebe bring entferne erstelle finde füge gib korrigiere lege lösche schreibe setze sorge";
+    deploy describe edit expose find finish fix get give grant make mount move put release remove \
+    repair replace restore return roll scale send set shorten suspend switch take update upgrade write \
+    ändere baue behebe beschreibe bring entferne ergänze ersetze erstelle finde füge gib korrigiere \
+    lege lösche rolle schreibe setze sorge stelle";
 /// The verbs that set a goal only in a step that has none of the above.
-const GENERAL_VERBS: &str = "apply open read run start use work lies öffne";
+const GENERAL_VERBS: &str = "apply open read run start use work beginne lies öffne starte wende";
+/// The other verbs with which an instruction starts.
+const OTHER_VERBS: &str = "ask call check click compare guess label list look note save see stop \
+    swap try watch beende beobachte klicke liste merke prüfe rate rufe sende sieh skaliere \
+    vergleiche";
 /// The words that can come before a verb.
 const CONNECTIVES: [&str; 5] = ["and", "now", "then", "first", "next"];
+/// The words with which an instruction refers to the sentence before it.
+const PRONOUNS: [&str; 9] = ["it", "its", "one", "that", "them", "einen", "es", "ihn", "sie"];
 /// The most characters of a paragraph that a summary includes from before its goal.
 const LEAD_IN_MAX: usize = 90;
 /// The commands with which a solution only waits.
@@ -52,70 +59,141 @@ fn performs(button: &UserAction, action: &UserAction) -> bool {
     }
 }
 
-/// Returns the passage of `blocks` that the learner acts on: in a guided step the one that starts
-/// the solution, or else the last goal that the text sets.
+/// A paragraph with the list that follows it, or only one of the two.
+struct Passage<'a> {
+    /// The index of the first block.
+    start: usize,
+    sentences: Vec<Vec<Span>>,
+    list: Option<&'a Block>,
+}
+
+/// Returns what a step asks for: its main instruction, after the earlier ones that lead up to it.
+///
+/// In a guided step, the main instruction starts the solution. Otherwise it's the last goal.
 pub(super) fn find(step: &Step, blocks: &[Block]) -> Option<StepTask> {
     if step.checks.is_empty() {
         return None;
     }
 
-    let any_button = || with_button(blocks, &|_| true);
-    if !is_guided(step, blocks) {
-        return last_goal(blocks).or_else(any_button);
-    }
-    let first = step.solution.first().and_then(|action| actions::remedy(action).deed);
-    first.and_then(|first| with_button(blocks, &|it| performs(it, &first))).or_else(any_button)
-}
+    let passages = passages(blocks);
+    let solution: Vec<_> = step.solution.iter().filter_map(|it| actions::remedy(it).deed).collect();
+    let is_guided = is_guided(step, blocks);
 
-/// Returns the first passage with a button that `is_wanted`.
-fn with_button(blocks: &[Block], is_wanted: &dyn Fn(&UserAction) -> bool) -> Option<StepTask> {
-    let has_button = |spans: &[Span]| spans.iter().filter_map(action_of).any(|it| is_wanted(&it));
-    let index = blocks.iter().position(|block| has_button(&spans_of(block)))?;
-
-    let summary = match (&blocks[index], blocks[..index].last()) {
-        (Block::Paragraph(spans), _) => {
-            sentences(spans).into_iter().skip_while(|it| !has_button(it)).flatten().collect()
-        }
-        (list, Some(Block::Paragraph(introduction))) => {
-            // The last sentence alone may continue an instruction: "Then run it again".
-            let sentences = sentences(introduction);
-            let goal = sentences.iter().position(|sentence| is_goal(sentence));
-            let start = goal.unwrap_or(sentences.len().saturating_sub(1));
-            with_items(sentences[start..].concat(), list)
-        }
-        (list, _) => with_items(Vec::new(), list),
+    let main = match (is_guided, solution.first()) {
+        (false, _) => last_goal(&passages),
+        (true, Some(first)) => passages.iter().find(|passage| passage.performs(first)),
+        (true, None) => None,
     };
-    Some(task(index, summary))
+    let main = main.or_else(|| passages.iter().find(|passage| passage.has_button()))?;
+
+    let is_needed = |passage: &&Passage<'_>| {
+        let is_asked_for = match is_guided {
+            true => passage.has_button() && passage.instruction(false).is_some(),
+            false => passage.has_verb(GOAL_VERBS),
+        };
+        is_asked_for || solution.iter().any(|action| passage.performs(action))
+    };
+    let earlier = passages.iter().filter(|passage| passage.start < main.start).filter(is_needed);
+    let mut summary: Vec<Span> = earlier.flat_map(Passage::in_brief).collect();
+    summary.extend(main.in_full(is_guided));
+
+    // The commands are what a guided step has to keep in sight.
+    let is_list = is_guided && main.list.is_some() && !main.sentences.is_empty();
+    Some(task(main.start + usize::from(is_list), summary))
 }
 
-fn last_goal(blocks: &[Block]) -> Option<StepTask> {
-    // A paragraph that leads to commands usually only prepares or tests the task.
-    let leads_to_commands = |index: usize| {
-        let list = blocks.get(index + 1).filter(|block| matches!(block, Block::List(_)));
-        list.is_some_and(|list| spans_of(list).iter().any(|span| action_of(span).is_some()))
-    };
-    let paragraphs = blocks.iter().enumerate().filter_map(|(index, block)| match block {
-        Block::Paragraph(spans) => Some((index, sentences(spans))),
-        _ => None,
-    });
-    let (index, sentences) = paragraphs.max_by_key(|(index, sentences)| {
-        let has = |verbs| sentences.iter().any(|sentence| is_imperative(sentence, verbs));
-        (has(GOAL_VERBS), !leads_to_commands(*index), has(GENERAL_VERBS))
-    })?;
+fn passages(blocks: &[Block]) -> Vec<Passage<'_>> {
+    let mut passages: Vec<Passage<'_>> = Vec::new();
+    for (start, block) in blocks.iter().enumerate() {
+        match (block, passages.last_mut()) {
+            (Block::Paragraph(spans), _) => {
+                passages.push(Passage { start, sentences: sentences(spans), list: None });
+            }
+            (Block::List(_) | Block::Numbered(..), Some(last))
+                if last.start + 1 == start && last.list.is_none() =>
+            {
+                last.list = Some(block);
+            }
+            (Block::List(_) | Block::Numbered(..) | Block::Table(_), _) => {
+                passages.push(Passage { start, sentences: Vec::new(), list: Some(block) });
+            }
+            _ => {}
+        }
+    }
+    passages
+}
 
-    let goal = sentences.iter().position(|sentence| is_goal(sentence)).unwrap_or(0);
-    let start = if plain_text(&sentences[..goal].concat()).len() > LEAD_IN_MAX { goal } else { 0 };
+fn last_goal<'a, 'b>(passages: &'a [Passage<'b>]) -> Option<&'a Passage<'b>> {
+    let paragraphs = passages.iter().filter(|passage| !passage.sentences.is_empty());
+    paragraphs.max_by_key(|passage| {
+        // A paragraph that leads to commands usually only prepares or tests the task.
+        let leads_to_commands = passage.list.is_some_and(|list| has_button(&spans_of(list)));
+        let has_goal = passage.has_verb(GOAL_VERBS);
+        (has_goal, !leads_to_commands, !has_goal && passage.has_verb(GENERAL_VERBS))
+    })
+}
 
-    let summary = sentences[start..].concat();
-    match blocks.get(index + 1) {
-        Some(list) => Some(task(index, with_items(summary, list))),
-        None => Some(task(index, summary)),
+impl Passage<'_> {
+    fn spans(&self) -> Vec<Span> {
+        [self.sentences.concat(), self.list.map(spans_of).unwrap_or_default()].concat()
+    }
+
+    fn has_button(&self) -> bool {
+        has_button(&self.spans())
+    }
+
+    fn performs(&self, action: &UserAction) -> bool {
+        self.spans().iter().filter_map(action_of).any(|button| performs(&button, action))
+    }
+
+    fn has_verb(&self, verbs: &str) -> bool {
+        self.sentences.iter().any(|sentence| is_imperative(sentence, verbs))
+    }
+
+    /// Returns the sentences from the first instruction on. A short introduction stays if
+    /// `wants_lead_in`, or if the instruction refers to it.
+    fn instruction(&self, wants_lead_in: bool) -> Option<&[Vec<Span>]> {
+        let is_start = |sentence: &Vec<Span>| is_instruction(sentence) || has_button(sentence);
+        let start = self.sentences.iter().position(is_start)?;
+
+        let is_short = plain_text(&self.sentences[..start].concat()).len() <= LEAD_IN_MAX;
+        let has_lead_in = is_short && (wants_lead_in || refers_back(&self.sentences[start]));
+        Some(&self.sentences[if has_lead_in { 0 } else { start }..])
+    }
+
+    fn last_sentence(&self) -> &[Vec<Span>] {
+        &self.sentences[self.sentences.len().saturating_sub(1)..]
+    }
+
+    /// Returns the instruction with its list.
+    fn in_full(&self, is_guided: bool) -> Vec<Span> {
+        let fallback = if is_guided { self.last_sentence() } else { &self.sentences };
+        with_items(self.instruction(!is_guided).unwrap_or(fallback).concat(), self.list)
+    }
+
+    /// Returns the instruction as sentences that others can follow. Its commands are left out if
+    /// it has words of its own, so that the main instruction stays in sight.
+    fn in_brief(&self) -> Vec<Span> {
+        let mut spans = match self.instruction(false) {
+            Some(sentences) if self.list.is_none_or(|list| has_button(&spans_of(list))) => {
+                sentences.concat()
+            }
+            other => with_items(other.unwrap_or(self.last_sentence()).concat(), self.list),
+        };
+
+        let mut ending = ". ";
+        if let Some(Span::Text(text)) = spans.last_mut() {
+            text.truncate(text.trim_end_matches([' ', ':', '.']).len());
+            ending = if text.ends_with('?') { " " } else { ending };
+        }
+        spans.push(Span::Text(ending.into()));
+        spans
     }
 }
 
-/// Appends the items of `block` to `summary`, if it's a list.
-fn with_items(mut summary: Vec<Span>, block: &Block) -> Vec<Span> {
-    if let Block::List(items) | Block::Numbered(_, items) = block {
+/// Appends the items of a list to `summary`.
+fn with_items(mut summary: Vec<Span>, list: Option<&Block>) -> Vec<Span> {
+    if let Some(Block::List(items) | Block::Numbered(_, items)) = list {
         for (position, item) in items.iter().enumerate() {
             summary.push(Span::Text(if position == 0 { " " } else { "; " }.into()));
             summary.extend(item.iter().cloned());
@@ -124,16 +202,33 @@ fn with_items(mut summary: Vec<Span>, block: &Block) -> Vec<Span> {
     summary
 }
 
-fn is_goal(sentence: &[Span]) -> bool {
-    is_imperative(sentence, GOAL_VERBS) || is_imperative(sentence, GENERAL_VERBS)
+fn has_button(spans: &[Span]) -> bool {
+    spans.iter().any(|span| action_of(span).is_some())
 }
 
-/// Returns whether a clause of the sentence starts with one of the space-separated `verbs`.
+fn is_instruction(sentence: &[Span]) -> bool {
+    let text = plain_text(sentence).to_lowercase();
+    let lists = [GOAL_VERBS, GENERAL_VERBS, OTHER_VERBS];
+    text.split([',', ':']).any(|clause| lists.iter().any(|verbs| starts_with(clause, verbs)))
+}
+
+/// Returns whether the sentence is an instruction with one of the space-separated `verbs`.
 fn is_imperative(sentence: &[Span], verbs: &str) -> bool {
-    plain_text(sentence).to_lowercase().split([',', ':']).any(|clause| {
-        let verb = clause.split_whitespace().find(|word| !CONNECTIVES.contains(word));
-        verbs.split(' ').any(|known| Some(known) == verb)
-    })
+    let text = plain_text(sentence).to_lowercase().replace(" und ", " and ");
+    let mut clauses = text.split([',', ':']).flat_map(|clause| clause.split(" and "));
+    is_instruction(sentence) && clauses.any(|clause| starts_with(clause, verbs))
+}
+
+fn starts_with(clause: &str, verbs: &str) -> bool {
+    let verb = clause.split_whitespace().find(|word| !CONNECTIVES.contains(word));
+    verbs.split(' ').any(|known| Some(known) == verb)
+}
+
+/// Returns whether a pronoun follows the sentence's verb, as in "Apply it".
+fn refers_back(sentence: &[Span]) -> bool {
+    let text = plain_text(sentence).to_lowercase();
+    let words = text.split([' ', ',']).filter(|word| !CONNECTIVES.contains(word));
+    words.skip(1).take(2).any(|word| PRONOUNS.contains(&word))
 }
 
 /// Returns the running text, with a placeholder for each term, command or link.
@@ -259,11 +354,11 @@ mod tests {
     fn a_guided_task_is_the_passage_that_starts_the_solution() {
         check_task(
             "A shell has a directory. Get its name. Then run it again:\n\n- `pwd`{run}",
-            "Get its name. Then run it again: pwd",
+            "A shell has a directory. Get its name. Then run it again: pwd",
         );
         check_task(
             "Try `date`{run}\n\nTheory. Look:\n\n- `ls`{run}\n- `pwd`{run}",
-            "Look: ls; pwd",
+            "Try date. Look: ls; pwd",
         );
         check_task("Theory. Try `pwd`{run} now.\n\nFix it.", "Try pwd now.");
     }
@@ -272,7 +367,7 @@ mod tests {
     fn an_unaided_task_is_the_last_goal() {
         check_task(
             "Fix a.\n\nIt's odd. Then fix `b`.\n\nThat takes time.",
-            "It's odd. Then fix b.",
+            "Fix a. It's odd. Then fix b.",
         );
         check_task(&format!("{}At last, fix it.", "Theory. ".repeat(20)), "At last, fix it.");
         check_task(
@@ -280,6 +375,23 @@ mod tests {
             "Write one that: is; does",
         );
         check_task("Théorie.\n\nTrouvez le dossier.", "Trouvez le dossier.");
+    }
+
+    #[test]
+    fn a_task_starts_with_the_first_thing_to_do() {
+        for (lesson, step, start) in [
+            ("first-manifest", 4, "Open the file with nano web.yaml and change it"),
+            ("first-manifest", 6, "Start a new file with nano cache.yaml"),
+            ("pods", 4, "There are two Pods in this namespace. Check which"),
+            ("deployment", 7, "Deploy version 1.0. Open the Browser tab"),
+            ("service", 1, "The stock namespace has a working Service named api. Note its"),
+            ("service", 5, "First, restore the storefront selector. Find the cause"),
+            ("configmap", 2, "Compare the two in a running Pod. Changing a ConfigMap"),
+            ("namespace", 1, "Check your current namespace"),
+        ] {
+            let summary = summary(&catalog::lesson(lesson).unwrap().steps[step - 1]).unwrap();
+            assert!(summary.starts_with(start), "{lesson} {step}: {summary}");
+        }
     }
 
     #[test]

@@ -21,15 +21,32 @@ const VALUE_MAX: usize = 60;
 pub fn diagnostics(text: &str, cluster: &Cluster) -> Vec<Problem> {
     let mut diagnostics = Vec::new();
     for document in manifest::parse(text).unwrap_or_default() {
-        compare(&document, cluster, &mut diagnostics);
+        let notes = differences(&document, cluster).into_iter();
+        diagnostics.extend(notes.map(|(path, note)| diagnostic(&document, &path, note)));
     }
     diagnostics
 }
 
-fn compare(document: &Document, cluster: &Cluster, diagnostics: &mut Vec<Problem>) {
+/// Returns the path of the first field in a Pod's manifest that differs from the live Pod, although
+/// an update can't change it.
+pub fn immutable_pod_field(document: &Document, cluster: &Cluster) -> Option<String> {
+    const MUTABLE: [&str; 3] = [".image", ".activeDeadlineSeconds", ".tolerations"];
+    let is_immutable = |path: &String| {
+        path.starts_with("spec.") && !MUTABLE.iter().any(|field| path.contains(field))
+    };
+
+    let paths = differences(document, cluster).into_iter().map(|(path, _)| path);
+    let line = |path: &String| document.locate(path).map(|found| found.mark().line);
+    paths.filter(is_immutable).min_by_key(line)
+}
+
+/// Returns the path of each field that differs, with a note about it.
+fn differences(document: &Document, cluster: &Cluster) -> Vec<(String, String)> {
     let value = &document.value;
     let text = |path: &[&str]| value.at(path).and_then(Json::as_str).unwrap_or_default();
-    let Some(info) = KindInfo::find(text(&["apiVersion"]), text(&["kind"])) else { return };
+    let Some(info) = KindInfo::find(text(&["apiVersion"]), text(&["kind"])) else {
+        return Vec::new();
+    };
     let (namespace, name) = (text(&["metadata", "namespace"]), text(&["metadata", "name"]));
     let namespace = match info.namespaced {
         true if namespace.is_empty() => "default",
@@ -37,9 +54,9 @@ fn compare(document: &Document, cluster: &Cluster, diagnostics: &mut Vec<Problem
         false => "",
     };
     let Some(live) = cluster.server().get(info, namespace, name) else {
-        diagnostics.push(diagnostic(document, "metadata.name", t!("live-diff-new-object").into()));
-        return;
+        return vec![("metadata.name".into(), t!("live-diff-new-object").into())];
     };
+
     // Round-trip the manifest so that equal values compare equal, such as 0.5 and 500m.
     let manifest = Object::decode(info, value.clone(), &mut Decode::new()).to_json();
     let mut live = live.to_json();
@@ -49,9 +66,12 @@ fn compare(document: &Document, cluster: &Cluster, diagnostics: &mut Vec<Problem
 
     let mut found = Vec::new();
     differ(&manifest, &live, String::new(), &mut found);
-    for (path, words) in found {
-        diagnostics.push(diagnostic(document, &path, words));
-    }
+    found
+}
+
+/// Returns whether a list item is the ServiceAccount token's volume or mount, which admission adds.
+fn is_injected(item: &Json) -> bool {
+    item.get("name").and_then(Json::as_str).is_some_and(|name| name.starts_with("kube-api-access-"))
 }
 
 /// Returns a Secret's values as `stringData`, which the API server only ever stores in `data`.
@@ -94,8 +114,10 @@ fn differ(manifest: &Json, live: &Json, at: String, found: &mut Vec<(String, Str
                     None => found.push((format!("{at}[{i}]"), t!("live-diff-missing").into())),
                 }
             }
-            if live.len() > manifest.len() {
-                let more = live.len() - manifest.len();
+
+            let written = |items: &[Json]| items.iter().filter(|item| !is_injected(item)).count();
+            let more = written(live).saturating_sub(written(manifest));
+            if more > 0 {
                 found.push((at, t!("live-diff-more-items", count = more)));
             }
         }

@@ -87,7 +87,7 @@ impl CommandContext<'_> {
                 Some(OutputTarget::Editor(yaml, text)) => {
                     text.push_str(&output.text);
                     if output.done.is_some() {
-                        let (lines, problems) = apply::outcome(yaml, text);
+                        let (lines, problems) = apply::outcome(yaml, text, &self.run.cluster);
                         self.out.push(Message::Applied { lines, problems });
                     }
                 }

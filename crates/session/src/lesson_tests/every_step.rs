@@ -149,11 +149,11 @@ fn a_diagnosis_step_hides_a_missing_role() {
     );
 }
 
-fn view_of(state: &Rehearsal) -> Subscription {
+pub(super) fn view_of(state: &Rehearsal) -> Subscription {
     state.session().state(state.cluster().now()).show.unwrap()
 }
 
-fn board(state: &Rehearsal, view: &Subscription) -> Board {
+pub(super) fn board(state: &Rehearsal, view: &Subscription) -> Board {
     true_pictures::boards(state.cluster(), std::slice::from_ref(view)).remove(0).1
 }
 

@@ -11,6 +11,9 @@ pub struct Shown {
     pub id: Option<AttrValue>,
     /// Whether its field is open.
     pub is_editing: bool,
+    /// The handle whose field just closed. Its preview would cover the command's effect, so it stays
+    /// hidden until the pointer or the focus has left.
+    closed: Option<AttrValue>,
 }
 
 /// What the user did with a handle.
@@ -30,12 +33,18 @@ impl Reducible for Shown {
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
         match change {
-            Change::Edit(id) => Rc::new(Shown { id: Some(id), is_editing: true }),
-            Change::Close => Rc::default(),
+            Change::Edit(id) => Rc::new(Shown { id: Some(id), is_editing: true, closed: None }),
+            Change::Close => {
+                let closed = self.id.clone().filter(|_| self.is_editing);
+                Rc::new(Shown { closed, ..Shown::default() })
+            }
             // An open field stays, although it takes the focus from its own button.
             _ if self.is_editing => self,
-            Change::Enter(id) => Rc::new(Shown { id: Some(id), is_editing: false }),
-            Change::Leave(id) if self.id.as_ref() == Some(&id) => Rc::default(),
+            Change::Enter(id) if self.closed.as_ref() == Some(&id) => self,
+            Change::Enter(id) => Rc::new(Shown { id: Some(id), ..Shown::default() }),
+            Change::Leave(id) if self.id.as_ref().or(self.closed.as_ref()) == Some(&id) => {
+                Rc::default()
+            }
             Change::Leave(_) => self,
         }
     }
@@ -61,5 +70,12 @@ mod tests {
         let edit = || Change::Edit("a".into());
         check([edit(), Change::Leave("a".into()), Change::Enter("b".into())], Some("a"));
         check([edit(), Change::Close], None);
+    }
+
+    #[test]
+    fn a_closed_field_leaves_no_preview_under_the_pointer() {
+        let (edit, enter) = (|| Change::Edit("a".into()), || Change::Enter("a".into()));
+        check([edit(), Change::Close, enter()], None);
+        check([edit(), Change::Close, Change::Leave("a".into()), enter()], Some("a"));
     }
 }

@@ -84,6 +84,12 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let task = step.task.clone().filter(|_| is_unsolved && exam.is_none() && !panel.is_rereading());
     let editor_file = EditorFile(props.editor_file.clone().filter(|_| !panel.is_rereading()));
 
+    let has_feedback = exam.is_none() && !panel.is_rereading();
+    let prediction = step.predict.as_ref().filter(|_| has_feedback);
+    let early_prediction = prediction.and(prediction_position(step));
+    let (before, after) = text.split_at(early_prediction.unwrap_or(text.len()));
+    let offset = u32::from(has_complaint) + u32::from(early_prediction.is_some());
+
     html! {
         <ContextProvider<EditorFile> context={editor_file}>
             <div class="head">
@@ -98,8 +104,12 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 if has_complaint {
                     <p class="complaint">{ &lesson.card.title }</p>
                 }
-                { for text.iter().map(|block| prose::block(block, &bus)) }
-                if exam.is_none() && !panel.is_rereading() {
+                { for before.iter().map(|block| prose::block(block, &bus)) }
+                if let Some(prediction) = prediction {
+                    { questions::prediction(prediction, props.selected.as_ref(), &bus) }
+                }
+                { for after.iter().map(|block| prose::block(block, &bus)) }
+                if has_feedback {
                     { panel.feedback() }
                 }
                 if let Some(code) = props.submission.clone().filter(|_| props.class.is_some()) {
@@ -107,7 +117,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </div>
             if let Some(task) = task {
-                <TaskReminder {task} text={text_pane} offset={u32::from(has_complaint)} />
+                <TaskReminder {task} text={text_pane} {offset} />
             }
             if exam.is_some() {
                 <div class="actions"><TaskBar at={exam} /></div>
@@ -116,6 +126,16 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 { panel.navigation() }
             }
         </ContextProvider<EditorFile>>
+    }
+}
+
+/// Returns the index of the block that a prediction goes before, if the text has commands that
+/// settle it. Their introduction stays with them.
+fn prediction_position(step: &StepState) -> Option<usize> {
+    let commands = step.task.as_ref()?.block as usize;
+    match step.text.get(..=commands)? {
+        [.., Block::Paragraph(_), Block::List(_)] => Some(commands - 1),
+        _ => None,
     }
 }
 
@@ -252,9 +272,6 @@ impl Panel<'_> {
 
         html! {
             <>
-                if let Some(prediction) = &step.predict {
-                    { questions::prediction(prediction, props.selected.as_ref(), bus) }
-                }
                 { checks::goal_legend(&props.lesson.aims) }
                 if let Some(why) = &step.failed {
                     <p class="hint failed" role="alert">{ prose::line(why) }</p>

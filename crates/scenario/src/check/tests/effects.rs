@@ -168,6 +168,34 @@ fn the_learner_sees_the_actual_value_but_not_the_answer() {
         progress(&check, "true").feedback(&check)
     };
     assert_eq!(feedback(""), "Found: 1 replica.");
-    assert_eq!(feedback("why: Too few."), "Too few. Found: 1 replica.");
+    assert_eq!(feedback("why: Too few."), "Too few.");
     assert_eq!(feedback("why: Only {replicas}."), "Only 1.");
+}
+
+/// Returns the feedback on a check with a `why`, after the objects changed from `before` to `after`.
+fn feedback_after(goal: &str, before: &str, after: &str) -> String {
+    let check = a_check(&format!("{goal}\nwhy: Not yet."));
+    let mut progress = Progress::default();
+    for object in [before, after] {
+        let world = super::Fake { objects: vec![super::json(object)], ..Default::default() };
+        progress.look(&check, &world, Instant::START);
+    }
+    progress.feedback(&check)
+}
+
+#[test]
+fn a_why_is_followed_only_by_a_plain_value_that_the_learner_set() {
+    let pod = |fields: &str| {
+        format!("{{kind: Pod, metadata: {{name: a, namespace: default}}, {fields}}}")
+    };
+    let host = "expect: {kind: Pod, spec: {hostname: right}}";
+    let (old, new) = (pod("spec: {hostname: old}"), pod("spec: {hostname: new}"));
+    assert_eq!(feedback_after(host, &old, &old), "Not yet.");
+    assert_eq!(feedback_after(host, &old, &new), "Not yet. Found: hostname new.");
+    assert_eq!(feedback_after(host, &old, &pod("spec: {}")), "Not yet.");
+
+    let ready = "expect: {kind: Pod, status: {containerStatuses: [{ready: true}]}}";
+    let unready = pod("status: {containerStatuses: [{ready: false}]}");
+    assert_eq!(feedback_after(ready, &old, &unready), "Not yet.");
+    assert_eq!(feedback_after("any: [{ran: ls}, {ran: pwd}]", &old, &new), "Not yet.");
 }
