@@ -19,6 +19,8 @@ use crate::text::width_of;
 /// The height of a line with only the name and the status, in a node of usual and of minimum size.
 const LINE_H: f64 = 30.0;
 const SMALL_LINE_H: f64 = 22.0;
+/// The height of the header that holds a node's components.
+const HEADER_H: f64 = 24.0;
 /// The distance between the dots of system Pods.
 const DOT_PITCH: f64 = 17.0;
 /// The maximum height of pills that can't have the same size as those on other nodes.
@@ -41,7 +43,7 @@ pub struct NodeBox {
     area: Area,
     switch: Switch,
     base_h: f64,
-    /// The height of the caller's row that straddles the top edge.
+    /// The height of the header that the caller draws in.
     top_h: f64,
     /// The width that the caller draws in at the right end of the base.
     reserved_w: f64,
@@ -60,10 +62,12 @@ impl NodeBox {
         NodeBox { area, switch, base_h, top_h: 0.0, reserved_w: 0.0 }
     }
 
-    /// Returns a row that straddles the top edge, and keeps the Pods below it.
-    pub fn reserve_on_top(&mut self, height: f64) -> Area {
-        self.top_h = height;
-        Area { h: height, ..self.area }
+    /// Returns the right end of a header, and keeps the Pods below it. The header spans the node, so
+    /// that what is in it doesn't look like the title of one column of Pods.
+    pub fn reserve_in_header(&mut self, width: f64) -> Area {
+        self.top_h = HEADER_H;
+        let margin = ((self.area.w - width) / 2.0).min(9.0);
+        Area { x: self.area.right() - margin - width, w: width, h: HEADER_H, ..self.area }
     }
 
     /// Returns the right end of the base, which then has no switch.
@@ -76,13 +80,20 @@ impl NodeBox {
     pub fn draw(&self, scene: &mut Scene, node: &Rc<Item>) -> Area {
         let Area { x, y, w, h } = self.area;
         scene.item(node, [x, y, w, h, REGION_RADIUS], "node", |painter| {
-            let region = self.area.local().below(self.top_h / 2.0);
+            let region = self.area.local();
             painter.region_with_base(region, self.base_h, look(node));
+            if self.top_h > 0.0 {
+                painter.region_header(region, self.top_h);
+            }
             self.draw_base(painter, node, region.split_bottom(self.base_h, 0.0).0);
         });
 
         let (_, above_base) = self.area.split_bottom(self.base_h, 0.0);
-        let padding = if above_base.h >= 150.0 && self.top_h == 0.0 { 8.0 } else { 4.0 };
+        let padding = match above_base.h {
+            _ if self.top_h > 0.0 => 3.0,
+            150.0.. => 8.0,
+            _ => 4.0,
+        };
         above_base.below(y + self.top_h).padded(6.0, padding)
     }
 

@@ -29,7 +29,7 @@ const STACKED_MARGINS: (f64, f64) = (14.0, 22.0);
 const ONE_ROW_MAX: usize = 4;
 const GAP: f64 = 8.0;
 /// The height of kubelet and kube-proxy, and the gap between them.
-const COMPONENT_H: f64 = 22.0;
+const COMPONENT_H: f64 = 20.0;
 const COMPONENT_GAP: f64 = 4.0;
 const COMPONENT_W_MAX: f64 = 76.0;
 
@@ -46,8 +46,8 @@ pub struct Nodes<'a> {
 /// Where a node's kubelet and kube-proxy are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Components {
-    /// On the node's top edge.
-    OnTop,
+    /// Above all of the node's Pods.
+    InHeader,
     /// Beside the node's name.
     InBase,
     Hidden,
@@ -71,7 +71,7 @@ pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Ar
 
     let components = match tiles.w >= DETAILED.0 && tiles.h >= DETAILED.1 {
         _ if is_stacked => Components::InBase,
-        true => Components::OnTop,
+        true => Components::InHeader,
         false => Components::Hidden,
     };
     let demand = PillDemand::of_nodes(board, &nodes);
@@ -171,7 +171,7 @@ fn draw_node(
 ) {
     let is_shown = components != Components::Hidden;
     let shown: Vec<&Rc<Item>> = components_of(board, node).filter(|_| is_shown).collect();
-    let padding = if tile.w >= 250.0 && components == Components::OnTop { 14.0 } else { 3.0 };
+    let padding = if tile.w >= 250.0 && components == Components::InHeader { 14.0 } else { 3.0 };
     let widths: Vec<f64> = shown
         .iter()
         .map(|item| component::width(item, Naming::Short).min(COMPONENT_W_MAX) + padding)
@@ -181,7 +181,7 @@ fn draw_node(
     let mut node_box = NodeBox::new(tile);
     let row = match components {
         Components::InBase => node_box.reserve_in_base(row_w),
-        Components::OnTop => node_box.reserve_on_top(COMPONENT_H),
+        Components::InHeader => node_box.reserve_in_header(row_w),
         Components::Hidden => Area::default(),
     };
     let pods_area = node_box.draw(scene, node);
@@ -213,7 +213,7 @@ fn draw_wires(
     let is_live = is_reachable(node, plane);
 
     let mut first = None;
-    for item in components_of(board, node).filter(|_| components == Components::OnTop) {
+    for item in components_of(board, node).filter(|_| components == Components::InHeader) {
         let Some(figure) = scene.figure(&item.key) else { continue };
         let points = from_api_server(plane, figure.area());
         scene.way(key, &item.key, &points, wire_class(is_live && runs(item)));

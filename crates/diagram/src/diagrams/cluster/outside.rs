@@ -169,5 +169,5 @@ fn draw_title(
     }
 
     let has_caption = painter.label_if_fits((text.x, y - 7.5), text.w, caption, class);
-    painter.label((text.x, if has_caption { y + 7.0 } else { y }), text.w, name, "t13 b");
+    painter.name((text.x, if has_caption { y + 7.0 } else { y }), text.w, name, "t13 b");
 }
