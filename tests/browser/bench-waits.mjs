@@ -208,7 +208,7 @@ async function work(page, url) {
  * @param {string} url
  * @returns {Promise<{ wait_s: number, clockSeconds: number }>} The time since navigation, and the cluster's time.
  */
-async function openLive(page, url, { selector = '[data-key^="pod/default/web-"]', clockSecondsMin = 0 } = {}) {
+export async function openLive(page, url, { selector = '[data-key^="pod/default/web-"]', clockSecondsMin = 0 } = {}) {
   await page.addInitScript(instrument, { selector, clockSecondsMin });
   await page.goto(url, { waitUntil: "commit" });
   return page.evaluate(() => globalThis.bench.live);

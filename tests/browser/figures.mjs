@@ -8,6 +8,7 @@ import {
 import { serveArticle } from "./bench-servers.mjs";
 import { Build, WAITS } from "./bench-waits.mjs";
 import { code } from "./code-bench.mjs";
+import { components } from "./component-bench.mjs";
 import { clock, diagram, place } from "./hands.mjs";
 import { largest } from "./largest.mjs";
 import { close, launch, open, openTab, press, type } from "./harness.mjs";
@@ -217,6 +218,7 @@ const PARTS = {
     await context.close();
   },
   code: (say) => code(url, say),
+  components: (say) => components(build, say),
   dense: async (say) => {
     const { page, context } = await filled(url, 5000, 5000);
     await diagram(page, "All nodes");
