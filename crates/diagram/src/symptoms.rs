@@ -9,6 +9,7 @@ use i18n::t;
 use protocol::model::application::{CallStatus, MapItem, ProblemSource, Role};
 use protocol::model::daemonset::Exclusion;
 use protocol::model::ingress::Hop;
+use protocol::model::inside::scheduler;
 use protocol::model::labels::Label;
 use protocol::{Fit, Item, Kind, Model, Op, State, StatusIcon, View, ViewFrame};
 
@@ -122,6 +123,19 @@ fn conceal_model(item: &mut Item) {
                 shortfall.clear();
             }
         }
+        Model::Scheduler(part) => {
+            item.facts.clear();
+            match &mut **part {
+                scheduler::Part::Cycle(cycle) => cycle.filters.iter_mut().for_each(String::clear),
+                scheduler::Part::Lane(lane) if mark == StatusIcon::Failed => {
+                    lane.load = None;
+                    item.state.word = t!("workload-label-cause-hidden").into();
+                }
+                scheduler::Part::Lane(_) => {}
+            }
+        }
+        Model::None if item.key == scheduler::BIND => item.facts.clear(),
+        Model::Kubelet(_) => item.facts.clear(),
         Model::Application(MapItem::Chip) if mark == StatusIcon::Failed => item.state = no_status,
         Model::Application(MapItem::Card(card)) => {
             let is_workload = card.role == Role::Workload;

@@ -11,21 +11,22 @@ mod etcd;
 mod frame;
 mod kube_proxy;
 mod kubelet;
+mod pods;
 mod request_path;
 mod scheduler;
 
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use base::{Duration, Str};
+use base::{Duration, Instant, Str};
 use cluster::Cluster;
 use cluster::decisions::{Decision, Query};
 use protocol::{Answer, Item, View};
 
-use super::{Diagram, DiagramContext, DrawStrategy, Entry};
+use super::{Diagram, DiagramContext, DrawStrategy, Entry, Subject};
 use crate::canvas::Canvas;
 
-/// The kind of a [`Subject`](super::Subject) that is a controller, whose item key is
+/// The kind of a [`Subject`] that is a controller, whose item key is
 /// `controller/replicaset-controller`.
 pub const CONTROLLER: &str = "Controller";
 
@@ -68,6 +69,8 @@ pub struct Inside<'a> {
     pub pinned: Option<Arc<Decision>>,
     /// The decision of the last drawing, unless the timeline has moved to before it.
     pub previous: Option<Arc<Decision>>,
+    /// When the diagram was opened or got its focus, or the earliest time displayed since.
+    pub focused_at: Instant,
     source: &'a dyn DecisionSource,
     queries: RefCell<Vec<Query>>,
 }
@@ -125,6 +128,8 @@ impl Inside<'_> {
 struct Opened {
     view: View,
     cursor: Option<Cursor>,
+    /// The focus of the last drawing, and [`Inside::focused_at`].
+    focus: Option<(Option<Subject>, Instant)>,
 }
 
 /// Returns the registration of a component's diagram.
@@ -141,7 +146,7 @@ pub const fn entry(view: View, open: fn() -> Box<dyn Diagram>) -> Entry {
 
 /// Creates a component's diagram.
 pub fn open(view: View) -> Box<dyn Diagram> {
-    Box::new(Opened { view, cursor: None })
+    Box::new(Opened { view, cursor: None, focus: None })
 }
 
 impl Diagram for Opened {
@@ -149,11 +154,17 @@ impl Diagram for Opened {
         let Some(source) = cx.decisions else { return Answer::default() };
         let cluster = source.cluster();
         let previous = self.cursor.take().and_then(|cursor| cursor.shown);
+
+        let same_focus = self.focus.take().filter(|(focus, _)| focus.as_ref() == cx.wanted);
+        let focused_at = same_focus.map_or(cx.now, |(_, at)| at.min(cx.now));
+        self.focus = Some((cx.wanted.cloned(), focused_at));
+
         let inside = Inside {
             cx,
             cluster,
             pinned: source.pinned(self.view),
             previous: previous.filter(|decision| decision.position.at <= cluster.now()),
+            focused_at,
             source,
             queries: RefCell::default(),
         };

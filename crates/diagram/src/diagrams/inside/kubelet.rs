@@ -1,17 +1,239 @@
 //! A kubelet: the steps that start a Pod, and its probes.
 
-use protocol::View;
+mod api_side;
+mod columns;
+mod pods;
+mod probes;
+mod steps;
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::kubelet::{Kubelet, OpenPod, Part};
+use protocol::{HandleKind, Item, Kind, Model, View};
 
 use super::Frame;
+use crate::area::Area;
 use crate::board::Board;
+use crate::diagrams::area::children;
 use crate::scene::{Scene, Size};
+use crate::shapes::{Control, Look};
+use crate::text::width_of;
+use columns::Column;
+
+/// The steps in which a decision plays. What has happened before it is only context.
+const STEP_CURRENT: usize = 0;
+const STEP_CREATED: usize = 2;
+const STEP_STATUS: usize = 4;
+
+/// A kubelet's items, and how much space there is for them.
+struct Drawing<'a> {
+    board: &'a Board,
+    item: &'a Rc<Item>,
+    kubelet: &'a Kubelet,
+    first: Option<(&'a Rc<Item>, &'a OpenPod)>,
+    second: Option<(&'a Rc<Item>, &'a OpenPod)>,
+    /// The panel of the probes.
+    probes: Option<&'a Rc<Item>>,
+    /// Whether there is space for large text and secondary labels.
+    is_roomy: bool,
+}
+
+/// The areas of the node, from top to bottom.
+struct Bands {
+    steel: Area,
+    /// The gap that the arrows cross.
+    arrows: Area,
+    pods: Area,
+    captions: Area,
+}
 
 /// Lays out the diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let frame = Frame::new(&mut scene, View::Kubelet, board, size);
 
-    frame.beam(&mut scene, frame.body);
-    scene.painter().component_body(frame.body, frame.is_running);
+    match Drawing::new(board, frame.body) {
+        Some(drawing) if frame.is_narrow() => drawing.draw_stacked(&mut scene, &frame),
+        Some(drawing) => drawing.draw_in_a_row(&mut scene, &frame),
+        None => scene.painter().region(frame.body, Look::Absent),
+    }
     frame.finish(scene)
+}
+
+fn part_of(item: &Item) -> Option<&Part> {
+    let Model::Kubelet(part) = &item.model else { return None };
+    Some(part)
+}
+
+impl Bands {
+    fn new(area: Area, steel_share: f64) -> Bands {
+        let caption_h = if area.h >= 190.0 { 22.0 } else { 0.0 };
+        let (steel, rest) = area.split_top((area.h * steel_share).min(150.0), 0.0);
+        let (arrows, rest) = rest.split_top((area.h * 0.1).min(36.0), 0.0);
+        let (pods, rest) = rest.split_top((rest.h - caption_h).min(140.0), 2.0);
+        Bands { steel, arrows, pods, captions: Area { h: caption_h, ..rest } }
+    }
+}
+
+impl<'a> Drawing<'a> {
+    fn new(board: &'a Board, body: Area) -> Option<Drawing<'a>> {
+        let item = &board.root(Kind::Kubelet)?.item;
+        let Part::Kubelet(kubelet) = part_of(item)? else { return None };
+
+        let opened = |is_first: bool| {
+            children(board, None, Kind::Pod).find_map(|item| match part_of(item)? {
+                Part::Pod(pod) if pod.is_first == is_first => Some((item, pod)),
+                _ => None,
+            })
+        };
+        let mut parts = children(board, Some(&item.key), Kind::Object);
+        let probes = parts.find(|item| matches!(part_of(item), Some(Part::Probes { .. })));
+
+        let is_roomy = body.w >= 800.0 && body.h >= 230.0;
+        let (first, second) = (opened(true), opened(false));
+        Some(Drawing { board, item, kubelet, first, second, probes, is_roomy })
+    }
+
+    fn draw_in_a_row(&self, scene: &mut Scene, frame: &Frame<'_>) {
+        let (api_w, gap) = if self.is_roomy { (164.0, 54.0) } else { (112.0, 22.0) };
+        let (api, tray) = frame.body.split_left(api_w, gap);
+        let padding = if self.is_roomy { 8.0 } else { 5.0 };
+        let bands = Bands::new(tray.padded(padding, padding), 0.44);
+
+        scene.painter().region(tray, Look::Normal);
+        frame.beam(scene, bands.steel);
+
+        let has_side = self.probes.is_some() || self.second.is_some();
+        let side_w = match (has_side && tray.w >= 420.0, self.is_roomy) {
+            (false, _) => 0.0,
+            (true, true) => 176.0,
+            (true, false) => 116.0,
+        };
+        let (side, main) = bands.pods.split_right(side_w, if side_w > 0.0 { 6.0 } else { 0.0 });
+        let columns = columns::arrange(self, main.inset(if self.is_roomy { 20.0 } else { 5.0 }));
+
+        self.draw_component(scene, frame, bands.steel, main.w);
+        self.draw_node_name(scene, &bands, &columns);
+
+        // Without a second Pod, the first reaches under its own probes.
+        let is_probed = side_w > 0.0 && self.second.is_none();
+        let outline = if is_probed { bands.pods } else { main };
+        let probed = self.draw_steps(scene, &bands, outline, &columns);
+
+        if side_w > 0.0 {
+            let panel = Area { x: side.x, w: side.w, ..bands.steel }.padded(6.0, 6.0);
+            probes::draw_panel(scene, self, panel);
+
+            let second = pods::draw_second(scene, self, side, bands.captions);
+            let target = second.or(probed).filter(|it| it.right() > side.center_x() + 12.0);
+            let end = target.map_or(bands.pods.y, |container| container.y);
+            probes::draw_arrows(scene.painter(), self, Area { x: side.x, w: side.w, ..bands.arrows }, end);
+        }
+        api_side::draw_column(scene, self, api, bands.steel);
+    }
+
+    fn draw_stacked(&self, scene: &mut Scene, frame: &Frame<'_>) {
+        let is_tall = frame.body.h >= 420.0;
+        let (api_h, gap) = if is_tall { (110.0, 20.0) } else { (64.0, 12.0) };
+        let (api, tray) = frame.body.split_bottom(api_h, gap);
+
+        let mut inside = tray.padded(5.0, 5.0);
+        scene.painter().region(tray, Look::Normal);
+        if is_tall && (self.probes.is_some() || self.second.is_some()) {
+            let (row, above) = inside.split_bottom(96.0, 4.0);
+            self.draw_probe_row(scene, row);
+            inside = above;
+        }
+
+        let bands = Bands::new(inside, 0.45);
+        let columns = columns::arrange(self, bands.pods.inset(5.0));
+        frame.beam(scene, bands.steel);
+        self.draw_component(scene, frame, bands.steel, bands.steel.w);
+        self.draw_steps(scene, &bands, bands.pods, &columns);
+        api_side::draw_row(scene, self, api, tray.bottom());
+    }
+
+    fn draw_probe_row(&self, scene: &mut Scene, row: Area) {
+        let (panel, pod) = match self.second {
+            Some(_) => row.split_left(row.w * 0.52, 26.0),
+            None => (row, row),
+        };
+        if self.probes.is_some() {
+            scene.painter().component_body(panel, true);
+            probes::draw_panel(scene, self, panel.padded(4.0, 4.0));
+        }
+
+        let (captions, pod) = pod.split_bottom(18.0, 0.0);
+        if let Some(container) = pods::draw_second(scene, self, pod, captions)
+            && self.probes.is_some()
+        {
+            let y = container.center_y();
+            scene.painter().arrow(&[(panel.right(), y), (container.x, y)], Look::Normal);
+        }
+    }
+
+    /// Draws the kubelet's body with its title, which has `title_w` at most.
+    fn draw_component(&self, scene: &mut Scene, frame: &Frame<'_>, area: Area, title_w: f64) {
+        let is_running = self.kubelet.is_running;
+        scene.object(self.item, area, 13.0, &mut |painter, local| {
+            painter.component_body(local, is_running);
+
+            let (y, size) = if self.is_roomy { (19.0, "t18") } else { (14.0, "t14") };
+            let (ink, quiet) = match is_running {
+                true => ("text-on-steel", "text-on-steel-quiet"),
+                false => ("", "b text-failed"),
+            };
+            let class = format!("{size} b {ink}");
+            let width = if is_running { title_w } else { local.w } - 24.0;
+            painter.label((13.0, y), width, &self.item.label, &class);
+
+            let name_w = width_of(&self.item.label, &class) + 6.0;
+            let word = &self.item.state.word;
+            painter.name((13.0 + name_w, y), width - name_w, word, &format!("{size} {quiet}"));
+        });
+
+        if !is_running {
+            self.draw_stopped(scene, frame, area.below(area.y + 26.0).padded(13.0, 2.0));
+        }
+    }
+
+    fn draw_stopped(&self, scene: &mut Scene, frame: &Frame<'_>, area: Area) {
+        let plug = match self.item.handle(HandleKind::Plug) {
+            Some(handle) => Control::Button { label: t!("kubelet-label-power-on"), handle: Some(handle) },
+            None => Control::Button { label: t!("inside-plug"), handle: frame.plug_handle() },
+        };
+        let (button, text) = area.split_right(plug.width(), 12.0);
+        if area.h >= 34.0 {
+            scene.painter().control(button, &plug);
+        }
+        let class = if self.is_roomy { "t15 q" } else { "t12 q" };
+        scene.painter().paragraph(text, &self.item.state.note, class);
+    }
+
+    /// Names the node left of the first arrow, if there is space. The strip names it too.
+    fn draw_node_name(&self, scene: &mut Scene, bands: &Bands, columns: &[Column<'_>]) {
+        let area = bands.arrows;
+        let right = columns.first().map_or(area.right(), |column| column.area.center_x());
+        let at = (area.x + 2.0, area.center_y());
+        if area.h >= 16.0 {
+            scene.painter().label_if_fits(at, right - at.0 - 6.0, &self.kubelet.node, "t13 b q");
+        }
+    }
+
+    /// Draws the steps above the first Pod. Returns the area of its last container, if that is the
+    /// probed one.
+    fn draw_steps(
+        &self,
+        scene: &mut Scene,
+        bands: &Bands,
+        outline: Area,
+        columns: &[Column<'_>],
+    ) -> Option<Area> {
+        if self.kubelet.is_running {
+            let title_h = if self.is_roomy { 30.0 } else { 23.0 };
+            steps::draw(scene, self, bands.steel.below(bands.steel.y + title_h), columns);
+        }
+        pods::draw_first(scene, self, bands, outline, columns)
+    }
 }

@@ -1,0 +1,227 @@
+//! The API server beside the node: the assigned Pods, a Pod's status and the Lease, with their wires.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::kubelet::Part;
+use protocol::{Item, Kind, Listing, Overflow, StatusIcon};
+
+use super::{Drawing, STEP_STATUS, part_of};
+use crate::area::{Area, Point, count_fitting};
+use crate::diagrams::area::{children, left_out, listing};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, PANEL_RADIUS, PillStyle, short_status};
+use crate::text::width_of;
+
+const CAPTION_H: f64 = 22.0;
+const GAP: f64 = 5.0;
+
+/// The objects in the API server.
+struct Held<'a> {
+    server: &'a Rc<Item>,
+    assigned: Option<&'a Rc<Item>>,
+    status: Option<&'a Rc<Item>>,
+    lease: Option<&'a Rc<Item>>,
+}
+
+impl<'a> Held<'a> {
+    fn new(drawing: &Drawing<'a>) -> Option<Held<'a>> {
+        let server = &drawing.board.root(Kind::ApiServer)?.item;
+        let find = |test: fn(&Part) -> bool| {
+            let mut items = children(drawing.board, Some(&server.key), Kind::Object);
+            items.find(|item| part_of(item).is_some_and(test))
+        };
+        Some(Held {
+            server,
+            assigned: find(|part| matches!(part, Part::Assigned { .. })),
+            status: find(|part| matches!(part, Part::Status)),
+            lease: find(|part| matches!(part, Part::Heartbeat { .. })),
+        })
+    }
+
+    /// Draws the API server's frame. Returns the area inside.
+    fn draw_frame(&self, scene: &mut Scene, area: Area, title_h: f64) -> Area {
+        scene.object(self.server, area, 12.0, &mut |painter, local| {
+            painter.titled_frame(local, &self.server.label, title_h);
+            if self.server.state.mark == StatusIcon::Off {
+                painter.rounded(local, 12.0, "stopped-outline");
+            }
+        });
+        area.below(area.y + title_h).padded(GAP + 1.0, GAP)
+    }
+
+    fn draw_cards(&self, scene: &mut Scene, drawing: &Drawing<'_>, cards: [Area; 3]) {
+        if let Some(item) = self.assigned {
+            draw_assigned(scene, drawing, item, cards[0]);
+        }
+        if let Some(item) = self.status {
+            scene.at_step(STEP_STATUS + 1, |scene| draw_status(scene, item, cards[1]));
+        }
+        if let Some(item) = self.lease {
+            draw_lease(scene, item, cards[2]);
+        }
+    }
+
+    /// Draws the watch, the status update and the heartbeat, each from its sender.
+    fn draw_wires(&self, painter: &mut Painter, drawing: &Drawing<'_>, ways: [&[Point]; 3]) {
+        let kubelet = drawing.kubelet;
+        if !kubelet.is_running || !kubelet.is_connected {
+            let look = if kubelet.is_running { Look::Failed } else { Look::Absent };
+            return ways.iter().for_each(|way| painter.wire(way, look));
+        }
+
+        painter.pointed(ways[0], 11.0, "lane is-active");
+        if self.status.is_some() {
+            painter.at_step(STEP_STATUS, |painter| painter.pointed(ways[1], 9.0, "is-active"));
+        }
+        painter.pointed(ways[2], 9.0, "is-active");
+
+        if let Some(Part::Heartbeat { is_fresh: true }) = self.lease.and_then(|it| part_of(it))
+            && let [_, (x, top), (_, bottom), _] = *ways[2]
+        {
+            painter.circle(x, top + (bottom - top) * 0.75, 5.0, "cycle-request");
+        }
+    }
+}
+
+/// Draws the API server left of the kubelet.
+pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, kubelet: Area) {
+    let Some(held) = Held::new(drawing) else { return };
+    let inside = held.draw_frame(scene, area, if drawing.is_roomy { 26.0 } else { 22.0 });
+
+    let card_h = (inside.h * 0.22).clamp(38.0, 58.0);
+    let (lease, rest) = inside.split_bottom(card_h, (inside.h * 0.04).max(GAP));
+    let (status, rest) = rest.split_bottom(card_h, GAP);
+    let assigned = Area { h: rest.h.min(CAPTION_H + 2.0 * 38.0), ..rest };
+    held.draw_cards(scene, drawing, [assigned, status, lease]);
+
+    let (left, right) = (inside.right(), kubelet.x);
+    let gap = right - area.right();
+    let watch_y = assigned.y + 14.0;
+    let (status_x, lease_x) = (area.right() + gap * 0.3, area.right() + gap * 0.6);
+    let (status_y, lease_y) = (kubelet.bottom() - 34.0, kubelet.bottom() - 16.0);
+    let report = |from_y: f64, x: f64, card: Area| {
+        [(right, from_y), (x, from_y), (x, card.center_y()), (left, card.center_y())]
+    };
+
+    let painter = scene.painter();
+    let watch = [(left, watch_y), (right, watch_y)];
+    let ways = [&watch[..], &report(status_y, status_x, status), &report(lease_y, lease_x, lease)];
+    held.draw_wires(painter, drawing, ways);
+
+    let middle = area.right() + gap / 2.0;
+    if drawing.kubelet.is_running && !drawing.kubelet.is_connected {
+        painter.failure((middle, watch_y));
+    } else if drawing.kubelet.is_running {
+        painter.label_if_fits((middle - 3.0, watch_y - 14.0), gap - 8.0, "watch", "t12 b m text-accent");
+    }
+}
+
+/// Draws the API server below a node that ends at `node_bottom`.
+pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, node_bottom: f64) {
+    let Some(held) = Held::new(drawing) else { return };
+    let inside = held.draw_frame(scene, area, 20.0);
+    let cards = inside.columns(&[1.3, 1.1, 0.9], GAP);
+    held.draw_cards(scene, drawing, [cards[0], cards[1], cards[2]]);
+
+    let down = |card: Area| [(card.center_x(), node_bottom), (card.center_x(), area.y)];
+    let [top, bottom] = down(cards[0]);
+    held.draw_wires(scene.painter(), drawing, [&[bottom, top], &down(cards[1]), &down(cards[2])]);
+}
+
+fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card: Area) {
+    const MORE_W: f64 = 28.0;
+    let Some(&Part::Assigned { hidden, failing }) = part_of(item) else { return };
+    let mut pods: Vec<_> = children(drawing.board, Some(&item.key), Kind::Pod).collect();
+    pods.sort_by_key(|pod| pod.rank);
+
+    let list = card.below(card.y + CAPTION_H).padded(4.0, 0.0);
+    let count = count_fitting((list.h - 4.0).max(0.0), 22.0, 3.0).min(pods.len());
+    let has_more = hidden > 0 || count < pods.len();
+
+    scene.object(item, card, PANEL_RADIUS, &mut |painter, local| {
+        painter.panel(local, Look::Normal);
+        let width = local.w - 12.0 - if has_more { MORE_W } else { 0.0 };
+        let texts = [&*item.label, t!("kubelet-label-assigned"), "Pods"];
+        painter.first_label((8.0, CAPTION_H / 2.0 + 1.0), width, &texts, "t12 q");
+        if pods.is_empty() && list.h >= 16.0 {
+            let at = (local.center_x(), CAPTION_H + list.h / 2.0 - 2.0);
+            painter.label(at, local.w, &item.state.word, "t13 b m q");
+        }
+    });
+
+    let pitch = ((list.h - 2.0) / count.max(1) as f64).min(37.0);
+    for (index, pod) in pods.iter().take(count).enumerate() {
+        let area = Area { y: list.y + pitch * index as f64, h: pitch - 3.0, ..list };
+        let is_first = drawing.first.is_some_and(|(first, _)| pod.name == first.name);
+        draw_pill(scene, pod, area, is_first.then_some(Look::Active));
+    }
+
+    let listing = Listing { filter: drawing.kubelet.node.clone(), ..listing("Pod", "", "") };
+    let more = left_out(scene, &mut pods.into_iter(), Overflow { hidden, failing, listing });
+    scene.more([card.right() - MORE_W - 4.0, card.y + 3.0, MORE_W, CAPTION_H - 5.0], more);
+}
+
+/// Draws a Pod's pill, without its icon if the name needs the space.
+fn draw_pill(scene: &mut Scene, pod: &Rc<Item>, area: Area, look: Option<Look>) {
+    if width_of(&pod.label, "t12 b") + 37.0 <= area.w {
+        return scene.pod(pod, area, PillStyle { look, is_background: true, detail: None });
+    }
+    scene.object(pod, area, area.h / 2.0, &mut |painter, local| {
+        painter.raised(local, local.h / 2.0, look.unwrap_or(Look::of_problem(pod.state.mark)));
+        painter.name((local.center_x(), local.center_y()), local.w - 8.0, &pod.label, "t12 b m");
+    });
+}
+
+/// Draws a card with the first caption that fits. Returns the row for its value.
+fn draw_card(painter: &mut Painter, card: Area, captions: &[&str]) -> Area {
+    painter.panel(card, Look::Normal);
+    let rows = card.inset(8.0).centered(card.w, (card.h - 4.0).min(42.0)).rows(&[1.0, 1.15], 0.0);
+    painter.first_label((rows[0].x, rows[0].center_y()), rows[0].w + 4.0, captions, "t12 q");
+    Area { w: rows[1].w + 4.0, ..rows[1] }
+}
+
+/// Draws the first text that fits, as large as possible.
+fn draw_value(painter: &mut Painter, row: Area, texts: &[&str], color: &str) {
+    let at = (row.x, row.center_y());
+    let fits = texts.iter().any(|text| {
+        let mut classes = ["t15 b", "t13 b", "t12 b"].iter().map(|size| format!("{size} {color}"));
+        classes.any(|class| painter.label_if_fits(at, row.w, text, &class))
+    });
+    if let Some(text) = texts.last().filter(|_| !fits) {
+        painter.label(at, row.w, text, &format!("t12 {color}"));
+    }
+}
+
+fn draw_status(scene: &mut Scene, item: &Rc<Item>, card: Area) {
+    let color = match item.state.mark {
+        StatusIcon::Ready => "text-ready",
+        StatusIcon::Creating => "text-creating",
+        mark => Look::of_problem(mark).text_class(),
+    };
+    scene.object(item, card, PANEL_RADIUS, &mut |painter, local| {
+        let row = draw_card(painter, local, &[&item.label, t!("kubelet-label-status")]);
+        let word = match item.state.mark {
+            StatusIcon::NotReady => crate::shapes::pod_status(item),
+            _ => &item.state.word,
+        };
+        draw_value(painter, row, &[word, short_status(item)], color);
+    });
+}
+
+fn draw_lease(scene: &mut Scene, item: &Rc<Item>, card: Area) {
+    let is_overdue = item.state.mark != StatusIcon::Ready;
+    scene.object(item, card, PANEL_RADIUS, &mut |painter, local| {
+        let row = draw_card(painter, local, &[&item.label, t!("kubelet-label-heartbeat")]);
+        let (word, note) = (&item.state.word, &item.state.note);
+        if !note.is_empty() {
+            return draw_value(painter, row, &[&format!("{word}: {note}"), note], "text-failed");
+        }
+
+        let (icon, text) = row.split_left(18.0, 5.0);
+        let class = if is_overdue { "line-icon quiet" } else { "line-icon heartbeat" };
+        painter.glyph_as("h-heartbeat", icon.x, icon.center_y() - 9.0, (18.0, 18.0), class);
+        draw_value(painter, text, &[word], if is_overdue { "text-failed" } else { "" });
+    });
+}

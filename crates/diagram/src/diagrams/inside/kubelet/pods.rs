@@ -1,0 +1,208 @@
+//! The opened Pods below the kubelet: their volumes, sandbox and containers.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::kubelet::{Creates, OpenPod, Part, Progress};
+use protocol::{HandleKind, Item, Kind, StatusIcon};
+
+use super::{Bands, Column, Drawing, STEP_CREATED, part_of};
+use crate::area::Area;
+use crate::diagrams::area::children;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, short_status, small_button_width};
+use crate::text::width_of;
+
+const CONTAINER_W_MAX: f64 = 132.0;
+const BUTTON_H: f64 = 24.0;
+
+/// Draws the Pod that the steps are about. If its last container is probed, that reaches to the end
+/// of the outline, and its area is returned.
+pub fn draw_first(
+    scene: &mut Scene,
+    drawing: &Drawing<'_>,
+    bands: &Bands,
+    outline: Area,
+    columns: &[Column<'_>],
+) -> Option<Area> {
+    let (item, pod) = drawing.first?;
+    draw_outline(scene, drawing, item, outline, Look::Active);
+    draw_caption(scene.painter(), item, pod, Area { x: outline.x, w: outline.w, ..bands.captions });
+
+    let probed_key = drawing.probes.and_then(|panel| match part_of(panel)? {
+        Part::Probes { container } => Some(container),
+        _ => None,
+    });
+    let mut probed = None;
+    for (index, column) in columns.iter().enumerate() {
+        let mut area = content_of(column.area).inset(if drawing.is_roomy { 4.0 } else { 1.5 });
+        area = area.centered(CONTAINER_W_MAX, area.h);
+        if index + 1 == columns.len() && column.created.map(|item| &item.key) == probed_key {
+            area.w = area.w.max(outline.right() - area.x - if drawing.is_roomy { 26.0 } else { 10.0 });
+            probed = Some(area);
+        }
+
+        let draw = |scene: &mut Scene| draw_column(scene, drawing, column, area, bands.arrows.y);
+        match column.step.is_current {
+            true => scene.at_step(STEP_CREATED, draw),
+            false => draw(scene),
+        }
+    }
+    probed
+}
+
+/// Draws the second Pod, if there is one. Returns the area of its container.
+pub fn draw_second(
+    scene: &mut Scene,
+    drawing: &Drawing<'_>,
+    area: Area,
+    captions: Area,
+) -> Option<Area> {
+    let (item, pod) = drawing.second?;
+    draw_outline(scene, drawing, item, area, Look::Normal);
+    draw_caption(scene.painter(), item, pod, Area { x: area.x, w: area.w, ..captions });
+
+    let container = children(drawing.board, Some(&item.key), Kind::Container).next()?;
+    let inside = content_of(area).inset(if drawing.is_roomy { 30.0 } else { 12.0 });
+    draw_container(scene, drawing, container, inside);
+    Some(inside)
+}
+
+/// Returns the part of a Pod's height that its contents take.
+fn content_of(area: Area) -> Area {
+    area.padded(0.0, ((area.h - 60.0) * 0.3).clamp(4.0, 22.0))
+}
+
+fn draw_outline(scene: &mut Scene, drawing: &Drawing<'_>, pod: &Rc<Item>, area: Area, look: Look) {
+    let radius = (area.h / 2.0).min(if drawing.is_roomy { 44.0 } else { 20.0 });
+    let look = if pod.state.mark == StatusIcon::Off { Look::Absent } else { look };
+    scene.object(pod, area, radius, &mut |painter, local| painter.raised(local, radius, look));
+}
+
+fn draw_caption(painter: &mut Painter, item: &Item, pod: &OpenPod, area: Area) {
+    if area.h <= 0.0 {
+        return;
+    }
+    let OpenPod { running, containers, .. } = pod;
+    let name = &item.label;
+    let long = format!("Pod {name}: {}", t!("kubelet-label-running", running, containers));
+    let short = format!("{name}: {}", t!("kubelet-label-running-short", running, containers));
+
+    let at = (area.center_x(), area.center_y() + 1.0);
+    let class = if area.w >= 170.0 { "t13 m q" } else { "t12 m q" };
+    if !painter.first_label(at, area.w, &[&long, &format!("Pod {short}"), &short], class) {
+        painter.name(at, area.w, name, class);
+    }
+}
+
+/// Draws what a step creates, and the arrow to it from `top`.
+fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, column: &Column<'_>, area: Area, top: f64) {
+    let exists = !matches!(column.step.progress, Progress::Waiting | Progress::Ended);
+    if drawing.kubelet.is_running {
+        let x = column.area.center_x();
+        let class = if exists { "thin" } else { "thin is-absent" };
+        scene.painter().pointed(&[(x, top), (x, area.y - 1.0)], 8.0, class);
+    }
+
+    match (column.created, column.step.creates) {
+        (Some(item), Creates::Container(_)) => draw_container(scene, drawing, item, area),
+        (Some(item), _) => draw_resource(scene, drawing, item, column, area),
+        (None, _) => {
+            let look = match column.step.progress {
+                Progress::Failed => Look::Failed,
+                _ if exists => Look::Normal,
+                _ => Look::Absent,
+            };
+            scene.painter().inner_box(area, look);
+            let at = (area.center_x(), area.center_y());
+            scene.painter().label(at, area.w, &format!("+{}", column.folded), "t15 b m q");
+        }
+    }
+}
+
+/// Draws the volumes as a cylinder, or the sandbox as its IP address.
+fn draw_resource(
+    scene: &mut Scene,
+    drawing: &Drawing<'_>,
+    item: &Rc<Item>,
+    column: &Column<'_>,
+    area: Area,
+) {
+    let look = match column.step.progress {
+        Progress::Done => Look::Normal,
+        Progress::Failed => Look::Failed,
+        _ => Look::Absent,
+    };
+    scene.object(item, Area { x: column.area.x, w: column.area.w, ..area }, 8.0, &mut |painter, local| {
+        painter.rounded(local, 8.0, "hit");
+        let icon_h = (local.h - 20.0).min(36.0);
+        let (icon, label) = local.centered(local.w, icon_h + 20.0).split_top(icon_h, 2.0);
+        let icon = icon.centered(icon_h, icon_h);
+
+        if icon_h >= 18.0 && column.step.creates == Creates::Volumes {
+            painter.cylinder(icon.inset(2.0), look);
+        } else if icon_h >= 18.0 {
+            painter.inner_box(icon, look);
+            let class = if icon_h >= 30.0 { "t15 b m" } else { "t12 b m" };
+            painter.label((icon.center_x(), icon.center_y()), icon.w, "IP", class);
+        }
+
+        let at = (label.center_x(), label.center_y());
+        let color = if look == Look::Absent { "q" } else { "" };
+        let sizes = if drawing.is_roomy { &["t13 b", "t12"][..] } else { &["t12 b", "t12"] };
+        let mut classes = sizes.iter().map(|size| format!("{size} m {color}"));
+        classes.any(|class| painter.label_if_fits(at, label.w, &item.label, &class));
+    });
+}
+
+fn draw_container(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, area: Area) {
+    let (look, color) = match item.state.mark {
+        StatusIcon::Ready => (Look::Ready, "text-ready"),
+        StatusIcon::NotReady | StatusIcon::Terminating => (Look::Warning, "text-warning"),
+        StatusIcon::Failed => (Look::Failed, "text-failed"),
+        StatusIcon::Succeeded => (Look::Normal, "q"),
+        StatusIcon::Off => (Look::Absent, "q"),
+        _ => (Look::Absent, "text-creating"),
+    };
+
+    scene.object(item, area, 9.0, &mut |painter, local| {
+        painter.inner_box(local, look);
+
+        let mut text = local.padded(2.0, 3.0);
+        if let Some(handle) = item.handle(HandleKind::Crash).filter(|_| local.h >= 58.0) {
+            let label = t!("kubelet-label-crash");
+            let (row, above) = text.split_bottom(BUTTON_H, 0.0);
+            let width = small_button_width(label, BUTTON_H);
+            let button = row.centered(if width <= row.w { width } else { BUTTON_H }, BUTTON_H);
+            painter.small_button(button, label, Some(handle));
+            text = above;
+        }
+        draw_container_text(painter, drawing, item, text, color);
+    });
+}
+
+fn draw_container_text(
+    painter: &mut Painter,
+    drawing: &Drawing<'_>,
+    item: &Item,
+    area: Area,
+    color: &str,
+) {
+    let has_note = !item.state.note.is_empty() && area.h >= 50.0;
+    let rows = if has_note { &[1.15, 1.0, 1.0][..] } else { &[1.15, 1.0] };
+    let rows = area.centered(area.w, 19.0 * rows.len() as f64).rows(rows, 0.0);
+    let at = |row: usize| (area.center_x(), rows[row].center_y());
+
+    let is_large = drawing.is_roomy && width_of(&item.label, "t15 b") <= area.w - 4.0;
+    painter.name(at(0), area.w, &item.label, if is_large { "t15 b m" } else { "t12 b m" });
+
+    let words = [&*item.state.word, short_status(item)];
+    let mut classes = ["t12 b m", "t12 m"].iter().map(|size| format!("{size} {color}"));
+    if !classes.any(|class| painter.first_label(at(1), area.w, &words, &class)) {
+        painter.mark(item.state.mark, at(1).0 - 7.0, at(1).1 - 7.0, 14.0);
+    }
+    if has_note {
+        painter.label_if_fits(at(2), area.w, &item.state.note, "t12 m q");
+    }
+}

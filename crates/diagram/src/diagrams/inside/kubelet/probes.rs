@@ -1,0 +1,101 @@
+//! The panel of a container's probes, and the arrows of the latest one.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::kubelet::{Part, Probe};
+use protocol::{Item, Kind};
+
+use super::{Drawing, part_of};
+use crate::area::{Area, count_fitting};
+use crate::diagrams::area::children;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Badge, Look};
+use crate::text::width_of;
+
+fn probes<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Rc<Item>, &'a Probe)> {
+    let Some(panel) = drawing.probes else { return Vec::new() };
+    let probe = |item: &'a Rc<Item>| match part_of(item)? {
+        Part::Probe(probe) => Some((item, probe)),
+        _ => None,
+    };
+    let items = children(drawing.board, Some(&panel.key), Kind::Object);
+    let mut probes: Vec<_> = items.filter_map(probe).collect();
+    probes.sort_by_key(|(item, _)| item.rank);
+    probes
+}
+
+/// Draws a row of results for each probe.
+pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
+    let Some(panel) = drawing.probes else { return };
+    let padding = if drawing.is_roomy { 10.0 } else { 5.0 };
+    let (title, list) = area.padded(padding, 3.0).split_top((area.h * 0.24).min(26.0), 0.0);
+
+    scene.object(panel, area, 9.0, &mut |painter, local| {
+        painter.steel_well(local);
+        let at = (padding, 3.0 + title.h / 2.0);
+        let mut sizes = ["t15", "t12"].iter().skip(usize::from(!drawing.is_roomy));
+        let class = |size| format!("{size} text-on-steel-quiet");
+        if !sizes.any(|size| painter.label_if_fits(at, title.w, &panel.label, &class(size))) {
+            painter.label(at, title.w, t!("kubelet-label-probes"), &class(&"t12"));
+        }
+
+        let at = (local.center_x(), list.center_y() - area.y);
+        painter.label_if_fits(at, list.w, &panel.state.word, "t13 m text-on-steel");
+    });
+
+    let probes = probes(drawing);
+    let list = list.centered(list.w, 34.0 * probes.len() as f64);
+    let (class, radius) = if drawing.is_roomy { ("t13", 8.0) } else { ("t12", 6.0) };
+    let class = format!("{class} text-on-steel");
+    let name_w = width_of("readiness", &class) + 3.0;
+
+    for ((item, probe), row) in probes.iter().zip(list.rows(&vec![1.0; probes.len()], 0.0)) {
+        scene.object(item, row, 6.0, &mut |painter, local| {
+            painter.label((0.0, local.center_y()), name_w, &item.label, &class);
+            draw_results(painter, probe, local.split_left(name_w, 0.0).1, radius);
+        });
+    }
+}
+
+/// Draws as many results as fit, with the latest on the right.
+fn draw_results(painter: &mut Painter, probe: &Probe, area: Area, radius: f64) {
+    const RESULTS_MAX: usize = 5;
+    let pitch = 2.0 * radius + if radius > 6.0 { 4.0 } else { 1.0 };
+    let count = count_fitting(area.w + pitch - 2.0 * radius, pitch, 0.0).min(RESULTS_MAX);
+
+    let mut results = probe.results.iter().rev();
+    for age in 0..count {
+        let badge = match results.next() {
+            Some(true) => Badge::Passed,
+            Some(false) => Badge::Refused,
+            None => Badge::Waiting,
+        };
+        let pulse = if age == 0 && probe.is_fresh { 2.0 } else { 0.0 };
+        let x = area.right() - radius - pitch * age as f64;
+        painter.badge((x, area.center_y()), radius + pulse, badge);
+    }
+}
+
+/// Draws a probe's request down to `end`, and its result: that of a failing probe, or else the first.
+pub fn draw_arrows(painter: &mut Painter, drawing: &Drawing<'_>, gap: Area, end: f64) {
+    let mut probes = probes(drawing);
+    probes.retain(|(_, probe)| !probe.results.is_empty());
+    let has_failed = |probe: &Probe| probe.results.last() == Some(&false);
+    let failing = probes.iter().find(|(_, probe)| has_failed(probe));
+    let Some((item, probe)) = failing.or(probes.first()) else { return };
+
+    let look = if has_failed(probe) { Look::Failed } else { Look::Ready };
+    let (down, up) = (gap.center_x() - 2.0, gap.center_x() + 12.0);
+    painter.pointed(&[(down, gap.y), (down, end - 1.0)], 8.0, "thin");
+    painter.pointed(&[(up, end), (up, gap.y + 1.0)], 8.0, &format!("thin {}", look.class()));
+
+    if gap.h >= 16.0 {
+        let y = gap.center_y();
+        let method = probe.action.split(' ').next().unwrap_or_default();
+        painter.first_label((down - 7.0, y), down - 7.0 - gap.x, &[&probe.action, method], "t12 e q");
+        let class = format!("t12 b {}", look.text_class());
+        painter.label_if_fits((up + 7.0, y), gap.right() - up - 5.0, &item.state.word, &class);
+    }
+}

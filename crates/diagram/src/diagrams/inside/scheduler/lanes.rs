@@ -1,0 +1,273 @@
+//! The Nodes, Filter and Score stages, and each node's lane through them.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::Item;
+use protocol::model::inside::scheduler::{FILTER, Lane, Load, NODES, SCORE, Verdict};
+
+use super::scores::{self, Bars};
+use super::{Drawing, STEP_FILTER, STEP_NODES, STEP_SCORE, WELL_RADIUS};
+use crate::area::{Area, Point};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Badge, Steel};
+use crate::text::{lines, size_of, width_of};
+
+const LANE_H_MAX: f64 = 56.0;
+/// The share of a node's bar that stands for its allocatable amount. The rest shows an excess.
+const ALLOCATABLE_SHARE: f64 = 0.88;
+
+/// The areas of the three stages.
+struct Stages {
+    nodes: Area,
+    filter: Area,
+    score: Area,
+    /// The part of `filter` that each column has.
+    gates: Vec<Area>,
+}
+
+/// Draws the stages and lanes. The wires to the nodes start at `source`. Returns where the chosen
+/// node's lane ends.
+pub fn draw(
+    scene: &mut Scene,
+    drawing: &Drawing<'_>,
+    area: Area,
+    source: Option<Point>,
+) -> Option<Point> {
+    let stages = Stages::new(drawing, area);
+    let body = area.below(area.y + drawing.header_h());
+    let rows = rows(Area { h: body.h - 4.0, ..body }, drawing.lanes.len());
+    let bars = Bars::new(drawing, stages.score);
+    stages.draw(scene, drawing, &bars);
+
+    if drawing.lanes.is_empty() {
+        let note = drawing.board.item(NODES).map_or("", |item| &item.state.note);
+        let text = Area { x: stages.score.x, w: stages.score.w, ..body };
+        scene.painter().paragraph(text.inset(6.0), note, "t14 text-on-steel-quiet");
+    }
+
+    let mut winner = None;
+    for ((item, lane), row) in drawing.lanes.iter().zip(rows) {
+        let card = Area { w: stages.nodes.w, ..row };
+        let y = row.center_y();
+        if let Some(source) = source {
+            let bend = card.x - (card.x - source.0) * 0.42;
+            let way = [source, (bend, source.1), (bend, y), (card.x, y)];
+            scene.painter().at_step(STEP_NODES, |painter| painter.line(&way, "wire fan steel-idle"));
+        }
+        stages.draw_filters(scene.painter(), drawing, lane, row);
+        scene.at_step(STEP_NODES, |scene| draw_node(scene, item, lane, card));
+
+        let result = Area { x: stages.score.x, w: stages.score.w, ..row };
+        let end = match lane.verdict {
+            Verdict::Excluded | Verdict::Rejected(_) => {
+                let step = STEP_SCORE - 1;
+                scene.painter().at_step(step, |painter| draw_reason(painter, drawing, item, result));
+                continue;
+            }
+            _ if drawing.is_only_feasible(lane) => draw_unscored(scene.painter(), result),
+            _ => bars.draw(scene.painter(), lane, result),
+        };
+        if lane.verdict == Verdict::Chosen {
+            winner = Some((end, y));
+        }
+    }
+    winner
+}
+
+/// Divides the height among the lanes. A few lanes are spread out, but don't grow without limit.
+fn rows(area: Area, count: usize) -> Vec<Area> {
+    let pitch = (area.h / count.max(1) as f64).min(LANE_H_MAX + 22.0);
+    let h = (pitch - (pitch * 0.15).clamp(2.0, 10.0)).min(LANE_H_MAX);
+    let block = area.centered(area.w, pitch * count as f64);
+
+    let row = |index: usize| Area { y: block.y + pitch * index as f64, h: pitch, ..area };
+    (0..count).map(|index| row(index).centered(area.w, h)).collect()
+}
+
+impl Stages {
+    fn new(drawing: &Drawing<'_>, area: Area) -> Stages {
+        let (class, padding, limits) = match drawing.is_roomy {
+            true => ("t15 b", 24.0, (156.0, 210.0)),
+            false => ("t12 b", 16.0, (98.0, (area.w * 0.34).max(98.0))),
+        };
+        let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, class));
+        let nodes_w = (names.fold(0.0, f64::max) + padding).clamp(limits.0, limits.1);
+        let (nodes, rest) = area.split_left(nodes_w, if drawing.is_roomy { 10.0 } else { 6.0 });
+
+        let gate_w = |caption: &String| match drawing.is_roomy {
+            true => (width_of(caption, "t12") + 10.0).max(44.0),
+            false => 24.0,
+        };
+        let widths: Vec<f64> = drawing.cycle.filters.iter().map(gate_w).collect();
+        let filter_w = (widths.iter().sum::<f64>() + 8.0).min(rest.w * 0.46);
+        let filter_w = filter_w.max(if drawing.is_roomy { 84.0 } else { 54.0 });
+
+        let (filter, score) = rest.split_left(filter_w, if drawing.is_roomy { 12.0 } else { 8.0 });
+        Stages { nodes, filter, score, gates: filter.inset(4.0).columns(&widths, 0.0) }
+    }
+
+    fn draw(&self, scene: &mut Scene, drawing: &Drawing<'_>, bars: &Bars<'_>) {
+        let header_h = drawing.header_h();
+        let item = |key| drawing.board.item(key);
+
+        if let Some(item) = item(NODES) {
+            scene.object(item, Area { h: header_h - 2.0, ..self.nodes }, 6.0, &mut |painter, local| {
+                drawing.title(painter, local, &item.label);
+                drawing.caption(painter, local, &item.state.word);
+            });
+        }
+
+        if let Some(item) = item(FILTER) {
+            scene.object(item, self.filter, WELL_RADIUS, &mut |painter, local| {
+                painter.steel_well(local);
+                drawing.title(painter, local.inset(9.0), &item.label);
+
+                let post_w = if drawing.is_roomy { 10.0 } else { 7.0 };
+                for (gate, caption) in self.gates.iter().zip(&drawing.cycle.filters) {
+                    let gate = gate.moved(-self.filter.x, -self.filter.y);
+                    let post = gate.below(header_h).padded((gate.w - post_w) / 2.0, 3.0);
+                    painter.rounded(Area { h: post.h - 3.0, ..post }, 3.0, "steel-part");
+                    if drawing.is_roomy {
+                        let at = (gate.center_x(), 39.0);
+                        painter.label_if_fits(at, gate.w - 2.0, caption, "t12 m text-on-steel-quiet");
+                    }
+                }
+            });
+        }
+
+        if let Some(item) = item(SCORE) {
+            scene.object(item, Area { h: header_h - 2.0, ..self.score }, 6.0, &mut |painter, local| {
+                let title_end = drawing.title(painter, local, &item.label);
+                let legend = match drawing.is_roomy {
+                    true => Area { y: 30.0, h: 18.0, ..local },
+                    false => Area { h: 28.0, ..local.split_left(title_end, 10.0).1 },
+                };
+                scores::draw_legend(painter, bars, legend);
+                if drawing.cycle.scorers.is_empty() {
+                    drawing.caption(painter, local, &item.state.word);
+                }
+            });
+        }
+    }
+
+    /// Draws a lane's wire, with a badge at each filter that it reached.
+    fn draw_filters(&self, painter: &mut Painter, drawing: &Drawing<'_>, lane: &Lane, row: Area) {
+        let y = row.center_y();
+        let reached = match lane.verdict {
+            Verdict::Excluded => 0,
+            Verdict::Rejected(column) => usize::from(column) + 1,
+            Verdict::Feasible | Verdict::Chosen => self.gates.len(),
+        };
+        let gates = &self.gates[..reached.min(self.gates.len())];
+        let is_rejected = matches!(lane.verdict, Verdict::Excluded | Verdict::Rejected(_));
+
+        let end = match gates.last() {
+            _ if !is_rejected => self.score.x - 3.0,
+            Some(last) => last.center_x(),
+            None => return,
+        };
+        let way = [(self.nodes.right(), y), (end, y)];
+        painter.at_step(STEP_FILTER, |painter| painter.line(&way, "wire steel-idle"));
+        if lane.verdict == Verdict::Chosen {
+            painter.at_step(super::STEP_TOTAL, |it| it.line(&way, "wire lane steel-active"));
+        }
+
+        let radius = (if drawing.is_roomy { 11.0_f64 } else { 9.0 }).min(row.h * 0.4);
+        for (index, gate) in gates.iter().enumerate() {
+            let (badge, radius) = match is_rejected && index + 1 == gates.len() {
+                true => (Badge::Refused, radius * 1.35),
+                false => (Badge::Passed, radius),
+            };
+            let step = (STEP_FILTER + index).min(STEP_SCORE - 1);
+            painter.at_step(step, |painter| painter.badge((gate.center_x(), y), radius, badge));
+        }
+    }
+}
+
+fn draw_node(scene: &mut Scene, item: &Rc<Item>, lane: &Lane, card: Area) {
+    let radius = (card.h / 3.0).min(WELL_RADIUS);
+    scene.object(item, card, radius, &mut |painter, local| {
+        painter.rounded(local, radius, "cycle-node");
+        if lane.verdict == Verdict::Chosen {
+            painter.at_step(super::STEP_TOTAL, |it| it.rounded(local, radius, "cycle-winner"));
+        }
+
+        let inside = local.inset(if card.w >= 150.0 { 11.0 } else { 8.0 });
+        let fits = |class: &&str| width_of(&item.label, class) <= inside.w;
+        let sizes = if card.h >= 44.0 { &["t15 b", "t13 b"][..] } else { &["t13 b"] };
+        let class = sizes.iter().copied().find(|it| card.w >= 150.0 && fits(it)).unwrap_or("t12 b");
+
+        let Some(load) = lane.load.filter(|_| card.h >= 25.0) else {
+            return painter.name((inside.x, inside.center_y()), inside.w, &item.label, class);
+        };
+        let bar_h = (card.h * 0.25).clamp(5.0, 13.0);
+        let margin = (card.h - size_of(class) - bar_h) / 3.0;
+        painter.name((inside.x, margin + size_of(class) / 2.0), inside.w, &item.label, class);
+        let bar = Area { y: card.h - margin - bar_h, h: bar_h, ..inside };
+        draw_load(painter, bar, load, lane);
+    });
+}
+
+/// Draws a node's requests, then the Pod's, and a tick at the allocatable amount.
+fn draw_load(painter: &mut Painter, area: Area, load: Load, lane: &Lane) {
+    let full_w = area.w * ALLOCATABLE_SHARE;
+    let x_of = |share: u32| area.x + (full_w * f64::from(share) / 1_000.0).min(area.w);
+    let mut span = |from: u32, to: u32, class: &str| {
+        let (left, right) = (x_of(from), x_of(to));
+        if right > left {
+            painter.rounded(Area { x: left, w: (right - left).max(1.5), ..area }, 1.5, class);
+        }
+    };
+
+    span(0, 1_000, "cycle-free");
+    span(0, load.requested, "fill-edge");
+    let end = load.requested + load.added;
+    // On a node that something else has rejected, a Pod that fits would look placed.
+    if end > 1_000 || matches!(lane.verdict, Verdict::Feasible | Verdict::Chosen) {
+        span(load.requested, end.min(1_000), "cycle-request");
+        span(load.requested.max(1_000), end, "fill-failed");
+    }
+    painter.down(x_of(1_000), area.y - 2.0, area.bottom() + 2.0, "cycle-limit");
+}
+
+/// Draws why a node was rejected, with the details beside or below that if they fit.
+fn draw_reason(painter: &mut Painter, drawing: &Drawing<'_>, item: &Item, area: Area) {
+    let (reason, note) = (&item.state.word, &item.state.note);
+    let sizes = if drawing.is_roomy { &["t18 b", "t15 b", "t13 b"][..] } else { &["t14 b"] };
+    let fits = |class: &&str| width_of(reason, class) <= area.w && size_of(class) <= area.h;
+    let color = Steel::Failed.text_class();
+
+    let Some(size) = sizes.iter().copied().find(fits) else {
+        let lines = lines(reason, area.w, "t12 b", ((area.h + 2.0) / 13.0).max(1.0) as usize);
+        for (index, line) in lines.iter().enumerate() {
+            let y = area.center_y() + 13.0 * (index as f64 - (lines.len() - 1) as f64 / 2.0);
+            painter.label((area.x, y), area.w, line, &format!("t12 b {color}"));
+        }
+        return;
+    };
+
+    const NOTE: &str = "t12 text-on-steel-quiet";
+    let beside = area.split_left(width_of(reason, size), 10.0).1;
+    let is_beside = painter.label_if_fits((beside.x, area.center_y() + 1.0), beside.w, note, NOTE);
+    let is_below = !is_beside
+        && area.h >= size_of(size) + 16.0
+        && painter.label_if_fits((area.x, area.center_y() + 10.0), area.w, note, NOTE);
+
+    let y = area.center_y() - if is_below { 7.0 } else { 0.0 };
+    painter.label((area.x, y), area.w, reason, &format!("{size} {color}"));
+}
+
+/// Says that the only feasible node needs no score. Returns the x where that ends.
+fn draw_unscored(painter: &mut Painter, area: Area) -> f64 {
+    const CLASS: &str = "t13 text-on-steel";
+    let long = t!("scheduler-label-no-scoring");
+    let fits = width_of(long, CLASS) + 20.0 <= area.w;
+    let text = if fits { long } else { t!("scheduler-label-no-scoring-short") };
+
+    painter.at_step(STEP_SCORE, |painter| {
+        painter.label((area.x + 3.0, area.center_y()), area.w - 3.0, text, CLASS);
+    });
+    (area.x + width_of(text, CLASS) + 12.0).min(area.right())
+}

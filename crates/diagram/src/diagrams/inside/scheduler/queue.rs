@@ -1,0 +1,191 @@
+//! The queue: the Pods that wait, the Pod of the cycle, and the slider.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Effect, Handle, HandleKind, Item};
+
+use super::{Drawing, STEP_POD, WELL_RADIUS};
+use crate::area::{Area, count_fitting};
+use crate::painter::{Painter, n};
+use crate::scene::Scene;
+use crate::shapes::{Look, PillStyle};
+use crate::text::{size_of, width_of};
+
+/// The height of the slider's knob.
+const KNOB_H: f64 = 24.0;
+/// The height of the card that has the slider while it's about another Pod than the cycle.
+pub const TRIAL_H: f64 = 52.0;
+const PILL_H: f64 = 24.0;
+const GAP: f64 = 5.0;
+
+impl Drawing<'_> {
+    pub(super) fn slider(&self) -> Option<&Handle> {
+        self.queue.handle(HandleKind::Amount)
+    }
+}
+
+/// Draws the queue from top to bottom. Returns the area of the cycle's Pod.
+pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) -> Option<Area> {
+    scene.object(drawing.queue, well, WELL_RADIUS, &mut |painter, local| {
+        painter.steel_well(local);
+        drawing.title(painter, local.inset(9.0), &drawing.queue.label);
+    });
+
+    let title_h = if drawing.is_roomy { 30.0 } else { 24.0 };
+    let inside = well.below(well.y + title_h).padded(6.0, 6.0);
+    let (trial, above) = inside.split_bottom(TRIAL_H, GAP + 1.0);
+
+    let has_slider = drawing.slider().is_some();
+    let is_apart = has_slider && !drawing.cycle.is_demo;
+    let free = if is_apart { above } else { inside };
+    let wanted_h: f64 = match (has_slider && !is_apart, drawing.is_roomy) {
+        (true, true) => 148.0,
+        (true, false) => 122.0,
+        (false, true) => 100.0,
+        (false, false) => 76.0,
+    };
+    let (card, waiting) = free.split_bottom(wanted_h.min(free.h), 0.0);
+    draw_waiting(scene, drawing, waiting);
+
+    if let Some(pod) = drawing.pod {
+        let slider_h = if has_slider && !is_apart { KNOB_H + 8.0 } else { 0.0 };
+        draw_card(scene, drawing, pod, card, |local| local.split_bottom(slider_h, 0.0).1);
+    }
+    draw_slider(scene.painter(), drawing, trial, is_apart);
+    drawing.pod.map(|_| card)
+}
+
+/// Draws the queue from left to right, for a narrow pane.
+pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) {
+    let is_tall = well.h >= 80.0;
+    scene.object(drawing.queue, well, WELL_RADIUS, &mut |painter, local| {
+        painter.steel_well(local);
+        drawing.title(painter, Area { w: 50.0, ..local.inset(9.0) }, &drawing.queue.label);
+        if is_tall && drawing.cycle.waiting > 0 {
+            let at = (local.right() - 9.0, 14.0);
+            painter.label(at, 200.0, &drawing.queue.state.word, "t12 e text-on-steel-quiet");
+        }
+    });
+
+    let inside = match is_tall {
+        true => well.below(well.y + 22.0).padded(6.0, 6.0),
+        false => well.split_left(58.0, 0.0).1.padded(4.0, 3.0),
+    };
+    let (trial, beside) = inside.split_right(inside.w * 0.48, GAP + 1.0);
+    let has_slider = drawing.slider().is_some();
+    let is_apart = has_slider && !drawing.cycle.is_demo;
+
+    if let Some(pod) = drawing.pod {
+        let text_w = if has_slider { beside.w } else { inside.w };
+        let card = if is_apart { beside } else { inside };
+        draw_card(scene, drawing, pod, card, |local| Area { w: text_w, ..local });
+    }
+    draw_slider(scene.painter(), drawing, trial.centered(trial.w, TRIAL_H), is_apart);
+}
+
+/// Draws the slider at the bottom of an area. If it's apart from the cycle's Pod, it gets a card.
+pub fn draw_slider(painter: &mut Painter, drawing: &Drawing<'_>, area: Area, is_apart: bool) {
+    let Some(handle) = drawing.slider() else { return };
+    if is_apart {
+        painter.raised(area, 12.0, Look::Normal);
+    }
+
+    if is_apart && area.h >= TRIAL_H {
+        let value = match &handle.effect {
+            Effect::Slide { notches, at } => notches.get(*at).map_or("", |notch| &notch.label),
+            _ => "",
+        };
+        let title = t!("scheduler-label-try");
+        let texts = [&*format!("{title}: {value}"), title];
+        let at = (area.center_x(), area.y + 13.0);
+        painter.first_label(at, area.w - 10.0, &texts, "t12 b m text-accent");
+    }
+    let (track, _) = area.padded(8.0, 5.0).split_bottom(KNOB_H, 0.0);
+    painter.slider(track, Some(handle));
+}
+
+/// Draws the Pod of the cycle. `text_area` returns the part of the card that is free for text.
+fn draw_card(
+    scene: &mut Scene,
+    drawing: &Drawing<'_>,
+    pod: &Rc<Item>,
+    card: Area,
+    text_area: impl Fn(Area) -> Area,
+) {
+    let radius = (card.h / 2.0).min(if drawing.is_roomy { 26.0 } else { 20.0 });
+    scene.at_step(STEP_POD, |scene| {
+        scene.object(pod, card, radius, &mut |painter, local| {
+            painter.rounded(local, radius, "cycle-pod");
+            draw_card_text(painter, drawing, pod, text_area(local).padded(5.0, 7.0));
+        });
+    });
+}
+
+fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area: Area) {
+    let cycle = drawing.cycle;
+    let lines: Vec<(&str, &[&str], f64)> = vec![
+        (&pod.label, &["t18 b", "t15 b", "t13 b", "t12 b"], 1.2),
+        (&cycle.request, &["t24 b", "t18 b", "t14 b", "t12 b"], 1.3),
+        (&cycle.other_request, &["t12"], 0.9),
+    ];
+    let lines = lines.into_iter().filter(|(text, ..)| !text.is_empty());
+    let lines: Vec<_> = lines.take(count_fitting(area.h, 18.0, 0.0).max(1)).collect();
+    let weights: Vec<f64> = lines.iter().map(|(.., weight)| *weight).collect();
+
+    for (index, (row, (text, classes, _))) in area.rows(&weights, 0.0).iter().zip(lines).enumerate() {
+        let icon_w = if index == 0 { 20.0 } else { 0.0 };
+        let fits = |class: &&str| {
+            width_of(text, class) + icon_w <= row.w - 6.0 && size_of(class) <= row.h * 0.85
+        };
+        let fitting = classes.iter().copied().find(fits);
+        let class = fitting.unwrap_or(classes[classes.len() - 1]);
+
+        // A long name takes the place of its icon.
+        let icon_w = if fitting.is_some() { icon_w } else { 0.0 };
+        let x = row.center_x() + icon_w / 2.0;
+        if icon_w > 0.0 {
+            let left = x - width_of(text, class) / 2.0 - icon_w;
+            painter.mark(pod.state.mark, left, row.center_y() - 7.5, 15.0);
+        }
+        let color = ["", "text-accent", "q"][index];
+        painter.name((x, row.center_y()), row.w, text, &format!("{class} m {color}"));
+    }
+}
+
+/// Draws the Pods that are next, with the first lowest, and counts the others.
+fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
+    const ARROW_H: f64 = 16.0;
+    let (arrow, list) = area.split_bottom(ARROW_H, 0.0);
+    let capacity = count_fitting(list.h.max(0.0), PILL_H, GAP);
+    let waiting = drawing.cycle.waiting as usize;
+    if waiting == 0 || capacity == 0 {
+        return;
+    }
+
+    let (x, y) = (arrow.center_x(), arrow.center_y());
+    let triangle = format!("M{} {}h12l-6 9z", n(x - 6.0), n(y - 4.5));
+    scene.painter().path(triangle, "steel-fill steel-idle");
+
+    let mut pods = drawing.waiting();
+    pods.retain(|pod| width_of(&pod.label, "t12 b") + 38.0 <= list.w);
+    let has_rest = waiting > pods.len().min(capacity);
+    pods.truncate(capacity - usize::from(has_rest));
+
+    let place = |index: usize| {
+        Area { y: list.bottom() - PILL_H - index as f64 * (PILL_H + GAP), h: PILL_H, ..list }
+    };
+    for (index, pod) in pods.iter().enumerate() {
+        scene.pod(pod, place(index), PillStyle { is_background: true, ..PillStyle::default() });
+    }
+
+    if has_rest {
+        let pill = place(pods.len());
+        let text = match pods.len() {
+            0 => drawing.queue.state.word.clone(),
+            named => t!("scheduler-label-more", count = waiting - named),
+        };
+        scene.painter().raised(pill, PILL_H / 2.0, Look::Normal);
+        scene.painter().label((pill.center_x(), pill.center_y()), pill.w - 8.0, &text, "t12 b m q");
+    }
+}

@@ -1,0 +1,85 @@
+//! The sentence above the scheduler diagram.
+
+use api::core::v1::Pod;
+use api::object::Key;
+use cluster::Cluster;
+use cluster::decisions::{Query, SchedulingCycle, Topic};
+use i18n::t;
+use protocol::{Answer, StatusIcon};
+
+use crate::diagrams::{marked, says};
+use crate::item::short_name;
+
+/// Describes a cycle's result.
+pub fn of_cycle(cycle: &SchedulingCycle) -> Answer {
+    let pod = short_name(&cycle.pod);
+    let Some(node) = &cycle.chosen else {
+        let text = match (&cycle.preemption, &cycle.rejected) {
+            (Some((node, victims)), _) => {
+                t!("scheduler-view-preempts", node, count = victims.len())
+            }
+            (None, Some(_)) => t!("scheduler-view-prefilter", pod),
+            (None, None) => t!("scheduler-view-none", pod),
+        };
+        return marked(StatusIcon::Pending, text);
+    };
+
+    let feasible = cycle.nodes.iter().filter(|it| it.report.rejected.is_none());
+    let totals: Vec<i64> = feasible.map(|it| it.report.total).collect();
+    let best = totals.iter().max();
+    let tied = totals.iter().filter(|total| Some(*total) == best).count();
+
+    let count = totals.len();
+    let evaluated = cycle.nodes.len();
+    let total = cycle.nodes_total;
+    let is_sampled = evaluated < total && cycle.narrowed_by.is_empty();
+    says(match (count, tied) {
+        (1, _) if is_sampled && *node == cycle.pod.status.nominated_node_name => {
+            t!("scheduler-view-nominee", node)
+        }
+        (1, _) => t!("scheduler-view-only", node),
+        (_, 1) if is_sampled => t!("scheduler-view-sample-best", evaluated, total, node),
+        _ if is_sampled => t!("scheduler-view-sample-tie", evaluated, total, node),
+        (_, 1) => t!("scheduler-view-best", count, node),
+        _ => t!("scheduler-view-tie", count = tied, node),
+    })
+}
+
+/// Says why there is no cycle to show.
+pub fn without_cycle(cluster: &Cluster, focus: Option<&Pod>) -> Answer {
+    let Some(pod) = focus else {
+        return says(match cluster.last_decided(&Query::all(Topic::Scheduler)) {
+            Some(_) => t!("scheduler-view-out-of-reach"),
+            None => t!("scheduler-view-idle"),
+        });
+    };
+
+    let name = short_name(pod);
+    let scheduler = &pod.spec.scheduler_name;
+    let was_tried = pod.status.conditions.iter().any(|it| it.type_ == "PodScheduled");
+    let is_bound = !pod.spec.node_name.is_empty();
+
+    // A second profile of this scheduler can have any name, so that alone rules nothing out.
+    let text = if let Some(gate) = pod.spec.scheduling_gates.first() {
+        t!("scheduler-view-gated", pod = name, gate = gate.name)
+    } else if is_bound && was_never_bound(cluster, pod) {
+        t!("scheduler-view-node-name", pod = name)
+    } else if was_tried || is_bound {
+        t!("scheduler-view-pod-out-of-reach", pod = name)
+    } else if scheduler != "default-scheduler" {
+        t!("scheduler-view-other-scheduler", pod = name, scheduler)
+    } else {
+        t!("scheduler-view-not-tried", pod = name)
+    };
+    marked(if is_bound { StatusIcon::Plain } else { StatusIcon::Pending }, text)
+}
+
+/// Returns whether the recent writes show that no binding has followed a Pod's creation.
+fn was_never_bound(cluster: &Cluster, pod: &Pod) -> bool {
+    const WRITES_MAX: usize = 20_000;
+
+    let key = Key::of(&pod.metadata);
+    let writes = cluster.server().writes().take(WRITES_MAX);
+    let mut own = writes.filter(|write| write.kind.kind == "Pod" && write.key == key);
+    own.find(|write| matches!(write.verb, "bind" | "create")).is_some_and(|it| it.verb == "create")
+}
