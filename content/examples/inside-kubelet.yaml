@@ -1,4 +1,4 @@
-# after: 30s
+# after: 25s
 # says: The app container is next, so the kubelet pulls its image.
 # symptom: pod/shop spec.containers[app]
 # cause: kubectl apply -f -
@@ -14,7 +14,7 @@ cluster: {nodes: 3, provider: none, addons: []}
 seed: 1
 view: {diagram: inside-kubelet}
 timeline:
-- at: 22s
+- at: 21700ms
   run: |
     echo 'apiVersion: v1
     kind: Pod

@@ -10,7 +10,7 @@ kind: Scenario
 metadata:
   name: inside-scheduler
   title: Why did the Pod land on this node?
-cluster: {nodes: 3, provider: none, addons: []}
+cluster: {nodes: 3, provider: none, controlPlane: node, addons: []}
 seed: 1
 view: {diagram: inside-scheduler}
 timeline:

@@ -335,6 +335,8 @@ steps:
   accepted:
   - {change: "* Deployment/cache spec.strategy*", reason: Only the required rule needs Recreate.}
 - name: together
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Your turn: keep Pods together
 
@@ -520,6 +522,8 @@ steps:
     - That gives 2, 2 and 2, and any other choice exceeds maxSkew.
     - The constraint favors the emptiest zone, not the fullest.
 - name: priority
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Your turn: decide who runs first
 
@@ -545,6 +549,8 @@ steps:
     Get `checkout` running without changing any CPU requests or the `batch` Deployment. Then see which Pod was preempted:
 
     - `kubectl get events | grep -i preempted`{run}
+
+    In the diagram, **Previous decision** takes you back to the preemption.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: checkout}}, spec: {containers: [{resources: {requests: {cpu: "2"}}}]}, status: {phase: Running}}
     text: checkout runs with its two CPUs

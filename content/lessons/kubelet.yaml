@@ -127,6 +127,7 @@ steps:
   wrong:
   - {run: kubectl delete pod web, failed: true}
 - name: busy
+  view: {diagram: inside-kubelet, focus: pod/web}
   text: |
     # Fail a readiness probe
 
@@ -160,7 +161,7 @@ steps:
 
     A third type, the **startup probe**, holds off the other two until a slow application has started.
 
-    Make the readiness probe fail, then compare READY, STATUS and RESTARTS:
+    The diagram shows each probe's latest results. Make the readiness probe fail, then compare READY, STATUS and RESTARTS:
 
     - `kubectl exec web -- touch /tmp/busy`{run}
     - `kubectl get pod web`{run}
@@ -177,6 +178,7 @@ steps:
   - {after: 60s, text: "Once the file exists, the Pod gets Unhealthy events: `kubectl events --for pod/web`{run}"}
   solution: [kubectl exec web -- touch /tmp/busy]
 - name: stuck
+  view: {diagram: inside-kubelet, focus: pod/web}
   text: |
     # Fail a liveness probe
 
@@ -279,6 +281,7 @@ steps:
   wrong:
   - {run: "sed -e /livenessProbe/d -e /httpGet/d -e /periodSeconds/d api.yaml | kubectl apply -f -", hint: Without a liveness probe}
 - name: silent
+  view: {diagram: inside-kubelet, focus: pod/web}
   text: |
     # Stop a kubelet
 
@@ -319,6 +322,7 @@ steps:
     - Without the kubelet, the control plane can't do anything to a node's containers.
     - The only web Pod was marked not ready, so kube-proxy rejects the connection.
 - name: back
+  view: {diagram: inside-kubelet, focus: pod/web}
   text: |
     # Start the kubelet again
 
@@ -336,6 +340,7 @@ steps:
   - {after: 45s, text: "The node is Ready as soon as its kubelet reports its status again."}
   solution: [{mend: {component: kubelet, node: node-2}}]
 - name: static
+  view: {diagram: inside-kubelet, focus: node/node-1}
   text: |
     # Run a static Pod
 

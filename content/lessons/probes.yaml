@@ -235,6 +235,7 @@ steps:
     - Probes never evict or delete Pods.
     - The Pod stays marked not ready in the EndpointSlice, so the Service doesn't route to it.
 - name: liveness
+  view: {diagram: inside-kubelet, focus: pod/web-2}
   text: |
     # Fail a liveness probe
 
@@ -248,7 +249,8 @@ steps:
     - `kubectl exec web-2 -- rm /usr/share/nginx/html/healthz`{run}
     - `kubectl events --for pod/web-2`{run}
 
-    List the events again until you see Killing. The restart helps here, because the new container recreates its files.
+    Watch the liveness results in the diagram, and list the events again until you see Killing. The restart helps here,
+    because the new container recreates its files.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: web-2}, status: {containerStatuses: [{restartCount: 0}]}}
     atLeast: 0
@@ -402,6 +404,7 @@ steps:
     - Loading takes 40 seconds, but three failed probes take at most 15, so it never gets to finish.
     - That probe fails too, but a readiness probe never restarts a container.
 - name: startup
+  view: {diagram: inside-kubelet}
   text: |
     # Your turn: protect a slow starter
 

@@ -198,7 +198,8 @@ steps:
     - Limits are optional, and the scheduler doesn't use them to decide what fits.
     - The scheduler adds up requests, and doesn't look at actual usage.
 - name: right-size
-  view: {diagram: shelf}
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Your turn: right-size the requests
 
@@ -211,7 +212,8 @@ steps:
     cluster you would measure under peak load.
 
     At peak, a `web` Pod uses about a tenth of a core. Edit the Deployment with `nano web.yaml`{run} so that all five replicas
-    run, each with a CPU request that covers that peak.
+    run, each with a CPU request that covers that peak. The diagram shows how the scheduler compares a Pod's request with
+    what is left on each node.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {replicas: 5, updatedReplicas: 5, readyReplicas: 5}}
     hold: 2s

@@ -131,6 +131,8 @@ files:
               requests: {cpu: 250m, memory: 256Gi}
 steps:
 - name: pending
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # A Pod that doesn't fit
 
@@ -171,6 +173,8 @@ steps:
     - `kubectl describe nodes | grep -E '^Name:|^  cpu '`{run}
     - `kubectl apply -f report.yaml`{run}
     - `kubectl events --types=Warning`{run}
+
+    The diagram shows the scheduler's latest decision, with one row for each node.
   checks:
   - expect:
       apiVersion: v1
@@ -194,11 +198,13 @@ steps:
     - All allocatable resources are available to Pods.
     - A Pod runs on one node, and these nodes have 2.5, 1.5 and 1 cores left.
 - name: room
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Your turn: make it fit
 
     The scheduler works in two phases. **Filtering** removes the nodes that can't run the Pod. **Scoring** ranks the rest,
-    and by default favors nodes with more unrequested resources.
+    and by default favors nodes with more unrequested resources. The diagram shows both phases.
 
     Measurements show that `report` needs exactly one core. Predict where such a Pod will go. Then get it running with
     that request, without touching the other workloads. The manifest opens with `nano report.yaml`{run}.
@@ -248,6 +254,8 @@ steps:
   wrong:
   - {run: kubectl set resources deployment report --requests=cpu=100m, hint: 100m is only}
 - name: taint
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Taint a node
 
@@ -290,6 +298,8 @@ steps:
     - A node selector never overrides a taint, so a replacement db Pod would stay Pending.
     - A NoSchedule taint never evicts, however long you wait.
 - name: toleration
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Your turn: tolerate the taint
 
@@ -365,6 +375,8 @@ steps:
   - {change: "drop *.tolerations[0].operator", reason: Equal is the default.}
   - {change: "drop *.tolerations[0].effect", reason: A toleration without an effect matches every effect.}
 - name: selector
+  view: {diagram: inside-scheduler}
+  handles: false
   text: |
     # Your turn: require the GPU node
 

@@ -6,7 +6,7 @@ scheduler-label-no-scoring = Einziger geeigneter Node: keine Bewertung
 scheduler-label-no-scoring-short = Keine Bewertung
 scheduler-label-requeued = zurück in die Queue
 scheduler-label-stopped = kube-scheduler ist gestoppt
-scheduler-label-stopped-effect = Laufende Pods laufen weiter. Neue Pods bekommen keinen Node.
+scheduler-label-stopped-effect = Pods mit einem Node laufen weiter.
 scheduler-label-pending = { $count ->
     [0] Keine Pods Pending
     [one] { $count } Pod Pending

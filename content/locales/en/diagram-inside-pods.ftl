@@ -6,7 +6,7 @@ scheduler-label-no-scoring = The only feasible node: no scoring
 scheduler-label-no-scoring-short = No scoring
 scheduler-label-requeued = back to the queue
 scheduler-label-stopped = kube-scheduler is stopped
-scheduler-label-stopped-effect = Running Pods keep running. New Pods get no node.
+scheduler-label-stopped-effect = Pods that have a node keep running.
 scheduler-label-pending = { $count ->
     [0] No Pending Pods
     [one] { $count } Pending Pod

@@ -133,9 +133,13 @@ impl<'a> Frame<'a> {
             rest = line;
         }
 
-        // The start of a command says what it is, so a long one is left out rather than cut.
+        // The start of a command says what it is, so a long one is left out rather than cut. A
+        // piped manifest can go, though.
         let line = format!("$ {}", self.model.command);
-        scene.painter().label_if_fits((rest.x, rest.center_y()), rest.w, &line, "t12 mono time");
+        let piped = self.model.command.rsplit_once(" | kubectl ");
+        let short = piped.map_or(String::new(), |(_, words)| format!("$ kubectl {words}"));
+        let at = (rest.x, rest.center_y());
+        scene.painter().first_label(at, rest.w, &[&line, &short], "t12 mono time");
     }
 
     /// Draws Unplug or Plug in at the right end of a row, and returns the rest of the row.

@@ -25,6 +25,7 @@ use scenario::{History, Scenario, parse_span};
 use viewmodel::Views;
 
 use super::{Header, STEP, each, fits};
+use crate::decisions::{Decisions, Displayed};
 use crate::feed::{ClusterFacts, Feed};
 
 /// Maximum number of "Why?" queries allowed to reach the root cause.
@@ -131,7 +132,9 @@ impl Watched {
     fn says(&mut self, scenario: &Scenario) -> Answer {
         let shown = crate::run::show(scenario.view.as_ref().expect("the file has a view"));
         self.views.subscribe(&[shown.expect("there is such a diagram")]);
-        let (mut frames, _) = self.views.frame(&ClusterFacts(&self.feed, &self.cluster));
+        let (feed, past, branch) = (&self.feed, &self.past, self.past.live());
+        let displayed = Displayed { cluster: &mut self.cluster, feed, past, branch };
+        let (mut frames, _) = Decisions::default().frame(&mut self.views, displayed);
         frames.remove(0).answer.expect("the first frame has one")
     }
 }

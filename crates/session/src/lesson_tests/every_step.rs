@@ -57,7 +57,9 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
             pictures.add(&format!("{name}/{}", step.name), before);
             pictures.add(&format!("{name}/{}, solved", step.name), after);
 
-            if !shows_object_of(step, &start, &view) && !shows_object_of(step, &end, &view) {
+            // A component's diagram needs the run's history, which a rehearsal doesn't keep.
+            let shows_object = |state| view.view.is_inside() || shows_object_of(step, state, &view);
+            if !shows_object(&start) && !shows_object(&end) {
                 fail(&format!("{:?} {:?} shows none of its objects", view.view, view.focus));
             }
 

@@ -96,7 +96,7 @@ impl<'a> Drawing<'a> {
     }
 
     fn draw_in_a_row(&self, scene: &mut Scene, frame: &Frame<'_>) {
-        let (api_w, gap) = if self.is_roomy { (164.0, 54.0) } else { (112.0, 22.0) };
+        let (api_w, gap) = if self.is_roomy { (164.0, 54.0) } else { (108.0, 20.0) };
         let (api, tray) = frame.body.split_left(api_w, gap);
         let padding = if self.is_roomy { 8.0 } else { 5.0 };
         let bands = Bands::new(tray.padded(padding, padding), 0.44);
@@ -105,10 +105,12 @@ impl<'a> Drawing<'a> {
         frame.beam(scene, bands.steel);
 
         let has_side = self.probes.is_some() || self.second.is_some();
+        let has_one_container = columns::arrange(self, bands.pods).len() <= 3;
         let side_w = match (has_side && tray.w >= 420.0, self.is_roomy) {
             (false, _) => 0.0,
             (true, true) => 176.0,
-            (true, false) => 116.0,
+            (true, false) if has_one_container => 156.0,
+            (true, false) => 118.0,
         };
         let (side, main) = bands.pods.split_right(side_w, if side_w > 0.0 { 6.0 } else { 0.0 });
         let columns = columns::arrange(self, main.inset(if self.is_roomy { 20.0 } else { 5.0 }));
@@ -128,7 +130,12 @@ impl<'a> Drawing<'a> {
             let second = pods::draw_second(scene, self, side, bands.captions);
             let target = second.or(probed).filter(|it| it.right() > side.center_x() + 12.0);
             let end = target.map_or(bands.pods.y, |container| container.y);
-            probes::draw_arrows(scene.painter(), self, Area { x: side.x, w: side.w, ..bands.arrows }, end);
+            probes::draw_arrows(
+                scene.painter(),
+                self,
+                Area { x: side.x, w: side.w, ..bands.arrows },
+                end,
+            );
         }
         api_side::draw_column(scene, self, api, bands.steel);
     }
@@ -200,7 +207,9 @@ impl<'a> Drawing<'a> {
 
     fn draw_stopped(&self, scene: &mut Scene, frame: &Frame<'_>, area: Area) {
         let plug = match self.item.handle(HandleKind::Plug) {
-            Some(handle) => Control::Button { label: t!("kubelet-label-power-on"), handle: Some(handle) },
+            Some(handle) => {
+                Control::Button { label: t!("kubelet-label-power-on"), handle: Some(handle) }
+            }
             None => Control::Button { label: t!("inside-plug"), handle: frame.plug_handle() },
         };
         let (button, text) = area.split_right(plug.width(), 12.0);

@@ -152,8 +152,12 @@ impl<'a> Drawing<'a> {
     fn bind_w(&self) -> f64 {
         let pod = self.pod.map_or("", |pod| &pod.label);
         let (names_w, limits) = match self.is_roomy {
-            true => (width_of(pod, "t13 b").max(width_of(&self.cycle.node, "t13 b")), (112.0, 170.0)),
-            false => (width_of(pod, "t12 b").max(width_of(&self.cycle.node, "t12 b")), (68.0, 104.0)),
+            true => {
+                (width_of(pod, "t13 b").max(width_of(&self.cycle.node, "t13 b")), (112.0, 170.0))
+            }
+            false => {
+                (width_of(pod, "t12 b").max(width_of(&self.cycle.node, "t12 b")), (68.0, 104.0))
+            }
         };
         (names_w + if self.is_roomy { 32.0 } else { 20.0 }).clamp(limits.0, limits.1)
     }
@@ -221,7 +225,8 @@ impl<'a> Drawing<'a> {
                 return;
             }
 
-            let columns = rest.centered(rest.w, (rest.h - 4.0).min(32.0)).columns(&[1.0, 1.0], 36.0);
+            let columns =
+                rest.centered(rest.w, (rest.h - 4.0).min(32.0)).columns(&[1.0, 1.0], 36.0);
             let (pill, node) = (columns[0], columns[1]);
             let y = rest.center_y();
             let way = [(pill.right() + 4.0, y), (node.x - 3.0, y)];
@@ -249,7 +254,12 @@ impl<'a> Drawing<'a> {
     fn draw_bound_pod(&self, painter: &mut Painter, pill: Area) {
         let Some(pod) = self.pod else { return };
         painter.rounded(pill, pill.h / 2.0, "cycle-pod");
-        painter.name((pill.center_x(), pill.center_y()), pill.w - 10.0, &pod.label, self.name_class());
+        painter.name(
+            (pill.center_x(), pill.center_y()),
+            pill.w - 10.0,
+            &pod.label,
+            self.name_class(),
+        );
     }
 
     /// Draws the chosen node: filled if the Pod is bound to it, and otherwise dashed.

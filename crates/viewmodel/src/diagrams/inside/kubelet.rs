@@ -114,14 +114,18 @@ impl<'a> Node<'a> {
             (is_system(&pod.metadata.namespace), has_finished, created)
         });
 
+        // An unplugged kubelet keeps its workers, but they no longer follow the containers.
+        let machine = inside.cx.world.infra.machine(name);
+        let workers = kubelet.pod_progress().filter(|_| machine.powered && machine.kubelet);
+
         Some(Node {
             inside,
             name: name.clone(),
             key: component_key("kubelet", name),
-            machine: inside.cx.world.infra.machine(name),
+            machine,
             kubelet,
             assigned,
-            workers: kubelet.pod_progress().collect(),
+            workers: workers.collect(),
         })
     }
 
@@ -212,7 +216,11 @@ impl<'a> Node<'a> {
 
         let container = &spec.containers.first().filter(|_| is_possible)?.name;
         let label = t!("kubelet-view-crash", container, pod = local.pod.metadata.name);
-        Some(Handle::fault(HandleKind::Crash, label, Fault::KillPod(format!("pod/{}", local.key()))))
+        Some(Handle::fault(
+            HandleKind::Crash,
+            label,
+            Fault::KillPod(format!("pod/{}", local.key())),
+        ))
     }
 
     /// Returns the Pod to open beside the first: one with a problem, or else one with probes. There is

@@ -132,7 +132,11 @@ impl Stages {
 }
 
 /// Draws a cycle.
-fn decided(inside: &Inside<'_>, mut stages: Stages, cycle: &SchedulingCycle) -> (Vec<Item>, Answer) {
+fn decided(
+    inside: &Inside<'_>,
+    mut stages: Stages,
+    cycle: &SchedulingCycle,
+) -> (Vec<Item>, Answer) {
     let lanes = Lanes::of(cycle);
     stages.nodes.state.word = lanes.caption();
     stages.nodes.facts.push(fact(t!("scheduler-view-fact-evaluated"), lanes::evaluated(cycle)));

@@ -114,7 +114,12 @@ pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, kubelet
     if drawing.kubelet.is_running && !drawing.kubelet.is_connected {
         painter.failure((middle, watch_y));
     } else if drawing.kubelet.is_running {
-        painter.label_if_fits((middle - 3.0, watch_y - 14.0), gap - 8.0, "watch", "t12 b m text-accent");
+        painter.label_if_fits(
+            (middle - 3.0, watch_y - 14.0),
+            gap - 8.0,
+            "watch",
+            "t12 b m text-accent",
+        );
     }
 }
 
@@ -206,7 +211,12 @@ fn draw_status(scene: &mut Scene, item: &Rc<Item>, card: Area) {
             StatusIcon::NotReady => crate::shapes::pod_status(item),
             _ => &item.state.word,
         };
-        draw_value(painter, row, &[word, short_status(item)], color);
+        let short = match word {
+            "Init:CrashLoopBackOff" => "Init:CrashLoop",
+            "Init:ImagePullBackOff" | "Init:ErrImagePull" => "Init:ImagePull",
+            _ => short_status(item),
+        };
+        draw_value(painter, row, &[word, short], color);
     });
 }
 

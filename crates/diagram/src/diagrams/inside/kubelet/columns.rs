@@ -70,7 +70,7 @@ fn is_working(step: &Step) -> bool {
 }
 
 /// Keeps the `count` most important containers, failing ones first. One column stands for the others,
-/// in the place of the first of them, and fails if any of them does.
+/// and fails if any of them does.
 fn fold(containers: Vec<Column<'_>>, count: usize) -> Vec<Column<'_>> {
     let mut order: Vec<usize> = (0..containers.len()).collect();
     order.sort_by_key(|index| {
@@ -90,14 +90,23 @@ fn fold(containers: Vec<Column<'_>>, count: usize) -> Vec<Column<'_>> {
         all.find(|progress| *progress != Progress::Done).unwrap_or(Progress::Done)
     };
 
-    let place = hidden.iter().min().copied();
+    let place = match progress {
+        Progress::Waiting => hidden.iter().max().copied(),
+        _ => hidden.iter().min().copied(),
+    };
     let mut columns = Vec::new();
     for (index, column) in containers.into_iter().enumerate() {
         if kept.contains(&index) {
             columns.push(column);
         } else if Some(index) == place {
             let step = Step { pull: None, progress, is_current: false, ..column.step };
-            columns.push(Column { item: None, created: None, step, folded: hidden.len(), ..column });
+            columns.push(Column {
+                item: None,
+                created: None,
+                step,
+                folded: hidden.len(),
+                ..column
+            });
         }
     }
     columns

@@ -14,7 +14,7 @@ use crate::scene::Scene;
 use crate::shapes::{Look, short_status, small_button_width};
 use crate::text::width_of;
 
-const CONTAINER_W_MAX: f64 = 132.0;
+const CONTAINER_W_MAX: f64 = 150.0;
 const BUTTON_H: f64 = 24.0;
 
 /// Draws the Pod that the steps are about. If its last container is probed, that reaches to the end
@@ -39,7 +39,8 @@ pub fn draw_first(
         let mut area = content_of(column.area).inset(if drawing.is_roomy { 4.0 } else { 1.5 });
         area = area.centered(CONTAINER_W_MAX, area.h);
         if index + 1 == columns.len() && column.created.map(|item| &item.key) == probed_key {
-            area.w = area.w.max(outline.right() - area.x - if drawing.is_roomy { 26.0 } else { 10.0 });
+            area.w =
+                area.w.max(outline.right() - area.x - if drawing.is_roomy { 26.0 } else { 10.0 });
             probed = Some(area);
         }
 
@@ -97,7 +98,13 @@ fn draw_caption(painter: &mut Painter, item: &Item, pod: &OpenPod, area: Area) {
 }
 
 /// Draws what a step creates, and the arrow to it from `top`.
-fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, column: &Column<'_>, area: Area, top: f64) {
+fn draw_column(
+    scene: &mut Scene,
+    drawing: &Drawing<'_>,
+    column: &Column<'_>,
+    area: Area,
+    top: f64,
+) {
     let exists = !matches!(column.step.progress, Progress::Waiting | Progress::Ended);
     if drawing.kubelet.is_running {
         let x = column.area.center_x();
@@ -134,26 +141,31 @@ fn draw_resource(
         Progress::Failed => Look::Failed,
         _ => Look::Absent,
     };
-    scene.object(item, Area { x: column.area.x, w: column.area.w, ..area }, 8.0, &mut |painter, local| {
-        painter.rounded(local, 8.0, "hit");
-        let icon_h = (local.h - 20.0).min(36.0);
-        let (icon, label) = local.centered(local.w, icon_h + 20.0).split_top(icon_h, 2.0);
-        let icon = icon.centered(icon_h, icon_h);
+    scene.object(
+        item,
+        Area { x: column.area.x, w: column.area.w, ..area },
+        8.0,
+        &mut |painter, local| {
+            painter.rounded(local, 8.0, "hit");
+            let icon_h = (local.h - 20.0).min(36.0);
+            let (icon, label) = local.centered(local.w, icon_h + 20.0).split_top(icon_h, 2.0);
+            let icon = icon.centered(icon_h, icon_h);
 
-        if icon_h >= 18.0 && column.step.creates == Creates::Volumes {
-            painter.cylinder(icon.inset(2.0), look);
-        } else if icon_h >= 18.0 {
-            painter.inner_box(icon, look);
-            let class = if icon_h >= 30.0 { "t15 b m" } else { "t12 b m" };
-            painter.label((icon.center_x(), icon.center_y()), icon.w, "IP", class);
-        }
+            if icon_h >= 18.0 && column.step.creates == Creates::Volumes {
+                painter.cylinder(icon.inset(2.0), look);
+            } else if icon_h >= 18.0 {
+                painter.inner_box(icon, look);
+                let class = if icon_h >= 30.0 { "t15 b m" } else { "t12 b m" };
+                painter.label((icon.center_x(), icon.center_y()), icon.w, "IP", class);
+            }
 
-        let at = (label.center_x(), label.center_y());
-        let color = if look == Look::Absent { "q" } else { "" };
-        let sizes = if drawing.is_roomy { &["t13 b", "t12"][..] } else { &["t12 b", "t12"] };
-        let mut classes = sizes.iter().map(|size| format!("{size} m {color}"));
-        classes.any(|class| painter.label_if_fits(at, label.w, &item.label, &class));
-    });
+            let at = (label.center_x(), label.center_y());
+            let color = if look == Look::Absent { "q" } else { "" };
+            let sizes = if drawing.is_roomy { &["t13 b", "t12"][..] } else { &["t12 b", "t12"] };
+            let mut classes = sizes.iter().map(|size| format!("{size} m {color}"));
+            classes.any(|class| painter.label_if_fits(at, label.w, &item.label, &class));
+        },
+    );
 }
 
 fn draw_container(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, area: Area) {
@@ -169,7 +181,7 @@ fn draw_container(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, are
     scene.object(item, area, 9.0, &mut |painter, local| {
         painter.inner_box(local, look);
 
-        let mut text = local.padded(2.0, 3.0);
+        let mut text = local.padded(1.0, 3.0);
         if let Some(handle) = item.handle(HandleKind::Crash).filter(|_| local.h >= 58.0) {
             let label = t!("kubelet-label-crash");
             let (row, above) = text.split_bottom(BUTTON_H, 0.0);
@@ -197,7 +209,10 @@ fn draw_container_text(
     let is_large = drawing.is_roomy && width_of(&item.label, "t15 b") <= area.w - 4.0;
     painter.name(at(0), area.w, &item.label, if is_large { "t15 b m" } else { "t12 b m" });
 
-    let words = [&*item.state.word, short_status(item)];
+    let has_both = !has_note && !item.state.note.is_empty();
+    let both =
+        if has_both { format!("{}, {}", item.state.word, item.state.note) } else { String::new() };
+    let words = [&both, &*item.state.word, short_status(item)];
     let mut classes = ["t12 b m", "t12 m"].iter().map(|size| format!("{size} {color}"));
     if !classes.any(|class| painter.first_label(at(1), area.w, &words, &class)) {
         painter.mark(item.state.mark, at(1).0 - 7.0, at(1).1 - 7.0, 14.0);

@@ -29,7 +29,7 @@ fn probes<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Rc<Item>, &'a Probe)> {
 /// Draws a row of results for each probe.
 pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let Some(panel) = drawing.probes else { return };
-    let padding = if drawing.is_roomy { 10.0 } else { 5.0 };
+    let padding = if drawing.is_roomy { 10.0 } else { 4.0 };
     let (title, list) = area.padded(padding, 3.0).split_top((area.h * 0.24).min(26.0), 0.0);
 
     scene.object(panel, area, 9.0, &mut |painter, local| {
@@ -49,7 +49,7 @@ pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let list = list.centered(list.w, 34.0 * probes.len() as f64);
     let (class, radius) = if drawing.is_roomy { ("t13", 8.0) } else { ("t12", 6.0) };
     let class = format!("{class} text-on-steel");
-    let name_w = width_of("readiness", &class) + 3.0;
+    let name_w = width_of("readiness", &class) + 2.0;
 
     for ((item, probe), row) in probes.iter().zip(list.rows(&vec![1.0; probes.len()], 0.0)) {
         scene.object(item, row, 6.0, &mut |painter, local| {
@@ -94,7 +94,12 @@ pub fn draw_arrows(painter: &mut Painter, drawing: &Drawing<'_>, gap: Area, end:
     if gap.h >= 16.0 {
         let y = gap.center_y();
         let method = probe.action.split(' ').next().unwrap_or_default();
-        painter.first_label((down - 7.0, y), down - 7.0 - gap.x, &[&probe.action, method], "t12 e q");
+        painter.first_label(
+            (down - 7.0, y),
+            down - 7.0 - gap.x,
+            &[&probe.action, method],
+            "t12 e q",
+        );
         let class = format!("t12 b {}", look.text_class());
         painter.label_if_fits((up + 7.0, y), gap.right() - up - 5.0, &item.state.word, &class);
     }

@@ -54,7 +54,9 @@ pub fn draw(
         if let Some(source) = source {
             let bend = card.x - (card.x - source.0) * 0.42;
             let way = [source, (bend, source.1), (bend, y), (card.x, y)];
-            scene.painter().at_step(STEP_NODES, |painter| painter.line(&way, "wire fan steel-idle"));
+            scene
+                .painter()
+                .at_step(STEP_NODES, |painter| painter.line(&way, "wire fan steel-idle"));
         }
         stages.draw_filters(scene.painter(), drawing, lane, row);
         scene.at_step(STEP_NODES, |scene| draw_node(scene, item, lane, card));
@@ -63,7 +65,9 @@ pub fn draw(
         let end = match lane.verdict {
             Verdict::Excluded | Verdict::Rejected(_) => {
                 let step = STEP_SCORE - 1;
-                scene.painter().at_step(step, |painter| draw_reason(painter, drawing, item, result));
+                scene
+                    .painter()
+                    .at_step(step, |painter| draw_reason(painter, drawing, item, result));
                 continue;
             }
             _ if drawing.is_only_feasible(lane) => draw_unscored(scene.painter(), result),
@@ -113,10 +117,15 @@ impl Stages {
         let item = |key| drawing.board.item(key);
 
         if let Some(item) = item(NODES) {
-            scene.object(item, Area { h: header_h - 2.0, ..self.nodes }, 6.0, &mut |painter, local| {
-                drawing.title(painter, local, &item.label);
-                drawing.caption(painter, local, &item.state.word);
-            });
+            scene.object(
+                item,
+                Area { h: header_h - 2.0, ..self.nodes },
+                6.0,
+                &mut |painter, local| {
+                    drawing.title(painter, local, &item.label);
+                    drawing.caption(painter, local, &item.state.word);
+                },
+            );
         }
 
         if let Some(item) = item(FILTER) {
@@ -131,24 +140,34 @@ impl Stages {
                     painter.rounded(Area { h: post.h - 3.0, ..post }, 3.0, "steel-part");
                     if drawing.is_roomy {
                         let at = (gate.center_x(), 39.0);
-                        painter.label_if_fits(at, gate.w - 2.0, caption, "t12 m text-on-steel-quiet");
+                        painter.label_if_fits(
+                            at,
+                            gate.w - 2.0,
+                            caption,
+                            "t12 m text-on-steel-quiet",
+                        );
                     }
                 }
             });
         }
 
         if let Some(item) = item(SCORE) {
-            scene.object(item, Area { h: header_h - 2.0, ..self.score }, 6.0, &mut |painter, local| {
-                let title_end = drawing.title(painter, local, &item.label);
-                let legend = match drawing.is_roomy {
-                    true => Area { y: 30.0, h: 18.0, ..local },
-                    false => Area { h: 28.0, ..local.split_left(title_end, 10.0).1 },
-                };
-                scores::draw_legend(painter, bars, legend);
-                if drawing.cycle.scorers.is_empty() {
-                    drawing.caption(painter, local, &item.state.word);
-                }
-            });
+            scene.object(
+                item,
+                Area { h: header_h - 2.0, ..self.score },
+                6.0,
+                &mut |painter, local| {
+                    let title_end = drawing.title(painter, local, &item.label);
+                    let legend = match drawing.is_roomy {
+                        true => Area { y: 30.0, h: 18.0, ..local },
+                        false => Area { h: 28.0, ..local.split_left(title_end, 10.0).1 },
+                    };
+                    scores::draw_legend(painter, bars, legend);
+                    if drawing.cycle.scorers.is_empty() {
+                        drawing.caption(painter, local, &item.state.word);
+                    }
+                },
+            );
         }
     }
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
+use protocol::model::inside::scheduler::Outcome;
 use protocol::{Effect, Handle, HandleKind, Item};
 
 use super::{Drawing, STEP_POD, WELL_RADIUS};
@@ -101,7 +102,8 @@ pub fn draw_slider(painter: &mut Painter, drawing: &Drawing<'_>, area: Area, is_
         let at = (area.center_x(), area.y + 13.0);
         painter.first_label(at, area.w - 10.0, &texts, "t12 b m text-accent");
     }
-    let (track, _) = area.padded(8.0, 5.0).split_bottom(KNOB_H, 0.0);
+    let (track, _) =
+        area.padded(if area.w >= 120.0 { 9.0 } else { 5.0 }, 6.0).split_bottom(KNOB_H, 0.0);
     painter.slider(track, Some(handle));
 }
 
@@ -124,16 +126,23 @@ fn draw_card(
 
 fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area: Area) {
     let cycle = drawing.cycle;
+    // A long request wraps, and takes the line of the other one.
+    let wrapped =
+        cycle.request.rsplit_once(' ').filter(|_| width_of(&cycle.request, "t14 b") > area.w - 6.0);
+    let (request, below) = wrapped.unwrap_or((&cycle.request, &cycle.other_request));
+    let below = if wrapped.is_none() && width_of(below, "t12") > area.w { "" } else { below };
+
     let lines: Vec<(&str, &[&str], f64)> = vec![
         (&pod.label, &["t18 b", "t15 b", "t13 b", "t12 b"], 1.2),
-        (&cycle.request, &["t24 b", "t18 b", "t14 b", "t12 b"], 1.3),
-        (&cycle.other_request, &["t12"], 0.9),
+        (request, &["t24 b", "t18 b", "t14 b", "t12 b"], 1.3),
+        (below, &["t12"], 0.9),
     ];
     let lines = lines.into_iter().filter(|(text, ..)| !text.is_empty());
     let lines: Vec<_> = lines.take(count_fitting(area.h, 18.0, 0.0).max(1)).collect();
     let weights: Vec<f64> = lines.iter().map(|(.., weight)| *weight).collect();
 
-    for (index, (row, (text, classes, _))) in area.rows(&weights, 0.0).iter().zip(lines).enumerate() {
+    for (index, (row, (text, classes, _))) in area.rows(&weights, 0.0).iter().zip(lines).enumerate()
+    {
         let icon_w = if index == 0 { 20.0 } else { 0.0 };
         let fits = |class: &&str| {
             width_of(text, class) + icon_w <= row.w - 6.0 && size_of(class) <= row.h * 0.85
@@ -160,6 +169,10 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let capacity = count_fitting(list.h.max(0.0), PILL_H, GAP);
     let waiting = drawing.cycle.waiting as usize;
     if waiting == 0 || capacity == 0 {
+        if area.h >= 16.0 && drawing.cycle.outcome != Outcome::None {
+            let at = (area.x + 3.0, area.y + if drawing.is_roomy { 3.0 } else { 6.0 });
+            scene.painter().label(at, area.w, &drawing.queue.state.word, "t12 text-on-steel-quiet");
+        }
         return;
     }
 
@@ -172,8 +185,10 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let has_rest = waiting > pods.len().min(capacity);
     pods.truncate(capacity - usize::from(has_rest));
 
-    let place = |index: usize| {
-        Area { y: list.bottom() - PILL_H - index as f64 * (PILL_H + GAP), h: PILL_H, ..list }
+    let place = |index: usize| Area {
+        y: list.bottom() - PILL_H - index as f64 * (PILL_H + GAP),
+        h: PILL_H,
+        ..list
     };
     for (index, pod) in pods.iter().enumerate() {
         scene.pod(pod, place(index), PillStyle { is_background: true, ..PillStyle::default() });

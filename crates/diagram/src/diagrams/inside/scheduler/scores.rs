@@ -64,7 +64,11 @@ impl<'a> Bars<'a> {
                 painter.at_step(STEP_SCORE, |painter| self.draw_equal(painter, segment, *score));
             } else if segment.w > 0.0 {
                 painter.at_step(STEP_SCORE + 1, |painter| {
-                    painter.rounded(segment, 2.5, &format!("steel-fill grows {}", self.color(index)));
+                    painter.rounded(
+                        segment,
+                        2.5,
+                        &format!("steel-fill grows {}", self.color(index)),
+                    );
                     let size = if self.is_roomy { "t15" } else { "t12" };
                     draw_score(painter, segment, *score, &format!("{size} b m text-on-lamp"));
                 });

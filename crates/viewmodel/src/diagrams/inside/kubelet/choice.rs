@@ -112,7 +112,8 @@ fn steps_of(inside: &Inside<'_>, focus: Option<&Pod>) -> Query {
     }
 
     let node = inside.node();
-    steps.filter(format!("node {node}"), move |decision| {
-        matches!(&decision.report, Report::PodStep(on, _) if *on == node)
-    })
+    steps.filter(
+        format!("node {node}"),
+        move |decision| matches!(&decision.report, Report::PodStep(on, _) if *on == node),
+    )
 }

@@ -173,7 +173,8 @@ fn container(node: &Node<'_>, local: LocalPod<'_>, index: usize) -> Status {
 /// Returns how much of the current operation's time has passed, in steps of 5%.
 fn elapsed(node: &Node<'_>, local: LocalPod<'_>) -> Option<u8> {
     let (from, to) = local.progress?.job_times?;
-    let twentieths = (node.inside.cluster.now().since(from).0 * 20).checked_div(to.since(from).0)?;
+    let twentieths =
+        (node.inside.cluster.now().since(from).0 * 20).checked_div(to.since(from).0)?;
     Some(twentieths.clamp(0, 20) as u8 * 5)
 }
 
@@ -210,7 +211,9 @@ impl Step {
         match &self.status {
             Status::Waiting => state(StatusIcon::Pending, t!("pod-view-waiting")),
             Status::Pulling(_) => working(t!("kubelet-view-step-pull")),
-            Status::Creating if self.container.is_empty() => working(t!("kubelet-view-step-set-up")),
+            Status::Creating if self.container.is_empty() => {
+                working(t!("kubelet-view-step-set-up"))
+            }
             Status::Creating => working(t!("kubelet-view-step-start")),
             Status::Stopping => state(StatusIcon::Terminating, t!("kubelet-view-step-stop")),
             Status::Up if self.progress().1 != Progress::Done => {
@@ -229,7 +232,12 @@ impl Step {
 }
 
 /// Returns an item for each step, followed by what it creates.
-pub fn items(node: &Node<'_>, local: LocalPod<'_>, steps: Vec<Step>, caption: &Caption) -> Vec<Item> {
+pub fn items(
+    node: &Node<'_>,
+    local: LocalPod<'_>,
+    steps: Vec<Step>,
+    caption: &Caption,
+) -> Vec<Item> {
     let mut items = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let (pull, progress) = step.progress();
@@ -317,7 +325,9 @@ pub fn container_item(node: &Node<'_>, local: LocalPod<'_>, index: usize) -> Ite
     let has_probe = spec.readiness_probe.is_some() || spec.startup_probe.is_some();
     let is_unready = has_probe && record.is_some_and(|it| !it.is_ready || !it.has_started);
     let (mark, word) = match container(node, local, index) {
-        Status::Waiting | Status::Pulling(_) => (StatusIcon::Pending, t!("pod-view-waiting").into()),
+        Status::Waiting | Status::Pulling(_) => {
+            (StatusIcon::Pending, t!("pod-view-waiting").into())
+        }
         Status::Creating => (StatusIcon::Creating, t!("kubelet-view-starting").into()),
         Status::Up | Status::Unhealthy(_) if is_unready => {
             (StatusIcon::NotReady, t!("pod-view-not-ready").into())

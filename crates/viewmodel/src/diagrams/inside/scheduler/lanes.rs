@@ -94,7 +94,11 @@ impl<'a> Lanes<'a> {
     }
 
     fn request_of(&self, resource: &str) -> String {
-        format!("{} {}", amount(resource, self.cycle.requests.get(resource)), resource_name(resource))
+        format!(
+            "{} {}",
+            amount(resource, self.cycle.requests.get(resource)),
+            resource_name(resource)
+        )
     }
 
     /// Returns the captions of the filter columns. The plugins that passed every node share the last,
@@ -114,7 +118,9 @@ impl<'a> Lanes<'a> {
     pub fn scorers(&self) -> Vec<Scorer> {
         let scorer = |segment: &Segment| {
             let (name, short_name) = match segment.plugins[..] {
-                [BALANCED_ALLOCATION] => ("BalancedAllocation".into(), t!("scheduler-view-balance")),
+                [BALANCED_ALLOCATION] => {
+                    ("BalancedAllocation".into(), t!("scheduler-view-balance"))
+                }
                 [RESOURCES_FIT] => (RESOURCES_FIT.into(), t!("scheduler-view-resource-fit")),
                 [plugin] => (plugin.into(), short_name(plugin)),
                 _ => (
@@ -227,7 +233,11 @@ impl<'a> Lanes<'a> {
         let left = (node.allocatable.get(resource) - node.requested.get(resource)).max(0);
         // The filter also counts the Pods that are nominated to the node, which the report lacks.
         (left < needed).then(|| {
-            t!("scheduler-view-needs", needed = amount(resource, needed), left = amount(resource, left))
+            t!(
+                "scheduler-view-needs",
+                needed = amount(resource, needed),
+                left = amount(resource, left)
+            )
         })
     }
 }
