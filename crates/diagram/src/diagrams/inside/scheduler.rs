@@ -189,7 +189,7 @@ impl<'a> Drawing<'a> {
             if let Some((from, y)) = winner {
                 let bend = well.x - 3.0;
                 let way = [(from, y), (bend, y), (bend, node_y), (node.x, node_y)];
-                match (y - node_y).abs() < 1.0 {
+                match (y - node_y).abs() < node_h / 2.0 - 5.0 {
                     true => painter.pointed(&[(from, y), (node.x, y)], 11.0, "lane steel-active"),
                     false => painter.line(&way, "wire lane steel-active"),
                 }

@@ -62,7 +62,7 @@ fn check_steps(page: &mut Page, pod: &Object) -> usize {
             (Creates::Volumes | Creates::Sandbox, _, Progress::Ended) => {
                 !status.contains("running")
             }
-            (Creates::Volumes | Creates::Sandbox, _, Progress::Done) => events.contains("Pull"),
+            (Creates::Volumes, _, Progress::Done) => events.contains("Pull"),
             (Creates::Volumes | Creates::Sandbox, ..) => !events.contains("Started"),
             (_, Some(Progress::Failed), _) => has("Image") && has_event("Failed"),
             (_, _, Progress::Waiting) => has("ContainerCreating") || has("PodInitializing"),

@@ -165,7 +165,11 @@ fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card
 
     let listing = Listing { filter: drawing.kubelet.node.clone(), ..listing("Pod", "", "") };
     let more = left_out(scene, &mut pods.into_iter(), Overflow { hidden, failing, listing });
+
+    // A smaller scale would name no more Pods, so the count is no reason to choose one.
+    let folding = scene.folding;
     scene.more([card.right() - MORE_W - 4.0, card.y + 3.0, MORE_W, CAPTION_H - 5.0], more);
+    scene.folding = folding;
 }
 
 /// Draws a Pod's pill, without its icon if the name needs the space.

@@ -78,13 +78,15 @@ fn draw_results(painter: &mut Painter, probe: &Probe, area: Area, radius: f64) {
     }
 }
 
-/// Draws a probe's request down to `end`, and its result: that of a failing probe, or else the first.
+/// Draws a probe's request down to `end`, and its result: that of a failing probe, or else of the
+/// first that keeps running.
 pub fn draw_arrows(painter: &mut Painter, drawing: &Drawing<'_>, gap: Area, end: f64) {
     let mut probes = probes(drawing);
     probes.retain(|(_, probe)| !probe.results.is_empty());
     let has_failed = |probe: &Probe| probe.results.last() == Some(&false);
     let failing = probes.iter().find(|(_, probe)| has_failed(probe));
-    let Some((item, probe)) = failing.or(probes.first()) else { return };
+    let busiest = probes.iter().rev().max_by_key(|(_, probe)| probe.results.len());
+    let Some((item, probe)) = failing.or(busiest) else { return };
 
     let look = if has_failed(probe) { Look::Failed } else { Look::Ready };
     let (down, up) = (gap.center_x() - 2.0, gap.center_x() + 12.0);
