@@ -1,8 +1,8 @@
 # after: 25s
 # says: The app container is next, so the kubelet pulls its image.
 # symptom: pod/shop spec.containers[app]
-# cause: kubectl apply -f -
-# act: kubectl apply
+# cause: the command that creates the Pod shop
+# act: echo 'apiVersion: v1
 # repair: kubectl wait --for=condition=Ready pod/shop
 # then: The kubelet has started shop, and watches its containers.
 apiVersion: orrery.dev/v1

@@ -1,8 +1,8 @@
 # after: 22s
 # says: 2 nodes can take the Pod, and node-3 scores highest.
 # symptom: pod/report spec.containers[report]
-# cause: kubectl replace --force -f -
-# act: kubectl replace
+# cause: the command that creates the Pod report
+# act: name: report
 # repair: kubectl run cache --image=redis:7
 # then: … nodes …
 apiVersion: orrery.dev/v1
