@@ -340,7 +340,7 @@ steps:
   - {after: 45s, text: "The node is Ready as soon as its kubelet reports its status again."}
   solution: [{mend: {component: kubelet, node: node-2}}]
 - name: static
-  view: {diagram: inside-kubelet, focus: node/node-1}
+  view: {diagram: inside-kubelet}
   text: |
     # Run a static Pod
 

@@ -24,13 +24,13 @@ pub struct Bars<'a> {
 impl<'a> Bars<'a> {
     /// Chooses the scale at which the longest bar and its total fill the area.
     pub fn new(drawing: &Drawing<'a>, area: Area) -> Bars<'a> {
-        /// A bar of two perfect scores never needs a smaller scale, so most changes keep it.
-        const POINTS_MIN: u32 = 150;
+        /// Shorter bars share one scale, so that they visibly shrink as the request grows.
+        const POINTS_MIN: u32 = 130;
 
         let scorers = &drawing.cycle.scorers[..];
         let is_roomy = drawing.is_roomy;
         let equal_w = match scorers.iter().any(|scorer| scorer.is_equal) {
-            true if is_roomy => 80.0,
+            true if is_roomy => 70.0,
             true if area.w >= 170.0 => 58.0,
             true => 36.0,
             false => 0.0,
@@ -69,7 +69,7 @@ impl<'a> Bars<'a> {
                         2.5,
                         &format!("steel-fill grows {}", self.color(index)),
                     );
-                    let size = if self.is_roomy { "t15" } else { "t12" };
+                    let size = if self.is_roomy && segment.w >= 24.0 { "t15" } else { "t12" };
                     draw_score(painter, segment, *score, &format!("{size} b m text-on-lamp"));
                 });
             }
@@ -107,7 +107,7 @@ fn draw_score(painter: &mut Painter, area: Area, score: Score, class: &str) {
     let product = (score.value * score.weight).to_string();
     let factors = format!("{} × {}", score.value, score.weight);
     let texts = if score.weight > 1 { [&*factors, &product] } else { [&*product, ""] };
-    painter.first_label((area.center_x(), area.center_y()), area.w - 1.0, &texts, class);
+    painter.first_label((area.center_x(), area.center_y()), area.w + 1.0, &texts, class);
 }
 
 /// Names the segments in their colors. If even the short names don't fit, the first are left out.
