@@ -173,6 +173,7 @@ steps:
     - Admission checks requests. It doesn't look at objects that are already stored.
     - Admission doesn't affect stored objects. The policy matches updates too, so the next change has to satisfy it.
 - name: write
+  view: {diagram: inside-apiserver}
   text: |
     # Your turn: ban the latest tag
 
@@ -231,6 +232,7 @@ steps:
   - run: "sed \"s/>= 2/>= 2 \\&\\& object.spec.containers.all(c, !c.image.endsWith(':latest'))/\" policy.yaml | kubectl apply -f -"
     hint: A Deployment has no
 - name: mutate
+  view: {diagram: inside-apiserver}
   text: |
     # Change an object on its way in
 
@@ -251,7 +253,7 @@ steps:
     - `kubectl apply -f owner.yaml`{run}
     - `kubectl create configmap settings -n shop -o yaml`{run}
 
-    All mutations run before all validations, so a validating policy sees the final object.
+    As the diagram shows, all mutations run before all validations, so a validating policy sees the final object.
   checks:
   - script: kubectl get configmap settings -n shop -o yaml | grep -q created-by
     text: The ConfigMap settings has the annotation
@@ -260,6 +262,7 @@ steps:
   - {after: 90s, text: "The policy matches only `CREATE`. If the ConfigMap came first, delete it and create it again."}
   solution: [kubectl apply -f owner.yaml, kubectl create configmap settings -n shop]
 - name: webhook
+  view: {diagram: inside-apiserver}
   text: |
     # Ask a webhook
 

@@ -107,6 +107,7 @@ steps:
   - {after: 60s, text: "Run the command. In its URL, look for the API group, the version, the namespace and the resource."}
   solution: [kubectl create deployment web --image=nginx:1.27 --replicas=2 -v=6]
 - name: identity
+  view: {diagram: inside-apiserver}
   text: |
     # Authentication and authorization
 
@@ -119,7 +120,7 @@ steps:
     - `kubectl get pods --token=wrong`{run}
     - `kubectl get pods --as=ann`{run}
 
-    Compare the errors. Only one of them names a user.
+    The diagram shows where each request stops. Compare the errors: only one of them names a user.
 
     On a real cluster, a valid client certificate in your kubeconfig takes precedence over `--token`.
   checks:
@@ -147,6 +148,7 @@ steps:
     - A known user without permissions gets 403 Forbidden.
     - Admission runs only after authentication and authorization have succeeded.
 - name: refused
+  view: {diagram: inside-apiserver}
   text: |
     # Your turn: get past validation
 
@@ -180,6 +182,7 @@ steps:
   wrong:
   - {run: kubectl create configmap menu --from-literal=soup=tomato, hint: The ConfigMap was accepted}
 - name: added
+  view: {diagram: inside-apiserver}
   text: |
     # Mutating admission
 
@@ -202,8 +205,8 @@ steps:
     1. The rules apply to each container separately.
     2. A container that sets no resources gets these requests. A request isn't a limit, so the container can use more.
 
-    Create a Pod with only a name and an image. Then look at its `resources`, `tolerations` and `volumes`, all added by
-    admission controllers:
+    Create a Pod with only a name and an image, and read in the diagram what admission added. Then find those
+    `resources`, `tolerations` and `volumes` in the stored Pod:
 
     - `kubectl run plain --image=nginx:1.27`{run}
     - `kubectl get pod plain -o yaml`{run}
@@ -230,6 +233,7 @@ steps:
     - A LimitRange never evicts Pods.
     - Admission acts on API requests, so only Pods created from now on get the new default.
 - name: policy
+  view: {diagram: inside-apiserver}
   text: |
     # Your turn: reject oversized Pods
 

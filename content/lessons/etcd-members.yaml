@@ -43,6 +43,7 @@ glossary:
   static Pod: A Pod that the kubelet runs from a file on its node, without needing the API server.
 steps:
 - name: members
+  view: {diagram: inside-etcd}
   text: |
     # Three members, one leader
 
@@ -90,6 +91,7 @@ steps:
   - {change: drop action 1 -*, reason: The step only reads. Every form of the status command shows whether a member leads.}
   - {change: change action 1 table, reason: Every output format shows whether a member leads.}
 - name: one
+  view: {diagram: inside-etcd}
   text: |
     # Lose the leader
 
@@ -153,6 +155,7 @@ steps:
     - A write can't be committed by one member of three, however long you wait.
     - The nodes keep their containers and iptables rules without the control plane.
 - name: back
+  view: {diagram: inside-etcd}
   text: |
     # Restore the members
 
@@ -188,6 +191,7 @@ steps:
     - If half were enough, two halves could accept conflicting writes.
     - Having the data isn't enough, because every write needs a quorum.
 - name: split
+  view: {diagram: inside-etcd}
   text: |
     # Partition the network
 
@@ -251,6 +255,7 @@ steps:
   wrong:
   - {fail: {component: etcd-1}, hint: etcd-1 isn't at fault}
 - name: maintenance
+  view: {diagram: inside-etcd}
   text: |
     # Your turn: maintenance without downtime
 
@@ -270,7 +275,7 @@ steps:
     why: Too many members are out of service.
   hints:
   - {after: 60s, text: "How many of three members form a quorum? You can spare the rest."}
-  - {after: 120s, text: "Unplug one member with **Break something** in the **More** menu. Choosing a follower avoids an election."}
+  - {after: 120s, text: "Unplug one member with its switch in the diagram. Choosing a follower avoids an election."}
   - when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 4}}}
     after: 20s
     text: The write worked. Exactly one member should be out of service.

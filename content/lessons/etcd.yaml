@@ -39,6 +39,7 @@ files:
       soup: tomato
 steps:
 - name: keys
+  view: {diagram: inside-etcd, focus: configmap/menu}
   text: |
     # Where the cluster state lives
 
@@ -65,6 +66,8 @@ steps:
 
     1. The resource, namespace and name form the key: `/registry/configmaps/default/menu`.
     2. The **resourceVersion** comes from etcd's revision counter. Every write to the object changes it.
+
+    The diagram shows the ConfigMaps' keys as rows, and the revisions that wrote them as columns.
 
     Now read the value of the `orders` ConfigMap straight from etcd. The simulator shows JSON. A real cluster stores
     most kinds as Protobuf, and etcdctl needs a client certificate there.
@@ -118,6 +121,7 @@ steps:
   - kubectl get pods --watch
   - kubectl create deployment web --image=nginx:1.27
 - name: stale
+  view: {diagram: inside-etcd, focus: configmap/menu}
   text: |
     # Cause a conflict
 
@@ -163,6 +167,7 @@ steps:
     - An update that carries a resourceVersion succeeds only if the stored object still has that version.
     - The API has no locks on objects.
 - name: resolve
+  view: {diagram: inside-etcd, focus: configmap/menu}
   text: |
     # Your turn: resolve the conflict
 
@@ -203,6 +208,7 @@ steps:
         bread: rye
     hint: That's a lost update
 - name: delete
+  view: {diagram: inside-etcd, focus: configmap/menu}
   text: |
     # A delete that doesn't finish
 

@@ -210,6 +210,7 @@ steps:
   - {after: 90s, text: "Apply `pod-reader.yaml`. It contains both the Role and the RoleBinding."}
   solution: [kubectl apply -f pod-reader.yaml]
 - name: write
+  view: {diagram: inside-apiserver}
   text: |
     # Your turn: least privilege
 
@@ -217,6 +218,8 @@ steps:
     able to delete them, or to change anything in `prod`.
 
     To test it: `kubectl rollout restart deployment web -n dev --as=ann`{run}
+
+    Once the request is allowed, the diagram's Authorization stage names the binding that allowed it.
   checks:
   - script: "for v in get list patch; do kubectl auth can-i $v deployments.apps -n dev --as=ann || exit 1; done"
     text: Ann can get, list and patch Deployments in dev
@@ -358,6 +361,7 @@ steps:
     - The binding sets the scope, even when the role is a ClusterRole.
     - A RoleBinding can refer to a ClusterRole, which is the usual way to reuse one.
 - name: service-account
+  view: {diagram: inside-apiserver}
   text: |
     # Your turn: give a Pod an identity
 

@@ -11,6 +11,7 @@ pub mod kubelet;
 pub mod request_path;
 pub mod scheduler;
 mod strip;
+mod wrapped;
 
 use std::rc::Rc;
 

@@ -1,17 +1,264 @@
-//! etcd: the latest revisions, and the members that stored one.
+//! etcd: five revisions as columns, the members that stored one of them, and the API server below.
 
-use protocol::View;
+mod grid;
+mod raft;
 
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::etcd::{
+    API_SERVER, Member, Part, QUORUM, Revision, Row, Value, WRITER,
+};
+use protocol::{HandleKind, Item, Model, StatusIcon, View};
+
+use self::grid::Grid;
 use super::Frame;
+use super::wrapped::{draw_lines, height_of, largest, wrap};
+use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
+use crate::shapes::{ChipFill, Look, Steel};
+use crate::text::width_of;
+
+const BAR_H: f64 = 32.0;
+/// The space between etcd and the API server, which the watch events cross.
+const WATCH_H: f64 = 26.0;
+const PADDING: f64 = 8.0;
+
+/// The steps of the motion.
+const WRITE_STEP: usize = 0;
+const APPEND_STEP: usize = 2;
+const STORED_STEP: usize = 4;
+const COMMIT_STEP: usize = 6;
+const WATCH_STEP: usize = 8;
+
+/// The diagram's items, each with its model.
+#[derive(Default)]
+struct Parts<'a> {
+    revisions: Vec<(&'a Rc<Item>, &'a Revision)>,
+    rows: Vec<(&'a Rc<Item>, &'a Row)>,
+    values: Vec<(&'a Rc<Item>, &'a Value)>,
+    watches: Vec<(&'a Rc<Item>, u8)>,
+    members: Vec<(&'a Rc<Item>, Member)>,
+}
+
+fn part_of(item: &Item) -> Option<&Part> {
+    match &item.model {
+        Model::Etcd(part) => Some(part),
+        _ => None,
+    }
+}
+
+impl<'a> Parts<'a> {
+    fn of(board: &'a Board) -> Parts<'a> {
+        let mut parts = Parts::default();
+        for item in board.items() {
+            match part_of(item) {
+                Some(Part::Revision(revision)) => parts.revisions.push((item, revision)),
+                Some(Part::Key(row)) => parts.rows.push((item, row)),
+                Some(Part::Value(value)) => parts.values.push((item, value)),
+                Some(Part::Watch(column)) => parts.watches.push((item, *column)),
+                Some(Part::Member(member)) => parts.members.push((item, *member)),
+                _ => {}
+            }
+        }
+        parts.values.sort_by_key(|(_, value)| value.column);
+        parts
+    }
+
+    /// Returns the revision that the diagram is about.
+    fn shown(&self) -> Option<&'a Revision> {
+        self.revisions.iter().map(|(_, revision)| *revision).find(|revision| revision.is_shown)
+    }
+
+    fn is_shown(&self, column: u8) -> bool {
+        self.shown().is_some_and(|shown| shown.column == column)
+    }
+}
 
 /// Lays out the diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let frame = Frame::new(&mut scene, View::Etcd, board, size);
+    let parts = Parts::of(board);
+    let is_narrow = frame.is_narrow();
 
-    frame.beam(&mut scene, frame.body);
-    scene.painter().component_body(frame.body, frame.is_running);
+    let (bar, component) =
+        frame.body.split_bottom(if is_narrow { 1.8 * BAR_H } else { BAR_H }, WATCH_H);
+    frame.beam(&mut scene, component);
+
+    // The members keep their data without a quorum, so only the outline shows that etcd is down.
+    scene.painter().component_body(component, true);
+    if !frame.is_running {
+        scene.painter().rounded(component.padded(-2.5, -2.5), 15.0, "etcd-down");
+    }
+
+    let inside = component.padded(PADDING, PADDING);
+    let (panel, table) = match (is_narrow, parts.members.is_empty()) {
+        (true, false) if inside.h >= 340.0 => inside.split_top(176.0, 4.0),
+        (true, true) if inside.h >= 340.0 => inside.split_top(110.0, 4.0),
+        (true, _) => inside.split_top(0.0, 0.0),
+        (false, false) => {
+            inside.split_right((inside.w * 0.32).max(raft::width_min(parts.members.len())), PADDING)
+        }
+        (false, true) => inside.split_right((inside.w * 0.19).max(128.0), PADDING),
+    };
+    let grid = Grid::new(table, &parts);
+    grid.draw(&mut scene, board, &parts);
+
+    let write_x = match board.item(QUORUM) {
+        _ if panel.h == 0.0 => None,
+        Some(quorum) => Some(raft::draw(&mut scene, &parts, quorum, panel, !is_narrow)),
+        None => draw_write_panel(&mut scene, &parts, panel),
+    };
+    if let Some(api_server) = board.item(API_SERVER) {
+        let is_served = api_server.state.mark != StatusIcon::Off;
+        if let Some(x) = write_x.filter(|_| is_served && !is_narrow) {
+            draw_write_wire(&mut scene, x, [bar.y, component.bottom(), panel.bottom()]);
+        }
+
+        let labels = Area { h: if is_narrow { 26.0 } else { bar.h }, ..bar };
+        let (chip, title) = match is_narrow {
+            true => bar.below(labels.bottom() - 4.0).inset(4.0).split_right(210.0, 0.0),
+            false => bar.inset(4.0).split_right(panel.w + 4.0, 0.0),
+        };
+        let title_end = draw_api_server(&mut scene, api_server, bar, title);
+        let free_from = if is_narrow { bar.x } else { title_end };
+        let free_to = if is_narrow { bar.right() } else { chip.x };
+        draw_watches(
+            &mut scene,
+            &parts,
+            &grid,
+            Area { x: free_from, w: free_to - free_from, ..labels },
+        );
+        draw_writer(&mut scene, board, chip.centered(chip.w, 26.0));
+    }
     frame.finish(scene)
+}
+
+/// Draws who made the shown write and what it changed, for an etcd without Raft. Returns the x of the
+/// write's wire.
+fn draw_write_panel(scene: &mut Scene, parts: &Parts<'_>, panel: Area) -> Option<f64> {
+    scene.painter().steel_well(panel);
+    let revision = parts.shown()?;
+    let (_, value) = parts.values.iter().find(|(_, value)| value.column == revision.column)?;
+
+    let inside = panel.padded(PADDING, PADDING);
+    let is_wide = inside.w > 2.0 * inside.h;
+    let (author, change) = match is_wide {
+        true => inside.split_left(inside.w * 0.45, PADDING),
+        false => inside.split_bottom(inside.h * 0.42, 0.0),
+    };
+
+    let size = largest(&revision.author, author.w, &["t18 b", "t15 b", "t13 b"]);
+    let mut lines = wrap(t!("drawing-etcd-written-by"), author.w, "t12 m text-on-steel-quiet", 1);
+    lines.extend(wrap(&revision.author, author.w, &format!("{size} m text-on-steel"), 3));
+    scene.painter().at_step(WRITE_STEP, |painter| draw_lines(painter, author, &lines));
+
+    let caption = value.captions.first()?;
+    let size = largest(caption, change.w - 10.0, &["t15 b", "t13 b"]);
+    let new_lines = wrap(caption, change.w - 10.0, &format!("{size} m text-on-lamp"), 2);
+    let old_lines = wrap(&value.replaced, change.w, "t13 m text-on-steel-quiet", 2);
+    let arrow_h = if old_lines.is_empty() { 0.0 } else { 22.0 };
+
+    let card_h = height_of(&new_lines) + 16.0;
+    let block = change.centered(change.w, height_of(&old_lines) + arrow_h + card_h);
+    let (old, card) = block.split_top(height_of(&old_lines), arrow_h);
+    draw_lines(scene.painter(), old, &old_lines);
+    scene.painter().at_step(STORED_STEP, |painter| {
+        if arrow_h > 0.0 {
+            let x = card.center_x();
+            painter.pointed(
+                &[(x, old.bottom() + 4.0), (x, card.y - 2.0)],
+                9.0,
+                Steel::Active.class(),
+            );
+        }
+        painter.steel_part(card, true);
+        draw_lines(painter, card, &new_lines);
+    });
+    Some(panel.center_x())
+}
+
+/// Draws the write's way from the API server, over etcd's edge, to the panel.
+fn draw_write_wire(scene: &mut Scene, x: f64, [start, edge, end]: [f64; 3]) {
+    scene.painter().at_step(WRITE_STEP, |painter| {
+        painter.line(&[(x, start), (x, edge)], "wire bold flush is-active");
+        painter.line(&[(x, edge), (x, end)], "wire bold flush steel-active");
+        painter.label(
+            (x + 9.0, (start + edge) / 2.0),
+            62.0,
+            t!("drawing-etcd-write"),
+            "t12 b text-accent",
+        );
+    });
+}
+
+/// Draws the API server as a bar. Returns where its title ends.
+fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, bar: Area, title: Area) -> f64 {
+    let is_running = item.state.mark != StatusIcon::Off;
+    let class = if is_running { "t13 b text-on-steel" } else { "t13 b text-failed" };
+    let text = format!("{} {}", item.label, item.state.word);
+    let text = if width_of(&text, class) <= title.w - 10.0 { text.trim_end() } else { &item.label };
+
+    scene.object(item, bar, 13.0, &mut |painter, area| {
+        painter.component_body(area, is_running);
+        painter.label((12.0, title.center_y() - bar.y), title.w - 10.0, text, class);
+    });
+    bar.x + 12.0 + width_of(text, class)
+}
+
+/// Draws each watch event below its column, and its resource within `labels` as far as those fit.
+fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area) {
+    let mut watches = parts.watches.clone();
+    watches.sort_by_key(|(_, column)| !parts.is_shown(*column));
+
+    let mut taken: Vec<Area> = Vec::new();
+    for (item, column) in watches {
+        let is_shown = parts.is_shown(column);
+        let (look, class) = match is_shown {
+            true => (Look::Active, format!("t12 b m {}", Steel::Active.text_class())),
+            false => (Look::Normal, format!("t12 m {}", Steel::Idle.text_class())),
+        };
+        let x = grid.column(column).center_x();
+
+        let w = width_of(&item.label, &class) + 8.0;
+        let label = Area { x: (x - w / 2.0).min(labels.right() - w), w, ..labels };
+        let has_label = labels.contains(label) && taken.iter().all(|other| !other.overlaps(label));
+        taken.extend(has_label.then_some(label));
+
+        let draw = |scene: &mut Scene| {
+            let area = Area { x: x - 9.0, y: labels.y - WATCH_H, w: 18.0, h: WATCH_H };
+            scene.object(item, area, 6.0, &mut |painter, _| {
+                painter.pointed(&[(9.0, 1.0), (9.0, WATCH_H)], 8.0, look.class());
+                painter.circle(9.0, 9.5, 4.6, format!("watch-event {}", look.class()));
+            });
+            if has_label {
+                scene.painter().label((label.center_x(), label.center_y()), w, &item.label, &class);
+            }
+        };
+        if is_shown { scene.at_step(WATCH_STEP, draw) } else { draw(scene) }
+    }
+
+    if let Some(first) = parts.watches.iter().map(|(_, column)| *column).min() {
+        let at = (grid.column(first).center_x() - 14.0, labels.y - WATCH_H / 2.0);
+        scene.painter().label(at, 100.0, t!("drawing-etcd-watches"), "t12 q e");
+    }
+}
+
+/// Draws the handle that writes a ConfigMap, at the right end of an area.
+fn draw_writer(scene: &mut Scene, board: &Board, space: Area) {
+    const CHIP_FRAME_W: f64 = 36.0;
+    let Some(item) = board.item(WRITER) else { return };
+    let (Some(Part::Writer(forms)), Some(handle)) = (part_of(item), item.handle(HandleKind::Value))
+    else {
+        return;
+    };
+
+    let width = |text: &str| width_of(text, "t12 mono") + CHIP_FRAME_W;
+    let Some(text) = forms.iter().find(|text| width(text) <= space.w) else { return };
+    let (area, _) = space.split_right(width(text).max(space.w.min(120.0)), 0.0);
+    scene.object(item, area, 7.0, &mut |painter, area| {
+        painter.small_chip(area, text, ChipFill::Plain, Some(handle));
+    });
 }

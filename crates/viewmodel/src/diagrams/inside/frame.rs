@@ -26,7 +26,9 @@ pub fn item(inside: &Inside<'_>, view: View, node: &Str, decision: Option<&Decis
     let next_nodes = after.chain(nodes().take_while(|name| *name < node)).take(NEXT_NODES_MAX);
 
     let previewed = inside.source.previewed_command();
-    let command = decision.and_then(|decision| command_behind(inside.cluster, decision));
+    // The command that writes a Secret can contain its values.
+    let public = decision.filter(|decision| !is_about_secret(decision));
+    let command = public.and_then(|decision| command_behind(inside.cluster, decision));
     let frame = Frame {
         components: components(&world.infra, node),
         node: node.to_string(),
@@ -106,6 +108,15 @@ fn plug(component: Component, node: &str) -> Option<Handle> {
         true => Handle::fault(HandleKind::Unplug, t!("handle-unplug", name), Fault::Unplug(key)),
         false => Handle::fault(HandleKind::Plug, t!("handle-plug", name), Fault::Plug(key)),
     })
+}
+
+fn is_about_secret(decision: &Decision) -> bool {
+    let kind = match &decision.report {
+        Report::ApiRequest(request) => request.stages.kind.filter(|_| !request.stages.is_read()),
+        Report::EtcdWrite(write) => write.result.as_ref().ok().map(|write| write.kind),
+        _ => None,
+    };
+    kind.is_some_and(|kind| kind.kind == "Secret")
 }
 
 /// Returns the user's terminal command from which a decision follows.

@@ -1,0 +1,261 @@
+//! What surrounds the API server: the sender with its object and response, etcd, and the watchers.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{HandleKind, Item, Kind};
+
+use super::{Parts, RESPONSE_STEP, STORE_STEP, Sent, WATCH_STEP};
+use crate::area::{Area, Point, count_fitting};
+use crate::diagrams::inside::wrapped::{draw_lines, height_of, largest, wrap};
+use crate::painter::{Painter, n};
+use crate::scene::Scene;
+use crate::shapes::{Look, PillStyle, Steel, pill_width};
+use crate::text::width_of;
+
+const WATCHERS_TITLE_H: f64 = 20.0;
+const WATCHER_H_MIN: f64 = 21.0;
+const WATCHER_H_MAX: f64 = 34.0;
+const WATCHER_GAP: f64 = 4.0;
+
+/// Draws the user, with the knob that sends a request as another.
+pub fn draw_sender(scene: &mut Scene, sender: &Rc<Item>, area: Area) {
+    const ICON_W: f64 = 22.0;
+    let handle = sender.handle(HandleKind::User);
+
+    scene.object(sender, area, 8.0, &mut |painter, area| {
+        painter.rounded(area, 8.0, "control");
+        let (knob, mut text) = area.inset(4.0).split_right(handle.map_or(0.0, |_| 22.0), 0.0);
+        painter.knob((knob.center_x(), knob.center_y()), 11.0, handle);
+
+        let has_icon = width_of(&sender.label, "t13 b") + ICON_W + 6.0 <= text.w;
+        if has_icon {
+            draw_user(painter, (text.x + ICON_W / 2.0, text.center_y()));
+        }
+        text = text.split_left(if has_icon { ICON_W } else { 0.0 }, 3.0).1;
+
+        let class = largest(&sender.label, text.w, &["t15 b", "t13 b", "t12 b"]);
+        draw_lines(painter, text, &wrap(&sender.label, text.w, class, 2));
+    });
+}
+
+fn draw_user(painter: &mut Painter, (x, y): Point) {
+    painter.circle(x, y - 4.5, 3.4, "user-icon");
+    painter.path(
+        format!("M{} {}c0-4.5 3-6 6.5-6s6.5 1.5 6.5 6z", n(x - 6.5), n(y + 7.5)),
+        "user-icon",
+    );
+}
+
+/// Draws the button that sends a request as the terminal's own user.
+pub fn draw_send_button(scene: &mut Scene, sender: &Item, area: Area) {
+    scene.painter().small_button(
+        area,
+        t!("drawing-apiserver-create-pod"),
+        sender.handle(HandleKind::Send),
+    );
+}
+
+/// Draws the request's object, with the verb and the resource.
+pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
+    /// The width of a pill's knob, which this one doesn't have.
+    const KNOB_W: f64 = 24.0;
+
+    let Some((object, request)) = parts.object.zip(parts.request) else { return };
+    let action = request.model.action.as_str();
+    let fits_pill =
+        pill_width(object, area.h) - KNOB_W <= area.w && width_of(action, "t12") + 44.0 <= area.w;
+
+    scene.at_step(0, |scene| {
+        if object.kind == Kind::Pod && fits_pill {
+            let style =
+                PillStyle { look: Some(Look::Active), detail: Some(action), is_background: false };
+            return scene.pod(object, area, style);
+        }
+
+        scene.object(object, area, 11.0, &mut |painter, area| {
+            painter.panel(area, Look::Active);
+            let (x, y, w) = (area.center_x(), area.center_y(), area.w - 8.0);
+            let class = largest(&object.label, w, &["t14 b m", "t12 b m"]);
+            painter.name((x, y - 8.0), w, &object.label, class);
+
+            let verb = action.split(' ').next().unwrap_or_default();
+            painter.first_label((x, y + 8.5), w, &[action, verb], "t12 q m");
+        });
+    });
+}
+
+/// Draws the response's status.
+pub(super) fn draw_status(scene: &mut Scene, request: Sent<'_>, area: Area) {
+    let step = request.model.rejected_at().map_or(RESPONSE_STEP, |stage| stage + 2);
+    scene.at_step(step, |scene| draw_tag(scene, request, area));
+}
+
+fn draw_tag(scene: &mut Scene, request: Sent<'_>, area: Area) {
+    let fill = if request.model.rejected_at().is_some() { "fill-failed" } else { "fill-ready" };
+    let status = &request.item.state.word;
+
+    scene.object(request.item, area, 6.0, &mut |painter, area| {
+        painter.rounded(area, 6.0, fill);
+        let size = largest(status, area.w - 8.0, &["t14 b", "t12 b"]);
+        let class = format!("{size} m text-on-fill");
+        painter.label((area.center_x(), area.center_y()), area.w, status, &class);
+    });
+}
+
+/// Draws the sender and the status of the last rejected request, at the start of its line.
+pub(super) fn draw_rejected_sender(scene: &mut Scene, rejection: Sent<'_>, side: Area, y: f64) {
+    let tag = Area { y: y - 12.0, h: 24.0, ..side };
+    draw_tag(scene, rejection, tag);
+
+    let user = &rejection.model.user;
+    let mut lines = wrap(t!("drawing-apiserver-last-rejection"), side.w, "t12 q", 1);
+    lines.extend(wrap(user, side.w, largest(user, side.w, &["t14 b", "t12 b"]), 2));
+    let h = height_of(&lines);
+    draw_lines(scene.painter(), Area { y: tag.y - h - 3.0, h, ..side }, &lines);
+}
+
+/// Draws etcd with the key that was written, as far as the area allows.
+pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
+    let has_quorum = Look::of_problem(parts.store.state.mark) == Look::Normal;
+    let (note, note_color) = match has_quorum {
+        true => (parts.written_key(), Steel::Active.text_class()),
+        false => (parts.store.state.word.as_str(), "text-failed"),
+    };
+    let color = if has_quorum { "text-on-steel" } else { "" };
+
+    scene.object(parts.store, area, 13.0, &mut |painter, area| {
+        painter.component_body(area, has_quorum);
+        let note_lines =
+            |w: f64, lines_max| wrap(note, w, &format!("t12 b m {note_color}"), lines_max);
+
+        if area.h < 70.0 {
+            let (title, rest) = area.split_left(if area.w < 140.0 { area.w } else { 54.0 }, 0.0);
+            painter.label(
+                (title.center_x(), title.center_y()),
+                title.w,
+                "etcd",
+                &format!("t14 b m {color}"),
+            );
+            let lines = note_lines(rest.w - 8.0, usize::MAX);
+            if rest.w > 0.0 && lines.len() <= 2 {
+                painter.at_step(STORE_STEP, |painter| draw_lines(painter, rest, &lines));
+            }
+            return;
+        }
+
+        let (title, rest) = area.padded(5.0, 6.0).split_top(26.0, 0.0);
+        painter.label(
+            (title.center_x(), title.center_y()),
+            title.w,
+            "etcd",
+            &format!("t18 b m {color}"),
+        );
+        let lines = note_lines(rest.w, 4);
+        let (key, middle) = rest.split_bottom(height_of(&lines).max(16.0) + 4.0, 0.0);
+        painter.at_step(STORE_STEP, |painter| draw_lines(painter, key, &lines));
+
+        let size = (middle.h - 10.0).min(52.0);
+        if size >= 22.0 {
+            draw_disk(painter, middle.centered(size * 0.92, size), has_quorum);
+        }
+    });
+}
+
+fn draw_disk(painter: &mut Painter, area: Area, is_on_steel: bool) {
+    let lid = area.h * 0.15;
+    let (left, right, top, low) =
+        (n(area.x), n(area.right()), n(area.y + lid), n(area.bottom() - lid));
+    let arc = format!("A{} {} 0 0 0", n(area.w / 2.0), n(lid));
+
+    let outline = format!(
+        "M{left} {top}{arc} {right} {top}{arc} {left} {top}V{low}{arc} {right} {low}V{top}"
+    );
+    painter.path(outline, if is_on_steel { "line-icon on-steel" } else { "line-icon quiet" });
+}
+
+/// Returns the height that shows every watcher.
+pub(super) fn watchers_h(parts: &Parts<'_>) -> f64 {
+    WATCHERS_TITLE_H + parts.watchers.len() as f64 * (WATCHER_H_MIN + 5.0 + WATCHER_GAP)
+}
+
+/// Draws the watchers in a column, with a wire from `source` to each that was sent an event.
+pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, source: Point) {
+    let (title, list) = area.split_top(WATCHERS_TITLE_H, 0.0);
+    scene.painter().label(
+        (title.x + 2.0, title.center_y()),
+        title.w,
+        t!("drawing-apiserver-watchers"),
+        "t12 b q",
+    );
+
+    // A watcher without an event has a second line.
+    let weight = |count: u32| if count == 0 { 1.5 } else { 1.0 };
+    let capacity = count_fitting(list.h, WATCHER_H_MIN, WATCHER_GAP).max(1);
+    let mut watchers = parts.watchers.as_slice();
+    if watchers.len() >= capacity {
+        watchers = &watchers[..parts.notified()];
+    }
+    let hidden = if watchers.len() > capacity { watchers.len() - capacity + 1 } else { 0 };
+    let watchers = &watchers[..watchers.len() - hidden];
+
+    let mut weights: Vec<f64> = watchers.iter().map(|(_, count)| weight(*count)).collect();
+    weights.extend((hidden > 0).then_some(1.0));
+    let h = list.h.min(weights.iter().sum::<f64>() * (WATCHER_H_MAX + WATCHER_GAP));
+    let rows = Area { h, ..list }.rows(&weights, WATCHER_GAP);
+
+    scene.at_step(WATCH_STEP, |scene| {
+        for ((item, count), row) in watchers.iter().zip(&rows) {
+            if *count > 0 {
+                let (trunk, y) = (source.0 + 12.0, row.center_y());
+                scene
+                    .painter()
+                    .arrow(&[source, (trunk, source.1), (trunk, y), (row.x, y)], Look::Active);
+            }
+            scene.object(item, *row, 8.0, &mut |painter, area| {
+                draw_watcher(painter, item, *count, area)
+            });
+        }
+        if let Some(row) = rows.get(watchers.len()) {
+            let more = t!("drawing-apiserver-more", count = hidden);
+            scene.painter().label((row.x + 8.0, row.center_y()), row.w - 8.0, &more, "t12 q");
+        }
+    });
+}
+
+fn draw_watcher(painter: &mut Painter, item: &Item, count: u32, area: Area) {
+    if count == 0 {
+        painter.rounded(area, 8.0, "shape-panel is-absent");
+        let text = area.inset(8.0);
+        let lines =
+            [wrap(&item.label, text.w, "t12 b q", 1), wrap(&item.state.word, text.w, "t12 q", 1)];
+        return draw_lines(painter, text, &lines.concat());
+    }
+
+    painter.rounded(area, 8.0, "machine");
+    painter.circle(14.0, area.center_y(), 4.5, "steel-line steel-active");
+    let name = if count > 1 { format!("{count} × {}", item.label) } else { item.label.clone() };
+    let size = largest(&name, area.w - 30.0, &["t13 b", "t12 b"]);
+    painter.label((26.0, area.center_y()), area.w - 28.0, &name, &format!("{size} text-on-steel"));
+}
+
+/// Draws the number of components that were sent an event, with a wire from `source_y` above.
+pub(super) fn draw_watcher_count(scene: &mut Scene, parts: &Parts<'_>, area: Area, source_y: f64) {
+    if parts.notified() == 0 {
+        return;
+    }
+    let text = t!("drawing-apiserver-watcher-count", count = parts.notified());
+
+    scene.at_step(WATCH_STEP, |scene| {
+        scene
+            .painter()
+            .arrow(&[(area.center_x(), source_y), (area.center_x(), area.y)], Look::Active);
+        scene.painter().component_body(area, true);
+        scene.painter().label(
+            (area.center_x(), area.center_y()),
+            area.w,
+            &text,
+            "t12 b m text-on-steel",
+        );
+    });
+}

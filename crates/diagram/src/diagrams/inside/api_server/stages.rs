@@ -1,0 +1,437 @@
+//! The six stages inside the API server. Each is a wall with a gate that a request has to pass.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::Item;
+use protocol::model::inside::api_server::{Finding, Outcome, Part, STAGES};
+
+use super::{Parts, Sent, WATCH_STEP, idle_text, neighbors, part_of};
+use crate::area::{Area, Point};
+use crate::diagrams::inside::Frame;
+use crate::diagrams::inside::wrapped::{Line, draw_lines, height_of, largest, wrap};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Badge, Steel, small_button_width};
+use crate::text::width_of;
+
+/// The stages' shares of the width, by the length of what they usually find.
+const WIDTHS: [f64; 6] = [1.14, 1.08, 1.37, 0.82, 1.12, 0.72];
+/// The stages' shares of the height, on a phone.
+const HEIGHTS: [f64; 6] = [1.0, 1.0, 1.5, 1.0, 1.0, 1.0];
+/// The height of the band with the last rejection or the error message.
+const BAND_H: f64 = 48.0;
+const WALL_W: f64 = 12.0;
+const CARD_H_MIN: f64 = 44.0;
+const CHANGE_H: f64 = 15.5;
+const STORAGE: usize = STAGES.len() - 1;
+
+/// Where the stages are.
+pub struct Course {
+    component: Area,
+    places: Vec<Place>,
+    /// The band below the stages. May have no height.
+    band: Area,
+    /// The radius of a badge.
+    radius: f64,
+    is_vertical: bool,
+}
+
+/// Where one stage is.
+struct Place {
+    whole: Area,
+    title: Area,
+    badge: Point,
+    /// The most space that its finding may take.
+    card: Area,
+}
+
+impl Course {
+    /// Places the stages from left to right.
+    pub fn across(component: Area, margin: f64) -> Course {
+        let (band, stages) = component.inset(margin).padded(0.0, 4.0).split_bottom(BAND_H, 0.0);
+        let radius = (component.h * 0.068).clamp(14.0, 21.0);
+        let y = component.y + (component.h * 0.28).max(56.0);
+
+        let place = |whole: Area| Place {
+            whole,
+            title: Area { h: (y - radius - whole.y - 4.0).min(42.0), ..whole },
+            badge: (whole.center_x(), y),
+            card: whole.below(y + radius + component.h * 0.04),
+        };
+        let places = stages.columns(&WIDTHS, 5.0).into_iter().map(place).collect();
+        Course { component, places, band, radius, is_vertical: false }
+    }
+
+    /// Places the stages from top to bottom.
+    pub(super) fn down(component: Area, parts: &Parts<'_>) -> Course {
+        let is_rejected = parts.request.is_some_and(|it| it.model.rejected_at().is_some());
+        let band_h = match parts.request {
+            _ if component.h < 300.0 => 0.0,
+            None => 110.0,
+            Some(_) if is_rejected => 70.0,
+            Some(_) if parts.rejection.is_some() => BAND_H,
+            Some(_) => 0.0,
+        };
+        let (band, stages) = component.padded(6.0, 6.0).split_bottom(band_h, 4.0);
+        let radius = (stages.h / 18.0).min(14.0);
+
+        let place = |whole: Area| {
+            let (gates, rest) = whole.split_left(66.0, 0.0);
+            let (title, card) = rest.split_left(106.0, 2.0);
+            Place { whole, title, badge: (gates.x + 16.0, whole.center_y()), card }
+        };
+        let heights = if parts.request.is_some() { HEIGHTS } else { [1.0; 6] };
+        let places = stages.rows(&heights, 3.0).into_iter().map(place).collect();
+        Course { component, places, band, radius, is_vertical: true }
+    }
+
+    /// Returns the center of a stage's gate.
+    pub fn badge(&self, stage: usize) -> Point {
+        self.places[stage].badge
+    }
+
+    /// Draws the component and its walls.
+    pub(super) fn draw_body(&self, scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
+        let is_running = frame.is_running || parts.request.is_some();
+        frame.beam(scene, self.component);
+        scene.painter().component_body(self.component, is_running);
+        if self.is_vertical || parts.request.is_none() {
+            return;
+        }
+
+        for (stage, Place { title, badge: (x, y), card, .. }) in self.places.iter().enumerate() {
+            // The watch cache takes the place of the last wall.
+            let has_cache = stage == STORAGE && parts.notified() > 0;
+            let end = if has_cache { card.y + 4.0 } else { self.band.bottom() - 2.0 };
+            let wall = |top: f64, bottom: f64| Area {
+                x: x - WALL_W / 2.0,
+                y: top,
+                w: WALL_W,
+                h: bottom - top,
+            };
+            let gate = self.radius + 5.0;
+            for wall in [wall(title.bottom(), y - gate), wall(y + gate, end)] {
+                if wall.h >= 8.0 {
+                    scene.painter().rounded(wall, 3.0, "steel-part");
+                }
+            }
+        }
+    }
+
+    /// Draws the request's line, from the points of its entry to where it ends or to those of its exit.
+    pub(super) fn draw_way(
+        &self,
+        scene: &mut Scene,
+        parts: &Parts<'_>,
+        entry: &[Point],
+        exit: &[Point],
+    ) {
+        let Some(request) = parts.request else { return };
+        let class = format!("wire bold flush {}", Steel::Active.class());
+
+        let mut points = entry.to_vec();
+        for stage in 0..=request.model.rejected_at().unwrap_or(STORAGE) {
+            points.push(self.badge(stage));
+            scene.painter().at_step(stage, |painter| painter.line(&points, class.clone()));
+            points = vec![self.badge(stage)];
+        }
+
+        if !parts.written_key().is_empty() {
+            points.extend(exit);
+            scene.painter().at_step(STAGES.len(), |painter| painter.line(&points, class));
+        }
+    }
+
+    /// Draws each stage's title, gate and finding. Returns the area of the watch cache, if it has one.
+    pub(super) fn draw_stages(
+        &self,
+        scene: &mut Scene,
+        frame: &Frame<'_>,
+        parts: &Parts<'_>,
+    ) -> Option<Area> {
+        let Some(request) = parts.request else {
+            self.draw_idle(scene, frame, parts);
+            return None;
+        };
+
+        for (stage, (item, outcome)) in parts.stages.iter().zip(&request.model.outcomes).enumerate()
+        {
+            let place = self.places[stage].local();
+            scene.object(item, self.places[stage].whole, 8.0, &mut |painter, _| {
+                let is_reached = *outcome != Outcome::NotReached;
+                let color = if is_reached { "text-on-steel" } else { Steel::Idle.text_class() };
+                self.draw_title(painter, item, place.title, color);
+
+                painter.at_step(stage + 1, |painter| {
+                    painter.badge(place.badge, self.radius, badge_of(*outcome));
+                    if let Some(Part::Stage(finding)) = part_of(item).filter(|_| is_reached) {
+                        self.draw_finding(painter, finding, *outcome, place.card);
+                    }
+                });
+            });
+        }
+
+        self.draw_message(scene, request);
+        (parts.notified() > 0).then(|| self.draw_cache(scene)).flatten()
+    }
+
+    fn draw_idle(&self, scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
+        for (item, place) in parts.stages.iter().zip(&self.places) {
+            let whole = match self.is_vertical {
+                true => place.whole,
+                false => Area { h: place.card.y - place.whole.y, ..place.whole },
+            };
+            let place = place.local();
+            scene.object(item, whole, 8.0, &mut |painter, _| {
+                let (x, y) = place.badge;
+                if frame.is_running {
+                    self.draw_title(painter, item, place.title, "text-on-steel");
+                    painter.badge(place.badge, self.radius, Badge::Waiting);
+                } else {
+                    self.draw_title(painter, item, place.title, "q");
+                    painter.circle(x, y, self.radius - 1.0, "shape-panel is-absent");
+                }
+            });
+        }
+
+        let space =
+            if self.is_vertical { self.band } else { self.band.below(self.places[0].card.y) };
+        if space.h < 90.0 {
+            return;
+        }
+        let (text, button) = space.centered(space.w - 24.0, 100.0).split_top(62.0, 4.0);
+        let (sentence, color) = idle_text(frame, parts);
+        scene.painter().paragraph(text, sentence, &format!("t15 b {color}"));
+
+        let label = t!("inside-plug");
+        let button = button.centered(small_button_width(label, 30.0), 30.0);
+        scene.painter().small_button(button, label, frame.plug_handle());
+    }
+
+    fn draw_title(&self, painter: &mut Painter, item: &Rc<Item>, area: Area, color: &str) {
+        let size = if self.places[0].title.w >= 112.0 { "t14" } else { "t12" };
+        let class = format!("{size} b {color} {}", if self.is_vertical { "" } else { "m" });
+        let words = item.label.splitn(if area.h >= 30.0 { 2 } else { 1 }, ' ');
+        let lines: Vec<Line> = words.map(|word| (word.into(), class.clone())).collect();
+        draw_lines(painter, area, &lines);
+    }
+
+    fn draw_finding(
+        &self,
+        painter: &mut Painter,
+        finding: &Finding,
+        outcome: Outcome,
+        space: Area,
+    ) {
+        let padding = if finding.changes.is_empty() { 3.0 } else { 6.0 };
+        let lines = match outcome {
+            Outcome::Skipped => {
+                let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, 3);
+                wrap(
+                    &finding.caption,
+                    space.w - 2.0 * padding,
+                    "t12 m text-on-steel-quiet",
+                    lines_max,
+                )
+            }
+            _ if finding.changes.is_empty() => {
+                finding_lines(finding, outcome, space.inset(padding))
+            }
+            _ => change_lines(&finding.changes, space.padded(padding, 3.0)),
+        };
+
+        let h = (height_of(&lines) + 12.0).max(CARD_H_MIN).min(space.h);
+        let card = if self.is_vertical { space.centered(space.w, h) } else { Area { h, ..space } };
+        match outcome {
+            Outcome::Skipped => painter.steel_well(card),
+            Outcome::Rejected => painter.rounded(card, 8.0, "finding steel-failed"),
+            _ if finding.changes.is_empty() => painter.rounded(card, 8.0, "finding"),
+            _ => painter.rounded(card, 8.0, "finding steel-active"),
+        }
+        draw_lines(painter, card.inset(padding), &lines);
+    }
+
+    /// Draws the watch cache below the storage stage, if there is space.
+    fn draw_cache(&self, scene: &mut Scene) -> Option<Area> {
+        let space = self.places[STORAGE].card;
+        let top = space.y + CARD_H_MIN;
+        let cache = Area { h: 38.0, ..space.below((top + 24.0).min(space.bottom() - 38.0)) };
+        if self.is_vertical || cache.y < top + 12.0 {
+            return None;
+        }
+
+        let (x, y) = (cache.center_x(), cache.center_y());
+        let lines =
+            wrap(t!("drawing-apiserver-watch-cache"), cache.w - 16.0, "t12 b m text-on-steel", 2);
+        scene.painter().at_step(WATCH_STEP, |painter| {
+            painter.pointed(&[(x, top), (x, cache.y)], 9.0, Steel::Active.class());
+            painter.line(
+                &[(cache.right(), y), (self.component.right(), y)],
+                "wire flush steel-active",
+            );
+            painter.steel_part(cache, false);
+            draw_lines(painter, cache, &lines);
+        });
+        Some(cache)
+    }
+
+    /// Draws the API server's message for a request that it rejected, or else the short reason.
+    fn draw_message(&self, scene: &mut Scene, request: Sent<'_>) {
+        let Some(stage) = request.model.rejected_at() else { return };
+        let message = &request.item.state.note;
+        if message.is_empty() || self.band.h < BAND_H {
+            return;
+        }
+
+        let text = self.band.inset(10.0);
+        let lines_of = |words: &str, size: &str, lines_max: usize| {
+            wrap(words, text.w, &format!("{size} m {}", Steel::Failed.text_class()), lines_max)
+        };
+        let mut whole = ["t14", "t12"].into_iter().map(|size| lines_of(message, size, usize::MAX));
+        let fitting = whole.find(|lines| height_of(lines) <= text.h);
+        let lines = fitting.unwrap_or_else(|| lines_of(&request.model.reason, "t14", 2));
+
+        scene.painter().at_step(stage + 2, |painter| {
+            painter.steel_well(self.band);
+            draw_lines(painter, text, &lines);
+        });
+    }
+
+    /// Draws the last rejected request on a line of its own. `side` is the column for its sender.
+    pub(super) fn draw_rejection(&self, scene: &mut Scene, parts: &Parts<'_>, side: Option<Area>) {
+        let Some(rejection) = parts.rejection.filter(|_| self.band.h > 0.0) else { return };
+        let Some(last) = rejection.model.rejected_at() else { return };
+
+        let y = self.band.bottom() - 15.0;
+        let gate = |stage: usize| match self.badge(stage) {
+            (x, y) if self.is_vertical => (x + 30.0, y),
+            (x, _) => (x, y),
+        };
+        let start = match side {
+            Some(side) => (side.right(), y),
+            None if self.is_vertical => (gate(0).0, self.component.y),
+            None => (self.band.x + 4.0, y),
+        };
+        scene.painter().line(&[start, gate(last)], "wire flush steel-idle");
+
+        let reason =
+            if parts.hides_causes { &rejection.model.action } else { &rejection.model.reason };
+        if self.is_vertical {
+            self.draw_rejection_note(scene, rejection, reason);
+        } else if let Some(side) = side {
+            neighbors::draw_rejected_sender(scene, rejection, side, y);
+            self.draw_reason(scene.painter(), reason, gate(last), self.band.x);
+        } else {
+            let caption_end = self.draw_rejection_caption(scene, rejection);
+            self.draw_reason(scene.painter(), reason, gate(last), caption_end);
+        }
+
+        for (stage, outcome) in rejection.model.outcomes.iter().enumerate().take(last + 1) {
+            let radius = if stage == last { 13.0 } else { 9.0 };
+            scene.painter().badge(gate(stage), radius, badge_of(*outcome));
+        }
+    }
+
+    /// Draws a reason after its cross, or else above the line and right of `free_from`.
+    fn draw_reason(&self, painter: &mut Painter, reason: &str, (x, y): Point, free_from: f64) {
+        let class = format!("t13 b {}", Steel::Failed.text_class());
+        let w = width_of(reason, &class) + 16.0;
+
+        let well = match x + 12.0 + w <= self.band.right() {
+            true => Area { x, y: y - 12.0, w: w + 12.0, h: 24.0 },
+            false => Area { x: self.band.right() - w, y: self.band.y + 1.0, w, h: 18.0 },
+        };
+        if well.x >= free_from || well.center_y() == y {
+            painter.steel_well(well);
+            painter.label((well.right() - w + 8.0, well.center_y()), w, reason, &class);
+        }
+    }
+
+    /// Names the last rejection above its line. Returns where the text ends.
+    fn draw_rejection_caption(&self, scene: &mut Scene, rejection: Sent<'_>) -> f64 {
+        const CLASS: &str = "t12 text-on-steel-quiet";
+        let caption = rejection_caption(rejection);
+        let w = (width_of(&caption, CLASS) + 12.0).min(self.band.w);
+
+        let area = Area { y: self.band.y + 1.0, w, h: 18.0, ..self.band };
+        scene.object(rejection.item, area, 8.0, &mut |painter, area| {
+            painter.steel_well(area);
+            painter.label((6.0, area.center_y()), w - 12.0, &caption, CLASS);
+        });
+        area.right() + 4.0
+    }
+
+    fn draw_rejection_note(&self, scene: &mut Scene, rejection: Sent<'_>, reason: &str) {
+        // The request's own line passes on the left.
+        let (_, area) = self.band.split_left(30.0, 0.0);
+        let mut lines =
+            wrap(&rejection_caption(rejection), area.w - 16.0, "t12 text-on-steel-quiet", 1);
+        lines.extend(wrap(
+            reason,
+            area.w - 16.0,
+            &format!("t12 b {}", Steel::Failed.text_class()),
+            2,
+        ));
+
+        scene.object(rejection.item, area, 8.0, &mut |painter, area| {
+            painter.steel_well(area);
+            draw_lines(painter, area.inset(8.0), &lines);
+        });
+    }
+}
+
+impl Place {
+    /// Returns the place in the coordinates of its figure.
+    fn local(&self) -> Place {
+        let (dx, dy) = (-self.whole.x, -self.whole.y);
+        Place {
+            whole: self.whole.local(),
+            title: self.title.moved(dx, dy),
+            badge: (self.badge.0 + dx, self.badge.1 + dy),
+            card: self.card.moved(dx, dy),
+        }
+    }
+}
+
+fn badge_of(outcome: Outcome) -> Badge {
+    match outcome {
+        Outcome::Passed => Badge::Passed,
+        Outcome::Rejected => Badge::Refused,
+        Outcome::Skipped => Badge::Skipped,
+        Outcome::NotReached => Badge::Waiting,
+    }
+}
+
+fn rejection_caption(rejection: Sent<'_>) -> String {
+    format!("{}: {}", t!("drawing-apiserver-last-rejection"), rejection.item.state.word)
+}
+
+/// Returns a finding's caption and value. The caption is left out if both don't fit.
+fn finding_lines(finding: &Finding, outcome: Outcome, space: Area) -> Vec<Line> {
+    let color = if outcome == Outcome::Rejected { "text-failed" } else { "" };
+    let size = largest(&finding.value, space.w - 4.0, &["t14 b", "t13 b", "t12 b"]);
+    let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, 3);
+
+    let value = wrap(&finding.value, space.w, &format!("{size} m {color}"), lines_max);
+    let both = [wrap(&finding.caption, space.w, "t12 m q", 2), value.clone()].concat();
+    if height_of(&both) <= space.h { both } else { value }
+}
+
+/// Returns as many changes as fit, and counts the rest.
+fn change_lines(changes: &[String], space: Area) -> Vec<Line> {
+    const LINES_MAX: usize = 6;
+    let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, LINES_MAX);
+
+    let mut lines = Vec::new();
+    for (index, change) in changes.iter().enumerate() {
+        let wrapped = wrap(change, space.w, "t12 b text-accent", 2);
+        let left = changes.len() - index;
+        if lines.len() + wrapped.len() + usize::from(left > 1) > lines_max {
+            lines.push((t!("drawing-apiserver-more", count = left), "t12 q".into()));
+            break;
+        }
+        lines.extend(wrapped);
+    }
+    lines
+}

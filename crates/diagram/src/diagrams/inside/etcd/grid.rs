@@ -1,0 +1,268 @@
+//! Keys against revisions. A light bar lasts as long as the value of a drawn write is current.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::Item;
+use protocol::model::inside::etcd::{KEY_SPACE, Revision, Row, Value};
+
+use super::{COMMIT_STEP, Parts};
+use crate::area::Area;
+use crate::board::Board;
+use crate::diagrams::inside::wrapped::largest;
+use crate::painter::{Painter, n};
+use crate::scene::Scene;
+use crate::text::width_of;
+
+const COLUMNS: usize = 5;
+/// The width of the bars before the first column.
+const LEAD_W: f64 = 10.0;
+/// The indent of a key below the prefix.
+const INDENT: f64 = 20.0;
+const ROW_H_MAX: f64 = 50.0;
+/// The width that the dot at the start of a value takes.
+const DOT_W: f64 = 17.0;
+
+/// Where the rows and columns are.
+pub struct Grid {
+    header: Area,
+    keys: Area,
+    columns: Vec<Area>,
+    row_h: f64,
+}
+
+impl Grid {
+    /// Divides an area. Fewer than five revisions take the last columns.
+    pub(super) fn new(area: Area, parts: &Parts<'_>) -> Grid {
+        let (header, below) = area.split_top((area.h * 0.14).clamp(22.0, 32.0), 2.0);
+        let keys_w = (area.w * 0.29).clamp(112.0, 200.0);
+        let (keys, _) = below.split_left(keys_w, 0.0);
+
+        // The last column is wider, because its caption has nowhere else to go.
+        let (_, cells) = area.split_left(keys_w, LEAD_W);
+        let mut columns = cells.columns(&[1.0, 1.0, 1.0, 1.0, 1.45], 0.0);
+        columns.drain(..COLUMNS - parts.revisions.len().clamp(1, COLUMNS));
+
+        let row_h = (keys.h / parts.rows.len().max(1) as f64).min(ROW_H_MAX);
+        Grid { header, keys, columns, row_h }
+    }
+
+    /// Returns a column, with its header.
+    pub fn column(&self, column: u8) -> Area {
+        self.columns[usize::from(column).min(self.columns.len() - 1)]
+    }
+
+    fn row(&self, row: &Row) -> Area {
+        Area { y: self.keys.y + f64::from(row.row) * self.row_h, h: self.row_h, ..self.keys }
+    }
+
+    /// Returns the bar of a row between two x coordinates.
+    fn bar(&self, row: &Row, left: f64, right: f64) -> Area {
+        let row = Area { x: left, w: right - left, ..self.row(row) };
+        row.centered(row.w, (self.row_h - 6.0).min(26.0))
+    }
+
+    /// Draws the grid.
+    pub(super) fn draw(&self, scene: &mut Scene, board: &Board, parts: &Parts<'_>) {
+        if let Some(key_space) = board.item(KEY_SPACE) {
+            self.draw_prefix(scene, key_space);
+        }
+        for (item, revision) in &parts.revisions {
+            self.draw_revision(scene, item, revision);
+        }
+
+        for (item, row) in &parts.rows {
+            self.draw_key(scene, item, row);
+            self.draw_other_versions(scene.painter(), row);
+
+            // A caption that doesn't fit on its bar can take the free space before it.
+            let mut free_from = self.keys.right();
+            let values =
+                parts.values.iter().filter(|(value, _)| value.parent.as_ref() == Some(&item.key));
+            for (item, value) in values {
+                let is_shown = parts.is_shown(value.column);
+                let draw = |scene: &mut Scene| {
+                    self.draw_value(scene, item, value, row, free_from, is_shown)
+                };
+                if is_shown {
+                    scene.at_step(COMMIT_STEP, draw)
+                } else {
+                    draw(scene)
+                }
+                free_from = self.column(value.column + value.span.max(1) - 1).right();
+            }
+        }
+    }
+
+    fn draw_prefix(&self, scene: &mut Scene, item: &Rc<Item>) {
+        let space = Area { w: self.columns[0].x - self.header.x, ..self.header };
+        let size = largest(&item.label, space.w - 6.0, &["t18 b", "t15 b", "t13 b", "t12 b"]);
+        let class = format!("{size} text-on-steel");
+        let area = Area { w: (width_of(&item.label, &class) + 6.0).min(space.w), ..space };
+
+        // The end of a long prefix names the resource.
+        let resource = item.label.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+        scene.object(item, area, 6.0, &mut |painter, area| {
+            let at = (4.0, area.center_y());
+            if !painter.label_if_fits(at, area.w - 4.0, &item.label, &class) {
+                painter.name(at, area.w - 4.0, &format!("{resource}/"), &class);
+            }
+        });
+
+        let (at, free_w) = ((space.right() - 2.0, space.center_y()), space.w - area.w - 12.0);
+        scene.painter().label_if_fits(
+            at,
+            free_w,
+            t!("drawing-etcd-revision"),
+            "t12 e text-on-steel-quiet",
+        );
+    }
+
+    fn draw_revision(&self, scene: &mut Scene, item: &Rc<Item>, revision: &Revision) {
+        let column = self.column(revision.column);
+        let header = Area { h: self.header.h, ..column };
+        let below = column.below(header.bottom());
+
+        if revision.is_shown {
+            scene
+                .painter()
+                .at_step(COMMIT_STEP, |painter| painter.rounded(column, 9.0, "shown-revision"));
+        } else {
+            scene.painter().down(below.center_x(), below.y, below.bottom() + 8.0, "revision-line");
+        }
+        if revision.follows_gap {
+            let (x, y) = (n(header.x - 4.0), n(header.center_y() + 7.0));
+            scene.painter().path(format!("M{x} {y}l4-14m0 14l4-14"), "key-tree");
+        }
+
+        let (sizes, color): (&[&str], _) = match revision.is_shown {
+            true => (&["t20 b", "t18 b", "t15 b", "t13 b", "t12 b"], "text-on-steel"),
+            false => (&["t15", "t13", "t12"], "text-on-steel-quiet"),
+        };
+        let class = format!("{} m {color}", largest(&item.label, header.w - 12.0, sizes));
+        scene.object(item, header, 8.0, &mut |painter, area| {
+            painter.label((area.center_x(), area.center_y()), area.w, &item.label, &class);
+        });
+    }
+
+    fn draw_key(&self, scene: &mut Scene, item: &Rc<Item>, row: &Row) {
+        let indent = if self.keys.w >= 130.0 { INDENT } else { 0.0 };
+        let (branch, area) = self.row(row).split_left(indent, 0.0);
+        if indent > 0.0 {
+            let (x, y) = (branch.x + 8.0, branch.center_y());
+            scene
+                .painter()
+                .line(&[(x, self.keys.y), (x, y), (branch.right() - 2.0, y)], "key-tree");
+        }
+
+        let folders: Vec<&str> = row.folders.iter().map(String::as_str).collect();
+        let sizes: &[&str] =
+            if area.h >= 36.0 { &["t15 b", "t13 b", "t12 b"] } else { &["t13 b", "t12 b"] };
+        let class = format!("{} text-on-steel", largest(&item.label, area.w - 4.0, sizes));
+        let offset = (area.h * 0.2).clamp(6.5, 8.5);
+
+        scene.object(item, area, 6.0, &mut |painter, area| {
+            let (y, w) = (area.center_y(), area.w - 2.0);
+            let has_folder = area.h >= 27.0
+                && painter.first_label((2.0, y - offset), w, &folders, "t12 text-on-steel-quiet");
+            painter.name((2.0, if has_folder { y + offset } else { y }), w, &item.label, &class);
+        });
+    }
+
+    /// Draws a dark bar wherever the key exists. The drawn writes cover parts of it.
+    fn draw_other_versions(&self, painter: &mut Painter, row: &Row) {
+        let lead = (self.columns[0].x - LEAD_W, self.columns[0].x);
+        let spans = [lead].into_iter().chain(self.columns.iter().map(|it| (it.x, it.right())));
+
+        let mut bars: Vec<(f64, f64)> = Vec::new();
+        for ((left, right), _) in spans.zip(&row.exists).filter(|(_, exists)| **exists) {
+            match bars.last_mut() {
+                Some((_, end)) if left - *end < 1.0 => *end = right,
+                _ => bars.push((left, right)),
+            }
+        }
+        for (left, right) in bars {
+            painter.rounded(self.bar(row, left, right - 2.0), 4.0, "steel-part");
+        }
+    }
+
+    fn draw_value(
+        &self,
+        scene: &mut Scene,
+        item: &Rc<Item>,
+        value: &Value,
+        row: &Row,
+        free_from: f64,
+        is_shown: bool,
+    ) {
+        let first = self.column(value.column);
+        let last = self.column(value.column + value.span.max(1) - 1);
+        let captions: Vec<&str> = value.captions.iter().map(String::as_str).collect();
+
+        let size = if first.w >= 72.0 { "t13 b" } else { "t12 b" };
+        let fitting = |w: f64| captions.iter().position(|caption| width_of(caption, size) <= w);
+
+        // The dot is on the revision's line, unless the caption needs the whole column.
+        let whole = self.bar(row, first.x + 1.0, last.right() - 2.0);
+        let from_line = self.bar(row, first.center_x() - 9.0, whole.right());
+        let has_space = fitting(from_line.w - DOT_W - 3.0) == fitting(whole.w - 4.0);
+        let is_on_line = has_space && value.span > 0 && free_from < first.x - 1.0;
+        let bar = if is_on_line { from_line } else { whole };
+
+        let on_bar = fitting(bar.w - DOT_W - 3.0).filter(|_| value.span > 0);
+        let without_dot = fitting(bar.w - 4.0).filter(|_| value.span > 0);
+        let before = fitting(first.x - free_from - 8.0);
+
+        scene.object(item, bar, 4.0, &mut |painter, area| {
+            let y = area.center_y();
+            if value.span == 0 {
+                let x = first.w / 2.0 - 1.0;
+                painter.rounded(Area { x: -6.0, w: x + 6.0, ..area }, 0.0, "steel-part");
+                painter.circle(x, y, area.h / 2.0, fill_of(is_shown));
+                return painter.glyph_as(
+                    "h-remove",
+                    x - 8.0,
+                    y - 8.0,
+                    (16.0, 16.0),
+                    "line-icon on-lamp",
+                );
+            }
+
+            painter.rounded(area, 4.0, fill_of(is_shown));
+            match (on_bar, without_dot) {
+                (None, Some(index)) => {
+                    painter.label(
+                        (area.center_x(), y),
+                        area.w,
+                        captions[index],
+                        &format!("{size} m text-on-lamp"),
+                    );
+                }
+                _ => {
+                    painter.circle(9.0, y, 4.0, "text-on-lamp");
+                    let caption = on_bar.map(|index| captions[index]);
+                    painter.first_label(
+                        (DOT_W, y),
+                        area.w,
+                        caption.as_slice(),
+                        &format!("{size} text-on-lamp"),
+                    );
+                }
+            }
+        });
+
+        if let Some(index) = before.filter(|_| without_dot.is_none()) {
+            let class = format!("{size} e text-on-steel");
+            scene.painter().label(
+                (first.x - 5.0, bar.center_y()),
+                first.x,
+                captions[index],
+                &class,
+            );
+        }
+    }
+}
+
+fn fill_of(is_shown: bool) -> &'static str {
+    if is_shown { "steel-fill steel-active" } else { "stored-value" }
+}

@@ -1,0 +1,263 @@
+//! The members of an etcd cluster: the leader on the left, and the others in a column.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::etcd::{Member, Part};
+use protocol::{Effect, Fault, HandleKind, Item};
+
+use super::{APPEND_STEP, COMMIT_STEP, Parts, STORED_STEP, WRITE_STEP, part_of};
+use crate::area::{Area, Point};
+use crate::diagrams::inside::wrapped::{draw_lines, largest, wrap};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Badge, Steel};
+
+/// The height of a member's role.
+const ROLE_H: f64 = 17.0;
+const RADIUS_MAX: f64 = 40.0;
+/// The length of the wire from the trunk to a row.
+const BRANCH_W: f64 = 18.0;
+const SWITCH_W: f64 = 38.0;
+const SWITCH_H: f64 = 21.0;
+/// The most followers that are drawn as circles. More are rows.
+const CIRCLES_MAX: usize = 2;
+
+/// Returns the least width of the panel for a number of members.
+pub fn width_min(members: usize) -> f64 {
+    if members <= CIRCLES_MAX + 1 { 200.0 } else { 228.0 }
+}
+
+/// Draws the members in a panel. Returns the x at which a write enters it from below.
+pub(super) fn draw(
+    scene: &mut Scene,
+    parts: &Parts<'_>,
+    quorum: &Rc<Item>,
+    panel: Area,
+    has_entry: bool,
+) -> f64 {
+    scene.painter().steel_well(panel);
+    let inside = panel.padded(6.0, 4.0);
+    let radius = (inside.h / 4.0 - ROLE_H / 2.0 - 2.0).min(inside.w * 0.17).clamp(28.0, RADIUS_MAX);
+
+    // Without a leader on the API server's side, the first member on that side gets the request.
+    let mut members = parts.members.clone();
+    members.sort_by_key(|(_, member)| (!member.is_reachable(), !member.is_leader));
+    let Some((&(first, contact), _)) = members.split_first() else { return panel.center_x() };
+    let others: Vec<_> = parts.members.iter().filter(|(item, _)| item.key != first.key).collect();
+
+    let has_circles = others.len() <= CIRCLES_MAX;
+    let cell =
+        Area { w: (2.0 * radius + 14.0).max(76.0), h: 2.0 * radius + ROLE_H + 2.0, ..inside };
+    let (column, left) = inside.split_right(
+        if has_circles { cell.w } else { 104.0 },
+        if has_circles { 0.0 } else { BRANCH_W + 2.0 },
+    );
+    let center = (cell.center_x(), cell.bottom() - radius - 1.0);
+    let is_led = contact.is_leader && contact.is_reachable();
+
+    for (index, (item, member)) in others.iter().enumerate() {
+        let is_first = index == 0;
+        let (area, target) = if has_circles {
+            let area = Area {
+                x: column.x,
+                y: if is_first { cell.y } else { inside.bottom() - cell.h },
+                ..cell
+            };
+            let y = if is_first { center.1 } else { area.y + radius + 1.0 };
+            (area, End { center: (area.center_x(), y), radius })
+        } else {
+            let row = column.rows(&vec![1.0; others.len()], 3.0)[index];
+            let area = row.centered(row.w, 30.0);
+            (area, End { center: (area.x, area.center_y()), radius: 0.0 })
+        };
+
+        if is_led && !has_circles {
+            draw_branch(
+                scene.painter(),
+                (center.0 + radius + 4.0, center.1),
+                target.center,
+                *member,
+            );
+        } else if is_led {
+            // The lower link starts lower, to keep clear of the upper one's messages.
+            let drop = if is_first { 0.0 } else { radius * 0.5 };
+            let source = End { center: (center.0, center.1 + drop), radius: radius - drop * 0.3 };
+            draw_link(scene.painter(), source, target, *member, contact.has_stored);
+        }
+        scene.object(item, area, 10.0, &mut |painter, area| match has_circles {
+            true => draw_circle(painter, item, *member, area, radius, is_first),
+            false => draw_row(painter, item, *member, area),
+        });
+    }
+    scene.object(first, cell, 10.0, &mut |painter, area| {
+        draw_circle(painter, first, contact, area, radius, true)
+    });
+
+    let is_met = matches!(part_of(quorum), Some(Part::Quorum(quorum)) if quorum.is_met);
+    let x = center.0 - radius * 0.55;
+    if has_entry {
+        draw_entry(scene.painter(), (x, panel.bottom()), cell.bottom() - 4.0, is_met);
+    }
+
+    let (count, _) = left
+        .split_left(if has_entry { x + 12.0 - left.x } else { 6.0 }, 0.0)
+        .1
+        .split_bottom(46.0, 0.0);
+    draw_count(scene, quorum, count, is_met);
+    x
+}
+
+/// One end of a link.
+#[derive(Clone, Copy)]
+struct End {
+    center: Point,
+    radius: f64,
+}
+
+/// Draws the leader's link to another member, with the messages of a write that it has stored.
+fn draw_link(painter: &mut Painter, from: End, to: End, member: Member, is_commit: bool) {
+    let (dx, dy) = (to.center.0 - from.center.0, to.center.1 - from.center.1);
+    let length = dx.hypot(dy);
+    let (along_x, along_y) = (dx / length, dy / length);
+    let point = |distance: f64, aside: f64| {
+        (
+            from.center.0 + along_x * distance - along_y * aside,
+            from.center.1 + along_y * distance + along_x * aside,
+        )
+    };
+    let (start, end) = (from.radius + 6.0, length - to.radius - 3.0);
+
+    if !member.is_reachable() {
+        return painter.line(&[point(start, 0.0), point(end, 0.0)], "wire is-absent steel-idle");
+    }
+    if !is_commit {
+        return painter.steel_wire(&[point(start, 0.0), point(end, 0.0)], Steel::Idle);
+    }
+
+    let has_answer = member.has_stored;
+    let aside = if has_answer { 7.0 } else { 0.0 };
+    let label = |painter: &mut Painter, aside: f64, text: &str, color: Steel| {
+        let class = format!("t12 b m {}", color.text_class());
+        if dy.abs() < 1.0 {
+            painter.label_if_fits(
+                point((start + end) / 2.0, aside),
+                end - start - 14.0,
+                text,
+                &class,
+            );
+        }
+    };
+
+    painter.at_step(APPEND_STEP, |painter| {
+        painter.pointed(&[point(start, -aside), point(end, -aside)], 9.0, Steel::Active.class());
+        label(painter, -aside - 13.0, t!("drawing-etcd-append"), Steel::Active);
+    });
+    if has_answer {
+        painter.at_step(STORED_STEP, |painter| {
+            painter.pointed(&[point(end, aside), point(start, aside)], 9.0, Steel::Passed.class());
+            label(painter, aside + 13.0, t!("drawing-etcd-stored"), Steel::Passed);
+        });
+    }
+}
+
+/// Draws the leader's link to a member that is a row.
+fn draw_branch(painter: &mut Painter, from: Point, to: Point, member: Member) {
+    let trunk = to.0 - BRANCH_W;
+    let points = [from, (trunk, from.1), (trunk, to.1), to];
+    if member.has_stored {
+        painter
+            .at_step(APPEND_STEP, |painter| painter.pointed(&points, 9.0, Steel::Active.class()));
+    } else if member.is_reachable() {
+        painter.steel_wire(&points, Steel::Idle);
+    }
+}
+
+/// Draws the write's way up to the first member, or to a cross if there is no quorum.
+fn draw_entry(painter: &mut Painter, (x, bottom): Point, top: f64, has_quorum: bool) {
+    painter.at_step(WRITE_STEP, |painter| match has_quorum {
+        true => painter.pointed(&[(x, bottom), (x, top)], 14.0, "bold flush steel-active"),
+        false => {
+            painter.line(&[(x, bottom), (x, top + 18.0)], "wire bold flush steel-active");
+            painter.badge((x, top + 18.0), 12.0, Badge::Refused);
+        }
+    });
+}
+
+fn draw_count(scene: &mut Scene, quorum: &Rc<Item>, area: Area, is_met: bool) {
+    let color = if is_met { Steel::Passed } else { Steel::Failed };
+    let size = largest(&quorum.label, area.w, &["t24 b", "t20 b", "t15 b", "t13 b"]);
+    let mut lines = wrap(&quorum.label, area.w, &format!("{size} {}", color.text_class()), 1);
+    let size = largest(&quorum.state.word, area.w, &["t14", "t12"]);
+    lines.extend(wrap(&quorum.state.word, area.w, &format!("{size} text-on-steel"), 2));
+
+    scene.at_step(COMMIT_STEP, |scene| {
+        scene.object(quorum, area, 6.0, &mut |painter, area| draw_lines(painter, area, &lines));
+    });
+}
+
+fn outline_of(member: Member) -> String {
+    let reach = match (member.is_running, member.is_partitioned) {
+        (false, _) => "unreachable steel-failed",
+        (true, true) => "unreachable steel-working",
+        (true, false) => "steel-active",
+    };
+    format!("steel-part etcd-member {reach} {}", if member.is_leader { "leads" } else { "" })
+}
+
+fn draw_circle(
+    painter: &mut Painter,
+    item: &Item,
+    member: Member,
+    area: Area,
+    radius: f64,
+    has_role_above: bool,
+) {
+    let (role, rest) =
+        if has_role_above { area.split_top(ROLE_H, 0.0) } else { area.split_bottom(ROLE_H, 0.0) };
+    let (x, y) = (rest.center_x(), rest.center_y());
+    painter.circle(x, y, radius - 1.0, outline_of(member));
+
+    let class = if radius >= 34.0 { "t14 b m text-on-steel" } else { "t12 b m text-on-steel" };
+    painter.label((x, y - radius * 0.32), 2.0 * radius - 8.0, &item.label, class);
+    draw_switch(painter, item, member, (x, y + radius * 0.32));
+    if member.has_stored {
+        let at = (x + radius * 0.78, y - radius * 0.68);
+        painter.at_step(STORED_STEP, |painter| painter.badge(at, 9.0, Badge::Passed));
+    }
+
+    let color = match (member.is_running, member.is_partitioned) {
+        (false, _) => Steel::Failed.text_class(),
+        (true, true) => Steel::Working.text_class(),
+        (true, false) => "text-on-steel",
+    };
+    let class = format!("t12 m {color} {}", if member.is_leader { "b" } else { "" });
+    let short_role = if member.is_leader { t!("drawing-etcd-leader") } else { "" };
+    painter.first_label(
+        (x, role.center_y() - 1.0),
+        area.w,
+        &[&item.state.word, short_role],
+        &class,
+    );
+}
+
+fn draw_row(painter: &mut Painter, item: &Item, member: Member, area: Area) {
+    painter.rounded(area, area.h / 2.0, &outline_of(member));
+
+    let y = area.center_y();
+    painter.label((21.0, y), area.w - SWITCH_W - 25.0, &item.label, "t12 b text-on-steel");
+    draw_switch(painter, item, member, (area.right() - SWITCH_W / 2.0 - 3.0, y));
+    if member.has_stored {
+        painter.at_step(STORED_STEP, |painter| painter.badge((11.0, y), 7.5, Badge::Passed));
+    }
+}
+
+fn draw_switch(painter: &mut Painter, item: &Item, member: Member, (x, y): Point) {
+    // The member may be drawn as it was at an earlier write, but its switch acts on the present.
+    let handle = item.handle(HandleKind::Power);
+    let is_on =
+        handle.map_or(member.is_running, |it| matches!(it.effect, Effect::Fault(Fault::Unplug(_))));
+
+    let area = Area { x: x - SWITCH_W / 2.0, y: y - SWITCH_H / 2.0, w: SWITCH_W, h: SWITCH_H };
+    painter.small_switch(area, is_on, handle);
+}
