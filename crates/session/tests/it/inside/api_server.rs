@@ -7,6 +7,7 @@ use protocol::model::inside::api_server::{
 };
 use protocol::{Command, Fault, HandleKind, Model, Subscription, View};
 
+use super::etcd::resource_version;
 use super::{assert_fits, frame_of, random_cluster, recent_decisions, seeds};
 use crate::handles::Demo;
 use crate::page::Page;
@@ -103,9 +104,13 @@ fn the_stages_agree_with_what_kubectl_reports() {
                     rejected[stage] += 1;
                 }
                 (None, Part::Store(key)) if output.contains(" created") => {
-                    let (_, stored) = page.run(&format!("etcdctl get /registry/{key} -w json"));
-                    let revision = format!("\"create_revision\":{},", finding(&board, 5).value);
-                    assert!(stored.contains(&revision), "{context}\n{revision} in {stored}");
+                    let (_, stored) = page.run(&format!("etcdctl get /registry/{key}"));
+                    let version = resource_version(&stored).expect("the drawn key exists");
+                    let drawn: i64 = finding(&board, 5).value.parse().unwrap();
+
+                    // Controllers write to a workload again at once.
+                    let is_workload = command.contains("--image");
+                    assert!(drawn == version || (is_workload && drawn < version), "{context}");
                     accepted += 1;
                 }
                 (None, _) => assert_eq!(gates(&board, REQUEST), "++---+", "{context}"),

@@ -18,6 +18,8 @@ struct Write {
     path: String,
     caption: String,
     is_shown: bool,
+    /// Whether its bar reaches the last column.
+    is_current: bool,
 }
 
 fn parts(board: &Board) -> impl Iterator<Item = (&Item, &Part)> {
@@ -29,19 +31,23 @@ fn parts(board: &Board) -> impl Iterator<Item = (&Item, &Part)> {
 
 /// Returns the drawn writes, from left to right.
 fn writes(board: &Board) -> Vec<Write> {
+    let columns = parts(board).filter(|(_, part)| matches!(part, Part::Revision(_))).count();
     let write = |column: u8| {
         let (header, is_shown) = parts(board).find_map(|(item, part)| match part {
             Part::Revision(it) if it.column == column => Some((item, it.is_shown)),
             _ => None,
         })?;
-        let (value, _) = parts(board)
-            .find(|(_, part)| matches!(part, Part::Value(it) if it.column == column))?;
+        let (value, span) = parts(board).find_map(|(item, part)| match part {
+            Part::Value(it) if it.column == column => Some((item, it.span)),
+            _ => None,
+        })?;
         let path = board.item(value.parent.as_ref()?)?.name.clone();
         Some(Write {
             revision: header.label.parse().ok()?,
             path,
             caption: value.label.clone(),
             is_shown,
+            is_current: usize::from(column + span) == columns,
         })
     };
     (0..).map_while(write).collect()
@@ -57,6 +63,12 @@ fn members(board: &Board) -> Vec<Member> {
         _ => None,
     };
     parts(board).filter_map(member).collect()
+}
+
+/// Returns the resourceVersion of the object that etcdctl printed, if it printed one.
+pub fn resource_version(printed: &str) -> Option<i64> {
+    let (_, rest) = printed.split_once("\"resourceVersion\":\"")?;
+    rest.split('"').next()?.parse().ok()
 }
 
 fn cluster(settings: &str) -> Page {
@@ -99,16 +111,24 @@ fn every_column_agrees_with_etcdctl() {
                 writes(&board)
             );
 
-            // The simulator doesn't keep every renewal of a Lease.
-            for write in writes(&board).iter().filter(|write| write.caption != "renewed") {
-                let Write { revision, path, caption, .. } = write;
-                let (_, stored) = page.run(&format!("etcdctl get {path} --rev={revision} -w json"));
-                let is_stored = stored.contains(&format!("\"mod_revision\":{revision},"));
-                assert_eq!(is_stored, caption != "deleted", "seed {seed}: {write:?}\n{stored}");
+            let writes = writes(&board);
+            let newest = writes.last().unwrap().revision;
+            for write in &writes {
+                let (_, stored) = page.run(&format!("etcdctl get {}", write.path));
+                let version = resource_version(&stored);
+                let context = format!("seed {seed}: {write:?}\n{stored}");
 
-                if let Some(value) = caption.strip_prefix("soup: ") {
-                    let (_, stored) = page.run(&format!("etcdctl get {path} --rev={revision}"));
-                    assert!(stored.contains(&format!("\"{value}\"")), "{write:?}\n{stored}");
+                // The key may have been written again since the diagram was drawn.
+                if version <= Some(newest) {
+                    assert_eq!(write.is_current, version == Some(write.revision), "{context}");
+                }
+                if let Some(value) =
+                    write.caption.strip_prefix("soup: ").filter(|_| write.is_current)
+                {
+                    assert!(stored.contains(&format!("\"{value}\"")), "{context}");
+                }
+                if write.caption == "deleted" {
+                    assert!(version.is_none_or(|version| version > write.revision), "{context}");
                 }
                 checked += 1;
             }

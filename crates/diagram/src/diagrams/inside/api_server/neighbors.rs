@@ -193,7 +193,7 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
     let weight = |count: u32| if count == 0 { 1.5 } else { 1.0 };
     let capacity = count_fitting(list.h, WATCHER_H_MIN, WATCHER_GAP).max(1);
     let mut watchers = parts.watchers.as_slice();
-    if watchers.len() >= capacity {
+    if watchers_h(parts) > area.h + WATCHER_GAP + 1.0 {
         watchers = &watchers[..parts.notified()];
     }
     let hidden = if watchers.len() > capacity { watchers.len() - capacity + 1 } else { 0 };

@@ -16,7 +16,7 @@ use crate::shapes::{Badge, Steel, small_button_width};
 use crate::text::width_of;
 
 /// The stages' shares of the width, by the length of what they usually find.
-const WIDTHS: [f64; 6] = [1.14, 1.08, 1.37, 0.82, 1.12, 0.72];
+const WIDTHS: [f64; 6] = [1.19, 1.04, 1.38, 0.82, 1.11, 0.73];
 /// The stages' shares of the height, on a phone.
 const HEIGHTS: [f64; 6] = [1.0, 1.0, 1.5, 1.0, 1.0, 1.0];
 /// The height of the band with the last rejection or the error message.
@@ -210,8 +210,12 @@ impl Course {
     }
 
     fn draw_title(&self, painter: &mut Painter, item: &Rc<Item>, area: Area, color: &str) {
-        let size = if self.places[0].title.w >= 112.0 { "t14" } else { "t12" };
-        let class = format!("{size} b {color} {}", if self.is_vertical { "" } else { "m" });
+        let longest_word = item.label.split(' ').max_by_key(|word| word.len()).unwrap_or_default();
+        let size = match self.places[0].title.w >= 112.0 {
+            true => largest(longest_word, area.w, &["t14 b", "t13 b"]),
+            false => "t12 b",
+        };
+        let class = format!("{size} {color} {}", if self.is_vertical { "" } else { "m" });
         let words = item.label.splitn(if area.h >= 30.0 { 2 } else { 1 }, ' ');
         let lines: Vec<Line> = words.map(|word| (word.into(), class.clone())).collect();
         draw_lines(painter, area, &lines);
@@ -224,7 +228,7 @@ impl Course {
         outcome: Outcome,
         space: Area,
     ) {
-        let padding = if finding.changes.is_empty() { 3.0 } else { 6.0 };
+        let padding = if finding.changes.is_empty() { 3.0 } else { 5.0 };
         let lines = match outcome {
             Outcome::Skipped => {
                 let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, 3);

@@ -8,7 +8,7 @@ use protocol::{Effect, Fault, HandleKind, Item};
 
 use super::{APPEND_STEP, COMMIT_STEP, Parts, STORED_STEP, WRITE_STEP, part_of};
 use crate::area::{Area, Point};
-use crate::diagrams::inside::wrapped::{draw_lines, largest, wrap};
+use crate::diagrams::inside::wrapped::{draw_lines, height_of, largest, wrap};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Badge, Steel};
@@ -191,6 +191,7 @@ fn draw_count(scene: &mut Scene, quorum: &Rc<Item>, area: Area, is_met: bool) {
     let size = largest(&quorum.state.word, area.w, &["t14", "t12"]);
     lines.extend(wrap(&quorum.state.word, area.w, &format!("{size} text-on-steel"), 2));
 
+    let (area, _) = area.split_bottom(height_of(&lines), 0.0);
     scene.at_step(COMMIT_STEP, |scene| {
         scene.object(quorum, area, 6.0, &mut |painter, area| draw_lines(painter, area, &lines));
     });

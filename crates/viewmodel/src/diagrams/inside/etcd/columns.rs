@@ -109,7 +109,14 @@ impl<'a> Selection<'a> {
 /// Returns the user's last write, until the components do something that isn't a result of it.
 fn held_write(inside: &Inside<'_>) -> Option<Arc<Decision>> {
     let stored = Query::all(Topic::Etcd).succeeded();
-    let own = inside.latest(stored.clone().by_user());
+
+    // The API server also allocates addresses and charges quotas in a user's name.
+    let is_requested = |decision: &Decision| {
+        record_of(decision).is_some_and(|write| {
+            !matches!((write.kind.kind, write.verb), ("IPAddress", _) | ("ResourceQuota", "status"))
+        })
+    };
+    let own = inside.latest(stored.clone().by_user().filter("was requested".into(), is_requested));
     let Some(notable) = inside.latest(stored.notable()) else { return own };
 
     let at = notable.position.at;
