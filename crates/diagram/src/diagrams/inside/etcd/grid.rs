@@ -35,7 +35,7 @@ impl Grid {
     /// Divides an area. Fewer than five revisions take the last columns.
     pub(super) fn new(area: Area, parts: &Parts<'_>) -> Grid {
         let (header, below) = area.split_top((area.h * 0.14).clamp(22.0, 32.0), 2.0);
-        let keys_w = (area.w * 0.29).clamp(112.0, 200.0);
+        let keys_w = (area.w * 0.29).clamp(122.0, 200.0);
         let (keys, _) = below.split_left(keys_w, 0.0);
 
         // The last column is wider, because its caption has nowhere else to go.
