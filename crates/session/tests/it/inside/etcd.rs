@@ -67,7 +67,9 @@ fn members(board: &Board) -> Vec<Member> {
 
 /// Returns the resourceVersion of the object that etcdctl printed, if it printed one.
 pub fn resource_version(printed: &str) -> Option<i64> {
-    let (_, rest) = printed.split_once("\"resourceVersion\":\"")?;
+    // An Event also has the resourceVersion of the object that it's about.
+    let (_, metadata) = printed.split_once("\"metadata\":")?;
+    let (_, rest) = metadata.split_once("\"resourceVersion\":\"")?;
     rest.split('"').next()?.parse().ok()
 }
 

@@ -202,11 +202,12 @@ impl Grid {
         let size = if first.w >= 72.0 { "t13 b" } else { "t12 b" };
         let fitting = |w: f64| captions.iter().position(|caption| width_of(caption, size) <= w);
 
-        // The dot is on the revision's line, unless the caption needs the whole column.
+        // The dot is on the revision's line, if an earlier version leads up to it and the caption fits.
         let whole = self.bar(row, first.x + 1.0, last.right() - 2.0);
         let from_line = self.bar(row, first.center_x() - 9.0, whole.right());
         let has_space = fitting(from_line.w - DOT_W - 3.0) == fitting(whole.w - 4.0);
-        let is_on_line = has_space && value.span > 0 && free_from < first.x - 1.0;
+        let follows_dark_bar = row.exists[usize::from(value.column)] && free_from < first.x - 1.0;
+        let is_on_line = has_space && value.span > 0 && follows_dark_bar;
         let bar = if is_on_line { from_line } else { whole };
 
         let on_bar = fitting(bar.w - DOT_W - 3.0).filter(|_| value.span > 0);
