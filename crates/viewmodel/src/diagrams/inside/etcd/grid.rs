@@ -16,7 +16,7 @@ use crate::item::{fact, key_of, linked, plain, reference, state};
 use crate::words::replicas;
 
 /// The most characters of a name or a value that are drawn.
-const DRAWN_MAX: usize = 18;
+const DRAWN_MAX: usize = 16;
 /// The most revisions that are searched for a Lease's next renewal.
 const RENEWAL_SEARCH_MAX: i64 = 500;
 
@@ -125,13 +125,14 @@ fn row_item(server: &ApiServer, write: &WriteRecord, path: &str, row: Row) -> It
 
 /// Shortens a text in the middle, because generated names differ at the end.
 pub fn shorten(text: &str) -> String {
+    const START: usize = 8;
     const END: usize = 5;
 
     let chars: Vec<char> = text.chars().collect();
     if chars.len() <= DRAWN_MAX {
         return text.into();
     }
-    let start = chars[..DRAWN_MAX - END - 3].iter();
+    let start = chars[..START].iter();
     start.chain(&['…']).chain(&chars[chars.len() - END..]).collect()
 }
 
