@@ -162,11 +162,6 @@ pub(super) fn board(state: &Rehearsal, view: &Subscription) -> Board {
 /// Returns whether the diagram has an existing object that the checks or the solution name or
 /// select, or a Pod of one. It compares words, so it doesn't depend on how the diagram was chosen.
 fn shows_object_of(step: &Step, state: &Rehearsal, view: &Subscription) -> bool {
-    // A component's diagram shows the step's requests, which a rehearsal has no history to replay.
-    if view.view.is_inside() {
-        return true;
-    }
-
     let goals: Vec<_> = step.checks.iter().map(|check| (&check.goal, &check.text)).collect();
     let source = match format!("{}/{}", state.session().scenario().name, step.name).as_str() {
         ABOUT_FILES => "dev".into(),
