@@ -102,9 +102,9 @@ test("a refusal, a failed request and a Pending Pod lead to their decisions", as
   await isOpen(page, "API server");
   assert.match(await description(page), /student/);
 
-  await type(page, "kubectl exec deployment/web -- curl -s http://web:81");
+  await type(page, "kubectl exec deployment/web -- curl -s http://wbe");
   await click("Show the path");
-  await advanceUntil(page, async () => (await description(page)).includes(":81"));
+  await advanceUntil(page, async () => (await description(page)).includes("wbe"));
 
   await type(page, `kubectl run picky --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`);
   await type(page, "kubectl run other --image=nginx:1.27");

@@ -39,6 +39,7 @@ web-handle-choose = Anderes Objekt zeigen
 web-handle-run = Ausführen
 web-handle-cancel = Abbrechen
 web-canvas-zoom = Zoom
+web-canvas-open-hint = Ein Klick öffnet eine Komponente
 web-canvas-knob-hint = Jeder Knopf führt einen kubectl-Befehl aus
 web-canvas-replaying = Wird nachgespielt…
 web-canvas-zoom-out = Verkleinern

@@ -39,6 +39,7 @@ web-handle-choose = Show another object
 web-handle-run = Run
 web-handle-cancel = Cancel
 web-canvas-zoom = Zoom
+web-canvas-open-hint = Click a component to open it
 web-canvas-knob-hint = Every knob runs a kubectl command
 web-canvas-replaying = Replaying…
 web-canvas-zoom-out = Zoom out

@@ -81,6 +81,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             }
             if props.problems > 0 {
                 <button type="button" class="to-problems" onclick={show_problems}>{ t!("web-problems-count", total = props.problems) }</button>
+            } else if props.view == View::Cluster {
+                <span class="knob-hint">{ icon(icon::MAXIMIZE) }{ t!("web-canvas-open-hint") }</span>
             } else if !props.view.is_inside() {
                 <span class="knob-hint">{ icon(icon::PLUS) }{ t!("web-canvas-knob-hint") }</span>
             }

@@ -216,17 +216,17 @@ fn draw_plug(painter: &mut Painter, x: f64, top: f64, socket: f64) {
 /// Draws the unscheduled Pods beside the scheduler.
 fn draw_queue(scene: &mut Scene, board: &Board, queue: &Rc<Item>, area: Area) {
     let slots = slots(board, Some(&queue.key), &[Kind::Pod]);
+    let unsent = unsent(board, "more/", "Pod", "Pending");
 
     scene.item(queue, [area.x, area.y, area.w, area.h, component::RADIUS], "lane", |painter| {
         let area = area.local();
         painter.rounded(area, component::RADIUS, "hit");
-        if slots.iter().all(Option::is_none) {
+        if unsent.hidden == 0 && slots.iter().all(Option::is_none) {
             let center = (area.center_x(), area.center_y());
             painter.label_if_fits(center, area.w - 8.0, t!("plane-none-pending"), "t12 q m");
         }
     });
 
-    let grid =
-        PodGrid { slots, unsent: unsent(board, "more/", "Pod", "Pending"), ..PodGrid::default() };
+    let grid = PodGrid { slots, unsent, ..PodGrid::default() };
     grid.place_in_row(area.padded(4.0, 2.0)).draw(scene, &|_| PillStyle::default());
 }
