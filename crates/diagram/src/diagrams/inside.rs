@@ -8,6 +8,7 @@ pub mod controllers;
 pub mod etcd;
 pub mod kube_proxy;
 pub mod kubelet;
+mod managers;
 pub mod request_path;
 pub mod scheduler;
 mod strip;

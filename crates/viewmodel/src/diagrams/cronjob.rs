@@ -1,7 +1,7 @@
 //! The CronJob diagram: the Jobs that a CronJob created, its delayed or skipped runs, and the next.
 
 mod handles;
-mod wording;
+pub(super) mod wording;
 
 use api::batch::v1::{CronJob, Job};
 use api::cron::Schedule;

@@ -1,17 +1,167 @@
 //! The cloud controller manager, between the API server and the provider.
+//!
+//! The three stand side by side with a row for each controller. On a phone they are stacked.
 
-use protocol::View;
+mod cluster;
+mod messages;
+mod provider;
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::cloud::Part;
+use protocol::{Item, Kind, Model, View};
 
 use super::Frame;
+use super::managers::{TITLE_H, draw_api_server, tall_enough};
+use crate::area::Area;
 use crate::board::Board;
-use crate::scene::{Scene, Size};
+use crate::diagrams::area::of_kind;
+use crate::scene::{LinkTarget, Scene, Size};
+use crate::text::width_of;
+
+const PADDING: f64 = 8.0;
+
+/// The steps of the motion, apart from the messages. Message `n` has step `2 * (n - 1)`.
+mod step {
+    pub const CONTROLLER: usize = 1;
+    pub const BALANCER: usize = 3;
+}
+
+/// A place for each of the three controllers, or for their objects.
+#[derive(Clone, Copy)]
+struct Rows {
+    service: Area,
+    node: Area,
+    route: Area,
+}
+
+/// The places of the diagram's parts.
+struct Plan {
+    api_server: Area,
+    component: Area,
+    provider: Area,
+    objects: Rows,
+    controllers: Rows,
+    balancer: Area,
+    /// The space between the load balancer and the route table.
+    machines: Area,
+    route_table: Area,
+    is_stacked: bool,
+}
 
 /// Lays out the diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let frame = Frame::new(&mut scene, View::Cloud, board, size);
+    let frame = Frame::new(&mut scene, View::Cloud, board, tall_enough(board, size));
+    let Some(provider) = of_kind(board, Kind::Provider).next() else {
+        draw_without_provider(&mut scene, board, frame.body);
+        return frame.finish(scene);
+    };
 
-    frame.beam(&mut scene, frame.body);
-    scene.painter().component_body(frame.body, frame.is_running);
+    let has_routes = parts(board).any(|(_, part)| *part == Part::RouteTable);
+    let mut plan = if frame.is_narrow() { Plan::stacked(frame.body) } else { Plan::wide(frame.body) };
+    if !has_routes {
+        plan.machines.h = plan.route_table.bottom() - plan.machines.y;
+    }
+
+    if !plan.is_stacked {
+        frame.beam(&mut scene, plan.component);
+    }
+    draw_api_server(&mut scene, board, plan.api_server);
+    cluster::draw_objects(&mut scene, board, plan.objects);
+    cluster::draw_component(&mut scene, board, &plan, &frame);
+    provider::draw(&mut scene, board, provider, &plan);
+    messages::draw(&mut scene, board, &plan, provider);
     frame.finish(scene)
+}
+
+fn parts(board: &Board) -> impl Iterator<Item = (&Rc<Item>, &Part)> {
+    board.items().filter_map(|item| match &item.model {
+        Model::Cloud(part) => Some((item, &**part)),
+        _ => None,
+    })
+}
+
+impl Plan {
+    fn wide(body: Area) -> Plan {
+        let is_roomy = body.w >= 800.0;
+        let weights = if is_roomy { [24.0, 8.0, 20.0, 8.0, 40.0] } else { [27.5, 8.6, 21.2, 8.6, 34.1] };
+        let columns = body.columns(&weights, 0.0);
+        let (api_server, component, provider) = (columns[0], columns[2], columns[4]);
+
+        let inner = body.below(body.y + TITLE_H).padded(0.0, PADDING);
+        let rows = inner.rows(&[52.0, 26.0, 22.0], (inner.h * 0.05).min(16.0));
+        let rows_in = |column: Area, padding: f64| {
+            let [service, node, route] =
+                [0, 1, 2].map(|row| Area { x: column.x, w: column.w, ..rows[row] }.inset(padding));
+            Rows { service, node, route }
+        };
+
+        let resources = rows_in(provider, if is_roomy { 20.0 } else { PADDING });
+        let balancer = Area { h: resources.service.h * 0.74, ..resources.service };
+        let route_table = resources.route.centered(resources.route.w, 26.0);
+        Plan {
+            api_server,
+            component,
+            provider,
+            objects: rows_in(api_server, PADDING),
+            controllers: rows_in(component, if is_roomy { PADDING } else { 5.0 }),
+            balancer,
+            machines: between(balancer, route_table),
+            route_table,
+            is_stacked: false,
+        }
+    }
+
+    fn stacked(body: Area) -> Plan {
+        let rows = body.rows(&[128.0, 30.0, 92.0, 30.0, 200.0], 0.0);
+        let (api_server, component, provider) = (rows[0], rows[2], rows[4]);
+        let rows_in = |area: Area| {
+            let (service, rest) = area.split_left(area.w * 0.58, 6.0);
+            let (node, route) = rest.split_top(rest.h / 2.0 - 3.0, 6.0);
+            Rows { service, node, route }
+        };
+
+        let resources = provider.below(provider.y + TITLE_H).padded(PADDING, PADDING);
+        let (balancer, rest) = resources.split_top(56.0, 0.0);
+        let (route_table, _) = rest.split_bottom(22.0, 0.0);
+        Plan {
+            api_server,
+            component,
+            provider,
+            objects: rows_in(api_server.below(api_server.y + TITLE_H).padded(6.0, 6.0)),
+            controllers: rows_in(component.padded(6.0, 6.0)),
+            balancer,
+            machines: between(balancer, route_table),
+            route_table,
+            is_stacked: true,
+        }
+    }
+}
+
+/// Returns the area between the load balancer and the route table, less the table's arrows.
+fn between(balancer: Area, route_table: Area) -> Area {
+    let y = balancer.bottom();
+    Area { y, h: (route_table.y - y) * 0.88, ..balancer }
+}
+
+fn draw_without_provider(scene: &mut Scene, board: &Board, area: Area) {
+    let Some((item, _)) = parts(board).next() else { return };
+    let content = area.inset(20.0).centered(420.0, 170.0);
+    let (button, rest) = content.split_bottom(36.0, 10.0);
+
+    scene.object(item, area, 24.0, &mut |painter, local| {
+        painter.rounded(local, 24.0, "provider-region");
+        let (icon, text) = rest.moved(-area.x, -area.y).split_top(60.0, 0.0);
+        painter.icon((icon.center_x(), icon.center_y()), icon.h, "k-cloud");
+        painter.paragraph(text, t!("provider-missing"), "t15");
+    });
+
+    let label = t!("provider-new-cluster");
+    let button = button.centered(width_of(label, "t14 b") + 28.0, button.h);
+    scene.painter().rounded(button, 8.0, "control solid");
+    let center = (button.center_x(), button.center_y());
+    scene.painter().label(center, button.w, label, "t14 b m text-on-accent");
+    scene.lead(button, label, LinkTarget::NewCluster);
 }

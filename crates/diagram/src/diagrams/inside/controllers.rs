@@ -1,17 +1,344 @@
 //! The controller manager: one reconcile of one controller.
+//!
+//! The loop runs through the component from Watch to Act, and closes through the API server.
 
-use protocol::View;
+mod comparison;
+mod list;
+mod objects;
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::controllers::{Part, Stage};
+use protocol::{Item, Model, StatusIcon, View};
 
 use super::Frame;
+use super::managers::{draw_api_server, font_for, tall_enough};
+use crate::area::{Area, Point};
 use crate::board::Board;
+use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
+use crate::shapes::{Look, Steel};
+use crate::text::width_of;
+
+/// The least width at which the controllers are listed beside the loop instead of above it.
+const LIST_BESIDE_FROM: f64 = 800.0;
+const PADDING: f64 = 8.0;
+const STAGE_RADIUS: f64 = 12.0;
+
+/// The steps of the motion. The key travels in the steps between the stages.
+mod step {
+    pub const EVENT: usize = 0;
+    pub const WATCH: usize = 1;
+    pub const QUEUE: usize = 3;
+    pub const COMPARE: usize = 5;
+    pub const ACT: usize = 7;
+    pub const WRITE: usize = 8;
+    pub const WRITTEN: usize = 9;
+}
+
+/// The places of the loop's parts.
+struct Loop {
+    watch: Area,
+    queue: Area,
+    compare: Area,
+    act: Area,
+    /// The space between the stages.
+    middle: Area,
+    /// The x of the track between Queue and Compare.
+    turn_x: f64,
+}
+
+/// How the loop is drawn.
+#[derive(Clone, Copy, PartialEq)]
+enum Mode {
+    Decided,
+    Idle,
+    Stopped,
+}
 
 /// Lays out the diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let frame = Frame::new(&mut scene, View::Controllers, board, size);
+    let frame = Frame::new(&mut scene, View::Controllers, board, tall_enough(board, size));
+    let component = parts(board).find_map(|(item, part)| match part {
+        Part::Component { directory_from } => Some((item, *directory_from)),
+        _ => None,
+    });
+    let Some((item, directory_from)) = component else { return frame.finish(scene) };
 
-    frame.beam(&mut scene, frame.body);
-    scene.painter().component_body(frame.body, frame.is_running);
+    let (component, api_server) = divide(&frame);
+    let component = if directory_from.is_some() { frame.body } else { component };
+    frame.beam(&mut scene, component);
+    scene.object(item, component, 13.0, &mut |painter, area| {
+        painter.component_body(area, frame.is_running);
+    });
+
+    let inside = component.padded(PADDING, PADDING);
+    if let Some(first) = directory_from {
+        list::draw_directory(&mut scene, board, inside, first as usize, frame.is_running);
+        return frame.finish(scene);
+    }
+
+    let mode = mode_of(board);
+    let well = match frame.body.w >= LIST_BESIDE_FROM {
+        true => list::draw_column(&mut scene, board, inside, frame.is_running),
+        false => list::draw_row(&mut scene, board, inside, frame.is_running),
+    };
+    if mode != Mode::Stopped && !frame.is_running {
+        scene.painter().steel_well(well);
+    }
+    let places = Loop::within(well.padded(PADDING, PADDING));
+    places.draw_track(&mut scene, mode, component);
+    places.draw_stages(&mut scene, board, mode);
+    match mode {
+        Mode::Stopped => draw_stopped(scene.painter(), places.middle, &frame),
+        _ => comparison::draw(&mut scene, board, places.middle, places.compare, mode),
+    }
+
+    let column = draw_api_server(&mut scene, board, api_server);
+    let ends = objects::draw(&mut scene, board, column, frame.is_narrow());
+    let wires = Wires { places: &places, component, api_server, ends, mode };
+    if frame.is_narrow() { wires.draw_below(&mut scene) } else { wires.draw_beside(&mut scene) }
     frame.finish(scene)
+}
+
+fn parts(board: &Board) -> impl Iterator<Item = (&Rc<Item>, &Part)> {
+    board.items().filter_map(|item| match &item.model {
+        Model::Controllers(part) => Some((item, &**part)),
+        _ => None,
+    })
+}
+
+fn mode_of(board: &Board) -> Mode {
+    let is_decided = |(item, part): (&Rc<Item>, &Part)| {
+        *part == Part::Stage(Stage::Watch) && !item.state.word.is_empty()
+    };
+    if parts(board).any(is_decided) {
+        Mode::Decided
+    } else if parts(board).any(|(_, part)| matches!(part, Part::Comparison(_))) {
+        Mode::Idle
+    } else {
+        Mode::Stopped
+    }
+}
+
+/// Returns the areas of the component and of the API server.
+fn divide(frame: &Frame<'_>) -> (Area, Area) {
+    let body = frame.body;
+    let (api_server, component) = if frame.is_narrow() {
+        // The watch runs up the right edge.
+        Area { w: body.w - 14.0, ..body }.split_bottom(body.h * 0.385, 22.0)
+    } else if body.w >= LIST_BESIDE_FROM {
+        body.split_right(body.w * 0.295, 38.0)
+    } else {
+        body.split_right(body.w * 0.37, 26.0)
+    };
+    (component, api_server)
+}
+
+/// Draws parts of a decision at their step. Without a decision, nothing moves.
+fn reveal(scene: &mut Scene, mode: Mode, step: usize, draw: impl FnOnce(&mut Scene)) {
+    if mode == Mode::Decided { scene.at_step(step, draw) } else { draw(scene) }
+}
+
+impl Loop {
+    fn within(area: Area) -> Loop {
+        let is_roomy = area.w >= 420.0;
+        let (indent, gap) = if is_roomy { (area.w * 0.18, area.w * 0.14) } else { (30.0, 32.0) };
+        let stage_h = (area.h * 0.2).clamp(40.0, 64.0);
+        let spacing = (area.h * 0.06).min(20.0);
+
+        let (_, stages) = area.split_left(indent, 0.0);
+        let (top, rest) = stages.split_top(stage_h, spacing);
+        let (bottom, middle) = rest.split_bottom(stage_h, spacing);
+        let (queue, watch) = top.split_left((top.w - gap) / 2.0, gap);
+        let (compare, act) = bottom.split_left(queue.w, gap);
+
+        let turn_x = area.x + if is_roomy { 16.0 } else { 6.0 };
+        let middle_x = turn_x + if is_roomy { 28.0 } else { 16.0 };
+        let middle = Area { x: middle_x, w: area.right() - middle_x, ..middle };
+        Loop { watch, queue, compare, act, middle, turn_x }
+    }
+
+    fn draw_track(&self, scene: &mut Scene, mode: Mode, component: Area) {
+        let Loop { watch, queue, compare, act, turn_x, .. } = *self;
+        let (top, bottom) = (watch.center_y(), act.center_y());
+        let radius = (queue.x - turn_x).min((bottom - top) / 2.0);
+        let class = match mode {
+            Mode::Decided => format!("bold flush {}", Steel::Active.class()),
+            Mode::Idle => format!("bold flush {}", Steel::Idle.class()),
+            Mode::Stopped => Look::Absent.class().into(),
+        };
+
+        let turn = format!(
+            "M{x} {top}H{bend}Q{left} {top} {left} {high}V{low}Q{left} {bottom} {bend} {bottom}H{x}",
+            x = n(queue.x),
+            bend = n(turn_x + radius),
+            left = n(turn_x),
+            high = n(top + radius),
+            low = n(bottom - radius),
+            top = n(top),
+            bottom = n(bottom),
+        );
+        let painter = scene.painter();
+        painter.path(turn, format!("wire {class}"));
+        painter.across(queue.right(), watch.x, top, format!("wire {class}"));
+        painter.across(compare.right(), act.x, bottom, format!("wire {class}"));
+        if mode != Mode::Stopped {
+            painter.across(watch.right(), component.right(), top, format!("wire {class}"));
+        }
+
+        let between_x = (queue.right() + watch.x) / 2.0;
+        draw_head(painter, (between_x, top), (-1.0, 0.0), &class);
+        draw_head(painter, (turn_x, (top + bottom) / 2.0), (0.0, 1.0), &class);
+        draw_head(painter, (between_x, bottom), (1.0, 0.0), &class);
+        if mode != Mode::Decided {
+            return;
+        }
+
+        // The key is the dot at the start of each path, which the style sheet moves to its end.
+        let legs = [
+            (step::WATCH, [(watch.x, top), (queue.right(), top)], "leftward"),
+            (step::QUEUE, [(turn_x, top + radius), (turn_x, bottom - radius)], "downward"),
+            (step::COMPARE, [(compare.right(), bottom), (act.x, bottom)], "rightward"),
+        ];
+        for (after, points, direction) in legs {
+            painter.at_step(after + 1, |it| it.line(&points, format!("work-key {direction}")));
+        }
+    }
+
+    fn draw_stages(&self, scene: &mut Scene, board: &Board, mode: Mode) {
+        for (item, part) in parts(board) {
+            let Part::Stage(stage) = *part else { continue };
+            let (area, step) = match stage {
+                Stage::Watch => (self.watch, step::WATCH),
+                Stage::Queue => (self.queue, step::QUEUE),
+                Stage::Compare => (self.compare, step::COMPARE),
+                Stage::Act => (self.act, step::ACT),
+            };
+            reveal(scene, mode, step, |scene| {
+                scene.object(item, area, STAGE_RADIUS, &mut |painter, area| {
+                    draw_stage(painter, area, item, stage, mode);
+                });
+            });
+        }
+    }
+}
+
+/// Draws an arrowhead on the track, centered on a point.
+fn draw_head(painter: &mut Painter, (x, y): Point, (dx, dy): Point, class: &str) {
+    const SIZE: f64 = 8.5;
+    let corner = |ahead: f64, aside: f64| {
+        let (along, across) = (ahead * SIZE, aside * SIZE);
+        format!("{} {}", n(x + dx * along - dy * across), n(y + dy * along + dx * across))
+    };
+    let outline = format!("M{}L{}L{}z", corner(1.1, 0.0), corner(-0.9, 1.2), corner(-0.9, -1.2));
+    painter.path(outline, format!("wire-head {class}"));
+}
+
+fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode: Mode) {
+    let (fill, name_color, note_color) = match (mode, stage, item.state.mark) {
+        (Mode::Stopped, ..) => ("shape-panel is-absent", "q", "q"),
+        (_, _, StatusIcon::Failed) => ("steel-fill steel-failed", "text-on-lamp", "b text-on-lamp"),
+        (Mode::Decided, Stage::Act, _) => {
+            ("steel-fill steel-active", "text-on-lamp", "b text-on-lamp")
+        }
+        _ => ("steel-part", "text-on-steel", "text-on-steel-quiet"),
+    };
+    painter.rounded(area, STAGE_RADIUS, fill);
+
+    let (x, y, width) = (area.center_x(), area.center_y(), area.w - 8.0);
+    let fonts: &[&str] = if area.h >= 48.0 { &["t18 b", "t15 b"] } else { &["t15 b"] };
+    let name_class = format!("{} m {name_color}", font_for(&item.label, width, fonts));
+    let (word, shorter) = (&item.state.word, &item.state.note);
+    if word.is_empty() {
+        return painter.label((x, y), width, &item.label, &name_class);
+    }
+    painter.label((x, y - area.h * 0.18), width, &item.label, &name_class);
+
+    let size = font_for(word, width - 8.0, &["t13 b", "t12"]).trim_end_matches(" b");
+    let class = format!("{size} m {note_color}");
+    let note = if width_of(word, &class) > width && !shorter.is_empty() { shorter } else { word };
+    painter.name((x, y + area.h * 0.22), width, note, &class);
+}
+
+fn draw_stopped(painter: &mut Painter, area: Area, frame: &Frame<'_>) {
+    let (text, button) = area.centered(area.w, 62.0).split_top(26.0, 4.0);
+    painter.paragraph(text, t!("loop-stopped"), "t15 b text-failed");
+    painter.centered_button(button, t!("inside-plug"), frame.plug_handle());
+}
+
+/// The two wires that close the loop through the API server.
+struct Wires<'a> {
+    places: &'a Loop,
+    component: Area,
+    api_server: Area,
+    ends: objects::Ends,
+    mode: Mode,
+}
+
+impl Wires<'_> {
+    fn draw_beside(&self, scene: &mut Scene) {
+        let (top, bottom) = (self.places.watch.center_y(), self.places.act.center_y());
+        let edge = self.component.right();
+        let between = (edge + self.api_server.x) / 2.0;
+
+        let source = self.ends.subject.map(|card| (card.x, card.center_y()));
+        let (x, y) = source.unwrap_or((self.api_server.x, top));
+        self.draw_watch(scene, [(x, y), (between, y), (between, top), (edge, top)]);
+
+        // The write goes straight to its object if that is level with Act, and else to the server.
+        let level = self.ends.written.filter(|area| area.y < bottom && bottom < area.bottom());
+        let end_x = level.map_or(self.api_server.x, |area| area.x);
+        if self.mode != Mode::Stopped {
+            let color = if self.mode == Mode::Decided { Steel::Active } else { Steel::Idle };
+            let class = format!("wire bold flush {}", color.class());
+            scene.painter().across(self.places.act.right(), edge, bottom, class);
+        }
+        self.draw_write(scene, (edge, bottom), (end_x, bottom));
+    }
+
+    fn draw_below(&self, scene: &mut Scene) {
+        let top = self.places.watch.center_y();
+        let edge = self.component.right();
+        let source = self.ends.subject.map(|card| (card.right(), card.center_y()));
+        let (x, y) = source.unwrap_or((edge, self.api_server.center_y()));
+        self.draw_watch(scene, [(x, y), (edge + 10.0, y), (edge + 10.0, top), (edge, top)]);
+
+        let (x, low) = (self.places.act.center_x(), self.component.bottom());
+        if self.mode == Mode::Decided {
+            let class = format!("wire bold flush {}", Steel::Active.class());
+            scene.painter().down(x, self.places.act.bottom(), low, class);
+        }
+        self.draw_write(scene, (x, low), (x, self.api_server.y));
+    }
+
+    fn draw_watch(&self, scene: &mut Scene, points: [Point; 4]) {
+        let [_, (x, from_y), (_, to_y), _] = points;
+        let middle = (x, (from_y + to_y) / 2.0);
+
+        reveal(scene, self.mode, step::EVENT, |scene| {
+            let painter = scene.painter();
+            match self.mode {
+                Mode::Decided if self.ends.has_event => {
+                    painter.line(&points, "wire bold flush is-active");
+                    painter.circle(middle.0, middle.1, 7.0, "watch-event");
+                }
+                Mode::Decided | Mode::Idle => painter.wire(&points, Look::Normal),
+                Mode::Stopped => {
+                    painter.wire(&points, Look::Failed);
+                    painter.failure(middle);
+                }
+            }
+        });
+    }
+
+    fn draw_write(&self, scene: &mut Scene, from: Point, to: Point) {
+        reveal(scene, self.mode, step::WRITE, |scene| match self.mode {
+            Mode::Decided => scene.painter().pointed(&[from, to], 15.0, "bold flush is-active"),
+            Mode::Idle => scene.painter().arrow(&[from, to], Look::Normal),
+            Mode::Stopped => scene.painter().arrow(&[from, to], Look::Absent),
+        });
+    }
 }

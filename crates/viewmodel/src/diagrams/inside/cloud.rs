@@ -1,13 +1,227 @@
 //! The cloud controller manager, between the API server and the provider.
 
-use cluster::decisions::{Query, Topic};
+mod exchange;
+mod provider;
+mod service;
 
+use std::sync::Arc;
+
+use api::Key;
+use cluster::Cloud;
+use cluster::decisions::{Action, CloudRequest, Decision, Query, Reconciliation, Topic};
+use i18n::t;
+use protocol::model::inside::cloud::{Controller, Part, Progress, Role};
+use protocol::{Answer, Item, Kind, Model, StatusIcon};
+
+use super::controllers::{api_server_item, is_cut_off, is_system, reconciliation_of};
 use super::{Inside, Picture};
-use crate::diagrams::says;
+use crate::diagrams::{marked, says};
+use crate::item::{component_key, fact, plain, state};
+use crate::status::running;
+use exchange::Exchange;
+
+const COMPONENT: &str = "cloud-controller-manager";
+const SERVICE_CONTROLLER: &str = "service-controller";
+/// The simulator runs the cluster autoscaler in this process. A real one has its own.
+const AUTOSCALER: &str = "cluster-autoscaler";
+
+/// What the diagram is about.
+struct Shown {
+    decision: Option<Arc<Decision>>,
+    service: Option<Key>,
+}
 
 /// Builds the diagram.
 pub fn draw(inside: &Inside<'_>) -> Picture {
-    let steps = Query::all(Topic::Cloud);
-    let decision = inside.decision([steps.clone().notable(), steps.clone()]);
-    Picture { decision, ..Picture::new(says(""), steps) }
+    let is_own = |decision: &Decision| decision.sort.controller != AUTOSCALER;
+    let steps = Query::all(Topic::Cloud).notable().filter("not the autoscaler".into(), is_own);
+    let Some(cloud) = inside.cluster.cloud() else {
+        let item = part_item("absent", COMPONENT, Part::Component);
+        let items = vec![Item { parent: None, state: state(StatusIcon::Off, t!("cloud-absent")), ..item }];
+        return Picture { items, ..Picture::new(says(t!("cloud-no-provider")), steps) };
+    };
+
+    let is_running = inside.cx.world.infra.runs(Kind::CloudControllerManager);
+    let is_stalled = inside.pinned.is_none() && !(is_running && cloud.is_reachable());
+    let Shown { decision, service } = match is_stalled {
+        true => while_stalled(inside, is_running),
+        false => latest(inside),
+    };
+    let report = decision.as_deref().and_then(reconciliation_of);
+    let of_service = report.filter(|report| report.controller == SERVICE_CONTROLLER);
+    let exchange = of_service.map(|report| Exchange::of(inside.cluster, report));
+
+    let name = provider::name(cloud);
+    let answer = match (&exchange, report) {
+        _ if is_stalled => stalled_summary(inside, cloud, is_running),
+        _ if is_cut_off(inside) => marked(StatusIcon::Off, t!("controllers-no-api-server")),
+        (Some(exchange), _) => exchange.summary(name),
+        (None, Some(report)) => other_summary(report, name),
+        (None, None) => idle_summary(inside, service.as_ref()),
+    };
+
+    let mut items = vec![
+        Item {
+            state: running(is_running),
+            model: model(Part::Component),
+            ..plain(&component_key(COMPONENT, ""), Kind::CloudControllerManager, COMPONENT)
+        },
+        api_server_item(inside),
+        service::item(inside, service.as_ref()),
+        exchange::controller_item(exchange.as_ref()),
+    ];
+    items.extend(exchange::message_items(exchange.as_ref()));
+    items.extend(node_and_route_items(inside, cloud, report));
+
+    let error = exchange.as_ref().and_then(Exchange::error);
+    let wanted = provider::Wanted { service: service.as_ref(), error, takes_any: is_stalled };
+    items.extend(provider::items(inside, cloud, wanted));
+    Picture { items, decision: decision.clone(), ..Picture::new(answer, steps) }
+}
+
+/// Returns the service controller's latest decision about the Service in focus, or about one of the
+/// user's. The Ingress controller's Service stands in only if the user has none.
+fn latest(inside: &Inside<'_>) -> Shown {
+    let all = Query::all(Topic::Cloud).of_controller(SERVICE_CONTROLLER).notable();
+    let focus = inside.focus("Service").cloned();
+    let candidate = focus.clone().or_else(|| service::first_of_user(inside));
+
+    let description = focus.as_ref().map_or("the user's".into(), Key::to_string);
+    let wanted = all.clone().filter(description, move |decision| {
+        let key = service_of(decision);
+        key.is_some_and(|key| focus.as_ref().map_or(!is_system(&key.namespace), |it| *it == key))
+    });
+    let decision = inside.decision([wanted].into_iter().chain(candidate.is_none().then_some(all)));
+    Shown { service: decision.as_deref().and_then(service_of).or(candidate), decision }
+}
+
+/// Returns the Service that is kept waiting, with the call that failed for it if there is one.
+fn while_stalled(inside: &Inside<'_>, is_running: bool) -> Shown {
+    let Shown { decision, service } = latest(inside);
+    let focus = inside.focus("Service").cloned();
+    let service = focus.or_else(|| service::waiting(inside).next().cloned()).or(service);
+
+    let is_current = |decision: &Arc<Decision>| {
+        is_running && decision.sort.has_failed && service_of(decision) == service
+    };
+    Shown { decision: decision.filter(is_current), service }
+}
+
+fn service_of(decision: &Decision) -> Option<Key> {
+    let report = reconciliation_of(decision).filter(|it| it.controller == SERVICE_CONTROLLER)?;
+    // The key for a change of a Service's targets is `NAME/nodes`.
+    let name = report.key.name.split('/').next()?;
+    Some(Key::new(report.key.namespace.clone(), name))
+}
+
+fn role_of(controller: &str) -> Option<Role> {
+    match controller {
+        "cloud-node-controller" | "cloud-node-lifecycle-controller" => Some(Role::Node),
+        "route-controller" => Some(Role::Route),
+        _ => None,
+    }
+}
+
+/// Returns the node controller and the route controller, each with its objects.
+fn node_and_route_items(
+    inside: &Inside<'_>,
+    cloud: &Cloud,
+    report: Option<&Reconciliation>,
+) -> Vec<Item> {
+    let controller = |id: &str, name: &str, role: Role| {
+        let report = report.filter(|report| role_of(report.controller) == Some(role));
+        let progress = report.map_or(Progress::Idle, exchange::progress_of);
+        let part = Part::Controller(Controller { role, progress, ports: None, nodes: None });
+        Item {
+            state: state(StatusIcon::Plain, report.map_or("", |report| &report.key.name)),
+            facts: report.map(exchange::action_facts).unwrap_or_default(),
+            ..part_item(id, name, part)
+        }
+    };
+    let objects = |id: &str, name: &str, role: Role, word: &str| Item {
+        parent: Some(component_key("kube-apiserver", "")),
+        state: state(StatusIcon::Plain, word),
+        model: model(Part::Objects(role)),
+        ..plain(&format!("part/kube-apiserver#{id}"), Kind::Object, name)
+    };
+
+    let world = inside.cx.world;
+    let nodes = t!("cloud-nodes", count = world.count("Node"));
+    let mut items = vec![
+        controller("node", t!("cloud-node-controller"), Role::Node),
+        objects("nodes", &nodes, Role::Node, t!("cloud-node-fields")),
+    ];
+
+    if cloud.provider().model().has_routes() {
+        let first = world.all::<api::core::v1::Node>().next();
+        let range = first.map_or("", |(_, node)| &node.spec.pod_cidr);
+        let mut ranges = objects("pod-cidrs", t!("cloud-pod-cidrs"), Role::Route, range);
+        if world.count("Node") > 1 && !range.is_empty() {
+            ranges.state.note = t!("cloud-pod-cidrs-more", range, count = world.count("Node") - 1);
+        }
+        ranges.facts.extend(first.map(|(key, _)| fact(&key.name, range)));
+        items.extend([controller("route", t!("cloud-route-controller"), Role::Route), ranges]);
+    }
+    items
+}
+
+/// Describes a decision of another controller than the service controller.
+fn other_summary(report: &Reconciliation, provider: &str) -> Answer {
+    if report.has_failed() {
+        return marked(StatusIcon::Failed, t!("cloud-request-failed"));
+    }
+
+    let calls = |is_counted: fn(&CloudRequest) -> bool| {
+        let is_match = |it: &&Action| matches!(it, Action::Cloud(call) if is_counted(&call.0));
+        report.actions.iter().filter(is_match).count()
+    };
+    let created = calls(|request| matches!(request, CloudRequest::CreateRoute(_)));
+    let deleted = calls(|request| matches!(request, CloudRequest::DeleteRoute(_)));
+
+    says(match role_of(report.controller) {
+        Some(Role::Route) if created > 0 => t!("cloud-routes-created", count = created, provider),
+        Some(Role::Route) if deleted > 0 => t!("cloud-routes-deleted", count = deleted, provider),
+        Some(Role::Route) => t!("cloud-routes-compared", provider),
+        Some(_) if report.writes().any(|write| write.verb == "delete") => {
+            t!("cloud-node-deleted", provider)
+        }
+        Some(_) if report.writes().next().is_none() => t!("cloud-node-looked-up", provider),
+        Some(_) => t!("cloud-node-updated").into(),
+        None => t!("cloud-autoscaler").into(),
+    })
+}
+
+fn idle_summary(inside: &Inside<'_>, service: Option<&Key>) -> Answer {
+    let service = service.and_then(|key| inside.cx.world.get(key));
+    says(match service {
+        Some(service) if service::is_waiting(service) => t!("cloud-no-answer-yet"),
+        Some(service) if service::wants_balancer(service) => t!("controllers-out-of-reach"),
+        Some(_) => t!("cloud-needs-none"),
+        None => t!("cloud-no-service"),
+    })
+}
+
+fn stalled_summary(inside: &Inside<'_>, cloud: &Cloud, is_running: bool) -> Answer {
+    let fault = if is_running { t!("cloud-fault-cut") } else { t!("cloud-fault-stopped") };
+    let waiting = service::waiting(inside).count();
+    let forwarding = cloud.balancers().filter(|it| it.active && !it.in_use().is_empty()).count();
+
+    let text = match (waiting, forwarding) {
+        (0, 0) => t!("cloud-stalled", fault),
+        (0, count) => t!("cloud-stalled-forwarding", fault, count),
+        (count, 0) => t!("cloud-stalled-waiting", fault, count),
+        (waiting, forwarding) => t!("cloud-stalled-both", fault, waiting, forwarding),
+    };
+    marked(StatusIcon::Off, text)
+}
+
+fn model(part: Part) -> Model {
+    Model::Cloud(Box::new(part))
+}
+
+/// Creates the item of something inside the component.
+fn part_item(id: &str, name: &str, part: Part) -> Item {
+    let component = component_key(COMPONENT, "");
+    let item = plain(&format!("{component}#{id}"), Kind::Object, name);
+    Item { parent: Some(component), model: model(part), ..item }
 }

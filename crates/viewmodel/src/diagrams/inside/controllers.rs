@@ -1,13 +1,275 @@
 //! The controller manager: one reconcile of one controller.
 
-use cluster::decisions::{Query, Topic};
+mod comparison;
+pub(super) mod handles;
+mod list;
+mod objects;
+pub(super) mod trigger;
+mod writes;
 
-use super::{Inside, Picture};
-use crate::diagrams::says;
+use std::sync::Arc;
+
+use api::Key;
+use cluster::decisions::{Decision, Query, Reconciliation, Report, Topic};
+use i18n::t;
+use protocol::model::inside::controllers::{DIRECTORY, Part, Stage};
+use protocol::{Answer, Fact, Item, Kind, Model, State, StatusIcon};
+
+use super::{CONTROLLER, Inside, Picture};
+use crate::diagrams::{Subject, marked, says};
+use crate::item::{component_key, fact, plain, state};
+use crate::status::running;
+use comparison::Finding;
+use list::REPLICA_SET;
+use trigger::Change;
+use writes::Writes;
+
+const COMPONENT: &str = "kube-controller-manager";
+
+/// The controller to draw, and the workload to which its decisions are restricted.
+struct Selection {
+    controller: &'static str,
+    workload: Option<Subject>,
+}
+
+/// A reconcile, with what the diagram derives from its report.
+struct Reconcile<'a> {
+    report: &'a Reconciliation,
+    change: Change,
+    writes: Writes<'a>,
+    finding: Option<Finding>,
+}
 
 /// Builds the diagram.
 pub fn draw(inside: &Inside<'_>) -> Picture {
-    let steps = Query::all(Topic::Controllers);
-    let decision = inside.decision([steps.clone().notable(), steps.clone()]);
-    Picture { decision, ..Picture::new(says(""), steps) }
+    let names = list::names(inside.cluster);
+    let focus = inside.focus(CONTROLLER).map(|key| key.name.as_str());
+    let named = names.iter().copied().find(|name| Some(*name) == focus);
+    let directory_from = focus.and_then(|name| name.strip_prefix(DIRECTORY)?.parse().ok());
+
+    let selection = select(inside, named);
+    let latest = inside.decision(queries(&selection));
+    let last_report = latest.as_deref().and_then(reconciliation_of);
+    let controller = last_report.map_or(selection.controller, |report| report.controller);
+
+    // A stopped process has no loop to show, unless the user has asked for one of its decisions.
+    let is_running = inside.cx.world.infra.runs(Kind::ControllerManager);
+    let is_stopped = !is_running && inside.pinned.is_none();
+    let reconcile =
+        last_report.filter(|_| !is_stopped).map(|report| Reconcile::new(inside, report));
+
+    let subject = match &reconcile {
+        Some(reconcile) => objects::subject_of(inside, reconcile),
+        None => objects::idle_subject(inside, &selection, last_report),
+    };
+    let answer = match &reconcile {
+        _ if is_stopped => stopped_summary(inside, subject.as_ref()),
+        _ if is_cut_off(inside) => marked(StatusIcon::Off, t!("controllers-no-api-server")),
+        Some(reconcile) => reconcile.summary(),
+        None => idle_summary(inside, &selection),
+    };
+
+    let mut items = vec![Item {
+        state: running(is_running),
+        model: model(Part::Component { directory_from }),
+        ..plain(&component_key(COMPONENT, ""), Kind::ControllerManager, COMPONENT)
+    }];
+    items.extend(list::items(inside, &names, controller, directory_from.is_some()));
+    if directory_from.is_none() {
+        let starter = handles::starter(inside, controller).filter(|_| subject.is_none());
+        items.extend(stages(reconcile.as_ref()));
+        if !is_stopped {
+            let handles = starter.filter(|_| reconcile.is_none()).into_iter().collect();
+            items.push(Item { handles, ..comparison::item(reconcile.as_ref()) });
+        }
+        items.extend(objects::items(inside, subject.as_ref(), reconcile.as_ref()));
+    }
+
+    let decision: Option<Arc<Decision>> = latest.clone().filter(|_| !is_stopped);
+    Picture { items, decision, ..Picture::new(answer, steps(inside, named)) }
+}
+
+/// Returns the report of a controller's decision.
+pub(super) fn reconciliation_of(decision: &Decision) -> Option<&Reconciliation> {
+    match &decision.report {
+        Report::Reconciliation(reconciliation) => Some(reconciliation),
+        _ => None,
+    }
+}
+
+/// Returns whether a namespace holds the cluster's own components.
+pub(super) fn is_system(namespace: &str) -> bool {
+    namespace.starts_with("kube-") || namespace == "ingress-nginx"
+}
+
+/// Returns whether the latest state is drawn, and the API server is stopped in it.
+pub(super) fn is_cut_off(inside: &Inside<'_>) -> bool {
+    inside.pinned.is_none() && !inside.cx.world.infra.runs(Kind::ApiServer)
+}
+
+/// Returns the item of the API server, which holds the objects.
+pub(super) fn api_server_item(inside: &Inside<'_>) -> Item {
+    Item {
+        state: running(inside.cx.world.infra.runs(Kind::ApiServer)),
+        ..plain(&component_key("kube-apiserver", ""), Kind::ApiServer, "kube-apiserver")
+    }
+}
+
+/// Returns the controller in focus or that of the workload in focus. Without either, it's the first
+/// of a fixed order that has acted, so that the diagram doesn't jump between controllers.
+fn select(inside: &Inside<'_>, named: Option<&'static str>) -> Selection {
+    if let Some(controller) = named {
+        return Selection { controller, workload: None };
+    }
+
+    let workload = inside.cx.wanted.and_then(|wanted| match wanted.kind {
+        "Pod" => inside.cx.world.controller(wanted),
+        _ => Some(wanted.clone()),
+    });
+    if let Some(controller) = workload.as_ref().and_then(|it| list::controller_of(it.kind)) {
+        return Selection { controller, workload };
+    }
+
+    let has_acted = |controller: &&'static str| {
+        inside.cluster.last_decided(&of_controller(controller).notable()).is_some()
+    };
+    let workloads = ["ReplicaSet", "StatefulSet", "DaemonSet", "Job", "Deployment"];
+    let controller = workloads.into_iter().filter_map(list::controller_of).find(has_acted);
+    Selection { controller: controller.unwrap_or(REPLICA_SET), workload: None }
+}
+
+fn of_controller(controller: &'static str) -> Query {
+    Query::all(Topic::Controllers).of_controller(controller)
+}
+
+/// Returns the queries for the decision to draw, the most instructive first.
+fn queries(selection: &Selection) -> Vec<Query> {
+    let all = of_controller(selection.controller);
+    let Some(Subject { key, .. }) = &selection.workload else {
+        // What these do for the system's Pods would stand in the way of the user's first workload.
+        let is_workload = list::kind_of(selection.controller).is_some();
+        return if is_workload { vec![all.notable()] } else { vec![all.clone().notable(), all] };
+    };
+
+    // Every decision in a system namespace counts as routine.
+    let all = if is_system(&key.namespace) { all } else { all.notable() };
+    let key: Key = key.clone();
+    vec![all.filter(format!("acts on {key}"), move |decision| {
+        reconciliation_of(decision).is_some_and(|it| it.key == key && !it.is_routine())
+    })]
+}
+
+/// Returns what Previous and Next go through: one controller's decisions if the user has chosen it,
+/// and otherwise the chain from one controller to the next.
+fn steps(inside: &Inside<'_>, named: Option<&'static str>) -> Query {
+    let Some(controller) = named else { return Query::all(Topic::Controllers).notable() };
+    let notable = of_controller(controller).notable();
+    if inside.cluster.last_decided(&notable).is_some() { notable } else { of_controller(controller) }
+}
+
+impl<'a> Reconcile<'a> {
+    fn new(inside: &Inside<'_>, report: &'a Reconciliation) -> Reconcile<'a> {
+        let writes = Writes::of(inside.cluster, report);
+        let finding = Finding::choose(&report.comparisons, &writes, inside.cx.now);
+        Reconcile { report, change: Change::of(inside.cluster, report.trigger), writes, finding }
+    }
+
+    fn summary(&self) -> Answer {
+        let Some(main) = self.writes.main() else { return says(t!("controllers-no-writes")) };
+        let (done, objects) = (main.participle(), main.objects(main.succeeded));
+
+        if let Some(reason) = &main.error {
+            let text = match main.succeeded {
+                0 => {
+                    let objects = main.objects(main.failed);
+                    t!("controllers-failed", verb = main.infinitive(), objects, reason)
+                }
+                _ => t!("controllers-partly-failed", done, objects, failed = main.failed, reason),
+            };
+            return marked(StatusIcon::Failed, text);
+        }
+
+        says(match &self.finding {
+            None => t!("controllers-acted-unreported", done, objects),
+            Some(_) if !main.is_of_workload() => t!("controllers-acted", done, objects),
+            Some(Finding { clause, is_cause: true, .. }) => {
+                t!("controllers-acted-because", finding = clause, done, objects)
+            }
+            Some(Finding { clause, .. }) => {
+                t!("controllers-acted-besides", finding = clause, done, objects)
+            }
+        })
+    }
+
+    /// Returns what happened at a stage, and the details.
+    fn at_stage(&self, stage: Stage) -> (State, Vec<Fact>) {
+        let Reconciliation { key, queued, retries, comparisons, .. } = self.report;
+        let plain = |word: &str| state(StatusIcon::Plain, word);
+
+        match stage {
+            Stage::Watch => {
+                let state = State { note: self.change.event.into(), ..plain(&self.change.brief) };
+                (state, self.change.facts())
+            }
+            Stage::Queue => {
+                let mut facts = vec![
+                    fact(t!("controllers-fact-key"), key.to_string()),
+                    fact(t!("controllers-fact-queued"), queued.to_string()),
+                ];
+                let retry = fact(t!("controllers-fact-retry"), t!("controllers-with-backoff"));
+                facts.extend(retries.then_some(retry));
+                (plain(&key.name), facts)
+            }
+            Stage::Compare => {
+                let verdict = self.finding.as_ref().map(|finding| finding.verdict.as_str());
+                let facts = comparisons.iter().map(comparison::fact_of).collect();
+                (plain(verdict.unwrap_or(t!("controllers-not-reported"))), facts)
+            }
+            Stage::Act => (self.writes.state(), self.writes.facts()),
+        }
+    }
+}
+
+fn stages(reconcile: Option<&Reconcile<'_>>) -> [Item; 4] {
+    let stages = [
+        (Stage::Watch, "watch", t!("controllers-stage-watch")),
+        (Stage::Queue, "queue", t!("controllers-stage-queue")),
+        (Stage::Compare, "compare", t!("controllers-stage-compare")),
+        (Stage::Act, "act", t!("controllers-stage-act")),
+    ];
+    stages.map(|(stage, id, name)| {
+        let item = part_item(id, name, Part::Stage(stage));
+        let Some(reconcile) = reconcile else { return item };
+        let (state, facts) = reconcile.at_stage(stage);
+        Item { state, facts, ..item }
+    })
+}
+
+fn idle_summary(inside: &Inside<'_>, selection: &Selection) -> Answer {
+    let has_decided = |query: &Query| inside.cluster.last_decided(query).is_some();
+    says(match queries(selection).iter().any(has_decided) {
+        true => t!("controllers-out-of-reach"),
+        false => t!("controllers-none-yet"),
+    })
+}
+
+fn stopped_summary(inside: &Inside<'_>, subject: Option<&Subject>) -> Answer {
+    let text = match subject.and_then(|subject| objects::unmet_replicas(inside, subject)) {
+        Some(objects::Replicas { desired, current }) => {
+            t!("controllers-stopped-waiting", desired, current)
+        }
+        None => t!("controllers-stopped").into(),
+    };
+    marked(StatusIcon::Off, text)
+}
+
+fn model(part: Part) -> Model {
+    Model::Controllers(Box::new(part))
+}
+
+/// Creates the item of something inside the component.
+fn part_item(id: &str, name: &str, part: Part) -> Item {
+    let component = component_key(COMPONENT, "");
+    let item = plain(&format!("{component}#{id}"), Kind::Object, name);
+    Item { parent: Some(component), model: model(part), ..item }
 }

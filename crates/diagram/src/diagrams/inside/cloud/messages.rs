@@ -1,0 +1,132 @@
+//! The wires between the API server, the controllers and the provider.
+
+use std::rc::Rc;
+
+use protocol::model::inside::cloud::{Part, Progress, Role};
+use protocol::{Item, StatusIcon};
+
+use super::{Plan, parts};
+use crate::area::{Area, Point};
+use crate::board::Board;
+use crate::scene::Scene;
+use crate::shapes::Look;
+
+const LABEL_H: f64 = 18.0;
+
+/// The place of one message.
+struct Lane {
+    from: Point,
+    to: Point,
+    label: Area,
+}
+
+/// Draws the service controller's four messages, and the wires of the other controllers.
+pub fn draw(scene: &mut Scene, board: &Board, plan: &Plan, provider: &Item) {
+    let is_cut = provider.state.mark == StatusIcon::Off;
+    for (item, part) in parts(board) {
+        match *part {
+            Part::Message(number, Progress::Idle) => {
+                draw_message(scene, item, number, plan.lane(number), Look::Normal);
+            }
+            Part::Message(number, progress) => {
+                scene.at_step(2 * usize::from(number.saturating_sub(1)), |scene| {
+                    draw_message(scene, item, number, plan.lane(number), look_of(progress));
+                });
+            }
+            Part::Controller(ref controller) if !plan.is_stacked => {
+                draw_side_wires(scene, plan, controller.role, controller.progress, is_cut);
+            }
+            _ => {}
+        }
+    }
+
+    if is_cut {
+        let Lane { from, to, .. } = plan.lane(2);
+        scene.painter().failure(((from.0 + to.0) / 2.0 - 3.0 * f64::from(from.1 == to.1), (from.1 + to.1) / 2.0));
+    }
+}
+
+fn look_of(progress: Progress) -> Look {
+    match progress {
+        Progress::Idle => Look::Normal,
+        Progress::Done => Look::Active,
+        Progress::Failed => Look::Failed,
+    }
+}
+
+impl Plan {
+    /// Returns the place of a message. The first two lead to the provider, and the others back.
+    fn lane(&self, number: u8) -> Lane {
+        let is_outward = number <= 2;
+        let (near, far, start, end) = match number {
+            1 | 4 => (self.api_server, self.component, self.objects.service, self.component),
+            _ => (self.component, self.provider, self.component, self.balancer),
+        };
+
+        let (from, to, label) = if self.is_stacked {
+            let column = self.controllers.service;
+            let x = column.x + if is_outward { 14.0 } else { column.w * 0.6 };
+            let gap = Area { x: x + 13.0, y: near.bottom(), w: 80.0, h: far.y - near.bottom() };
+            ((x, near.bottom()), (x, far.y), gap.centered(gap.w, LABEL_H))
+        } else {
+            let y = self.balancer.center_y() + if is_outward { -13.0 } else { 17.0 };
+            let label_y = if is_outward { y - 10.0 - LABEL_H } else { y + 10.0 };
+            let label = Area { x: near.right(), y: label_y, w: far.x - near.right(), h: LABEL_H };
+            ((start.right() + 3.0, y), (end.x - 2.0, y), label)
+        };
+        if is_outward { Lane { from, to, label } } else { Lane { from: to, to: from, label } }
+    }
+}
+
+fn draw_message(scene: &mut Scene, item: &Rc<Item>, number: u8, lane: Lane, look: Look) {
+    let Lane { from, to, label } = lane;
+    match look {
+        Look::Active => scene.painter().bold_arrow(from, to, look),
+        _ => scene.painter().arrow(&[from, to], look),
+    }
+
+    let is_vertical = from.0 == to.0;
+    let numbered = format!("{number}. {}", item.label);
+    let class = format!("t12 b {} {}", look.text_class(), if is_vertical { "" } else { "m" });
+    let mut is_numbered = true;
+    scene.object(item, label, 4.0, &mut |painter, area| {
+        let at = (if is_vertical { area.x } else { area.center_x() }, area.center_y());
+        is_numbered = painter.label_if_fits(at, area.w - 4.0, &numbered, &class);
+        if !is_numbered {
+            painter.label_if_fits(at, area.w, &item.label, &class);
+        }
+    });
+
+    // In a narrow gap, the number is on a line of its own.
+    if !is_numbered {
+        let y = label.center_y() + if number <= 2 { -15.0 } else { 15.0 };
+        scene.painter().label((label.center_x(), y), label.w, &format!("{number}."), &class);
+    }
+}
+
+/// Draws the wires of the node controller, which copies from the provider, or of the route controller,
+/// which copies to it.
+fn draw_side_wires(scene: &mut Scene, plan: &Plan, role: Role, progress: Progress, is_cut: bool) {
+    let row = plan.objects.of(role);
+    let y = row.center_y();
+    let inner = [(row.right() + 1.0, y), (plan.component.x - 1.0, y)];
+    let outer = [(plan.component.right() + 1.0, y), (plan.route_table.x - 1.0, y)];
+
+    let outer_look = if is_cut { Look::Failed } else { look_of(progress) };
+    let mut wires = [(inner, look_of(progress)), (outer, outer_look)];
+    match role {
+        Role::Service => return,
+        Role::Node => {
+            wires.reverse();
+            wires.iter_mut().for_each(|(points, _)| points.reverse());
+        }
+        Role::Route => {}
+    }
+
+    for ((points, look), step) in wires.into_iter().zip([0, 2]) {
+        match progress {
+            Progress::Idle => scene.painter().arrow(&points, look),
+            _ => scene.painter().at_step(step, |painter| painter.arrow(&points, look)),
+        }
+    }
+}

@@ -1,0 +1,242 @@
+//! The provider: its load balancer, the VMs behind it, and its route table.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::cloud::{Balancer, Part, Progress, Targets};
+use protocol::{HandleKind, Item, StatusIcon};
+
+use super::{Plan, TITLE_H, parts, step};
+use crate::area::Area;
+use crate::board::Board;
+use crate::diagrams::inside::managers::{font_for, ranked};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, PANEL_RADIUS, small_button_width};
+use crate::text::width_of;
+
+const REGION_RADIUS: f64 = 20.0;
+/// The least width of a VM. If there are too many for that, they are counted by zone.
+const MACHINE_W_MIN: f64 = 42.0;
+const PORT_H: f64 = 18.0;
+
+/// Draws the provider and what it runs.
+pub fn draw(scene: &mut Scene, board: &Board, provider: &Rc<Item>, plan: &Plan) {
+    scene.object(provider, plan.provider, REGION_RADIUS, &mut |painter, area| {
+        painter.rounded(area, REGION_RADIUS, "provider-region");
+        let inset = (plan.balancer.x - plan.provider.x).max(11.0);
+        draw_title(painter, Area { y: 5.0, h: TITLE_H - 2.0, ..area.inset(inset) }, provider);
+    });
+
+    let is_asked = parts(board).any(|(_, part)| *part == Part::Message(2, Progress::Done));
+    let mut balancer = None;
+    let mut has_routes = false;
+    for (item, part) in parts(board) {
+        match part {
+            Part::Balancer(model) => {
+                balancer = model.as_ref();
+                let draw = |scene: &mut Scene| {
+                    scene.object(item, plan.balancer, 13.0, &mut |painter, area| match balancer {
+                        Some(balancer) => draw_balancer(painter, area, item, balancer),
+                        None => draw_no_balancer(painter, area, item),
+                    });
+                };
+                if is_asked { scene.at_step(step::BALANCER, draw) } else { draw(scene) }
+            }
+            Part::RouteTable => {
+                has_routes = true;
+                scene.object(item, plan.route_table, 8.0, &mut |painter, area| {
+                    draw_route_table(painter, area, item);
+                });
+            }
+            _ => {}
+        }
+    }
+    draw_targets(scene, board, plan, balancer, has_routes);
+}
+
+fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
+    let name_w = width_of(&provider.label, "t14 b");
+    if let Some(handle) = provider.handles.first() {
+        let is_cut = handle.kind == HandleKind::Plug;
+        let short = if is_cut { t!("provider-reconnect") } else { t!("provider-cut") };
+        let fits = |label: &&str| small_button_width(label, row.h) + name_w + 34.0 <= row.w;
+        let label = [handle.label.as_str(), short].into_iter().find(fits);
+
+        let (button, rest) = row.split_right(label.map_or(row.h, |it| small_button_width(it, row.h)), 4.0);
+        painter.small_button(button, label.unwrap_or(short), Some(handle));
+        row = rest;
+    }
+
+    let (icon, text) = row.split_left(23.0, 6.0);
+    let y = row.center_y();
+    painter.icon((icon.center_x(), y), icon.w, "k-cloud");
+    painter.label((text.x, y), text.w, &provider.label, "t14 b");
+
+    let (_, rest) = text.split_left(name_w, 6.0);
+    match provider.state.mark {
+        StatusIcon::Off => painter.label_if_fits((rest.x, y), rest.w, &provider.state.word, "t12 b text-failed"),
+        _ => painter.label_if_fits((rest.x, y), rest.w, t!("provider-role"), "t13 q"),
+    };
+}
+
+fn draw_balancer(painter: &mut Painter, area: Area, item: &Item, balancer: &Balancer) {
+    let look = match item.state.mark {
+        StatusIcon::Ready => Look::Ready,
+        StatusIcon::NotReady => Look::Warning,
+        _ => Look::Active,
+    };
+    painter.raised(area, 13.0, look);
+
+    let mut text = area.padded(10.0, 5.0).centered(area.w, 72.0);
+    if area.w >= 260.0 {
+        let (icon, rest) = text.split_left(text.h.min(48.0), 12.0);
+        painter.icon((icon.center_x() + 2.0, icon.center_y()), icon.w, "k-load-balancer");
+        text = rest;
+    }
+
+    let rows = text.rows(&[2.4, 1.0, 1.8], 0.0);
+    let (title, y) = (rows[0], rows[0].center_y());
+    let fonts = ["t20 b", "t18 b", "t15 b", "t13 b", "t12 b"];
+    let font = font_for(&item.label, title.w * 0.68, &fonts[if title.h < 26.0 { 2 } else { 0 }..]);
+    painter.name((title.x, y), title.w, &item.label, font);
+    if let Some((port, _)) = balancer.ports {
+        let free_w = title.w - width_of(&item.label, font) - 6.0;
+        painter.label_if_fits((title.right(), y), free_w, &t!("provider-port", port), "t12 q e");
+    }
+
+    painter.progress(rows[1].centered(rows[1].w, 8.0), balancer.in_use, balancer.targets);
+    let class = format!("t12 b {}", look.text_class());
+    painter.label((rows[2].x, rows[2].center_y() + 1.0), rows[2].w, &item.state.word, &class);
+}
+
+fn draw_no_balancer(painter: &mut Painter, area: Area, item: &Item) {
+    let error = &item.state.note;
+    let (class, text, font) = match error.is_empty() {
+        true => ("shape-panel is-absent", &item.state.word, "t14 q"),
+        false => ("shape-panel is-absent is-rejected", error, "t12 text-failed"),
+    };
+    painter.rounded(area, 13.0, class);
+    painter.paragraph(area.padded(8.0, 3.0), text, font);
+}
+
+fn draw_route_table(painter: &mut Painter, area: Area, item: &Item) {
+    painter.raised(area, 8.0, Look::Normal);
+    let both = format!("{}: {}", item.label, item.state.word);
+    let center = (area.center_x(), area.center_y());
+    painter.first_label(center, area.w - 12.0, &[&both, &item.label], "t12 q m");
+}
+
+/// Draws the VMs or their zones in a row, each with the wire from the load balancer.
+fn draw_targets(
+    scene: &mut Scene,
+    board: &Board,
+    plan: &Plan,
+    balancer: Option<&Balancer>,
+    has_routes: bool,
+) {
+    let gap = if plan.machines.w >= 260.0 { 7.0 } else { 3.0 };
+    let (targets, are_zones) = targets_for(board, plan.machines.w + gap, gap);
+    let (wires, row) = plan.machines.split_top((plan.machines.h * 0.26).min(40.0), 0.0);
+    let count = targets.len() as f64;
+    let row = Area { h: row.h.min(96.0), ..row.centered(count * 150.0, row.h) };
+    let node_port = balancer.and_then(|balancer| balancer.ports).map(|(_, node_port)| node_port);
+
+    let cells = row.columns(&vec![1.0; targets.len()], gap);
+    for ((item, counts), cell) in targets.into_iter().zip(cells) {
+        let look = match (counts, balancer) {
+            (Targets { targets: 0, .. }, _) | (_, None) => None,
+            (_, Some(Balancer { is_active: false, .. })) => Some(Look::Active),
+            (Targets { in_use: 1.., .. }, _) => Some(Look::Ready),
+            (Targets { off: 1.., .. }, _) => Some(Look::Failed),
+            _ => Some(Look::Warning),
+        };
+
+        let x = cell.center_x();
+        if let Some(look) = look {
+            let dashes = if look == Look::Ready { "" } else { "is-absent" };
+            let points = [(x, wires.y + 2.0), (x, cell.y - 1.0)];
+            scene.painter().pointed(&points, 9.0, &format!("{} {dashes}", look.class()));
+        }
+        if has_routes {
+            let points = [(x, plan.route_table.y - 1.0), (x, cell.bottom() + 1.0)];
+            scene.painter().pointed(&points, 7.0, "");
+        }
+
+        scene.object(item, cell, PANEL_RADIUS, &mut |painter, area| {
+            let body = area.below(PORT_H / 2.0);
+            let is_off = counts.off == counts.machines;
+            painter.rounded(body, PANEL_RADIUS, if is_off { "machine off" } else { "shape-region" });
+            if let (Some(look), Some(port)) = (look, node_port) {
+                draw_port(painter, area, port, look);
+            }
+
+            let content = body.below(PORT_H).padded(1.0, 2.0);
+            match are_zones {
+                true => draw_zone(painter, content, item, counts),
+                false => draw_machine(painter, content, item, !is_off),
+            }
+        });
+    }
+}
+
+/// Returns the VMs if they fit in a width, or else their zones, and whether they are zones.
+fn targets_for(board: &Board, width: f64, gap: f64) -> (Vec<(&Rc<Item>, Targets)>, bool) {
+    let (mut machines, mut zones) = (Vec::new(), Vec::new());
+    for (item, part) in parts(board) {
+        match *part {
+            Part::Machine(counts) => machines.push((item, counts)),
+            Part::Zone(counts) => zones.push((item, counts)),
+            _ => {}
+        }
+    }
+
+    let fit = !machines.is_empty() && machines.len() as f64 * (MACHINE_W_MIN + gap) <= width;
+    if fit { (ranked(machines), false) } else { (zones, true) }
+}
+
+fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
+    let long = t!("provider-port", port);
+    let text = if width_of(&long, "t12 b") + 20.0 <= area.w { long } else { port.to_string() };
+    let tag = Area { h: PORT_H, ..area }.centered(width_of(&text, "t12 b") + 12.0, PORT_H);
+
+    painter.rounded(tag, 6.0, &format!("shape-panel {}", look.class()));
+    let class = format!("t12 b m {}", look.text_class());
+    painter.label_if_fits((tag.center_x(), tag.center_y()), tag.w, &text, &class);
+}
+
+fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
+    const SWITCH_W: f64 = 38.0;
+    const SWITCH_H: f64 = 22.0;
+    let (switch, name) = match area.h >= 38.0 {
+        true => area.centered(area.w, 50.0).split_bottom(SWITCH_H + 2.0, 0.0),
+        false => area.inset(5.0).split_right(SWITCH_W, 2.0),
+    };
+
+    let font = font_for(&item.label, name.w - 6.0, &["t15 b", "t13 b", "t12 b"]);
+    painter.name((name.center_x(), name.center_y()), name.w, &item.label, &format!("{font} m"));
+    painter.small_switch(switch.centered(SWITCH_W, SWITCH_H), is_on, item.handle(HandleKind::Power));
+}
+
+fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
+    // The zones of a region differ only in their last part.
+    let suffix = item.label.rsplit('-').next().unwrap_or_default();
+    let ratio = format!("{}/{}", counts.in_use, counts.targets);
+    let off = t!("provider-off", count = counts.off);
+
+    let is_complete = counts.in_use == counts.targets;
+    let color = if is_complete { "text-ready" } else { "text-warning" };
+    let mut lines = vec![([item.label.as_str(), suffix], "t12 b m".to_owned())];
+    lines.push(match counts.targets {
+        0 => ([item.state.word.as_str(), ""], "t12 q m".into()),
+        _ => ([&ratio, ""], format!("{} m {color}", font_for(&ratio, area.w - 4.0, &["t15 b", "t12 b"]))),
+    });
+    if counts.off > 0 && area.h >= 42.0 {
+        lines.push(([&off, ""], "t12 m text-failed".into()));
+    }
+
+    let rows = area.centered(area.w, 19.0 * lines.len() as f64).rows(&vec![1.0; lines.len()], 0.0);
+    for ((texts, class), row) in lines.iter().zip(rows) {
+        painter.first_label((row.center_x(), row.center_y()), row.w, texts, class);
+    }
+}

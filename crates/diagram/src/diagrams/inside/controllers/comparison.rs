@@ -1,0 +1,176 @@
+//! The desired value above the current one, in the middle of the loop.
+
+use i18n::t;
+use protocol::Item;
+use protocol::model::inside::controllers::{Comparison, Part};
+
+use super::{Mode, parts, reveal, step};
+use crate::area::Area;
+use crate::board::Board;
+use crate::diagrams::inside::managers::font_for;
+use crate::painter::{Painter, n};
+use crate::scene::Scene;
+use crate::shapes::Steel;
+use crate::text::width_of;
+
+/// Up to this number, each object is a pill. Larger numbers are bars.
+const PILLS_MAX: u32 = 8;
+const RADIUS: f64 = 15.0;
+
+/// The name and the value of one of the two rows.
+struct Row<'a> {
+    name: &'a str,
+    value: String,
+}
+
+/// Draws the comparison as a bubble that points at the Compare stage.
+pub fn draw(scene: &mut Scene, board: &Board, area: Area, compare: Area, mode: Mode) {
+    let found = parts(board).find_map(|(item, part)| match part {
+        Part::Comparison(comparison) => Some((item, comparison)),
+        _ => None,
+    });
+    let Some((item, comparison)) = found else { return };
+
+    reveal(scene, mode, step::COMPARE, |scene| {
+        let (x, top, low) = (compare.center_x(), n(area.bottom() - 0.5), n(compare.y + 0.5));
+        let tail = format!("M{} {top}H{}L{} {low}H{}z", n(x - 19.0), n(x + 19.0), n(x + 10.0), n(x - 10.0));
+        scene.painter().path(tail, "steel-part");
+
+        scene.object(item, area, RADIUS, &mut |painter, area| {
+            painter.rounded(area, RADIUS, "steel-part");
+            draw_values(painter, area.padded((area.w * 0.04).min(16.0), 6.0), item, comparison);
+        });
+    });
+}
+
+fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comparison) {
+    let row = |name, value: String| Row { name, value };
+    match *comparison {
+        Comparison::Count { desired, current, change } => {
+            let rows = [
+                row(t!("loop-desired"), desired.to_string()),
+                row(t!("loop-current"), current.to_string()),
+            ];
+            let tracks = draw_rows(painter, area, &item.state.word, rows);
+            match desired.max(current) {
+                ..=PILLS_MAX => draw_pills(painter, tracks, desired, current, change),
+                _ => draw_bars(painter, tracks, desired, current, change),
+            }
+        }
+        Comparison::Heartbeat { grace_s, age_s } => {
+            let rows =
+                [row(t!("loop-limit"), format!("{grace_s}s")), row(t!("loop-age"), format!("{age_s}s"))];
+            let [limit, age] = draw_rows(painter, area, &item.state.word, rows);
+            let fill = if age_s >= grace_s { "steel-fill steel-failed" } else { "count-found" };
+            let longest = grace_s.max(age_s);
+            draw_bar(painter, limit, 0, grace_s, longest, "count-wanted");
+            draw_bar(painter, age, 0, age_s, longest, &format!("{fill} grows"));
+        }
+        Comparison::Schedule { ref due, ref last_started } => {
+            let rows = [row(t!("loop-due"), due.clone()), row(t!("loop-last-started"), last_started.clone())];
+            let [track, _] = draw_rows(painter, area, &item.state.word, rows);
+            if track.w >= track.h {
+                let (x, size) = (track.right() - track.h, (track.h, track.h));
+                painter.glyph_as("h-clock", x, track.y, size, "line-icon on-steel");
+            }
+        }
+        Comparison::None => {
+            let handle = item.handles.first();
+            let button_h = if handle.is_some() { 32.0 } else { 0.0 };
+            let (button, text) = area.centered(area.w, 44.0 + button_h).split_bottom(button_h, 0.0);
+            painter.paragraph(text, &item.state.word, "t14 text-on-steel");
+            painter.centered_button(button, handle.map_or("", |handle| &handle.label), handle);
+        }
+    }
+}
+
+/// Draws the unit, and the name and value of each row. Returns the space that is left in the rows.
+fn draw_rows(painter: &mut Painter, area: Area, unit: &str, rows: [Row<'_>; 2]) -> [Area; 2] {
+    let (caption, area) = area.split_top(15.0, 0.0);
+    let unit_class = format!("t12 e {}", Steel::Idle.text_class());
+    painter.label((caption.right(), caption.center_y() + 1.0), caption.w, unit, &unit_class);
+
+    let places = area.rows(&[1.0, 1.0], 0.0);
+    let widest = |class: &str, text: for<'r> fn(&'r Row<'_>) -> &'r str| {
+        rows.iter().map(|row| width_of(text(row), class)).fold(0.0, f64::max)
+    };
+    let name_font = if area.w >= 340.0 { "t15 b" } else { "t13 b" };
+    let name_w = widest(name_font, |row| row.name) + area.w * 0.04;
+    let fonts: &[&str] =
+        if places[0].h >= 42.0 { &["t40 b", "t28 b", "t20 b"] } else { &["t28 b", "t20 b"] };
+    let longest = rows.iter().map(|row| &row.value).max_by_key(|value| value.len());
+    let value_font = font_for(longest.map_or("", |value| value), area.w * 0.36, fonts);
+    let value_w = widest(value_font, |row| &row.value);
+
+    [0, 1].map(|index| {
+        let y = places[index].center_y();
+        let (name, rest) = places[index].split_left(name_w, 0.0);
+        let (value, track) = rest.split_left(value_w, area.w * 0.05);
+        painter.label((name.x, y), name.w, rows[index].name, &format!("{name_font} text-on-steel"));
+        let class = format!("{value_font} m text-on-steel");
+        painter.label((value.center_x(), y), value.w, &rows[index].value, &class);
+        track.centered(track.w, (track.h - 10.0).min(32.0))
+    })
+}
+
+fn draw_pills(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u32, change: i32) {
+    let slots = desired.max(current).max(4) as usize;
+    let gap = if tracks[0].w / slots as f64 >= 36.0 { 7.0 } else { 3.0 };
+    let [wanted, found] = tracks.map(|track| {
+        let columns = track.columns(&vec![1.0; slots], gap).into_iter();
+        columns.map(|pill| pill.centered(pill.w, pill.w)).collect::<Vec<_>>()
+    });
+    for pill in &wanted[..desired as usize] {
+        painter.rounded(*pill, pill.h / 2.0, "count-wanted");
+    }
+
+    let after = current.saturating_add_signed(change);
+    for (pill, index) in found.into_iter().zip(0..current.max(after)) {
+        let (fill, sign, color) = match (index >= current, index >= after) {
+            (true, _) => ("count-added", "+1", Steel::Active.text_class()),
+            (_, true) => ("steel-fill steel-failed", "−1", "text-on-lamp"),
+            _ => {
+                painter.rounded(pill, pill.h / 2.0, "count-found");
+                painter.circle(pill.x + pill.h / 2.0, pill.center_y(), pill.h * 0.19, "count-dot");
+                continue;
+            }
+        };
+        painter.at_step(step::ACT, |painter| {
+            painter.rounded(pill, pill.h / 2.0, fill);
+            let class = format!("{} b m {color}", if pill.w >= 44.0 { "t18" } else { "t13" });
+            let at = (pill.center_x(), pill.center_y());
+            painter.first_label(at, pill.w - 6.0, &[sign, sign.trim_end_matches('1')], &class);
+        });
+    }
+}
+
+fn draw_bars(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u32, change: i32) {
+    let [wanted, found] = tracks;
+    let longest = desired.max(current);
+    let after = current.saturating_add_signed(change);
+    draw_bar(painter, wanted, 0, desired, longest, "count-wanted");
+    draw_bar(painter, found, 0, current.min(after), longest, "count-found");
+
+    let (fill, sign, color) = match change {
+        0 => return,
+        1.. => ("count-added", '+', Steel::Active.text_class()),
+        _ => ("steel-fill steel-failed", '−', "text-on-lamp"),
+    };
+    painter.at_step(step::ACT, |painter| {
+        let bar = draw_bar(painter, found, current.min(after), current.max(after), longest, fill);
+        let (text, class) = (format!("{sign}{}", change.abs()), format!("t14 b m {color}"));
+        painter.label_if_fits((bar.center_x(), bar.center_y()), bar.w - 4.0, &text, &class);
+    });
+}
+
+/// Draws the part of a track between two values, and returns it.
+fn draw_bar(painter: &mut Painter, track: Area, from: u32, to: u32, longest: u32, class: &str) -> Area {
+    const WIDTH_MIN: f64 = 4.0;
+    let unit = track.w / f64::from(longest.max(1));
+    let w = (unit * f64::from(to - from)).max(WIDTH_MIN);
+    let bar = Area { x: (track.x + unit * f64::from(from)).min(track.right() - w), w, ..track };
+    if to > from {
+        painter.rounded(bar, 6.0_f64.min(w / 2.0), class);
+    }
+    bar
+}

@@ -1,0 +1,206 @@
+//! The objects in the API server: the chain of owners, and below it what the controller wrote.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::inside::controllers::{Object, Part, Role, Verb};
+use protocol::{HandleKind, Item, Kind, StatusIcon};
+
+use super::{parts, step};
+use crate::area::{Area, count_fitting};
+use crate::board::Board;
+use crate::diagrams::area::of_kind;
+use crate::diagrams::inside::managers::ranked;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, PANEL_RADIUS, PillStyle};
+use crate::text::width_of;
+
+const GAP: f64 = 5.0;
+const NAME_H: f64 = 22.0;
+const NOTE_H: f64 = 16.0;
+const SLIDER_H: f64 = 24.0;
+const CAPTION_H: f64 = 14.0;
+
+type Drawn<'a> = (&'a Rc<Item>, &'a Object);
+
+/// Where the loop's wires meet the objects.
+#[derive(Default)]
+pub struct Ends {
+    /// The card of the reconciled object.
+    pub subject: Option<Area>,
+    /// Whether a watch event triggered the reconcile, rather than a timer.
+    pub has_event: bool,
+    /// The object that was written, or the one of several that is nearest to Act.
+    pub written: Option<Area>,
+}
+
+/// Draws the objects in a column, or on a phone in two.
+pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> Ends {
+    let with_role = |role: Role| -> Vec<Drawn<'_>> {
+        let objects = parts(board).filter_map(|(item, part)| match part {
+            Part::Object(object) if object.role == role => Some((item, object)),
+            _ => None,
+        });
+        ranked(objects.collect())
+    };
+    let chain = [with_role(Role::Owner), with_role(Role::Subject)].concat();
+    let dependents = with_role(Role::Dependent);
+    if chain.is_empty() && dependents.is_empty() {
+        scene.painter().paragraph(area, t!("loop-no-objects"), "t13 q");
+    }
+
+    let is_split = is_narrow && !chain.is_empty() && !dependents.is_empty();
+    let (column, beside) = if is_split { area.split_right(area.w * 0.56, 8.0) } else { (area, area) };
+    let (mut ends, below) = draw_chain(scene, board, &chain, column);
+    if dependents.is_empty() {
+        return ends;
+    }
+
+    let grid = match ends.subject {
+        _ if is_split => beside,
+        Some(subject) => draw_bracket(scene.painter(), subject, below, &dependents),
+        None => below,
+    };
+    ends.written = draw_dependents(scene, board, &dependents, grid).or(ends.written);
+    ends
+}
+
+/// Draws the owner above the subject. Returns the wires' ends, and the area below the cards.
+fn draw_chain(scene: &mut Scene, board: &Board, chain: &[Drawn<'_>], area: Area) -> (Ends, Area) {
+    let is_decided = super::mode_of(board) == super::Mode::Decided;
+    let (padding, spacing) = if area.h >= 245.0 { (5.0, 17.0) } else { (3.0, 13.0) };
+
+    let mut ends = Ends::default();
+    let mut rest = area;
+    for &(item, object) in chain {
+        let is_subject = object.role == Role::Subject;
+        let notes = if is_subject { &object.notes[..] } else { &[] };
+        let note_h = if notes.is_empty() { 0.0 } else { NOTE_H };
+        let slider_h = if object.replicas.is_some() { SLIDER_H } else { 0.0 };
+        let (card, below) = rest.split_top(NAME_H + note_h + slider_h + 2.0 * padding, spacing);
+        rest = below;
+
+        let look = match item.state.mark {
+            StatusIcon::Off => Look::Absent,
+            _ if object.has_failed && object.write != Some(Verb::Status) => Look::Failed,
+            _ if is_subject && is_decided => Look::Active,
+            _ => Look::Normal,
+        };
+        scene.object(item, card, PANEL_RADIUS, &mut |painter, area| {
+            painter.panel(area, look);
+            draw_card(painter, area.padded(10.0, padding), (item, object), notes);
+        });
+
+        if is_subject {
+            (ends.subject, ends.has_event) = (Some(card), !notes.is_empty());
+        } else {
+            let x = card.center_x();
+            scene.painter().arrow(&[(x, card.bottom() + 1.0), (x, below.y - 1.0)], Look::Normal);
+        }
+    }
+    (ends, rest)
+}
+
+fn draw_card(painter: &mut Painter, area: Area, (item, object): Drawn<'_>, notes: &[String]) {
+    let (name, mut rest) = area.split_top(NAME_H, 0.0);
+    painter.kind_and_name((name.x, name.center_y()), name.w, &object.kind, &item.label);
+
+    if !notes.is_empty() {
+        let (line, below) = rest.split_top(NOTE_H, 0.0);
+        draw_note(painter, line.moved(0.0, -1.0), notes, "t12 b text-accent");
+        rest = below;
+    }
+
+    let Some(replicas) = object.replicas else { return };
+    let (count, y) = (replicas.to_string(), rest.center_y());
+    let (field, rest) = rest.split_left(width_of("replicas", "t12"), 6.0);
+    let (value, slider) = rest.split_right(width_of(&count, "t20 b").max(16.0), 6.0);
+    painter.label((field.x, y), field.w, "replicas", "t12 q");
+    match item.handle(HandleKind::Amount) {
+        None => painter.label((slider.x + 2.0, y), value.w, &count, "t20 b"),
+        handle => {
+            painter.slider(slider.centered(slider.w, SLIDER_H - 2.0), handle);
+            painter.label((value.right(), y), value.w, &count, "t20 b e");
+        }
+    }
+}
+
+fn draw_note(painter: &mut Painter, line: Area, notes: &[String], class: &str) {
+    let notes: Vec<&str> = notes.iter().map(String::as_str).collect();
+    painter.first_label((line.x, line.center_y()), line.w, &notes, class);
+}
+
+/// Joins the subject to the objects below it. Returns the area for those.
+fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &[Drawn<'_>]) -> Area {
+    // The garbage collector's writes, for one, needn't belong to the object that triggered them.
+    if dependents.iter().any(|(item, _)| !matches!(item.kind, Kind::Pod | Kind::ReplicaSet | Kind::Job)) {
+        return below;
+    }
+
+    let (x, y) = (subject.center_x(), below.y - 1.0);
+    let (left, right) = (below.x + 2.0, below.right() - 2.0);
+    painter.down(x, subject.bottom() + 1.0, y, "stem");
+    painter.line(&[(left, y + 9.0), (left, y), (right, y), (right, y + 9.0)], "stem");
+    below.below(y + 7.0)
+}
+
+/// Draws as many objects as fit, the written ones nearest to Act. Returns the place of the first.
+fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Area) -> Option<Area> {
+    let are_pods = all.iter().all(|(item, _)| item.kind == Kind::Pod);
+    let widest = all.iter().map(|(item, _)| width_of(&item.label, "t12 b")).fold(0.0, f64::max);
+    let columns = if are_pods { count_fitting(area.w, widest + 37.0, GAP).clamp(1, 2) } else { 1 };
+    let height_min = if are_pods { 22.0 } else { 36.0 };
+
+    let unsent = of_kind(board, Kind::ApiServer).next().map_or("", |item| &item.state.note);
+    let capacity = |area: Area| count_fitting(area.h, height_min, GAP).max(1) * columns;
+    let is_partial = all.len() > capacity(area) || !unsent.is_empty();
+    let (caption, area) = area.split_bottom(if is_partial { CAPTION_H - 3.0 } else { 0.0 }, 0.0);
+    let shown = &all[..all.len().min(capacity(area))];
+    if is_partial {
+        let counted = t!("loop-more-objects", count = all.len() - shown.len());
+        let text = if unsent.is_empty() { &counted } else { unsent };
+        scene.painter().label((caption.center_x(), caption.y + 9.0), caption.w, text, "t12 q m");
+    }
+
+    let rows = shown.len().div_ceil(columns);
+    let height = ((area.h + GAP) / rows as f64 - GAP).min(if are_pods { 40.0 } else { 48.0 });
+    let grid = Area { h: rows as f64 * (height + GAP) - GAP, ..area };
+    let rows = grid.rows(&vec![1.0; rows], GAP).into_iter().rev();
+    let cells: Vec<Area> = rows.flat_map(|row| row.columns(&vec![1.0; columns], GAP)).collect();
+
+    for (&(item, object), &cell) in shown.iter().zip(&cells) {
+        let draw = |scene: &mut Scene| draw_dependent(scene, (item, object), cell);
+        if object.write.is_some() { scene.at_step(step::WRITTEN, draw) } else { draw(scene) }
+    }
+    shown.first()?.1.write.map(|_| cells[0])
+}
+
+fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {
+    let look = match (object.has_failed, item.state.mark, object.write) {
+        (true, ..) => Some(Look::Failed),
+        (_, StatusIcon::Off, _) => Some(Look::Absent),
+        (.., Some(_)) => Some(Look::Active),
+        _ => None,
+    };
+
+    if item.kind == Kind::Pod {
+        // A second line needs a larger font for the name too.
+        let is_tight = width_of(&item.label, "t13 b") + 44.0 > area.w;
+        let area = if is_tight { area.centered(area.w, 34.0) } else { area };
+        let detail = object.notes.last().map(String::as_str);
+        return scene.pod(item, area, PillStyle { look, detail, is_background: true });
+    }
+
+    let look = look.unwrap_or_default();
+    scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
+        painter.panel(area, look);
+        let note_h = if object.notes.is_empty() || area.h < 36.0 { 0.0 } else { NOTE_H };
+        let (note, name) = area.inset(10.0).centered(area.w, 18.0 + note_h).split_bottom(note_h, 0.0);
+        painter.kind_and_name((name.x, name.center_y()), name.w, &object.kind, &item.label);
+        if note_h > 0.0 {
+            let weight = if object.write.is_some() { "b" } else { "" };
+            draw_note(painter, note, &object.notes, &format!("t12 {weight} {}", look.text_class()));
+        }
+    });
+}

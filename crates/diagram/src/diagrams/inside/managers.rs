@@ -1,0 +1,79 @@
+//! What the diagrams of the controller manager and the cloud controller manager share.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Handle, Item, Kind, StatusIcon};
+
+use super::WIDE_FROM;
+use crate::area::{Area, Point};
+use crate::board::Board;
+use crate::diagrams::area::of_kind;
+use crate::painter::Painter;
+use crate::scene::{Scene, Size};
+use crate::shapes::small_button_width;
+use crate::text::width_of;
+
+/// The height of the API server's title.
+pub const TITLE_H: f64 = 26.0;
+
+/// Returns a pane's size, made taller if the layout can't fit in it. The page then scrolls.
+pub fn tall_enough(board: &Board, size: Size) -> Size {
+    let area = Area::of(board, size);
+    let height_min = if area.w < WIDE_FROM { 536.0 } else { 280.0 };
+    Size { h: size.h + (height_min - area.h).max(0.0), ..size }
+}
+
+/// Returns the first of several classes in which a text fits, or else the last.
+pub fn font_for(text: &str, width: f64, classes: &[&'static str]) -> &'static str {
+    let fitting = classes.iter().find(|class| width_of(text, class) <= width);
+    fitting.or(classes.last()).copied().unwrap_or_default()
+}
+
+/// Returns items in the order of their ranks, the highest first.
+pub fn ranked<T>(mut items: Vec<(&Rc<Item>, T)>) -> Vec<(&Rc<Item>, T)> {
+    items.sort_by_key(|(item, _)| -item.rank);
+    items
+}
+
+/// Draws the API server as a frame. Returns the area for its objects.
+pub fn draw_api_server(scene: &mut Scene, board: &Board, area: Area) -> Area {
+    let mut inner = area.local();
+    if let Some(item) = of_kind(board, Kind::ApiServer).next() {
+        let title = match item.state.mark {
+            StatusIcon::Ready => item.label.clone(),
+            _ => t!("loop-api-stopped", name = item.label),
+        };
+        // The stopped title is longer, and only the lower bar has a font that is small enough.
+        let title_h = if width_of(&title, "t14 b") > area.w - 20.0 { TITLE_H - 1.0 } else { TITLE_H };
+        scene.object(item, area, 12.0, &mut |painter, area| {
+            inner = painter.titled_frame(area, &title, title_h);
+        });
+    }
+    inner.moved(area.x, area.y)
+}
+
+impl Painter {
+    /// Draws a quiet word and a bold name on one line. The word is left out if both don't fit.
+    pub(super) fn kind_and_name(&mut self, (x, y): Point, width: f64, kind: &str, name: &str) {
+        const GAP: f64 = 5.0;
+        let name_x = |size: &str| width_of(kind, size) + GAP;
+        let fits = |size: &&str| name_x(size) + width_of(name, &format!("{size} b")) <= width;
+
+        match ["t15", "t14", "t13", "t12"].into_iter().find(fits) {
+            Some(size) => {
+                self.label((x, y), width, kind, &format!("{size} q"));
+                self.label((x + name_x(size), y), width, name, &format!("{size} b"));
+            }
+            None => self.name((x, y), width, name, font_for(name, width, &["t13 b", "t12 b"])),
+        }
+    }
+
+    /// Draws a small button in the middle of an area, if there is a handle.
+    pub(super) fn centered_button(&mut self, area: Area, label: &str, handle: Option<&Handle>) {
+        const HEIGHT: f64 = 28.0;
+        let width = small_button_width(label, HEIGHT);
+        let width = if width <= area.w { width } else { HEIGHT };
+        self.small_button(area.centered(width, HEIGHT), label, handle);
+    }
+}

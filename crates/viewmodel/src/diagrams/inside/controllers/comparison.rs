@@ -1,0 +1,168 @@
+//! Chooses the comparison that explains a reconcile's writes, and words it.
+
+use base::{Duration, Instant};
+use cluster::decisions::{Comparison as Reported, Counted};
+use i18n::t;
+use protocol::model::inside::controllers::{Comparison, Part, Verb};
+use protocol::{Fact, Item, StatusIcon};
+
+use super::writes::Writes;
+use super::{Reconcile, part_item};
+use crate::diagrams::cronjob::wording::{clock, time_label};
+use crate::item::{fact, state};
+
+/// A comparison that a controller reported.
+pub struct Finding {
+    model: Comparison,
+    /// What is compared: `Pods`.
+    unit: &'static str,
+    /// The result: `1 too few`.
+    pub verdict: String,
+    /// The start of the summary: `The controller wanted 4 Pods and found 3`.
+    pub clause: String,
+    /// Whether the main writes act on the difference.
+    pub is_cause: bool,
+}
+
+impl Finding {
+    /// Returns the first comparison whose difference the writes reduce, or else the first with a
+    /// difference, or else the first.
+    pub fn choose(reported: &[Reported], writes: &Writes<'_>, now: Instant) -> Option<Finding> {
+        let direction = writes.attempted_change().signum();
+        let differing = || reported.iter().filter(|it| shortfall(it) != 0);
+        let reduced = differing().find(|it| shortfall(it).signum() == direction);
+
+        Some(match *reduced.or_else(|| differing().next()).or(reported.first())? {
+            Reported::Count { of, desired, current } => of_count(of, desired, current, writes),
+            Reported::Schedule { due, last_started } => of_schedule(due, last_started, writes, now),
+            Reported::Heartbeat { grace, age } => of_heartbeat(grace, age, writes),
+        })
+    }
+}
+
+/// Returns the item between the stages.
+pub fn item(reconcile: Option<&Reconcile<'_>>) -> Item {
+    let (model, word) = match reconcile.map(|reconcile| &reconcile.finding) {
+        Some(Some(finding)) => (finding.model.clone(), finding.unit),
+        Some(None) => (Comparison::None, t!("controllers-reports-none")),
+        None => (Comparison::None, t!("controllers-waits")),
+    };
+    let finding = reconcile.and_then(|reconcile| reconcile.finding.as_ref());
+
+    let item = part_item("comparison", t!("controllers-comparison"), Part::Comparison(model));
+    Item {
+        spoken: finding.map_or_else(|| item.spoken.clone(), |finding| finding.clause.clone()),
+        state: state(StatusIcon::Plain, word),
+        facts: Vec::from_iter(finding.map(|it| fact(t!("controllers-stage-compare"), &it.clause))),
+        ..item
+    }
+}
+
+/// Returns both values of a comparison, for a tooltip.
+pub fn fact_of(comparison: &Reported) -> Fact {
+    match *comparison {
+        Reported::Count { of, desired, current } => {
+            fact(unit_of(of), t!("controllers-values", desired, current))
+        }
+        Reported::Schedule { due, .. } => fact(t!("controllers-unit-schedule"), clock(due)),
+        Reported::Heartbeat { age, .. } => fact(t!("controllers-unit-heartbeat"), age.go()),
+    }
+}
+
+fn shortfall(comparison: &Reported) -> i64 {
+    match comparison {
+        Reported::Count { desired, current, .. } => desired - current,
+        _ => 0,
+    }
+}
+
+fn of_count(of: Counted, desired: i64, current: i64, writes: &Writes<'_>) -> Finding {
+    let missing = desired - current;
+    let net = writes.net_change();
+    let wrote_slices = writes.main().is_some_and(|main| main.kind.kind == "EndpointSlice");
+
+    let (change, is_cause) = match of {
+        Counted::Pods | Counted::Nodes | Counted::Replicas | Counted::UpdatedReplicas => {
+            let is_toward = missing != 0 && net.signum() == missing.signum();
+            (if is_toward { net.clamp(-missing.abs(), missing.abs()) } else { 0 }, is_toward)
+        }
+        // An outdated Pod is deleted first, or its successor is created beside it.
+        Counted::UpdatedPods => (0, missing > 0 && net != 0),
+        Counted::Completions => (0, false),
+        Counted::ReadyEndpoints | Counted::Endpoints => (0, missing != 0 && wrote_slices),
+    };
+
+    let count = desired;
+    let wanted = match of {
+        Counted::Pods => t!("controllers-count-pods", count),
+        Counted::Replicas => t!("controllers-count-replicas", count),
+        Counted::UpdatedReplicas => t!("controllers-count-new-replicas", count),
+        Counted::UpdatedPods => t!("controllers-count-updated-pods", count),
+        Counted::Nodes => t!("controllers-count-nodes", count),
+        Counted::Completions => t!("controllers-count-completions", count),
+        Counted::ReadyEndpoints => t!("controllers-count-ready-endpoints", count),
+        Counted::Endpoints => t!("controllers-count-endpoints", count),
+    };
+    let verdict = match missing {
+        0 => t!("controllers-equal").into(),
+        1.. => t!("controllers-too-few", count = missing),
+        _ => t!("controllers-too-many", count = -missing),
+    };
+
+    let (desired, current) = (desired.max(0) as u32, current.max(0) as u32);
+    Finding {
+        model: Comparison::Count { desired, current, change: change as i32 },
+        unit: unit_of(of),
+        verdict,
+        clause: t!("controllers-found-count", wanted, current),
+        is_cause,
+    }
+}
+
+fn of_schedule(due: Instant, last: Option<Instant>, writes: &Writes<'_>, now: Instant) -> Finding {
+    let is_due = last != Some(due);
+    let due = time_label(due, now);
+    let last_started = last.map_or(t!("controllers-never").into(), |at| time_label(at, now));
+    let (verdict, clause) = match is_due {
+        true => (t!("controllers-run-due"), t!("controllers-found-due", time = due)),
+        false => (t!("controllers-equal"), t!("controllers-found-started", time = due)),
+    };
+
+    Finding {
+        model: Comparison::Schedule { due, last_started },
+        unit: t!("controllers-unit-schedule"),
+        verdict: verdict.into(),
+        clause,
+        is_cause: is_due && writes.main().is_some_and(|main| main.verb == Verb::Create),
+    }
+}
+
+fn of_heartbeat(grace: Duration, age: Duration, writes: &Writes<'_>) -> Finding {
+    let [grace_s, age_s] = [grace, age].map(|span| span.as_secs_f64() as u32);
+    let is_late = age >= grace;
+    let (verdict, clause) = match is_late {
+        true => (t!("controllers-late"), t!("controllers-found-late", seconds = age_s)),
+        false => (t!("controllers-in-time"), t!("controllers-found-heartbeat", seconds = age_s)),
+    };
+
+    Finding {
+        model: Comparison::Heartbeat { grace_s, age_s },
+        unit: t!("controllers-unit-heartbeat"),
+        verdict: verdict.into(),
+        clause,
+        is_cause: is_late && writes.main().is_some_and(|main| main.kind.kind == "Node"),
+    }
+}
+
+fn unit_of(counted: Counted) -> &'static str {
+    match counted {
+        Counted::Pods => "Pods",
+        Counted::Replicas => t!("controllers-unit-replicas"),
+        Counted::UpdatedReplicas => t!("controllers-unit-new-replicas"),
+        Counted::UpdatedPods => t!("controllers-unit-updated-pods"),
+        Counted::Nodes => t!("controllers-unit-nodes"),
+        Counted::Completions => t!("controllers-unit-completions"),
+        Counted::ReadyEndpoints => t!("controllers-unit-ready-endpoints"),
+        Counted::Endpoints => t!("controllers-unit-endpoints"),
+    }
+}

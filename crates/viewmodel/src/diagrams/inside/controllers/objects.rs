@@ -1,0 +1,297 @@
+//! The API server's column: the reconciled object, its owner, and what it owns or was written.
+//!
+//! The objects are read from the API server, which is a fork's during a preview.
+
+use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
+use api::batch::v1::{CronJob, Job};
+use api::core::v1::Pod;
+use api::{Key, KindInfo, Object};
+use cluster::decisions::Reconciliation;
+use i18n::t;
+use protocol::model::inside::controllers::{self as model, Part, Role, Verb};
+use protocol::{Item, StatusIcon};
+
+use super::writes::Write;
+use super::{Inside, Reconcile, Selection, api_server_item, handles, is_system, list, model};
+use crate::diagrams::Subject;
+use crate::handles::Target;
+use crate::item::{component_key, fact, key_of, kind_of, of_object, of_pod, plain, state, title};
+use crate::words::replicas;
+use crate::world::World;
+
+/// The number of dependents that are sent.
+const DEPENDENTS_MAX: usize = 8;
+
+/// A workload's replicas in its spec and in its status.
+pub struct Replicas {
+    pub desired: i32,
+    pub current: i32,
+}
+
+/// An object that may or may not exist now.
+#[derive(Clone, PartialEq)]
+struct Reference {
+    kind: &'static KindInfo,
+    key: Key,
+}
+
+/// Returns the object that a reconcile is about, or else the one that triggered it.
+pub fn subject_of(inside: &Inside<'_>, reconcile: &Reconcile<'_>) -> Option<Subject> {
+    let report = reconcile.report;
+    // The Job controller also has Pods as keys, and then compares nothing.
+    let reconciled = reconciled(report)
+        .filter(|subject| reconcile.finding.is_some() || read(inside, subject).is_some());
+    let (kind, key) = match &reconcile.change.object {
+        Some((kind, key)) if reconciled.is_none() => (kind.kind, key.clone()),
+        _ => return reconciled,
+    };
+    Some(Subject { kind, key })
+}
+
+/// Returns the object to show without a decision: the one in focus, one whose change is waiting, the
+/// last one that was reconciled, or any of the user's that the controller is in charge of.
+pub fn idle_subject(
+    inside: &Inside<'_>,
+    selection: &Selection,
+    last: Option<&Reconciliation>,
+) -> Option<Subject> {
+    let world = inside.cx.world;
+    let kind = list::kind_of(selection.controller)?;
+    let users = |kind: &'static str| {
+        let keys = world.keys(kind).filter(|key| !is_system(&key.namespace));
+        keys.map(move |key| Subject { kind, key: key.clone() })
+    };
+    let scalable = if kind == "ReplicaSet" { "Deployment" } else { kind };
+    let is_scalable = matches!(scalable, "Deployment" | "StatefulSet");
+    let candidates = || users(scalable).take_while(|_| is_scalable);
+
+    let waiting = || candidates().find(|subject| unmet_replicas(inside, subject).is_some());
+    let last = || reconciled(last?).filter(|subject| read(inside, subject).is_some());
+    let subject = selection.workload.clone().or_else(waiting).or_else(last);
+    let subject = subject.or_else(|| candidates().next())?;
+    if subject.kind != "Deployment" || kind != "ReplicaSet" {
+        return Some(subject);
+    }
+
+    let sets = world.owned::<Deployment, ReplicaSet>(&subject.key);
+    let largest = sets.max_by_key(|(_, set)| set.spec.replicas);
+    Some(largest.map_or(subject.clone(), |(key, _)| Subject { kind, key: key.clone() }))
+}
+
+/// Returns the replicas of a workload or its owner, if its spec and its status disagree.
+pub fn unmet_replicas(inside: &Inside<'_>, subject: &Subject) -> Option<Replicas> {
+    let owner = inside.cx.world.controller(subject);
+    let object = read(inside, owner.as_ref().unwrap_or(subject))?;
+    let of_deployment = object.get::<Deployment>().map(|it| it.status.replicas);
+    let current = of_deployment.or(object.get::<StatefulSet>().map(|it| it.status.replicas))?;
+
+    let desired = replicas(&object)? as i32;
+    (desired != current).then_some(Replicas { desired, current })
+}
+
+/// Returns the API server and the objects in it.
+pub fn items(
+    inside: &Inside<'_>,
+    subject: Option<&Subject>,
+    reconcile: Option<&Reconcile<'_>>,
+) -> Vec<Item> {
+    let writes = reconcile.map_or(&[][..], |reconcile| &reconcile.writes.each);
+    let subject = subject.and_then(Reference::of);
+    let owner = subject.as_ref().and_then(|subject| owner_of(inside, subject));
+    let chain = [(&owner, Role::Owner), (&subject, Role::Subject)];
+
+    let mut items = vec![api_server_item(inside)];
+    for (reference, role) in chain {
+        let Some(reference) = reference else { continue };
+        let write = writes.iter().find(|write| reference.is_written_by(write));
+        let mut card = Card::new(inside, reference, role, write);
+        if role == Role::Subject {
+            card.model.notes = subject_notes(inside, reference, reconcile);
+        }
+        items.push(card.into_item());
+    }
+
+    let is_in_chain = |it: &Reference| chain.iter().any(|(known, _)| known.as_ref() == Some(it));
+    let written = writes.iter().map(|write| (Reference::written(write), Some(write)));
+    let owned = subject.iter().flat_map(|subject| dependents(inside.cx.world, subject));
+    let mut listed: Vec<Reference> = Vec::new();
+    for (reference, write) in written.chain(owned.map(|reference| (reference, None))) {
+        let is_gone = write.is_none() && reference.read(inside).is_none();
+        if is_gone || is_in_chain(&reference) || listed.contains(&reference) {
+            continue;
+        }
+        if listed.len() == DEPENDENTS_MAX {
+            items[0].state.note = t!("controllers-more-objects").into();
+            break;
+        }
+
+        let item = Card::new(inside, &reference, Role::Dependent, write).into_item();
+        items.push(Item { rank: -(listed.len() as i64), ..item });
+        listed.push(reference);
+    }
+    items
+}
+
+/// An object's item, before its model is boxed.
+struct Card {
+    item: Item,
+    model: model::Object,
+}
+
+impl Card {
+    fn new(inside: &Inside<'_>, at: &Reference, role: Role, write: Option<&Write<'_>>) -> Card {
+        let error = write.and_then(|write| write.report.result.as_ref().err());
+        let is_uncreated = error.is_some() && write.is_some_and(|it| it.verb == Verb::Create);
+        let object = at.read(inside);
+        let mut item = match &object {
+            Some(object) => match object.get::<Pod>() {
+                Some(pod) => of_pod(pod),
+                None => of_object(object.resource(), &at.key),
+            },
+            None if is_uncreated => at.absent_item(StatusIcon::Failed, t!("controllers-not-created")),
+            None => at.absent_item(StatusIcon::Off, t!("object-status-deleted")),
+        };
+        item.parent = Some(component_key("kube-apiserver", ""));
+
+        let mut notes = write.map(Write::notes).unwrap_or_default();
+        if let Some(note) = notes.first() {
+            let text = error.map_or(note.as_str(), |status| status.message.as_str());
+            item.facts.push(fact(t!("controllers-stage-act"), text));
+        }
+
+        let count = object.as_ref().and_then(replicas);
+        if notes.is_empty() {
+            notes.extend(count.map(|count| t!("controllers-count-replicas", count)));
+        }
+        let is_scalable = matches!(at.kind.kind, "Deployment" | "StatefulSet")
+            || at.kind.kind == "ReplicaSet" && owner_of(inside, at).is_none();
+        let count = count.filter(|_| is_scalable && role != Role::Dependent);
+        if let Some(count) = count {
+            let settled = inside.cx.world.object(at.kind.kind, &at.key).and_then(replicas);
+            let target = Target { resource: at.kind.singular, key: &at.key };
+            item.handles.push(handles::slider(target, count, settled.unwrap_or(count)));
+        }
+
+        let model = model::Object {
+            role,
+            kind: at.kind.kind.into(),
+            replicas: count.map(|count| count as u32),
+            notes,
+            write: write.map(|write| write.verb),
+            has_failed: error.is_some(),
+        };
+        Card { item, model }
+    }
+
+    fn into_item(self) -> Item {
+        Item { model: model(Part::Object(self.model)), is_deletable: false, ..self.item }
+    }
+}
+
+impl Reference {
+    fn of(subject: &Subject) -> Option<Reference> {
+        let kind = api::KINDS.iter().find(|info| info.kind == subject.kind)?;
+        Some(Reference { kind, key: subject.key.clone() })
+    }
+
+    fn written(write: &Write<'_>) -> Reference {
+        Reference { kind: write.report.kind, key: write.report.key.clone() }
+    }
+
+    fn is_written_by(&self, write: &Write<'_>) -> bool {
+        write.report.kind == self.kind && write.report.key == self.key
+    }
+
+    fn read(&self, inside: &Inside<'_>) -> Option<Object> {
+        inside.cluster.server().get(self.kind, &self.key.namespace, &self.key.name)
+    }
+
+    fn absent_item(&self, mark: StatusIcon, word: &str) -> Item {
+        let Reference { kind, key } = self;
+        // The API server generates a name only for an object that it accepts.
+        let (item_key, name) = match key.name.as_str() {
+            "" => (format!("part/kube-apiserver#{}", kind.singular), kind.kind),
+            name => (key_of(kind, key), name),
+        };
+
+        let item = plain(&item_key, kind_of(kind), name);
+        let label = match (kind.kind, name.rsplit_once('-').and_then(without_hash)) {
+            ("Pod", Some(short)) => short,
+            _ => name.into(),
+        };
+        let namespace = key.namespace.to_string();
+        Item { namespace, label, spoken: title(kind, key), state: state(mark, word), ..item }
+    }
+}
+
+/// Shortens the name of a Pod that is gone, if it has the form `NAME-HASH-SUFFIX`.
+fn without_hash((prefix, suffix): (&str, &str)) -> Option<String> {
+    let (workload, hash) = prefix.rsplit_once('-')?;
+    let is_hash = hash.len() >= 8 && hash.contains(|c: char| c.is_ascii_digit());
+    (is_hash && suffix.len() == 5).then(|| format!("{workload}-…{suffix}"))
+}
+
+fn read(inside: &Inside<'_>, subject: &Subject) -> Option<Object> {
+    Reference::of(subject)?.read(inside)
+}
+
+fn reconciled(report: &Reconciliation) -> Option<Subject> {
+    Some(Subject { kind: list::kind_of(report.controller)?, key: report.key.clone() })
+}
+
+fn owner_of(inside: &Inside<'_>, reference: &Reference) -> Option<Reference> {
+    let object = reference.read(inside)?;
+    let owner = object.meta().owner_references.iter().find(|it| it.controller == Some(true))?;
+    let kind = api::KINDS.iter().find(|info| owner.kind == info.kind)?;
+    let namespace = if kind.namespaced { reference.key.namespace.as_str() } else { "" };
+    Some(Reference { kind, key: Key::new(namespace, owner.name.clone()) })
+}
+
+/// Returns the ways to say what triggered a reconcile. Without one, they describe the subject.
+fn subject_notes(
+    inside: &Inside<'_>,
+    subject: &Reference,
+    reconcile: Option<&Reconcile<'_>>,
+) -> Vec<String> {
+    let Some(Reconcile { change, .. }) = reconcile else {
+        let is_owned = owner_of(inside, subject).is_some();
+        let count = subject.read(inside).as_ref().and_then(replicas).filter(|_| is_owned);
+        return Vec::from_iter(count.map(|count| t!("controllers-count-replicas", count)));
+    };
+
+    match &change.object {
+        None => Vec::new(),
+        Some((kind, key)) if *kind == subject.kind && *key == subject.key => {
+            vec![change.detail.clone(), change.event.into()]
+        }
+        Some((kind, _)) => vec![
+            format!("{} {}: {}", kind.kind, change.name, change.detail),
+            format!("{}: {}", kind.kind, change.detail),
+            change.brief.clone(),
+        ],
+    }
+}
+
+/// Returns the first of the objects that a workload owns, and one more if there are others.
+fn dependents(world: &World, owner: &Reference) -> Vec<Reference> {
+    fn first<'a, K: api::object::Kind + 'a>(
+        owned: impl Iterator<Item = (&'a Key, &'a K)>,
+    ) -> Vec<Reference> {
+        let reference = |(key, _): (&Key, &K)| Reference { kind: K::INFO, key: key.clone() };
+        owned.take(DEPENDENTS_MAX + 1).map(reference).collect()
+    }
+
+    let key = &owner.key;
+    match owner.kind.kind {
+        "Deployment" => {
+            let sets = world.owned::<Deployment, ReplicaSet>(key);
+            first(sets.filter(|(_, set)| set.spec.replicas != Some(0)))
+        }
+        "ReplicaSet" => first(world.owned::<ReplicaSet, Pod>(key)),
+        "StatefulSet" => first(world.owned::<StatefulSet, Pod>(key)),
+        "DaemonSet" => first(world.owned::<DaemonSet, Pod>(key)),
+        "Job" => first(world.owned::<Job, Pod>(key)),
+        "CronJob" => first(world.owned::<CronJob, Job>(key)),
+        _ => Vec::new(),
+    }
+}
