@@ -1,4 +1,4 @@
-# after: 21s
+# after: 41s
 # says: The controller wanted 4 Pods and found 3, so it created 1 Pod.
 # symptom: deployment/web status.replicas
 # cause: kubectl scale deployment web --replicas=4
@@ -13,7 +13,7 @@ cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 6
 view: {diagram: inside-controllers}
 timeline:
-- {at: 20s, run: kubectl scale deployment web --replicas=4}
+- {at: 40s, run: kubectl scale deployment web --replicas=4}
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -47,6 +47,7 @@ files:
         targetPort: 80
 steps:
 - name: balancer
+  view: {diagram: inside-cloud}
   text: |
     # Provision a load balancer
 
@@ -71,7 +72,8 @@ steps:
     1. The controller calls the provider's API to provision a load balancer, then writes its address to the Service's status.
     2. The load balancer listens on this port and forwards to a node port on the nodes.
 
-    Apply it, then read the EXTERNAL-IP column and the events. On AWS, the address is a hostname.
+    Apply it, and follow the four numbered messages in the diagram. Then read the EXTERNAL-IP column and the events. On AWS,
+    the address is a hostname.
 
     - `kubectl apply -f web-service.yaml`{run}
     - `kubectl get service web`{run}
@@ -100,6 +102,7 @@ steps:
     - The cluster IP and node port work, but no controller provisions a load balancer.
     - The Service does get a node port, but its type never changes by itself.
 - name: write
+  view: {diagram: inside-cloud}
   text: |
     # Your turn: request a Network Load Balancer
 
@@ -172,6 +175,7 @@ steps:
   - {after: 60s, text: "The cluster autoscaler reacts to Pods that can't be scheduled, not to CPU usage."}
   solution: [kubectl scale deployment web --replicas=5]
 - name: without
+  view: {diagram: inside-cloud}
   text: |
     # Stop the cloud controller manager
 
@@ -245,6 +249,7 @@ steps:
     - The provider doesn't watch your cluster, and only acts on API calls.
     - With the Service gone, nothing in the cluster records that the load balancer exists.
 - name: clean
+  view: {diagram: inside-cloud}
   text: |
     # Your turn: release the load balancers
 

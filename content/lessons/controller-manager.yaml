@@ -70,12 +70,13 @@ files:
         command: [sleep, "86400"]
 steps:
 - name: chain
+  view: {diagram: inside-controllers}
   text: |
     # A chain of controllers
 
     The API server only stores objects. Acting on them is the job of controllers. A controller is a **control loop**: it
     compares the current state with the desired state and **reconciles** the two. The controller manager runs dozens of
-    them in one process.
+    them in one process. The diagram shows one pass of one loop, and you can click a controller to see its loop.
 
     `web.yaml` updates the running Deployment, which takes two controllers:
 
@@ -130,6 +131,7 @@ steps:
     - The ReplicaSet controller creates each Pod from the template and records an event for it.
     - A kubelet starts containers for Pods that already exist.
 - name: away
+  view: {diagram: inside-controllers}
   text: |
     # Scale with no controller running
 
@@ -140,7 +142,8 @@ steps:
     - `kubectl scale deployment web --replicas=6`{run}
     - `kubectl get deployments,replicasets`{run}
 
-    Both commands report "scaled", but only the Deployment's `spec` changed.
+    Both commands report "scaled", but only the Deployment's `spec` changed. In the diagram, the ReplicaSet and its Pods
+    stay as they were.
   checks:
   - part: {name: kube-controller-manager, is: stopped}
     text: The controller manager is stopped
@@ -171,10 +174,13 @@ steps:
     - A controller reconciles every object when it starts, whether or not it saw a change.
     - Controllers are level-triggered, so they act on the state as it is now.
 - name: back
+  view: {diagram: inside-controllers}
   text: |
     # Restart and leader election
 
     - `Plug in kube-controller-manager`{do}
+
+    The diagram shows the ReplicaSet controller's next comparison: six Pods are desired, and three exist.
 
     Because a controller can start from the stored state at any time, another replica can take over from it. Production
     clusters run several controller managers and use **leader election** to keep only one active. The leader keeps
@@ -193,6 +199,7 @@ steps:
   - {after: 45s, text: "You don't need to scale again. Starting the controller manager is enough."}
   solution: [{mend: {component: kube-controller-manager}}]
 - name: write
+  view: {diagram: inside-controllers}
   text: |
     # Your turn: write a ReplicaSet
 

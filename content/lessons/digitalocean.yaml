@@ -109,11 +109,13 @@ steps:
     - Annotations aren't standardized, and no component translates them.
     - An unknown annotation is just metadata and causes no warning.
 - name: annotation
+  view: {diagram: inside-cloud}
   text: |
     # Your turn: use this provider's annotation
 
     DigitalOcean's cloud controller manager has annotations of its own. With
     `service.beta.kubernetes.io/do-loadbalancer-hostname`, it reports a hostname of your choice instead of the IP address.
+    In the diagram, that's the fourth message: the controller writes the address to the Service's status.
 
     Change the Service so that its EXTERNAL-IP column shows `shop.example`, and remove the AWS annotation. You can open the
     manifest with `nano web-service.yaml`{run}.
@@ -211,6 +213,7 @@ steps:
     - The claim then gets the cluster's default StorageClass, if there is one.
     - The field takes exactly one name.
 - name: inside
+  view: {diagram: inside-cloud}
   text: |
     # Your turn: take web off the internet
 

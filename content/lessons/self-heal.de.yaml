@@ -49,7 +49,8 @@ steps:
 
     Was du gerade gesehen hast, heißt Selbstheilung. Du beschreibst einen **Sollzustand**, etwa drei Replicas. Ein
     **Controller** vergleicht ihn mit dem **Istzustand** und gleicht beide an, indem er Pods erstellt oder löscht. Dieser
-    Regelkreis (control loop) läuft, solange der Cluster läuft.
+    Regelkreis (control loop) läuft, solange der Cluster läuft. Das Diagramm zeigt ihn jetzt, und in seiner Mitte die
+    beiden Zahlen, die er zuletzt verglichen hat.
 
     Das Löschen der Pods hat nur den Istzustand verändert. Ändere jetzt den Sollzustand:
 

@@ -134,12 +134,13 @@ steps:
     - The Deployment still asks for three replicas, so Kubernetes replaced the missing Pods.
     - There are no spares, and the new Pods were created only after you deleted the old ones.
 - name: scale
+  view: {diagram: inside-controllers}
   text: |
     # Change the desired state
 
     What you just saw is called self-healing. You declare a **desired state**, such as three replicas. A **controller**
     compares it with the **current state** and reconciles the two by creating or deleting Pods. This control loop runs
-    for as long as the cluster does.
+    for as long as the cluster does. The diagram now shows it, with the two numbers that it last compared in the middle.
 
     Deleting Pods changed only the current state. Now change the desired state:
 

@@ -60,7 +60,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
 
     let has_routes = parts(board).any(|(_, part)| *part == Part::RouteTable);
-    let mut plan = if frame.is_narrow() { Plan::stacked(frame.body) } else { Plan::wide(frame.body) };
+    let mut plan =
+        if frame.is_narrow() { Plan::stacked(frame.body) } else { Plan::wide(frame.body) };
     if !has_routes {
         plan.machines.h = plan.route_table.bottom() - plan.machines.y;
     }
@@ -72,7 +73,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     cluster::draw_objects(&mut scene, board, plan.objects);
     cluster::draw_component(&mut scene, board, &plan, &frame);
     provider::draw(&mut scene, board, provider, &plan);
-    messages::draw(&mut scene, board, &plan, provider);
+    messages::draw(&mut scene, board, &plan, provider, frame.is_running);
     frame.finish(scene)
 }
 
@@ -86,7 +87,8 @@ fn parts(board: &Board) -> impl Iterator<Item = (&Rc<Item>, &Part)> {
 impl Plan {
     fn wide(body: Area) -> Plan {
         let is_roomy = body.w >= 800.0;
-        let weights = if is_roomy { [24.0, 8.0, 20.0, 8.0, 40.0] } else { [27.5, 8.6, 21.2, 8.6, 34.1] };
+        let weights =
+            if is_roomy { [24.0, 8.0, 20.0, 8.0, 40.0] } else { [27.5, 8.6, 21.2, 8.6, 34.1] };
         let columns = body.columns(&weights, 0.0);
         let (api_server, component, provider) = (columns[0], columns[2], columns[4]);
 

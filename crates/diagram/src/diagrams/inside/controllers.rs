@@ -99,7 +99,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let column = draw_api_server(&mut scene, board, api_server);
     let ends = objects::draw(&mut scene, board, column, frame.is_narrow());
     let wires = Wires { places: &places, component, api_server, ends, mode };
-    if frame.is_narrow() { wires.draw_below(&mut scene) } else { wires.draw_beside(&mut scene) }
+    if frame.is_narrow() {
+        wires.draw_below(&mut scene)
+    } else {
+        wires.draw_beside(&mut scene)
+    }
     frame.finish(scene)
 }
 
@@ -288,15 +292,28 @@ impl Wires<'_> {
         let (x, y) = source.unwrap_or((self.api_server.x, top));
         self.draw_watch(scene, [(x, y), (between, y), (between, top), (edge, top)]);
 
-        // The write goes straight to its object if that is level with Act, and else to the server.
-        let level = self.ends.written.filter(|area| area.y < bottom && bottom < area.bottom());
-        let end_x = level.map_or(self.api_server.x, |area| area.x);
         if self.mode != Mode::Stopped {
             let color = if self.mode == Mode::Decided { Steel::Active } else { Steel::Idle };
             let class = format!("wire bold flush {}", color.class());
             scene.painter().across(self.places.act.right(), edge, bottom, class);
         }
-        self.draw_write(scene, (edge, bottom), (end_x, bottom));
+
+        let start = (edge, bottom);
+        match self.ends.written {
+            Some(object) if (object.center_y() - bottom).abs() < object.h * 0.4 => {
+                self.draw_write(scene, &[start, (object.x, bottom)]);
+            }
+            // The write doesn't climb to where the watch runs.
+            Some(object) if object.center_y() > y + 20.0 => {
+                let end_y = object.center_y();
+                let bend_x = between - 4.0;
+                self.draw_write(
+                    scene,
+                    &[start, (bend_x, bottom), (bend_x, end_y), (object.x, end_y)],
+                );
+            }
+            _ => self.draw_write(scene, &[start, (self.api_server.x, bottom)]),
+        }
     }
 
     fn draw_below(&self, scene: &mut Scene) {
@@ -311,7 +328,7 @@ impl Wires<'_> {
             let class = format!("wire bold flush {}", Steel::Active.class());
             scene.painter().down(x, self.places.act.bottom(), low, class);
         }
-        self.draw_write(scene, (x, low), (x, self.api_server.y));
+        self.draw_write(scene, &[(x, low), (x, self.api_server.y)]);
     }
 
     fn draw_watch(&self, scene: &mut Scene, points: [Point; 4]) {
@@ -334,11 +351,11 @@ impl Wires<'_> {
         });
     }
 
-    fn draw_write(&self, scene: &mut Scene, from: Point, to: Point) {
+    fn draw_write(&self, scene: &mut Scene, points: &[Point]) {
         reveal(scene, self.mode, step::WRITE, |scene| match self.mode {
-            Mode::Decided => scene.painter().pointed(&[from, to], 15.0, "bold flush is-active"),
-            Mode::Idle => scene.painter().arrow(&[from, to], Look::Normal),
-            Mode::Stopped => scene.painter().arrow(&[from, to], Look::Absent),
+            Mode::Decided => scene.painter().pointed(points, 15.0, "bold flush is-active"),
+            Mode::Idle => scene.painter().arrow(points, Look::Normal),
+            Mode::Stopped => scene.painter().arrow(points, Look::Absent),
         });
     }
 }

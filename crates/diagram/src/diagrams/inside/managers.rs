@@ -45,7 +45,8 @@ pub fn draw_api_server(scene: &mut Scene, board: &Board, area: Area) -> Area {
             _ => t!("loop-api-stopped", name = item.label),
         };
         // The stopped title is longer, and only the lower bar has a font that is small enough.
-        let title_h = if width_of(&title, "t14 b") > area.w - 20.0 { TITLE_H - 1.0 } else { TITLE_H };
+        let title_h =
+            if width_of(&title, "t14 b") > area.w - 20.0 { TITLE_H - 1.0 } else { TITLE_H };
         scene.object(item, area, 12.0, &mut |painter, area| {
             inner = painter.titled_frame(area, &title, title_h);
         });

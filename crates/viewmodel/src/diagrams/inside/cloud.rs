@@ -37,7 +37,8 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     let steps = Query::all(Topic::Cloud).notable().filter("not the autoscaler".into(), is_own);
     let Some(cloud) = inside.cluster.cloud() else {
         let item = part_item("absent", COMPONENT, Part::Component);
-        let items = vec![Item { parent: None, state: state(StatusIcon::Off, t!("cloud-absent")), ..item }];
+        let items =
+            vec![Item { parent: None, state: state(StatusIcon::Off, t!("cloud-absent")), ..item }];
         return Picture { items, ..Picture::new(says(t!("cloud-no-provider")), steps) };
     };
 

@@ -7,9 +7,6 @@ mod objects;
 pub(super) mod trigger;
 mod writes;
 
-use std::sync::Arc;
-
-use api::Key;
 use cluster::decisions::{Decision, Query, Reconciliation, Report, Topic};
 use i18n::t;
 use protocol::model::inside::controllers::{DIRECTORY, Part, Stage};
@@ -65,6 +62,7 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     let answer = match &reconcile {
         _ if is_stopped => stopped_summary(inside, subject.as_ref()),
         _ if is_cut_off(inside) => marked(StatusIcon::Off, t!("controllers-no-api-server")),
+        _ if directory_from.is_some() => says(t!("controllers-directory", count = names.len())),
         Some(reconcile) => reconcile.summary(),
         None => idle_summary(inside, &selection),
     };
@@ -85,7 +83,7 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
         items.extend(objects::items(inside, subject.as_ref(), reconcile.as_ref()));
     }
 
-    let decision: Option<Arc<Decision>> = latest.clone().filter(|_| !is_stopped);
+    let decision = latest.clone().filter(|_| !is_stopped);
     Picture { items, decision, ..Picture::new(answer, steps(inside, named)) }
 }
 
@@ -153,7 +151,7 @@ fn queries(selection: &Selection) -> Vec<Query> {
 
     // Every decision in a system namespace counts as routine.
     let all = if is_system(&key.namespace) { all } else { all.notable() };
-    let key: Key = key.clone();
+    let key = key.clone();
     vec![all.filter(format!("acts on {key}"), move |decision| {
         reconciliation_of(decision).is_some_and(|it| it.key == key && !it.is_routine())
     })]
@@ -164,7 +162,11 @@ fn queries(selection: &Selection) -> Vec<Query> {
 fn steps(inside: &Inside<'_>, named: Option<&'static str>) -> Query {
     let Some(controller) = named else { return Query::all(Topic::Controllers).notable() };
     let notable = of_controller(controller).notable();
-    if inside.cluster.last_decided(&notable).is_some() { notable } else { of_controller(controller) }
+    if inside.cluster.last_decided(&notable).is_some() {
+        notable
+    } else {
+        of_controller(controller)
+    }
 }
 
 impl<'a> Reconcile<'a> {
@@ -218,7 +220,11 @@ impl<'a> Reconcile<'a> {
                 ];
                 let retry = fact(t!("controllers-fact-retry"), t!("controllers-with-backoff"));
                 facts.extend(retries.then_some(retry));
-                (plain(&key.name), facts)
+
+                // The garbage collector's keys start with the object's kind.
+                let name = key.name.rsplit('/').next().unwrap_or_default();
+                let note = objects::without_hash(name).unwrap_or_default();
+                (State { note, ..plain(name) }, facts)
             }
             Stage::Compare => {
                 let verdict = self.finding.as_ref().map(|finding| finding.verdict.as_str());

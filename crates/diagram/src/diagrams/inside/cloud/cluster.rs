@@ -26,9 +26,7 @@ impl Rows {
 /// Draws the Service, the Nodes and their Pod CIDRs.
 pub fn draw_objects(scene: &mut Scene, board: &Board, rows: Rows) {
     let look_of = |role: Role| {
-        let has_acted = |(_, part): (_, &Part)| {
-            matches!(part, Part::Controller(it) if it.role == role && it.progress != Progress::Idle)
-        };
+        let has_acted = |(_, part): (_, &Part)| matches!(part, Part::Controller(it) if it.role == role && it.progress != Progress::Idle);
         if parts(board).any(has_acted) { Look::Active } else { Look::Normal }
     };
 
@@ -79,7 +77,12 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
 
     let chip = type_.centered(type_.w, 26.0_f64.min(type_.h - 1.0));
     painter.small_chip(chip, &service.type_, ChipFill::Plain, item.handle(HandleKind::ServiceType));
-    painter.label_if_fits((cluster_ip.x, cluster_ip.center_y()), cluster_ip.w, &service.cluster_ip, "t12");
+    painter.label_if_fits(
+        (cluster_ip.x, cluster_ip.center_y()),
+        cluster_ip.w,
+        &service.cluster_ip,
+        "t12",
+    );
 
     let class = match item.state.mark {
         StatusIcon::Ready => "t12 b text-accent",
@@ -105,7 +108,8 @@ fn short_address(address: &str, width: f64, class: &str) -> String {
 
 fn draw_no_service(painter: &mut Painter, area: Area, item: &Item) {
     let handle = item.handles.first();
-    let (button, text) = area.centered(area.w, 70.0).split_bottom(handle.map_or(0.0, |_| 32.0), 0.0);
+    let (button, text) =
+        area.centered(area.w, 70.0).split_bottom(handle.map_or(0.0, |_| 32.0), 0.0);
     painter.paragraph(text, &item.label, "t13 q");
     painter.centered_button(button.inset(-5.0), handle.map_or("", |handle| &handle.label), handle);
 }
@@ -125,11 +129,16 @@ pub fn draw_component(scene: &mut Scene, board: &Board, plan: &Plan, frame: &Fra
         scene.object(item, plan.component, 13.0, &mut |painter, area| {
             painter.component_body(area, is_running);
             let color = if is_running { "text-on-steel" } else { "text-failed" };
-            let class = format!("{} m {color}", font_for(&item.label, area.w - 8.0, &["t13 b", "t12 b"]));
-            if !plan.is_stacked {
-                let at = (area.center_x(), TITLE_H / 2.0 + 4.0);
-                painter.first_label(at, area.w - 8.0, &[&item.label, "CCM"], &class);
+            let class =
+                format!("{} m {color}", font_for(&item.label, area.w - 8.0, &["t13 b", "t12 b"]));
+            let (x, y) = (area.center_x(), TITLE_H / 2.0 + 4.0);
+            if plan.is_stacked || painter.label_if_fits((x, y), area.w - 8.0, &item.label, &class) {
+                return;
             }
+
+            let (start, end) = item.label.split_at(item.label.rfind('-').map_or(0, |at| at + 1));
+            painter.label_if_fits((x, y - 6.0), area.w - 8.0, start, &class);
+            painter.label_if_fits((x, y + 7.0), area.w - 8.0, end, &class);
         });
     }
 
@@ -151,7 +160,11 @@ pub fn draw_component(scene: &mut Scene, board: &Board, plan: &Plan, frame: &Fra
         let color = if is_running { "text-on-steel-quiet" } else { "q" };
         let area = plan.controllers.route;
         scene.painter().rounded(area, PANEL_RADIUS, "outline-absent");
-        scene.painter().paragraph(area.inset(4.0), t!("provider-no-routes"), &format!("t12 {color}"));
+        scene.painter().paragraph(
+            area.inset(4.0),
+            t!("provider-no-routes"),
+            &format!("t12 {color}"),
+        );
     }
 }
 
@@ -173,7 +186,7 @@ fn draw_controller(
     let width = area.w - 4.0;
     let is_service = controller.role == Role::Service;
     let fonts = ["t18 b", "t15 b", "t14 b", "t13 b", "t12 b"];
-    let name_font = font_for(&item.label, width - 12.0, &fonts[usize::from(!is_service)..]);
+    let name_font = font_for(&item.label, width - 20.0, &fonts[usize::from(!is_service)..]);
 
     let mut lines = vec![(item.label.clone(), name_font)];
     let word = &item.state.word;
@@ -191,7 +204,8 @@ fn draw_controller(
 
     let is_unplugged = is_service && controller.progress == Progress::Idle;
     let plug = frame.plug_handle().filter(|_| is_unplugged);
-    let (button, text) = area.padded(0.0, 3.0).split_bottom(plug.map_or(0.0, |_| area.h * 0.55), 0.0);
+    let (button, text) =
+        area.padded(0.0, 3.0).split_bottom(plug.map_or(0.0, |_| area.h * 0.55), 0.0);
     let text = text.centered(text.w, lines.len() as f64 * if is_service { 30.0 } else { 20.0 });
     for ((line, font), row) in lines.iter().zip(text.rows(&vec![1.0; lines.len()], 0.0)) {
         painter.label((row.center_x(), row.center_y()), width, line, &format!("{font} m {color}"));

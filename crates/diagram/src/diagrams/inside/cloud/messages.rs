@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::model::inside::cloud::{Part, Progress, Role};
+use protocol::model::inside::cloud::{Controller, Part, Progress, Role};
 use protocol::{Item, StatusIcon};
 
 use super::{Plan, parts};
@@ -10,8 +10,10 @@ use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::text::width_of;
 
 const LABEL_H: f64 = 18.0;
+const LINE_H: f64 = 14.0;
 
 /// The place of one message.
 struct Lane {
@@ -21,34 +23,38 @@ struct Lane {
 }
 
 /// Draws the service controller's four messages, and the wires of the other controllers.
-pub fn draw(scene: &mut Scene, board: &Board, plan: &Plan, provider: &Item) {
+pub fn draw(scene: &mut Scene, board: &Board, plan: &Plan, provider: &Item, is_running: bool) {
+    let idle = if is_running { Look::Normal } else { Look::Absent };
     let is_cut = provider.state.mark == StatusIcon::Off;
     for (item, part) in parts(board) {
         match *part {
             Part::Message(number, Progress::Idle) => {
-                draw_message(scene, item, number, plan.lane(number), Look::Normal);
+                draw_message(scene, item, number, plan.lane(number), idle);
             }
             Part::Message(number, progress) => {
                 scene.at_step(2 * usize::from(number.saturating_sub(1)), |scene| {
-                    draw_message(scene, item, number, plan.lane(number), look_of(progress));
+                    draw_message(scene, item, number, plan.lane(number), look_of(progress, idle));
                 });
             }
             Part::Controller(ref controller) if !plan.is_stacked => {
-                draw_side_wires(scene, plan, controller.role, controller.progress, is_cut);
+                let inner = look_of(controller.progress, idle);
+                let outer = if is_cut { Look::Failed } else { inner };
+                draw_side_wires(scene, plan, controller, [inner, outer]);
             }
             _ => {}
         }
     }
 
     if is_cut {
-        let Lane { from, to, .. } = plan.lane(2);
-        scene.painter().failure(((from.0 + to.0) / 2.0 - 3.0 * f64::from(from.1 == to.1), (from.1 + to.1) / 2.0));
+        let Lane { from, to, label } = plan.lane(2);
+        let x = if plan.is_stacked { from.0 } else { label.center_x() };
+        scene.painter().failure((x, (from.1 + to.1) / 2.0));
     }
 }
 
-fn look_of(progress: Progress) -> Look {
+fn look_of(progress: Progress, idle: Look) -> Look {
     match progress {
-        Progress::Idle => Look::Normal,
+        Progress::Idle => idle,
         Progress::Done => Look::Active,
         Progress::Failed => Look::Failed,
     }
@@ -88,32 +94,32 @@ fn draw_message(scene: &mut Scene, item: &Rc<Item>, number: u8, lane: Lane, look
     let is_vertical = from.0 == to.0;
     let numbered = format!("{number}. {}", item.label);
     let class = format!("t12 b {} {}", look.text_class(), if is_vertical { "" } else { "m" });
-    let mut is_numbered = true;
-    scene.object(item, label, 4.0, &mut |painter, area| {
-        let at = (if is_vertical { area.x } else { area.center_x() }, area.center_y());
-        is_numbered = painter.label_if_fits(at, area.w - 4.0, &numbered, &class);
-        if !is_numbered {
-            painter.label_if_fits(at, area.w, &item.label, &class);
-        }
-    });
+    if is_vertical || width_of(&numbered, &class) <= label.w - 4.0 {
+        return scene.object(item, label, 4.0, &mut |painter, area| {
+            let x = if is_vertical { area.x } else { area.center_x() };
+            painter.label((x, area.center_y()), area.w, &numbered, &class);
+        });
+    }
 
     // In a narrow gap, the number is on a line of its own.
-    if !is_numbered {
-        let y = label.center_y() + if number <= 2 { -15.0 } else { 15.0 };
-        scene.painter().label((label.center_x(), y), label.w, &format!("{number}."), &class);
-    }
+    let y = if number <= 2 { label.y - LINE_H } else { label.y };
+    scene.object(item, Area { y, h: LABEL_H + LINE_H, ..label }, 4.0, &mut |painter, area| {
+        let (x, y) = (area.center_x(), LABEL_H / 2.0);
+        painter.label((x, y), area.w, &format!("{number}."), &class);
+        painter.label_if_fits((x, y + LINE_H), area.w, &item.label, &class);
+    });
 }
 
 /// Draws the wires of the node controller, which copies from the provider, or of the route controller,
 /// which copies to it.
-fn draw_side_wires(scene: &mut Scene, plan: &Plan, role: Role, progress: Progress, is_cut: bool) {
+fn draw_side_wires(scene: &mut Scene, plan: &Plan, controller: &Controller, looks: [Look; 2]) {
+    let Controller { role, progress, .. } = *controller;
     let row = plan.objects.of(role);
     let y = row.center_y();
     let inner = [(row.right() + 1.0, y), (plan.component.x - 1.0, y)];
     let outer = [(plan.component.right() + 1.0, y), (plan.route_table.x - 1.0, y)];
 
-    let outer_look = if is_cut { Look::Failed } else { look_of(progress) };
-    let mut wires = [(inner, look_of(progress)), (outer, outer_look)];
+    let mut wires = [(inner, looks[0]), (outer, looks[1])];
     match role {
         Role::Service => return,
         Role::Node => {

@@ -63,7 +63,8 @@ fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
         let fits = |label: &&str| small_button_width(label, row.h) + name_w + 34.0 <= row.w;
         let label = [handle.label.as_str(), short].into_iter().find(fits);
 
-        let (button, rest) = row.split_right(label.map_or(row.h, |it| small_button_width(it, row.h)), 4.0);
+        let (button, rest) =
+            row.split_right(label.map_or(row.h, |it| small_button_width(it, row.h)), 4.0);
         painter.small_button(button, label.unwrap_or(short), Some(handle));
         row = rest;
     }
@@ -75,7 +76,9 @@ fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
 
     let (_, rest) = text.split_left(name_w, 6.0);
     match provider.state.mark {
-        StatusIcon::Off => painter.label_if_fits((rest.x, y), rest.w, &provider.state.word, "t12 b text-failed"),
+        StatusIcon::Off => {
+            painter.label_if_fits((rest.x, y), rest.w, &provider.state.word, "t12 b text-failed")
+        }
         _ => painter.label_if_fits((rest.x, y), rest.w, t!("provider-role"), "t13 q"),
     };
 }
@@ -166,7 +169,11 @@ fn draw_targets(
         scene.object(item, cell, PANEL_RADIUS, &mut |painter, area| {
             let body = area.below(PORT_H / 2.0);
             let is_off = counts.off == counts.machines;
-            painter.rounded(body, PANEL_RADIUS, if is_off { "machine off" } else { "shape-region" });
+            painter.rounded(
+                body,
+                PANEL_RADIUS,
+                if is_off { "machine off" } else { "shape-region" },
+            );
             if let (Some(look), Some(port)) = (look, node_port) {
                 draw_port(painter, area, port, look);
             }
@@ -215,7 +222,11 @@ fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
 
     let font = font_for(&item.label, name.w - 6.0, &["t15 b", "t13 b", "t12 b"]);
     painter.name((name.center_x(), name.center_y()), name.w, &item.label, &format!("{font} m"));
-    painter.small_switch(switch.centered(SWITCH_W, SWITCH_H), is_on, item.handle(HandleKind::Power));
+    painter.small_switch(
+        switch.centered(SWITCH_W, SWITCH_H),
+        is_on,
+        item.handle(HandleKind::Power),
+    );
 }
 
 fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
@@ -229,7 +240,10 @@ fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
     let mut lines = vec![([item.label.as_str(), suffix], "t12 b m".to_owned())];
     lines.push(match counts.targets {
         0 => ([item.state.word.as_str(), ""], "t12 q m".into()),
-        _ => ([&ratio, ""], format!("{} m {color}", font_for(&ratio, area.w - 4.0, &["t15 b", "t12 b"]))),
+        _ => (
+            [&ratio, ""],
+            format!("{} m {color}", font_for(&ratio, area.w - 4.0, &["t15 b", "t12 b"])),
+        ),
     });
     if counts.off > 0 && area.h >= 42.0 {
         lines.push(([&off, ""], "t12 m text-failed".into()));

@@ -33,7 +33,13 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, compare: Area, mode: M
 
     reveal(scene, mode, step::COMPARE, |scene| {
         let (x, top, low) = (compare.center_x(), n(area.bottom() - 0.5), n(compare.y + 0.5));
-        let tail = format!("M{} {top}H{}L{} {low}H{}z", n(x - 19.0), n(x + 19.0), n(x + 10.0), n(x - 10.0));
+        let tail = format!(
+            "M{} {top}H{}L{} {low}H{}z",
+            n(x - 19.0),
+            n(x + 19.0),
+            n(x + 10.0),
+            n(x - 10.0)
+        );
         scene.painter().path(tail, "steel-part");
 
         scene.object(item, area, RADIUS, &mut |painter, area| {
@@ -58,8 +64,10 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
             }
         }
         Comparison::Heartbeat { grace_s, age_s } => {
-            let rows =
-                [row(t!("loop-limit"), format!("{grace_s}s")), row(t!("loop-age"), format!("{age_s}s"))];
+            let rows = [
+                row(t!("loop-limit"), format!("{grace_s}s")),
+                row(t!("loop-age"), format!("{age_s}s")),
+            ];
             let [limit, age] = draw_rows(painter, area, &item.state.word, rows);
             let fill = if age_s >= grace_s { "steel-fill steel-failed" } else { "count-found" };
             let longest = grace_s.max(age_s);
@@ -67,7 +75,10 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
             draw_bar(painter, age, 0, age_s, longest, &format!("{fill} grows"));
         }
         Comparison::Schedule { ref due, ref last_started } => {
-            let rows = [row(t!("loop-due"), due.clone()), row(t!("loop-last-started"), last_started.clone())];
+            let rows = [
+                row(t!("loop-due"), due.clone()),
+                row(t!("loop-last-started"), last_started.clone()),
+            ];
             let [track, _] = draw_rows(painter, area, &item.state.word, rows);
             if track.w >= track.h {
                 let (x, size) = (track.right() - track.h, (track.h, track.h));
@@ -164,7 +175,14 @@ fn draw_bars(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u3
 }
 
 /// Draws the part of a track between two values, and returns it.
-fn draw_bar(painter: &mut Painter, track: Area, from: u32, to: u32, longest: u32, class: &str) -> Area {
+fn draw_bar(
+    painter: &mut Painter,
+    track: Area,
+    from: u32,
+    to: u32,
+    longest: u32,
+    class: &str,
+) -> Area {
     const WIDTH_MIN: f64 = 4.0;
     let unit = track.w / f64::from(longest.max(1));
     let w = (unit * f64::from(to - from)).max(WIDTH_MIN);

@@ -33,7 +33,12 @@ pub fn draw_column(scene: &mut Scene, board: &Board, area: Area, is_running: boo
     let (title, rest) = column.split_top(ROW_H - 2.0, 0.0);
     let (link, rest) = rest.split_bottom(ROW_H, 0.0);
     let class = format!("t12 b {}", quiet(is_running));
-    scene.painter().label((title.x + 6.0, title.center_y()), title.w, t!("loop-controllers"), &class);
+    scene.painter().label(
+        (title.x + 6.0, title.center_y()),
+        title.w,
+        t!("loop-controllers"),
+        &class,
+    );
 
     let entries = choose(board, count_fitting(rest.h - 8.0, ROW_H, 0.0) as f64, |_| 1.0);
     let weights: Vec<f64> = entries.iter().map(|it| if it.is_open { 1.35 } else { 1.0 }).collect();
@@ -75,7 +80,13 @@ pub fn draw_row(scene: &mut Scene, board: &Board, area: Area, is_running: bool) 
 }
 
 /// Draws as many of all controllers as fit, from the one at index `first`, and a link to the next.
-pub fn draw_directory(scene: &mut Scene, board: &Board, area: Area, first: usize, is_running: bool) {
+pub fn draw_directory(
+    scene: &mut Scene,
+    board: &Board,
+    area: Area,
+    first: usize,
+    is_running: bool,
+) {
     let entries = entries(board);
     let first = if first < entries.len() { first } else { 0 };
     let widest = entries.iter().map(|it| width_of(&it.item.label, "t12 b")).fold(0.0, f64::max);
@@ -104,7 +115,9 @@ pub fn draw_directory(scene: &mut Scene, board: &Board, area: Area, first: usize
 
 fn entries(board: &Board) -> Vec<Entry<'_>> {
     let controllers = parts(board).filter_map(|(item, part)| match *part {
-        Part::Controller { is_open, has_written } => Some((item, Entry { item, is_open, has_written })),
+        Part::Controller { is_open, has_written } => {
+            Some((item, Entry { item, is_open, has_written }))
+        }
         _ => None,
     });
     ranked(controllers.collect()).into_iter().map(|(_, entry)| entry).collect()
@@ -127,8 +140,11 @@ fn choose<'a>(board: &'a Board, length: f64, size: fn(&Entry<'a>) -> f64) -> Vec
 
 /// Draws the well of the loop, with the tab that joins it to the open controller.
 fn draw_well(scene: &mut Scene, well: Area, tab: Option<Area>) {
-    for area in tab.into_iter().chain([well]) {
-        scene.painter().rounded(area, 9.0, "steel-well seamless");
+    // The second pass covers the outlines where the two overlap.
+    for class in ["steel-well", "steel-well seamless"] {
+        for area in tab.into_iter().chain([well]) {
+            scene.painter().rounded(area, 9.0, class);
+        }
     }
 }
 

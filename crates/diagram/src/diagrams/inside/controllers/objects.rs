@@ -51,7 +51,8 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
     }
 
     let is_split = is_narrow && !chain.is_empty() && !dependents.is_empty();
-    let (column, beside) = if is_split { area.split_right(area.w * 0.56, 8.0) } else { (area, area) };
+    let (column, beside) =
+        if is_split { area.split_right(area.w * 0.56, 8.0) } else { (area, area) };
     let (mut ends, below) = draw_chain(scene, board, &chain, column);
     if dependents.is_empty() {
         return ends;
@@ -62,7 +63,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
         Some(subject) => draw_bracket(scene.painter(), subject, below, &dependents),
         None => below,
     };
-    ends.written = draw_dependents(scene, board, &dependents, grid).or(ends.written);
+    ends.written = draw_dependents(scene, board, &dependents, grid);
     ends
 }
 
@@ -132,9 +133,17 @@ fn draw_note(painter: &mut Painter, line: Area, notes: &[String], class: &str) {
 }
 
 /// Joins the subject to the objects below it. Returns the area for those.
-fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &[Drawn<'_>]) -> Area {
+fn draw_bracket(
+    painter: &mut Painter,
+    subject: Area,
+    below: Area,
+    dependents: &[Drawn<'_>],
+) -> Area {
     // The garbage collector's writes, for one, needn't belong to the object that triggered them.
-    if dependents.iter().any(|(item, _)| !matches!(item.kind, Kind::Pod | Kind::ReplicaSet | Kind::Job)) {
+    if dependents
+        .iter()
+        .any(|(item, _)| !matches!(item.kind, Kind::Pod | Kind::ReplicaSet | Kind::Job))
+    {
         return below;
     }
 
@@ -146,11 +155,16 @@ fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &
 }
 
 /// Draws as many objects as fit, the written ones nearest to Act. Returns the place of the first.
-fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Area) -> Option<Area> {
+fn draw_dependents(
+    scene: &mut Scene,
+    board: &Board,
+    all: &[Drawn<'_>],
+    area: Area,
+) -> Option<Area> {
     let are_pods = all.iter().all(|(item, _)| item.kind == Kind::Pod);
     let widest = all.iter().map(|(item, _)| width_of(&item.label, "t12 b")).fold(0.0, f64::max);
     let columns = if are_pods { count_fitting(area.w, widest + 37.0, GAP).clamp(1, 2) } else { 1 };
-    let height_min = if are_pods { 22.0 } else { 36.0 };
+    let height_min = if are_pods { 21.0 } else { 36.0 };
 
     let unsent = of_kind(board, Kind::ApiServer).next().map_or("", |item| &item.state.note);
     let capacity = |area: Area| count_fitting(area.h, height_min, GAP).max(1) * columns;
@@ -164,7 +178,9 @@ fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Ar
     }
 
     let rows = shown.len().div_ceil(columns);
-    let height = ((area.h + GAP) / rows as f64 - GAP).min(if are_pods { 40.0 } else { 48.0 });
+    // A taller pill has a second line, and a larger font in which its name may not fit.
+    let is_tight = are_pods && widest * 13.0 / 12.0 + 44.0 > (area.w + GAP) / columns as f64 - GAP;
+    let height = ((area.h + GAP) / rows as f64 - GAP).min(if is_tight { 35.0 } else { 46.0 });
     let grid = Area { h: rows as f64 * (height + GAP) - GAP, ..area };
     let rows = grid.rows(&vec![1.0; rows], GAP).into_iter().rev();
     let cells: Vec<Area> = rows.flat_map(|row| row.columns(&vec![1.0; columns], GAP)).collect();
@@ -185,9 +201,6 @@ fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {
     };
 
     if item.kind == Kind::Pod {
-        // A second line needs a larger font for the name too.
-        let is_tight = width_of(&item.label, "t13 b") + 44.0 > area.w;
-        let area = if is_tight { area.centered(area.w, 34.0) } else { area };
         let detail = object.notes.last().map(String::as_str);
         return scene.pod(item, area, PillStyle { look, detail, is_background: true });
     }
@@ -196,7 +209,8 @@ fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {
     scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
         painter.panel(area, look);
         let note_h = if object.notes.is_empty() || area.h < 36.0 { 0.0 } else { NOTE_H };
-        let (note, name) = area.inset(10.0).centered(area.w, 18.0 + note_h).split_bottom(note_h, 0.0);
+        let (note, name) =
+            area.inset(10.0).centered(area.w, 18.0 + note_h).split_bottom(note_h, 0.0);
         painter.kind_and_name((name.x, name.center_y()), name.w, &object.kind, &item.label);
         if note_h > 0.0 {
             let weight = if object.write.is_some() { "b" } else { "" };

@@ -64,7 +64,9 @@ impl<'a> Exchange<'a> {
                     call = Some(Call { request: &asked.0, response, is_first });
                 }
                 // A deleted Service is gone once its finalizer is, so that its status can't be written.
-                Action::Write(later) if write.is_none() || later.result.is_ok() => write = Some(later),
+                Action::Write(later) if write.is_none() || later.result.is_ok() => {
+                    write = Some(later)
+                }
                 Action::Write(_) => {}
             }
         }
@@ -132,7 +134,8 @@ impl Call<'_> {
     fn response(&self) -> Message {
         let (word, progress, detail) = match self.response {
             Response::Answered(CloudAnswer::Balancer(Some(address))) => {
-                let address = if address.hostname.is_empty() { &address.ip } else { &address.hostname };
+                let address =
+                    if address.hostname.is_empty() { &address.ip } else { &address.hostname };
                 (t!("cloud-message-address"), Progress::Done, address.as_str())
             }
             Response::Answered(_) => (t!("cloud-message-done"), Progress::Done, "OK"),

@@ -67,11 +67,19 @@ fn provider_item(cloud: &Cloud) -> Item {
     let (state, handle) = match cloud.is_reachable() {
         true => (
             state(StatusIcon::Ready, t!("cloud-reachable")),
-            Handle::fault(HandleKind::Unplug, t!("cloud-handle-cut").into(), Fault::Unplug(key.clone())),
+            Handle::fault(
+                HandleKind::Unplug,
+                t!("cloud-handle-cut").into(),
+                Fault::Unplug(key.clone()),
+            ),
         ),
         false => (
             state(StatusIcon::Off, t!("cloud-unreachable")),
-            Handle::fault(HandleKind::Plug, t!("cloud-handle-reconnect").into(), Fault::Plug(key.clone())),
+            Handle::fault(
+                HandleKind::Plug,
+                t!("cloud-handle-reconnect").into(),
+                Fault::Plug(key.clone()),
+            ),
         ),
     };
     Item { state, handles: vec![handle], ..plain(&key, Kind::Provider, name(cloud)) }
@@ -109,8 +117,10 @@ fn balancer_item(cloud: &Cloud, provider: &str, wanted: Wanted<'_>) -> (Item, Ba
 
     let address = balancer.address();
     let address = if address.hostname.is_empty() { address.ip } else { address.hostname };
-    let mut facts =
-        vec![fact("Service", spec.service.as_str()), fact(t!("cloud-fact-address"), address.as_str())];
+    let mut facts = vec![
+        fact("Service", spec.service.as_str()),
+        fact(t!("cloud-fact-address"), address.as_str()),
+    ];
     facts.extend(spec.ports.iter().map(|port| {
         fact(t!("cloud-fact-port"), format!("{}:{}/{}", port.port, port.node_port, port.protocol))
     }));
@@ -173,7 +183,12 @@ fn machine_items(inside: &Inside<'_>, cloud: &Cloud, backends: &Backends) -> Vec
     items
 }
 
-fn zone_items(inside: &Inside<'_>, cloud: &Cloud, provider: &str, backends: &Backends) -> Vec<Item> {
+fn zone_items(
+    inside: &Inside<'_>,
+    cloud: &Cloud,
+    provider: &str,
+    backends: &Backends,
+) -> Vec<Item> {
     // All three lists are sorted by name, so one pass without lookups counts them.
     let mut targets = backends.targets.iter().peekable();
     let mut in_use = backends.in_use.iter().peekable();

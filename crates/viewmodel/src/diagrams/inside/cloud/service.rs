@@ -43,7 +43,8 @@ pub fn first_of_user(inside: &Inside<'_>) -> Option<Key> {
 /// Returns the item of a Service. If there is none, the item offers to create one.
 pub fn item(inside: &Inside<'_>, key: Option<&Key>) -> Item {
     let parent = Some(component_key("kube-apiserver", ""));
-    let Some((key, service)) = key.and_then(|key| Some((key, inside.cx.world.get::<Service>(key)?)))
+    let Some((key, service)) =
+        key.and_then(|key| Some((key, inside.cx.world.get::<Service>(key)?)))
     else {
         return Item { parent, ..absent_item(inside, key) };
     };

@@ -56,7 +56,9 @@ pub fn starter(inside: &Inside<'_>, controller: &str) -> Option<Handle> {
         "CronJob" => {
             kubectl(&[&["create", "cronjob", &name, "--schedule=* * * * *"][..], &job].concat())
         }
-        _ => kubectl(&["create", "-f", "-"]).running(Program::KubectlReading(manifest(kind, &name))),
+        _ => {
+            kubectl(&["create", "-f", "-"]).running(Program::KubectlReading(manifest(kind, &name)))
+        }
     })
 }
 

@@ -30,7 +30,10 @@ const FEATURED: [(&str, &str, Option<&str>); 9] = [
 ];
 
 /// The words of other controllers' names that a label spells differently.
-const SPELLINGS: [(&str, &str); 19] = [
+const SPELLINGS: [(&str, &str); 22] = [
+    ("endpoint-controller", "Endpoints"),
+    ("attachdetach", "attach/detach"),
+    ("model", "custom objects"),
     ("-controller", ""),
     ("certificatesigningrequest", "CSR"),
     ("persistentvolumeclaim", "PVC"),
@@ -79,7 +82,8 @@ pub fn kind_of(controller: &str) -> Option<&'static str> {
 
 /// Returns the items of all controllers, or of the featured ones and those that matter now.
 pub fn items(inside: &Inside<'_>, names: &[&str], open: &str, lists_all: bool) -> Vec<Item> {
-    let writers = recent_writers(inside.cluster);
+    let is_running = inside.cx.world.infra.runs(Kind::ControllerManager);
+    let writers = if is_running { recent_writers(inside.cluster) } else { BTreeSet::new() };
     let is_listed = |name: &&&str| {
         lists_all || **name == open || featured_index(name).is_some() || writers.contains(**name)
     };

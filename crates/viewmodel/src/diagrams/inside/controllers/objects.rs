@@ -121,7 +121,7 @@ pub fn items(
             continue;
         }
         if listed.len() == DEPENDENTS_MAX {
-            items[0].state.note = t!("controllers-more-objects").into();
+            items[0].state.note = overflow_note(inside, subject.as_ref());
             break;
         }
 
@@ -130,6 +130,20 @@ pub fn items(
         listed.push(reference);
     }
     items
+}
+
+/// Says that there are more objects, with the number of Pods in the subject's status if it has one.
+fn overflow_note(inside: &Inside<'_>, subject: Option<&Reference>) -> String {
+    let count = subject.and_then(|subject| subject.read(inside)).and_then(|object| {
+        let of_set = object.get::<ReplicaSet>().map(|set| set.status.replicas);
+        of_set
+            .or(object.get::<StatefulSet>().map(|set| set.status.replicas))
+            .or(object.get::<DaemonSet>().map(|set| set.status.current_number_scheduled))
+    });
+    match count.filter(|count| *count > DEPENDENTS_MAX as i32) {
+        Some(count) => t!("controllers-all-pods", count),
+        None => t!("controllers-more-objects").into(),
+    }
 }
 
 /// An object's item, before its model is boxed.
@@ -148,7 +162,9 @@ impl Card {
                 Some(pod) => of_pod(pod),
                 None => of_object(object.resource(), &at.key),
             },
-            None if is_uncreated => at.absent_item(StatusIcon::Failed, t!("controllers-not-created")),
+            None if is_uncreated => {
+                at.absent_item(StatusIcon::Failed, t!("controllers-not-created"))
+            }
             None => at.absent_item(StatusIcon::Off, t!("object-status-deleted")),
         };
         item.parent = Some(component_key("kube-apiserver", ""));
@@ -215,7 +231,7 @@ impl Reference {
         };
 
         let item = plain(&item_key, kind_of(kind), name);
-        let label = match (kind.kind, name.rsplit_once('-').and_then(without_hash)) {
+        let label = match (kind.kind, without_hash(name)) {
             ("Pod", Some(short)) => short,
             _ => name.into(),
         };
@@ -224,8 +240,9 @@ impl Reference {
     }
 }
 
-/// Shortens the name of a Pod that is gone, if it has the form `NAME-HASH-SUFFIX`.
-fn without_hash((prefix, suffix): (&str, &str)) -> Option<String> {
+/// Shortens the name of a Pod without reading it, if it has the form `NAME-HASH-SUFFIX`.
+pub fn without_hash(name: &str) -> Option<String> {
+    let (prefix, suffix) = name.rsplit_once('-')?;
     let (workload, hash) = prefix.rsplit_once('-')?;
     let is_hash = hash.len() >= 8 && hash.contains(|c: char| c.is_ascii_digit());
     (is_hash && suffix.len() == 5).then(|| format!("{workload}-…{suffix}"))

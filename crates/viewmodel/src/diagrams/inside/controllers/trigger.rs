@@ -85,6 +85,7 @@ impl Change {
             (None, _) => (t!("controllers-event-changed"), None),
         };
 
+        let of_status = (write.verb == "status").then(|| t!("controllers-change-status").into());
         let object = versions.and_then(|versions| versions.after.or(versions.before));
         let pod = object.as_ref().and_then(Object::get::<Pod>);
         Change {
@@ -92,7 +93,7 @@ impl Change {
             name: pod.map_or_else(|| write.key.name.to_string(), short_name),
             event,
             brief: format!("{} {event}", write.kind.kind),
-            detail: detail.unwrap_or_else(|| event.into()),
+            detail: detail.or(of_status).unwrap_or_else(|| event.into()),
         }
     }
 

@@ -2,6 +2,7 @@
 
 use api::KindInfo;
 use api::wire::Subresource;
+use base::BTreeSet;
 use cluster::Cluster;
 use cluster::decisions::{Reconciliation, WriteResult};
 use i18n::t;
@@ -49,6 +50,14 @@ impl<'a> Writes<'a> {
             let kind = WORKLOAD_KINDS.iter().position(|kind| *kind == write.report.kind.kind);
             let is_success = write.report.result.is_ok();
             (write.verb == Verb::Status, kind.is_none(), write.verb, kind, is_success)
+        });
+
+        // An object that was written twice, such as a Node's status and then its taints, counts once.
+        let mut written = BTreeSet::new();
+        each.retain(|Write { report, verb, .. }| {
+            report.result.is_err()
+                || *verb == Verb::Scale
+                || written.insert((*verb, report.kind.kind, report.key.clone()))
         });
 
         let mut groups: Vec<Group> = Vec::new();
@@ -102,7 +111,8 @@ impl<'a> Writes<'a> {
                 facts.push(fact(group.kind.kind, group.done()));
             }
             if group.failed > 0 {
-                let text = t!("controllers-act-failed", count = group.failed, reason = group.message);
+                let text =
+                    t!("controllers-act-failed", count = group.failed, reason = group.message);
                 facts.push(fact(group.kind.kind, text));
             }
         }
