@@ -148,7 +148,7 @@ fn reveal(scene: &mut Scene, mode: Mode, step: usize, draw: impl FnOnce(&mut Sce
 
 impl Loop {
     fn within(area: Area) -> Loop {
-        let is_roomy = area.w >= 420.0;
+        let is_roomy = area.w >= 380.0;
         let (indent, gap) = if is_roomy { (area.w * 0.18, area.w * 0.14) } else { (30.0, 32.0) };
         let stage_h = (area.h * 0.2).clamp(40.0, 64.0);
         let spacing = (area.h * 0.06).min(20.0);

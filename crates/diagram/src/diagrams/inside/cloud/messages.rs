@@ -117,7 +117,8 @@ fn draw_side_wires(scene: &mut Scene, plan: &Plan, controller: &Controller, look
     let row = plan.objects.of(role);
     let y = row.center_y();
     let inner = [(row.right() + 1.0, y), (plan.component.x - 1.0, y)];
-    let outer = [(plan.component.right() + 1.0, y), (plan.route_table.x - 1.0, y)];
+    let end_x = if role == Role::Route { plan.route_table.x } else { plan.provider.x };
+    let outer = [(plan.component.right() + 1.0, y), (end_x - 1.0, y)];
 
     let mut wires = [(inner, looks[0]), (outer, looks[1])];
     match role {

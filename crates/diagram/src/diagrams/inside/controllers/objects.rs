@@ -20,7 +20,8 @@ const GAP: f64 = 5.0;
 const NAME_H: f64 = 22.0;
 const NOTE_H: f64 = 16.0;
 const SLIDER_H: f64 = 24.0;
-const CAPTION_H: f64 = 14.0;
+const CAPTION_H: f64 = 11.0;
+const BRACKET_H: f64 = 6.0;
 
 type Drawn<'a> = (&'a Rc<Item>, &'a Object);
 
@@ -58,12 +59,12 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
         return ends;
     }
 
-    let grid = match ends.subject {
-        _ if is_split => beside,
-        Some(subject) => draw_bracket(scene.painter(), subject, below, &dependents),
-        None => below,
-    };
-    ends.written = draw_dependents(scene, board, &dependents, grid);
+    let space = if is_split { beside } else { below.below(below.y + BRACKET_H) };
+    let cells = draw_dependents(scene, board, &dependents, space);
+    if let (Some(subject), Some(top), false) = (ends.subject, cells.last(), is_split) {
+        draw_bracket(scene.painter(), subject, space.below(top.y - BRACKET_H), &dependents);
+    }
+    ends.written = cells.first().copied().filter(|_| dependents[0].1.write.is_some());
     ends
 }
 
@@ -76,7 +77,11 @@ fn draw_chain(scene: &mut Scene, board: &Board, chain: &[Drawn<'_>], area: Area)
     let mut rest = area;
     for &(item, object) in chain {
         let is_subject = object.role == Role::Subject;
-        let notes = if is_subject { &object.notes[..] } else { &[] };
+        let notes = match &object.notes[..] {
+            [] if item.kind == Kind::Node => std::slice::from_ref(&item.state.word),
+            notes if is_subject => notes,
+            _ => &[],
+        };
         let note_h = if notes.is_empty() { 0.0 } else { NOTE_H };
         let slider_h = if object.replicas.is_some() { SLIDER_H } else { 0.0 };
         let (card, below) = rest.split_top(NAME_H + note_h + slider_h + 2.0 * padding, spacing);
@@ -94,7 +99,7 @@ fn draw_chain(scene: &mut Scene, board: &Board, chain: &[Drawn<'_>], area: Area)
         });
 
         if is_subject {
-            (ends.subject, ends.has_event) = (Some(card), !notes.is_empty());
+            (ends.subject, ends.has_event) = (Some(card), !object.notes.is_empty());
         } else {
             let x = card.center_x();
             scene.painter().arrow(&[(x, card.bottom() + 1.0), (x, below.y - 1.0)], Look::Normal);
@@ -132,44 +137,37 @@ fn draw_note(painter: &mut Painter, line: Area, notes: &[String], class: &str) {
     painter.first_label((line.x, line.center_y()), line.w, &notes, class);
 }
 
-/// Joins the subject to the objects below it. Returns the area for those.
-fn draw_bracket(
-    painter: &mut Painter,
-    subject: Area,
-    below: Area,
-    dependents: &[Drawn<'_>],
-) -> Area {
+/// Joins the subject to the objects below it.
+fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &[Drawn<'_>]) {
     // The garbage collector's writes, for one, needn't belong to the object that triggered them.
     if dependents
         .iter()
         .any(|(item, _)| !matches!(item.kind, Kind::Pod | Kind::ReplicaSet | Kind::Job))
     {
-        return below;
+        return;
     }
 
     let (x, y) = (subject.center_x(), below.y - 1.0);
     let (left, right) = (below.x + 2.0, below.right() - 2.0);
     painter.down(x, subject.bottom() + 1.0, y, "stem");
-    painter.line(&[(left, y + 9.0), (left, y), (right, y), (right, y + 9.0)], "stem");
-    below.below(y + 7.0)
+    painter.line(&[(left, y + 6.0), (left, y), (right, y), (right, y + 6.0)], "stem");
 }
 
-/// Draws as many objects as fit, the written ones nearest to Act. Returns the place of the first.
-fn draw_dependents(
-    scene: &mut Scene,
-    board: &Board,
-    all: &[Drawn<'_>],
-    area: Area,
-) -> Option<Area> {
+/// Draws as many objects as fit, the written ones nearest to Act. Returns their places, from the bottom up.
+fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Area) -> Vec<Area> {
     let are_pods = all.iter().all(|(item, _)| item.kind == Kind::Pod);
     let widest = all.iter().map(|(item, _)| width_of(&item.label, "t12 b")).fold(0.0, f64::max);
-    let columns = if are_pods { count_fitting(area.w, widest + 37.0, GAP).clamp(1, 2) } else { 1 };
+    let columns = if are_pods {
+        count_fitting(area.w, widest + 37.0, GAP).clamp(1, all.len().min(2))
+    } else {
+        1
+    };
     let height_min = if are_pods { 21.0 } else { 36.0 };
 
     let unsent = of_kind(board, Kind::ApiServer).next().map_or("", |item| &item.state.note);
     let capacity = |area: Area| count_fitting(area.h, height_min, GAP).max(1) * columns;
     let is_partial = all.len() > capacity(area) || !unsent.is_empty();
-    let (caption, area) = area.split_bottom(if is_partial { CAPTION_H - 3.0 } else { 0.0 }, 0.0);
+    let (caption, area) = area.split_bottom(if is_partial { CAPTION_H } else { 0.0 }, 0.0);
     let shown = &all[..all.len().min(capacity(area))];
     if is_partial {
         let counted = t!("loop-more-objects", count = all.len() - shown.len());
@@ -181,7 +179,7 @@ fn draw_dependents(
     // A taller pill has a second line, and a larger font in which its name may not fit.
     let is_tight = are_pods && widest * 13.0 / 12.0 + 44.0 > (area.w + GAP) / columns as f64 - GAP;
     let height = ((area.h + GAP) / rows as f64 - GAP).min(if is_tight { 35.0 } else { 46.0 });
-    let grid = Area { h: rows as f64 * (height + GAP) - GAP, ..area };
+    let (grid, _) = area.split_bottom(rows as f64 * (height + GAP) - GAP, 0.0);
     let rows = grid.rows(&vec![1.0; rows], GAP).into_iter().rev();
     let cells: Vec<Area> = rows.flat_map(|row| row.columns(&vec![1.0; columns], GAP)).collect();
 
@@ -189,7 +187,7 @@ fn draw_dependents(
         let draw = |scene: &mut Scene| draw_dependent(scene, (item, object), cell);
         if object.write.is_some() { scene.at_step(step::WRITTEN, draw) } else { draw(scene) }
     }
-    shown.first()?.1.write.map(|_| cells[0])
+    cells
 }
 
 fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {

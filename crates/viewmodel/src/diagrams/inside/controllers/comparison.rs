@@ -79,7 +79,8 @@ fn shortfall(comparison: &Reported) -> i64 {
 fn of_count(of: Counted, desired: i64, current: i64, writes: &Writes<'_>) -> Finding {
     let missing = desired - current;
     let net = writes.net_change();
-    let wrote_slices = writes.main().is_some_and(|main| main.kind.kind == "EndpointSlice");
+    let wrote_slices =
+        writes.main().is_some_and(|main| main.kind.kind == "EndpointSlice" && main.failed == 0);
 
     let (change, is_cause) = match of {
         Counted::Pods | Counted::Nodes | Counted::Replicas | Counted::UpdatedReplicas => {
@@ -89,7 +90,9 @@ fn of_count(of: Counted, desired: i64, current: i64, writes: &Writes<'_>) -> Fin
         // An outdated Pod is deleted first, or its successor is created beside it.
         Counted::UpdatedPods => (0, missing > 0 && net != 0),
         Counted::Completions => (0, false),
-        Counted::ReadyEndpoints | Counted::Endpoints => (0, missing != 0 && wrote_slices),
+        Counted::ReadyEndpoints | Counted::Endpoints => {
+            (if wrote_slices { missing } else { 0 }, missing != 0 && wrote_slices)
+        }
     };
 
     let count = desired;

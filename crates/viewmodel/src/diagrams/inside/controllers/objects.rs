@@ -4,7 +4,7 @@
 
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
-use api::core::v1::Pod;
+use api::core::v1::{Node, Pod};
 use api::{Key, KindInfo, Object};
 use cluster::decisions::Reconciliation;
 use i18n::t;
@@ -16,6 +16,7 @@ use super::{Inside, Reconcile, Selection, api_server_item, handles, is_system, l
 use crate::diagrams::Subject;
 use crate::handles::Target;
 use crate::item::{component_key, fact, key_of, kind_of, of_object, of_pod, plain, state, title};
+use crate::status::node_state;
 use crate::words::replicas;
 use crate::world::World;
 
@@ -168,6 +169,9 @@ impl Card {
             None => at.absent_item(StatusIcon::Off, t!("object-status-deleted")),
         };
         item.parent = Some(component_key("kube-apiserver", ""));
+        if let Some(node) = object.as_ref().and_then(Object::get::<Node>) {
+            item.state = node_state(node, true);
+        }
 
         let mut notes = write.map(Write::notes).unwrap_or_default();
         if let Some(note) = notes.first() {
