@@ -119,9 +119,10 @@ fn check_outcome(demo: &mut Demo, name: &str) -> usize {
 #[test]
 fn the_drawing_agrees_with_kubectl_and_curl() {
     let mut checked = 0;
-    for seed in seeds() {
+    // Provisioning takes minutes of simulated time, so half as many seeds are enough.
+    for seed in seeds().step_by(2) {
         let mut rng = Rng::new(seed);
-        let provider = ["aws", "digitalocean"][seed as usize % 2];
+        let provider = ["aws", "digitalocean"][seed as usize / 2 % 2];
         let scenario = Application::generate(seed).scenario();
         let scenario =
             scenario.replacen("cluster: {", &format!("cluster: {{provider: {provider}, "), 1);

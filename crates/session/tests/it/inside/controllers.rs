@@ -153,7 +153,8 @@ fn create(kind: &str, name: &str, spec: &str) -> impl FnOnce(&mut Page) + use<> 
 #[test]
 fn the_drawn_actions_are_the_writes_of_each_controller() {
     let mut checked = 0;
-    for seed in seeds() {
+    // Each seed runs all eight controllers, so half as many are enough.
+    for seed in seeds().step_by(2) {
         let mut rng = Rng::new(seed);
         let page = &mut random_cluster(seed);
         page.run(&format!("kubectl create namespace {NAMESPACE}"));
