@@ -340,7 +340,7 @@ impl Wires<'_> {
             match self.mode {
                 Mode::Decided if self.ends.has_event => {
                     painter.line(&points, "wire bold flush is-active");
-                    painter.circle(middle.0, middle.1, 7.0, "watch-event");
+                    painter.circle(middle.0, middle.1, 7.0, "loop-event");
                 }
                 Mode::Decided | Mode::Idle => painter.wire(&points, Look::Normal),
                 Mode::Stopped => {
