@@ -246,7 +246,8 @@ impl IngressController {
                 PortRef::First => Str::new(),
             },
             has_service: service.is_some(),
-            has_port: has_endpoint || service.is_some_and(|it| backend.port.find(&it.spec).is_some()),
+            has_port: has_endpoint
+                || service.is_some_and(|it| backend.port.find(&it.spec).is_some()),
             has_endpoint,
         });
     }

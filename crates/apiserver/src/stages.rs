@@ -266,6 +266,15 @@ impl ApiServer {
         });
     }
 
+    /// Notes the name of an object that is to be created, which its request's URL doesn't have.
+    pub(crate) fn report_name(&self, object: &Object) {
+        self.report(|report| {
+            if report.is_for(object.info()) && report.key.name.is_empty() {
+                report.key.name.clone_from(object.name());
+            }
+        });
+    }
+
     /// Notes that an object was stored or removed.
     pub(crate) fn report_write(&self, object: &Object, revision: i64) {
         self.report(|report| {

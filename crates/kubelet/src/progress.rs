@@ -74,13 +74,14 @@ impl Kubelet {
 }
 
 fn progress_of(worker: &Worker) -> PodProgress {
-    let containers = worker.containers.iter().enumerate().map(|(index, record)| ContainerProgress {
-        name: worker.spec(index).name.clone(),
-        waiting: record.waiting.as_deref().cloned(),
-        has_started: record.started,
-        is_ready: record.ready,
-        stops_by: record.stopping,
-    });
+    let containers =
+        worker.containers.iter().enumerate().map(|(index, record)| ContainerProgress {
+            name: worker.spec(index).name.clone(),
+            waiting: record.waiting.as_deref().cloned(),
+            has_started: record.started,
+            is_ready: record.ready,
+            stops_by: record.stopping,
+        });
 
     PodProgress {
         pod: worker.pod.clone(),

@@ -35,6 +35,7 @@ impl ApiServer {
         }
         settle_namespace(row, namespace, &mut object)?;
         super::dedup_owners(write, &mut object);
+        self.report_name(&object);
 
         // Reviews, such as TokenReview, are answered but never stored.
         if let Some(answer) = row.virtual_create {
