@@ -10,6 +10,7 @@ pub mod kube_proxy;
 pub mod kubelet;
 mod managers;
 pub mod request_path;
+mod requests;
 pub mod scheduler;
 mod strip;
 mod wrapped;

@@ -13,6 +13,7 @@ mod kube_proxy;
 mod kubelet;
 mod pods;
 mod request_path;
+mod requests;
 mod scheduler;
 
 use std::cell::RefCell;

@@ -1,0 +1,177 @@
+//! The client of a path: its name, the URL and what came back.
+
+use i18n::t;
+use protocol::{HandleKind, Kind};
+
+use super::Request;
+use super::arrange::Plan;
+use crate::area::Area;
+use crate::diagrams::inside::requests::fitting_class;
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{ChipFill, Look, PANEL_RADIUS, small_button_width};
+use crate::text::width_of;
+
+const PADDING: f64 = 8.0;
+const ROW_H: f64 = 26.0;
+/// The width of a chip apart from its text, with a knob.
+const CHIP_FRAME_W: f64 = ROW_H + 8.0;
+/// The step of the motion at which the response arrives.
+const STEP_RESPONSE: usize = 9;
+
+/// Returns the width of the client's card in a row of this width.
+pub fn card_width(request: Request<'_>, row_w: f64) -> f64 {
+    let most = (row_w * 0.21).max(160.0);
+    let widths = request.path.urls.iter().map(|url| chip_width(url) + 2.0 * PADDING);
+    let without_scheme = widths.skip(1).find(|width| *width <= most);
+    without_scheme.unwrap_or(0.0).max(168.0)
+}
+
+fn chip_width(url: &str) -> f64 {
+    width_of(url, "t12 mono") + CHIP_FRAME_W
+}
+
+/// Draws the client as a card or as a bar.
+pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
+    let look = match request.path.failure {
+        _ if !request.path.is_sent => Look::Normal,
+        Some(_) => Look::Failed,
+        None => Look::Ready,
+    };
+
+    let inner = plan.client.inset(PADDING);
+    let (title, url, result) = match (plan.has_card, plan.is_column) {
+        (true, _) => {
+            let (title, rest) = inner.below(inner.y + 4.0).split_top(ROW_H, 2.0);
+            let (url, rest) = rest.split_top(ROW_H, 0.0);
+            (title, url, rest.padded(0.0, 3.0))
+        }
+        (false, true) => {
+            let (first, url) = inner.padded(0.0, 6.0).split_top(ROW_H, 4.0);
+            let (result, title) = first.split_right(first.w * 0.5, 6.0);
+            (title, url, result)
+        }
+        (false, false) => {
+            let columns = inner.centered(inner.w, ROW_H).columns(&[0.27, 0.39, 0.34], 8.0);
+            (columns[0], columns[1], columns[2])
+        }
+    };
+
+    scene.object(request.client, plan.client, PANEL_RADIUS, &mut |painter, area| {
+        let local = |part: Area| part.moved(-plan.client.x, -plan.client.y);
+        painter.panel(area, look);
+        draw_title(painter, request, local(title));
+        draw_url(painter, request, local(url));
+        if !request.path.is_sent {
+            draw_send(painter, request, local(result));
+        }
+    });
+
+    let color = look.text_class();
+    request.reveal(scene, STEP_RESPONSE, |scene| match plan.has_card {
+        true => draw_large_result(scene.painter(), request, result, color),
+        false => draw_result_line(scene.painter(), request, result, color),
+    });
+}
+
+fn draw_title(painter: &mut Painter, request: Request<'_>, mut area: Area) {
+    let send = request.client.handle(HandleKind::Send).filter(|_| request.path.is_sent);
+    if send.is_some() {
+        let (knob, rest) = area.split_right(ROW_H, 2.0);
+        painter.knob((knob.center_x(), area.center_y()), ROW_H / 2.0 - 3.0, send);
+        area = rest;
+    }
+
+    let y = area.center_y();
+    if request.is_last_success {
+        return painter.label(
+            (area.x + 2.0, y),
+            area.w,
+            t!("drawing-path-last-success"),
+            "t13 b q",
+        );
+    }
+
+    let label = &request.client.label;
+    let glyph = if request.client.kind == Kind::Pod { "k-pod" } else { "k-client" };
+    let (icon, beside_icon) = area.split_left(18.0, 5.0);
+    let has_icon = width_of(label, "t12 b") <= beside_icon.w;
+    if has_icon {
+        painter.icon((icon.center_x(), y), 17.0, glyph);
+    }
+    let text = if has_icon { beside_icon } else { area };
+    let class = fitting_class(label, text.w, &["t14 b", "t13 b", "t12 b"]);
+    painter.name((text.x, y), text.w, label, class);
+
+    let (_, rest) = text.split_left(width_of(label, class), 5.0);
+    painter.label_if_fits((rest.x, y + 0.5), rest.w, &request.path.node, "t12 q");
+}
+
+fn draw_url(painter: &mut Painter, request: Request<'_>, area: Area) {
+    let urls = &request.path.urls;
+    let url = urls.iter().find(|url| chip_width(url) <= area.w).or(urls.last());
+    let handle = request.client.handle(HandleKind::Url);
+    painter.small_chip(area, url.map_or("", String::as_str), ChipFill::Plain, handle);
+}
+
+fn draw_send(painter: &mut Painter, request: Request<'_>, area: Area) {
+    let label = t!("drawing-request-send");
+    let h = area.h.min(32.0);
+    let button = area.centered(small_button_width(label, h), h);
+    painter.small_button(button, label, request.client.handle(HandleKind::Send));
+}
+
+fn draw_large_result(painter: &mut Painter, request: Request<'_>, area: Area, color: &str) {
+    let result = &request.path.result;
+    let Some(status) = request.path.status else {
+        let words = result.split(' ');
+        let longest = words.max_by_key(|word| word.len()).unwrap_or_default();
+        let size = fitting_class(
+            longest,
+            area.w,
+            if area.h >= 70.0 { &["t20 b", "t15 b"] } else { &["t15 b"] },
+        );
+        if !result.is_empty() {
+            painter.paragraph(area, result, &format!("{size} {color}"));
+        }
+        return;
+    };
+
+    let (size, number_h) = if area.h >= 70.0 { ("t40", 46.0) } else { ("t28", 32.0) };
+    let (number, reason) = area.centered(area.w, number_h + 20.0).split_top(number_h, 0.0);
+    let x = area.center_x();
+    painter.label(
+        (x, number.center_y()),
+        area.w,
+        &status.to_string(),
+        &format!("{size} b m {color}"),
+    );
+
+    let size = fitting_class(result, area.w, &["t14 b", "t12 b"]);
+    painter.label_if_fits((x, reason.center_y()), area.w, result, &format!("{size} m {color}"));
+}
+
+fn draw_result_line(painter: &mut Painter, request: Request<'_>, area: Area, color: &str) {
+    let (result, y) = (&request.path.result, area.center_y());
+    let Some(status) = request.path.status.map(|status| status.to_string()) else {
+        let size = fitting_class(result, area.w, &["t15 b", "t13 b", "t12 b"]);
+        painter.label_if_fits(
+            (area.right() - 2.0, y),
+            area.w,
+            result,
+            &format!("{size} e {color}"),
+        );
+        return;
+    };
+
+    let status_w = width_of(&status, "t24 b");
+    let class = format!("t12 b e {color}");
+    let has_reason = painter.label_if_fits(
+        (area.right() - 2.0, y + 1.0),
+        area.w - status_w - 8.0,
+        result,
+        &class,
+    );
+    let reason_w = if has_reason { width_of(result, &class) + 6.0 } else { 0.0 };
+    painter.label((area.right() - 2.0 - reason_w, y), area.w, &status, &format!("t24 b e {color}"));
+}

@@ -1,0 +1,280 @@
+//! The stops of a path, the trays of their nodes, and the request's arrows between them.
+
+use i18n::t;
+use protocol::StatusIcon;
+use protocol::model::inside::request_path::{Failure, Link, Role, Stop};
+
+use super::arrange::{Density, Plan, TRAY_NAME_H, TRAY_PADDING};
+use super::{Request, horizontal_wire};
+use crate::area::{Area, Point, count_fitting};
+use crate::diagrams::inside::requests::{draw_pod, fitting_class, pill_frame_w};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::{Look, PillStyle, REGION_RADIUS};
+use crate::text::width_of;
+
+/// The width of the box that counts folded stops.
+pub const FOLDED_W: f64 = 76.0;
+/// The greatest width of a stop's text. An IPv6 address may be longer.
+const TEXT_W_MAX: f64 = 190.0;
+const RADIUS: f64 = 8.0;
+const CALL_H: f64 = 40.0;
+const CALL_GAP: f64 = 6.0;
+
+/// Returns the width that a stop needs.
+pub fn width(request: Request<'_>, stop: &Stop, density: Density) -> f64 {
+    let (title, address, frame_w) = match (stop.role, density) {
+        (Role::Pod, Density::Large) => ("t15 b", "t12", pill_frame_w(48.0)),
+        (Role::Pod, _) => ("t13 b", "t12", pill_frame_w(36.0)),
+        (_, Density::Large) => ("t14 b", "t13 b", 18.0),
+        (_, Density::Small) => ("t13 b", "t12 b", 16.0),
+        (_, Density::Tight) => ("t12 b", "t12 b", 10.0),
+    };
+    let text_w =
+        width_of(label(request, stop, density), title).max(width_of(&stop.address, address));
+    frame_w + text_w.min(TEXT_W_MAX)
+}
+
+fn label<'a>(request: Request<'a>, stop: &'a Stop, density: Density) -> &'a str {
+    match density {
+        Density::Tight if !stop.short_label.is_empty() => &stop.short_label,
+        _ => request.label(&stop.key),
+    }
+}
+
+/// Draws a tray behind each run of stops on one node.
+pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
+    let stops = request.path.stops.iter().zip(&plan.stops);
+    let placed: Vec<(&Stop, Area)> =
+        stops.filter_map(|(stop, area)| Some((stop, (*area)?))).collect();
+
+    for run in placed.chunk_by(|(a, _), (b, _)| a.node == b.node) {
+        let Some(node) = run[0].0.node.as_ref().and_then(|key| request.board.item(key)) else {
+            continue;
+        };
+        let stops = run[0].1.union(run[run.len() - 1].1);
+        let below = if plan.has_card {
+            (plan.client.bottom() - stops.bottom()).min(14.0)
+        } else {
+            TRAY_PADDING
+        };
+        let above = TRAY_NAME_H + below - TRAY_PADDING;
+        let tray =
+            Area { y: stops.y - above, h: stops.h + above + below, ..stops.inset(-TRAY_PADDING) };
+
+        scene.object(node, tray, REGION_RADIUS, &mut |painter, area| {
+            painter.rounded(area, REGION_RADIUS - 2.0, "fill-tray");
+            painter.name((area.w - 12.0, above / 2.0), area.w - 16.0, &node.label, "t12 b q e");
+        });
+    }
+}
+
+/// Draws the stops, and the arrows that lead to them.
+pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
+    let path = request.path;
+    let mut previous = plan.client;
+
+    if let Some(area) = plan.folded {
+        let count = plan.stops.iter().filter(|stop| stop.is_none()).count();
+        request.reveal(scene, 1, |scene| {
+            let painter = scene.painter();
+            painter.request_arrow(&wire(plan, previous, area), traveled(request));
+            painter.rounded(area, RADIUS, "shape-panel is-group");
+            painter.wrapped_label(area.inset(3.0), &t!("drawing-path-hops", count), "t12 b q");
+        });
+        previous = area;
+    }
+
+    for (index, stop) in path.stops.iter().enumerate() {
+        let Some(area) = plan.stops[index] else { continue };
+        let from = std::mem::replace(&mut previous, area);
+
+        request.reveal(scene, request.step_of_stop(index), |scene| {
+            if let Some(column) = plan.calls.filter(|_| stop.role == Role::Calls) {
+                return draw_calls(scene, request, from, column);
+            }
+            draw_stop(scene, request, stop, look_of(request, index), (area, plan.density));
+            draw_arrow(scene.painter(), request, index, &wire(plan, from, area));
+            if path.failure == Some(Failure::At(index)) {
+                scene.painter().failure(cross_on(stop, area));
+            }
+        });
+    }
+}
+
+/// Returns where the cross is on a stop that failed: on a lower corner, clear of its text.
+fn cross_on(stop: &Stop, area: Area) -> Point {
+    let inset = if stop.role == Role::Pod { 5.0 } else { 1.0 };
+    (area.x + inset, area.bottom() - inset - 2.0)
+}
+
+fn wire(plan: &Plan, from: Area, to: Area) -> Vec<Point> {
+    if plan.is_column || from == plan.client && !plan.has_card {
+        let x = to.x + 30.0;
+        return vec![(x, from.bottom() + 2.0), (x, to.y - 1.0)];
+    }
+    horizontal_wire(from, to)
+}
+
+/// Returns the look of the way that the request has gone.
+fn traveled(request: Request<'_>) -> Look {
+    if request.path.failure.is_some() { Look::Normal } else { Look::Ready }
+}
+
+fn is_reached(request: Request<'_>, index: usize) -> bool {
+    match request.path.failure {
+        Some(Failure::At(at)) => index <= at,
+        Some(Failure::Before(at)) => index < at,
+        None => request.path.is_sent,
+    }
+}
+
+/// Returns the look of a stop: orange if it failed, and green if it answered.
+fn look_of(request: Request<'_>, index: usize) -> Look {
+    let path = request.path;
+    let last_server = path.stops.iter().rposition(|stop| stop.role != Role::Calls);
+    match path.failure {
+        _ if path.stops[index].role == Role::Absent => Look::Absent,
+        Some(Failure::At(at)) if at == index => Look::Failed,
+        None if last_server == Some(index) => Look::Ready,
+        _ => Look::Normal,
+    }
+}
+
+fn draw_stop(
+    scene: &mut Scene,
+    request: Request<'_>,
+    stop: &Stop,
+    look: Look,
+    (area, density): (Area, Density),
+) {
+    let Some(item) = request.board.item(&stop.key) else { return };
+    let label = label(request, stop, density);
+    if stop.role == Role::Pod {
+        let detail = Some(stop.address.as_str()).filter(|address| !address.is_empty());
+        let look = Some(look).filter(|look| *look != Look::Normal);
+        return draw_pod(
+            scene,
+            item,
+            label,
+            area,
+            PillStyle { look, detail, ..PillStyle::default() },
+        );
+    }
+
+    let (title_color, address_color) = match (look, item.state.mark) {
+        (Look::Failed, _) => ("", "text-failed"),
+        (Look::Absent, StatusIcon::Failed) => ("text-warning", "q"),
+        (Look::Absent, _) => ("q", "q"),
+        (_, StatusIcon::NotReady) => ("", "text-warning"),
+        _ => ("", traveled(request).text_class()),
+    };
+    let radius = if stop.role == Role::Absent { area.h / 2.0 } else { RADIUS };
+    scene.object(item, area, radius, &mut |painter, area| {
+        painter.raised(area, radius, look);
+
+        let is_large = area.h >= 48.0;
+        let (x, y, width) = (area.center_x(), area.center_y(), area.w - 8.0);
+        let offset = if stop.address.is_empty() { 0.0 } else { (area.h * 0.18).max(8.0) };
+        let titles: &[&str] =
+            if is_large { &["t15 b", "t14 b", "t13 b", "t12 b"] } else { &["t13 b", "t12 b"] };
+        let class = fitting_class(label, width, titles);
+        painter.name((x, y - offset), width, label, &format!("{class} m {title_color}"));
+
+        let class = fitting_class(
+            &stop.address,
+            width,
+            if is_large { &["t13 b", "t12 b"] } else { &["t12 b"] },
+        );
+        painter.name((x, y + offset), width, &stop.address, &format!("{class} m {address_color}"));
+    });
+}
+
+/// Draws the arrow into a stop, or the cross that keeps the request from it.
+fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &[Point]) {
+    let path = request.path;
+    let (start, end) = (wire[0], wire[wire.len() - 1]);
+    let is_vertical = start.0 == end.0;
+    let middle = ((start.0 + end.0) / 2.0, (start.1 + end.1) / 2.0);
+
+    if path.failure == Some(Failure::Before(index)) {
+        painter.line(&[start, middle], "wire carries flush is-failed");
+        return painter.failure(middle);
+    }
+    if !is_reached(request, index) {
+        return painter.pointed(wire, 8.0, "unused is-absent");
+    }
+
+    let look = traveled(request);
+    painter.request_arrow(wire, look);
+
+    // In a column the mark is beside the arrow's start, above the next tray.
+    let (x, y) = if is_vertical {
+        (start.0 + 17.0, start.1 + 11.0)
+    } else {
+        (middle.0 - 4.0, start.1 - 16.0)
+    };
+    let is_first_plain = index > 0 && path.stops[index - 1].link != Link::Http;
+    match path.stops[index].link {
+        Link::Tls => {
+            let class = format!("line-icon secured {}", look.class());
+            painter.glyph_as("h-lock", x - 8.0, y - 8.0, (16.0, 16.0), class);
+        }
+        Link::Http if is_first_plain && is_vertical => {
+            painter.label(
+                (x - 6.0, y + 2.0),
+                40.0,
+                "HTTP",
+                &format!("t12 b {}", look.text_class()),
+            );
+        }
+        Link::Http if is_first_plain => {
+            let class = format!("t12 b m {}", look.text_class());
+            painter.label_if_fits(
+                (middle.0, y),
+                end.0 - start.0 - 2.0 * TRAY_PADDING,
+                "HTTP",
+                &class,
+            );
+        }
+        _ => {}
+    }
+}
+
+/// Draws the calls of the last server as a stack that grows upward from its row.
+fn draw_calls(scene: &mut Scene, request: Request<'_>, server: Area, column: Area) {
+    let calls = &request.path.calls;
+    let bottom = server.center_y() + CALL_H / 2.0;
+    let places = count_fitting(bottom - column.y, CALL_H, CALL_GAP).max(2);
+    let shown = if calls.len() > places { places - 1 } else { calls.len() };
+    let place = |index: usize| Area {
+        y: bottom - CALL_H - index as f64 * (CALL_H + CALL_GAP),
+        h: CALL_H,
+        ..column
+    };
+
+    for (index, call) in calls.iter().enumerate().take(shown) {
+        let area = place(index);
+        let (start, y) = ((server.right() + 2.0, server.center_y()), area.center_y());
+        let lane = area.x - 19.0;
+        let wire = match index {
+            0 => vec![start, (area.x - 1.0, y)],
+            _ => vec![start, (lane, start.1), (lane, y), (area.x - 1.0, y)],
+        };
+
+        let has_failed = call.role == Role::Absent;
+        scene.painter().arrow(&wire, if has_failed { Look::Warning } else { Look::Ready });
+        draw_stop(
+            scene,
+            request,
+            call,
+            if has_failed { Look::Absent } else { Look::Normal },
+            (area, Density::Small),
+        );
+    }
+
+    if shown < calls.len() {
+        let more = t!("drawing-path-more-calls", count = calls.len() - shown);
+        scene.painter().wrapped_label(place(shown), &more, "t12 b q");
+    }
+}
