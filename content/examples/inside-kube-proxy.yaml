@@ -14,7 +14,7 @@ seed: 1
 view: {diagram: inside-kube-proxy}
 timeline:
 - {at: 25s, run: kubectl label pod web-c app=web}
-- {at: 35s, run: "kubectl exec client -- curl http://web"}
+- {at: 36s, run: "kubectl exec client -- curl http://web"}
 manifests: |
   apiVersion: v1
   kind: Pod

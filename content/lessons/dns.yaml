@@ -162,6 +162,7 @@ glossary:
 view: {diagram: service, focus: service/web}
 steps:
 - name: pod-ip
+  view: {diagram: request-path}
   text: |
     # The Pod network
 
@@ -178,6 +179,7 @@ steps:
     - `kubectl exec client -- curl -s POD_IP`{copy}
 
     `RemoteAddr` in the response is the source address that the server saw. Compare it with the IP of `client`.
+    The diagram shows the request's path, which has no DNS lookup and no Service.
   checks:
   - ran: kubectl exec curl
     succeeded: true
@@ -314,6 +316,7 @@ steps:
   wrong:
   - {run: "kubectl create service clusterip db --tcp=6379", hint: Your Service has}
 - name: external
+  view: {diagram: request-path}
   text: |
     # A cluster name for an external host
 
@@ -400,6 +403,7 @@ steps:
   wrong:
   - {run: "kubectl apply -f reports.yaml; kubectl rollout restart deployment coredns -n kube-system", hint: Which server}
 - name: outage
+  view: {diagram: request-path}
   text: |
     # Break DNS for everyone
 
@@ -414,7 +418,8 @@ steps:
     - `kubectl exec client -- curl -sS -m 3 http://web/`{run}
     - `kubectl exec client -- curl -sS -m 3 $(kubectl get service web -o jsonpath='{.spec.clusterIP}')`{run}
 
-    If the IP works and the name doesn't, the problem is DNS. When you've seen that, bring CoreDNS back.
+    The diagram shows where each request ends. If the IP works and the name doesn't, the problem is DNS.
+    When you've seen that, bring CoreDNS back.
   checks:
   - history: {event: Deleted, kind: Pod, namespace: kube-system, selector: k8s-app=kube-dns, atLeast: 2}
     text: Both CoreDNS Pods were stopped

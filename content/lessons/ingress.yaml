@@ -374,6 +374,7 @@ steps:
     - A request that matches no rule gets a 404.
     - A stopped controller sends no HTTP response at all, so the connection fails.
 - name: https
+  view: {diagram: request-path}
   text: |
     # Your turn: serve HTTPS
 
@@ -395,6 +396,7 @@ steps:
     - `curl -i http://shop.example/`{run}
 
     Afterward, HTTP requests get a 308 redirect to HTTPS. That's a default of ingress-nginx, not a feature of Ingress.
+    The diagram shows your last request: TLS ends at the controller, which connects to the Pod with plain HTTP.
   checks:
   - script: "curl -skv https://shop.example/ 2>&1 | grep -q 'subject: CN=shop.example'"
     text: HTTPS uses the certificate for shop.example
@@ -510,6 +512,7 @@ steps:
   accepted:
   - {change: change Ingress/blog metadata.name, reason: The text doesn't name the Ingress.}
 - name: cafe
+  view: {diagram: request-path}
   text: |
     # Your turn: publish a website
 
@@ -520,7 +523,7 @@ steps:
     Publish it at `cafe.example` with a new Ingress. Then open the **Browser** tab and go to `http://cafe.example`. In this
     cluster, the browser resolves every Ingress host to the controller. On a real one, you'd add a DNS record.
 
-    Click **Locations** on the page, to check that paths below `/` work too.
+    Click **Locations** on the page, to check that paths below `/` work too. The diagram shows each request's path.
   checks:
   - script: "curl -s -H 'Host: cafe.example' http://172.18.0.11/ | grep -q 'Order now'"
     text: cafe.example serves the menu

@@ -103,6 +103,7 @@ files:
         targetPort: 80
 steps:
 - name: rules
+  view: {diagram: inside-kube-proxy, focus: service/web}
   text: |
     # A Service is a set of rules
 
@@ -131,8 +132,8 @@ steps:
     - `kubectl get services,endpointslices`{run}
     - `kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot -- sh -c 'iptables-save | grep default/web'`{run}
 
-    Find `--probability`: that's all the load balancing there is. From there, the CNI plugin's network carries the packet
-    to the Pod.
+    Find `--probability`: that's all the load balancing there is. The diagram follows one of the client's connections
+    through these rules. From there, the CNI plugin's network carries the packet to the Pod.
   checks:
   - ran: kubectl debug node
     text: You read a node's iptables rules
@@ -185,6 +186,7 @@ steps:
   wrong:
   - {run: kubectl set selector service web app=wep, hint: Now the selector}
 - name: busy
+  view: {diagram: inside-kube-proxy, focus: service/web}
   text: |
     # Readiness changes the rules
 
@@ -195,7 +197,7 @@ steps:
     - `kubectl get endpointslices -l kubernetes.io/service-name=web -o yaml`{run}
 
     Three components cooperate. The kubelet reports the Pod as not ready, the EndpointSlice controller updates the
-    endpoint, and kube-proxy on every node removes its rule. The client loses no requests.
+    endpoint, and kube-proxy on every node removes its rule, as the diagram shows. The client loses no requests.
   checks:
   - expect:
       apiVersion: discovery.k8s.io/v1
@@ -212,6 +214,7 @@ steps:
   - {after: 60s, text: "The endpoint stays in the list. Look at the `conditions` of the entry for `web-b`."}
   solution: [kubectl exec web-b -- touch /tmp/busy]
 - name: stale
+  view: {diagram: inside-kube-proxy, focus: service/web}
   text: |
     # Let the rules go stale
 
@@ -224,7 +227,7 @@ steps:
     - `kubectl delete pod web-a`{run}
     - `kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do wget -q -T 1 -O /dev/null http://web/ && echo ok; done'`{run}
 
-    Each request has a 50% chance of timing out, even though the EndpointSlice is correct.
+    Each request has a 50% chance of timing out, even though the EndpointSlice is correct. The diagram marks the stale rule.
   checks:
   - expect: {apiVersion: v1, kind: Pod, metadata: {name: web-a}}
     atLeast: 0
@@ -260,6 +263,7 @@ steps:
     - The kube-proxy on node-1 plays no role in connections that start on node-2.
     - Each node has its own rules, so failures from just one node point to that node's kube-proxy.
 - name: renew
+  view: {diagram: inside-kube-proxy, focus: service/web}
   text: |
     # Your turn: restore the Service
 
@@ -285,6 +289,7 @@ steps:
   wrong:
   - {run: kubectl exec web-b -- rm /tmp/busy, hint: A ready Pod}
 - name: affinity
+  view: {diagram: inside-kube-proxy, focus: service/web}
   text: |
     # Your turn: keep each client on one Pod
 
@@ -292,8 +297,8 @@ steps:
     as **session affinity**.
 
     Configure the Service so that each client IP address sticks to one Pod until it has been idle for ten minutes. Look up
-    the fields with `kubectl explain service.spec`{run}, and edit with `nano web-service.yaml`{run}. Then watch the requests
-    in the diagram.
+    the fields with `kubectl explain service.spec`{run}, and edit with `nano web-service.yaml`{run}. Then watch how the
+    rules in the diagram change.
   checks:
   - expect:
       apiVersion: v1

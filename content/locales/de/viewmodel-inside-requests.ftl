@@ -160,6 +160,7 @@ path-cause-no-port = Service { $service } hatte keinen Port { $port }
 path-cause-no-endpoints = Service { $service } hatte keine Endpunkte
 path-cause-none-ready = Kein Pod von Service { $service } ist bereit
 path-cause-selector = Der Selector passt zu keinem Pod
+path-cause-selector-of = Der Selector von Service { $service } passt zu keinem Pod
 path-cause-stale-reject = Die Regel des Nodes für den Service ist veraltet
 path-cause-unknown = Die Anfrage scheiterte aus unbekanntem Grund
 

@@ -160,6 +160,7 @@ path-cause-no-port = Service { $service } had no port { $port }
 path-cause-no-endpoints = Service { $service } had no endpoints
 path-cause-none-ready = No Pod of Service { $service } is ready
 path-cause-selector = The selector matches no Pod
+path-cause-selector-of = The selector of Service { $service } matches no Pod
 path-cause-stale-reject = The node's rule for the Service is stale
 path-cause-unknown = The request failed for an unknown reason
 

@@ -38,10 +38,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.painter().rounded(*tray, REGION_RADIUS, "fill-tray");
     }
     draw_node_name(&mut scene, board, &kernel.node, plan.node_name);
+    let slots = backends::draw_trays(&mut scene, board, kernel, &plan);
     frame.beam(&mut scene, plan.proxy);
     writer::draw(&mut scene, board, &frame, &plan);
 
-    let slots = backends::draw_trays(&mut scene, board, kernel, &plan);
     let rules = Rules::new(board, kernel, &plan);
     rules.draw(&mut scene, item, &slots);
     backends::draw(&mut scene, board, kernel, &slots);

@@ -56,7 +56,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let area = body.centered(body.w, PATH_H_MAX + if has_legend { LEGEND_H } else { 0.0 });
         let (path, legend) = area.split_top(area.h.min(PATH_H_MAX), 0.0);
 
-        let plan = arrange::beside_card(request, path);
+        // A short path stays together in the middle, instead of stretching its arrows.
+        let middle = path.centered(arrange::comfortable_width(request, path.w), path.h);
+        let plan =
+            arrange::beside_card(request, middle).or_else(|| arrange::beside_card(request, path));
         request.draw(&mut scene, &plan.unwrap_or_else(|| arrange::under_bar(request, path)));
         if has_legend {
             draw_legend(&mut scene, legend);
@@ -157,7 +160,7 @@ fn vertical_wire(from: Area, to: Area) -> Vec<Point> {
     }
 
     let (from_x, to_x) = match from.x < to.x {
-        true => (from.right() - 24.0, to.x + 24.0),
+        true => (from.x + from.w * 0.4, to.x + 30.0),
         false => (from.x + 24.0, to.right() - 24.0),
     };
     let lane = if is_down { start + 6.0 } else { end + 13.0 };

@@ -16,7 +16,7 @@ const SUFFIX_LEN: usize = 5;
 impl Painter {
     /// Draws the thick arrow of a request.
     pub(super) fn request_arrow(&mut self, points: &[Point], look: Look) {
-        self.pointed(points, 12.0, &format!("carries {}", look.class()));
+        self.pointed(points, 12.0, &format!("carries flush {}", look.class()));
     }
 
     /// Centers a label in an area. One that is too wide breaks at a space, or before its port.

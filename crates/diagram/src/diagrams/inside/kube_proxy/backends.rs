@@ -1,7 +1,7 @@
 //! The column of Pods in the kube-proxy diagram, each in the tray of its node.
 
 use i18n::t;
-use protocol::model::inside::kube_proxy::{Backend, Kernel};
+use protocol::model::inside::kube_proxy::{Action, Backend, Kernel};
 use protocol::{HandleKind, Kind, StatusIcon};
 
 use super::draw_node_name;
@@ -42,7 +42,7 @@ pub fn draw_trays<'a>(
     let places = &places[usize::from(backends.len() < PLACES)..];
     if backends.is_empty() {
         let area = places[0].centered(places[0].w, 44.0);
-        let is_refused = kernel.action != protocol::model::inside::kube_proxy::Action::None;
+        let is_refused = kernel.action != Action::None;
         if is_refused {
             scene.painter().placeholder(area, t!("drawing-proxy-no-pods"));
         }

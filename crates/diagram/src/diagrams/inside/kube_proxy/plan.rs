@@ -58,7 +58,7 @@ impl Plan {
     fn in_a_row(body: Area, is_client_local: bool) -> Plan {
         let is_roomy = body.w >= ROOMY_FROM;
         let (pods_w, lane_w, client_w) =
-            if is_roomy { (152.0, 24.0, 122.0) } else { (134.0, 16.0, 106.0) };
+            if is_roomy { (152.0, 24.0, 122.0) } else { (140.0, 16.0, 101.0) };
         let (pods, left) = body.split_right(pods_w, lane_w);
         let (top, lower) = left.split_top(if body.h >= 280.0 { 60.0 } else { 52.0 }, 5.0);
 
@@ -96,7 +96,7 @@ impl Plan {
     fn stacked(body: Area, is_client_local: bool) -> Plan {
         let (top, lower) = body.split_top(94.0, 6.0);
         let (band, lower) = lower.split_top(48.0, 0.0);
-        let (pods, left) = lower.split_right((body.w * 0.365).min(170.0), 14.0);
+        let (pods, left) = lower.split_right((body.w * 0.38).min(170.0), 14.0);
 
         // The arrow from kube-proxy has to meet the kernel.
         let (cards, column) = top.split_left(left.w - 68.0, 24.0);
@@ -121,7 +121,7 @@ impl Plan {
                 w: proxy.w - 34.0,
                 h: 16.0,
             },
-            client: Area { x: band.x + PADDING, y: band.y + 5.0, w: 100.0, h: 32.0 },
+            client: Area { x: band.x + PADDING, y: band.y + 5.0, w: 94.0, h: 32.0 },
             kernel: Area { h: left.h - PADDING, ..left.inset(PADDING - 1.0) },
             pods,
         }

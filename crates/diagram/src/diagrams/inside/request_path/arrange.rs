@@ -59,6 +59,16 @@ pub fn at_least(size: Size) -> Size {
     Size { h: size.h.max(if size.w < 544.0 { 500.0 } else { 340.0 }), ..size }
 }
 
+/// Returns the width beyond which a path would only get longer arrows.
+pub fn comfortable_width(request: Request<'_>, row_w: f64) -> f64 {
+    const SPARE_PER_STOP: f64 = 120.0;
+    const LEAST_W: f64 = 380.0;
+
+    let line = Line::in_a_row(request, Density::Large, 0, 36.0);
+    let stops_w = line.length() + SPARE_PER_STOP * line.lengths.len() as f64;
+    client::card_width(request, row_w) + stops_w.max(LEAST_W)
+}
+
 /// Arranges a path to the right of its client's card. Returns `None` if it would have to be folded.
 pub fn beside_card(request: Request<'_>, area: Area) -> Option<Plan> {
     let (card, rest) = area.split_left(client::card_width(request, area.w), 0.0);
@@ -182,13 +192,17 @@ fn row(request: Request<'_>, mut line: Line, client: Area, area: Area) -> Plan {
     let right = plan.calls.map_or(area.right(), |calls| calls.x - LOOKUP_GAP);
     let free_h = lane.y - TRAY_NAME_H - area.y - if area.h >= 140.0 { 18.0 } else { 12.0 };
     let is_tall = free_h >= lookups::TALL_H;
-    let width = |index: usize| lookups::width(request, &path.lookups[index], is_tall);
+    let natural = |index: usize| lookups::width(request, &path.lookups[index], is_tall);
+    let enlarged_w: f64 =
+        (0..path.lookups.len()).map(|it| natural(it) * lookups::ENLARGED + LOOKUP_GAP).sum();
+    let is_enlarged = free_h >= 130.0 && enlarged_w <= right - left;
+    let scale = if is_enlarged { lookups::ENLARGED } else { 1.0 };
+    let width = |index: usize| natural(index) * scale;
     let spans = place_lookups(request, &plan, (left, right - left), &width, Area::center_x);
 
     let card = |(span, lookup): (Option<(f64, f64)>, _)| {
         let h = if is_tall { lookups::tall_height(lookup) } else { 52.0 };
-        let h = if free_h >= 130.0 { h + 12.0 } else { h };
-        span.map(|(x, w)| Area { x, y: area.y, w, h: h.min(free_h) })
+        span.map(|(x, w)| Area { x, y: area.y, w, h: (h * scale).min(free_h) })
     };
     plan.lookups = spans.into_iter().zip(&path.lookups).map(card).collect();
     plan
@@ -207,11 +221,12 @@ fn place_lookups(
     let is_visible = |index: &usize| lookups[*index].by.is_none_or(|by| stop(by).is_some());
     let mut shown: Vec<usize> = (0..lookups.len()).filter(is_visible).collect();
 
-    // The later lookups are nearer to where the request ended.
+    // DNS is left out first. The later lookups are nearer to where the request ended.
     let needed =
         |shown: &[usize]| shown.iter().map(|it| size(*it) + LOOKUP_GAP).sum::<f64>() - LOOKUP_GAP;
     while shown.len() > 1 && needed(&shown) > length {
-        shown.remove(0);
+        let dns = shown[..shown.len() - 1].iter().position(|it| lookups[*it].source == Source::Dns);
+        shown.remove(dns.unwrap_or(0));
     }
 
     let mut spans = vec![None; lookups.len()];

@@ -21,7 +21,7 @@ const STEP_RESPONSE: usize = 9;
 
 /// Returns the width of the client's card in a row of this width.
 pub fn card_width(request: Request<'_>, row_w: f64) -> f64 {
-    let most = (row_w * 0.21).max(160.0);
+    let most = (row_w * 0.21).max(176.0);
     let widths = request.path.urls.iter().map(|url| chip_width(url) + 2.0 * PADDING);
     let without_scheme = widths.skip(1).find(|width| *width <= most);
     without_scheme.unwrap_or(0.0).max(168.0)

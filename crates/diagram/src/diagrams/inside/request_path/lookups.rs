@@ -16,6 +16,8 @@ use crate::text::width_of;
 
 /// The height of a card with three lines. A lower one has two.
 pub const TALL_H: f64 = 72.0;
+/// The factor by which a card grows where there is space. Its text grows with it.
+pub const ENLARGED: f64 = 1.22;
 const PADDING: f64 = 9.0;
 const ICON_W: f64 = 21.0;
 const CHIP_H: f64 = 22.0;
@@ -121,13 +123,14 @@ fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area
         return draw_low_card(painter, item, lookup, text, color);
     }
 
-    let (title, rest) = text.padded(0.0, 4.0).split_top(22.0, 0.0);
-    let (last, middle) = rest.split_bottom(CHIP_H + 2.0, 0.0);
+    let margin = if area.h > tall_height(lookup) { 5.0 } else { 0.0 };
+    let (title, rest) = text.padded(margin / 2.0, 4.0).split_top(22.0 + margin, 0.0);
+    let (last, middle) = rest.split_bottom(CHIP_H + 2.0 + margin, 0.0);
     draw_title(painter, item, lookup, title);
 
     if lookup.questions.is_empty() {
         let line = if lookup.selector.is_empty() { rest } else { middle };
-        draw_answer(painter, lookup, (line.x, line.center_y()), line.w, color);
+        draw_answer(painter, lookup, line, color);
         return draw_selector(painter, item, lookup, last.centered(last.w, CHIP_H));
     }
 
@@ -161,7 +164,7 @@ fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: 
     let free_w = line.w - ARROW_W - width_of(&lookup.answer, "t12 b");
     match draw_question(painter, lookup, (line.x, line.center_y()), free_w) {
         Some(question_w) => draw_result(painter, lookup, line.split_left(question_w, 4.0).1, color),
-        None => draw_answer(painter, lookup, (line.x, line.center_y()), line.w, color),
+        None => draw_answer(painter, lookup, line, color),
     }
 }
 
@@ -174,12 +177,14 @@ fn draw_title(painter: &mut Painter, item: &Item, lookup: &Lookup, area: Area) {
     }
 
     let (_, mut text) = area.split_left(ICON_W, 0.0);
-    let caption_w = width_of(&lookup.caption, "t13") + 5.0;
-    let free_w = text.w - 5.0 - width_of(&item.label, "t13 b");
-    if painter.label_if_fits((text.x, y), free_w, &lookup.caption, "t13 q") {
+    let (caption_class, class) =
+        if area.h > 24.0 { ("t15 q", "t15 b") } else { ("t13 q", "t13 b") };
+    let caption_w = width_of(&lookup.caption, caption_class) + 5.0;
+    let free_w = text.w - 5.0 - width_of(&item.label, class);
+    if painter.label_if_fits((text.x, y), free_w, &lookup.caption, caption_class) {
         text = text.split_left(caption_w, 0.0).1;
     }
-    painter.name((text.x, y), text.w, &item.label, "t13 b");
+    painter.name((text.x, y), text.w, &item.label, class);
 }
 
 /// Draws the longest form of the question that fits, and returns its width.
@@ -194,12 +199,14 @@ fn draw_result(painter: &mut Painter, lookup: &Lookup, line: Area, color: &str) 
     let y = line.center_y();
     let (arrow, text) = line.split_left(ARROW_W - 9.0, 5.0);
     painter.pointed(&[(arrow.x + 1.0, y), (arrow.right(), y)], 6.0, "maps-to");
-    draw_answer(painter, lookup, (text.x, y), text.w, color);
+    draw_answer(painter, lookup, text, color);
 }
 
-fn draw_answer(painter: &mut Painter, lookup: &Lookup, at: Point, width: f64, color: &str) {
-    let class = fitting_class(&lookup.answer, width, &["t13 b", "t12 b"]);
-    painter.name(at, width, &lookup.answer, &format!("{class} {color}"));
+fn draw_answer(painter: &mut Painter, lookup: &Lookup, line: Area, color: &str) {
+    let classes = ["t15 b", "t14 b", "t13 b", "t12 b"];
+    let classes = if line.h >= 23.5 { &classes } else { &classes[2..] };
+    let class = fitting_class(&lookup.answer, line.w, classes);
+    painter.name((line.x, line.center_y()), line.w, &lookup.answer, &format!("{class} {color}"));
 }
 
 /// Draws a Service's selector. A long one leaves only the field's name, to hold the handle.

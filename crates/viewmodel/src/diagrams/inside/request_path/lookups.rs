@@ -164,6 +164,7 @@ impl<'a> Walk<'a> {
 
     /// Adds the lookup of a Service that gave no endpoint, and the Pod that was probably meant.
     pub fn look_up_rejecting_service(&mut self, key: &Key) {
+        let has_others = self.service.is_some();
         self.look_up_service(key, t!("path-lookup-no-endpoints"), true);
         let state = self.state_of(key);
         if state.has_gained_endpoints() {
@@ -172,6 +173,9 @@ impl<'a> Walk<'a> {
 
         let service = label_of(&key.name);
         let (cause, meant) = match state.emptiness() {
+            Emptiness::NoMatch(meant) if has_others => {
+                (t!("path-cause-selector-of", service), meant)
+            }
             Emptiness::NoMatch(meant) => (t!("path-cause-selector").into(), meant),
             Emptiness::NoneReady(pod) => (t!("path-cause-none-ready", service), Some(pod)),
             Emptiness::StaleRule => (t!("path-cause-stale-reject").into(), None),

@@ -2,7 +2,7 @@
 
 use i18n::t;
 use network::Outcome;
-use protocol::model::inside::request_path::{Failure, Role};
+
 use protocol::{Answer, StatusIcon};
 
 use super::walk::Walk;
@@ -21,7 +21,7 @@ pub fn of(inside: &Inside<'_>, walk: &Walk<'_>) -> Answer {
     }
 
     match walk.path.failure {
-        Some(failure) => marked(StatusIcon::Failed, of_failure(walk, failure)),
+        Some(_) => marked(StatusIcon::Failed, of_failure(walk)),
         None => marked(StatusIcon::Ready, of_success(walk)),
     }
 }
@@ -46,15 +46,12 @@ fn of_success(walk: &Walk<'_>) -> String {
     }
 }
 
-fn of_failure(walk: &Walk<'_>, failure: Failure) -> String {
+fn of_failure(walk: &Walk<'_>) -> String {
     let trace = &walk.request.trace;
     let cause = &walk.cause;
 
-    // The cause already names a status that the server itself chose.
-    let is_servers_own = matches!(failure, Failure::At(at) if walk.path.stops[at].role != Role::Absent)
-        && trace.http().is_some_and(|response| cause.ends_with(&format!(" {}", response.status)));
     let effect = match (&trace.outcome, trace.http()) {
-        _ if is_servers_own => None,
+        _ if walk.is_cause_status => None,
         (_, Some(response)) if walk.has_controller && !walk.has_backend => {
             Some(t!("path-effect-controller", status = response.status))
         }

@@ -37,6 +37,8 @@ pub struct Walk<'a> {
     pub items: Items,
     /// What went wrong, as a sentence without its period. Empty if nothing did.
     pub cause: String,
+    /// Whether the cause is the status that the client got, so that it needs no effect.
+    pub is_cause_status: bool,
     /// The label of the last server that the request reached.
     pub server: String,
     /// The last Service that was looked up.
@@ -80,6 +82,7 @@ impl<'a> Walk<'a> {
             path: Path::default(),
             items: Items::default(),
             cause: String::new(),
+            is_cause_status: false,
             server: String::new(),
             service: None,
             has_controller: false,
@@ -357,6 +360,8 @@ impl<'a> Walk<'a> {
         let server = self.server.clone();
         match (&trace.outcome, trace.http()) {
             (_, Some(response)) if has_arrived => {
+                let seen = self.request.trace.http().map(|seen| seen.status);
+                self.is_cause_status = seen == Some(response.status);
                 self.fail_here(t!("path-cause-status", server, status = response.status));
             }
             (Outcome::Reset(_), _) if has_arrived => self.fail_here(t!("path-cause-reset", server)),

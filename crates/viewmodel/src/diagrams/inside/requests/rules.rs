@@ -53,7 +53,8 @@ impl PortRules {
             Verdict::Drop => Some(Action::Drop),
         };
         if let Some(action) = refusal {
-            return PortRules { action, entry: matched().next_back().map(entry_of), picker: None };
+            let last = matched().find(|it| matches!(it.rule.target, Target::Reject | Target::Drop));
+            return PortRules { action, entry: last.map(entry_of), picker: None };
         }
         if passage.tracked && passage.translated {
             return PortRules { action: Action::Tracked, ..PortRules::default() };
