@@ -374,7 +374,7 @@ steps:
     - A request that matches no rule gets a 404.
     - A stopped controller sends no HTTP response at all, so the connection fails.
 - name: https
-  view: {diagram: request-path}
+  view: {diagram: request-path, focus: ingress/shop}
   text: |
     # Your turn: serve HTTPS
 
@@ -512,7 +512,7 @@ steps:
   accepted:
   - {change: change Ingress/blog metadata.name, reason: The text doesn't name the Ingress.}
 - name: cafe
-  view: {diagram: request-path}
+  view: {diagram: request-path, focus: ingress/cafe}
   text: |
     # Your turn: publish a website
 

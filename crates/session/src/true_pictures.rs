@@ -19,7 +19,8 @@ use protocol::{ROWS, Subscription, View};
 use scenario::History;
 use viewmodel::Views;
 
-use crate::feed::{ClusterFacts, Feed};
+use crate::decisions::{Decisions, Displayed};
+use crate::feed::Feed;
 use api_objects::Api;
 
 /// A large pane, which has the most text.
@@ -111,7 +112,11 @@ pub(crate) fn boards(cluster: &Cluster, subscriptions: &[Subscription]) -> Vec<(
     views.subscribe(subscriptions);
     feed.drain(&mut cluster, &mut views, &mut History::default());
 
-    let (frames, _) = views.frame(&ClusterFacts(&feed, &cluster));
+    // A component's diagram has no history here, so it shows its state without a decision.
+    let past = history::RunHistory::new(&cluster, "main");
+    let displayed =
+        Displayed { cluster: &mut cluster, feed: &feed, past: &past, branch: past.live() };
+    let (frames, _) = Decisions::default().frame(&mut views, displayed);
     let board_of = |frame| {
         let mut board = Board::default();
         board.apply(&frame);

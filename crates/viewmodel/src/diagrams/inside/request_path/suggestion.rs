@@ -4,10 +4,10 @@ use api::Key;
 use api::networking::v1::Ingress;
 use cluster::decisions::Query;
 use i18n::t;
-use protocol::model::inside::request_path::{Link, Part, Path, Role, Stop};
+use protocol::model::inside::request_path::{Link, Lookup, Part, Path, Role, Source, Stop};
 use protocol::{HandleKind, Item, Kind, Model};
 
-use crate::diagrams::inside::requests::items;
+use crate::diagrams::inside::requests::items::{self, Items, label_of};
 use crate::diagrams::inside::requests::send::{Sender, Sending, TEMPORARY_POD, is_http, main_port};
 use crate::diagrams::inside::requests::{SCANNED_MAX, endpoints, is_ready, user_services};
 use crate::diagrams::inside::{Inside, Picture};
@@ -15,87 +15,129 @@ use crate::diagrams::says;
 use crate::item::plain;
 use crate::world::World;
 
+/// A request that should work, with the objects that say so.
+struct Suggestion<'a> {
+    sending: Sending<'a>,
+    ingress: Option<Key>,
+    service: Key,
+}
+
 /// Returns a client with a URL, and placeholders for the hops.
 pub fn picture(inside: &Inside<'_>, steps: Query) -> Picture {
-    let suggested = through_ingress(inside.cx.world).or_else(|| to_service(inside));
+    let suggested = through_ingress(inside).or_else(|| to_service(inside));
     let text = match (inside.cluster.last_decided(&steps), &suggested) {
         (Some(_), _) => t!("path-summary-out-of-reach"),
         (None, Some(_)) => t!("path-summary-none"),
         (None, None) => t!("path-summary-none-unknown"),
     };
 
-    let is_known = suggested.is_some();
-    let sending = suggested.unwrap_or_else(|| Sending::new(Sender::Terminal, "http://".into()));
-    let mut handles = super::handles(inside, &sending);
-    handles.retain(|handle| is_known || handle.kind == HandleKind::Url);
+    let blank = Sending::new(Sender::Terminal, "http://".into());
+    let sending = suggested.as_ref().map_or(&blank, |suggested| &suggested.sending);
+    let mut handles = super::handles(inside, sending);
+    handles.retain(|handle| suggested.is_some() || handle.kind == HandleKind::Url);
 
-    let (client, titles) = match &sending.sender {
-        Sender::Terminal => (
-            items::external_client(t!("request-client-terminal")),
-            vec![t!("path-stop-node"), "Pod"],
-        ),
-        Sender::Pod(pod) => {
-            (items::pod(inside, &Key::of(&pod.metadata)), vec![t!("path-stop-cluster-ip"), "Pod"])
-        }
-        Sender::Temporary { .. } => (
-            plain("hop/client", Kind::Client, TEMPORARY_POD),
-            vec![t!("path-stop-cluster-ip"), "Pod"],
-        ),
+    let first_hop = match &suggested {
+        Some(Suggestion { ingress: Some(_), .. }) => t!("path-stop-controller"),
+        Some(_) => t!("path-stop-cluster-ip"),
+        None => t!("path-stop-node"),
     };
-    let placeholder = |(index, title)| plain(&format!("hop/{index}"), Kind::Object, title);
-    let mut items: Vec<Item> = titles.into_iter().enumerate().map(placeholder).collect();
+    let mut items = Items::default();
+    let path = Path {
+        urls: super::url_forms(&sending.url),
+        stops: vec![placeholder(&mut items, first_hop), placeholder(&mut items, "Pod")],
+        lookups: suggested
+            .as_ref()
+            .map(|it| it.lookups(inside.cx.world, &mut items))
+            .unwrap_or_default(),
+        ..Path::default()
+    };
 
-    let stop = |item: &Item| Stop {
-        key: item.key.clone(),
+    let client = match &sending.sender {
+        Sender::Terminal => items::external_client(t!("request-client-terminal")),
+        Sender::Pod(pod) => items::pod(inside, &Key::of(&pod.metadata)),
+        Sender::Temporary { .. } => plain("hop/client", Kind::Client, TEMPORARY_POD),
+    };
+    let model = Model::RequestPath(Box::new(Part::Request(path)));
+    let Items(mut items) = items;
+    items.insert(0, Item { handles, model, ..client });
+    Picture { items, ..Picture::new(says(text), steps) }
+}
+
+fn placeholder(items: &mut Items, title: &str) -> Stop {
+    Stop {
+        key: items.add(plain(&format!("hop/{}", items.0.len()), Kind::Object, title)),
         role: Role::Absent,
         short_label: String::new(),
         address: String::new(),
         node: None,
         link: Link::Unlabeled,
-    };
-    let path = Path {
-        urls: super::url_forms(&sending.url),
-        stops: items.iter().map(stop).collect(),
-        ..Path::default()
-    };
-    let model = Model::RequestPath(Box::new(Part::Request(path)));
-    items.insert(0, Item { handles, model, ..client });
-    Picture { items, ..Picture::new(says(text), steps) }
+    }
 }
 
-/// Returns a request for a path of an Ingress that has an address and a ready backend.
-fn through_ingress<'a>(world: &World) -> Option<Sending<'a>> {
-    let ingresses = world.all::<Ingress>().take(SCANNED_MAX);
-    let mut served = ingresses.filter(|(_, it)| !it.status.load_balancer.ingress.is_empty());
+impl Suggestion<'_> {
+    /// Adds the items for the Ingress and the Service, and returns them as the first hop's lookups.
+    fn lookups(&self, world: &World, items: &mut Items) -> Vec<Lookup> {
+        let mut lookup = |item: Item, source: Source, caption: &str, answer: String| Lookup {
+            key: items.add(item),
+            source,
+            by: Some(0),
+            caption: caption.into(),
+            questions: Vec::new(),
+            answer,
+            has_failed: false,
+            tried: Vec::new(),
+            selector: String::new(),
+        };
 
-    served.find_map(|(key, ingress)| {
-        let mut named = ingress
-            .spec
-            .rules
-            .iter()
-            .filter(|rule| !rule.host.is_empty() && !rule.host.starts_with('*'));
+        let rule = self.ingress.as_ref().map(|key| {
+            let answer = format!("Service {}", label_of(&self.service.name));
+            lookup(items::named("ingress", Kind::Ingress, key), Source::Rule, "Ingress", answer)
+        });
+        let source = if rule.is_some() { Source::Backend } else { Source::Service };
+        let count = endpoints(world, &self.service).filter(|it| is_ready(it)).count();
+        let ready = t!("proxy-slice-ready", count);
+        let service = lookup(items::service(world, &self.service), source, "Service", ready);
+        rule.into_iter().chain([service]).collect()
+    }
+}
+
+/// Suggests a path of an Ingress that has an address and a ready backend, starting with the one in focus.
+fn through_ingress<'a>(inside: &Inside<'a>) -> Option<Suggestion<'a>> {
+    let world = inside.cx.world;
+    let focused = inside.focus("Ingress").and_then(|key| Some((key, world.get::<Ingress>(key)?)));
+    let mut ingresses = focused.into_iter().chain(world.all::<Ingress>().take(SCANNED_MAX));
+
+    ingresses.find_map(|(key, ingress)| {
+        let is_served = !ingress.status.load_balancer.ingress.is_empty();
+        let rules = ingress.spec.rules.iter();
+        let mut named =
+            rules.filter(|rule| is_served && !rule.host.is_empty() && !rule.host.starts_with('*'));
+
         named.find_map(|rule| {
-            let path = rule.http.iter().flat_map(|http| &http.paths).find(|path| {
-                let service = path.backend.service.as_ref();
-                let service = service.map(|it| Key::new(key.namespace.clone(), it.name.clone()));
-                !path.path.contains(['(', '*'])
-                    && service.is_some_and(|it| has_endpoint(world, &it))
-            })?;
-
             let has_tls = ingress.spec.tls.iter().any(|tls| tls.hosts.contains(&rule.host));
             let scheme = if has_tls { "https" } else { "http" };
-            Some(Sending::new(Sender::Terminal, format!("{scheme}://{}{}", rule.host, path.path)))
+
+            rule.http.iter().flat_map(|http| &http.paths).find_map(|path| {
+                let service =
+                    Key::new(key.namespace.clone(), path.backend.service.as_ref()?.name.clone());
+                let url = format!("{scheme}://{}{}", rule.host, path.path);
+                let works = !path.path.contains(['(', '*']) && has_endpoint(world, &service);
+
+                let sending = Sending::new(Sender::Terminal, url);
+                works.then(|| Suggestion { sending, ingress: Some(key.clone()), service })
+            })
         })
     })
 }
 
-/// Returns a request for a Service with a ready endpoint, preferring one that serves HTTP.
-fn to_service<'a>(inside: &Inside<'a>) -> Option<Sending<'a>> {
+/// Suggests a Service with a ready endpoint, preferring one that serves HTTP.
+fn to_service<'a>(inside: &Inside<'a>) -> Option<Suggestion<'a>> {
     let ready = || user_services(inside).filter(|(key, _)| has_endpoint(inside.cx.world, key));
     let http = ready().find(|(_, service)| main_port(service).is_some_and(is_http));
 
-    let (_, service) = http.or_else(|| ready().next())?;
-    Sending::to_service(inside, service, None)
+    let (key, service) = http.or_else(|| ready().next())?;
+    let sending = Sending::to_service(inside, service, None)?;
+    Some(Suggestion { sending, ingress: None, service: key.clone() })
 }
 
 fn has_endpoint(world: &World, service: &Key) -> bool {
