@@ -104,6 +104,7 @@ glossary:
 view: {diagram: pod, focus: pod/shop}
 steps:
 - name: init
+  view: {diagram: inside-kubelet, focus: pod/shop}
   text: |
     # Init containers run first
 

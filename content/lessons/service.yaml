@@ -392,6 +392,7 @@ steps:
   wrong:
   - {run: "kubectl set env deployment/client API=http://stock.api/", hint: Check the order}
 - name: node-port
+  view: {diagram: inside-kube-proxy, focus: service/storefront}
   text: |
     # Expose it on every node
 
@@ -500,6 +501,7 @@ steps:
     - The load balancer listens on port and forwards to nodePort, and the node forwards to targetPort.
     - Clients connect to the Service's port, 8000, and nginx listens on the targetPort, 80.
 - name: cafe
+  view: {diagram: request-path, focus: service/cafe}
   text: |
     # See it as a visitor
 
