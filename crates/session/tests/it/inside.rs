@@ -10,6 +10,7 @@ mod kube_proxy;
 mod kubelet;
 mod request_path;
 mod scheduler;
+mod sizes;
 mod stepping;
 
 use std::ops::Range;
