@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
 import { diagram, select, transitionsEnded } from "./hands.mjs";
-import { assertQuiet, close, play, type, violations } from "./harness.mjs";
+import { assertQuiet, close, open, play, type, violations } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -115,5 +115,19 @@ test("a refusal, a failed request and a Pending Pod lead to their decisions", as
   await click("Show the scheduler's decision");
   await isOpen(page, "Scheduler");
   assert.match(await description(page), /picky/);
+  assertQuiet(opened);
+});
+
+test("a click on a component answers an open prediction, and opens it afterward", async () => {
+  const opened = await open("#lesson/cluster", { height: 650 });
+  const { page } = opened;
+  await advanceUntil(page, page.locator(".predict button").first());
+
+  await select(page, "part/kube-apiserver");
+  await page.locator(".predict .primary").click();
+  await advanceUntil(page, async () => (await page.locator(".predict button").count()) === 0);
+
+  await select(page, "part/kube-apiserver");
+  await isOpen(page, "API server");
   assertQuiet(opened);
 });

@@ -83,13 +83,14 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   assert.equal(await next.getAttribute("aria-describedby"), "told");
   assert.equal(await told(page).getAttribute("role"), "status");
   const first = await told(page).textContent();
-  await keys(page, "PageDown");
-  await told(page).getByText("etcd stores it").waitFor();
   const place = () => page.locator(".hold .ticket").getAttribute("transform");
   const before = await place();
   await advance(page, 0.3);
   await settled(page);
   assert.equal(await place(), before, "the ticket stands");
+  await keys(page, "PageDown");
+  await told(page).getByText("The API server authenticates").waitFor();
+  await page.locator(".stage .drawing text", { hasText: "Authorization" }).waitFor();
   await keys(page, "PageUp");
   await told(page).getByText(first).waitFor();
   inOrder(await hops(page, () => keys(page, "Enter")), REBORN);
@@ -112,7 +113,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
   await keys(page, "PageDown");
   await told(page).getByText("to scale Deployment web to 5 replicas").waitFor();
   await keys(page, "PageDown");
-  await told(page).getByText("etcd stores it").waitFor();
+  await told(page).getByText("The API server authenticates").waitFor();
   // The bar slides away on a timer unless it has the focus or the pointer.
   await page.getByRole("button", { name: "Spotlight" }).focus();
   await press(page, "Spotlight");

@@ -163,7 +163,6 @@ test("after a reload the terminal shows what it showed, and its names select", a
 test("a new cluster has three members of etcd, and goes on without one", async () => {
   const { page } = await play();
   await cluster(page, { etcd: "3", "proxy-delay": "2s" });
-  await select(page, "part/etcd-1");
   await breakIt(page, "Unplug etcd-1");
   await type(page, "sleep 4; kubectl create configmap written");
   await printed(page, "configmap/written created");

@@ -42,7 +42,7 @@ follow-step-request-scale = { $replicas ->
 }
 follow-step-request-update = { $actor } fordert den API-Server auf, { $kind } { $name } zu ändern.
 follow-step-stages = Der API-Server authentifiziert, autorisiert und validiert die Anfrage und führt die Admission aus.
-follow-step-stored = Der API-Server validiert die Änderung, und etcd speichert sie als Revision { $revision }.
+follow-step-stored = Der API-Server sendet die Änderung an etcd, und etcd speichert sie als Revision { $revision }.
 follow-step-revision = Revision { $revision }
 follow-step-watch = Der API-Server benachrichtigt alle, die { $kinds } beobachten. { $actor } reagiert.
 follow-step-create-pod = { $actor } erstellt Pod { $name }.

@@ -42,7 +42,7 @@ follow-step-request-scale = { $replicas ->
 }
 follow-step-request-update = { $actor } asks the API server to update { $kind } { $name }.
 follow-step-stages = The API server authenticates, authorizes, admits and validates the request.
-follow-step-stored = The API server validates the change, and etcd stores it as revision { $revision }.
+follow-step-stored = The API server sends the change to etcd, and etcd stores it as revision { $revision }.
 follow-step-revision = revision { $revision }
 follow-step-watch = The API server notifies everything that watches { $kinds }. { $actor } reacts.
 follow-step-create-pod = { $actor } creates Pod { $name }.

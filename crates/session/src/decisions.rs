@@ -34,7 +34,7 @@ pub const LINKED_VIEWS: [View; 2] = [View::RequestPath, View::ApiServer];
 #[derive(Default)]
 pub struct Decisions {
     pinned: Option<Pinned>,
-    preview: Option<Preview>,
+    preview: Option<Box<Preview>>,
     /// The latest match of each of the diagram's queries, when it was drawn last.
     drawn: Vec<Option<Position>>,
     /// For each of [`LINKED_VIEWS`], the last decision that no new command may link to.
@@ -302,7 +302,7 @@ impl Host {
         let until = fork.now() + PREVIEW_SETTLES;
         while fork.events_done() < events_end && fork.step_before(until) {}
 
-        run.decisions.preview = Some(Preview { cluster: fork, command });
+        run.decisions.preview = Some(Box::new(Preview { cluster: fork, command }));
         run.views.refresh_components();
     }
 }

@@ -4,8 +4,8 @@ use api::Kind as _;
 use api::core::v1::Pod;
 use api::wire::WatchSpec;
 use protocol::{
-    Clock, Command, Fault, FollowCommand, FollowState, Frame, Message, Speed, Start, Subscription,
-    TerminalCommand, Tone, View,
+    Clock, Command, Fault, FollowCommand, FollowState, Frame, Message, Speed, Start, Stop,
+    Subscription, TerminalCommand, Tone, View,
 };
 
 use crate::Host;
@@ -114,15 +114,14 @@ fn check(before: &[&str], line: &str, want: &[&str]) {
     }
     assert!(story.stops.is_sorted_by_key(|stop| stop.at), "{line}");
     let (last, ways) = story.stops.split_last().unwrap();
-    assert!(
-        ways.iter().all(|stop| stop.path.len() == 2 && !stop.word.is_empty()),
-        "{line}: {ways:?}"
-    );
-    assert!(last.path.is_empty() && ways.len() < 24, "{line}");
+    let is_drawn =
+        |stop: &Stop| stop.inside.is_some() || (stop.path.len() == 2 && !stop.word.is_empty());
+    assert!(ways.iter().all(is_drawn), "{line}: {ways:?}");
+    assert!(last.path.is_empty() && ways.len() < 25, "{line}");
 }
 
 /// The caption of the hop to etcd, which every change starts with.
-const ASKED: &str = "The API server validates the change, and etcd stores it";
+const ASKED: &str = "The API server sends the change to etcd, and etcd stores it";
 
 #[test]
 fn follows_a_new_deployment_until_its_pods_are_ready() {
@@ -213,9 +212,9 @@ fn a_stalled_change_names_the_missing_component() {
     page.run("kubectl run alone --image=nginx");
     page.follow(FollowCommand::Change(None));
     let stops = page.story.unwrap().stops;
-    assert_eq!(stops.len(), 3, "{stops:?}");
-    assert!(stops[2].text.contains("scheduler"), "{stops:?}");
-    assert_eq!(stops[2].tone, Tone::Failed);
+    assert_eq!(stops.len(), 4, "{stops:?}");
+    assert!(stops[3].text.contains("scheduler"), "{stops:?}");
+    assert_eq!(stops[3].tone, Tone::Failed);
 }
 
 #[test]

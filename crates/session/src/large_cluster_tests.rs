@@ -174,7 +174,9 @@ fn state_stays_bounded_under_high_churn() {
     const LIFE: usize = 200;
     const FRAME: usize = 100;
     const HALF: usize = 3_000;
-    for row in &protocol::ROWS {
+
+    // A component's diagram draws a decision, and keeps nothing from watch events.
+    for row in protocol::ROWS.iter().filter(|row| !row.view.is_inside()) {
         let mut diagram = Diagram::about(row.view, "");
         // For each half of the run, the maximum operations per frame, diagram height, and `Debug`
         // size of the page's and the worker's state.

@@ -196,7 +196,7 @@ impl Page {
 
     fn click(&mut self, key: Key) {
         // A component's inside explains faults, as Why? does.
-        let may_open = !self.diagnosis().is_off();
+        let may_open = !self.diagnosis().is_off() && !self.is_predicting(&key);
         match View::opening(&key).filter(|(view, _)| may_open && *view != self.view) {
             Some((view, focus)) => {
                 self.select(None);
@@ -204,6 +204,14 @@ impl Page {
             }
             None => self.select(Some(key)),
         }
+    }
+
+    /// Returns whether an item is a possible answer to the lesson's open prediction.
+    fn is_predicting(&self, key: &Key) -> bool {
+        let step =
+            self.learn.lesson.as_ref().and_then(|lesson| lesson.steps.get(lesson.at as usize));
+        let prediction = step.and_then(|step| step.predict.as_ref());
+        prediction.is_some_and(|it| !it.choices.is_empty() && key.starts_with(&it.pick))
     }
 
     /// Opens the selected object's diagram. During a lesson, presentation or comparison, or in

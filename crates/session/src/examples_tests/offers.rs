@@ -60,11 +60,11 @@ impl Page {
     }
 }
 
-/// Returns what each diagram offers on an empty cluster.
+/// Returns what each diagram offers on an empty cluster. A component's diagram has handles instead.
 fn all_examples() -> Vec<(View, Example)> {
     let mut page = empty_cluster("dns");
     let offer = |row: &protocol::Row| (row.view, page.offer(row.view).expect(row.name));
-    ROWS.iter().map(offer).collect()
+    ROWS.iter().filter(|row| !row.view.is_inside()).map(offer).collect()
 }
 
 /// Adds the examples in order, and checks each diagram afterward.

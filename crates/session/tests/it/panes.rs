@@ -62,13 +62,13 @@ impl Pane {
 }
 
 /// Returns whether a text ends in an ellipsis or has lost its middle. The generated part of a name
-/// may be left out: `web-…kk9jr`, `pvc-81d2…`.
+/// may be left out: `web-…kk9jr`, `…kk9jr`, `pvc-81d2…`.
 fn is_cut(text: &str, board: &Board) -> bool {
     let is_short_name = |word: &str| {
         let word = word.trim_end_matches([',', '.', ':']);
         word.contains("-…")
             || word.starts_with("pvc-")
-            || board.items().any(|item| item.label == word)
+            || board.items().any(|item| item.label.ends_with(word))
     };
     text.split(' ').any(|word| word.contains('…') && !is_short_name(word))
 }
