@@ -89,7 +89,7 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   await settled(page);
   assert.equal(await place(), before, "the ticket stands");
   await keys(page, "PageDown");
-  await told(page).getByText("The API server authenticates").waitFor();
+  await told(page).getByText("from authentication to storage").waitFor();
   await page.locator(".stage .drawing text", { hasText: "Authorization" }).waitFor();
   await keys(page, "PageUp");
   await told(page).getByText(first).waitFor();
@@ -113,7 +113,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
   await keys(page, "PageDown");
   await told(page).getByText("to scale Deployment web to 5 replicas").waitFor();
   await keys(page, "PageDown");
-  await told(page).getByText("The API server authenticates").waitFor();
+  await told(page).getByText("from authentication to storage").waitFor();
   // The bar slides away on a timer unless it has the focus or the pointer.
   await page.getByRole("button", { name: "Spotlight" }).focus();
   await press(page, "Spotlight");

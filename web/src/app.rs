@@ -267,6 +267,7 @@ fn layout_classes(page: &Page) -> Classes {
             page.shown_author().map(|_| "tutorial author"),
             page.is_single_pane().then_some("single-pane"),
             page.shows(BottomTab::Diagram).then_some("shows-diagram"),
+            page.view.is_inside().then_some("shows-component"),
         )
     } else {
         let has_chosen_height = page.layout.panels.sizes[Divider::BottomPanel as usize].is_some();

@@ -41,7 +41,7 @@ follow-step-request-scale = { $replicas ->
    *[other] { $actor } fordert den API-Server auf, { $kind } { $name } auf { $replicas } Replicas zu skalieren.
 }
 follow-step-request-update = { $actor } fordert den API-Server auf, { $kind } { $name } zu ändern.
-follow-step-stages = Der API-Server authentifiziert, autorisiert und validiert die Anfrage und führt die Admission aus.
+follow-step-stages = Die Anfrage durchläuft die Stufen des API-Servers, von der Authentifizierung bis zur Speicherung.
 follow-step-stored = Der API-Server sendet die Änderung an etcd, und etcd speichert sie als Revision { $revision }.
 follow-step-revision = Revision { $revision }
 follow-step-watch = Der API-Server benachrichtigt alle, die { $kinds } beobachten. { $actor } reagiert.

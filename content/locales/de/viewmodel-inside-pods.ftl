@@ -157,6 +157,7 @@ kubelet-view-pull-back-off = Das kubelet wartet, bevor es das Image von { $conta
 kubelet-view-creating = Das kubelet startet den Container { $container }.
 kubelet-view-created = Das kubelet hat den Container { $container } erstellt.
 kubelet-view-started = Das kubelet hat den Container { $container } gestartet.
+kubelet-view-restarted = Der Container { $container } endete, daher hat das kubelet ihn neu gestartet.
 kubelet-view-start-failed = Das kubelet kann den Container { $container } nicht starten.
 kubelet-view-awaits-init = Der Init-Container { $container } muss enden, bevor der nächste startet.
 kubelet-view-exited = Der Container { $container } wurde mit { $code } beendet.

@@ -41,7 +41,7 @@ follow-step-request-scale = { $replicas ->
    *[other] { $actor } asks the API server to scale { $kind } { $name } to { $replicas } replicas.
 }
 follow-step-request-update = { $actor } asks the API server to update { $kind } { $name }.
-follow-step-stages = The API server authenticates, authorizes, admits and validates the request.
+follow-step-stages = The request passes the API server's stages, from authentication to storage.
 follow-step-stored = The API server sends the change to etcd, and etcd stores it as revision { $revision }.
 follow-step-revision = revision { $revision }
 follow-step-watch = The API server notifies everything that watches { $kinds }. { $actor } reacts.

@@ -157,6 +157,7 @@ kubelet-view-pull-back-off = The kubelet backs off before it pulls the image of 
 kubelet-view-creating = The kubelet starts the { $container } container.
 kubelet-view-created = The kubelet has created the { $container } container.
 kubelet-view-started = The kubelet has started the { $container } container.
+kubelet-view-restarted = The { $container } container exited, so the kubelet has restarted it.
 kubelet-view-start-failed = The kubelet can't start the { $container } container.
 kubelet-view-awaits-init = The init container { $container } must finish before the next one starts.
 kubelet-view-exited = The { $container } container has ended with { $code }.

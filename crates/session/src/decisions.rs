@@ -39,6 +39,8 @@ pub struct Decisions {
     drawn: Vec<Option<Position>>,
     /// For each of [`LINKED_VIEWS`], the last decision that no new command may link to.
     linked: BTreeMap<View, Position>,
+    /// Whether Previous or Next has paused a clock that was running.
+    has_paused: bool,
 }
 
 /// A decision that is shown instead of the latest one.
@@ -217,6 +219,21 @@ impl Host {
         }
     }
 
+    /// Resumes the clock if stepping has paused it. An action would otherwise seem to do nothing.
+    pub(crate) fn resume_after_stepping(&mut self, wall: f64) {
+        let Some(run) = &mut self.run else { return };
+        if std::mem::take(&mut run.decisions.has_paused) {
+            self.playback.play(true, wall, run.cluster.now());
+        }
+    }
+
+    /// Leaves the clock to the user, who has just set it.
+    pub(crate) fn forget_stepping_pause(&mut self) {
+        if let Some(run) = &mut self.run {
+            run.decisions.has_paused = false;
+        }
+    }
+
     /// Shows a decision of the live branch, without moving the timeline.
     pub(crate) fn show_decision(&mut self, id: DecisionId) {
         let Some(run) = &mut self.run else { return };
@@ -260,9 +277,12 @@ impl Host {
             }
         };
 
-        self.playback.play(false, wall, run.cluster.now());
         match (found, is_forward) {
-            (Some(decision), _) => self.go_to_decision(view, decision, branch, wall),
+            (Some(decision), _) => {
+                run.decisions.has_paused |= self.playback.playing();
+                self.playback.play(false, wall, run.cluster.now());
+                self.go_to_decision(view, decision, branch, wall);
+            }
             (None, true) => self.notice(t!("notice-no-next-decision")),
             (None, false) => self.notice(t!("notice-no-previous-decision")),
         }

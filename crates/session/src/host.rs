@@ -208,7 +208,10 @@ impl Host {
                 self.subscribe_comparison();
                 self.frame_needed = true;
             }
-            Command::Clock(clock) => self.clock(clock, wall),
+            Command::Clock(clock) => {
+                self.forget_stepping_pause();
+                self.clock(clock, wall);
+            }
             Command::Lesson(LessonCommand::Start(name)) => self.boot(&Start::Lesson(name), wall),
             Command::Lesson(LessonCommand::Again) => self.reset_step(wall),
             Command::Lesson(LessonCommand::Skip) => self.skip_step(wall),
@@ -251,6 +254,7 @@ impl Host {
             if self.history_view.is_some() && self.try_read_only(&command, wall) {
                 return;
             }
+            self.resume_after_stepping(wall);
         }
         self.act(command);
     }

@@ -46,7 +46,10 @@ impl Host {
                 self.show_time_range(range.map(|(from, to)| instant(from)..instant(to)), wall);
             }
             TimeCommand::Event { back, about } => self.go_to_event(back, about.as_deref(), wall),
-            TimeCommand::Now => self.return_to_present(wall),
+            TimeCommand::Now => {
+                self.return_to_present(wall);
+                self.resume_after_stepping(wall);
+            }
             TimeCommand::Timer => self.skip_to_timer(wall),
             TimeCommand::Switch(to) => self.switch(BranchId(to), wall),
             TimeCommand::Rename { branch, name } => {

@@ -71,7 +71,7 @@ impl<'a> Parts<'a> {
             _ => None,
         };
         let mut watchers: Vec<_> = board.items().filter_map(watcher).collect();
-        watchers.sort_by_key(|(item, count)| (*count == 0, -item.rank));
+        base::sort::by_key(&mut watchers, |(item, count)| (*count == 0, -item.rank));
 
         Some(Parts {
             sender: board.item(SENDER)?,

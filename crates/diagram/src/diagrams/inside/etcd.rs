@@ -62,7 +62,7 @@ impl<'a> Parts<'a> {
                 _ => {}
             }
         }
-        parts.values.sort_by_key(|(_, value)| value.column);
+        base::sort::by_key(&mut parts.values, |(_, value)| value.column);
         parts
     }
 
@@ -211,7 +211,7 @@ fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, bar: Area, title: Area) -
 /// Draws each watch event below its column, and its resource within `labels` as far as those fit.
 fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area) {
     let mut watches = parts.watches.clone();
-    watches.sort_by_key(|(_, column)| !parts.is_shown(*column));
+    base::sort::by_key(&mut watches, |(_, column)| !parts.is_shown(*column));
 
     let mut taken: Vec<Area> = Vec::new();
     for (item, column) in watches {

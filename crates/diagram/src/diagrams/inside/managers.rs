@@ -32,7 +32,7 @@ pub fn font_for(text: &str, width: f64, classes: &[&'static str]) -> &'static st
 
 /// Returns items in the order of their ranks, the highest first.
 pub fn ranked<T>(mut items: Vec<(&Rc<Item>, T)>) -> Vec<(&Rc<Item>, T)> {
-    items.sort_by_key(|(item, _)| -item.rank);
+    base::sort::by_key(&mut items, |(item, _)| -item.rank);
     items
 }
 

@@ -81,7 +81,7 @@ impl<'a> Drawing<'a> {
             Part::Cycle(_) => None,
         };
         let mut lanes: Vec<_> = children(board, Some(NODES), Kind::Node).filter_map(lane).collect();
-        lanes.sort_by_key(|(item, _)| item.rank);
+        base::sort::by_key(&mut lanes, |(item, _)| item.rank);
 
         let pod = children(board, None, Kind::Pod).next();
         let is_roomy = body.w >= 800.0 && body.h >= 230.0;
@@ -91,7 +91,7 @@ impl<'a> Drawing<'a> {
     /// Returns the Pods that wait in the queue.
     fn waiting(&self) -> Vec<&'a Rc<Item>> {
         let mut pods: Vec<_> = children(self.board, Some(QUEUE), Kind::Pod).collect();
-        pods.sort_by_key(|pod| pod.rank);
+        base::sort::by_key(&mut pods, |pod| pod.rank);
         pods
     }
 

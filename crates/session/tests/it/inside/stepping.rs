@@ -192,3 +192,22 @@ fn follow_enters_each_component_that_a_change_passes() {
         [Cluster, ApiServer, Etcd, Cluster, Controllers, Scheduler, Kubelet, Controllers, Cluster];
     assert_eq!(entered, want);
 }
+
+#[test]
+fn the_clock_resumes_after_stepping_when_the_user_returns_or_acts() {
+    for returns in [true, false] {
+        let mut page = web();
+        page.show(vec![Subscription::new(View::Scheduler, None)]);
+        step(&mut page, DecisionCommand::Previous);
+        if returns {
+            page.send(Command::Time(protocol::TimeCommand::Now));
+            page.pass(1);
+        }
+
+        page.start("kubectl run later --image=nginx");
+        page.pass(10_000);
+
+        let has_bound = page.boards[&View::Scheduler].items().any(|item| item.label == "later");
+        assert!(has_bound, "returns: {returns}");
+    }
+}

@@ -39,7 +39,11 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
 
     // These are asked during an outage too, so that they stay tracked.
     let decision = choose(inside, &steps);
-    let rejection = inside.latest(steps.clone().failed());
+    // kubectl expects a 404 whenever it checks for an object, as `apply` and `replace --force` do.
+    let rejection =
+        inside.latest(steps.clone().failed().filter("not 404".to_owned(), |decision| {
+            request_of(decision).is_some_and(|request| request.stages.code != 404)
+        }));
 
     let outage = outage(inside).filter(|_| inside.pinned.is_none());
     let request = decision.as_deref().and_then(request_of).filter(|_| outage.is_none());

@@ -108,7 +108,7 @@ impl<'a> Node<'a> {
         let Body::Kubelet(kubelet) = &process.body else { return None };
 
         let mut assigned = pods::on_node(inside.cluster, name);
-        assigned.sort_by_cached_key(|pod| {
+        base::sort::by_cached_key(&mut assigned, |pod| {
             let has_finished = pod.status.phase == "Succeeded";
             let created = std::cmp::Reverse(pod.metadata.creation_timestamp);
             (is_system(&pod.metadata.namespace), has_finished, created)
@@ -238,6 +238,7 @@ impl<'a> Node<'a> {
         let keeps_probes = self.is_running()
             && probes::has_any(first.pod)
             && (self.inside.focus("Pod").is_some()
+                || self.inside.pinned.is_some()
                 || !probes::has_any(second)
                 || probes::has_failed(self, first));
         (!keeps_probes).then(|| self.local(second))

@@ -216,7 +216,7 @@ fn stopped(inside: &Inside<'_>, stages: Stages, focus: Option<&Pod>) -> (Vec<Ite
     let focus = focus.filter(|pod| pod.spec.node_name.is_empty());
     let is_focus = |pod: &Pod| focus.is_some_and(|focus| focus.metadata.uid == pod.metadata.uid);
     let is_wanted = |pod: &Pod| is_focus(pod) || demo::is_demo(pod);
-    pending.sort_by_key(|pod| (!is_wanted(pod), pod.metadata.creation_timestamp));
+    base::sort::by_key(&mut pending, |pod| (!is_wanted(pod), pod.metadata.creation_timestamp));
 
     let text = match focus {
         Some(pod) => t!("scheduler-view-stopped-pod", pod = short_name(pod)),

@@ -127,14 +127,14 @@ fn entries(board: &Board) -> Vec<Entry<'_>> {
 /// that have written come before the others.
 fn choose<'a>(board: &'a Board, length: f64, size: fn(&Entry<'a>) -> f64) -> Vec<Entry<'a>> {
     let mut entries = entries(board);
-    entries.sort_by_key(|entry| (!entry.is_open, !entry.has_written));
+    base::sort::by_key(&mut entries, |entry| (!entry.is_open, !entry.has_written));
 
     let mut used = 0.0;
     entries.retain(|entry| {
         used += size(entry);
         entry.is_open || used <= length
     });
-    entries.sort_by_key(|entry| -entry.item.rank);
+    base::sort::by_key(&mut entries, |entry| -entry.item.rank);
     entries
 }
 

@@ -42,7 +42,7 @@ pub(super) fn draw(
 
     // Without a leader on the API server's side, the first member on that side gets the request.
     let mut members = parts.members.clone();
-    members.sort_by_key(|(_, member)| (!member.is_reachable(), !member.is_leader));
+    base::sort::by_key(&mut members, |(_, member)| (!member.is_reachable(), !member.is_leader));
     let Some((&(first, contact), _)) = members.split_first() else { return panel.center_x() };
     let others: Vec<_> = parts.members.iter().filter(|(item, _)| item.key != first.key).collect();
 

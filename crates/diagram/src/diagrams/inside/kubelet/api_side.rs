@@ -139,7 +139,7 @@ fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card
     const MORE_W: f64 = 28.0;
     let Some(&Part::Assigned { hidden, failing }) = part_of(item) else { return };
     let mut pods: Vec<_> = children(drawing.board, Some(&item.key), Kind::Pod).collect();
-    pods.sort_by_key(|pod| pod.rank);
+    base::sort::by_key(&mut pods, |pod| pod.rank);
 
     let list = card.below(card.y + CAPTION_H).padded(4.0, 0.0);
     let count = count_fitting((list.h - 4.0).max(0.0), 22.0, 3.0).min(pods.len());

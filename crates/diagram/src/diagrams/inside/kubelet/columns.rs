@@ -36,7 +36,7 @@ pub fn arrange<'a>(drawing: &Drawing<'a>, area: Area) -> Vec<Column<'a>> {
     };
     let steps = children(drawing.board, Some(&drawing.item.key), Kind::Object);
     let mut columns: Vec<Column<'a>> = steps.filter_map(column).collect();
-    columns.sort_by_key(|column| column.item.map(|item| item.rank));
+    base::sort::by_key(&mut columns, |column| column.item.map(|item| item.rank));
 
     let (fixed_w, container_w) = if drawing.is_roomy { (76.0, 88.0) } else { (56.0, 66.0) };
     let capacity = count_fitting(area.w - FIXED as f64 * fixed_w, container_w, 0.0).max(2);
@@ -73,7 +73,7 @@ fn is_working(step: &Step) -> bool {
 /// and fails if any of them does.
 fn fold(containers: Vec<Column<'_>>, count: usize) -> Vec<Column<'_>> {
     let mut order: Vec<usize> = (0..containers.len()).collect();
-    order.sort_by_key(|index| {
+    base::sort::by_key(&mut order, |index| {
         let Column { step, created, .. } = &containers[*index];
         let has_handle = created.is_some_and(|item| !item.handles.is_empty());
         (!has_failed(step), !step.is_current, !is_working(step), !has_handle)

@@ -22,7 +22,7 @@ fn probes<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Rc<Item>, &'a Probe)> {
     };
     let items = children(drawing.board, Some(&panel.key), Kind::Object);
     let mut probes: Vec<_> = items.filter_map(probe).collect();
-    probes.sort_by_key(|(item, _)| item.rank);
+    base::sort::by_key(&mut probes, |(item, _)| item.rank);
     probes
 }
 

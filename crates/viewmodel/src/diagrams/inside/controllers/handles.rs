@@ -19,7 +19,7 @@ pub fn slider(target: Target<'_>, replicas: usize, settled: usize) -> Handle {
         _ => [0, 1, settled / 2, settled * 3 / 2, settled * 2].into(),
     };
     counts.extend([settled.saturating_sub(1), settled, settled + 1, replicas]);
-    counts.sort_unstable();
+    base::sort::naturally(&mut counts);
     counts.dedup();
 
     let notch = |count: &usize| Notch {

@@ -63,7 +63,7 @@ pub fn names(cluster: &Cluster) -> Vec<&'static str> {
     };
 
     let mut names: Vec<&str> = runner.load().map(|(name, ..)| name).collect();
-    names.sort_by_cached_key(|name| {
+    base::sort::by_cached_key(&mut names, |name| {
         (featured_index(name).unwrap_or(FEATURED.len()), label(name).to_lowercase())
     });
     names.dedup();

@@ -46,7 +46,7 @@ pub struct Group {
 impl<'a> Writes<'a> {
     pub fn of(cluster: &Cluster, report: &'a Reconciliation) -> Writes<'a> {
         let mut each: Vec<Write<'a>> = report.writes().map(|it| Write::new(cluster, it)).collect();
-        each.sort_by_key(|write| {
+        base::sort::by_key(&mut each, |write| {
             let kind = WORKLOAD_KINDS.iter().position(|kind| *kind == write.report.kind.kind);
             let is_success = write.report.result.is_ok();
             (write.verb == Verb::Status, kind.is_none(), write.verb, kind, is_success)

@@ -31,7 +31,9 @@ pub fn items(node: &Node<'_>, opened: &[LocalPod<'_>]) -> Vec<Item> {
     };
 
     let mut pods: Vec<_> = node.assigned.iter().collect();
-    pods.sort_by_key(|pod| opened.iter().position(|it| it.is(pod)).unwrap_or(opened.len()));
+    base::sort::by_key(&mut pods, |pod| {
+        opened.iter().position(|it| it.is(pod)).unwrap_or(opened.len())
+    });
     let (listed, hidden) = pods.split_at(pods.len().min(LISTED_MAX));
     let failing = hidden.iter().filter(|pod| pod_problem(pod).is_some()).count() as u32;
 

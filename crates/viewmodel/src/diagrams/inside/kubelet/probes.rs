@@ -87,8 +87,15 @@ pub fn items(node: &Node<'_>, local: LocalPod<'_>, index: usize) -> Vec<Item> {
         ..plain(&panel_key, Kind::Object, &label)
     }];
 
+    // A failure explains a restart, but a success says nothing once its process has exited.
+    let instance = node.kubelet.runtime().container(node.uid_of(local), index);
+    let started = instance.filter(|it| it.running()).map(|it| it.started);
+    let is_current = |attempt: &Attempt| started.is_some_and(|started| attempt.at >= started);
+
     for ((probe, name, spec), rank) in probes_of(container).zip(0..) {
-        let attempts = attempts(node, local, container, probe);
+        let mut attempts = attempts(node, local, container, probe);
+        attempts.retain(|attempt| !attempt.has_passed || is_current(attempt));
+
         let item = probe_item(node, name, spec, &attempts);
         let spoken = t!("kubelet-view-probe-spoken", probe = name, container = container.name);
         items.push(Item { parent: Some(panel_key.clone()), rank, spoken, ..item });

@@ -71,13 +71,27 @@ pub fn caption(
     let news = news.filter(|it| is_pinned || current.is_none() || it.reason == "Killing");
     if let Some(news) = news {
         let event = format!("{} {}", news.reason, news.message).trim_end().to_owned();
-        return Caption { event, ..caption(of_news(news), position_of(news, steps)) };
+        let position = position_of(news, steps);
+        let answer = match position.filter(|at| has_restarted(node, local, *at)) {
+            Some(_) if news.reason == "Started" => {
+                says(t!("kubelet-view-restarted", container = news.container))
+            }
+            _ => of_news(news),
+        };
+        return Caption { event, ..caption(answer, position) };
     }
 
     match current {
         Some(index) => caption(of_step(local, &steps[index]), Some(index)),
         None => caption(of_pod(local, activity), None),
     }
+}
+
+/// Returns whether the container of the step at `position` has run before.
+fn has_restarted(node: &Node<'_>, local: LocalPod<'_>, position: usize) -> bool {
+    let Some(index) = position.checked_sub(FIRST_CONTAINER) else { return false };
+    let instance = node.kubelet.runtime().container(node.uid_of(local), index);
+    instance.is_some_and(|instance| instance.attempt > 0)
 }
 
 fn activity(local: LocalPod<'_>, steps: &[Step]) -> Activity {

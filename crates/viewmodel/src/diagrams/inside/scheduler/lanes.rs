@@ -204,7 +204,7 @@ impl<'a> Lanes<'a> {
 
     fn add_rejection(&self, item: &mut Item, plugin: &str, group: &[&EvaluatedNode]) {
         let mut reasons: Vec<&Str> = group.iter().flat_map(|node| reasons_of(node)).collect();
-        reasons.sort();
+        base::sort::naturally(&mut reasons);
         reasons.dedup();
 
         let note = match group {
@@ -268,13 +268,13 @@ fn groups(cycle: &SchedulingCycle) -> Vec<Vec<&EvaluatedNode>> {
     let capacity = LANES_MAX - usize::from(excluded_count(cycle) > 0);
     if cycle.nodes.len() <= capacity {
         let mut nodes: Vec<&EvaluatedNode> = cycle.nodes.iter().collect();
-        nodes.sort_by_key(|node| &node.report.node);
+        base::sort::by_key(&mut nodes, |node| &node.report.node);
         return nodes.into_iter().map(|node| vec![node]).collect();
     }
 
     let (mut best, rejected): (Vec<_>, Vec<_>) =
         cycle.nodes.iter().partition(|node| node.report.rejected.is_none());
-    best.sort_by_key(|node| {
+    base::sort::by_key(&mut best, |node| {
         (Reverse(node.report.total), cycle.chosen.as_ref() != Some(&node.report.node))
     });
     best.truncate(BEST_MAX);
@@ -288,7 +288,9 @@ fn groups(cycle: &SchedulingCycle) -> Vec<Vec<&EvaluatedNode>> {
     if groups.len() + best.len() > capacity {
         groups = grouped(&rejected, |node| (is_nominated(node), plugin_of(node)));
     }
-    groups.sort_by_key(|group| cycle.filters.iter().position(|it| *it == plugin_of(group[0])));
+    base::sort::by_key(&mut groups, |group| {
+        cycle.filters.iter().position(|it| *it == plugin_of(group[0]))
+    });
 
     best.truncate(capacity.saturating_sub(groups.len()).max(1));
     groups.extend(best.into_iter().rev().map(|node| vec![node]));
@@ -322,7 +324,9 @@ fn segments(groups: &[Vec<&EvaluatedNode>]) -> Vec<Segment> {
 
     let mut plugins: Vec<&str> = first.report.scores.iter().map(|(name, ..)| *name).collect();
     plugins.retain(|plugin| scored().any(|node| score_of(node, plugin).value > 0));
-    plugins.sort_by_key(|plugin| (*plugin == RESOURCES_FIT, *plugin == BALANCED_ALLOCATION));
+    base::sort::by_key(&mut plugins, |plugin| {
+        (*plugin == RESOURCES_FIT, *plugin == BALANCED_ALLOCATION)
+    });
 
     // The slider changes the scores about resources, so they stay visible even in a tie.
     let (equal, others): (Vec<&str>, Vec<&str>) = plugins.into_iter().partition(|plugin| {
