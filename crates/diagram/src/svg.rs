@@ -35,7 +35,7 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
          width=\"{w}\" height=\"{h}\" role=\"img\" aria-label=\"{}\"><style>{}</style>\
          <defs>{DEFS}</defs><rect class=\"floor\" y=\"{top}\" width=\"{w}\" height=\"{h}\"/>",
         escaped(&answer.text),
-        style.replace("</", "<\\/"),
+        escaped(style),
     );
     if name != "plain" {
         let y = top + 17.0;
@@ -190,6 +190,15 @@ mod tests {
         check(900.0, "0");
         check(340.0, "-25");
     }
+
+    #[test]
+    fn the_style_sheet_is_not_read_as_markup() {
+        let file = svg(&Scene::default(), &Answer::default(), STYLE);
+        let (_, rest) = file.split_once("<style>").unwrap();
+        let (style, _) = rest.split_once("</style>").unwrap();
+        assert!(STYLE.contains('<') && !style.contains('<'));
+    }
+
     #[test]
     fn user_text_is_escaped() {
         let mut scene = Scene::default();
