@@ -2,6 +2,7 @@
 // still picture that index.html shows meanwhile. `cargo xtask build` puts the names and sizes in.
 import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, watchForGoneFiles } from "./deployment.js";
 import { ModuleCache } from "./module-cache.js";
+import { applyStyles } from "./styles.js";
 import { Unpacker } from "./unpacker.js";
 
 const FILES = "FILES";
@@ -356,7 +357,7 @@ globalThis.orreryLoadLanguage = async (code) => {
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
-const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs]).catch(downloadFailed);
+const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs, retried(applyStyles)]).catch(downloadFailed);
 const instance = await WebAssembly.instantiate(module, bindings.imports());
 let isComplete = false;
 globalThis.orreryIsComplete = () => isComplete;

@@ -54,7 +54,7 @@ const inside = [
 
 /** Puts what a tag of the page refers to in its place. What installs the page is of no use to a file. */
 function own(tag, kind, name) {
-  if (kind === "stylesheet") return `<style>${text(name)}</style>`;
+  if (name.endsWith(".css")) return `<style>${text(name)}</style>`;
   if (kind === "icon") return `<link rel="icon" href="data:image/svg+xml;base64,${read(name).toString("base64")}">`;
   return "";
 }

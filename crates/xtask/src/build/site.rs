@@ -25,7 +25,7 @@ const DECODER: [(&str, &str); 2] = [
     ),
 ];
 /// The modules that the page's start script imports, in the same form.
-const START_MODULES: [(&str, &str); 3] = [
+const START_MODULES: [(&str, &str); 4] = [
     (
         "import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, \
          watchForGoneFiles } from \"./deployment.js\";",
@@ -36,10 +36,16 @@ const START_MODULES: [(&str, &str); 3] = [
         include_str!("../../../../web/loader/module-cache.js"),
     ),
     (
+        "import { applyStyles } from \"./styles.js\";",
+        include_str!("../../../../web/loader/styles.js"),
+    ),
+    (
         "import { Unpacker } from \"./unpacker.js\";",
         include_str!("../../../../web/loader/unpacker.js"),
     ),
 ];
+/// The style sheets that the placeholder in index.html needs. The start script applies the others.
+const PLACEHOLDER_STYLES: [&str; 2] = ["web/styles/tokens.css", "web/styles/still.css"];
 const UPDATE: &str = include_str!("../../../../web/loader/update.js");
 const SERVICE_WORKER: &str = include_str!("../../../../web/loader/service-worker.js");
 
@@ -77,12 +83,15 @@ pub fn finish(
     late: &[Late<'_>],
     pack: Pack,
 ) -> Result<String> {
-    let mut style = Vec::new();
+    let (mut placeholder_style, mut style) = (Vec::new(), Vec::new());
     for link in head::links(&page.clone()) {
         let tag = match link.get("rel") {
             "rust" => String::new(),
             "css" => {
-                style.extend(files.remove(link.get("href")).context("a style sheet is missing")?);
+                let name = link.get("href");
+                let is_first = PLACEHOLDER_STYLES.contains(&name);
+                let bundle = if is_first { &mut placeholder_style } else { &mut style };
+                bundle.extend(files.remove(name).context("a style sheet is missing")?);
                 String::new()
             }
             rel => {
@@ -92,7 +101,9 @@ pub fn finish(
         };
         page = replace_once(&page, link.tag, &tag)?;
     }
-    // Use one style sheet and one script, because each request costs a round trip.
+
+    // Each request costs a round trip, so there is one script, and one style sheet that blocks rendering.
+    let placeholder_style = add(files, "page-first.css", pack("css", placeholder_style)?);
     let style = add(files, "page.css", pack("css", style)?);
     let start = start_script(files, texts, late, pack)?;
     let install = install(files)?;
@@ -103,7 +114,8 @@ pub fn finish(
         &page,
         "</head>",
         &format!(
-            "{install}<link rel=\"stylesheet\" href=\"./{style}\">\n\
+            "{install}<link rel=\"stylesheet\" href=\"./{placeholder_style}\">\n\
+             <link rel=\"preload\" as=\"style\" href=\"./{style}\">\n\
              <script type=\"module\" src=\"./{start}\"></script>\n\
              <link rel=\"preload\" as=\"fetch\" crossorigin href=\"./{model}\">\n</head>"
         ),
