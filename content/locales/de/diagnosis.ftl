@@ -311,6 +311,7 @@ why-storage-set-default = { $class } zum Standard machen
 why-storage-still-claimed = Das PersistentVolume { $volume } würde zum PVC passen, ist aber Released: Sein claimRef nennt noch einen früheren PVC { $claim }.
 why-storage-taken = Das PersistentVolume { $volume } würde zum PVC passen, aber der PVC { $claim } hat es. Ein Volume bindet nur einen Claim.
 
+why-injected-exit = Eine ausgelöste Störung hat seinen Prozess beendet.
 why-unknown-exit = Die Ursache ist unbekannt. Prüfe die Logs des Containers.
 
 why-workload-controller-manager-off = Der Controller Manager läuft nicht, also werden keine Pods erstellt oder gelöscht.

@@ -311,6 +311,7 @@ why-storage-set-default = Make { $class } the default
 why-storage-still-claimed = PersistentVolume { $volume } would fit the PVC, but is Released: its claimRef still names an earlier PVC { $claim }.
 why-storage-taken = PersistentVolume { $volume } would fit the PVC, but PVC { $claim } has it. A volume binds to only one claim.
 
+why-injected-exit = An injected fault killed its process.
 why-unknown-exit = The cause is unknown. Check the container's logs.
 
 why-workload-controller-manager-off = The controller manager isn't running, so no Pods are created or deleted.

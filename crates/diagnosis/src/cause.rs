@@ -47,8 +47,8 @@ pub enum Cause {
     MissingVariable(Str),
     /// The container exceeded its memory limit or, without one, the node's memory.
     OomKilled { limit: Option<Quantity> },
-    /// The container exited, and is restarted if `restarts`.
-    Exited { code: i32, restarts: bool },
+    /// The container exited, and does so after every restart if `repeats`.
+    Exited { code: i32, repeats: bool },
     /// The container's Node.js program ended with an error that it didn't catch.
     UncaughtError(runtime::nodejs::UncaughtError),
     /// The container exited, and this other container of the Pod has the port that it needs.

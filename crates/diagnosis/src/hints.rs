@@ -102,10 +102,9 @@ pub(crate) fn hint(cluster: &Cluster, finding: &Finding) -> Option<String> {
         Cause::NoMatchingPods { intended, .. } => {
             other_labels(cluster, finding.place.get(cluster)?.get()?, intended.as_ref())
         }
-        Cause::Exited { code: 0, restarts: true } => Some(t!("why-pod-exit-zero-hint").into()),
-        Cause::Exited { .. } if finding.inputs.is_empty() && finding.faults.is_empty() => {
-            Some(t!("why-unknown-exit").into())
-        }
+        Cause::Exited { code: 0, repeats: true } => Some(t!("why-pod-exit-zero-hint").into()),
+        Cause::Exited { .. } if !finding.faults.is_empty() => Some(t!("why-injected-exit").into()),
+        Cause::Exited { .. } if finding.inputs.is_empty() => Some(t!("why-unknown-exit").into()),
         Cause::File { .. }
         | Cause::MissingProgram(_)
         | Cause::QuotaRequires { .. }

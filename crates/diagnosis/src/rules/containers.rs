@@ -215,7 +215,7 @@ impl<'a> ContainerRef<'a> {
     }
 
     fn exited(&self, code: i32) -> Cause {
-        Cause::Exited { code, restarts: self.pod.spec.restart_policy != "Never" }
+        Cause::Exited { code, repeats: self.pod.spec.restart_policy != "Never" }
     }
 
     /// Turns the kubelet's record into a finding, followed by what happened to the process: a fault
@@ -231,6 +231,10 @@ impl<'a> ContainerRef<'a> {
         finding.faults.retain(|(_, at)| (*at..*at + Duration::secs(2)).contains(&finding.at));
         if !finding.faults.is_empty() {
             finding.inputs.clear();
+            // Nothing says that the next run will exit too.
+            if let Cause::Exited { repeats, .. } = &mut finding.cause {
+                *repeats = false;
+            }
             return vec![finding];
         }
 

@@ -274,7 +274,7 @@ impl<'a> Workload<'a> {
             let record = exits.max_by_key(|record| record.at)?;
             let finding = Finding::recorded(record, "");
             return Some(match record.evidence.detail {
-                Detail::Exit(code) => finding.caused_by(Cause::Exited { code, restarts: false }),
+                Detail::Exit(code) => finding.caused_by(Cause::Exited { code, repeats: false }),
                 _ => finding,
             });
         }

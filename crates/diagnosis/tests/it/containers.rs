@@ -1,5 +1,8 @@
 //! Pods that aren't admitted, scheduled or started.
 
+use base::Duration;
+use cluster::{Command, Fault};
+
 use crate::{after, deployment};
 
 fn check(setup: &[&str], container: &str, spec: &str, [text, field, fix]: [&str; 3]) {
@@ -132,6 +135,19 @@ fn a_required_variable() {
 fn a_script_that_exits_gets_no_fix() {
     let container = "image: busybox, command: [sh, -c, 'echo DB_URL is not set; exit 1']";
     check(&[], container, "", ["exits with code 1 each time it starts.", "command", ""]);
+}
+
+#[test]
+fn a_killed_container_is_not_said_to_exit_by_itself() {
+    let mut case = after(&["kubectl run web --image=nginx"]);
+    for _ in 0..2 {
+        let (namespace, pod) = ("default".into(), "web".into());
+        let fault = Fault::Crash { namespace, pod, container: "".into(), code: 137 };
+        case.0.command(Command::Fault(fault));
+        case.0.run_for(Duration::secs(4));
+    }
+
+    case.check("pod/web", "exited with code 137. An injected fault killed its process.", "", "");
 }
 
 #[test]
