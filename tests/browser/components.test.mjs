@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { diagram, select, transitionsEnded } from "./hands.mjs";
+import { diagram, more, select, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, open, play, type, violations } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -25,14 +25,24 @@ const button = (page, name) => page.getByRole("button", { name }).filter({ visib
  */
 const isOpen = (page, title) => advanceUntil(page, page.locator(".stage .drawing .text-on-accent", { hasText: title }).first());
 
-/** @param {Page} page */
-const description = (page) => page.locator(".stage [role=treeitem]").evaluateAll((items) => items.map((item) => item.ariaLabel).join("\n"));
+/**
+ * Clicks a component in the Cluster diagram.
+ * @param {Page} page
+ * @param {string} name
+ */
+const clickComponent = (page, name) => page.locator(`.stage .figure[data-key="part/${name}"]`).first().dispatchEvent("click");
+
+/**
+ * Returns the text in the diagram.
+ * @param {Page} page
+ */
+const description = async (page) => (await page.locator(".stage .drawing text").allTextContents()).join("\n");
 
 test("a click opens a component, the strip opens the others, and Escape returns", async () => {
   const opened = await play("", { height: 650 });
   const { page } = opened;
 
-  await select(page, "part/kube-scheduler");
+  await clickComponent(page, "kube-scheduler");
   await isOpen(page, "Scheduler");
 
   for (const title of ["API server", "etcd", "Controller manager", "kubelet", "kube-proxy"]) {
@@ -44,7 +54,20 @@ test("a click opens a component, the strip opens the others, and Escape returns"
   }
 
   await page.keyboard.press("Escape");
-  await advanceUntil(page, page.locator('[role=treeitem][data-key="part/kube-controller-manager"]'));
+  await advanceUntil(page, page.locator('.stage .figure[data-key="part/kube-controller-manager"]'));
+  assertQuiet(opened);
+});
+
+test("the inspector opens a component, and a table is its text alternative", async () => {
+  const opened = await play("", { height: 650 });
+  const { page } = opened;
+
+  await select(page, "part/kube-scheduler");
+  await button(page, "Open diagram").click();
+  await isOpen(page, "Scheduler");
+
+  await more(page, "Show as table");
+  await page.locator(".stage table").getByRole("cell", { name: "Untolerated taint", exact: true }).waitFor();
   assertQuiet(opened);
 });
 
@@ -56,7 +79,7 @@ test("the buttons and the arrow keys step through decisions, and Unplug stops th
   /** @param {string} pod */
   const shows = (pod) => advanceUntil(page, async () => (await description(page)).includes(pod));
 
-  await select(page, "part/kube-scheduler");
+  await clickComponent(page, "kube-scheduler");
   await shows("second");
   await button(page, "Previous decision").click();
   await shows("first");
@@ -72,7 +95,7 @@ test("the buttons and the arrow keys step through decisions, and Unplug stops th
 test("a slider previews without running, and Enter runs its command", async () => {
   const opened = await play("", { height: 650 });
   const { page } = opened;
-  await select(page, "part/kube-controller-manager");
+  await clickComponent(page, "kube-controller-manager");
   const slider = page.locator(".handle-slider");
   await advanceUntil(page, slider);
   const before = await description(page);
@@ -109,9 +132,9 @@ test("a refusal, a failed request and a Pending Pod lead to their decisions", as
   await type(page, `kubectl run picky --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`);
   await type(page, "kubectl run other --image=nginx:1.27");
   await diagram(page, "Cluster");
-  await advanceUntil(page, page.locator('[role=treeitem][data-key="pod/default/other"]'));
+  await advanceUntil(page, page.locator('.stage .figure[data-key="pod/default/other"]'));
   await select(page, "pod/default/picky");
-  await page.getByRole("tab", { name: "Why?" }).click();
+  await button(page, "Why?").click();
   await click("Show the scheduler's decision");
   await isOpen(page, "Scheduler");
   assert.match(await description(page), /picky/);
@@ -123,11 +146,11 @@ test("a click on a component answers an open prediction, and opens it afterward"
   const { page } = opened;
   await advanceUntil(page, page.locator(".predict button").first());
 
-  await select(page, "part/kube-apiserver");
+  await clickComponent(page, "kube-apiserver");
   await page.locator(".predict .primary").click();
   await advanceUntil(page, async () => (await page.locator(".predict button").count()) === 0);
 
-  await select(page, "part/kube-apiserver");
+  await clickComponent(page, "kube-apiserver");
   await isOpen(page, "API server");
   assertQuiet(opened);
 });

@@ -65,7 +65,8 @@ const drawn = (page) => page.locator(DRAWN).evaluate((svg) => svg.outerHTML);
 async function staysWhenClicked(page) {
   const figures = page.locator(`${DRAWN} .figure[data-key]`);
   const keys = await figures.evaluateAll((all) => all.map(({ dataset }) => dataset.key));
-  for (const key of new Map(keys.map((key) => [key.split("/")[0], key])).values()) {
+  // A click on a component opens it, which `components.test.mjs` covers.
+  for (const key of new Map(keys.filter((key) => !key.startsWith("part/")).map((key) => [key.split("/")[0], key])).values()) {
     await page.evaluate(
       (at) => document.querySelector(at)?.dispatchEvent(new MouseEvent("click", { bubbles: true })),
       `${DRAWN} .figure[data-key="${key}"]`,

@@ -36,10 +36,18 @@ test("the key tells only of goals that the stage draws", async () => {
   await key.waitFor();
 });
 
-test("what is wrong has a mark at its corner, and the lesson tells how short the way could be", async () => {
-  const { page } = await open("#lesson/nobody-answers@2");
+test("an object that needs a change has a marker until the step is solved", async () => {
+  const { page } = await open("#lesson/service/7");
   const flag = page.locator(".stage .flag");
-  await flag.waitFor({ state: "attached" });
+  await advanceUntil(page, flag);
+
+  await type(page, `kubectl patch service storefront -p '{"spec":{"type":"NodePort","ports":[{"port":8000,"nodePort":30080}]}}'`);
+  await advanceUntil(page, page.getByText("3 of 3"));
+  assert.equal(await flag.count(), 0);
+});
+
+test("the lesson tells how short the way could be", async () => {
+  const { page } = await open("#lesson/nobody-answers@2");
   await type(page, "kubectl scale deployment web --replicas=4");
   await page.getByText("deployment.apps/web scaled").waitFor();
   await type(page, "kubectl label service web seen=yes");
@@ -48,7 +56,6 @@ test("what is wrong has a mark at its corner, and the lesson tells how short the
   await page.locator(".lesson .run").last().click();
   await done(page);
   await page.getByText("Solved in 3 commands. The shortest solution takes 1.").waitFor();
-  assert.equal(await flag.count(), 0);
 });
 
 test("a lesson follows its file in the YAML editor, and is validated for a class link", async () => {

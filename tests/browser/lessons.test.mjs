@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { more, select, tabTo, transitionsEnded } from "./hands.mjs";
+import { diagram, more, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, editorText, open, play, podsOf, press, type as run, violations, waitForOutline } from "./harness.mjs";
@@ -146,6 +146,7 @@ test("on a laptop, help scrolls into view, and a learner can reread and skip ste
 
 test("a cluster that Reset step has to rebuild stays saved", async () => {
   const { page } = await open("#lesson/self-heal/2");
+  await diagram(page, "Deployment");
   await solve(page);
   await advanceUntil(page, button(page, "Next step").and(page.locator(":enabled")));
   await run(page, "kubectl delete deployment web");

@@ -188,6 +188,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let row = props.view.row();
     let title = row.title.text();
     let diagnosis = if props.hide_diagnosis { "" } else { props.board.answer.text.as_str() };
+    // A component's items are the stages of a decision, so their counts say nothing.
+    let sentence = props.view.is_inside().then(|| AttrValue::from(diagnosis.to_owned()));
+    let counts = if sentence.is_some() { "" } else { sum.as_str() };
     let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
     let offers_example = props.offers_example && props.waiting.is_none();
     let example = props.board.answer.example.as_deref().filter(|_| offers_example);
@@ -196,7 +199,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     html! {
         <section class="stage" aria-label={t!("web-diagram")}>
             <SvgDefs />
-            <p id="stage-summary" class="unseen">{ format!("{diagnosis} {}", *sum) }</p>
+            <p id="stage-summary" class="unseen">{ format!("{diagnosis} {counts}") }</p>
             <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} navigation={props.navigation.clone()}
                 has_chooser={*as_table || scene.name_area().is_none()} hide_diagnosis={props.hide_diagnosis} problems={props.problems}>
                 if !props.whole {
@@ -205,7 +208,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 }
             </Toolbar>
             if *as_table {
-                { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} {title} selected={props.selected.clone()} {select} /> }) }
+                { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} {title} {sentence} selected={props.selected.clone()} {select} /> }) }
             } else {
                 <div class={classes!("canvas", overflows.then_some("larger"))} ref={frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}

@@ -21,6 +21,8 @@ pub struct TableProps {
     pub board: Option<Rc<Board>>,
     /// The diagram's title.
     pub title: AttrValue,
+    /// A sentence for the caption, instead of the counts of the items.
+    pub sentence: Option<AttrValue>,
     /// The selected object.
     pub selected: Option<Key>,
     /// Called when an item is clicked.
@@ -45,10 +47,12 @@ pub fn Table(props: &TableProps) -> Html {
     let rows = items.iter().map(|item| row(item, props));
     let grids = props.scene.cells.iter().map(|cells| &cells.grid);
     let blocks = grids.flat_map(|grid| grid.blocks.iter().map(|block| of_block(grid, block)));
+    let sentence = props.sentence.clone().unwrap_or_else(|| summary(items.iter().copied()).into());
+
     html! {
         <div class="scroll astable" tabindex="0" role="region" aria-label={t!("web-table-label")}>
             <table>
-                <caption>{ format!("{}. {}", props.title, summary(items.iter().copied())) }</caption>
+                <caption>{ format!("{}. {sentence}", props.title) }</caption>
                 <thead><tr>{ for head.iter().map(|word| html! { <th scope="col">{ *word }</th> }) }</tr></thead>
                 <tbody>{ for rows }{ for blocks }</tbody>
             </table>

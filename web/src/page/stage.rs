@@ -277,6 +277,11 @@ impl Page {
             }
             self.open_bottom_tab(BottomTab::Diagram);
         }
+
+        // Follow leaves the component that it entered.
+        if story.is_none() && before.is_some_and(|view| view.is_inside() && view == self.view) {
+            self.show(View::Cluster);
+        }
         self.run.story = story;
     }
 

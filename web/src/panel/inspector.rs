@@ -7,7 +7,7 @@ mod why;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
+use protocol::{Fact, Inspection, Item, Key, State, StatusIcon, Value, View, Written};
 use yew::prelude::*;
 
 use crate::about;
@@ -102,7 +102,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             {diagnosis} request={side.request} /> }
         }),
         (None, Some(item), _) => {
-            deferred::panel(|| html! { <ComponentDetails item={item.clone()} /> })
+            deferred::panel(|| html! { <ComponentDetails item={item.clone()} {diagnosis} /> })
         }
         (None, None, Some(key)) => heading(
             key.split('/').next().unwrap_or_default(),
@@ -170,6 +170,7 @@ fn heading(place: &str, title: &str, state: Option<&State>) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct ComponentDetailsProps {
     item: Rc<Item>,
+    diagnosis: Diagnosis,
 }
 
 /// Describes a Kubernetes component, which has no API object: what it does, and what happens while
@@ -182,9 +183,17 @@ fn ComponentDetails(props: &ComponentDetailsProps) -> Html {
     let off = item.state.mark == StatusIcon::Off;
     let actions = faults::of(item);
     let place = if without.is_empty() { kind(item.kind) } else { t!("web-inspector-component") };
+
+    let can_open = View::opening(&item.key).is_some() && !props.diagnosis.is_off();
+    let key = item.key.clone();
+    let open = bus.act.reform(move |_| Action::Stage(StageAction::Click(key.clone())));
+
     html! {
         <>
             { heading(place, &item.label, Some(&item.state)) }
+            if can_open {
+                <button type="button" class="button closer" onclick={open}>{ t!("web-inspector-open-diagram") }</button>
+            }
             <div class="body" tabindex="0" role="region" aria-label={t!("web-details")}>
                 <p class="lead">{ if off { without } else { does } }</p>
                 if off {
