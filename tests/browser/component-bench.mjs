@@ -15,18 +15,22 @@ const KEYS = [
 ];
 
 /**
- * Runs in the page. Clicks a component, and returns the seconds until a frame shows one of its decisions.
+ * Runs in the page. Clicks a component, and returns the seconds until a frame shows what it does.
  * @param {string} key
  * @returns {Promise<number>}
  */
 async function timeOpening(key) {
   const nextFrame = () => new Promise(requestAnimationFrame);
-  const component = () => document.querySelector(`[role=treeitem][data-key="${key}"]`);
+  const component = () => document.querySelector(`.stage .figure[data-key="${key}"]`);
   while (!component()) await nextFrame();
+
+  // The kubelet's diagram shows its Pods as they are, instead of playing a decision.
+  const isKubelet = key.includes("/kubelet/");
+  const content = isKubelet ? '.handle[aria-label^="Unplug"]' : ".drawing:is(.plays-odd, .plays-even)";
 
   const begunMs = performance.now();
   component()?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
-  while (!document.querySelector(".drawing:is(.plays-odd, .plays-even)")) await nextFrame();
+  while (!document.querySelector(content)) await nextFrame();
   await nextFrame();
   return (performance.now() - begunMs) / 1000;
 }

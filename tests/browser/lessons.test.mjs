@@ -146,8 +146,8 @@ test("on a laptop, help scrolls into view, and a learner can reread and skip ste
 
 test("a cluster that Reset step has to rebuild stays saved", async () => {
   const { page } = await open("#lesson/self-heal/2");
-  await diagram(page, "Deployment");
   await solve(page);
+  await diagram(page, "Deployment");
   await advanceUntil(page, button(page, "Next step").and(page.locator(":enabled")));
   await run(page, "kubectl delete deployment web");
   const absent = page.locator(".stage .absent");
