@@ -3,7 +3,7 @@
 use api::Object;
 use api::core::v1::{Container, ContainerStatus, Pod, Probe};
 use api::evidence::{Detail, FileError, ProbeFailure, ProbeKind, Topic};
-use base::Duration;
+use base::{Duration, Instant};
 use cluster::{Cluster, EvidenceRecord, Fault};
 use i18n::t;
 use runtime::Server;
@@ -128,6 +128,19 @@ impl<'a> ContainerRef<'a> {
             Finding { container: self.spec.name.clone(), ..finding.at_stage(self.stage(step)) }
         };
 
+        // The kubelet records nothing about an injected crash, and the next run may well last.
+        if let Some(exit) = self.latest_exit(cluster).filter(|_| state.running.is_none()) {
+            let faults = crash_faults(cluster, object, exit.at);
+            if !faults.is_empty() {
+                let cause = Cause::Exited { code: exit.code, repeats: false };
+                let (field, reason) = match &state.waiting {
+                    Some(waiting) => ("state.waiting.reason", waiting.reason.as_str()),
+                    None => ("state.terminated.reason", "Error"),
+                };
+                return Some(Finding { faults, ..observed(field, reason, cause, Step::Run) });
+            }
+        }
+
         if let Some(waiting) = &state.waiting {
             let cause = Cause::Reported(waiting.message.clone());
             return Some(observed("state.waiting.reason", &waiting.reason, cause, Step::Start));
@@ -175,9 +188,14 @@ impl<'a> ContainerRef<'a> {
         &self,
         cluster: &'c Cluster,
     ) -> Option<&'c runtime::nodejs::UncaughtError> {
+        self.latest_exit(cluster)?.error.as_deref()
+    }
+
+    /// Returns how the container's latest finished run ended.
+    fn latest_exit<'c>(&self, cluster: &'c Cluster) -> Option<&'c runtime::Exit> {
         let slot = self.slot(cluster)?;
         let current = slot.current.as_ref().and_then(|container| container.exit.as_ref());
-        current.or(slot.previous.as_ref().map(|previous| &previous.exit))?.error.as_deref()
+        current.or(slot.previous.as_ref().map(|previous| &previous.exit))
     }
 
     /// Returns the container's server, while it runs.
@@ -224,17 +242,9 @@ impl<'a> ContainerRef<'a> {
         let mut finding = self.typed(cluster, object, record);
         finding.suspects.push(FieldRef::of(object, IMAGES));
 
-        finding.faults = faults(
-            cluster,
-            &|fault| matches!(fault, Fault::Crash { namespace, pod, .. } if pod == object.name() && namespace == object.namespace()),
-        );
-        finding.faults.retain(|(_, at)| (*at..*at + Duration::secs(2)).contains(&finding.at));
+        finding.faults = crash_faults(cluster, object, finding.at);
         if !finding.faults.is_empty() {
             finding.inputs.clear();
-            // Nothing says that the next run will exit too.
-            if let Cause::Exited { repeats, .. } = &mut finding.cause {
-                *repeats = false;
-            }
             return vec![finding];
         }
 
@@ -397,4 +407,18 @@ pub fn probed_port(probe: &Probe) -> Option<u16> {
     let port = probe.http_get.as_ref().map(|http| &http.port);
     let port = port.or(probe.tcp_socket.as_ref().map(|tcp| &tcp.port))?;
     u16::try_from(port.int()).ok().filter(|_| port.as_str().is_none())
+}
+
+/// Returns the injected crashes of a Pod that can have ended a container at `ended`.
+fn crash_faults(cluster: &Cluster, object: &Object, ended: Instant) -> Vec<(u32, Instant)> {
+    let is_of_pod = |fault: &Fault| match fault {
+        Fault::Crash { namespace, pod, .. } => {
+            pod == object.name() && namespace == object.namespace()
+        }
+        _ => false,
+    };
+
+    let mut crashes = faults(cluster, &is_of_pod);
+    crashes.retain(|(_, at)| (*at..*at + Duration::secs(2)).contains(&ended));
+    crashes
 }

@@ -148,6 +148,9 @@ fn a_killed_container_is_not_said_to_exit_by_itself() {
     }
 
     case.check("pod/web", "exited with code 137. An injected fault killed its process.", "", "");
+
+    case.0.run_for(Duration::mins(2));
+    case.check("pod/web", "", "", "");
 }
 
 #[test]
