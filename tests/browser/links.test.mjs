@@ -12,7 +12,7 @@ import { faults } from "./layout.mjs";
 
 after(close);
 
-const REAL = readFileSync(new URL("../../crates/scenario/tests/real/cluster.yaml", import.meta.url), "utf8");
+const REAL = readFileSync(new URL("../../crates/simulation/scenario/tests/real/cluster.yaml", import.meta.url), "utf8");
 const QUESTION = "Why does nobody answer?";
 
 const fragment = (link) => link.slice(link.indexOf("#"));

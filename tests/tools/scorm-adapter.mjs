@@ -1,4 +1,4 @@
-// The SCORM adapter, joined as `crates/authoring/src/scorm.rs` does for a package.
+// The SCORM adapter, joined as `crates/teaching/authoring/src/scorm.rs` does for a package.
 
 import { readFileSync } from "node:fs";
 

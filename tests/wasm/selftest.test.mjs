@@ -1,4 +1,4 @@
-// Runs the tests of `crates/selftest` on wasm32. `cargo xtask test --only wasm` builds them and sets ORRERY_SELFTEST.
+// Runs the tests of `crates/dev/selftest` on wasm32. `cargo xtask test --only wasm` builds them and sets ORRERY_SELFTEST.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

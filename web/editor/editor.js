@@ -29,7 +29,7 @@ export { page } from "./pager.js";
 const FILE_BYTES_MAX = 64 * 1024 * 1024;
 
 /**
- * `ShownFile` and `FileView` in `crates/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
+ * `ShownFile` and `FileView` in `crates/page/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, download?: string, folder?: string,
  *   program?: {vim: boolean, command?: number}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number}} FileView

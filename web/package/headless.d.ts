@@ -1,4 +1,4 @@
-/** The bindings of crates/headless, which `cargo xtask package` generates. */
+/** The bindings of crates/page/headless, which `cargo xtask package` generates. */
 export function initSync(options: { module: Uint8Array }): unknown;
 export function readDataWith(reader: (name: string) => string): void;
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::window_events::use_window_event_while;
 
-#[path = "../../crates/wasm-split/src/marker.rs"]
+#[path = "../../crates/dev/wasm-split/src/marker.rs"]
 mod marker;
 
 const LOADED_EVENT: &str = "orrery-complete";

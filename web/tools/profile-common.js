@@ -40,7 +40,7 @@ const VIEWS = [
 ];
 const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web", "part/kube-apiserver"];
 const MANIFEST = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: own\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
-const STARTER = readFileSync(new URL("../../crates/session/src/workspace/starter.yaml", import.meta.url), "utf8");
+const STARTER = readFileSync(new URL("../../crates/page/session/src/workspace/starter.yaml", import.meta.url), "utf8");
 const NO_FILES = { editor: { tabs: [], front: "", drafts: [] }, folders: [], downloads: [], legacy_files: [] };
 /** The tracks whose lessons and incidents are opened. */
 const TRACKS = ["fundamentals", "workloads", "networking"];

@@ -13,5 +13,5 @@ runs:
         path: |
           ~/.cargo/registry
           target/tools
-        key: ${{ github.job }}-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'crates/xtask/src/tools.rs') }}
+        key: ${{ github.job }}-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'crates/dev/xtask/src/tools.rs') }}
         restore-keys: ${{ github.job }}-${{ runner.os }}-

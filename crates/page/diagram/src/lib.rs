@@ -1,0 +1,52 @@
+//! Lays out a diagram's items as a scene of positioned shapes.
+//!
+//! Everything here is a pure function and is tested natively. The page and the SVG export only
+//! render a [`Scene`]. [`Board`] holds the items, each in a stable slot. [`layout`] positions them,
+//! with one module per diagram in [`diagrams`]. [`Painter`] draws primitives and the shapes of
+//! Kubernetes objects.
+//!
+//! Lengths are in CSS pixels before [`fill`] enlarges a scene, and text is at least 12 pixels high.
+//! The classes are defined in `web/styles/stage.css`, `shapes.css` and `inside.css`.
+
+mod area;
+mod batch;
+mod board;
+mod cells;
+pub mod diagrams;
+mod differences;
+mod goals;
+mod marks;
+mod painter;
+pub mod sample;
+mod scale;
+mod scene;
+mod shapes;
+mod svg;
+mod symptoms;
+mod text;
+
+pub use area::Area;
+pub use batch::{BATCH_FROM, CHIPS};
+pub use board::{Board, Slot};
+pub use cells::{Cell, Cells};
+pub use diagrams::{cluster_layout, layout, legend, whole};
+pub use marks::{DEFS, glyph_of, mark_name};
+pub use painter::{Class, Painter, Run, Shape};
+pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, scale_for};
+pub use scene::{Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, Size, Way, along};
+pub use shapes::{Knob, pod_status};
+pub use svg::{STYLE, markup, svg};
+pub use symptoms::symptoms_only;
+pub use text::{fit, width_of};
+
+i18n::catalog!(
+    "../../..",
+    "diagram-application",
+    "diagram-labels",
+    "diagram-cluster",
+    "diagram-inside-api",
+    "diagram-inside-controllers",
+    "diagram-inside-pods",
+    "diagram-inside-requests",
+    "diagram-workloads"
+);

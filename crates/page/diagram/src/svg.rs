@@ -1,0 +1,216 @@
+//! Renders a scene as a standalone SVG file, for exports and for the placeholders of embedded
+//! diagrams.
+
+use std::fmt::Write as _;
+
+use protocol::{Answer, Effect};
+
+use crate::area::Area;
+use crate::marks::{DEFS, mark_name};
+use crate::painter::{Shape, n};
+use crate::scene::{Part, Scene};
+use crate::shapes::Knob;
+
+/// The style sheets that a diagram needs outside the page.
+pub const STYLE: &str = concat!(
+    include_str!("../../../../web/styles/tokens.css"),
+    include_str!("../../../../web/styles/stage.css"),
+    include_str!("../../../../web/styles/shapes.css"),
+    include_str!("../../../../web/styles/inside.css"),
+    include_str!("../../../../web/styles/map.css")
+);
+
+/// Renders a scene with its summary as the headline. `style` is the CSS for its classes. User text
+/// is escaped.
+pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
+    const LINE: f64 = 25.0;
+    let name = mark_name(answer.mark);
+    let left = if name == "plain" { 24.0 } else { 54.0 };
+    let lines = crate::text::lines(&answer.text, scene.w - left - 24.0, "t20 b", 4);
+    // A layout reserves one headline line. Further lines extend the image upward.
+    let top = LINE * (1.0 - lines.len() as f64);
+    let (w, h) = (scene.w, scene.h - top);
+    let mut out = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" viewBox=\"0 {top} {w} {h}\" \
+         width=\"{w}\" height=\"{h}\" role=\"img\" aria-label=\"{}\"><style>{}</style>\
+         <defs>{DEFS}</defs><rect class=\"floor\" y=\"{top}\" width=\"{w}\" height=\"{h}\"/>",
+        escaped(&answer.text),
+        escaped(style),
+    );
+    if name != "plain" {
+        let y = top + 17.0;
+        write(
+            &mut out,
+            format_args!("<use href=\"#m-{name}\" x=\"24\" y=\"{y}\" width=\"20\" height=\"20\"/>"),
+        );
+    }
+    for (i, line) in lines.iter().enumerate() {
+        let (y, text) = (top + 34.0 + i as f64 * LINE, escaped(line));
+        write(&mut out, format_args!("<text x=\"{left}\" y=\"{y}\" class=\"t20 b\">{text}</text>"));
+    }
+    for part in &scene.parts {
+        match part {
+            Part::Loose(shapes) => shapes.iter().for_each(|shapes| put(&mut out, shapes)),
+            Part::Figure(figure) => {
+                let (x, y) = (n(figure.x), n(figure.y));
+                let class = escaped(&figure.class);
+                write(
+                    &mut out,
+                    format_args!("<g class=\"{class}\" transform=\"translate({x} {y})\">"),
+                );
+                figure.shapes.iter().for_each(|shapes| put(&mut out, shapes));
+                out.push_str("</g>");
+            }
+        }
+    }
+    out + "</svg>"
+}
+
+/// Renders shapes as SVG elements, for a document that already contains the symbols. `title` is the
+/// tooltip.
+pub fn markup(title: &str, shapes: &[Shape]) -> String {
+    let mut out = String::new();
+    if !title.is_empty() {
+        write(&mut out, format_args!("<title>{}</title>", escaped(title)));
+    }
+    shapes.iter().for_each(|shapes| put(&mut out, shapes));
+    out
+}
+
+fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
+    out.write_fmt(what).expect("writing to a String cannot fail");
+}
+
+fn put(out: &mut String, shapes: &Shape) {
+    match shapes {
+        Shape::Rect { x, y, w, h, r, class } => write(
+            out,
+            format_args!(
+                "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"{}\" class=\"{}\"/>",
+                n(*x),
+                n(*y),
+                n(*w),
+                n(*h),
+                n(*r),
+                escaped(class)
+            ),
+        ),
+        Shape::Circle { x, y, r, class } => write(
+            out,
+            format_args!(
+                "<circle cx=\"{}\" cy=\"{}\" r=\"{}\" class=\"{}\"/>",
+                n(*x),
+                n(*y),
+                n(*r),
+                escaped(class)
+            ),
+        ),
+        Shape::Path { d, class } => {
+            write(out, format_args!("<path d=\"{}\" class=\"{}\"/>", escaped(d), escaped(class)));
+        }
+        Shape::Text { x, y, class, runs } => {
+            write(
+                out,
+                format_args!("<text x=\"{}\" y=\"{}\" class=\"{}\">", n(*x), n(*y), escaped(class)),
+            );
+            for run in runs {
+                let (class, text) = (escaped(&run.class), escaped(&run.text));
+                if class.is_empty() && run.gap == 0.0 {
+                    out.push_str(&text);
+                    continue;
+                }
+                write(
+                    out,
+                    format_args!("<tspan class=\"{class}\" dx=\"{}\">{text}</tspan>", n(run.gap)),
+                );
+            }
+            out.push_str("</text>");
+        }
+        Shape::Glyph { name, x, y, w, h, class } => write(
+            out,
+            format_args!(
+                "<use href=\"#{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" class=\"{}\"/>",
+                escaped(name),
+                n(*x),
+                n(*y),
+                n(*w),
+                n(*h),
+                escaped(class)
+            ),
+        ),
+        Shape::Knob(knob) => put_knob(out, knob),
+    }
+}
+
+fn put_knob(out: &mut String, knob: &Knob) {
+    let (class, icon_class) = match knob.handle.effect {
+        Effect::Disabled(_) => ("knob disabled", "line-icon quiet"),
+        _ => ("knob", "line-icon accent"),
+    };
+    let (x, y, r) = (knob.area.center_x(), knob.area.center_y(), knob.area.w / 2.0);
+    put(out, &Shape::Circle { x, y, r: r - 0.8, class: class.into() });
+
+    let Area { x, y, w, h } = knob.area.centered(r * 1.15, r * 1.15);
+    put(out, &Shape::Glyph { name: knob.icon.into(), x, y, w, h, class: icon_class.into() });
+}
+
+fn escaped(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            // XML cannot represent these characters.
+            '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
+            c if c.is_control() && !matches!(c, '\t' | '\n' | '\r') => out.push('\u{fffd}'),
+            c => out.push(c),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Size;
+    use protocol::StatusIcon;
+
+    #[test]
+    fn a_sentence_too_long_for_the_drawing_takes_more_lines() {
+        let check = |w: f64, top: &str| {
+            let mut scene = Scene::default();
+            scene.close(Size { w, h: 400.0 });
+            let text = "The scheduler is unplugged: 1 pod waits.";
+            let file = svg(&scene, &Answer { text: text.into(), ..Answer::default() }, "");
+            assert!(file.contains(&format!("viewBox=\"0 {top} {w} ")), "{file}");
+            assert!(!file.contains('…'));
+        };
+        check(900.0, "0");
+        check(340.0, "-25");
+    }
+
+    #[test]
+    fn the_style_sheet_is_not_read_as_markup() {
+        let file = svg(&Scene::default(), &Answer::default(), STYLE);
+        let (_, rest) = file.split_once("<style>").unwrap();
+        let (style, _) = rest.split_once("</style>").unwrap();
+        assert!(STYLE.contains('<') && !style.contains('<'));
+    }
+
+    #[test]
+    fn user_text_is_escaped() {
+        let mut scene = Scene::default();
+        scene.painter().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", "t13");
+        scene.close(Size { w: 900.0, h: 400.0 });
+        let answer =
+            Answer { mark: StatusIcon::Failed, text: "a \"b\" & <c>".into(), ..Answer::default() };
+        let text = svg(&scene, &answer, "text{fill:red}");
+        assert!(!text.contains("<script") && !text.contains('\u{1}'));
+        assert!(text.contains("aria-label=\"a &quot;b&quot; &amp; &lt;c&gt;\""));
+        assert!(text.contains("&lt;script&gt;alert(1)&lt;/script&gt;\u{fffd}"));
+        assert_eq!(escaped("\u{fffe}\u{ffff}"), "\u{fffd}\u{fffd}");
+        assert_eq!(markup("</title><script>", &[]), "<title>&lt;/title&gt;&lt;script&gt;</title>");
+    }
+}

@@ -1,0 +1,111 @@
+//! The messages between the page and the worker: commands, diagram updates and frames.
+//!
+//! Both sides are built from this crate. A message crosses `postMessage` as plain JavaScript data
+//! (structured clone), so every number stays below 2^53: times are whole microseconds of virtual
+//! time, and seeds are sent as text.
+//!
+//! The page contains no Kubernetes logic. The worker formats text, computes statuses, shortens
+//! names and assigns each item its parent.
+
+mod assumptions;
+mod author;
+mod browser;
+mod class;
+mod command;
+mod course;
+mod decision;
+mod editor;
+mod exam;
+mod example;
+mod files;
+mod follow;
+mod futures;
+mod grades;
+mod grid;
+mod handle;
+mod inspect;
+mod item;
+mod lesson;
+mod message;
+pub mod model;
+mod problems;
+mod reader;
+mod resilience;
+mod resources;
+mod scene;
+mod talk;
+mod terminal;
+mod time;
+mod trace;
+mod tutorial;
+mod view;
+
+pub use assumptions::{AssumptionNote, ImageDescription};
+pub use author::{
+    AuthorCommand, AuthorMessage, DraftCheck, DraftEdit, DraftField, DraftFile, DraftProblem,
+    DraftSource, DraftView, NamedBytes,
+};
+pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
+pub use class::{Assigned, AssignmentOutline, ClassCommand, ClassLink, ClassMessage, Locks};
+pub use command::{Clock, Command, Fault, Start, Subscription};
+pub use course::{Course, FROM, FetchRequest, FetchResult, RemoteFile};
+pub use decision::{DecisionCommand, DecisionId};
+pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
+pub use exam::{
+    CheckResult, EXAM_DOMAINS, EXAM_PASS_PERCENT, Exam, ExamResults, ExamTask, TaskResult,
+    exam_domain_title,
+};
+pub use example::Example;
+pub use files::{
+    Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
+    ShownFile, StoredFiles,
+};
+pub use follow::{FollowCommand, FollowState, Stop, StopInside};
+pub use futures::{FutureSide, Futures, FuturesCommand};
+pub use grades::{
+    ClassReport, Graded, HelpUsed, StepResult, Stopped, StudentTotal, TranscriptEntry,
+};
+pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
+pub use handle::{Effect, Handle, HandleKind, Notch, Program, Step, Syntax, json_string};
+pub use inspect::{
+    Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,
+};
+pub use item::{
+    Edge, Fit, Gauge, Item, Key, Kind, Op, Pulse, State, StatusIcon, Tag, TimeRange, Tone,
+};
+pub use lesson::{
+    Block, CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
+    Remedy, Span, StepState, StepTask, Wait, YamlToken,
+};
+pub use message::{
+    AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,
+    Reset, Speed, ViewFrame,
+};
+pub use model::{Listing, Model, Overflow};
+pub use problems::{ClusterProblem, Impact, ProblemList};
+pub use reader::{
+    ChapterText, CourseCheck, TutorialCommand, TutorialContents, TutorialMessage, TutorialProgress,
+};
+pub use resilience::{ResilienceCommand, ResilienceMessage};
+pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
+pub use scene::{
+    COMPONENT_SCENES, SCENE, SCENES, SceneAddress, SceneCommand, SceneMessage, SceneOutline,
+    SceneStatus, StepOutline,
+};
+pub use talk::{LinkCommand, LinkContents, Reply, Talk};
+pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};
+pub use time::{
+    Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,
+    TimeMessage, Value, Written, parted,
+};
+pub use trace::{Hop, Outcome, Trace};
+pub use tutorial::{
+    ChapterEntry, ChapterReport, ChapterSection, CommandBlock, CommandReport, CommandResult,
+    LinkTarget, TextElement, TextNode,
+};
+pub use view::{Answer, Count, Help, ROWS, Row, View};
+
+/// A virtual duration, or a virtual time since the cluster started, in microseconds.
+pub type Micros = u64;
+
+i18n::catalog!("../../..", "protocol");

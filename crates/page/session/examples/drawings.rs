@@ -1,0 +1,92 @@
+//! Draws one diagram in every pane of the page, as an HTML file, and prints its layout errors.
+//!
+//! `cargo run --package session --example drawings -- OUT.html SOURCE [STEP…]`
+//!
+//! `SOURCE` is the name of a file in `content/examples`, or the path of a scenario. The steps run in
+//! order: `5s` lets time pass, `@service` or `@service=KEY` shows another diagram, `<` and `>` go to a
+//! component's previous and next decision, `unplug=KEY` and `off=KEY` stop a component and a node, and
+//! anything else is a command for the terminal.
+
+// The tests use more of these modules.
+#![allow(dead_code)]
+
+#[path = "../tests/it/page.rs"]
+mod page;
+#[path = "../tests/it/panes.rs"]
+mod panes;
+
+use std::error::Error;
+use std::fmt::Write as _;
+
+use diagram::STYLE;
+use diagram::diagrams::TOP;
+use page::Page;
+use panes::PANES;
+use protocol::{Command, DecisionCommand, Fault, Subscription, View};
+
+const USAGE: &str = "usage: drawings OUT.html SOURCE [STEP…]";
+const FONT: &str = "node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2";
+
+fn main() -> Result<(), Box<dyn Error>> {
+    guest_native::install();
+    let mut args = std::env::args().skip(1);
+    let (out, source) = (args.next().ok_or(USAGE)?, args.next().ok_or(USAGE)?);
+
+    let mut page = match std::fs::read_to_string(&source) {
+        Ok(scenario) => Page::open_with_view(scenario),
+        Err(_) => Page::example(&source),
+    };
+    let mut view = page.opening_view.as_ref().map_or(View::Cluster, |shown| shown.view);
+    for step in args {
+        if let Some(seconds) = step.strip_suffix('s').and_then(|number| number.parse::<f64>().ok())
+        {
+            page.pass((seconds * 1e3) as u64);
+        } else if let Some(command) = command_of(&step) {
+            page.send(command);
+            page.pass(1);
+        } else if let Some(shown) = step.strip_prefix('@') {
+            let (name, focus) =
+                shown.split_once('=').map_or((shown, None), |(name, key)| (name, Some(key)));
+            view = View::named(name).ok_or("no diagram has this name")?;
+            page.show(vec![Subscription::new(view, focus.map(Into::into))]);
+        } else {
+            print!("{}", page.run(&step).1);
+        }
+    }
+
+    let board = &page.boards[&view];
+    let font = format!("{}/../../../{FONT}", env!("CARGO_MANIFEST_DIR"));
+    let mut html = format!(
+        "<!doctype html><meta charset=utf-8><style>{STYLE}\
+         @font-face {{ font-family: 'Inter Variable'; font-weight: 100 900; src: url('{font}') }}\
+         body {{ margin: 8px; background: var(--edge) }}\
+         div {{ float: left; margin: 0 8px 8px 0; overflow: hidden; background: var(--floor) }}</style>"
+    );
+    for pane in PANES {
+        // The page shows the summary in its toolbar, so crop the image's own headline.
+        let (scene, scale) = pane.draw(view, board);
+        let svg = diagram::svg(&scene.still(&board.pulses), &Default::default(), "");
+        let (w, h) = (pane.size.w, pane.size.h);
+        write!(
+            html,
+            "<div id={} style='width: {w}px; height: {h}px'>\
+             <section style='zoom: {scale}; margin-top: -{TOP}px'>{svg}</section></div>",
+            pane.name
+        )?;
+        pane.errors(view, board).iter().for_each(|error| println!("{error}"));
+    }
+
+    println!("Summary: {}", board.answer.text);
+    Ok(std::fs::write(out, html)?)
+}
+
+/// Returns the page's command for a step, if it is one.
+fn command_of(step: &str) -> Option<Command> {
+    Some(match step.split_once('=').unwrap_or((step, "")) {
+        ("<", _) => Command::Decision(DecisionCommand::Previous),
+        (">", _) => Command::Decision(DecisionCommand::Next),
+        ("unplug", key) => Command::Fault(Fault::Unplug(key.into())),
+        ("off", key) => Command::Fault(Fault::NodeOff(key.into())),
+        _ => return None,
+    })
+}

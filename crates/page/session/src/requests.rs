@@ -1,0 +1,179 @@
+//! Traces HTTP requests through the cluster network, whether sent from the page or from the
+//! terminal.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use base::Instant;
+use cluster::Asked;
+use cluster::decisions::{Decision, NetworkRequest, Position, Report, Sort};
+use network::Trace;
+use protocol::{FollowState, Key, Message};
+
+use crate::feed;
+use crate::host::{CommandContext, sender};
+
+/// The number of recent request traces kept for Follow mode.
+const KEPT_MAX: usize = 30;
+/// The trace ID of the latest dry run. Other IDs start at 1.
+const PREVIEW_ID: u32 = 0;
+/// The diagram key of the sender for requests from the terminal itself.
+const TERMINAL: &str = "client/kubectl";
+
+/// The hops of recent requests, by trace ID.
+#[derive(Default)]
+pub struct RecentRequests {
+    kept: VecDeque<(u32, SentRequest)>,
+    /// The latest dry run.
+    preview: Option<SentRequest>,
+    sent: u32,
+}
+
+/// A request that Follow can step through.
+#[derive(Clone)]
+pub struct SentRequest {
+    /// Its hops.
+    pub story: FollowState,
+    /// Its path, for the diagram. A dry run is no decision of the cluster, so the page's own trace is
+    /// always used.
+    pub path: Arc<Decision>,
+}
+
+impl RecentRequests {
+    /// Returns the hops of request `id`, if it is still stored.
+    pub fn find(&self, id: u32) -> Option<&SentRequest> {
+        let kept = self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story);
+        kept.or(self.preview.as_ref().filter(|_| id == PREVIEW_ID))
+    }
+
+    /// Removes all traces. IDs aren't reused.
+    pub fn clear(&mut self) {
+        self.kept.clear();
+        self.preview = None;
+    }
+
+    fn next(&mut self) -> u32 {
+        self.sent += 1;
+        self.sent
+    }
+}
+
+impl CommandContext<'_> {
+    /// Sends a request and reports its trace to the page. Returns the trace and its ID, or `None`
+    /// if the sender or the URL is invalid.
+    pub(crate) fn request(&mut self, from: Key, url: String) -> Option<(u32, Trace)> {
+        let at = self.run.cluster.now();
+        let trace = match self.run.cluster.ask(sender(&from), &url) {
+            Ok(trace) => trace,
+            Err(why) => {
+                self.out.push(Message::Trace(Box::new(protocol::Trace {
+                    id: self.requests.next(),
+                    at: feed::micros(at),
+                    from,
+                    url,
+                    ok: false,
+                    result: why,
+                    body: String::new(),
+                    took: 0,
+                    hops: Vec::new(),
+                })));
+                return None;
+            }
+        };
+        let views = &mut self.run.views;
+        match sender(&from).split_once('/') {
+            Some((namespace, pod)) => views.request(at, &api::Key::new(namespace, pod), &trace),
+            None if sender(&from).is_empty() => views.visit(at, &trace),
+            None => {}
+        }
+        trace.each_upstream(&mut |server, call| {
+            if let Some((namespace, pod)) = server.pod.clone() {
+                views.request(at, &api::Key::new(namespace, pod), call);
+            }
+        });
+        Some((self.send_trace(at, from, url, &trace), trace))
+    }
+
+    /// Like [`CommandContext::request`], but as a dry run. Only the latest one is kept for Follow.
+    pub(crate) fn preview(&mut self, from: &Key, url: &str, attempt: u32) -> Option<(u32, Trace)> {
+        let trace = self.run.cluster.preview_response(sender(from), url, attempt)?;
+        self.requests.preview = Some(self.story(self.run.cluster.now(), from, url, &trace));
+        Some((PREVIEW_ID, trace))
+    }
+
+    /// Returns a request's steps for Follow.
+    fn story(&self, at: Instant, from: &Key, url: &str, trace: &Trace) -> SentRequest {
+        let service = self.run.views.service_asked(trace).map(|key| format!("service/{key}"));
+        let stops = viewmodel::of_request(at, from, url, service.as_ref(), trace);
+        let story = FollowState { title: url.into(), stops, at: 0 };
+
+        let sender = sender(from);
+        let outside = network::Origin::Outside(network::Ipv4Addr::UNSPECIFIED.into());
+        let request = NetworkRequest {
+            origin: self.run.cluster.origin(sender).unwrap_or(outside),
+            pod: sender.split_once('/').map(|(namespace, name)| api::Key::new(namespace, name)),
+            url: url.into(),
+            trace: trace.clone(),
+        };
+        let report = Report::NetworkRequest(Box::new(request));
+        let path = Decision {
+            position: Position::start_of(at),
+            sort: Sort::of_user_request(trace),
+            report,
+        };
+        SentRequest { story, path: Arc::new(path) }
+    }
+
+    /// Reports the trace of a request that a terminal command sent, and links it to that command.
+    pub(crate) fn asked(&mut self, line: u32, asked: Asked) {
+        let from =
+            if asked.from.is_empty() { TERMINAL.into() } else { format!("pod/{}", asked.from) };
+        let number = self.send_trace(asked.at, from, asked.url.to_string(), &asked.trace);
+        self.out.push(Message::Asked { line, number });
+    }
+
+    /// Stores a trace and sends it to the page. Returns its ID.
+    fn send_trace(&mut self, at: Instant, from: Key, url: String, trace: &Trace) -> u32 {
+        let story = self.story(at, &from, &url, trace);
+        let id = self.requests.next();
+        if self.requests.kept.len() == KEPT_MAX {
+            self.requests.kept.pop_front();
+        }
+        self.requests.kept.push_back((id, story));
+        self.out.push(Message::Trace(Box::new(viewmodel::trace(id, at, from, url, trace))));
+        id
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use diagram::{Board, Size, layout, svg};
+    use protocol::{Op, Start, View, ViewFrame};
+
+    use crate::host_tests::Page;
+
+    const EXAMPLE: &str = include_str!("../../../../content/examples/service.yaml");
+
+    /// Checks whether the Service diagram reports a single reused connection when clients run
+    /// `command`.
+    fn check(command: &str, want: bool) {
+        let text = EXAMPLE.replace("busybox:1.36", "curlimages/curl");
+        let mut page =
+            Page::open(Start::File(text.replace("wget -q -O /dev/null http://web/", command)));
+        page.look_at(View::Service);
+        page.until("the clients ask", |page| page.requests.all > 30);
+        page.pass(500.0);
+        let ops =
+            page.items[&View::Service].values().map(|item| Op::Upsert(Box::new(item.clone())));
+        let (mut board, view, ops) = (Board::default(), View::Service, ops.collect());
+        board.apply(&ViewFrame { view, reset: None, answer: None, grid: None, choices: None, ops });
+        let drawn = svg(&layout(view, &board, Size { w: 994.0, h: 580.0 }), &board.answer, "");
+        assert_eq!(drawn.contains("all requests go to one Pod"), want, "{command}");
+    }
+
+    #[test]
+    fn the_diagram_reports_a_reused_connection() {
+        check("curl -s --rate 5/s web/?[1-999]", true);
+        check("curl -s web", false);
+    }
+}

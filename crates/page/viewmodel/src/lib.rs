@@ -1,0 +1,78 @@
+//! Turns cluster changes into incremental diagram updates for the page.
+//!
+//! [`Views`] receives every watch event, every write with its cause, every network request, and the
+//! effects of faults on nodes and components. From these it maintains the subscribed diagrams and
+//! produces frames. A frame contains only what changed since the previous one, and its size is
+//! bounded regardless of the cluster's size.
+//!
+//! The code that runs a cluster feeds [`Views`] and provides a [`Source`] to [`inspect`]. Problems
+//! and their causes come from the `diagnosis` crate.
+
+mod absence;
+mod activity_log;
+mod canvas;
+mod changes;
+mod diagrams;
+mod examples;
+mod external;
+mod facts;
+mod find;
+mod handles;
+mod infra;
+mod inspect;
+mod item;
+mod memory;
+mod order;
+mod pod_lifecycles;
+mod probes;
+mod problems;
+mod resources;
+mod scale_up;
+mod service_requests;
+mod status;
+mod story;
+mod trace;
+mod traffic;
+mod unexposed;
+mod views;
+#[cfg(test)]
+mod views_tests;
+mod words;
+mod world;
+mod write_markers;
+
+pub use diagrams::inside::{Cursor, DecisionSource};
+pub use examples::EXAMPLES_URL;
+pub use facts::{Assumption, Facts, NoFacts, Usage};
+pub use infra::{Component, Infra, Machine, Member};
+pub use inspect::{Source, Write, explain, inspect, who};
+pub use item::{
+    DEFINED, component_key, key_of, kind_of, parse_component_key, reference, subject_of,
+};
+pub use pod_lifecycles::LifecycleEvent;
+pub use probes::{Probe, Probed};
+pub use resources::{Column, TableSource};
+pub use status::pod_state;
+pub use story::{ChangeTracker, of_request};
+pub use trace::{bare, trace};
+pub use views::{HistorySnapshot, Views};
+
+i18n::catalog!(
+    "../../..",
+    "viewmodel-application",
+    "viewmodel-workloads",
+    "viewmodel-network",
+    "viewmodel-config",
+    "viewmodel-handles",
+    "viewmodel-cluster",
+    "viewmodel-inside-api",
+    "viewmodel-inside-controllers",
+    "viewmodel-inside-pods",
+    "viewmodel-inside-requests",
+    "viewmodel-examples",
+    "viewmodel-inspector",
+    "viewmodel-why",
+    "viewmodel-problems",
+    "viewmodel-assumptions",
+    "viewmodel-follow"
+);

@@ -1,0 +1,78 @@
+//! Scenario and lesson files, checks and share links.
+//!
+//! A [`Scenario`] defines how a run starts: a cluster, a seed, image behaviors, manifests and a
+//! timeline. A lesson adds steps with text and [`Check`]s. A [`Share`] holds a scenario and the
+//! user's actions, compact enough for a link. [`copy`] creates a scenario from the objects of a
+//! real cluster.
+//!
+//! A [`Script`] is a Markdown file of commands and their expected output, which serves as both
+//! documentation and a test.
+//!
+//! Checks read the cluster through the [`World`] trait and never modify it.
+
+mod actions;
+pub mod advice;
+pub mod catalog;
+mod check;
+mod class;
+pub mod credentials;
+pub mod exam;
+mod file;
+mod import;
+mod input;
+mod link;
+mod markdown;
+mod names;
+mod outcome;
+mod read;
+pub mod redact;
+mod replayer;
+mod report;
+mod scene;
+mod script;
+mod session;
+mod short;
+mod simulation;
+mod template;
+mod terminal;
+mod validation;
+mod world;
+
+i18n::catalog!("../../..", "scenario", "scenario-checks", "scenario-class");
+
+pub use actions::remedy;
+pub use base::span::{format_span, parse_span};
+pub use catalog as catalogue;
+pub use check::{
+    Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
+    Subject, Verdict, equivalence,
+};
+pub use class::{
+    Assignment, Grader, HandIn, Rows, Unavailable, plain_name, seat, table, transcripts,
+};
+pub use file::{
+    AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
+    PredictionAnswer, Quiz, STARTER_BYTES_MAX, STARTER_FILES_MAX, Scenario, Step, TimelineEvent,
+    Variant, ViewSpec, WrongSolution,
+};
+pub use file::{is_relative_path, parse_course};
+pub use import::{ImportedCluster, copy, make_portable};
+pub use input::{InputKind, classify, explain_mistake, has_workloads, is_scenario};
+pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
+pub use markdown::blocks;
+pub use markdown::yaml::highlight as highlight_yaml;
+pub use names::{generated_names, places};
+pub use outcome::{HistoryRecorder, Outcome, assumptions, replay, run};
+pub use read::{Invalid, Problem};
+pub use replayer::{Difference, Replayer, Verification};
+pub use report::{Report, ReportError, Seen};
+pub use scene::{Scene, SceneStep, Skip, StepFuture, StepFutures, StepReport, without_change};
+pub use script::{Script, ScriptError, ScriptOutput};
+pub use session::{LessonProgress, Session};
+pub use short::short;
+pub use simulation::{CheckContext, History};
+pub use terminal::RunningCommand;
+pub use validation::{
+    Finding, Rehearsal, Validation, Way, validate, validate_first_variant, way_to,
+};
+pub use world::{Answer, Ask, Change, ChangeKind, Query, World};

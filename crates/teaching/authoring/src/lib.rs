@@ -1,0 +1,58 @@
+//! The lesson editor's logic.
+//!
+//! A [`Draft`] is a lesson file as a JSON tree, so fields that the editor doesn't know survive.
+//! [`record`] turns the author's input log into a solution. [`Draft::suggest_checks`] plays that
+//! solution on a new cluster and derives checks from its effects, so they never depend on the
+//! author's own run.
+
+mod chapter;
+mod commands;
+mod draft;
+mod problems;
+mod recording;
+mod run_specific;
+pub mod scorm;
+mod start;
+mod suggest;
+mod yaml;
+mod zip;
+
+i18n::catalog!("../../..", "authoring");
+
+pub use chapter::{ChapterSource, needed_files};
+pub use commands::{stdin, written_file};
+pub use draft::Draft;
+pub use problems::validate;
+pub use recording::record;
+
+use api::json::Json;
+
+/// Builds a JSON object.
+fn object(fields: &[(&str, Json)]) -> Json {
+    fields.iter().map(|(name, value)| (base::Str::from(*name), value.clone())).collect()
+}
+
+/// Wraps a value in one object for each key of `path`.
+fn nested(path: &[&str], value: Json) -> Json {
+    path.iter().rfold(value, |inner, key| object(&[(key, inner)]))
+}
+
+/// Returns the string at `path`, or an empty one.
+fn text_at<'a>(value: &'a Json, path: &[&str]) -> &'a str {
+    value.at(path).and_then(Json::as_str).unwrap_or_default()
+}
+
+/// Returns the list at `path`, or an empty one.
+fn items_at<'a>(value: &'a Json, path: &[&str]) -> &'a [Json] {
+    value.at(path).map(Json::items).unwrap_or_default()
+}
+
+/// Returns a string's text, or any other value as JSON.
+fn plain(value: &Json) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+/// Returns whether a space-separated list has a word.
+fn is_among(word: &str, list: &str) -> bool {
+    list.split(' ').any(|candidate| candidate == word)
+}

@@ -1,0 +1,33 @@
+//! Reads a course in plain Markdown as a tutorial, and checks its commands.
+//!
+//! A course is a folder of Markdown files and manifests that wasn't written for Orrery. [`outline`]
+//! finds its chapters, [`chapter`] converts one to text nodes, [`scenario()`] chooses its cluster, and
+//! [`Check`] plays its commands. An optional `orrery.yaml` overrides what these guess.
+//!
+//! Everything is read through [`Files`], so a host can download files as they are needed.
+
+mod chapter;
+mod check;
+pub mod commands;
+mod files;
+mod folder;
+mod front_matter;
+mod generator;
+mod lecture;
+mod markdown;
+mod outline;
+mod platform;
+mod sections;
+mod settings;
+pub mod site;
+
+i18n::catalog!("../../..", "course");
+
+pub use chapter::{Chapter, chapter, notice};
+pub use check::Check;
+pub use files::{Files, MemoryFiles, is_markdown};
+pub use folder::home_folder;
+pub use lecture::lecture_markdown;
+pub use markdown::{announces_output, killercoda_action};
+pub use outline::{Outline, outline};
+pub use settings::{SETTINGS_FILES, scenario};
