@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use api::Quantity;
 use apiserver::ApiServer;
-use base::{BTreeMap, HashMap, Instant, Rng, Shared, Str};
+use base::{BTreeMap, Instant, Rng, Shared, Str};
 use client::Elector;
 use cloud_controller_manager::LocalBalancer;
 use network::{Fabric, IpAddr, Ipv4Addr, NodeLocation};
 use sim::Queue;
 
+use crate::cloud::CloudProvider;
 use crate::command::Command;
 use crate::config::{Config, Provider};
 use crate::control_plane;
@@ -17,6 +18,7 @@ use crate::engine::Event;
 use crate::faults::ComponentKind;
 use crate::process::{Body, Process};
 use crate::quorum::Quorum;
+use crate::traffic::Traffic;
 use crate::{Cloud, Cluster};
 
 /// The add-on manifests are files in the `assets` crate.
@@ -38,64 +40,52 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         replaced: Shared::default(),
         now: config.start,
         queue: Queue::new(),
+        events_done: 0,
+
         server,
         server_running: true,
-        server_wake: None,
+        server_timer: Default::default(),
         quorum: Quorum::of(&config).map(Box::new),
-        definitions_known: 0,
-        processes: Vec::new(),
-        nodes: BTreeMap::new(),
-        static_pod_components: Default::default(),
-        proxy_pods: BTreeMap::new(),
-        services: BTreeMap::new(),
-        node_mounts: Default::default(),
-        user_keys: Default::default(),
-        off: BTreeMap::new(),
-        retired: Vec::new(),
-        image_registry: Arc::new(image_registry(&config)),
-        docker: None,
-        docker_wake: None,
-        cloud: cloud_of(&config).map(Box::new),
-        cloud_wake: None,
-        routes: HashMap::default(),
-        outside: BTreeMap::new(),
-        streams: BTreeMap::new(),
-        opened: Default::default(),
-        exchanges: Default::default(),
-        polled: Default::default(),
-        pod_watches: Default::default(),
+        watches: Default::default(),
+        discovered_crd_changes: 0,
         parked: Default::default(),
-        observed: BTreeMap::new(),
+        streams: Default::default(),
+
+        processes: Default::default(),
+        nodes: Default::default(),
+        component_pods: Default::default(),
+        renewals: Default::default(),
+        cloud: CloudProvider::of(&config).map(Box::new),
+        metrics_server: Default::default(),
+
+        fabric: Fabric::default(),
+        traffic: Traffic::new(seed),
+
+        image_registry: Arc::new(image_registry(&config)),
         has_run_code: false,
         disks: BTreeMap::new(),
         quota: Default::default(),
-        local_programs: None,
-        fabric: Fabric::default(),
-        memories: Default::default(),
-        rng: Rng::stream(seed, "network"),
-        log: Shared::default(),
-        outcomes: Default::default(),
-        commands: 0,
-        events_done: 0,
-        trace: 0,
-        traced: 0,
-        succeeded: Default::default(),
-        lost: Default::default(),
-        request_counts: (0, 0),
-        moments: Default::default(),
-        omitted: None,
+
+        inputs: Default::default(),
+        trace: Default::default(),
         evidence: Default::default(),
         decisions: Default::default(),
-        system_pods: BTreeMap::new(),
-        scraper: None,
+        pod_events: Default::default(),
+
+        services: BTreeMap::new(),
+        node_mounts: Default::default(),
+        user_keys: Default::default(),
+        docker: None,
+        docker_wake: None,
+        local_programs: None,
         terminals: Default::default(),
         has_lenient_tools: false,
         pagers: Default::default(),
         files: BTreeMap::new(),
         printed: Vec::new(),
-        renewals: Default::default(),
         config,
     };
+
     cluster.provide_kubeconfig();
     cluster.provide_authority();
     cluster.start_components();
@@ -109,7 +99,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
 impl Cluster {
     /// Starts the control plane and the nodes, on an API server with only its bootstrap objects.
     pub(crate) fn start_components(&mut self) {
-        self.preinstall_objects();
+        self.server.preinstall(self.now, self.config.preinstalled_objects());
         self.note_writes();
 
         let address = apiserver::bootstrap::ADDRESS.parse().expect("valid IP address");
@@ -222,7 +212,7 @@ impl Cluster {
         let group_nodes = if self.cloud.is_some() { group_nodes } else { 0 };
         for number in 1..=self.config.nodes + group_nodes {
             let name = self.config.node_name(number);
-            let zone = match (&self.cloud, self.config.zones.len()) {
+            let zone = match (self.cloud(), self.config.zones.len()) {
                 (Some(cloud), _) => cloud.machine(&name).map(|machine| machine.zone.clone()),
                 (None, 0) => None,
                 (None, zones) => Some(self.config.zones[(number - 1) % zones].clone()),
@@ -250,7 +240,8 @@ impl Cluster {
             ..kubelet::NodeConfig::new(name.clone(), ip)
         };
 
-        if let Some(cloud) = &self.cloud {
+        if let Some(provider) = &self.cloud {
+            let cloud = &provider.cloud;
             node.external_cloud = true;
             if let Some(machine) = cloud.machine(&name) {
                 node.cpu = Quantity::millis(machine.type_.cpu_milli);
@@ -272,7 +263,7 @@ impl Cluster {
         self.fabric.set_node(name.clone(), NodeLocation { ips: vec![ip], zone });
         let kubelet = kubelet::Kubelet::new(node, self.image_registry.clone(), config.seed);
         let body = Body::Kubelet(crate::process::TrackedKubelet::new(kubelet));
-        let pid = match self.retired.pop() {
+        let pid = match self.nodes.take_free_slot() {
             Some(pid) => self.replace(pid, name.clone(), body),
             None => self.add(ComponentKind::Kubelet, name.clone(), body),
         };
@@ -290,8 +281,7 @@ impl Cluster {
     }
 
     fn add(&mut self, component: ComponentKind, node: Str, body: Body) -> usize {
-        let pid = self.processes.len();
-        self.processes.push(Process::new(component, node, self.config.seed, body));
+        let pid = self.processes.push(Process::new(component, node, self.config.seed, body));
         self.start(pid);
         pid
     }

@@ -9,29 +9,65 @@
 
 use std::sync::OnceLock;
 
-use base::{Str, lit};
+use base::{BTreeMap, BTreeSet, Instant, Str, lit};
 use client::Input;
 
 use crate::faults::{ComponentKind, Fault};
+use crate::process::Processes;
 use crate::{Body, Cluster, Pid};
 
-const TEXT: &str = "control-plane.yaml";
+const MANIFESTS: &str = "control-plane.yaml";
 
 /// The static Pod manifests of each component, in their order in `control-plane.yaml`.
-const PARTS: [(ComponentKind, &[&str]); 3] = [
+const STATIC_PODS: [(ComponentKind, &[&str]); 3] = [
     (ComponentKind::ApiServer, &["etcd", "kube-apiserver"]),
     (ComponentKind::ControllerManager, &["kube-controller-manager"]),
     (ComponentKind::Scheduler, &["kube-scheduler"]),
 ];
 
+/// The last seen state of the Pods that stand for components.
+#[derive(Clone, Default)]
+pub(crate) struct ComponentPods {
+    /// The components whose static Pods are running, if there is a control plane node.
+    running: BTreeSet<ComponentKind>,
+    /// The state of each node's kube-proxy Pod.
+    proxies: BTreeMap<Str, ProxyPod>,
+}
+
 /// The state of a node's kube-proxy Pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ProxyPod {
+enum ProxyPod {
     Runs,
     /// The Pod terminated, which stopped the proxy.
     Ended,
     /// The Pod terminated after a fault had already stopped the proxy.
     EndedUnplugged,
+}
+
+impl ComponentPods {
+    /// Stops a node's kube-proxy when its Pod terminates, and resumes it with the next Pod, unless
+    /// a fault had stopped it.
+    pub fn follow_proxy_pod(&mut self, now: Instant, processes: &mut Processes, pid: Pid) {
+        let process = &processes[pid];
+        let Body::Kubelet(kubelet) = &process.body else { return };
+        let is_running = kubelet.runs_on_host("kube-proxy");
+        let previous = self.proxies.get(&process.node).copied();
+        if is_running == (previous == Some(ProxyPod::Runs)) {
+            return;
+        }
+
+        let node = process.node.clone();
+        let mut state = if is_running { ProxyPod::Runs } else { ProxyPod::EndedUnplugged };
+        if let Some(proxy) = processes.proxy_mut() {
+            if previous == Some(ProxyPod::Ended) {
+                proxy.resume(&node);
+            } else if !is_running && !proxy.is_stopped(&node) {
+                proxy.stop(&node, now);
+                state = ProxyPod::Ended;
+            }
+        }
+        self.proxies.insert(node, state);
+    }
 }
 
 impl Cluster {
@@ -40,15 +76,17 @@ impl Cluster {
         &self.config.platform.control_plane
     }
 
+    /// Returns the kubelet that runs the control plane's static Pods, if the cluster has those.
+    pub(crate) fn static_pod_kubelet(&self) -> Option<Pid> {
+        self.config.control_plane_node.then(|| self.nodes.pid(self.control_plane()))?
+    }
+
     /// Starts the control plane node, with a static Pod manifest for each component if it runs them
     /// that way.
     pub(crate) fn start_control_plane_node(&mut self) {
         self.start_node(0, self.control_plane().clone(), Str::new());
-        if !self.config.control_plane_node {
-            return;
-        }
 
-        let Some(pid) = self.nodes.get(self.control_plane()).copied() else { return };
+        let Some(pid) = self.static_pod_kubelet() else { return };
         if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
             for (name, text) in manifests() {
                 kubelet.put_manifest(&file(name), text);
@@ -59,19 +97,19 @@ impl Cluster {
 
     /// Stops and starts components when their static Pods stop and start.
     pub(crate) fn follow_static_pods(&mut self, pid: Pid) {
-        if !self.config.control_plane_node || self.nodes.get(self.control_plane()) != Some(&pid) {
+        if self.static_pod_kubelet() != Some(pid) {
             return;
         }
 
-        for (component, names) in PARTS {
+        for (component, names) in STATIC_PODS {
             let is_running = names.iter().all(|name| self.static_pod_serves(name));
             if is_running
-                && self.static_pod_components.insert(component)
+                && self.component_pods.running.insert(component)
                 && !self.component_runs(component)
             {
                 self.apply_fault(&Fault::Plug(component, Str::new()));
             } else if !is_running
-                && (self.static_pod_components.remove(&component)
+                && (self.component_pods.running.remove(&component)
                     || self.component_runs(component)
                         && names.iter().any(|name| self.static_pod_is_broken(name)))
             {
@@ -98,34 +136,6 @@ impl Cluster {
         kubelet.manifest(&file(name)).map(Str::as_str) != original && !self.static_pod_serves(name)
     }
 
-    /// Stops a node's kube-proxy when its Pod terminates, and resumes it with the next Pod, unless
-    /// a fault had stopped it.
-    pub(crate) fn follow_proxy_pod(&mut self, pid: Pid) {
-        if !self.config.control_plane_node {
-            return;
-        }
-        let process = &self.processes[pid];
-        let Body::Kubelet(kubelet) = &process.body else { return };
-        let is_running = kubelet.runs_on_host("kube-proxy");
-        let previous = self.proxy_pods.get(&process.node).copied();
-        if is_running == (previous == Some(ProxyPod::Runs)) {
-            return;
-        }
-
-        let node = process.node.clone();
-        let now = self.now;
-        let mut state = if is_running { ProxyPod::Runs } else { ProxyPod::EndedUnplugged };
-        self.with_proxy(|proxy| {
-            if previous == Some(ProxyPod::Ended) {
-                proxy.resume(&node);
-            } else if !is_running && !proxy.is_stopped(&node) {
-                proxy.stop(&node, now);
-                state = ProxyPod::Ended;
-            }
-        });
-        self.proxy_pods.insert(node, state);
-    }
-
     fn component_runs(&self, component: ComponentKind) -> bool {
         match component {
             ComponentKind::ApiServer => self.server_running,
@@ -136,16 +146,11 @@ impl Cluster {
     /// Removes a component's static Pod manifests while a fault stops it (`hold`), and restores
     /// them afterward.
     pub(crate) fn hold_static_pods(&mut self, component: ComponentKind, hold: bool) {
-        let Some(pid) = self
-            .nodes
-            .get(self.control_plane())
-            .copied()
-            .filter(|_| self.config.control_plane_node)
-        else {
-            return;
-        };
-        let names =
-            PARTS.iter().find(|(kind, _)| *kind == component).map_or(&[][..], |(_, names)| names);
+        let Some(pid) = self.static_pod_kubelet() else { return };
+        let names = STATIC_PODS
+            .iter()
+            .find(|(kind, _)| *kind == component)
+            .map_or(&[][..], |(_, names)| names);
         if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
             names.iter().for_each(|name| kubelet.hold_manifest(&file(name), hold));
         }
@@ -157,9 +162,9 @@ impl Cluster {
 /// Returns the name and original manifest of each control plane Pod.
 fn manifests() -> impl Iterator<Item = (&'static str, &'static str)> {
     static ALL: OnceLock<String> = OnceLock::new();
-    let text =
-        ALL.get_or_init(|| assets::text(TEXT).replace("ADDRESS", apiserver::bootstrap::ADDRESS));
-    PARTS.iter().flat_map(|(_, names)| names.iter().copied()).zip(text.split("---\n"))
+    let text = ALL
+        .get_or_init(|| assets::text(MANIFESTS).replace("ADDRESS", apiserver::bootstrap::ADDRESS));
+    STATIC_PODS.iter().flat_map(|(_, names)| names.iter().copied()).zip(text.split("---\n"))
 }
 
 fn file(name: &str) -> String {

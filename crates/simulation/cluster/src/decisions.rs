@@ -18,7 +18,7 @@ pub use query::{Position, Query, Sort, Topic};
 pub(crate) use sources::Sender;
 
 use apiserver::ledger::WriteRecord;
-use base::{BTreeMap, Str};
+use base::{BTreeMap, Instant, Str};
 use etcd::members::MemberState;
 
 use crate::{Cluster, ComponentKind};
@@ -118,28 +118,28 @@ impl Cluster {
     /// Starts to record the decisions that match a query. `earlier` is its latest match so far.
     pub fn track(&mut self, query: Query, earlier: Option<Arc<Decision>>) {
         self.decisions.tracked.push(Tracked { query, first: None, latest: earlier });
-        self.server.set_reporting(self.is_recording(Topic::ApiServer));
+        self.server.set_reporting(self.decisions.is_recording(Topic::ApiServer));
     }
 
     /// Stops tracking all queries but these.
     pub fn track_only(&mut self, queries: &[Query]) {
         self.decisions.tracked.retain(|tracked| queries.contains(&tracked.query));
-        self.server.set_reporting(self.is_recording(Topic::ApiServer));
+        self.server.set_reporting(self.decisions.is_recording(Topic::ApiServer));
     }
 
     /// Returns whether a query is tracked.
     pub fn is_tracking(&self, query: &Query) -> bool {
-        self.tracked(query).is_some()
+        self.decisions.find(query).is_some()
     }
 
     /// Returns the latest decision that matches a tracked query.
     pub fn latest_decision(&self, query: &Query) -> Option<&Arc<Decision>> {
-        self.tracked(query)?.latest.as_ref()
+        self.decisions.find(query)?.latest.as_ref()
     }
 
     /// Returns the first decision that has matched a query since it was tracked.
     pub fn first_decision(&self, query: &Query) -> Option<&Arc<Decision>> {
-        self.tracked(query)?.first.as_ref()
+        self.decisions.find(query)?.first.as_ref()
     }
 
     /// Returns the position of the latest decision of a query's sort, even if it wasn't recorded.
@@ -151,31 +151,64 @@ impl Cluster {
 
     /// Returns a position after all decisions of a topic so far, and before or at the next one.
     pub fn next_position(&self, topic: Topic) -> Position {
-        Position { at: self.now, number: self.decisions.counts[topic as usize] + 1 }
+        self.decisions.next_position(self.now, topic)
     }
 
-    fn tracked(&self, query: &Query) -> Option<&Tracked> {
-        self.decisions.tracked.iter().find(|tracked| tracked.query == *query)
+    /// Notes the request that the API server has just handled, before its watch events are routed.
+    pub(crate) fn note_api_request(&mut self) {
+        let Some(stages) = self.server.take_report() else { return };
+
+        self.decisions.note_api_request(self.now, stages, |revision| {
+            let mut watchers = BTreeMap::new();
+            for pid in self.watches.notified_processes(&self.server, revision) {
+                *watchers.entry(self.processes[pid].component).or_default() += 1;
+            }
+            watchers
+        });
     }
 
-    pub(crate) fn is_recording(&self, topic: Topic) -> bool {
-        self.decisions.tracked.iter().any(|tracked| tracked.query.topic == topic)
+    /// Notes a request of the terminal or the Browser tab, once its outcome is known.
+    pub(crate) fn note_user_request(&mut self, call: &network::Call, trace: &network::Trace) {
+        let destination = network::Destination::of(call);
+        self.decisions.note_network_request(
+            self.now,
+            &self.fabric,
+            Sender::User,
+            &call.from,
+            &destination,
+            trace,
+        );
+    }
+}
+
+impl Decisions {
+    /// Returns whether any tracked query has this topic.
+    pub fn is_recording(&self, topic: Topic) -> bool {
+        self.tracked.iter().any(|tracked| tracked.query.topic == topic)
+    }
+
+    fn find(&self, query: &Query) -> Option<&Tracked> {
+        self.tracked.iter().find(|tracked| tracked.query == *query)
+    }
+
+    fn next_position(&self, now: Instant, topic: Topic) -> Position {
+        Position { at: now, number: self.counts[topic as usize] + 1 }
     }
 
     /// Counts a decision. Returns its position if a tracked query may match it, in which case the
-    /// caller must pass its report to [`Cluster::record_decision`].
-    fn count_decision(&mut self, sort: Sort) -> Option<Position> {
-        let position = self.next_position(sort.topic);
-        self.decisions.counts[sort.topic as usize] = position.number;
-        self.decisions.latest.insert(sort, position);
+    /// caller must pass its report to [`Decisions::record`].
+    fn count(&mut self, now: Instant, sort: Sort) -> Option<Position> {
+        let position = self.next_position(now, sort.topic);
+        self.counts[sort.topic as usize] = position.number;
+        self.latest.insert(sort, position);
 
-        let mut queries = self.decisions.tracked.iter().map(|tracked| &tracked.query);
+        let mut queries = self.tracked.iter().map(|tracked| &tracked.query);
         queries.any(|query| query.admits(&sort) && query.spans(position)).then_some(position)
     }
 
-    fn record_decision(&mut self, position: Position, sort: Sort, report: Report) {
+    fn record(&mut self, position: Position, sort: Sort, report: Report) {
         let decision = Arc::new(Decision { position, sort, report });
-        for tracked in &mut self.decisions.tracked {
+        for tracked in &mut self.tracked {
             if tracked.query.matches(&decision) {
                 tracked.first.get_or_insert_with(|| decision.clone());
                 tracked.latest = Some(decision.clone());

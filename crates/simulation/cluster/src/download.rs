@@ -125,19 +125,14 @@ impl Preparation {
     }
 }
 
-impl Cluster {
-    /// Returns whether a line is worth a [`Preparation`], whose trial runs cost as much as the line.
-    pub fn may_download(&self, line: &str) -> bool {
-        // Variables, scripts and kustomizations can hide a URL.
-        const WORDS: [&str; 10] =
-            ["curl", "wget", "git", "helm", "kustomize", "-k", "sh", "bash", "source", "."];
+/// Returns whether a line has a URL, or a variable, script or kustomization that can hide one.
+pub(crate) fn may_have_url(line: &str) -> bool {
+    const WORDS: [&str; 10] =
+        ["curl", "wget", "git", "helm", "kustomize", "-k", "sh", "bash", "source", "."];
 
-        let mut words = line.split(|c: char| c.is_whitespace() || ";|&(`".contains(c));
-        !self.checkouts().is_empty()
-            || line.contains("://")
-            || line.contains('$')
-            || words.any(|word| {
-                WORDS.contains(&word) || word.starts_with("./") || word.ends_with(".sh")
-            })
-    }
+    let mut words = line.split(|c: char| c.is_whitespace() || ";|&(`".contains(c));
+    line.contains("://")
+        || line.contains('$')
+        || words
+            .any(|word| WORDS.contains(&word) || word.starts_with("./") || word.ends_with(".sh"))
 }

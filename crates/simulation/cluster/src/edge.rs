@@ -2,14 +2,14 @@
 
 use api::object::Key;
 use apiserver::WatchId;
-use apiserver::http::{Forward, HttpRequest, Response, Stream};
-use base::{Instant, Str, lit};
+use apiserver::http::{Forward, HttpRequest, Response};
+use base::{Instant, Str};
 use runtime::LogOptions;
 
-use crate::engine::Route;
 use crate::parked::{ApiRequest, ParkedId, Recipient};
+use crate::traffic::Client;
 use crate::webhooks::Admission;
-use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId};
+use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, download, proxy};
 
 /// The result of an HTTP request to the API server.
 #[derive(Debug)]
@@ -63,7 +63,7 @@ impl Cluster {
 
     /// Passes a request directly to the API server, and parks it if it waits for guest code.
     pub(crate) fn http_now(&mut self, request: &HttpRequest) -> Result<HttpAnswer, ParkedId> {
-        let mut admission = self.begin_admission();
+        let mut admission = self.parked.begin_admission();
         let answer = self.submit_http(&mut admission, request);
         answer.ok_or_else(|| self.park(ApiRequest::Http(Box::new(request.clone())), admission))
     }
@@ -81,7 +81,9 @@ impl Cluster {
                 HttpAnswer::Response(response)
             }
             apiserver::http::HttpAnswer::Watch(stream) => {
-                HttpAnswer::Watch(self.open_watch(stream))
+                let watch = self.watches.insert_http(stream);
+                self.pump();
+                HttpAnswer::Watch(watch)
             }
             apiserver::http::HttpAnswer::Kubelet(forward) if forward.what == "proxy" => {
                 HttpAnswer::Response(self.proxied(admission.id, request, &forward)?)
@@ -119,43 +121,36 @@ impl Cluster {
         }
     }
 
-    fn open_watch(&mut self, mut stream: Stream) -> HttpWatch {
-        let id = stream.id;
-        let first = std::mem::take(&mut stream.first);
-        let timeout = stream.timeout.map(|t| t.as_secs());
-        self.routes.insert(id, Route::Outside);
-        self.streams.insert(id, stream);
-        self.pump();
-        HttpWatch { id, content_type: lit!("application/json"), first, timeout }
-    }
-
     /// Drains the encoded events of all open HTTP watches.
     pub fn take_http_watch_events(&mut self) -> Vec<(WatchId, Vec<u8>)> {
-        let mut lines = Vec::new();
-        for (id, events) in &mut self.outside {
-            let Some(stream) = self.streams.get(id) else { continue };
-            if events.is_empty() {
-                continue;
-            }
-            let mut text = Vec::new();
-            for event in std::mem::take(events) {
-                text.extend_from_slice(&self.server.frame(self.now, stream, &event));
-            }
-            lines.push((*id, text));
-        }
-
-        for (id, stream) in &mut self.streams {
-            lines.extend(self.server.bookmark(self.now, stream).map(|mark| (*id, mark)));
-        }
-        lines
+        self.watches.take_http_frames(self.now, &mut self.server)
     }
 
     /// Closes an external watch.
     pub fn close_external_watch(&mut self, id: WatchId) {
-        self.routes.remove(&id);
-        self.outside.remove(&id);
-        self.streams.remove(&id);
-        self.server.unwatch(id);
+        self.watches.close(id, &mut self.server);
+    }
+
+    /// Forwards an authorized `proxy` request to its target. Returns `None` if it waits for guest
+    /// code, in which case it must be parked as `id`.
+    fn proxied(
+        &mut self,
+        id: ParkedId,
+        request: &HttpRequest,
+        forward: &Forward,
+    ) -> Option<Response> {
+        let call = match proxy::call_to_target(request, forward) {
+            Ok(call) => call,
+            Err(response) => return Some(response),
+        };
+
+        if let Some(pid) = self.nodes.pid(&forward.node)
+            && let Some(response) = proxy::kubelet_response(self.now, &self.processes[pid], &call)
+        {
+            return Some(response);
+        }
+        let trace = self.send_request(Client::Proxy(id), &call)?;
+        Some(proxy::response_of(request, &trace))
     }
 
     fn ask_kubelet(&mut self, request: &HttpRequest, forward: &Forward) -> Response {
@@ -185,12 +180,11 @@ impl Cluster {
     /// Returns the kubelet that a request is forwarded to, or the error response if it is
     /// unreachable.
     pub(crate) fn kubelet_of(&self, forward: &Forward) -> Result<Pid, Response> {
-        let Some(pid) = self.nodes.get(&forward.node).copied() else {
+        let Some(pid) = self.nodes.pid(&forward.node) else {
             return Err(plain(404, format!("node {:?} not found", forward.node)));
         };
 
-        let process = &self.processes[pid];
-        if !process.running || process.link.is_partitioned() {
+        if !self.processes[pid].is_reachable() {
             let ip = self.fabric.node(&forward.node).and_then(|site| site.ips.first());
             let host = ip.map_or(forward.node.to_string(), |ip| ip.to_string());
             let container = forward.query.iter().find(|(key, _)| key == "container");
@@ -201,8 +195,8 @@ impl Cluster {
                 endpoint => ("error sending request: Post", endpoint),
             };
             let address = format!("{host}:10250/{endpoint}/{}{container}", forward.pod);
-            let why = format!("dial tcp {host}:10250: connect: connection refused");
-            return Err(plain(500, format!("{operation} \"https://{address}\": {why}")));
+            let reason = format!("dial tcp {host}:10250: connect: connection refused");
+            return Err(plain(500, format!("{operation} \"https://{address}\": {reason}")));
         }
         Ok(pid)
     }
@@ -270,7 +264,7 @@ impl Cluster {
     /// Like [`Cluster::curl`], but records the request in the input log, and never advances the
     /// clock. A pending reply is the one that the request will get if no other input comes first.
     pub fn ask(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
-        self.note(Command::Request { from: from.into(), url: url.into() });
+        self.inputs.record(self.now, Command::Request { from: from.into(), url: url.into() });
         Ok(self.run_request(from, url)?.unwrap_or_else(|id| self.forecast_response(id)))
     }
 
@@ -279,27 +273,58 @@ impl Cluster {
         from: &str,
         url: &str,
     ) -> Result<Result<network::Trace, RequestId>, String> {
-        let command = self.commands;
-        let call =
-            self.call_for(from, url).inspect_err(|_| self.outcomes.end_request(command, None))?;
+        let command = self.inputs.current;
+        let call = self
+            .call_for(from, url)
+            .inspect_err(|_| self.inputs.outcomes.end_request(command, None))?;
         let sent = self.begin_unattended_request(&call, Some(command));
         Ok(sent.inspect(|trace| {
-            self.outcomes.end_request(command, Some(trace));
+            self.inputs.outcomes.end_request(command, Some(trace));
             self.note_user_request(&call, trace);
         }))
     }
 
+    /// Returns whether a line is worth a [`download::Preparation`], whose trial runs cost as much as
+    /// the line.
+    pub fn may_download(&self, line: &str) -> bool {
+        !self.checkouts().is_empty() || download::may_have_url(line)
+    }
+
     /// Records a command in the input log and runs it.
     pub fn command(&mut self, command: Command) {
-        let number = self.note(command.clone());
+        let number = self.inputs.record(self.now, command.clone());
         self.begin_outcome(number, &command);
         self.run(&command);
     }
 
-    pub(crate) fn note(&mut self, command: Command) -> u32 {
-        self.log.push(Entry { at: self.now, command });
-        self.commands += 1;
-        self.commands
+    /// Starts recording the outcome of a command that is about to run.
+    fn begin_outcome(&mut self, number: u32, command: &Command) {
+        match command {
+            Command::Apply(_) | Command::Terminal(_) => {
+                let session = self.sessions();
+                self.inputs.outcomes.begin_session(session, number);
+            }
+            Command::Input { text, .. } if text == crate::EDITOR_CLOSED => {
+                self.inputs.outcomes.count_writes(number)
+            }
+            Command::Fault(fault) if !self.has_target(fault) => self.inputs.outcomes.fail(number),
+            _ => {}
+        }
+    }
+
+    fn has_target(&self, fault: &Fault) -> bool {
+        match fault {
+            Fault::Crash { namespace, pod, .. } => {
+                self.node_of(&Key::new(namespace.clone(), pod.clone())).is_some()
+            }
+            Fault::NodeOff(node)
+            | Fault::CutLink(node)
+            | Fault::StopMachine(node)
+            | Fault::TerminateMachine(node) => {
+                self.nodes.contains(node) || ComponentKind::parse(node).is_some()
+            }
+            _ => true,
+        }
     }
 
     /// Replays an input log on a new cluster, leaving the clock at the last entry.
@@ -307,14 +332,18 @@ impl Cluster {
         for Entry { at, command } in log {
             self.run_until(*at);
             self.command(command.clone());
-            self.drop_output();
+            self.streams.discard_output(&mut self.processes);
         }
     }
 
     /// Runs a command without logging it, as cluster startup and the timeline do.
     pub(crate) fn run(&mut self, command: &Command) {
         self.pause_skipping();
-        if self.skips(command) {
+        if self.inputs.is_current_omitted() {
+            // An empty session takes its place, so that later sessions keep their numbers.
+            if matches!(command, Command::Apply(_) | Command::Terminal(_)) {
+                self.open_session("true");
+            }
             return;
         }
 
@@ -325,7 +354,7 @@ impl Cluster {
             Command::Download { resource, result } => self.put_download(resource, result),
             Command::Interrupt(session) => self.interrupt(*session),
             Command::Input { session, text } => self.type_into(*session, text),
-            Command::Panic(why) => panic!("{why}"),
+            Command::Panic(reason) => panic!("{reason}"),
             Command::Fault(fault) => {
                 self.apply_fault(fault);
                 match fault {
@@ -344,7 +373,7 @@ impl Cluster {
             Command::Open { path, who } => {
                 let request = HttpRequest::local("POST", path).identified(who);
                 if let Err(parked) = self.begin_stream(&request) {
-                    self.set_recipient(parked, Recipient::Nobody);
+                    self.parked.set_recipient(parked, Recipient::Nobody);
                 }
             }
             Command::Feed { stream, channel, text } => {
@@ -357,11 +386,11 @@ impl Cluster {
                 if !content_type.is_empty() {
                     request = request.header("content-type", content_type);
                 }
-                request.command = self.commands;
+                request.command = self.inputs.current;
 
                 if let Ok(request) = self.begin_http(request, false) {
                     if let Err(parked) = self.http_unlogged(&request) {
-                        self.set_recipient(parked, Recipient::Nobody);
+                        self.parked.set_recipient(parked, Recipient::Nobody);
                     }
                     self.pump();
                 }
@@ -378,7 +407,7 @@ impl Cluster {
         let now = self.now;
         match fault {
             Fault::NodeOff(node) => self.power_off(node),
-            Fault::NodeOn(node) => match &self.cloud {
+            Fault::NodeOn(node) => match self.cloud() {
                 Some(cloud) if cloud.is_stopped(node) => self.change_cloud(fault),
                 _ => self.power_on(node),
             },
@@ -389,7 +418,7 @@ impl Cluster {
             | Fault::MendCloud => self.change_cloud(fault),
             Fault::CutLink(node) | Fault::MendLink(node) => {
                 let cut = matches!(fault, Fault::CutLink(_));
-                let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
+                let Some(pid) = self.nodes.pid(node) else { return };
                 self.processes[pid].link.set_partitioned(cut);
                 self.fabric.links.set_isolated(node, cut);
                 if !cut {
@@ -402,24 +431,28 @@ impl Cluster {
             }
             Fault::Plug(ComponentKind::ApiServer, _) => self.server_running = true,
             Fault::Unplug(ComponentKind::KubeProxy, node) if !node.is_empty() => {
-                self.with_proxy(|proxy| proxy.stop(node, now));
+                if let Some(proxy) = self.processes.proxy_mut() {
+                    proxy.stop(node, now);
+                }
             }
             Fault::Plug(ComponentKind::KubeProxy, node) if !node.is_empty() => {
-                self.with_proxy(|proxy| proxy.resume(node));
+                if let Some(proxy) = self.processes.proxy_mut() {
+                    proxy.resume(node);
+                }
             }
             Fault::ShutDown(component, node) => self.shut_down_gracefully(*component, node),
             Fault::Unplug(component, node) => {
                 self.pids_of(*component, node).into_iter().for_each(|pid| self.stop(pid));
             }
             Fault::Plug(component, node) => {
-                if !self.off.contains_key(node) {
+                if self.nodes.has_power(node) {
                     self.pids_of(*component, node).into_iter().for_each(|pid| self.start(pid));
                 }
             }
             Fault::Crash { namespace, pod, container, code } => {
                 let key = Key::new(namespace.clone(), pod.clone());
                 if let Some(pid) = self.node_of(&key) {
-                    self.with_kubelet(pid, |kubelet| {
+                    self.processes.with_kubelet(pid, |kubelet| {
                         kubelet.crash(now, namespace, pod, container, *code);
                     });
                     self.schedule_output(pid, client::Outbox::default());
@@ -444,18 +477,19 @@ impl Cluster {
 
     /// Powers off a node.
     pub(crate) fn power_off(&mut self, node: &Str) {
-        let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
+        let Some(pid) = self.nodes.pid(node) else { return };
         self.stop(pid);
-        self.off.insert(node.clone(), ());
-        self.with_kubelet(pid, |kubelet| kubelet.power_off());
+        self.nodes.power_off(node);
+        self.processes.with_kubelet(pid, |kubelet| kubelet.power_off());
         self.sync_disks(pid);
         self.network_changed(pid);
     }
 
     /// Powers on a node.
     pub(crate) fn power_on(&mut self, node: &Str) {
-        let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
-        if self.off.remove(node).is_none() || self.boot_services(node) {
+        let Some(pid) = self.nodes.pid(node) else { return };
+        let was_off = self.nodes.power_on(node);
+        if !was_off || self.boot_services(node) {
             self.start(pid);
         }
     }
@@ -465,21 +499,7 @@ impl Cluster {
         use api::Kind as _;
         let object = self.server.get(api::core::v1::Pod::INFO, &pod.namespace, &pod.name)?;
         let node = object.get::<api::core::v1::Pod>()?.spec.node_name.clone();
-        self.nodes.get(&node).copied()
-    }
-
-    pub(crate) fn with_kubelet(&mut self, pid: usize, act: impl FnOnce(&mut kubelet::Kubelet)) {
-        if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
-            act(kubelet);
-        }
-    }
-
-    pub(crate) fn with_proxy(&mut self, act: impl FnOnce(&mut kube_proxy::Proxy)) {
-        for process in &mut self.processes {
-            if let Body::Proxy(proxy) = &mut process.body {
-                return act(proxy);
-            }
-        }
+        self.nodes.pid(&node)
     }
 
     /// Returns the virtual time elapsed since [`Instant::START`].

@@ -12,7 +12,8 @@ use crate::decisions::Topic;
 use crate::parked::ApiRequest;
 use crate::process::{Activity, Body, Pid};
 use crate::quorum::Waits;
-use crate::traffic::{Client, ExchangeEvent, ExchangeId, Socket};
+use crate::traffic::{Client, ExchangeEvent, ExchangeId, Socket, SystemPod};
+use crate::watches::Route;
 use crate::webhooks::Admission;
 use crate::{Cluster, ComponentKind, boot};
 
@@ -145,7 +146,7 @@ impl Cluster {
             Event::Wake { pid, epoch } => {
                 // Guest code keeps its timer across a restart of the kubelet.
                 if self.processes[pid].epoch == epoch || self.hosts_code(pid) {
-                    self.processes[pid].wake = None;
+                    self.processes[pid].timer.clear();
                 }
                 self.input(pid, epoch, Input::Wake);
             }
@@ -170,7 +171,7 @@ impl Cluster {
             }
             Event::PodKubectl(command) => self.advance_pod_kubectl(command),
             Event::Tool { pid, call } => self.answer_tool_call(pid, &call),
-            Event::Measure => self.measure(),
+            Event::Measure => self.scrape_metrics(),
             Event::Session(number) => self.advance_session(number),
             Event::LocalContainers => {
                 self.docker_wake = None;
@@ -182,9 +183,10 @@ impl Cluster {
             Event::Timeline(index) => {
                 let command = self.config.timeline[index].command.clone();
                 // Attribute the writes to the timeline command, not to the last user command.
-                let last_command = std::mem::replace(&mut self.commands, TIMELINE + index as u32);
+                let last_command =
+                    std::mem::replace(&mut self.inputs.current, TIMELINE + index as u32);
                 self.run(&command);
-                self.commands = last_command;
+                self.inputs.current = last_command;
             }
         }
     }
@@ -238,7 +240,7 @@ impl Cluster {
     /// Executes a component's API request and sends the response.
     pub(crate) fn execute_request(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
         let (reply, waited) = if self.server.has_webhooks() {
-            let mut admission = self.begin_admission();
+            let mut admission = self.parked.begin_admission();
             let Some(reply) = self.submit_typed(&mut admission, &request) else {
                 let request = Box::new(request);
                 self.park(ApiRequest::Typed { from, epoch, id, request }, admission);
@@ -268,14 +270,24 @@ impl Cluster {
 
     /// Lets the API server remove expired objects, or retries later if etcd is unavailable.
     fn tick_server(&mut self) {
-        self.server_wake = None;
+        self.server_timer.clear();
         if self.store_answers() {
             self.server.tick(self.now);
             self.pump();
         } else {
-            let at = self.now + CONNECT_AGAIN;
-            self.server_wake = Some((at, self.queue.schedule(at, Event::ServerTick)));
+            let retry_time = self.now + CONNECT_AGAIN;
+            self.server_timer.set(&mut self.queue, Some(retry_time), Event::ServerTick);
         }
+    }
+
+    /// Runs a scrape of metrics-server, which stops once none of its Pods is left.
+    fn scrape_metrics(&mut self) {
+        if !self.traffic.system_pods.has_any(SystemPod::Metrics) {
+            self.metrics_server.stop();
+        }
+
+        let Cluster { now, nodes, processes, server, queue, .. } = self;
+        self.metrics_server.tick(*now, nodes, processes, server, queue);
     }
 
     pub(crate) fn reply(&mut self, to: Pid, epoch: u32, id: u64, reply: Reply) {
@@ -304,7 +316,7 @@ impl Cluster {
         self.resume_before_input(pid);
 
         let now = self.now;
-        let is_reporting = self.is_recording(Topic::Scheduler);
+        let is_reporting = self.decisions.is_recording(Topic::Scheduler);
         let process = &mut self.processes[pid];
         if process.epoch != epoch || !process.running {
             return self.input_without_kubelet(pid, &input);
@@ -326,8 +338,8 @@ impl Cluster {
     pub(crate) fn schedule_output(&mut self, pid: Pid, out: Outbox) {
         let now = self.now;
         let epoch = self.processes[pid].epoch;
-        self.keep_evidence(out.evidence);
-        self.note_decisions(pid, out.decisions);
+        self.evidence.keep(now, &self.server, out.evidence);
+        self.decisions.note_process(now, &self.processes[pid], out.decisions);
 
         for (id, request) in out.requests {
             match self.processes[pid].arrival(now) {
@@ -342,7 +354,8 @@ impl Cluster {
         self.schedule_calls(pid, out.calls);
 
         for (id, request) in out.cloud {
-            let delay = self.cloud.as_mut().map_or(Duration::ZERO, |cloud| cloud.call_delay());
+            let provider = self.cloud.as_mut();
+            let delay = provider.map_or(Duration::ZERO, |provider| provider.cloud.call_delay());
             let request = Box::new(request);
             self.queue.schedule(now + delay, Event::Cloud { from: pid, epoch, id, request });
         }
@@ -351,7 +364,9 @@ impl Cluster {
         self.sync_disks(pid);
         self.network_changed(pid);
         self.follow_static_pods(pid);
-        self.follow_proxy_pod(pid);
+        if self.config.control_plane_node {
+            self.component_pods.follow_proxy_pod(now, &mut self.processes, pid);
+        }
         self.schedule_tool_calls(pid);
 
         if out.exits {
@@ -379,44 +394,30 @@ impl Cluster {
     /// Replaces a process's scheduled wake-up time.
     pub(crate) fn wake_at(&mut self, pid: Pid, wake_time: Option<Instant>) {
         let process = &mut self.processes[pid];
-        if process.wake.as_ref().map(|(at, _)| *at) == wake_time {
-            return;
-        }
-
-        if let Some((_, ticket)) = process.wake.take() {
-            self.queue.cancel(ticket);
-        }
-        if let Some(at) = wake_time {
-            let epoch = process.epoch;
-            let ticket = self.queue.schedule(at, Event::Wake { pid, epoch });
-            self.processes[pid].wake = Some((at, ticket));
-        }
+        process.timer.set(&mut self.queue, wake_time, Event::Wake { pid, epoch: process.epoch });
     }
 
     /// Routes the API server's pending watch events to their watchers.
     pub(crate) fn pump(&mut self) {
         for (watch, event) in self.server.take_events() {
-            match self.routes.get(&watch).copied() {
+            match self.watches.route(watch) {
                 Some(Route::Process(pid, watch_index)) => self.post(pid, watch_index, event),
-                Some(Route::Outside) => self.outside.entry(watch).or_default().push(event),
+                Some(Route::External) => self.watches.buffer(watch, event),
                 Some(Route::Pod(exchange)) => self.send_watch_event(exchange, &event),
                 None => {}
             }
         }
 
-        if self.server.definition_changes() != self.definitions_known {
-            self.definitions_known = self.server.definition_changes();
+        if self.server.definition_changes() != self.discovered_crd_changes {
+            self.discovered_crd_changes = self.server.definition_changes();
             self.queue.schedule(self.now + DISCOVER, Event::Discover);
         }
 
         let refusals = self.server.take_evidence();
-        self.keep_evidence(refusals);
+        self.evidence.keep(self.now, &self.server, refusals);
 
-        let is_config_map_written = self
-            .server
-            .writes()
-            .take_while(|record| record.revision > self.traced)
-            .any(|record| record.kind.kind == "ConfigMap");
+        let is_config_map_written =
+            self.trace.new_writes(&self.server).any(|write| write.kind.kind == "ConfigMap");
         self.note_writes();
         self.set_server_wake();
 
@@ -427,16 +428,11 @@ impl Cluster {
 
     fn set_server_wake(&mut self) {
         let Some(wake_time) = self.server.next_wake().map(|at| at.max(self.now)) else { return };
-        match &self.server_wake {
-            // Keep an earlier timer: waking early is cheaper than rescheduling on every write.
-            Some((at, _)) if *at <= wake_time => return,
-            Some((_, ticket)) => {
-                self.queue.cancel(*ticket);
-            }
-            None => {}
+
+        // Keep an earlier timer: waking early is cheaper than rescheduling on every write.
+        if self.server_timer.due().is_none_or(|at| wake_time < at) {
+            self.server_timer.set(&mut self.queue, Some(wake_time), Event::ServerTick);
         }
-        let ticket = self.queue.schedule(wake_time, Event::ServerTick);
-        self.server_wake = Some((wake_time, ticket));
     }
 
     fn post(&mut self, pid: Pid, watch_index: usize, event: WatchEvent) {
@@ -546,7 +542,7 @@ impl Cluster {
         match self.server.watch(interest, revision) {
             Ok(watch) => {
                 let watches = &mut self.processes[pid].watches;
-                self.routes.insert(watch, Route::Process(pid, watches.len()));
+                self.watches.insert(watch, Route::Process(pid, watches.len()));
                 watches.push(watch);
             }
             Err(status) => {
@@ -591,14 +587,12 @@ impl Cluster {
         process.inbox.clear();
         process.heartbeats.clear();
 
-        let watches = std::mem::take(&mut process.watches);
-        let pending = [process.delivery.take(), process.wake.take().map(|(_, ticket)| ticket)];
-        for ticket in pending.into_iter().flatten() {
+        if let Some(ticket) = process.delivery.take() {
             self.queue.cancel(ticket);
         }
-        for watch in watches {
-            self.routes.remove(&watch);
-            self.server.unwatch(watch);
+        process.timer.cancel(&mut self.queue);
+        for watch in std::mem::take(&mut process.watches) {
+            self.watches.close(watch, &mut self.server);
         }
 
         if self.hosts_code(pid) {
@@ -625,15 +619,4 @@ impl Cluster {
             }
         }
     }
-}
-
-/// The destination of a watch's events.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Route {
-    /// A process, and the index of the watch in that process.
-    Process(Pid, usize),
-    /// An external client, which polls for the events.
-    Outside,
-    /// Guest code, which gets the events as the chunks of a response.
-    Pod(ExchangeId),
 }

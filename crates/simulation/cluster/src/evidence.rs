@@ -5,10 +5,9 @@ use std::sync::Arc;
 use api::Kind as _;
 use api::core::v1::Pod;
 use api::evidence::{Evidence, Topic};
+use apiserver::ApiServer;
 use base::{BTreeMap, Duration, Instant, Shared, Str, fnv, lit};
 use network::Trace;
-
-use crate::{Cluster, Command};
 
 /// The number of records in a generation. The log keeps two.
 const GENERATION_LEN: usize = 1_024;
@@ -39,6 +38,49 @@ pub(crate) struct EvidenceLog {
 }
 
 impl EvidenceLog {
+    /// Returns the latest record for each subject and topic, in no particular order.
+    pub fn iter(&self) -> impl Iterator<Item = &EvidenceRecord> {
+        let older = self.older.iter().filter(|(slot, _)| !self.newer.contains_key(*slot));
+        self.newer.iter().chain(older).map(|(_, record)| &**record)
+    }
+
+    /// Records decisions, each with its actor.
+    pub fn keep(&mut self, now: Instant, server: &ApiServer, decisions: Vec<(Str, Evidence)>) {
+        for (actor, evidence) in decisions {
+            let revision = server.revision();
+            self.insert(EvidenceRecord { evidence, actor, at: now, revision, trace: None });
+        }
+    }
+
+    /// Records a Pod's request if it got no response, or a server error.
+    pub fn keep_failed_request(
+        &mut self,
+        now: Instant,
+        server: &ApiServer,
+        namespace: &str,
+        name: &str,
+        trace: &Trace,
+    ) {
+        if trace.connected() && trace.http().is_none_or(|response| response.status < 500) {
+            return;
+        }
+
+        let last = self.newer.get(&slot(Topic::Request, ["Pod", namespace, name, ""]));
+        if last.is_some_and(|last| now - last.at < REQUEST_INTERVAL) {
+            return;
+        }
+
+        let Some(pod) = server.get(Pod::INFO, namespace, name) else { return };
+        let message = trace.outcome.to_string();
+        self.insert(EvidenceRecord {
+            evidence: Evidence::new(pod.resource(), Topic::Request, "RequestFailed", &message),
+            actor: lit!("network"),
+            at: now,
+            revision: server.revision(),
+            trace: Some(trace.clone()),
+        });
+    }
+
     fn insert(&mut self, record: EvidenceRecord) {
         let Evidence { kind, subject, topic, container, .. } = &record.evidence;
         let name = if subject.name.is_empty() { &subject.generate_name } else { &subject.name };
@@ -54,65 +96,12 @@ fn slot(topic: Topic, names: [&str; 4]) -> u64 {
     names.iter().fold(topic as u64, |hash, name| fnv::mix(hash, fnv::fnv64a(name.as_bytes())))
 }
 
-impl Cluster {
-    /// Returns the latest record for each subject and topic, in no particular order.
-    pub fn evidence(&self) -> impl Iterator<Item = &EvidenceRecord> {
-        let EvidenceLog { newer, older } = &self.evidence;
-        let older = older.iter().filter(|(slot, _)| !newer.contains_key(*slot));
-        newer.iter().chain(older).map(|(_, record)| &**record)
-    }
-
-    /// Makes the cluster skip the command with this number, to find out what happens without it.
-    /// Other commands and terminal sessions keep their numbers.
-    pub fn omit_command(&mut self, number: u32) {
-        self.omitted = Some(number);
-    }
-
-    /// Returns `true`, after opening an empty session in its place, if `command` is to be skipped.
-    pub(crate) fn skips(&mut self, command: &Command) -> bool {
-        let skips = self.omitted == Some(self.commands);
-        if skips && matches!(command, Command::Apply(_) | Command::Terminal(_)) {
-            self.open_session("true");
-        }
-        skips
-    }
-
-    pub(crate) fn keep_evidence(&mut self, records: Vec<(Str, Evidence)>) {
-        for (actor, evidence) in records {
-            self.keep_record(actor, evidence, None);
-        }
-    }
-
-    fn keep_record(&mut self, actor: Str, evidence: Evidence, trace: Option<Trace>) {
-        let at = self.now;
-        let revision = self.server.revision();
-        self.evidence.insert(EvidenceRecord { evidence, actor, at, revision, trace });
-    }
-
-    /// Records a Pod's request if it got no response, or a server error.
-    pub(crate) fn keep_failed_request(&mut self, namespace: &str, name: &str, trace: &Trace) {
-        if trace.connected() && trace.http().is_none_or(|response| response.status < 500) {
-            return;
-        }
-
-        let last = self.evidence.newer.get(&slot(Topic::Request, ["Pod", namespace, name, ""]));
-        if last.is_some_and(|last| self.now - last.at < REQUEST_INTERVAL) {
-            return;
-        }
-
-        let Some(pod) = self.server.get(Pod::INFO, namespace, name) else { return };
-        let message = trace.outcome.to_string();
-        let evidence = Evidence::new(pod.resource(), Topic::Request, "RequestFailed", &message);
-        self.keep_record(lit!("network"), evidence, Some(trace.clone()));
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use api::meta::v1::ObjectMeta;
 
     use super::*;
-    use crate::Config;
+    use crate::{Cluster, Config};
 
     #[test]
     fn the_log_is_bounded_and_keeps_the_latest_record_of_a_subject() {
@@ -123,10 +112,11 @@ mod tests {
         };
         for number in 0..5 * GENERATION_LEN {
             let message = number.to_string();
-            cluster.keep_evidence(vec![
-                record(format!("p{number}"), ""),
-                record("web".into(), &message),
-            ]);
+            cluster.evidence.keep(
+                cluster.now,
+                &cluster.server,
+                vec![record(format!("p{number}"), ""), record("web".into(), &message)],
+            );
         }
         assert!(cluster.evidence().count() <= 2 * GENERATION_LEN);
         let web = cluster.evidence().filter(|record| record.evidence.subject.name == "web");

@@ -57,7 +57,7 @@ impl Journal {
     pub fn poll(&mut self, cluster: &mut Cluster) {
         let Some((name, awaited)) = &self.waiting else { return };
         let result: Arc<dyn Any + Send + Sync> = match *awaited {
-            Awaited::Api(id) if let Some(result) = cluster.take_parked_result(id) => {
+            Awaited::Api(id) if let Some(result) = cluster.parked.take_result(id) => {
                 Arc::new(result)
             }
             Awaited::Network(id) if let Some(trace) = cluster.take_response(id) => {
@@ -106,7 +106,7 @@ pub(crate) trait Journaled: Sized {
             let result = act(self);
             match result {
                 // A command that was interrupted cleans up without waiting for the result.
-                Err(Awaited::Api(id)) => self.cluster().set_recipient(id, Recipient::Nobody),
+                Err(Awaited::Api(id)) => self.cluster().parked.set_recipient(id, Recipient::Nobody),
                 Err(Awaited::Network(id)) => self.cluster().cancel_request(id),
                 Ok(_) => {}
             }

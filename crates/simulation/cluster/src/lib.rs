@@ -11,16 +11,17 @@ pub mod config;
 mod containers;
 mod control_plane;
 pub mod decisions;
-mod disks;
 pub mod download;
 mod edge;
 mod engine;
 mod evidence;
 pub mod faults;
+mod input_log;
 mod journal;
 mod local_engine;
 mod metrics;
 mod node;
+mod nodes;
 mod outcomes;
 mod parked;
 mod platform;
@@ -30,7 +31,10 @@ mod quorum;
 mod renewals;
 mod streams;
 mod terminal;
+mod timer;
+mod trace_hash;
 mod traffic;
+mod watches;
 mod webhooks;
 
 use api::Kind as _;
@@ -38,8 +42,7 @@ use api::core::v1::Pod;
 use api::wire::{WatchEvent, WatchSpec};
 use apiserver::ledger::WriteRecord;
 use apiserver::{ApiServer, WatchId};
-use base::{BTreeMap, BTreeSet, HashMap, Instant, Rng, Shared, Str};
-use kube_proxy::ConntrackState;
+use base::{BTreeMap, Instant, Shared, Str};
 use kubelet::LogOptions;
 use network::Fabric;
 use sim::Queue;
@@ -60,20 +63,10 @@ pub use terminal::{
     Asked, Checkout, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, FileTrial, FileUse, FileWatch,
     TerminalOutput,
 };
-pub use traffic::{RequestId, Tally, trace_text};
+pub use traffic::{RequestId, RequestRecord, Tally, trace_text};
 
-use engine::{Event, Route};
-
-/// A recorded request over the cluster network.
-#[derive(Clone, Debug)]
-pub struct RequestRecord {
-    /// The time of the request.
-    pub at: Instant,
-    /// The namespace and name of the client Pod, or `None` for an external client.
-    pub from: Option<(Str, Str)>,
-    /// The request's path and outcome.
-    pub trace: network::Trace,
-}
+use engine::Event;
+use watches::Route;
 
 /// A whole cluster at one point in virtual time. A clone serves as a checkpoint and shares
 /// unchanged objects.
@@ -84,81 +77,52 @@ pub struct Cluster {
     replaced: Shared<Vec<Config>>,
     now: Instant,
     queue: Queue<Event>,
+    events_done: u64,
+
     server: ApiServer,
     server_running: bool,
-    server_wake: Option<(Instant, sim::Ticket)>,
+    server_timer: timer::Timer,
     /// The etcd members, if there is more than one.
     quorum: Option<Box<quorum::Quorum>>,
+    watches: watches::Watches,
     /// The CRD change count when discovery was last scheduled.
-    definitions_known: u64,
-    processes: Vec<Process>,
-    renewals: renewals::SkippedRenewals,
-    /// The kubelet of each node.
-    nodes: BTreeMap<Str, Pid>,
-    /// The components whose static Pods are running, if there is a control plane node.
-    static_pod_components: BTreeSet<ComponentKind>,
-    /// The state of each node's kube-proxy Pod.
-    proxy_pods: BTreeMap<Str, control_plane::ProxyPod>,
-    /// The systemd state of the nodes whose services have been stopped or started.
-    services: BTreeMap<Str, node::Services>,
-    node_mounts: terminal::NodeMounts,
-    user_keys: node::UserKeys,
-    /// The nodes that are powered off.
-    off: BTreeMap<Str, ()>,
-    /// The process slots of terminated nodes, for reuse by new nodes.
-    retired: Vec<Pid>,
-    image_registry: std::sync::Arc<runtime::ImageRegistry>,
-    /// The container engine on the user's machine, once a command has used it.
-    docker: Option<Shared<docker::Engine>>,
-    docker_wake: Option<(Instant, sim::Ticket)>,
-    cloud: Option<Box<Cloud>>,
-    cloud_wake: Option<(Instant, sim::Ticket)>,
-    routes: HashMap<WatchId, Route>,
-    outside: BTreeMap<WatchId, Vec<WatchEvent>>,
-    streams: BTreeMap<WatchId, apiserver::http::Stream>,
-    /// The open streams to containers.
-    opened: streams::Opened,
-    /// The requests that wait for a pending reply or receive chunks.
-    exchanges: traffic::Exchanges,
-    polled: traffic::PolledRequests,
-    pod_watches: traffic::PodWatches,
-    /// The API requests that wait for guest code.
+    discovered_crd_changes: u64,
     parked: parked::ParkedRequests,
-    /// What the guest code at each address has recently read from the API server.
-    observed: BTreeMap<network::IpAddr, traffic::Observations>,
+    streams: streams::Streams,
+
+    processes: process::Processes,
+    nodes: nodes::Nodes,
+    component_pods: control_plane::ComponentPods,
+    renewals: renewals::SkippedRenewals,
+    cloud: Option<Box<cloud::CloudProvider>>,
+    metrics_server: metrics::MetricsServer,
+
+    fabric: Fabric,
+    traffic: traffic::Traffic,
+
+    image_registry: std::sync::Arc<runtime::ImageRegistry>,
     /// Whether any container has run guest code. Until then, no request has to wait for it.
     has_run_code: bool,
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
     /// What the containers' guest code has used of its limits.
     quota: runtime::nodejs::Quota,
-    /// The terminal's Node.js processes, once it has had any.
-    local_programs: Option<Box<terminal::LocalPrograms>>,
-    fabric: Fabric,
-    memories: ConntrackState,
-    rng: Rng,
-    log: Shared<Vec<Entry>>,
-    outcomes: outcomes::Outcomes,
-    /// The number of the current or most recent command.
-    commands: u32,
-    /// The number of a command to skip, in a replay that tests its effect.
-    omitted: Option<u32>,
+
+    inputs: input_log::InputLog,
+    trace: trace_hash::TraceHash,
     evidence: evidence::EvidenceLog,
     decisions: decisions::Decisions,
-    events_done: u64,
-    trace: u64,
-    traced: i64,
-    succeeded: std::collections::VecDeque<RequestRecord>,
-    /// Failed requests, buffered separately so that successful ones don't displace them.
-    lost: std::collections::VecDeque<RequestRecord>,
-    /// The total number of requests from Pods, and the number that failed.
-    request_counts: (u64, u64),
-    /// Buffered Pod lifecycle events.
-    moments: std::collections::VecDeque<kubelet::PodEvent>,
-    /// The Pods that back cluster add-ons, by IP address.
-    system_pods: BTreeMap<network::IpAddr, traffic::SystemPod>,
-    /// The state of metrics-server, while it runs.
-    scraper: Option<metrics::Scraper>,
+    pod_events: traffic::PodEvents,
+
+    /// The systemd state of the nodes whose services have been stopped or started.
+    services: BTreeMap<Str, node::Services>,
+    node_mounts: terminal::NodeMounts,
+    user_keys: node::UserKeys,
+    /// The container engine on the user's machine, once a command has used it.
+    docker: Option<Shared<docker::Engine>>,
+    docker_wake: Option<(Instant, sim::Ticket)>,
+    /// The terminal's Node.js processes, once it has had any.
+    local_programs: Option<Box<terminal::LocalPrograms>>,
     terminals: terminal::Terminals,
     /// See [`kubectl::Server::is_lenient`].
     has_lenient_tools: bool,
@@ -228,17 +192,33 @@ impl Cluster {
 
     /// Returns the cloud provider, if there is one.
     pub fn cloud(&self) -> Option<&Cloud> {
-        self.cloud.as_deref()
+        self.cloud.as_ref().map(|provider| &provider.cloud)
     }
 
     /// Returns whether a node is powered on.
     pub fn has_power(&self, node: &str) -> bool {
-        !self.off.contains_key(node)
+        self.nodes.has_power(node)
     }
 
     /// Returns the input log: all external commands, in order.
     pub fn log(&self) -> &[Entry] {
-        &self.log
+        self.inputs.entries()
+    }
+
+    /// Returns the outcome of each entry of the [log](Cluster::log).
+    pub fn outcomes(&self) -> Vec<CommandOutcome> {
+        self.inputs.entry_outcomes()
+    }
+
+    /// Makes the cluster skip the command with this number, to find out what happens without it.
+    /// Other commands and terminal sessions keep their numbers.
+    pub fn omit_command(&mut self, number: u32) {
+        self.inputs.omit(number);
+    }
+
+    /// Returns the latest record for each subject and topic, in no particular order.
+    pub fn evidence(&self) -> impl Iterator<Item = &EvidenceRecord> {
+        self.evidence.iter()
     }
 
     /// Looks up a command by number. Logged commands start at 1, and timeline commands at
@@ -246,7 +226,7 @@ impl Cluster {
     pub fn command_of(&self, number: u32) -> Option<&Command> {
         let entry = match number.checked_sub(command::TIMELINE) {
             Some(at) => self.config.timeline.get(at as usize),
-            None => self.log.get(number.checked_sub(1)? as usize),
+            None => self.log().get(number.checked_sub(1)? as usize),
         };
         entry.map(|entry| &entry.command)
     }
@@ -258,8 +238,9 @@ impl Cluster {
         let timeline = (command::TIMELINE..).zip(&self.config.timeline);
         let timeline =
             timeline.map(move |(number, entry)| (number, entry.at + start, &entry.command));
-        timeline
-            .chain((1..).zip(&*self.log).map(|(number, entry)| (number, entry.at, &entry.command)))
+        let logged =
+            (1..).zip(self.log()).map(|(number, entry)| (number, entry.at, &entry.command));
+        timeline.chain(logged)
     }
 
     /// Returns the number of simulation events processed.
@@ -269,7 +250,7 @@ impl Cluster {
 
     /// Returns a hash that is equal for two runs that made the same writes at the same times.
     pub fn trace_hash(&self) -> u64 {
-        self.trace
+        self.trace.value()
     }
 
     /// Gives the API server the field order of the Go structs, for error messages that print a
@@ -283,38 +264,35 @@ impl Cluster {
     pub fn watch(&mut self, interest: WatchSpec) -> Option<WatchId> {
         self.pause_skipping();
         let id = self.server.watch(interest, None).ok()?;
-        self.routes.insert(id, Route::Outside);
+        self.watches.insert(id, Route::External);
         self.pump();
         Some(id)
     }
 
     /// Drains the events of an external watch.
     pub fn take_watched(&mut self, id: WatchId) -> Vec<WatchEvent> {
-        self.outside.get_mut(&id).map(std::mem::take).unwrap_or_default()
+        self.watches.take_events(id)
     }
 
     /// Returns the number of conntrack entries on all nodes.
     pub fn tracked_connections(&self) -> usize {
-        self.memories.tracked()
+        self.traffic.conntrack.tracked()
     }
 
     /// Drains the recorded requests from Pods and external clients, in time order. Only the newest
     /// are kept, with a larger limit for failed ones.
     pub fn take_request_records(&mut self) -> Vec<RequestRecord> {
-        let mut records: Vec<RequestRecord> =
-            self.succeeded.drain(..).chain(self.lost.drain(..)).collect();
-        base::sort::by_key(&mut records, |record| record.at);
-        records
+        self.traffic.requests.take()
     }
 
     /// Returns the total number of requests from Pods, and the number that failed.
     pub fn asked(&self) -> (u64, u64) {
-        self.request_counts
+        self.traffic.requests.counts()
     }
 
     /// Drains the buffered Pod lifecycle events. On overflow, only the newest are kept.
     pub fn take_pod_events(&mut self) -> Vec<kubelet::PodEvent> {
-        self.moments.drain(..).collect()
+        self.pod_events.take()
     }
 
     /// Returns the number of Running Pods in the `default` namespace.
@@ -342,47 +320,24 @@ impl Cluster {
     }
 
     pub(crate) fn pid_of(&self, component: ComponentKind, node: &str) -> Option<Pid> {
-        if component == ComponentKind::Kubelet {
-            return self.nodes.get(node).copied();
+        match component {
+            ComponentKind::Kubelet => self.nodes.pid(node),
+            _ => self.processes.replicas(component, node).next(),
         }
-        self.pids_of(component, node).first().copied()
     }
 
     /// Returns a component's processes on a node. With an empty node name, returns all replicas.
     pub(crate) fn pids_of(&self, component: ComponentKind, node: &str) -> Vec<Pid> {
-        if component == ComponentKind::Kubelet {
-            return self.nodes.get(node).copied().into_iter().collect();
+        match component {
+            ComponentKind::Kubelet => self.nodes.pid(node).into_iter().collect(),
+            _ => self.processes.replicas(component, node).collect(),
         }
-        let is_match = |process: &Process| {
-            process.component == component && (node.is_empty() || process.node == node)
-        };
-        (0..self.processes.len()).filter(|pid| is_match(&self.processes[*pid])).collect()
     }
 
-    /// Adds the writes since the last call to the trace hash and the outcomes of commands.
+    /// Adds the writes since the last call to the decisions, the trace hash and the outcomes of
+    /// commands.
     fn note_writes(&mut self) {
-        self.note_revisions(self.traced);
-
-        let fresh = self.server.writes().take_while(|record| record.revision > self.traced);
-        let mut fresh = fresh.inspect(|record| self.outcomes.note_write(record));
-        if let Some(newest) = fresh.next() {
-            // Most requests write once, and then this allocates nothing.
-            let earlier: Vec<u64> = fresh.map(fingerprint).collect();
-            let fingerprints = earlier.into_iter().rev().chain([fingerprint(newest)]);
-            self.trace = fingerprints.fold(self.trace, base::fnv::mix);
-        }
-        self.traced = self.server.revision();
+        self.decisions.note_revisions(self.now, &self.server, self.trace.revision());
+        self.trace.catch_up(&self.server, |write| self.inputs.outcomes.note_write(write));
     }
-}
-
-fn fingerprint(record: &WriteRecord) -> u64 {
-    let mut hash = base::fnv::OFFSET_64;
-    let mut add = |bytes: &[u8]| hash = base::fnv::extend(hash, bytes);
-    add(&record.revision.to_le_bytes());
-    add(&record.time.0.to_le_bytes());
-    add(record.kind.kind.as_bytes());
-    add(record.key.namespace.as_bytes());
-    add(record.key.name.as_bytes());
-    add(record.verb.as_bytes());
-    hash
 }

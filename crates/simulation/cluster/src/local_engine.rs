@@ -55,7 +55,7 @@ impl Cluster {
         }
 
         // What the cluster already runs under an assumed name must stay available.
-        let kubelets = self.nodes.keys().filter_map(|node| self.kubelet(node));
+        let kubelets = self.nodes.names().filter_map(|node| self.kubelet(node));
         for name in kubelets.flat_map(|kubelet| kubelet.runtime().images.keys()) {
             if Reference::parse(name)
                 .is_ok_and(|it| engine.pushed().owns(&it) && !self.pushed_images().owns(&it))
@@ -65,8 +65,9 @@ impl Cluster {
         }
 
         Arc::make_mut(&mut self.image_registry).pushed = engine.pushed().clone();
-        for pid in self.nodes.clone().into_values() {
-            self.with_kubelet(pid, |kubelet| kubelet.set_pushed_images(engine.pushed().clone()));
+        for (_, pid) in self.nodes.clone().iter() {
+            self.processes
+                .with_kubelet(pid, |kubelet| kubelet.set_pushed_images(engine.pushed().clone()));
         }
     }
 

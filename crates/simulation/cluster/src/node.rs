@@ -25,7 +25,7 @@ const CALL_TIME: Duration = Duration::millis(20);
 impl Cluster {
     /// Returns a node's kubelet.
     pub(crate) fn kubelet(&self, node: &str) -> Option<&Kubelet> {
-        match &self.processes[*self.nodes.get(node)?].body {
+        match &self.processes[self.nodes.pid(node)?].body {
             Body::Kubelet(kubelet) => Some(kubelet),
             _ => None,
         }
@@ -33,8 +33,8 @@ impl Cluster {
 
     /// Changes a node's kubelet, and lets it react.
     pub(crate) fn change_kubelet(&mut self, node: &str, change: impl FnOnce(&mut Kubelet)) {
-        let Some(pid) = self.nodes.get(node).copied() else { return };
-        self.with_kubelet(pid, change);
+        let Some(pid) = self.nodes.pid(node) else { return };
+        self.processes.with_kubelet(pid, change);
         self.input(pid, self.processes[pid].epoch, Input::Wake);
     }
 
@@ -52,7 +52,7 @@ impl Cluster {
                 127,
             );
         };
-        if !self.nodes.contains_key(node) || !self.has_power(node) {
+        if !self.nodes.contains(node) || !self.has_power(node) {
             return ToolOutput::error(format!("{name}: {node} is powered off"), 255);
         }
         let args: Vec<&str> = call.args.iter().map(String::as_str).collect();

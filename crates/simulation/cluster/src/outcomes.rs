@@ -7,8 +7,6 @@ use api::wire::Trigger;
 use apiserver::ledger::WriteRecord;
 use base::{BTreeMap, BTreeSet, Shared};
 
-use crate::{Cluster, Command, Fault};
-
 /// Kinds that the API server writes on its own while it handles a request.
 const SIDE_EFFECTS: [&str; 3] = ["Event", "IPAddress", "Lease"];
 
@@ -33,6 +31,30 @@ pub(crate) struct Outcomes {
 }
 
 impl Outcomes {
+    pub fn get(&self, number: u32) -> CommandOutcome {
+        CommandOutcome {
+            status: self.statuses.get(&number).copied().unwrap_or(Some(0)),
+            objects: self.written.get(&number).map_or(0, |objects| objects.len() as u32),
+        }
+    }
+
+    /// Starts recording a command that runs in a terminal session.
+    pub fn begin_session(&mut self, session: usize, number: u32) {
+        self.sessions.insert(session, number);
+        self.statuses.insert(number, None);
+        self.count_writes(number);
+    }
+
+    /// Starts counting the objects that a command writes.
+    pub fn count_writes(&mut self, number: u32) {
+        self.written.insert(number, Shared::default());
+    }
+
+    /// Records that a command has failed at once.
+    pub fn fail(&mut self, number: u32) {
+        self.statuses.insert(number, Some(1));
+    }
+
     pub fn end_session(&mut self, session: usize, status: i32) {
         if let Some(number) = self.sessions.remove(&session) {
             self.statuses.insert(number, Some(status));
@@ -57,51 +79,5 @@ impl Outcomes {
 
         let identity = format!("{} {}", write.kind.kind, write.key);
         objects.insert(base::fnv::extend(base::fnv::OFFSET_64, identity.as_bytes()));
-    }
-}
-
-impl Cluster {
-    /// Returns the outcome of each entry of the [log](Cluster::log).
-    pub fn outcomes(&self) -> Vec<CommandOutcome> {
-        let Outcomes { statuses, written, .. } = &self.outcomes;
-        let outcome = |number| CommandOutcome {
-            status: statuses.get(&number).copied().unwrap_or(Some(0)),
-            objects: written.get(&number).map_or(0, |objects| objects.len() as u32),
-        };
-        (1..=self.log.len() as u32).map(outcome).collect()
-    }
-
-    /// Starts recording the outcome of a command that is about to run.
-    pub(crate) fn begin_outcome(&mut self, number: u32, command: &Command) {
-        match command {
-            Command::Apply(_) | Command::Terminal(_) => {
-                let session = self.sessions();
-                self.outcomes.sessions.insert(session, number);
-                self.outcomes.statuses.insert(number, None);
-                self.outcomes.written.insert(number, Shared::default());
-            }
-            Command::Input { text, .. } if text == crate::EDITOR_CLOSED => {
-                self.outcomes.written.insert(number, Shared::default());
-            }
-            Command::Fault(fault) if !self.has_target(fault) => {
-                self.outcomes.statuses.insert(number, Some(1));
-            }
-            _ => {}
-        }
-    }
-
-    fn has_target(&self, fault: &Fault) -> bool {
-        match fault {
-            Fault::Crash { namespace, pod, .. } => {
-                self.node_of(&api::Key::new(namespace.clone(), pod.clone())).is_some()
-            }
-            Fault::NodeOff(node)
-            | Fault::CutLink(node)
-            | Fault::StopMachine(node)
-            | Fault::TerminateMachine(node) => {
-                self.nodes.contains_key(node) || crate::ComponentKind::parse(node).is_some()
-            }
-            _ => true,
-        }
     }
 }

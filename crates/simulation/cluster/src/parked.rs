@@ -59,7 +59,7 @@ pub(crate) enum ApiRequest {
 /// Where the result of a parked HTTP request goes.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Recipient {
-    /// To a caller of [`Cluster::take_parked_result`].
+    /// To a caller of [`ParkedRequests::take_result`].
     Polling,
     /// To a client on the cluster network.
     Exchange(ExchangeId),
@@ -68,13 +68,39 @@ pub(crate) enum Recipient {
     Nobody,
 }
 
-impl Cluster {
+impl ParkedRequests {
     /// Starts the admission of a new request.
-    pub(crate) fn begin_admission(&mut self) -> Admission {
-        self.parked.last += 1;
-        Admission::new(ParkedId(self.parked.last))
+    pub fn begin_admission(&mut self) -> Admission {
+        self.last += 1;
+        Admission::new(ParkedId(self.last))
     }
 
+    pub fn set_recipient(&mut self, id: ParkedId, recipient: Recipient) {
+        if let Some(parked) = self.waiting.get_mut(&id) {
+            parked.recipient = recipient;
+        }
+    }
+
+    /// Removes the result of a parked request, if it has ended.
+    pub fn take_result(&mut self, id: ParkedId) -> Option<ParkedResult> {
+        let has_ended = !self.waiting.contains_key(&id);
+        has_ended.then(|| self.results.remove(&id).unwrap_or_else(|| Err(crate::edge::refused())))
+    }
+
+    /// Drops all waiting requests, for when the whole cluster is replaced.
+    pub fn drop_waiting(&mut self) {
+        self.waiting.clear();
+    }
+
+    fn keep_result(&mut self, id: ParkedId, result: ParkedResult) {
+        self.results.insert(id, result);
+        if self.results.len() > RESULTS_MAX {
+            self.results.pop_first();
+        }
+    }
+}
+
+impl Cluster {
     /// Keeps a request until the guest code that it waits for has replied.
     pub(crate) fn park(&mut self, request: ApiRequest, admission: Admission) -> ParkedId {
         let id = admission.id;
@@ -87,30 +113,12 @@ impl Cluster {
         id
     }
 
-    pub(crate) fn set_recipient(&mut self, id: ParkedId, recipient: Recipient) {
-        if let Some(parked) = self.parked.waiting.get_mut(&id) {
-            parked.recipient = recipient;
-        }
-    }
-
-    /// Removes the result of a parked request, if it has ended.
-    pub(crate) fn take_parked_result(&mut self, id: ParkedId) -> Option<ParkedResult> {
-        let has_ended = !self.parked.waiting.contains_key(&id);
-        has_ended
-            .then(|| self.parked.results.remove(&id).unwrap_or_else(|| Err(crate::edge::refused())))
-    }
-
     /// Drops a parked request, and resets the calls that it waits for.
     pub(crate) fn cancel_parked(&mut self, id: ParkedId) {
         self.parked.waiting.remove(&id);
         self.reset_exchanges(Side::Client, &|client, _| {
             matches!(client, Client::Webhook { request, .. } | Client::Proxy(request) if request == id)
         });
-    }
-
-    /// Drops all parked requests, for when the whole cluster is replaced.
-    pub(crate) fn drop_parked(&mut self) {
-        self.parked.waiting.clear();
     }
 
     /// Records a webhook's response, and submits its request again if that was the last one missing.
@@ -173,16 +181,17 @@ impl Cluster {
     fn finish_parked(&mut self, parked: &Parked, result: ParkedResult) {
         match (parked.recipient, result) {
             (Recipient::Polling, result) => {
-                self.parked.results.insert(parked.admission.id, result);
-                if self.parked.results.len() > RESULTS_MAX {
-                    self.parked.results.pop_first();
-                }
+                self.parked.keep_result(parked.admission.id, result);
                 self.resume_waiting_commands();
             }
             (Recipient::Exchange(exchange), Err(response)) => {
                 self.send_api_response(exchange, response)
             }
-            (Recipient::EtcdWrite(number), Err(response)) => self.keep_answer(number, response),
+            (Recipient::EtcdWrite(number), Err(response)) => {
+                if let Some(quorum) = &mut self.quorum {
+                    quorum.keep_answer(number, response);
+                }
+            }
             (Recipient::Nobody, _) | (_, Ok(_)) => {}
         }
     }

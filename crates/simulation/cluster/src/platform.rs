@@ -18,7 +18,7 @@ use controller_manager::local_path_provisioner::{self, LocalPathProvisioner};
 use kubectl::json_ext::JsonExt;
 use kubectl::kubeconfig::{self, Access};
 
-use crate::Cluster;
+use crate::Config;
 
 pub(crate) use ports::PortMapping;
 pub use preset::Preset;
@@ -147,15 +147,14 @@ volumeBindingMode: {binding_mode}
     }
 }
 
-impl Cluster {
-    /// Creates the objects that the platform, the cloud provider and kubeadm provide.
+impl Config {
+    /// Returns the objects that the platform, the cloud provider and kubeadm provide.
     ///
     /// They aren't applied like add-ons, which would renumber the terminal sessions of saved runs.
-    pub(crate) fn preinstall_objects(&mut self) {
-        let config = &self.config;
-        let mut objects = documents(config.provider.model().other_classes());
-        objects.extend(config.platform.preset.into_iter().flat_map(Preset::manifests).cloned());
-        if config.control_plane_node {
+    pub(crate) fn preinstalled_objects(&self) -> impl Iterator<Item = Object> {
+        let mut objects = documents(self.provider.model().other_classes());
+        objects.extend(self.platform.preset.into_iter().flat_map(Preset::manifests).cloned());
+        if self.control_plane_node {
             let authority = kubeconfig::authority_data();
             let manifest = assets::text("cluster-info.yaml")
                 .replace("ADDRESS", apiserver::bootstrap::ADDRESS)
@@ -167,7 +166,7 @@ impl Cluster {
             let kind = KindInfo::find(json.text("apiVersion"), json.text("kind"));
             Object::decode(kind.expect("a built-in kind"), json, &mut Decode::default())
         };
-        self.server.preinstall(self.now, objects.into_iter().map(decode));
+        objects.into_iter().map(decode)
     }
 }
 

@@ -10,6 +10,7 @@ use sim::{Link, Queue, Ticket};
 use crate::engine::Event;
 use crate::faults::ComponentKind;
 use crate::renewals::Heartbeat;
+use crate::timer::Timer;
 
 /// The index of a process in the cluster.
 pub type Pid = usize;
@@ -39,7 +40,7 @@ pub struct Process {
     /// The skipped renewals that arrive with the inbox.
     pub(crate) heartbeats: Vec<Heartbeat>,
     pub(crate) delivery: Option<Ticket>,
-    pub(crate) wake: Option<(Instant, Ticket)>,
+    pub(crate) timer: Timer,
     pub(crate) watches: Vec<apiserver::WatchId>,
 }
 
@@ -146,7 +147,7 @@ impl Process {
             inbox: Vec::new(),
             heartbeats: Vec::new(),
             delivery: None,
-            wake: None,
+            timer: Timer::default(),
             watches: Vec::new(),
         }
     }
@@ -156,9 +157,14 @@ impl Process {
         self.link.deliver_at(now, &mut self.rng)
     }
 
+    /// Returns whether the process is running and not partitioned from the API server.
+    pub(crate) fn is_reachable(&self) -> bool {
+        self.running && !self.link.is_partitioned()
+    }
+
     /// Returns whether the process's timer is due.
     pub(crate) fn is_due(&self, now: Instant) -> bool {
-        self.wake.is_some_and(|(at, _)| at <= now)
+        self.timer.due().is_some_and(|at| at <= now)
     }
 
     /// Sends the queued watch events over the link. A delivery takes all of them, so one is enough.
@@ -176,5 +182,67 @@ impl Process {
             Some((last, events)) if *last == watch => events.push(event),
             _ => self.inbox.push((watch, vec![event])),
         }
+    }
+}
+
+/// The process table, indexed by [`Pid`]. Control plane processes come before the kubelets.
+#[derive(Clone, Default)]
+pub(crate) struct Processes(Vec<Process>);
+
+impl Processes {
+    /// Adds a process and returns its ID.
+    pub fn push(&mut self, process: Process) -> Pid {
+        self.0.push(process);
+        self.0.len() - 1
+    }
+
+    /// Returns a component's processes on a node. With an empty node name, returns all replicas.
+    pub fn replicas(&self, component: ComponentKind, node: &str) -> impl Iterator<Item = Pid> {
+        self.0.iter().enumerate().filter_map(move |(pid, process)| {
+            let is_on_node = node.is_empty() || process.node == node;
+            (process.component == component && is_on_node).then_some(pid)
+        })
+    }
+
+    /// Returns the ID of the first kubelet, which is the number of control plane processes.
+    pub fn first_kubelet(&self) -> Pid {
+        self.replicas(ComponentKind::Kubelet, "").next().unwrap_or(self.0.len())
+    }
+
+    /// Calls `act` with a process's kubelet, if it is one.
+    pub fn with_kubelet(&mut self, pid: Pid, act: impl FnOnce(&mut kubelet::Kubelet)) {
+        if let Body::Kubelet(kubelet) = &mut self.0[pid].body {
+            act(kubelet);
+        }
+    }
+
+    /// Returns kube-proxy, if the cluster has it.
+    pub fn proxy_mut(&mut self) -> Option<&mut kube_proxy::Proxy> {
+        self.0.iter_mut().find_map(|process| match &mut process.body {
+            Body::Proxy(proxy) => Some(&mut **proxy),
+            _ => None,
+        })
+    }
+
+    /// Returns cluster DNS, if the cluster has it.
+    pub fn dns_mut(&mut self) -> Option<&mut addons::Dns> {
+        self.0.iter_mut().find_map(|process| match &mut process.body {
+            Body::Dns(dns) => Some(&mut **dns),
+            _ => None,
+        })
+    }
+}
+
+impl Deref for Processes {
+    type Target = [Process];
+
+    fn deref(&self) -> &[Process] {
+        &self.0
+    }
+}
+
+impl DerefMut for Processes {
+    fn deref_mut(&mut self) -> &mut [Process] {
+        &mut self.0
     }
 }

@@ -8,11 +8,10 @@
 
 use apiserver::bootstrap::ADDRESS;
 use apiserver::http::{Forward, HttpRequest, Response};
+use base::Instant;
 use network::{Call, HttpResponse, Origin, Payload, To, Trace};
 
-use crate::parked::ParkedId;
-use crate::traffic::Client;
-use crate::{Body, Cluster};
+use crate::{Body, Process};
 
 /// The kubelet's HTTPS port.
 const KUBELET_PORT: u16 = 10_250;
@@ -21,57 +20,44 @@ const KUBELET_PORT: u16 = 10_250;
 const UNFORWARDED_HEADERS: [&str; 7] =
     ["host", "connection", "content-length", "transfer-encoding", "upgrade", "te", "authorization"];
 
-impl Cluster {
-    /// Forwards an authorized `proxy` request to its target. Returns `None` if it waits for guest
-    /// code, in which case it must be parked as `id`.
-    pub(crate) fn proxied(
-        &mut self,
-        id: ParkedId,
-        request: &HttpRequest,
-        forward: &Forward,
-    ) -> Option<Response> {
-        let url = forward.query.iter().find(|(key, _)| key == "url").map(|(_, url)| url.as_str());
-        let url = url.unwrap_or_default();
-        let Some(mut call) = crate::traffic::call_of(url) else {
-            return Some(unreachable(request, &format!("invalid address {url}")));
-        };
-        call.from = match forward.node.as_str() {
-            "" => Origin::Outside(ADDRESS.parse().expect("an address")),
-            _ => Origin::Node(forward.node.clone()),
-        };
+/// Builds the call to the target of an authorized `proxy` request. The error is the response to a
+/// request with an invalid address.
+pub(crate) fn call_to_target(request: &HttpRequest, forward: &Forward) -> Result<Call, Response> {
+    let url = forward.query.iter().find(|(key, _)| key == "url").map(|(_, url)| url.as_str());
+    let url = url.unwrap_or_default();
+    let Some(mut call) = crate::traffic::call_of(url) else {
+        return Err(unreachable(request, &format!("invalid address {url}")));
+    };
+    call.from = match forward.node.as_str() {
+        "" => Origin::Outside(ADDRESS.parse().expect("an address")),
+        _ => Origin::Node(forward.node.clone()),
+    };
 
-        if let Payload::Http(outgoing) = &mut call.payload {
-            let is_forwarded = |name: &str| {
-                let name = name.to_ascii_lowercase();
-                let is_identity = name.starts_with("impersonate-") || name.starts_with("x-remote-");
-                !is_identity && !UNFORWARDED_HEADERS.contains(&name.as_str())
-            };
-            outgoing.method = request.method.clone();
-            outgoing.tls = url.starts_with("https:");
-            outgoing.headers =
-                request.headers.iter().filter(|(name, _)| is_forwarded(name)).cloned().collect();
-            outgoing.body = runtime::bytes::text(&request.body).into();
-        }
-
-        if let Some(response) = self.kubelet_response(&forward.node, &call) {
-            return Some(api_response(&response));
-        }
-        let trace = self.send_request(Client::Proxy(id), &call)?;
-        Some(response_of(request, &trace))
+    if let Payload::Http(outgoing) = &mut call.payload {
+        outgoing.method = request.method.clone();
+        outgoing.tls = url.starts_with("https:");
+        outgoing.headers =
+            request.headers.iter().filter(|(name, _)| is_forwarded(name)).cloned().collect();
+        outgoing.body = runtime::bytes::text(&request.body).into();
     }
+    Ok(call)
+}
 
-    /// Returns the kubelet's response if the call targets the node's kubelet and it is reachable.
-    fn kubelet_response(&self, node: &str, call: &Call) -> Option<HttpResponse> {
-        let process = &self.processes[*self.nodes.get(node)?];
-        let (Body::Kubelet(kubelet), Payload::Http(request)) = (&process.body, &call.payload)
-        else {
-            return None;
-        };
-        let targets_kubelet =
-            call.port == KUBELET_PORT && call.to == To::Ip(kubelet.config().internal_ip);
-        let is_reachable = targets_kubelet && process.running && !process.link.is_partitioned();
-        is_reachable.then(|| kubelet.handle_http_get(self.now, request.bare_path()))
-    }
+fn is_forwarded(header: &str) -> bool {
+    let header = header.to_ascii_lowercase();
+    let is_identity = header.starts_with("impersonate-") || header.starts_with("x-remote-");
+    !is_identity && !UNFORWARDED_HEADERS.contains(&header.as_str())
+}
+
+/// Returns the response of a process if it is a reachable kubelet and the target of the call.
+pub(crate) fn kubelet_response(now: Instant, process: &Process, call: &Call) -> Option<Response> {
+    let (Body::Kubelet(kubelet), Payload::Http(request)) = (&process.body, &call.payload) else {
+        return None;
+    };
+
+    let is_target = call.port == KUBELET_PORT && call.to == To::Ip(kubelet.config().internal_ip);
+    (is_target && process.is_reachable())
+        .then(|| api_response(&kubelet.handle_http_get(now, request.bare_path())))
 }
 
 /// Returns the response to a `proxy` request, given the trace of the call to its target.
@@ -91,7 +77,7 @@ pub(crate) fn api_response(response: &HttpResponse) -> Response {
     Response { code: response.status, headers, body: runtime::bytes::bytes(&response.body) }
 }
 
-fn unreachable(request: &HttpRequest, why: &str) -> Response {
-    let message = format!("error trying to reach service: {why}");
+fn unreachable(request: &HttpRequest, reason: &str) -> Response {
+    let message = format!("error trying to reach service: {reason}");
     apiserver::http::refusal(request, &api::wire::failure(503, "ServiceUnavailable", message))
 }

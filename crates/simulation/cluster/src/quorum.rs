@@ -16,19 +16,21 @@ use apiserver::http::{HttpRequest, Response};
 use apiserver::{Needs, Probed};
 use base::{BTreeMap, Duration, Instant, lit};
 use etcd::members::{MemberState, Members, NoAnswer};
-use sim::Ticket;
+use sim::Queue;
 
+use crate::decisions::Topic;
 use crate::edge::{HttpAnswer, refused};
 use crate::engine::Event;
 use crate::parked::{ParkedId, Recipient};
 use crate::process::Pid;
+use crate::timer::Timer;
 use crate::{Cluster, ComponentKind, Config, Fault};
 
 /// The etcd members and the requests that wait for them.
 #[derive(Clone, Debug)]
 pub(crate) struct Quorum {
     members: Members,
-    wake: Option<(Instant, Ticket)>,
+    timer: Timer,
     waiting: BTreeMap<u64, Waits>,
     /// Responses that have not been collected yet.
     answers: BTreeMap<u64, Response>,
@@ -69,10 +71,42 @@ impl Quorum {
     pub fn of(config: &Config) -> Option<Quorum> {
         (config.etcd_members > 1).then(|| Quorum {
             members: Members::new(config.etcd_members, config.seed),
-            wake: None,
+            timer: Timer::default(),
             waiting: BTreeMap::new(),
             answers: BTreeMap::new(),
         })
+    }
+
+    /// Returns whether a request with these needs has to wait.
+    fn delays(&self, needs: Needs) -> bool {
+        match needs {
+            Needs::Nothing => false,
+            Needs::Read => !self.members.answers(),
+            Needs::Write => true,
+        }
+    }
+
+    /// Passes a request to the members, and returns its number.
+    fn submit(&mut self, now: Instant, needs: Needs, request: Waits) -> u64 {
+        let number = match needs {
+            Needs::Write => self.members.write(now),
+            _ => self.members.read(now),
+        };
+        self.waiting.insert(number, request);
+        number
+    }
+
+    /// Keeps the response to an external write until its client collects it.
+    pub fn keep_answer(&mut self, number: u64, response: Response) {
+        self.answers.insert(number, response);
+        if self.answers.len() > ANSWERS_MAX {
+            self.answers.pop_first();
+        }
+    }
+
+    fn set_timer(&mut self, now: Instant, queue: &mut Queue<Event>) {
+        let wake_time = self.members.next_wake().map(|at| at.max(now));
+        self.timer.set(queue, wake_time, Event::Members);
     }
 }
 
@@ -90,7 +124,7 @@ impl Cluster {
         }
         let is_read = matches!(request.method.as_str(), "GET" | "HEAD");
         if !is_read {
-            request.command = self.note(crate::edge::logged(&request));
+            request.command = self.inputs.record(self.now, crate::edge::logged(&request));
         }
 
         let request = self.begin_http(request, true)?;
@@ -98,7 +132,7 @@ impl Cluster {
         self.pump();
         if is_read && answer.is_err() {
             // The request was proxied to guest code, whose state it may change.
-            self.note(crate::edge::logged(&request));
+            self.inputs.record(self.now, crate::edge::logged(&request));
         }
         answer.map_err(|id| Later(Pending::Parked(id)))
     }
@@ -116,7 +150,7 @@ impl Cluster {
                 self.http_unlogged(&request).map_err(|id| Later(Pending::Parked(id)))
             }
             Pending::Parked(id) => {
-                let response = self.take_parked_result(id).and_then(Result::err);
+                let response = self.parked.take_result(id).and_then(Result::err);
                 response.map(HttpAnswer::Response).ok_or(Later(Pending::Parked(id)))
             }
             read => Err(Later(read)),
@@ -153,12 +187,7 @@ impl Cluster {
     pub(crate) fn must_wait(&self, needs: impl FnOnce() -> Needs) -> Option<Needs> {
         let quorum = self.quorum.as_ref()?;
         let needs = needs();
-        let waits = match needs {
-            Needs::Nothing => false,
-            Needs::Read => !quorum.members.answers(),
-            Needs::Write => true,
-        };
-        waits.then_some(needs)
+        quorum.delays(needs).then_some(needs)
     }
 
     /// Returns the error response for a request that cannot wait, if etcd has no leader.
@@ -169,14 +198,9 @@ impl Cluster {
 
     /// Queues a request until etcd has a result for it, and returns its number.
     pub(crate) fn wait_for_members(&mut self, needs: Needs, waits: Waits) -> u64 {
-        let now = self.now;
         let Some(quorum) = &mut self.quorum else { return 0 };
-        let number = match needs {
-            Needs::Write => quorum.members.write(now),
-            _ => quorum.members.read(now),
-        };
-        quorum.waiting.insert(number, waits);
-        self.set_members_wake();
+        let number = quorum.submit(self.now, needs, waits);
+        quorum.set_timer(self.now, &mut self.queue);
         number
     }
 
@@ -184,7 +208,7 @@ impl Cluster {
     pub(crate) fn advance_members(&mut self) {
         let now = self.now;
         if let Some(quorum) = &mut self.quorum {
-            quorum.wake = None;
+            quorum.timer.clear();
             quorum.members.advance(now);
             self.handle_etcd_results();
         }
@@ -198,38 +222,48 @@ impl Cluster {
         for (number, etcd_result) in quorum.members.take_done() {
             let waiting = self.quorum.as_mut().and_then(|quorum| quorum.waiting.remove(&number));
             match etcd_result {
-                Ok(()) => self.begin_commit(),
+                Ok(()) if self.decisions.is_recording(Topic::Etcd) => {
+                    self.decisions.begin_commit(self.etcd_members())
+                }
+                Ok(()) => {}
                 Err(error) => {
                     let is_from_user = !matches!(waiting, Some(Waits::Component { .. }));
-                    self.note_etcd_failure(error, is_from_user);
+                    let members = self.etcd_members();
+                    self.decisions.note_etcd_failure(self.now, members, error, is_from_user);
                 }
             }
 
-            match waiting {
-                Some(Waits::Component { from, epoch, id, request }) => match etcd_result {
-                    Ok(()) if self.server_running => {
-                        self.execute_request(from, epoch, id, *request)
-                    }
-                    Ok(()) => {}
-                    Err(why) => self.reply(from, epoch, id, Err(status(why))),
-                },
-                Some(Waits::Http { request, has_client }) => {
-                    match self.end_http(&request, etcd_result) {
-                        Ok(response) if has_client => self.keep_answer(number, response),
-                        Ok(_) => {}
-                        Err(id) if has_client => {
-                            self.set_recipient(id, Recipient::EtcdWrite(number))
-                        }
-                        Err(id) => self.set_recipient(id, Recipient::Nobody),
-                    }
-                }
-                Some(Waits::Command(id)) => self.resume_command(id, etcd_result),
-                None => {}
+            if let Some(request) = waiting {
+                self.resume_request(number, request, etcd_result);
             }
-            self.end_commit();
+            self.decisions.end_commit();
         }
 
-        self.set_members_wake();
+        if let Some(quorum) = &mut self.quorum {
+            quorum.set_timer(self.now, &mut self.queue);
+        }
+    }
+
+    /// Continues a request for which etcd has a result.
+    fn resume_request(&mut self, number: u64, request: Waits, etcd_result: Result<(), NoAnswer>) {
+        match request {
+            Waits::Component { from, epoch, id, request } => match etcd_result {
+                Ok(()) if self.server_running => self.execute_request(from, epoch, id, *request),
+                Ok(()) => {}
+                Err(error) => self.reply(from, epoch, id, Err(status(error))),
+            },
+            Waits::Http { request, has_client } => match self.end_http(&request, etcd_result) {
+                Ok(response) if has_client && let Some(quorum) = &mut self.quorum => {
+                    quorum.keep_answer(number, response);
+                }
+                Ok(_) => {}
+                Err(id) if has_client => {
+                    self.parked.set_recipient(id, Recipient::EtcdWrite(number))
+                }
+                Err(id) => self.parked.set_recipient(id, Recipient::Nobody),
+            },
+            Waits::Command(id) => self.resume_command(id, etcd_result),
+        }
     }
 
     fn end_http(
@@ -244,30 +278,8 @@ impl Cluster {
                 self.pump();
                 self.without_watch(answer)
             }
-            Err(why) => no_answer(request, Needs::Write, why),
+            Err(error) => no_answer(request, Needs::Write, error),
         })
-    }
-
-    pub(crate) fn keep_answer(&mut self, number: u64, response: Response) {
-        if let Some(quorum) = &mut self.quorum {
-            quorum.answers.insert(number, response);
-            if quorum.answers.len() > ANSWERS_MAX {
-                quorum.answers.pop_first();
-            }
-        }
-    }
-
-    fn set_members_wake(&mut self) {
-        let Some(quorum) = &mut self.quorum else { return };
-        let wake_time = quorum.members.next_wake().map(|at| at.max(self.now));
-        if quorum.wake.as_ref().map(|(at, _)| *at) == wake_time {
-            return;
-        }
-
-        if let Some((_, ticket)) = quorum.wake.take() {
-            self.queue.cancel(ticket);
-        }
-        quorum.wake = wake_time.map(|at| (at, self.queue.schedule(at, Event::Members)));
     }
 
     /// Applies a fault to an etcd member. Returns `false` if the fault targets something else.
@@ -299,15 +311,15 @@ impl Cluster {
 }
 
 /// Converts an etcd error into an API `Status`.
-fn status(why: NoAnswer) -> Box<api::meta::v1::Status> {
-    failure(500, "", why.to_string())
+fn status(error: NoAnswer) -> Box<api::meta::v1::Status> {
+    failure(500, "", error.to_string())
 }
 
 /// Converts an etcd error into an HTTP response. Reads are retried until the request times out, so
 /// they get a 504.
-pub(crate) fn no_answer(request: &HttpRequest, needs: Needs, why: NoAnswer) -> Response {
+pub(crate) fn no_answer(request: &HttpRequest, needs: Needs, error: NoAnswer) -> Response {
     if needs == Needs::Write {
-        return apiserver::http::refusal(request, &status(why));
+        return apiserver::http::refusal(request, &status(error));
     }
     // Upstream omits `kind` here, so clients don't parse the body as a `Status`.
     let body = r#"{"metadata":{},"status":"Failure","message":"Timeout: request did not complete within the allotted timeout","reason":"Timeout","details":{},"code":504}"#;

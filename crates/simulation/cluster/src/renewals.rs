@@ -19,8 +19,9 @@ use base::{Duration, Instant, lit};
 use client::{Component as _, Input};
 use sim::Ticket;
 
-use crate::engine::{Event, Route};
+use crate::engine::Event;
 use crate::process::Activity;
+use crate::watches::Route;
 use crate::{Body, Cluster, Pid};
 
 /// Skipping pays off only from a node's second renewal.
@@ -116,7 +117,7 @@ impl Cluster {
         let Body::Kubelet(kubelet) = &mut process.body else { unreachable!("checked above") };
         let next = kubelet.untracked().skip_renewal(now);
         let wake_time = kubelet.next_wake();
-        process.wake = None;
+        process.timer.clear();
 
         let node = self.renewals.nodes[pid].as_mut().expect("the node is skipping");
         node.sent = now;
@@ -147,8 +148,7 @@ impl Cluster {
         let lease = kubelet.lease()?.clone();
 
         // Each input to the control plane's kubelet can start or stop a component.
-        let hosts_control_plane =
-            self.config.control_plane_node && self.nodes.get(self.control_plane()) == Some(&pid);
+        let hosts_control_plane = self.static_pod_kubelet() == Some(pid);
         let is_connected = !process.is_misdirected && !process.link.is_partitioned();
         let is_served = self.server_running && self.quorum.is_none();
         if hosts_control_plane
@@ -177,7 +177,7 @@ impl Cluster {
     /// Returns the watches on Leases, or `None` if any of them needs every version.
     fn lease_watchers(&self) -> Option<Vec<(Pid, usize)>> {
         let controller_manager = |id| {
-            let Route::Process(pid, watch) = *self.routes.get(&id)? else { return None };
+            let Route::Process(pid, watch) = self.watches.route(id)? else { return None };
             let process = &self.processes[pid];
             let is_manager = matches!(process.body, Body::ControllerManager(_));
             (is_manager && !process.link.is_partitioned()).then_some((pid, watch))
@@ -202,8 +202,7 @@ impl Cluster {
             cause: Cause { actor: lit!("kubelet"), trigger: Trigger::Timer },
             time: now,
         };
-        self.trace = base::fnv::mix(self.trace, crate::fingerprint(&record));
-        self.traced = revision;
+        self.trace.add(&record);
         self.server.reserve_renewal(record);
         self.renewals.total += 1;
 
@@ -221,7 +220,7 @@ impl Cluster {
         let arrival =
             self.processes[pid].arrival(now).expect("the link was up when skipping began");
         node.message = Some(self.queue.schedule(arrival, Event::Renewed(pid)));
-        self.note_revisions(revision - 1);
+        self.decisions.note_revisions(now, &self.server, revision - 1);
     }
 
     /// Handles the response to a skipped renewal.

@@ -10,26 +10,82 @@ use runtime::bytes;
 
 use crate::edge::{plain, refused};
 use crate::parked::{ApiRequest, ParkedId, ParkedResult};
-use crate::process::Pid;
+use crate::process::{Pid, Processes};
 use crate::webhooks::Admission;
 use crate::{Body, Cluster, Command};
+
+/// The maximum number of open streams. The oldest one is dropped beyond that.
+const STREAMS_MAX: usize = 1_000;
+/// The channel of the final `v1.Status`.
+const STATUS_CHANNEL: u8 = 3;
 
 /// Identifies an exec or attach session, a port-forward connection, or a followed log.
 pub type StreamId = u32;
 
 /// The open streams.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Opened {
-    /// The kubelet's process ID, its epoch and its session ID, for each stream.
-    streams: BTreeMap<StreamId, (Pid, u32, u32)>,
+pub(crate) struct Streams {
+    open: BTreeMap<StreamId, OpenStream>,
     last: StreamId,
 }
 
-impl Opened {
+/// The kubelet's end of a stream.
+#[derive(Clone, Copy, Debug)]
+struct OpenStream {
+    kubelet: Pid,
+    /// The kubelet's epoch when the stream was opened.
+    epoch: u32,
+    /// The kubelet's ID for the stream.
+    session: u32,
+}
+
+impl Streams {
     /// Makes every stream end as if its kubelet had restarted, for when all processes are replaced.
     pub fn disconnect(&mut self) {
         // No process reaches this epoch.
-        self.streams.values_mut().for_each(|stream| *stream = (0, u32::MAX, 0));
+        let disconnected = OpenStream { kubelet: 0, epoch: u32::MAX, session: 0 };
+        self.open.values_mut().for_each(|stream| *stream = disconnected);
+    }
+
+    /// Discards the output of all streams, because a replay has no clients.
+    pub fn discard_output(&mut self, processes: &mut Processes) {
+        let ids: Vec<StreamId> = self.open.keys().copied().collect();
+        for id in ids {
+            self.take_output(id, processes);
+        }
+    }
+
+    fn insert(&mut self, stream: OpenStream) -> StreamId {
+        if self.open.len() == STREAMS_MAX {
+            self.open.pop_first();
+        }
+
+        self.last += 1;
+        self.open.insert(self.last, stream);
+        self.last
+    }
+
+    /// Returns a stream, unless its kubelet has restarted.
+    fn connected(&self, id: StreamId, processes: &Processes) -> Option<OpenStream> {
+        self.open.get(&id).copied().filter(|stream| processes[stream.kubelet].epoch == stream.epoch)
+    }
+
+    /// Drains a stream's output, and removes the stream if that ends it.
+    fn take_output(&mut self, id: StreamId, processes: &mut Processes) -> Vec<(u8, Vec<u8>)> {
+        let Some(stream) = self.open.get(&id).copied() else { return Vec::new() };
+        let process = &mut processes[stream.kubelet];
+        let output = match &mut process.body {
+            Body::Kubelet(kubelet) if process.epoch == stream.epoch => kubelet.take(stream.session),
+            _ => {
+                let status = kubelet::failure("error dialing backend: EOF", "InternalError", 500);
+                vec![(STATUS_CHANNEL, status)]
+            }
+        };
+
+        if output.iter().any(|(channel, _)| *channel == STATUS_CHANNEL) {
+            self.open.remove(&id);
+        }
+        output
     }
 }
 
@@ -48,9 +104,6 @@ pub fn refused_late(refusal: &Response) -> Option<Vec<u8>> {
     Some(kubelet::failure(&format!("{prefix}{text}"), "InternalError", 500))
 }
 
-/// The maximum number of open streams. The oldest one is dropped beyond that.
-const STREAMS_MAX: usize = 1_000;
-
 impl Cluster {
     /// Opens a stream for `pods/NAME/exec|attach|portforward` or `pods/NAME/log?follow=true`.
     ///
@@ -61,12 +114,12 @@ impl Cluster {
         let begun = self.begin_stream(request);
         if !matches!(begun, Ok(Err(_))) {
             let path = format!("{}?{}", request.path, request.query).into();
-            self.note(Command::Open { path, who: request.identity().into() });
+            self.inputs.record(self.now, Command::Open { path, who: request.identity().into() });
         }
 
         begun.unwrap_or_else(|parked| {
             loop {
-                if let Some(result) = self.take_parked_result(parked) {
+                if let Some(result) = self.parked.take_result(parked) {
                     return result;
                 }
                 self.run_until(self.next_event().expect("a webhook call has a timeout"));
@@ -84,29 +137,12 @@ impl Cluster {
     /// Drains a stream's output. As in `v5.channel.k8s.io`, channel 1 is stdout, 2 is stderr, and 3
     /// is the final `v1.Status` as JSON.
     pub fn take_stream(&mut self, id: StreamId) -> Vec<(u8, Vec<u8>)> {
-        let Some((pid, epoch, session)) = self.opened.streams.get(&id).copied() else {
-            return Vec::new();
-        };
-        let process = &mut self.processes[pid];
-        let out = match &mut process.body {
-            Body::Kubelet(kubelet) if process.epoch == epoch => kubelet.take(session),
-            _ => vec![(3, kubelet::failure("error dialing backend: EOF", "InternalError", 500))],
-        };
-        if out.iter().any(|(channel, _)| *channel == 3) {
-            self.opened.streams.remove(&id);
-        }
-        out
+        self.streams.take_output(id, &mut self.processes)
     }
 
     /// Closes a stream after the client disconnected.
     pub fn close_stream(&mut self, id: StreamId) {
         self.command(Command::Close(id));
-    }
-
-    /// Discards the output of all streams, because a replay has no clients.
-    pub(crate) fn drop_output(&mut self) {
-        let open: Vec<StreamId> = self.opened.streams.keys().copied().collect();
-        open.into_iter().for_each(|id| drop(self.take_stream(id)));
     }
 
     /// Opens a stream without logging it, or parks the request if it waits for guest code.
@@ -118,7 +154,7 @@ impl Cluster {
             return Ok(Err(response));
         }
 
-        let mut admission = self.begin_admission();
+        let mut admission = self.parked.begin_admission();
         let result = self.submit_stream(&mut admission, request);
         result.ok_or_else(|| self.park(ApiRequest::Stream(Box::new(request.clone())), admission))
     }
@@ -151,37 +187,31 @@ impl Cluster {
             .at_node(pid, |kubelet| kubelet.open(now, &forward.pod, &forward.what, &forward.query));
         let session = match opened {
             Some(Ok(session)) => session,
-            Some(Err((code, why))) => return Err(plain(code, why)),
+            Some(Err((code, message))) => return Err(plain(code, message)),
             None => return Err(plain(500, "the node has no kubelet".into())),
         };
 
-        if self.opened.streams.len() == STREAMS_MAX {
-            self.opened.streams.pop_first();
-        }
-        self.opened.last += 1;
-        self.opened.streams.insert(self.opened.last, (pid, self.processes[pid].epoch, session));
-        Ok(self.opened.last)
+        let epoch = self.processes[pid].epoch;
+        Ok(self.streams.insert(OpenStream { kubelet: pid, epoch, session }))
     }
 
     pub(crate) fn write_stream(&mut self, id: StreamId, channel: u8, bytes: &[u8]) {
         let now = self.now;
-        if let Some((pid, session)) = self.session(id) {
+        if let Some(OpenStream { kubelet: pid, session, .. }) =
+            self.streams.connected(id, &self.processes)
+        {
             self.at_node(pid, |kubelet| kubelet.feed(now, session, channel, bytes));
         }
     }
 
     pub(crate) fn end_stream(&mut self, id: StreamId) {
         let now = self.now;
-        if let Some((pid, session)) = self.session(id) {
+        if let Some(OpenStream { kubelet: pid, session, .. }) =
+            self.streams.connected(id, &self.processes)
+        {
             self.at_node(pid, |kubelet| kubelet.close(now, session));
         }
-        self.opened.streams.remove(&id);
-    }
-
-    /// Returns a stream's kubelet and session ID, unless that kubelet has restarted.
-    fn session(&self, id: StreamId) -> Option<(Pid, u32)> {
-        let (pid, epoch, session) = self.opened.streams.get(&id).copied()?;
-        (self.processes[pid].epoch == epoch).then_some((pid, session))
+        self.streams.open.remove(&id);
     }
 
     /// Calls `act` with an up-to-date kubelet, then schedules its output.

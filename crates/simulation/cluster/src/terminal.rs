@@ -171,7 +171,7 @@ impl Cluster {
     }
 
     fn add_line(&mut self) -> usize {
-        let command = self.commands;
+        let command = self.inputs.current;
         self.terminals.lines.push(Line { command, pid: None, reads: false });
         self.terminals.lines.len() - 1
     }
@@ -183,7 +183,7 @@ impl Cluster {
                 self.terminals.lines.get_mut(number).filter(|_| text == EDITOR_CLOSED)
             {
                 // What the command writes from here on is the result of this edit.
-                line.command = self.commands;
+                line.command = self.inputs.current;
             }
             return self.advance_session(number);
         }
@@ -350,7 +350,7 @@ impl Cluster {
 
     fn print_paged(&mut self, session: usize, text: &str, done: Option<i32>, pager: Option<u32>) {
         if let Some(status) = done {
-            self.outcomes.end_session(session, status);
+            self.inputs.outcomes.end_session(session, status);
         }
 
         let last = self.printed.last_mut().filter(|last| last.pager == pager);

@@ -10,46 +10,97 @@ mod hosts;
 mod ingress_hosts;
 mod ingress_pods;
 mod pod_api;
+mod records;
 mod resolver;
 mod system_pods;
 mod trace;
 
 use api::Kind as _;
 use api::core::v1::Pod;
-use base::{BTreeMap, Rng, Str};
-use kube_proxy::Proxy;
-use kubelet::{LifecycleEvent, PodEvent};
+use base::{Rng, Str};
+use kube_proxy::{ConntrackState, Proxy};
 use network::tables::Ruleset;
 use network::{
-    Call, Fabric, HttpRequest, IpAddr, NodeState, NodeTables, Origin, Payload, Place, Tables,
-    Trace, WithHostPorts, World,
+    Call, Fabric, HostPort, HttpRequest, IpAddr, NodeState, NodeTables, Origin, Payload, Place,
+    PodLocation, Protocol, SocketAddr, Tables, Trace, WithHostPorts, World,
 };
 
 use crate::Cluster;
 use crate::faults::ComponentKind;
-use crate::process::{Body, Pid, Process};
+use crate::nodes::Nodes;
+use crate::process::{Body, Pid};
 
 pub use batch::Tally;
-pub(crate) use causes::Observations;
+pub(crate) use clients::Client;
 pub use clients::RequestId;
-pub(crate) use clients::{Client, PolledRequests};
-pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Exchanges, Side, Socket};
-pub(crate) use pod_api::PodWatches;
+pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Side, Socket};
+pub(crate) use records::PodEvents;
+pub use records::RequestRecord;
 pub(crate) use resolver::HOSTS_FILE;
 pub(crate) use system_pods::SystemPod;
 pub use trace::text as trace_text;
 
-/// The maximum number of successful requests buffered.
-const SUCCEEDED_MAX: usize = 512;
-/// The maximum number of failed requests buffered.
-const FAILED_MAX: usize = 2_048;
-/// The maximum number of Pod lifecycle events buffered. Probe results are kept only while the
-/// buffer is less than half full.
-const MOMENTS_MAX: usize = 1_024;
 /// The default IP address of external clients.
 pub(crate) const EXTERNAL_CLIENT_IP: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
 
+/// The state of the requests on the cluster network.
+#[derive(Clone)]
+pub(crate) struct Traffic {
+    /// The requests that wait for a pending reply or receive chunks.
+    exchanges: exchanges::Exchanges,
+    polled: clients::PolledRequests,
+    pod_watches: pod_api::PodWatches,
+    observations: causes::Observations,
+    pub requests: records::RequestLog,
+    pub system_pods: system_pods::SystemPods,
+    pub conntrack: ConntrackState,
+    rng: Rng,
+}
+
+impl Traffic {
+    pub fn new(seed: u64) -> Traffic {
+        Traffic {
+            exchanges: Default::default(),
+            polled: Default::default(),
+            pod_watches: Default::default(),
+            observations: Default::default(),
+            requests: Default::default(),
+            system_pods: Default::default(),
+            conntrack: Default::default(),
+            rng: Rng::stream(seed, "network"),
+        }
+    }
+
+    /// Resets the waiting requests and forgets all Pods, for when the whole cluster is replaced.
+    pub fn reset(&mut self) {
+        self.polled.disconnect();
+        self.observations = Default::default();
+        self.system_pods = Default::default();
+        self.conntrack = Default::default();
+    }
+
+    /// Forgets a Pod that released its IP address. Returns the add-on that it belonged to.
+    fn remove_pod(&mut self, ip: IpAddr) -> Option<SystemPod> {
+        self.observations.remove(ip);
+        self.system_pods.remove(ip)
+    }
+}
+
 impl Cluster {
+    /// Borrows the read-only state. `first` is the process ID of the first kubelet.
+    fn view(&self, first: Pid) -> hosts::ClusterView<'_> {
+        hosts::ClusterView {
+            now: self.now,
+            fabric: &self.fabric,
+            server: &self.server,
+            outside: &self.config.outside,
+            cloud: self.cloud(),
+            nodes: &self.nodes,
+            first,
+            system_pods: &self.traffic.system_pods,
+        }
+    }
+
     fn with_world<R>(&mut self, act: impl FnOnce(&mut World<'_>) -> R) -> R {
         let now = self.now;
         self.with_hosts(|site, tables, rng| {
@@ -67,14 +118,14 @@ impl Cluster {
 
         // Move the mutable state out, so that the rest of `self` can be borrowed immutably.
         let mut processes = std::mem::take(&mut self.processes);
-        let mut memories = std::mem::take(&mut self.memories);
-        let mut rng = std::mem::replace(&mut self.rng, Rng::new(0));
+        let mut conntrack = std::mem::take(&mut self.traffic.conntrack);
+        let mut rng = std::mem::replace(&mut self.traffic.rng, Rng::new(0));
         let disks = std::mem::take(&mut self.disks);
         let quota = std::mem::take(&mut self.quota);
         let local_programs = self.local_programs.take();
         let docker = self.docker.take();
 
-        let first = first_kubelet(&processes);
+        let first = processes.first_kubelet();
         let (control, kubelets) = processes.split_at_mut(first);
         let mut proxy = placeholder_proxy.as_ref();
         let mut dns = None;
@@ -109,8 +160,8 @@ impl Cluster {
             docker,
             rescheduled: Vec::new(),
         };
-        let tables = memories.with_proxy(proxy, self.now);
-        let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
+        let tables = conntrack.with_proxy(proxy, self.now);
+        let mut tables = Powered { tables, nodes: &self.nodes, fabric: &self.fabric };
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
         let hosts::Hosts { disks, quota, local_programs, docker, rescheduled, .. } = all_hosts;
@@ -119,8 +170,8 @@ impl Cluster {
         self.quota = quota;
         self.local_programs = local_programs;
         self.processes = processes;
-        self.memories = memories;
-        self.rng = rng;
+        self.traffic.conntrack = conntrack;
+        self.traffic.rng = rng;
 
         for pid in rescheduled {
             if pid == crate::local_engine::PID {
@@ -138,7 +189,7 @@ impl Cluster {
         if from.is_empty() {
             return Some(Origin::Outside(EXTERNAL_CLIENT_IP));
         }
-        if self.nodes.contains_key(from) {
+        if self.nodes.contains(from) {
             return Some(Origin::Node(from.into()));
         }
         if let Ok(ip) = from.parse() {
@@ -193,7 +244,7 @@ impl Cluster {
 
         let namespace = sandbox.namespace.clone();
         let name = sandbox.name.clone();
-        self.keep_failed_request(&namespace, &name, trace);
+        self.evidence.keep_failed_request(self.now, &self.server, &namespace, &name, trace);
     }
 
     /// Records a request from a Pod or an external client.
@@ -211,19 +262,9 @@ impl Cluster {
         };
 
         if let Some((namespace, name)) = &from {
-            self.keep_failed_request(namespace, name, trace);
-            self.request_counts.0 += 1;
-            self.request_counts.1 += u64::from(trace.outcome.error().is_some());
+            self.evidence.keep_failed_request(self.now, &self.server, namespace, name, trace);
         }
-
-        let (records, limit) = match trace.outcome.error() {
-            None => (&mut self.succeeded, SUCCEEDED_MAX),
-            Some(_) => (&mut self.lost, FAILED_MAX),
-        };
-        if records.len() == limit {
-            records.pop_front();
-        }
-        records.push_back(crate::RequestRecord { at: self.now, from, trace: trace.clone() });
+        self.traffic.requests.push(RequestRecord { at: self.now, from, trace: trace.clone() });
     }
 
     /// Applies a process's latest changes to the network state.
@@ -231,16 +272,10 @@ impl Cluster {
         let process = &mut self.processes[pid];
         let changes = match &mut process.body {
             Body::Kubelet(kubelet) => {
-                let has_room = self.moments.len() < MOMENTS_MAX / 2;
-                let events = kubelet.take_pod_events().into_iter();
-                let should_record =
-                    |event: &PodEvent| has_room || !matches!(event.what, LifecycleEvent::Probed(_));
-                self.moments.extend(events.filter(should_record));
-                let excess = self.moments.len().saturating_sub(MOMENTS_MAX);
-                self.moments.drain(..excess);
+                self.pod_events.extend(kubelet.take_pod_events());
                 kubelet.take_ip_changes()
             }
-            Body::Proxy(proxy) => return self.memories.forget(&proxy.take_synced()),
+            Body::Proxy(proxy) => return self.traffic.conntrack.forget(&proxy.take_synced()),
             // The controller watches EndpointSlices, so it gets an input when its Pods' readiness changes.
             Body::Addon(_) if process.component == ComponentKind::Ingress => {
                 return self.reconfigure_ingress();
@@ -256,6 +291,52 @@ impl Cluster {
             }
         }
     }
+
+    /// Registers a Pod that was assigned an IP address, with its host ports and add-on role.
+    fn pod_added(&mut self, node: &Str, ip: IpAddr, namespace: Str, name: Str) {
+        let object = self.server.get(Pod::INFO, &namespace, &name);
+        self.fabric.set_pod(ip, PodLocation { node: node.clone(), namespace, name });
+
+        let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) else { return };
+        for port in host_ports(pod, ip) {
+            self.fabric.add_host_port(node, port);
+        }
+
+        let Some(addon) = SystemPod::of(pod) else { return };
+        self.traffic.system_pods.insert(ip, addon);
+        match addon {
+            SystemPod::Dns => {
+                if let Some(dns) = self.processes.dns_mut() {
+                    dns.pod_added(ip);
+                }
+            }
+            SystemPod::Ingress => self.start_ingress(),
+            SystemPod::Metrics => self.metrics_server.start(self.now, &mut self.queue),
+        }
+    }
+
+    /// Unregisters a Pod that released its IP address.
+    fn pod_removed(&mut self, ip: IpAddr) {
+        self.fabric.remove_pod(ip);
+        match self.traffic.remove_pod(ip) {
+            Some(SystemPod::Dns) if let Some(dns) = self.processes.dns_mut() => dns.pod_removed(ip),
+            Some(SystemPod::Ingress) => self.ingress_pod_removed(),
+            _ => {}
+        }
+    }
+}
+
+/// Returns the `hostPort` mappings of a Pod with this IP address, including those of its sidecars.
+fn host_ports(pod: &Pod, pod_ip: IpAddr) -> impl Iterator<Item = HostPort> {
+    let containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
+    containers.flat_map(|container| &container.ports).filter_map(move |port| {
+        Some(HostPort {
+            ip: port.host_ip.parse().ok().filter(|ip: &IpAddr| !ip.is_unspecified()),
+            port: u16::try_from(port.host_port).ok().filter(|port| *port != 0)?,
+            protocol: Protocol::of(&port.protocol).unwrap_or_default(),
+            to: SocketAddr::new(pod_ip, u16::try_from(port.container_port).ok()?),
+        })
+    })
 }
 
 /// Returns the node of a source in the host network.
@@ -275,22 +356,16 @@ fn host_pod_at<'a>(kubelet: &'a kubelet::Kubelet, place: &Place) -> Option<&'a S
     }
 }
 
-/// Returns the index of the first kubelet. Control plane processes come before it.
-fn first_kubelet(processes: &[Process]) -> usize {
-    let first = processes.iter().position(|p| p.component == ComponentKind::Kubelet);
-    first.unwrap_or(processes.len())
-}
-
 /// The iptables rules of powered-on nodes, including `hostPort` rules. Powered-off nodes have none.
 struct Powered<'a, T> {
     tables: T,
-    off: &'a BTreeMap<Str, ()>,
+    nodes: &'a Nodes,
     fabric: &'a Fabric,
 }
 
 impl<T: NodeTables> NodeTables for Powered<'_, T> {
     fn with(&mut self, node: &str, visit: &mut dyn FnMut(&dyn Tables, &mut NodeState)) {
-        if self.off.contains_key(node) {
+        if !self.nodes.has_power(node) {
             return;
         }
         let ports = self.fabric.host_ports(node);
@@ -321,6 +396,7 @@ pub(crate) fn call_of(url: &str) -> Option<Call> {
     if host.is_empty() {
         return None;
     }
+
     let get = |tls| {
         Payload::Http(HttpRequest { tls, ..HttpRequest::get(url.address, url.request_target()) })
     };
@@ -330,9 +406,10 @@ pub(crate) fn call_of(url: &str) -> Option<Call> {
         "tcp" | "udp" => (80, Payload::Connect),
         _ => return None,
     };
+
     let to = host.parse().map_or_else(|_| network::To::Name(host.into()), network::To::Ip);
     let nowhere = Origin::Outside(IpAddr::V4(network::Ipv4Addr::UNSPECIFIED));
     let call = Call::new(nowhere, to, url.port_or(default)?, payload);
-    let protocol = if scheme == "udp" { network::Protocol::Udp } else { call.protocol };
+    let protocol = if scheme == "udp" { Protocol::Udp } else { call.protocol };
     Some(Call { protocol, ..call })
 }

@@ -17,6 +17,7 @@ use network::{CertificateError, Origin, Outcome, Payload, To, Trace, Transfer, T
 
 use crate::Cluster;
 use crate::parked::ParkedId;
+use crate::process::Pid;
 use crate::traffic::Client;
 
 /// The progress of one API request through its webhooks.
@@ -81,8 +82,8 @@ impl Cluster {
         {
             let call = match self.call_to_webhook(&webhook) {
                 Ok(call) => call,
-                Err(why) => {
-                    admission.calls.finished.push((webhook, WebhookResult::Failed(why)));
+                Err(reason) => {
+                    admission.calls.finished.push((webhook, WebhookResult::Failed(reason)));
                     continue;
                 }
             };
@@ -162,8 +163,8 @@ impl Cluster {
             pods.iter().filter_map(|pod| pod.get::<Pod>()).any(|pod| pod.spec.node_name == *node)
         };
 
-        let is_up = |(name, pid): &(&Str, &usize)| {
-            !self.off.contains_key(*name) && !self.processes[**pid].link.is_partitioned()
+        let is_up = |(name, pid): &(&Str, Pid)| {
+            self.nodes.has_power(name) && !self.processes[*pid].link.is_partitioned()
         };
         let nodes = || self.nodes.iter().filter(is_up).map(|(name, _)| name);
         match nodes().find(|node| !hosts_pod(node)).or_else(|| nodes().next()) {
@@ -179,7 +180,7 @@ fn result_of(call: &WebhookCall, trace: &Trace) -> WebhookResult {
         return WebhookResult::Failed("context deadline exceeded".into());
     }
     match (client_error(trace), trace.http()) {
-        (Some(why), _) => WebhookResult::Failed(why),
+        (Some(reason), _) => WebhookResult::Failed(reason),
         (None, Some(response)) if trace.has_waited() => {
             WebhookResult::Response(crate::proxy::api_response(response))
         }
@@ -190,7 +191,7 @@ fn result_of(call: &WebhookCall, trace: &Trace) -> WebhookResult {
 /// Returns the error that Go's HTTP client reports for a request, if it failed.
 pub(crate) fn client_error(trace: &Trace) -> Option<String> {
     if let Some((certificate, Some(error))) = trace.certificate() {
-        let why = match error {
+        let reason = match error {
             CertificateError::SelfSigned | CertificateError::UnknownIssuer => {
                 "signed by unknown authority".into()
             }
@@ -208,7 +209,7 @@ pub(crate) fn client_error(trace: &Trace) -> Option<String> {
                 format!("is not valid for any names, but wanted to match {host}")
             }
         };
-        return Some(format!("tls: failed to verify certificate: x509: certificate {why}"));
+        return Some(format!("tls: failed to verify certificate: x509: certificate {reason}"));
     }
 
     match (&trace.outcome, &trace.transfer) {

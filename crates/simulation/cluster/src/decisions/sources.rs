@@ -2,15 +2,17 @@
 
 use api::Key;
 use api::wire::{Subresource, Trigger};
+use apiserver::ApiServer;
 use apiserver::ledger::WriteRecord;
-use base::{BTreeMap, BTreeSet};
+use base::{BTreeMap, Instant};
 use client::decision::Decided;
-use etcd::members::NoAnswer;
-use network::{Call, Destination, Origin, Trace};
+use etcd::members::{MemberState, NoAnswer};
+use network::{Destination, Fabric, Origin, Trace};
 
-use super::{ApiRequest, EtcdWrite, NetworkRequest, Report, Sort, Topic, Vote};
-use crate::engine::Route;
-use crate::{Cluster, ComponentKind, Pid};
+use super::{
+    ApiRequest, Decisions, EtcdWrite, NetworkRequest, Report, RequestReport, Sort, Topic, Vote,
+};
+use crate::{ComponentKind, Process};
 
 /// Who made a network request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,32 +40,41 @@ fn is_system(namespace: &str) -> bool {
     namespace.starts_with("kube-") || namespace == "ingress-nginx"
 }
 
-impl Cluster {
+impl Decisions {
     /// Notes the decisions in a process's output.
-    pub(crate) fn note_decisions(&mut self, pid: Pid, decisions: Vec<Decided>) {
+    pub(crate) fn note_process(
+        &mut self,
+        now: Instant,
+        process: &Process,
+        decisions: Vec<Decided>,
+    ) {
         for decided in decisions {
-            let Some(sort) = sort_of(self.processes[pid].component, &decided) else { continue };
-            let Some(position) = self.count_decision(sort) else { continue };
+            let Some(sort) = sort_of(process.component, &decided) else { continue };
+            let Some(position) = self.count(now, sort) else { continue };
 
             let report = match decided {
                 Decided::Reconciled(reconciliation) => Report::Reconciliation(reconciliation),
                 Decided::Scheduled { cycle: Some(cycle), .. } => Report::Scheduling(cycle),
                 Decided::Scheduled { cycle: None, .. } => continue,
-                Decided::Synced(step) => Report::PodStep(self.processes[pid].node.clone(), step),
+                Decided::Synced(step) => Report::PodStep(process.node.clone(), step),
             };
-            self.record_decision(position, sort, report);
+            self.record(position, sort, report);
         }
     }
 
-    /// Notes the request that the API server has just handled, before its watch events are routed.
-    pub(crate) fn note_api_request(&mut self) {
-        let Some(stages) = self.server.take_report() else { return };
-
+    /// Notes a request to the API server. `watchers_of` counts the processes of each component that
+    /// have a pending watch event for a revision.
+    pub(super) fn note_api_request(
+        &mut self,
+        now: Instant,
+        stages: RequestReport,
+        watchers_of: impl FnOnce(Option<i64>) -> BTreeMap<ComponentKind, usize>,
+    ) {
         // kubectl looks objects up before it writes them, and again to wait for the result.
         let is_lookup = stages.is_read() && matches!(stages.code, 200 | 404);
-        let is_follow_up = is_lookup && stages.command == self.decisions.deciding_command;
+        let is_follow_up = is_lookup && stages.command == self.deciding_command;
         if stages.command.is_some() && !is_lookup {
-            self.decisions.deciding_command = stages.command;
+            self.deciding_command = stages.command;
         }
 
         // Components run into conflicts and missing objects all the time, and retry.
@@ -80,58 +91,35 @@ impl Cluster {
             ..sort(Topic::ApiServer)
         };
 
-        if let Some(position) = self.count_decision(sort) {
-            let watchers = self.watchers_of(stages.revision);
+        if let Some(position) = self.count(now, sort) {
+            let watchers = watchers_of(stages.revision);
             let request = Box::new(ApiRequest { stages, watchers });
-            self.record_decision(position, sort, Report::ApiRequest(request));
+            self.record(position, sort, Report::ApiRequest(request));
         }
     }
 
-    /// Counts the processes of each component that have a pending watch event for a revision.
-    fn watchers_of(&self, revision: Option<i64>) -> BTreeMap<ComponentKind, usize> {
-        let events = self.server.pending_events().iter();
-        let watches = events.filter(|(_, event)| Some(event.revision) == revision);
-        let processes: BTreeSet<Pid> = watches
-            .filter_map(|(watch, _)| match self.routes.get(watch)? {
-                Route::Process(pid, _) => Some(*pid),
-                Route::Outside | Route::Pod(_) => None,
-            })
-            .collect();
-
-        let mut watchers = BTreeMap::new();
-        for pid in processes {
-            *watchers.entry(self.processes[pid].component).or_default() += 1;
-        }
-        watchers
-    }
-
-    /// Notes the revisions that etcd has stored since `traced`.
-    pub(crate) fn note_revisions(&mut self, traced: i64) {
-        for revision in traced + 1..=self.server.revision() {
-            let Some(write) = self.server.cause_of(revision) else { continue };
+    /// Notes the revisions that etcd has stored since revision `noted`.
+    pub(crate) fn note_revisions(&mut self, now: Instant, server: &ApiServer, noted: i64) {
+        for revision in noted + 1..=server.revision() {
+            let Some(write) = server.cause_of(revision) else { continue };
             let sort = Sort {
                 is_from_user: matches!(write.cause.trigger, Trigger::Command(1..)),
                 is_routine: is_routine_write(write),
                 ..sort(Topic::Etcd)
             };
 
-            if let Some(position) = self.count_decision(sort)
-                && let Some(write) = self.server.cause_of(revision).cloned()
+            if let Some(position) = self.count(now, sort)
+                && let Some(write) = server.cause_of(revision).cloned()
             {
-                let write = EtcdWrite { result: Ok(write), members: self.decisions.votes.clone() };
-                self.record_decision(position, sort, Report::EtcdWrite(Box::new(write)));
+                let write = EtcdWrite { result: Ok(write), members: self.votes.clone() };
+                self.record(position, sort, Report::EtcdWrite(Box::new(write)));
             }
         }
     }
 
     /// Notes which etcd members have the entry that was just committed. The writes that follow are
-    /// reported with them, until [`Cluster::end_commit`].
-    pub(crate) fn begin_commit(&mut self) {
-        if !self.is_recording(Topic::Etcd) {
-            return;
-        }
-
-        let members = self.etcd_members();
+    /// reported with them, until [`Decisions::end_commit`].
+    pub(crate) fn begin_commit(&mut self, members: Vec<MemberState>) {
         let leader = members.iter().find(|member| member.leads && member.running && !member.cut);
         let Some(leader) = leader.copied() else { return };
 
@@ -140,40 +128,43 @@ impl Cluster {
             member,
             has_stored: member.term == leader.term && member.index >= leader.applied,
         });
-        self.decisions.votes = votes.collect();
+        self.votes = votes.collect();
     }
 
     pub(crate) fn end_commit(&mut self) {
-        self.decisions.votes.clear();
+        self.votes.clear();
     }
 
     /// Notes a request that etcd couldn't serve.
-    pub(crate) fn note_etcd_failure(&mut self, error: NoAnswer, is_from_user: bool) {
+    pub(crate) fn note_etcd_failure(
+        &mut self,
+        now: Instant,
+        members: Vec<MemberState>,
+        error: NoAnswer,
+        is_from_user: bool,
+    ) {
         let sort =
             Sort { is_from_user, has_failed: true, is_routine: !is_from_user, ..sort(Topic::Etcd) };
-        let Some(position) = self.count_decision(sort) else { return };
+        let Some(position) = self.count(now, sort) else { return };
 
-        let members = self.etcd_members().into_iter();
-        let members = members.map(|member| Vote { member, has_stored: false }).collect();
+        let members =
+            members.into_iter().map(|member| Vote { member, has_stored: false }).collect();
         let write = EtcdWrite { result: Err(error.to_string()), members };
-        self.record_decision(position, sort, Report::EtcdWrite(Box::new(write)));
-    }
-
-    /// Notes a request of the terminal or the Browser tab, once its outcome is known.
-    pub(crate) fn note_user_request(&mut self, call: &Call, trace: &Trace) {
-        self.note_network_request(Sender::User, &call.from, &Destination::of(call), trace);
+        self.record(position, sort, Report::EtcdWrite(Box::new(write)));
     }
 
     /// Notes a request from a Pod or from outside the cluster, once its outcome is known.
     pub(crate) fn note_network_request(
         &mut self,
+        now: Instant,
+        fabric: &Fabric,
         sender: Sender,
         origin: &Origin,
         destination: &Destination,
         trace: &Trace,
     ) {
         let site = match origin {
-            Origin::Pod(ip) => self.fabric.pod_at(*ip),
+            Origin::Pod(ip) => fabric.pod_at(*ip),
             Origin::Outside(_) => None,
             // These are mostly probes and health checks.
             Origin::Node(_) if sender == Sender::Program => return,
@@ -186,10 +177,10 @@ impl Cluster {
         let is_routine = !is_from_user && is_background;
         let sort = Sort { is_from_user, is_routine, ..Sort::of_user_request(trace) };
 
-        if let Some(position) = self.count_decision(sort) {
+        if let Some(position) = self.count(now, sort) {
             let url = destination.to_string();
             let request = NetworkRequest { origin: origin.clone(), pod, url, trace: trace.clone() };
-            self.record_decision(position, sort, Report::NetworkRequest(Box::new(request)));
+            self.record(position, sort, Report::NetworkRequest(Box::new(request)));
         }
     }
 }

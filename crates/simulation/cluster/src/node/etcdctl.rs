@@ -158,7 +158,7 @@ fn connect(
 
 fn save(cluster: &Cluster, path: &str) -> ToolOutput {
     let store = cluster.server.etcd().store();
-    let hash = cluster.trace as u32;
+    let hash = cluster.trace_hash() as u32;
     let revision = store.revision();
     let keys = store.len() + cluster.user_keys.etcd.store().len();
 

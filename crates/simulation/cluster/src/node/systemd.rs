@@ -93,7 +93,7 @@ impl Cluster {
         let error = match loaded {
             Ok(loaded) => {
                 self.processes[pid].is_misdirected = loaded.server_error.is_some();
-                self.with_kubelet(pid, |kubelet| kubelet.set_config(loaded.config));
+                self.processes.with_kubelet(pid, |kubelet| kubelet.set_config(loaded.config));
                 let services = self.services(&node);
                 (services.failure, services.server_error) = (None, loaded.server_error);
                 let started = klog('I', now, "server.go:1262", "\"Started kubelet\"");
@@ -140,14 +140,14 @@ impl Cluster {
     pub(super) fn is_active(&self, node: &str, unit: Unit) -> bool {
         match unit {
             Unit::Containerd => self.services.get(node).is_none_or(|all| !all.containerd_stopped),
-            Unit::Kubelet => self.nodes.get(node).is_some_and(|pid| self.processes[*pid].running),
+            Unit::Kubelet => self.nodes.pid(node).is_some_and(|pid| self.processes[pid].running),
         }
     }
 
     /// Returns why a unit's last start failed, while systemd keeps retrying.
     fn failure(&self, node: &str, unit: Unit) -> Option<&StartError> {
         let (error, epoch) = self.services.get(node)?.failure.as_ref()?;
-        let retries = self.processes[*self.nodes.get(node)?].epoch == *epoch;
+        let retries = self.processes[self.nodes.pid(node)?].epoch == *epoch;
         (unit == Unit::Kubelet && retries).then_some(error)
     }
 
@@ -173,7 +173,7 @@ impl Cluster {
     }
 
     fn stop_unit(&mut self, node: &Str, unit: Unit) {
-        let pid = self.nodes[node];
+        let pid = self.nodes.pid(node).expect("the node exists");
         if self.state(node, unit).0 == "inactive" {
             return;
         }
@@ -192,7 +192,7 @@ impl Cluster {
 
     fn start_unit(&mut self, node: &Str, unit: Unit) {
         match unit {
-            Unit::Kubelet => self.start(self.nodes[node]),
+            Unit::Kubelet => self.start(self.nodes.pid(node).expect("the node exists")),
             Unit::Containerd if !self.is_active(node, unit) => {
                 self.services(node).containerd_stopped = false;
                 self.note_change(node, unit, "Started");

@@ -7,9 +7,10 @@ use base::Instant;
 use sim::Queue;
 
 use super::{Platform, Preset};
+use crate::cloud::CloudProvider;
 use crate::engine::Event;
 use crate::quorum::Quorum;
-use crate::{Cluster, Components, Config, boot};
+use crate::{Cluster, Components, Config};
 
 impl Config {
     /// Returns the configuration of a new cluster in the same run, without a platform.
@@ -62,14 +63,14 @@ impl Cluster {
 
         // The add-ons are applied silently and by no command, as at startup.
         let printed = std::mem::take(&mut self.printed);
-        let commands = std::mem::take(&mut self.commands);
+        let commands = std::mem::take(&mut self.inputs.current);
         let first_session = self.sessions();
         self.resume_sessions();
         self.start_components();
         let mut resumed = std::mem::replace(&mut self.printed, printed);
         resumed.retain(|output| output.session < first_session);
         self.printed.extend(resumed);
-        self.commands = commands;
+        self.inputs.current = commands;
     }
 
     /// Drops the scheduled events, which refer to the old processes, except for the timeline's.
@@ -80,8 +81,8 @@ impl Cluster {
                 self.queue.schedule(at, event);
             }
         }
-        self.server_wake = None;
-        self.cloud_wake = None;
+
+        self.server_timer.clear();
         self.docker_wake = None;
         self.wake_local_containers(self.now);
     }
@@ -89,27 +90,22 @@ impl Cluster {
     fn reset_state(&mut self) {
         self.server_running = true;
         self.quorum = Quorum::of(&self.config).map(Box::new);
-        self.cloud = boot::cloud_of(&self.config).map(Box::new);
-        self.opened.disconnect();
+        self.cloud = CloudProvider::of(&self.config).map(Box::new);
+        self.streams.disconnect();
         self.drop_exchanges();
-        self.drop_parked();
-        self.observed.clear();
+        self.traffic.reset();
+        self.parked.drop_waiting();
 
-        self.processes.clear();
+        self.processes = Default::default();
         self.quota.release(self.quota.usage());
-        self.retired.clear();
-        self.nodes.clear();
-        self.off.clear();
+        self.nodes = Default::default();
         self.services.clear();
-        self.static_pod_components.clear();
-        self.proxy_pods.clear();
-        self.system_pods.clear();
+        self.component_pods = Default::default();
+        self.metrics_server.stop();
         self.disks.clear();
 
         self.user_keys = Default::default();
         self.fabric = Default::default();
         self.connect_local_containers();
-        self.memories = Default::default();
-        self.scraper = None;
     }
 }

@@ -319,8 +319,9 @@ impl kubectl::Server for KubectlContext<'_, '_> {
 impl Cluster {
     /// Drains an external watch's events as encoded lines.
     pub(crate) fn take_lines(&mut self, watch: WatchId) -> Vec<Vec<u8>> {
-        let Some(stream) = self.streams.get(&watch) else { return Vec::new() };
-        let events = self.outside.get_mut(&watch).map(std::mem::take).unwrap_or_default();
+        let Some((stream, events)) = self.watches.take_http_events(watch) else {
+            return Vec::new();
+        };
         events.iter().map(|event| self.server.frame(self.now, stream, event)).collect()
     }
 }

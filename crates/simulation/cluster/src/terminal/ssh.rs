@@ -52,9 +52,8 @@ impl Cluster {
     pub(super) fn node_volumes(&mut self) -> (Vec<Mount>, Vec<Arc<Tree>>) {
         let mut volumes = vec![Arc::default(); SLOTS];
         let node = self.control_plane().clone();
-        let is_shared = self.config.control_plane_node
-            && self.nodes.contains_key(&node)
-            && self.has_power(&node);
+        let is_shared =
+            self.config.control_plane_node && self.nodes.contains(&node) && self.has_power(&node);
         if is_shared {
             let slot = Slot { node, files: Arc::default(), is_held: false };
             self.node_mounts.slots.insert(0, slot);
@@ -111,12 +110,14 @@ impl Cluster {
         let ip = host.parse().ok().or_else(|| self.look_up_host(host, &hosts_file));
         let ip = ip.map(|ip| self.fabric.private_ip(ip).unwrap_or(ip));
         let has_address = |node: &&Str| ip.and_then(|ip| self.fabric.node_at(ip)) == Some(*node);
-        let Some(node) = self.nodes.keys().find(has_address).cloned() else {
+        let Some(node) = self.nodes.names().find(has_address).cloned() else {
             return Err(format!(
                 "ssh: Could not resolve hostname {host}: Name or service not known\n"
             ));
         };
-        if !self.has_power(&node) || self.processes[self.nodes[&node]].link.is_partitioned() {
+        if !self.has_power(&node)
+            || self.processes[self.nodes.pid(&node).expect("the node exists")].link.is_partitioned()
+        {
             return Err(format!("ssh: connect to host {host} port 22: No route to host\n"));
         }
         let at = self.with_stored_files(files, |cluster| {

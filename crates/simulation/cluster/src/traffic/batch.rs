@@ -16,12 +16,9 @@ use network::{
 use runtime::Requests;
 
 use super::hosts::Hosts;
-use crate::Cluster;
 
 /// The maximum number of concurrent connections.
 const OPEN_MAX: u32 = 4_096;
-/// The maximum number of requests that wait for guest code at one time.
-const WAITING_MAX: usize = 50;
 
 /// The results of a batch of requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -35,7 +32,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    fn add(&mut self, answered: bool, waited: Duration) {
+    pub(super) fn add(&mut self, answered: bool, waited: Duration) {
         self.answered += u64::from(answered);
         self.failed += u64::from(!answered);
         self.waited = self.waited + waited;
@@ -43,18 +40,19 @@ impl Tally {
 }
 
 /// A batch of requests in progress.
-struct Batch<'a> {
+pub(super) struct Batch<'a> {
     call: &'a Call,
     now: Instant,
     /// The first packet of each request, except for the source port.
     packet: Packet,
-    /// The client's node. `sender` is the client Pod.
+    /// The client's node.
     node: Str,
+    /// The client Pod.
     sender: Object,
     endpoints: Vec<Endpoint>,
-    tally: Tally,
+    pub tally: Tally,
     /// The requests that servers proxied to upstreams.
-    passed_on: Vec<Call>,
+    pub passed_on: Vec<Call>,
 }
 
 /// A Service endpoint that requests can be routed to.
@@ -68,39 +66,34 @@ struct Endpoint {
     waiting: u32,
 }
 
-impl Cluster {
-    /// Sends `count` simultaneous copies of a request from a Pod to a cluster address. The clock
-    /// advances only while guest code works on the replies.
-    pub fn request_many(&mut self, call: &Call, count: u32) -> Tally {
-        let now = self.now;
-        let sent = self.with_hosts(|all_hosts, tables, rng| {
-            let mut batch = Batch::new(all_hosts, tables, call, now)?;
-            tables.with(&batch.node.clone(), &mut |_, state| {
-                for done in (0..count).step_by(OPEN_MAX as usize) {
-                    let open = batch.connect(all_hosts, state, rng, OPEN_MAX.min(count - done));
-                    batch.serve(all_hosts);
-                    open.iter().for_each(|packet| state.forget(packet));
-                }
-            });
-            Some((batch.tally, batch.passed_on))
-        });
-        let unsent = if sent.is_some() { 0 } else { count as usize };
-        let (mut tally, passed_on) = sent.unwrap_or_default();
-        let calls: Vec<&Call> = std::iter::repeat_n(call, unsent).chain(&passed_on).collect();
-        for group in calls.chunks(WAITING_MAX) {
-            let begun: Vec<_> = group.iter().map(|call| self.begin_request(call)).collect();
-            for request in begun {
-                let trace = request.unwrap_or_else(|id| self.await_response(id));
-                tally.add(trace.outcome.error().is_none(), trace.latency);
-            }
-        }
-        tally
+impl Endpoint {
+    /// Looks up the endpoint at an address, or returns `None` if requests to it need a full journey.
+    fn new(
+        all_hosts: &Hosts<'_>,
+        client_node: &Str,
+        at: SocketAddr,
+        protocol: Protocol,
+    ) -> Option<Endpoint> {
+        let fabric = all_hosts.fabric;
+        let node = fabric.pod_at(at.ip())?.node.clone();
+        let pod = all_hosts.pod(at.ip())?;
+
+        let is_plain = fabric.links.open(client_node, &node)
+            && all_hosts.system_pods.get(at.ip()).is_none()
+            && all_hosts.handler(&node, at, protocol).is_none();
+        is_plain.then(|| Endpoint {
+            at,
+            delay: fabric.delay(client_node, &node),
+            node,
+            pod,
+            waiting: 0,
+        })
     }
 }
 
 impl<'a> Batch<'a> {
     /// Prepares a batch, or returns `None` if the fast path doesn't apply.
-    fn new(
+    pub fn new(
         all_hosts: &Hosts<'_>,
         tables: &mut dyn NodeTables,
         call: &'a Call,
@@ -111,33 +104,42 @@ impl<'a> Batch<'a> {
         else {
             return None;
         };
-        let (fabric, packet) =
-            (all_hosts.fabric, Packet::new(call.protocol, *client, 0, *ip, call.port));
+
+        let fabric = all_hosts.fabric;
         let node = fabric.pod_at(*client)?.node.clone();
         let service = all_hosts.proxy.rules(&node).service_at(*ip, call.port, call.protocol)?;
         if request.tls || service.affinity_seconds.is_some() || fabric.links.loss_per_mille > 0 {
             return None;
         }
+
+        let packet = Packet::new(call.protocol, *client, 0, *ip, call.port);
         let mut reach = None;
         tables
             .with(&node, &mut |tables, _| reach = Some(reachable(tables, &packet, Entry::Arrived)));
         let reach = reach.filter(|reach| !reach.masquerade && !reach.endpoints.is_empty())?;
-        let endpoint = |at: SocketAddr| {
-            let (home, pod) = (fabric.pod_at(at.ip())?.node.clone(), all_hosts.pod(at.ip())?);
-            let plain = fabric.links.open(&node, &home)
-                && !all_hosts.system_pods.contains_key(&at.ip())
-                && all_hosts.handler(&home, at, call.protocol).is_none();
-            plain.then(|| Endpoint {
-                at,
-                delay: fabric.delay(&node, &home),
-                node: home,
-                pod,
-                waiting: 0,
-            })
-        };
-        let endpoints = reach.endpoints.into_iter().map(endpoint).collect::<Option<_>>()?;
-        let (sender, tally) = (all_hosts.pod(*client)?, Tally::default());
+        let endpoint_at = |at| Endpoint::new(all_hosts, &node, at, call.protocol);
+        let endpoints = reach.endpoints.into_iter().map(endpoint_at).collect::<Option<_>>()?;
+
+        let sender = all_hosts.pod(*client)?;
+        let tally = Tally::default();
         Some(Batch { call, now, packet, node, sender, endpoints, tally, passed_on: Vec::new() })
+    }
+
+    /// Sends `count` requests.
+    pub fn send(
+        &mut self,
+        all_hosts: &mut Hosts<'_>,
+        tables: &mut dyn NodeTables,
+        rng: &mut Rng,
+        count: u32,
+    ) {
+        tables.with(&self.node.clone(), &mut |_, state| {
+            for sent in (0..count).step_by(OPEN_MAX as usize) {
+                let open = self.connect(all_hosts, state, rng, OPEN_MAX.min(count - sent));
+                self.serve(all_hosts);
+                open.iter().for_each(|packet| state.forget(packet));
+            }
+        });
     }
 
     /// Opens `count` connections. Returns the first packet of each one that NetworkPolicies allow.
@@ -148,18 +150,21 @@ impl<'a> Batch<'a> {
         rng: &mut Rng,
         count: u32,
     ) -> Vec<Packet> {
-        let (mut packet, mut open) = (self.packet, Vec::with_capacity(count as usize));
+        let mut packet = self.packet;
+        let mut open = Vec::with_capacity(count as usize);
         let from = End { ip: packet.src.ip(), pod: self.sender.get() };
+
         for _ in 0..count {
             let pick = rng.below(self.endpoints.len() as u64) as usize;
             let endpoint = &mut self.endpoints[pick];
             let to = End { ip: endpoint.at.ip(), pod: endpoint.pod.get() };
-            let (port, protocol) = (endpoint.at.port(), packet.protocol);
-            let connection = Connection { from, seen: from, to, port, protocol };
+            let port = endpoint.at.port();
+            let connection = Connection { from, seen: from, to, port, protocol: packet.protocol };
             if all_hosts.policies.as_mut().is_some_and(|policies| !policies.allows(&connection)) {
                 self.tally.add(false, self.call.timeout);
                 continue;
             }
+
             packet.src.set_port(state.next_port());
             state.remember(packet, endpoint.at, false, self.now);
             endpoint.waiting += 1;
@@ -172,10 +177,13 @@ impl<'a> Batch<'a> {
     fn serve(&mut self, all_hosts: &mut Hosts<'_>) {
         let Call { payload, protocol, timeout, .. } = self.call;
         for endpoint in &mut self.endpoints {
-            let (at, round_trip) = (endpoint.at, endpoint.delay * 2);
-            let (client, count) = (self.packet.src.ip(), std::mem::take(&mut endpoint.waiting));
+            let at = endpoint.at;
+            let round_trip = endpoint.delay * 2;
+            let client = self.packet.src.ip();
+            let count = std::mem::take(&mut endpoint.waiting);
             let requests = Requests { at, protocol: *protocol, client, payload, count };
-            let mut take = |reply| match reply {
+
+            let mut count_reply = |reply| match reply {
                 Reply::Respond { after, .. } | Reply::Calls { after, .. } => {
                     let took = after + round_trip * 2;
                     self.tally.add(took < *timeout, took.min(*timeout));
@@ -186,8 +194,9 @@ impl<'a> Batch<'a> {
                     self.passed_on.push(Call::new(Origin::Pod(at.ip()), to, port, payload));
                 }
             };
-            all_hosts
-                .at_node(&endpoint.node, |node| node.answer_batch(self.now, &requests, &mut take));
+            all_hosts.at_node(&endpoint.node, |node| {
+                node.answer_batch(self.now, &requests, &mut count_reply)
+            });
         }
     }
 }

@@ -8,10 +8,9 @@ use std::collections::VecDeque;
 
 use api::Json;
 use api::wire::{Cause, Trigger};
-use base::{Duration, Instant, Str};
-use network::{HttpRequest, IpAddr, Journey, Origin};
-
-use crate::Cluster;
+use apiserver::ApiServer;
+use base::{BTreeMap, Duration, Instant, Str};
+use network::{HttpRequest, IpAddr};
 
 /// The number of changes remembered for each Pod.
 const OBSERVATIONS_MAX: usize = 256;
@@ -20,12 +19,13 @@ const NAMED_AGE_MAX: Duration = Duration::secs(10);
 /// How long a watch event can trigger any other write.
 const UNNAMED_AGE_MAX: Duration = Duration::secs(1);
 
-/// The versions of objects that a Pod has read, oldest first.
-pub(crate) type Observations = VecDeque<Observation>;
+/// The versions of objects that the guest code at each address has recently read, oldest first.
+#[derive(Clone, Default)]
+pub(super) struct Observations(BTreeMap<IpAddr, VecDeque<Observation>>);
 
 /// One version of an object, when a Pod first read it.
 #[derive(Clone, Debug)]
-pub(crate) struct Observation {
+struct Observation {
     revision: i64,
     name: Str,
     at: Instant,
@@ -37,6 +37,12 @@ pub(super) struct Author {
     pub ip: IpAddr,
     /// The actor of its writes: `pod/NAMESPACE/NAME`.
     actor: Str,
+}
+
+impl Author {
+    pub fn new(ip: IpAddr, namespace: &str, name: &str) -> Author {
+        Author { ip, actor: format!("pod/{namespace}/{name}").into() }
+    }
 }
 
 /// How clearly a request refers to an object.
@@ -68,22 +74,14 @@ impl Mention {
     }
 }
 
-impl Cluster {
-    /// Returns the Pod that sends a request, if one does.
-    pub(super) fn author_of(&self, journey: &Journey) -> Option<Author> {
-        let Origin::Pod(ip) = *journey.caller() else { return None };
-        let (namespace, name) = match journey.host_pod() {
-            Some(uid) => {
-                let sandbox = self.kubelet(self.fabric.node_at(ip)?)?.runtime().pod(uid)?;
-                (&sandbox.namespace, &sandbox.name)
-            }
-            None => self.fabric.pod_at(ip).map(|pod| (&pod.namespace, &pod.name))?,
-        };
-        Some(Author { ip, actor: format!("pod/{namespace}/{name}").into() })
+impl Observations {
+    /// Forgets what was read at an address.
+    pub fn remove(&mut self, reader: IpAddr) {
+        self.0.remove(&reader);
     }
 
     /// Remembers the objects in a watch event, list or single object that a Pod receives.
-    pub(super) fn observe(&mut self, reader: IpAddr, body: &[u8]) {
+    pub fn observe(&mut self, now: Instant, reader: IpAddr, body: &[u8]) {
         let Ok(document) = Json::parse(body) else { return };
         let watched = document.get("object");
         let objects = match document.get("items") {
@@ -91,7 +89,7 @@ impl Cluster {
             None => std::slice::from_ref(watched.unwrap_or(&document)),
         };
 
-        let observations = self.observed.entry(reader).or_default();
+        let observations = self.0.entry(reader).or_default();
         for object in objects {
             let field = |name| object.at(&["metadata", name]).and_then(Json::as_str);
             let revision = field("resourceVersion").and_then(|version| version.parse().ok());
@@ -103,25 +101,31 @@ impl Cluster {
             if observations.len() == OBSERVATIONS_MAX {
                 // A long list must not displace the event that made the Pod ask for it.
                 let is_dispensable =
-                    |old: &Observation| !old.is_from_watch || self.now - old.at > NAMED_AGE_MAX;
+                    |old: &Observation| !old.is_from_watch || now - old.at > NAMED_AGE_MAX;
                 observations.remove(observations.iter().position(is_dispensable).unwrap_or(0));
             }
             let is_from_watch = watched.is_some();
             observations.push_back(Observation {
                 revision,
                 name: name.into(),
-                at: self.now,
+                at: now,
                 is_from_watch,
             });
         }
     }
 
     /// Returns the cause to record for a Pod's write.
-    pub(super) fn infer_cause(&self, author: &Author, request: &HttpRequest) -> Cause {
-        let observations = self.observed.get(&author.ip).into_iter().flatten();
+    pub fn infer_cause(
+        &self,
+        now: Instant,
+        server: &ApiServer,
+        author: &Author,
+        request: &HttpRequest,
+    ) -> Cause {
+        let observations = self.0.get(&author.ip).into_iter().flatten();
         let candidates = observations.filter_map(|change| {
-            let age = self.now - change.at;
-            let is_own = self.server.cause_of(change.revision)?.cause.actor == author.actor;
+            let age = now - change.at;
+            let is_own = server.cause_of(change.revision)?.cause.actor == author.actor;
             if age > NAMED_AGE_MAX || is_own {
                 return None;
             }

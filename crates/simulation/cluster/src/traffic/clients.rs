@@ -1,10 +1,13 @@
 //! Drives a request to its end, and hands the result to whoever sent it.
 
+use api::Json;
 use base::{BTreeMap, Duration, Instant};
 use network::journey::Step;
 use network::{Call, Journey, Origin, Outcome, Trace};
 
+use super::batch::{Batch, Tally};
 use super::exchanges::{Server, Side, Socket};
+use super::trace::{Question, Translation, report};
 use crate::decisions::Sender;
 use crate::engine::Event;
 use crate::parked::ParkedId;
@@ -15,6 +18,8 @@ use crate::{Cluster, local_engine};
 /// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
 /// script that retries in a loop would stop the clock.
 const INSTANT_CALL: Duration = Duration::millis(10);
+/// The maximum number of requests of a batch that wait for guest code at one time.
+const WAITING_MAX: usize = 50;
 
 /// The sender of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,6 +58,30 @@ pub(crate) struct PolledRequests {
 }
 
 impl PolledRequests {
+    fn next_id(&mut self) -> RequestId {
+        self.last += 1;
+        RequestId(self.last)
+    }
+
+    /// Makes room for the trace of a request that waits.
+    fn insert(&mut self, id: RequestId) {
+        self.traces.insert(id, None);
+    }
+
+    /// Stores a request's trace. Returns `false` if no client polls for it.
+    fn finish(&mut self, id: RequestId, trace: Box<Trace>) -> bool {
+        let Some(slot) = self.traces.get_mut(&id) else { return false };
+        *slot = Some(trace);
+        true
+    }
+
+    /// Removes the trace of a request, if it has ended.
+    fn take(&mut self, id: RequestId) -> Option<Trace> {
+        let trace = self.traces.get_mut(&id)?.take()?;
+        self.traces.remove(&id);
+        Some(*trace)
+    }
+
     /// Resets the waiting requests, for when the whole cluster is replaced.
     pub fn disconnect(&mut self) {
         let reset = Outcome::Reset((network::Ipv4Addr::UNSPECIFIED, 0).into());
@@ -78,12 +107,56 @@ impl Cluster {
         self.send_request(Client::Immediate, call).expect("this client never waits")
     }
 
+    /// Sends `count` simultaneous copies of a request from a Pod to a cluster address. The clock
+    /// advances only while guest code works on the replies.
+    pub fn request_many(&mut self, call: &Call, count: u32) -> Tally {
+        let now = self.now;
+        let sent = self.with_hosts(|all_hosts, tables, rng| {
+            let mut batch = Batch::new(all_hosts, tables, call, now)?;
+            batch.send(all_hosts, tables, rng, count);
+            Some((batch.tally, batch.passed_on))
+        });
+
+        // What the fast path hasn't completed is sent one request at a time.
+        let unsent = if sent.is_some() { 0 } else { count as usize };
+        let (mut tally, passed_on) = sent.unwrap_or_default();
+        let calls: Vec<&Call> = std::iter::repeat_n(call, unsent).chain(&passed_on).collect();
+        for group in calls.chunks(WAITING_MAX) {
+            let begun: Vec<_> = group.iter().map(|call| self.begin_request(call)).collect();
+            for request in begun {
+                let trace = request.unwrap_or_else(|id| self.await_response(id));
+                tally.add(trace.outcome.error().is_none(), trace.latency);
+            }
+        }
+        tally
+    }
+
+    /// Sends a request described as `{"from": {"pod": "ns/name"}, "to": "10.96.0.10:80"}` and
+    /// returns its trace.
+    ///
+    /// `from` can also be `{"node": …}` or `{"ip": …}`, or be omitted for an external client. `to`
+    /// is a URL or an address with a port. The result has the verdict, the possible endpoints with
+    /// their probabilities, the hops and the response. This is a real request: servers see it and
+    /// the input log records it.
+    pub fn trace(&mut self, question: &Json) -> Result<Json, String> {
+        let Question { from, url } = Question::parse(question)?;
+        let trace = self.ask(&from, &url)?;
+
+        let mut endpoints = Vec::new();
+        if let Some(Translation { node, packet, entry }) = Translation::of(&trace, &self.fabric) {
+            self.with_world(|world| {
+                world.tables.with(node, &mut |tables, _| {
+                    endpoints = network::reachable(tables, &packet, entry).endpoints;
+                });
+            });
+        }
+        Ok(report(&trace, &self.fabric, endpoints))
+    }
+
     /// Like [`Cluster::request`], but returns `Err` with an ID if the reply takes time. Pass that to
     /// [`Cluster::take_response`] as the cluster runs, or to [`Cluster::cancel_request`].
     pub fn begin_request(&mut self, call: &Call) -> Result<Trace, RequestId> {
-        self.begin_unattended_request(call, None).inspect_err(|id| {
-            self.polled.traces.insert(*id, None);
-        })
+        self.begin_unattended_request(call, None).inspect_err(|id| self.traffic.polled.insert(*id))
     }
 
     /// Like [`Cluster::begin_request`], but the trace of a request that waits isn't kept.
@@ -92,14 +165,13 @@ impl Cluster {
         call: &Call,
         command: Option<u32>,
     ) -> Result<Trace, RequestId> {
-        self.polled.last += 1;
-        let id = RequestId(self.polled.last);
+        let id = self.traffic.polled.next_id();
         self.send_request(Client::Polling { id, command }, call).ok_or(id)
     }
 
     /// Runs the cluster until a request of [`Cluster::begin_request`] has ended, and removes its trace.
     pub fn await_response(&mut self, id: RequestId) -> Trace {
-        assert!(self.polled.traces.contains_key(&id), "the request was taken or canceled");
+        assert!(self.traffic.polled.traces.contains_key(&id), "the request was taken or canceled");
         loop {
             if let Some(trace) = self.take_response(id) {
                 return trace;
@@ -111,20 +183,18 @@ impl Cluster {
     /// Returns the trace that a waiting request will have if no input comes first, by running a fork.
     pub(crate) fn forecast_response(&self, id: RequestId) -> Trace {
         let mut fork = self.clone();
-        fork.polled.traces.insert(id, None);
+        fork.traffic.polled.insert(id);
         fork.await_response(id)
     }
 
     /// Removes the trace of a request, if it has ended.
     pub fn take_response(&mut self, id: RequestId) -> Option<Trace> {
-        let trace = self.polled.traces.get_mut(&id)?.take()?;
-        self.polled.traces.remove(&id);
-        Some(*trace)
+        self.traffic.polled.take(id)
     }
 
     /// Aborts a request, and discards its trace.
     pub fn cancel_request(&mut self, id: RequestId) {
-        self.polled.traces.remove(&id);
+        self.traffic.polled.traces.remove(&id);
         self.reset_exchanges(Side::Client, &|client, _| {
             client == Client::Polling { id, command: None }
         });
@@ -175,9 +245,10 @@ impl Cluster {
                     } else if node == local_engine::NODE {
                         local_engine::PID
                     } else {
-                        self.nodes[&node]
+                        self.nodes.pid(&node).expect("a handler runs on a node")
                     };
                     let server = Server::Handler(Socket { pid, id: socket });
+
                     if client != Client::Immediate {
                         self.open_exchange(client, server, journey.clone(), wait);
                         return Progress::Waiting;
@@ -197,7 +268,14 @@ impl Cluster {
         trace: Box<Trace>,
     ) -> Instant {
         if let Some(sender) = self.sender_of(client) {
-            self.note_network_request(sender, journey.caller(), journey.destination(), &trace);
+            self.decisions.note_network_request(
+                self.now,
+                &self.fabric,
+                sender,
+                journey.caller(),
+                journey.destination(),
+                &trace,
+            );
         }
         if matches!(client, Client::Process { .. }) {
             self.record_request(&trace, journey.caller());
@@ -244,10 +322,9 @@ impl Cluster {
             }
             Client::Polling { id, command } => {
                 if let Some(command) = command {
-                    self.outcomes.end_request(command, Some(&trace));
+                    self.inputs.outcomes.end_request(command, Some(&trace));
                 }
-                if let Some(slot) = self.polled.traces.get_mut(&id) {
-                    *slot = Some(trace);
+                if self.traffic.polled.finish(id, trace) {
                     self.resume_waiting_commands();
                 }
             }

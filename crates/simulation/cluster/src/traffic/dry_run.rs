@@ -12,7 +12,7 @@ use network::journey::Step;
 use network::{Call, Certificate, Journey, Trace, Transfer, World};
 
 use super::hosts::{Hosts, Kubelets};
-use super::{Client, Powered, first_kubelet};
+use super::{Client, Powered};
 use crate::Cluster;
 use crate::process::Body;
 
@@ -60,19 +60,21 @@ impl Cluster {
 
     /// With `egress` set to `None`, no NetworkPolicy applies.
     fn dry_run(&self, calls: &[Call], egress: Option<bool>, attempt: u32) -> Vec<Trace> {
-        let (control, kubelets) = self.processes.split_at(first_kubelet(&self.processes));
+        let (control, kubelets) = self.processes.split_at(self.processes.first_kubelet());
         let mut proxy = None;
         let mut dns = None;
         let mut policies = None;
         let mut ingress = None;
         for process in control {
-            let runs = process.running;
+            let is_running = process.running;
             match &process.body {
-                Body::Proxy(part) => proxy = Some(&**part),
-                Body::Dns(part) if runs => dns = Some(part.clone()),
-                Body::Addon(part) => match &**part {
-                    Addon::Policies(part) => policies = egress.map(|on| part.for_dry_run(on)),
-                    Addon::Ingress(part) if runs => ingress = Some(part.clone()),
+                Body::Proxy(component) => proxy = Some(&**component),
+                Body::Dns(component) if is_running => dns = Some(component.clone()),
+                Body::Addon(component) => match &**component {
+                    Addon::Policies(component) => {
+                        policies = egress.map(|on| component.for_dry_run(on))
+                    }
+                    Addon::Ingress(component) if is_running => ingress = Some(component.clone()),
                     Addon::Ingress(_) => {}
                 },
                 _ => {}
@@ -97,9 +99,9 @@ impl Cluster {
             docker: self.docker.clone(),
             rescheduled: Vec::new(),
         };
-        let mut memories = ConntrackState::default();
-        let tables = memories.with_proxy(proxy, self.now);
-        let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
+        let mut conntrack = ConntrackState::default();
+        let tables = conntrack.with_proxy(proxy, self.now);
+        let mut tables = Powered { tables, nodes: &self.nodes, fabric: &self.fabric };
         let mut world = World {
             fabric: &self.fabric,
             site: &mut all_hosts,

@@ -96,6 +96,39 @@ pub(crate) enum ExchangeEvent {
     Resend,
 }
 
+impl Exchanges {
+    /// Allocates the ID of a new exchange, and assigns it the sockets of both sides.
+    fn register(&mut self, client: Client, server: Server) -> ExchangeId {
+        self.last += 1;
+        if let Some(socket) = client.socket() {
+            self.sockets.insert(socket, (self.last, Side::Client));
+        }
+        if let Server::Handler(socket) = server {
+            self.sockets.insert(socket, (self.last, Side::Server));
+        }
+        self.last
+    }
+
+    /// Returns the IDs of the open exchanges that `is_selected` accepts.
+    fn select(&self, is_selected: &dyn Fn(Client, Server) -> bool) -> Vec<ExchangeId> {
+        let open = self.open.iter();
+        let selected = open.filter(|(_, exchange)| is_selected(exchange.client, exchange.server));
+        selected.map(|(id, _)| *id).collect()
+    }
+
+    /// Removes an exchange and releases its sockets.
+    fn remove(&mut self, id: ExchangeId) -> Option<Exchange> {
+        let exchange = self.open.remove(&id)?;
+        if let Some(socket) = exchange.client.socket() {
+            self.sockets.remove(&socket);
+        }
+        if let Server::Handler(socket) = exchange.server {
+            self.sockets.remove(&socket);
+        }
+        Some(exchange)
+    }
+}
+
 impl Cluster {
     /// Makes a request wait for its server's segments.
     pub(super) fn open_exchange(
@@ -105,15 +138,8 @@ impl Cluster {
         journey: Journey,
         wait: Wait,
     ) -> ExchangeId {
-        self.exchanges.last += 1;
-        let id = self.exchanges.last;
-        if let Some(socket) = client.socket() {
-            self.exchanges.sockets.insert(socket, (id, Side::Client));
-        }
-        if let Server::Handler(socket) = server {
-            self.exchanges.sockets.insert(socket, (id, Side::Server));
-        }
-        if self.exchanges.open.len() >= EXCHANGES_MAX {
+        let id = self.traffic.exchanges.register(client, server);
+        if self.traffic.exchanges.open.len() >= EXCHANGES_MAX {
             self.send_to_server(server, Segment::Reset, wait.delay);
             self.send_segment(id, Side::Server, Segment::Reset);
         }
@@ -124,7 +150,7 @@ impl Cluster {
         let request = Some(Box::new(WaitingRequest { journey, since: now, timeout, response }));
         let exchange =
             Exchange { client, server, wait, request, head_arrives: now, held: Vec::new() };
-        self.exchanges.open.insert(id, exchange);
+        self.traffic.exchanges.open.insert(id, exchange);
         id
     }
 
@@ -144,7 +170,8 @@ impl Cluster {
     /// Sends segments, each from the socket with its ID.
     pub(crate) fn send_segments(&mut self, pid: Pid, segments: Vec<(u64, Segment)>) {
         for (id, segment) in segments {
-            if let Some(&(exchange, side)) = self.exchanges.sockets.get(&Socket { pid, id }) {
+            if let Some(&(exchange, side)) = self.traffic.exchanges.sockets.get(&Socket { pid, id })
+            {
                 self.send_segment(exchange, side, segment);
             }
         }
@@ -156,21 +183,16 @@ impl Cluster {
         from: Side,
         is_affected: &dyn Fn(Client, Server) -> bool,
     ) {
-        let open = self.exchanges.open.iter();
-        let affected = open.filter(|(_, exchange)| is_affected(exchange.client, exchange.server));
-        let ids: Vec<ExchangeId> = affected.map(|(id, _)| *id).collect();
-        for id in ids {
+        for id in self.traffic.exchanges.select(is_affected) {
             self.send_segment(id, from, Segment::Reset);
         }
     }
 
     /// Discards all exchanges, for when the whole cluster is replaced.
     pub(crate) fn drop_exchanges(&mut self) {
-        let ids: Vec<ExchangeId> = self.exchanges.open.keys().copied().collect();
-        for id in ids {
+        for id in self.traffic.exchanges.select(&|_, _| true) {
             self.close_exchange(id);
         }
-        self.polled.disconnect();
     }
 
     fn schedule_exchange(
@@ -183,7 +205,7 @@ impl Cluster {
     }
 
     pub(crate) fn advance_exchange(&mut self, id: ExchangeId, event: ExchangeEvent) {
-        let Some(exchange) = self.exchanges.open.get_mut(&id) else { return };
+        let Some(exchange) = self.traffic.exchanges.open.get_mut(&id) else { return };
         let links = &self.fabric.links;
         let is_cut = exchange.wait.links.iter().any(|(from, to)| !links.open(from, to));
         let server = exchange.server;
@@ -224,7 +246,7 @@ impl Cluster {
 
     /// Passes a server's segment on, or collects it for a client that doesn't stream.
     fn pass_to_client(&mut self, id: ExchangeId, segment: Segment) {
-        let Some(exchange) = self.exchanges.open.get_mut(&id) else { return };
+        let Some(exchange) = self.traffic.exchanges.open.get_mut(&id) else { return };
         let is_last = segment.closes(true);
         let server = exchange.server;
         let delay = exchange.wait.delay;
@@ -258,7 +280,7 @@ impl Cluster {
 
     /// Gives the client the head of a response, and keeps the connection open for the rest.
     fn begin_streaming(&mut self, id: ExchangeId, head: network::Response) {
-        let Some(exchange) = self.exchanges.open.get_mut(&id) else { return };
+        let Some(exchange) = self.traffic.exchanges.open.get_mut(&id) else { return };
         let Some(request) = exchange.request.take() else { return };
         let client = exchange.client;
         let WaitingRequest { mut journey, since, timeout, .. } = *request;
@@ -275,7 +297,7 @@ impl Cluster {
         }
 
         let head_arrives = self.deliver_trace(client, &journey, trace);
-        if let Some(exchange) = self.exchanges.open.get_mut(&id) {
+        if let Some(exchange) = self.traffic.exchanges.open.get_mut(&id) {
             exchange.head_arrives = head_arrives;
         }
     }
@@ -302,15 +324,9 @@ impl Cluster {
     }
 
     fn close_exchange(&mut self, id: ExchangeId) -> Option<Exchange> {
-        let exchange = self.exchanges.open.remove(&id)?;
-        if let Some(socket) = exchange.client.socket() {
-            self.exchanges.sockets.remove(&socket);
-        }
-        match exchange.server {
-            Server::Handler(socket) => {
-                self.exchanges.sockets.remove(&socket);
-            }
-            Server::Api => self.close_pod_watch(id),
+        let exchange = self.traffic.exchanges.remove(id)?;
+        if matches!(exchange.server, Server::Api) {
+            self.close_pod_watch(id);
         }
         Some(exchange)
     }

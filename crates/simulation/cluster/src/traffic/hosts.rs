@@ -19,7 +19,9 @@ use network::{
 };
 use runtime::sockets::Handler;
 
+use super::system_pods::{SystemPod, SystemPods};
 use crate::local_engine;
+use crate::nodes::Nodes;
 use crate::process::{Body, Pid, Process};
 
 /// The CPU time that CoreDNS spends on a query.
@@ -40,30 +42,10 @@ pub(super) struct ClusterView<'a> {
     pub server: &'a ApiServer,
     pub outside: &'a Outside,
     pub cloud: Option<&'a crate::Cloud>,
-    pub off: &'a BTreeMap<Str, ()>,
-    /// The kubelet of each node.
-    pub nodes: &'a BTreeMap<Str, Pid>,
+    pub nodes: &'a Nodes,
     /// The process ID of the first kubelet.
     pub first: Pid,
-    /// The Pods that back cluster add-ons, by IP address.
-    pub system_pods: &'a BTreeMap<IpAddr, super::SystemPod>,
-}
-
-impl crate::Cluster {
-    /// Borrows the read-only state. `first` is the process ID of the first kubelet.
-    pub(super) fn view(&self, first: Pid) -> ClusterView<'_> {
-        ClusterView {
-            now: self.now,
-            fabric: self.fabric(),
-            server: self.server(),
-            outside: &self.config.outside,
-            cloud: self.cloud(),
-            off: &self.off,
-            nodes: &self.nodes,
-            first,
-            system_pods: &self.system_pods,
-        }
-    }
+    pub system_pods: &'a SystemPods,
 }
 
 /// All components that can handle a request at the current time.
@@ -134,7 +116,7 @@ impl Hosts<'_> {
     }
 
     fn kubelet(&self, node: &str) -> Option<&kubelet::Kubelet> {
-        self.kubelets.get(self.nodes.get(node)? - self.first)
+        self.kubelets.get(self.nodes.pid(node)? - self.first)
     }
 
     /// Returns the guest code that listens on an address of a node.
@@ -191,7 +173,7 @@ impl Hosts<'_> {
         node: &str,
         act: impl FnOnce(&mut kubelet::Kubelet) -> R,
     ) -> Option<R> {
-        let pid = *self.nodes.get(node)?;
+        let pid = self.nodes.pid(node)?;
         let kubelet = self.kubelets.get_mut(pid - self.first)?;
         let wake = kubelet.next_wake();
         kubelet.share_disks(&mut self.disks);
@@ -218,17 +200,18 @@ impl Hosts<'_> {
 
     /// Returns cluster DNS if one of its Pods listens on `place`.
     fn dns_at(&mut self, place: &Place) -> Option<&mut Dns> {
-        let serves = self.system_pods.get(&place.at.ip()) == Some(&super::SystemPod::Dns);
-        let there = serves && place.at.port() == DNS_PORT && !self.off.contains_key(&place.node);
-        if there {
+        let is_dns_pod = self.system_pods.get(place.at.ip()) == Some(SystemPod::Dns);
+        let is_listening =
+            is_dns_pod && place.at.port() == DNS_PORT && self.nodes.has_power(&place.node);
+        if is_listening {
             self.charge_cpu(place, DNS_QUERY_COST);
         }
-        self.dns.as_deref_mut().filter(|_| there)
+        self.dns.as_deref_mut().filter(|_| is_listening)
     }
 
     /// Charges an add-on's work to its Pod at `place`, except in a dry run.
     fn charge_cpu(&mut self, place: &Place, cost: Duration) {
-        if let (Kubelets::Real(_), Some(pid)) = (&self.kubelets, self.nodes.get(&place.node))
+        if let (Kubelets::Real(_), Some(pid)) = (&self.kubelets, self.nodes.pid(&place.node))
             && let Some(kubelet) = self.kubelets.get_mut(pid - self.first)
         {
             kubelet.charge_cpu(place.at.ip(), cost);
@@ -236,8 +219,8 @@ impl Hosts<'_> {
     }
 
     fn is_ingress_controller(&self, place: &Place) -> bool {
-        let system_pod = self.system_pods.get(&place.at.ip());
-        system_pod == Some(&super::SystemPod::Ingress) && matches!(place.at.port(), 80 | 443)
+        let system_pod = self.system_pods.get(place.at.ip());
+        system_pod == Some(SystemPod::Ingress) && matches!(place.at.port(), 80 | 443)
     }
 }
 
@@ -319,10 +302,10 @@ impl Environment for Hosts<'_> {
         if let Some(reply) = self.answer_locally(place, client, payload) {
             return reply;
         }
-        if self.off.contains_key(&place.node) {
+        if !self.nodes.has_power(&place.node) {
             return Reply::Lost;
         }
-        if !self.nodes.contains_key(&place.node) {
+        if !self.nodes.contains(&place.node) {
             return Reply::NotListening;
         }
 
@@ -419,20 +402,23 @@ impl Environment for Hosts<'_> {
         if self.policies.as_ref().is_none_or(|policies| policies.is_empty()) {
             return Ok(None);
         }
+
         let sender = match from {
             Origin::Pod(ip) => self.fabric.pod_at(*ip).map(|site| (*ip, site)),
             _ => None,
         };
+
         // Traffic between a Pod and its own node, or from a Pod to itself, is always allowed.
-        let near = match (&sender, &place.pod) {
+        let is_exempt = match (&sender, &place.pod) {
             (None, None) => true,
             (None, Some(_)) => *from == Origin::Node(place.node.clone()),
             (Some((_, site)), None) => site.node == place.node,
             (Some((ip, _)), Some(_)) => *ip == place.at.ip(),
         };
-        if near {
+        if is_exempt {
             return Ok(None);
         }
+
         let sender = sender.and_then(|(ip, _)| Some((ip, self.pod(ip)?)));
         let receiver = place.pod.as_ref().and_then(|_| self.pod(place.at.ip()));
         let pod = sender.as_ref().and_then(|(_, object)| object.get());

@@ -1,44 +1,17 @@
 //! Resolves the hostnames of Ingresses, Gateways and HTTPRoutes for external clients, as if the
 //! user had added them to `/etc/hosts`.
 
-use addons::Addon;
 use addons::ingress::gateway::GROUP;
 use api::networking::v1::Ingress;
 use api::wire::WatchSpec;
-use api::{Json, Key, Kind as _};
+use api::{Json, Kind as _};
 use network::IpAddr;
 
 use super::hosts::Hosts;
-use crate::{Body, Cluster, ComponentKind};
 
-impl Cluster {
-    /// Returns whether an address belongs to one of the ingress controller's Pods.
-    pub fn is_ingress_controller(&self, ip: IpAddr) -> bool {
-        self.system_pods.get(&ip) == Some(&super::SystemPod::Ingress)
-    }
-
-    /// Returns the addresses of the ingress controller's Pods.
-    pub fn ingress_controller_ips(&self) -> Vec<IpAddr> {
-        self.system_pods
-            .iter()
-            .filter(|(_, pod)| **pod == super::SystemPod::Ingress)
-            .map(|(ip, _)| *ip)
-            .collect()
-    }
-
-    /// Returns whether an Ingress, Gateway or HTTPRoute names a host, which is in lowercase.
-    pub(super) fn is_ingress_host(&self, name: &str) -> bool {
-        routing_objects(&self.server).iter().flat_map(hosts).any(|host| covers(host, name))
-    }
-
-    /// Returns the Service that an Ingress rule routes a host and path to.
-    pub fn ingress_backend(&self, host: &str, path: &str) -> Option<Key> {
-        let Body::Addon(addon) = &self.process(ComponentKind::Ingress, "")?.body else {
-            return None;
-        };
-        let Addon::Ingress(controller) = &**addon else { return None };
-        Some(controller.routes().find(host, path)?.backend.service)
-    }
+/// Returns whether an Ingress, Gateway or HTTPRoute names a host, which is in lowercase.
+pub(super) fn is_ingress_host(server: &apiserver::ApiServer, name: &str) -> bool {
+    routing_objects(server).iter().flat_map(hosts).any(|host| covers(host, name))
 }
 
 impl Hosts<'_> {
@@ -48,12 +21,15 @@ impl Hosts<'_> {
         let name = name.trim_end_matches('.').to_ascii_lowercase();
         let objects = routing_objects(self.server);
         let named = objects.iter().find(|object| hosts(object).any(|host| covers(host, &name)))?;
+
         let published = self.ingress.iter().flat_map(|controller| controller.published());
         let published = published.map(|at| if at.ip.is_empty() { at.hostname } else { at.ip });
         let in_status = |object| addresses(object).map(Into::into);
+
         // An Ingress that the controller no longer serves keeps its last address, which may be stale.
-        let all = published.chain(in_status(named)).chain(objects.iter().flat_map(in_status));
-        { all }.find_map(|address| match address.parse() {
+        let mut candidates =
+            published.chain(in_status(named)).chain(objects.iter().flat_map(in_status));
+        candidates.find_map(|address| match address.parse() {
             Ok(ip) => Some(vec![ip]),
             Err(_) => self.cloud?.resolve(&address),
         })

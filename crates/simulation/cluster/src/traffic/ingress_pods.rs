@@ -12,13 +12,33 @@ use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::core::v1::{ConfigMap, Pod};
 use api::{Key, Kind as _, Object};
 use client::Input;
+use network::IpAddr;
 
-use super::system_pods::INGRESS_IMAGE;
+use super::system_pods::{INGRESS_IMAGE, SystemPod};
 use crate::Cluster;
 use crate::faults::ComponentKind;
 use crate::process::{Body, Pid};
 
 impl Cluster {
+    /// Returns whether an address belongs to one of the ingress controller's Pods.
+    pub fn is_ingress_controller(&self, ip: IpAddr) -> bool {
+        self.traffic.system_pods.get(ip) == Some(SystemPod::Ingress)
+    }
+
+    /// Returns the addresses of the ingress controller's Pods.
+    pub fn ingress_controller_ips(&self) -> Vec<IpAddr> {
+        self.traffic.system_pods.ips(SystemPod::Ingress).collect()
+    }
+
+    /// Returns the Service that an Ingress rule routes a host and path to.
+    pub fn ingress_backend(&self, host: &str, path: &str) -> Option<Key> {
+        let Body::Addon(addon) = &self.process(ComponentKind::Ingress, "")?.body else {
+            return None;
+        };
+        let Addon::Ingress(controller) = &**addon else { return None };
+        Some(controller.routes().find(host, path)?.backend.service)
+    }
+
     /// Starts the controller when a Pod appears, unless it is running.
     pub(super) fn start_ingress(&mut self) {
         let Some(pid) = self.ingress_pid() else { return };
@@ -59,7 +79,7 @@ impl Cluster {
     }
 
     fn ingress_pid(&self) -> Option<Pid> {
-        self.pids_of(ComponentKind::Ingress, "").first().copied()
+        self.pid_of(ComponentKind::Ingress, "")
     }
 
     fn ingress_config(&self) -> Option<Config> {

@@ -9,11 +9,12 @@ use std::task::Poll;
 use api::wire::WatchEvent;
 use apiserver::http::Stream;
 use base::{BTreeMap, Duration, Instant, Str, lit};
-use network::{HttpRequest, HttpResponse, IpAddr, Journey, Response, Segment};
+use network::{HttpRequest, HttpResponse, IpAddr, Journey, Origin, Response, Segment};
 
+use super::causes::Author;
 use super::clients::Client;
 use super::exchanges::{ExchangeId, Server, Side};
-use crate::engine::{Event, Route};
+use crate::engine::Event;
 use crate::parked::Recipient;
 use crate::{Cluster, HttpAnswer, HttpWatch};
 
@@ -63,22 +64,24 @@ impl Cluster {
         // Only guest code streams.
         let author = self.author_of(journey).filter(|_| wait.streams && client.socket().is_some());
         let is_read = request.method == "GET";
-        api_request.cause = author.as_ref().map(|author| self.infer_cause(author, request));
+        api_request.cause = author.as_ref().map(|author| {
+            self.traffic.observations.infer_cause(self.now, &self.server, author, request)
+        });
 
         let response = match self.http_unlogged(&api_request) {
             Err(parked) if client == Client::Immediate => {
-                self.set_recipient(parked, Recipient::Nobody);
+                self.parked.set_recipient(parked, Recipient::Nobody);
                 journey.skip();
                 return Poll::Ready(());
             }
             Err(parked) => {
                 let exchange = self.open_exchange(client, Server::Api, journey.clone(), wait);
-                self.set_recipient(parked, Recipient::Exchange(exchange));
+                self.parked.set_recipient(parked, Recipient::Exchange(exchange));
                 return Poll::Pending;
             }
             Ok(HttpAnswer::Response(response)) => {
                 if let Some(author) = author.filter(|_| is_read) {
-                    self.observe(author.ip, &response.body);
+                    self.traffic.observations.observe(self.now, author.ip, &response.body);
                 }
                 network_response(response)
             }
@@ -96,6 +99,18 @@ impl Cluster {
         Poll::Ready(())
     }
 
+    /// Returns the Pod that sends a request, if one does.
+    fn author_of(&self, journey: &Journey) -> Option<Author> {
+        let Origin::Pod(ip) = *journey.caller() else { return None };
+        match journey.host_pod() {
+            Some(uid) => {
+                let sandbox = self.kubelet(self.fabric.node_at(ip)?)?.runtime().pod(uid)?;
+                Some(Author::new(ip, &sandbox.namespace, &sandbox.name))
+            }
+            None => self.fabric.pod_at(ip).map(|pod| Author::new(ip, &pod.namespace, &pod.name)),
+        }
+    }
+
     /// Sends the response to a request that was parked.
     pub(crate) fn send_api_response(
         &mut self,
@@ -108,10 +123,9 @@ impl Cluster {
 
     /// Redirects a new watch to an exchange, and sends the events that it already has.
     fn open_pod_watch(&mut self, exchange: ExchangeId, reader: IpAddr, watch: HttpWatch) {
-        let stream = self.streams.remove(&watch.id).expect("the watch was just opened");
+        let (stream, unread) = self.watches.redirect_to_pod(watch.id, exchange);
         let ends = self.now + stream.timeout.unwrap_or(WATCH_TIMEOUT);
-        self.routes.insert(watch.id, Route::Pod(exchange));
-        self.pod_watches.insert(exchange, PodWatch { stream, ends, reader });
+        self.traffic.pod_watches.insert(exchange, PodWatch { stream, ends, reader });
 
         let headers = vec![
             (lit!("Content-Type"), watch.content_type),
@@ -120,10 +134,10 @@ impl Cluster {
         let head = HttpResponse { status: 200, headers, body: Str::new() };
         self.send_segment(exchange, Side::Server, Segment::Head(Response::Http(head)));
         for line in watch.first.split_inclusive(|byte| *byte == b'\n') {
-            self.observe(reader, line);
+            self.traffic.observations.observe(self.now, reader, line);
             self.send_segment(exchange, Side::Server, Segment::Data(text(line)));
         }
-        for event in self.outside.remove(&watch.id).unwrap_or_default() {
+        for event in unread {
             self.send_watch_event(exchange, &event);
         }
         self.tick_pod_watch(exchange);
@@ -131,15 +145,15 @@ impl Cluster {
 
     /// Sends one event of a watch as a chunk.
     pub(crate) fn send_watch_event(&mut self, exchange: ExchangeId, event: &WatchEvent) {
-        let Some(watch) = self.pod_watches.get(&exchange) else { return };
+        let Some(watch) = self.traffic.pod_watches.get(&exchange) else { return };
         let line = self.server.frame(self.now, &watch.stream, event);
-        self.observe(watch.reader, &line);
+        self.traffic.observations.observe(self.now, watch.reader, &line);
         self.send_segment(exchange, Side::Server, Segment::Data(text(&line)));
     }
 
     /// Sends a watch's bookmark if one is due, and ends the watch at its timeout.
     pub(crate) fn tick_pod_watch(&mut self, exchange: ExchangeId) {
-        let Some(watch) = self.pod_watches.get_mut(&exchange) else { return };
+        let Some(watch) = self.traffic.pod_watches.get_mut(&exchange) else { return };
         let ends = watch.ends;
         if let Some(bookmark) = self.server.bookmark(self.now, &mut watch.stream) {
             self.send_segment(exchange, Side::Server, Segment::Data(text(&bookmark)));
@@ -155,7 +169,7 @@ impl Cluster {
 
     /// Closes an exchange's watch, if it has one.
     pub(super) fn close_pod_watch(&mut self, exchange: ExchangeId) {
-        if let Some(watch) = self.pod_watches.remove(&exchange) {
+        if let Some(watch) = self.traffic.pod_watches.remove(&exchange) {
             self.close_external_watch(watch.stream.id);
         }
     }

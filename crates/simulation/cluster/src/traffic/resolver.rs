@@ -15,6 +15,7 @@ use network::{Call, IpAddr, Ipv4Addr, Origin, To};
 use shell::Files;
 
 use super::EXTERNAL_CLIENT_IP;
+use super::ingress_hosts::is_ingress_host;
 use crate::{Cluster, Preset};
 
 pub(crate) const HOSTS_FILE: &str = "/etc/hosts";
@@ -44,7 +45,7 @@ impl Cluster {
         let has_local_ingress = self.config.platform.balancer == Some(LocalBalancer::Localhost);
         let is_local = name == "localhost"
             || name.ends_with(".localhost")
-            || has_local_ingress && self.is_ingress_host(&name);
+            || has_local_ingress && is_ingress_host(&self.server, &name);
         if is_local {
             return Some(LOOPBACK);
         }
@@ -58,12 +59,12 @@ impl Cluster {
 
         // A course's Ingress may have the address of its author's cluster, and still leads to the controller.
         let is_here = ip.is_loopback() || self.fabric.node_at(ip).is_some();
-        (is_here || !self.is_ingress_host(name)).then_some(ip)
+        (is_here || !is_ingress_host(&self.server, name)).then_some(ip)
     }
 
     /// Returns a node's internal IP address.
     pub(crate) fn node_address(&self, node: &str) -> Option<IpAddr> {
-        let site = self.fabric.node(node).filter(|_| self.nodes.contains_key(node))?;
+        let site = self.fabric.node(node).filter(|_| self.nodes.contains(node))?;
         site.ips.first().copied()
     }
 
@@ -130,8 +131,9 @@ impl Cluster {
         }
 
         // Without a platform, an Ingress host leads to the controller even if it's mapped to localhost.
-        let is_ingress_host = matches!(&call.to, To::Name(name) if self.is_ingress_host(name));
-        if self.config.platform.preset.is_none() && is_ingress_host {
+        let is_to_ingress =
+            matches!(&call.to, To::Name(name) if is_ingress_host(&self.server, name));
+        if self.config.platform.preset.is_none() && is_to_ingress {
             return call;
         }
         redirect(call, LOOPBACK)
@@ -181,8 +183,9 @@ impl Cluster {
 
     /// Returns the address of a running node, preferably one on which a Pod has this host port.
     fn entry_node(&self, port: u16) -> Option<IpAddr> {
-        let running = || self.nodes.keys().filter(|node| self.has_power(node));
-        let has_port = |node: &&Str| self.fabric.host_ports(node).iter().any(|it| it.port == port);
+        let running = || self.nodes.names().filter(|node| self.has_power(node));
+        let has_port =
+            |node: &&Str| self.fabric.host_ports(node).iter().any(|open| open.port == port);
         self.node_address(running().find(has_port).or_else(|| running().next())?)
     }
 

@@ -4,14 +4,9 @@
 //! Their containers run like any other, but their responses come from one component that all
 //! replicas share.
 
-use api::Kind as _;
 use api::core::v1::Pod;
-use base::Str;
-use network::{HostPort, IpAddr, PodLocation, Protocol, SocketAddr};
-
-use crate::Cluster;
-use crate::faults::ComponentKind;
-use crate::process::Body;
+use base::BTreeMap;
+use network::IpAddr;
 
 /// The label key that identifies cluster DNS Pods.
 const DNS_LABEL: &str = "k8s-app";
@@ -31,57 +26,47 @@ pub(crate) enum SystemPod {
     Metrics,
 }
 
-impl Cluster {
-    /// Registers a Pod that was assigned an IP address, with its host ports and add-on role.
-    pub(super) fn pod_added(&mut self, node: &Str, ip: IpAddr, namespace: Str, name: Str) {
-        let object = self.server.get(Pod::INFO, &namespace, &name);
-        self.fabric.set_pod(ip, PodLocation { node: node.clone(), namespace, name });
-        let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) else { return };
-        let sidecars = pod.spec.init_containers.iter();
-        for port in sidecars.chain(&pod.spec.containers).flat_map(|container| &container.ports) {
-            let (Ok(open), Ok(inner)) =
-                (u16::try_from(port.host_port), u16::try_from(port.container_port))
-            else {
-                continue;
-            };
-            let protocol = Protocol::of(&port.protocol).unwrap_or_default();
-            let address = port.host_ip.parse().ok().filter(|ip: &IpAddr| !ip.is_unspecified());
-            let to = SocketAddr::new(ip, inner);
-            if open != 0 {
-                let port = HostPort { ip: address, port: open, protocol, to };
-                self.fabric.add_host_port(node, port);
-            }
-        }
-        let running = |image: &str| pod.spec.containers.iter().find(|c| c.image.contains(image));
+impl SystemPod {
+    /// Returns the add-on that a Pod belongs to, if any.
+    pub fn of(pod: &Pod) -> Option<SystemPod> {
+        let runs = |image: &str| {
+            pod.spec.containers.iter().any(|container| container.image.contains(image))
+        };
+
         if pod.metadata.labels.text(DNS_LABEL) == Some("kube-dns") {
-            self.system_pods.insert(ip, SystemPod::Dns);
-            self.with_dns(|dns| dns.pod_added(ip));
-        } else if running(INGRESS_IMAGE).is_some() {
-            self.system_pods.insert(ip, SystemPod::Ingress);
-            self.start_ingress();
-        } else if running(METRICS_IMAGE).is_some() {
-            self.system_pods.insert(ip, SystemPod::Metrics);
-            self.start_metrics();
+            Some(SystemPod::Dns)
+        } else if runs(INGRESS_IMAGE) {
+            Some(SystemPod::Ingress)
+        } else {
+            runs(METRICS_IMAGE).then_some(SystemPod::Metrics)
         }
     }
+}
 
-    /// Unregisters a Pod that released its IP address.
-    pub(super) fn pod_removed(&mut self, ip: IpAddr) {
-        self.fabric.remove_pod(ip);
-        self.observed.remove(&ip);
-        let was = self.system_pods.remove(&ip);
-        if was == Some(SystemPod::Dns) {
-            self.with_dns(|dns| dns.pod_removed(ip));
-        }
-        if was == Some(SystemPod::Ingress) {
-            self.ingress_pod_removed();
-        }
+/// The Pods that back cluster add-ons, by IP address.
+#[derive(Clone, Default)]
+pub(crate) struct SystemPods(BTreeMap<IpAddr, SystemPod>);
+
+impl SystemPods {
+    pub fn get(&self, ip: IpAddr) -> Option<SystemPod> {
+        self.0.get(&ip).copied()
     }
 
-    fn with_dns(&mut self, change: impl FnOnce(&mut addons::Dns)) {
-        let pid = self.pids_of(ComponentKind::Dns, "").first().copied();
-        if let Some(Body::Dns(dns)) = pid.map(|pid| &mut self.processes[pid].body) {
-            change(dns);
-        }
+    /// Returns the addresses of an add-on's Pods.
+    pub fn ips(&self, addon: SystemPod) -> impl Iterator<Item = IpAddr> {
+        self.0.iter().filter(move |(_, pod)| **pod == addon).map(|(ip, _)| *ip)
+    }
+
+    /// Returns whether an add-on has a Pod.
+    pub fn has_any(&self, addon: SystemPod) -> bool {
+        self.ips(addon).next().is_some()
+    }
+
+    pub fn insert(&mut self, ip: IpAddr, addon: SystemPod) {
+        self.0.insert(ip, addon);
+    }
+
+    pub fn remove(&mut self, ip: IpAddr) -> Option<SystemPod> {
+        self.0.remove(&ip)
     }
 }

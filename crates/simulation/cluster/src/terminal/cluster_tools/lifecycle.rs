@@ -166,14 +166,14 @@ impl Invocation<'_, '_> {
 
     /// Returns the simulated cluster's nodes, the control plane's first.
     pub(super) fn nodes(&self) -> Vec<Str> {
-        let mut nodes: Vec<Str> = self.cluster.nodes.keys().cloned().collect();
+        let mut nodes: Vec<Str> = self.cluster.nodes.names().cloned().collect();
         base::sort::by_key(&mut nodes, |node| self.cluster.node_address(node));
         nodes
     }
 
     /// Returns a node of the simulated cluster, given its name.
     pub(super) fn node(&self, name: &str) -> Result<Str> {
-        match self.cluster.nodes.contains_key(name) {
+        match self.cluster.nodes.contains(name) {
             true => Ok(name.into()),
             false => fail(format!("there is no node named \"{name}\"")),
         }
@@ -200,7 +200,7 @@ impl Invocation<'_, '_> {
         let number = (1..).find(is_free).expect("an address is free");
 
         let name = name.unwrap_or_else(|| self.cluster.config.node_name(number));
-        if self.cluster.nodes.contains_key(&name) {
+        if self.cluster.nodes.contains(&name) {
             return fail(format!("a node named \"{name}\" already exists"));
         }
         self.cluster.start_node(number, name.clone(), Str::new());
