@@ -1,5 +1,5 @@
 // Checks each diagram's layout in the DOM, with real fonts, after the fix of its example in content/examples.
-// The `session` crate's `examples_tests` checks what the diagrams say and suggest.
+// The `session` crate's `tests::examples` checks what the diagrams say and suggest.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

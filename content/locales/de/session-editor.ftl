@@ -1,15 +1,4 @@
-### Editor diagnostics and completion hints.
-
-completion-template = Vorlage
-completion-required = { $schema }, erforderlich
-live-diff-new-object = noch nicht im Cluster
-live-diff-missing = nicht im Cluster
-live-diff-value = im Cluster: { $value }
-live-diff-more-items =
-    { $count ->
-        [one] 1 weiterer Eintrag im Cluster
-       *[other] { $count } weitere Einträge im Cluster
-    }
+### Files and folders in the editor.
 
 ## A folder that was dropped on the page
 
@@ -22,8 +11,6 @@ folder-rendered =
        *[other] { $count } Objekte. Im Terminal: { $command }
     }
 
-advice-duplicate = `{ $name }` kommt zweimal vor. Entferne einen Eintrag oder trenne zwei Objekte mit einer Zeile `---`.
-advice-equals-sign = YAML verwendet einen Doppelpunkt statt `=`. Schreibe `{ $key }: { $value }`.
 advice-pod-immutable = Das lässt sich in einem bestehenden Pod nicht ändern. Führe `{ $command }` aus und wende die Datei erneut an.
 file-unreadable = { $name } lässt sich nicht öffnen. { $reason }
 file-conflict-command = Der Befehl hat die Terminal-Version von { $path } verwendet. Wähle im Editor eine Version.

@@ -1,15 +1,4 @@
-### Editor diagnostics and completion hints.
-
-completion-template = template
-completion-required = { $schema }, required
-live-diff-new-object = not in the cluster yet
-live-diff-missing = not in the cluster
-live-diff-value = in the cluster: { $value }
-live-diff-more-items =
-    { $count ->
-        [one] 1 more item in the cluster
-       *[other] { $count } more items in the cluster
-    }
+### Files and folders in the editor.
 
 ## A folder that was dropped on the page
 
@@ -22,8 +11,6 @@ folder-rendered =
        *[other] { $count } objects. In the terminal: { $command }
     }
 
-advice-duplicate = `{ $name }` appears twice. Remove one, or separate two objects with a `---` line.
-advice-equals-sign = YAML uses a colon instead of `=`. Write `{ $key }: { $value }`.
 advice-pod-immutable = This can't be changed in an existing Pod. Run `{ $command }`, and apply the file again.
 file-unreadable = Can't open { $name }. { $reason }
 file-conflict-command = The command used the terminal's version of { $path }. Choose a version in the editor.

@@ -1,78 +1,14 @@
-//! Validates editor text before it is applied, and maps kubectl's output back to positions in it.
+//! Maps the output of `kubectl apply` back to positions in the editor's text.
 
 use cluster::Cluster;
 use i18n::t;
-use manifest::{Document, Duplicate, MistakeKind};
+use manifest::Document;
 use protocol::{AppliedLine, Problem};
-use scenario::Scenario;
 
 /// Maximum length of an error message. Longer ones keep their end, which holds the cause.
 const MESSAGE_MAX: usize = 400;
 /// The most errors that get a position. Finding one parses the documents again.
 const LOCATED_MAX: usize = 100;
-
-/// Returns YAML syntax errors and duplicate keys. Duplicates are checked here because kubectl drops
-/// them before the API server could reject them.
-pub fn problems(text: &str) -> Vec<Problem> {
-    let error = match manifest::parse(text) {
-        Ok(documents) => {
-            return documents.iter().flat_map(|d| &d.duplicates).map(duplicate_key).collect();
-        }
-        Err(error) => error,
-    };
-
-    // The parser often notices a mistake only on a later line.
-    let mistake = manifest::explain(text, &error);
-    let reported = error.position().map_or((0, 0), |at| (at.line, at.column));
-    let (line, column) = match mistake {
-        Some(mistake) if mistake.line != reported.0 => (mistake.line, 0),
-        _ => reported,
-    };
-    let advice = mistake.map(|mistake| {
-        let pair =
-            pair_with_equals_sign(text, line).filter(|_| mistake.kind == MistakeKind::MissingColon);
-        match pair {
-            Some((key, value)) => t!("advice-equals-sign", key, value),
-            None => scenario::explain_mistake(mistake.kind),
-        }
-    });
-    vec![Problem {
-        line: line as u32,
-        column: column as u32,
-        message: error.reason().to_owned(),
-        advice: advice.unwrap_or_default(),
-    }]
-}
-
-/// Returns the key and the value if the 1-based `line` is written as for kubectl: `team=shop`.
-fn pair_with_equals_sign(text: &str, line: usize) -> Option<(&str, &str)> {
-    let (key, value) = text.lines().nth(line.checked_sub(1)?)?.split_once('=')?;
-    Some((key.trim(), value.trim())).filter(|(key, _)| !key.is_empty() && !key.contains(' '))
-}
-
-/// Validates a scenario or lesson file, which the editor opens instead of applying. Returns `None`
-/// for Kubernetes manifests.
-pub fn of_scenario(text: &str) -> Option<Vec<Problem>> {
-    scenario::is_scenario(text).then(|| {
-        let wrong = Scenario::parse(text).err().map(|invalid| invalid.0).unwrap_or_default();
-        let problem = |problem: scenario::Problem| Problem {
-            line: problem.position.map_or(0, |p| p.line as u32),
-            column: problem.position.map_or(0, |p| p.column as u32),
-            message: problem.message,
-            advice: String::new(),
-        };
-        wrong.into_iter().map(problem).collect()
-    })
-}
-
-/// Reports a duplicate key in the API server's wording.
-fn duplicate_key(duplicate: &Duplicate) -> Problem {
-    let Duplicate { key, position } = duplicate;
-    let (line, column) = (position.line as u32, position.column as u32);
-    let errors = format!("line {line}: key {:?} already set in map", &**key);
-    let message = format!("strict decoding error: yaml: unmarshal errors: {errors}");
-    Problem { line, column, message, advice: t!("advice-duplicate", name = key) }
-}
 
 /// Splits the output of `kubectl apply` into result lines and errors with their positions in
 /// `text`.
@@ -98,7 +34,7 @@ pub fn outcome(text: &str, printed: &str, cluster: &Cluster) -> (Vec<AppliedLine
     let searched = |at| if at < LOCATED_MAX { documents.as_slice() } else { &[] };
 
     // The editor's own check finds the same mistakes, and knows their lines and how to fix them.
-    let mut known = if wrong.is_empty() { Vec::new() } else { crate::editor::problems(text) };
+    let mut known = if wrong.is_empty() { Vec::new() } else { editor::problems(text) };
     let explain = |(at, line): (usize, &String)| {
         if let Some(problem) = pod_update_problem(line, searched(at), cluster) {
             return problem;
@@ -129,7 +65,7 @@ fn pod_update_problem(printed: &str, documents: &[Document], cluster: &Cluster) 
     })?;
 
     // A field that was removed has no line of its own.
-    let path = crate::editor::immutable_pod_field(document, cluster);
+    let path = editor::immutable_pod_field(document, cluster);
     let at = document.locate(path.as_deref().unwrap_or("spec"))?.mark();
     let namespace = document.value.at(&["metadata", "namespace"]).and_then(api::Json::as_str);
     let flag = namespace.map(|namespace| format!(" -n {namespace}")).unwrap_or_default();
@@ -281,26 +217,5 @@ mod tests {
     #[test]
     fn an_error_without_a_field_has_no_position() {
         check("error: no objects passed to apply\n", "0:0 no objects passed to apply");
-    }
-    #[test]
-    fn a_duplicate_key_is_rejected_with_its_position() {
-        let problems = problems("a: b\n---\nc:\n  d: 1\n  d: 2\n");
-        let [Problem { line, column, message, .. }] = &problems[..] else { panic!("{problems:?}") };
-        assert_eq!((*line, *column), (5, 3));
-        let want =
-            "strict decoding error: yaml: unmarshal errors: line 5: key \"d\" already set in map";
-        assert_eq!(message, want);
-    }
-    #[test]
-    fn invalid_yaml_is_rejected_with_its_position() {
-        let problems = problems("a: b\n  c: d\n");
-        assert_eq!(problems.len(), 1);
-        assert!(problems[0].line > 0, "{problems:?}");
-    }
-
-    #[test]
-    fn a_label_with_an_equals_sign_gets_its_yaml_form() {
-        let problems = problems("labels:\n  app: blog\n  team=shop\n  tier: front\n");
-        assert!(problems[0].advice.contains("`team: shop`"), "{problems:?}");
     }
 }

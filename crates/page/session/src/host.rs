@@ -14,7 +14,6 @@ use protocol::{
 };
 use scenario::catalogue;
 
-use crate::apply;
 use crate::browser::Browser;
 use crate::comparison::Comparison;
 use crate::downloads::Downloads;
@@ -220,7 +219,9 @@ impl Host {
             Command::Lesson(LessonCommand::Skip) => self.skip_step(wall),
             Command::Lesson(LessonCommand::FastForward) => self.fast_forward(wall),
             Command::Lesson(LessonCommand::Anew) => self.restart_lesson(wall),
-            Command::Apply { yaml } if apply::of_scenario(&yaml).is_some_and(|p| p.is_empty()) => {
+            Command::Apply { yaml }
+                if editor::scenario_problems(&yaml).is_some_and(|p| p.is_empty()) =>
+            {
                 self.boot(&Start::File(yaml), wall);
             }
             Command::Scene(command) => self.scene(command, wall),

@@ -13,7 +13,7 @@ use scenario::{InputKind, Origin, Report, Scenario, classify, parse_course};
 
 use crate::Host;
 use crate::course_files::CourseFiles;
-use crate::editor::Folder;
+use crate::folder::Folder;
 use crate::run::{DEFAULT, Run};
 
 impl Host {

@@ -150,7 +150,7 @@ mod tests {
     use diagram::{Board, Size, layout, svg};
     use protocol::{Op, Start, View, ViewFrame};
 
-    use crate::host_tests::Page;
+    use crate::tests::page::Page;
 
     const EXAMPLE: &str = include_str!("../../../../content/examples/service.yaml");
 

@@ -6,8 +6,7 @@ mod state;
 
 use api::Object;
 use cluster::Cluster;
-
-use crate::editor::levels;
+use editor::levels;
 
 /// The field behind each column of kubectl's tables. The file's header describes its format.
 const COLUMNS: &str = include_str!("values/columns.txt");

@@ -35,8 +35,8 @@ use history::BranchId;
 use i18n::t;
 use protocol::{EditorProgram, EditorState, FileDraft, FileTab};
 
-use crate::editor::Folder;
 use crate::feed::micros;
+use crate::folder::Folder;
 use crate::run::Run;
 pub(crate) use export::add_drafts;
 pub(crate) use reading::Fetched;

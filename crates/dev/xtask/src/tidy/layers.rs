@@ -52,6 +52,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("scenario", 6),
     ("history", 7),
     ("viewmodel", 7),
+    ("editor", 8),
     ("authoring", 8),
     ("bench", 8),
     ("drill", 7),

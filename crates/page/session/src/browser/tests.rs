@@ -5,7 +5,7 @@ use protocol::{
     BrowserCommand, Clock, Command, EXTERNAL_CLIENT, Message, Speed, Start, UserAction, WebPage,
 };
 
-use crate::host_tests::{Page, running};
+use crate::tests::page::{Page, running};
 
 impl Page {
     fn browse(&mut self, command: BrowserCommand) -> Option<WebPage> {

@@ -6,7 +6,7 @@ use kubectl::json_ext::object;
 use protocol::{Command, FetchResult, FileCommand, RemoteFile, Start, StoredFiles, TimeCommand};
 
 use crate::Host;
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 pub(super) const REPOSITORY: &str = "https://github.com/acme/course";
 pub(super) const API: &str = "https://api.github.com/repos/acme/course";

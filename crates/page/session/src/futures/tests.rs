@@ -3,7 +3,7 @@
 use protocol::{Clock, Fault, FutureSide, Start, TimeCommand};
 
 use super::*;
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 const SCENARIO: &str = "
 apiVersion: orrery.dev/v1

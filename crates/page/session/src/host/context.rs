@@ -46,7 +46,8 @@ pub(crate) struct CommandContext<'a> {
 
 impl CommandContext<'_> {
     pub(super) fn apply(&mut self, yaml: &str, input: Input) {
-        let problems = apply::of_scenario(yaml).unwrap_or_else(|| apply::problems(yaml));
+        let problems =
+            editor::scenario_problems(yaml).unwrap_or_else(|| editor::syntax_problems(yaml));
         if !problems.is_empty() {
             self.out.push(Message::Applied { lines: Vec::new(), problems });
             return;

@@ -3,7 +3,7 @@
 use protocol::LinkCommand;
 
 use super::*;
-use crate::host_tests::{Page, running};
+use crate::tests::page::{Page, running};
 
 const EMPTY: &str = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: a}\n\
                      cluster: {nodes: 0, addons: []}\nopens: 1s\n";

@@ -6,13 +6,13 @@ use i18n::t;
 use protocol::{AppliedLine, Message};
 use scenario::{Origin, Scenario};
 
+use crate::Host;
 use crate::run::Run;
-use crate::{Host, apply};
 
 impl Host {
     /// Reloads the running lesson from the editor's text, or reports in the editor why it can't.
     pub(super) fn revise(&mut self, text: &str) {
-        let Some(problems) = apply::of_scenario(text) else { return };
+        let Some(problems) = editor::scenario_problems(text) else { return };
         let mut lines = Vec::new();
         if self.run.as_mut().and_then(|run| run.revise(text)).is_some() {
             self.lesson = None;

@@ -5,7 +5,7 @@ use protocol::{
     Start, StoredFiles, TimeCommand, TutorialCommand,
 };
 
-use crate::host_tests::{Page, crash, running};
+use crate::tests::page::{Page, crash, running};
 
 impl Page {
     pub(crate) fn author(&mut self, command: AuthorCommand) {

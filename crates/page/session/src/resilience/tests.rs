@@ -5,7 +5,7 @@ use std::cell::Cell;
 use protocol::{Command, FileCommand, FolderFiles, Message, ResilienceCommand, ResilienceMessage};
 
 use crate::Host;
-use crate::host_tests::running;
+use crate::tests::page::running;
 
 fn press(host: &mut Host, action: &str) -> Vec<Message> {
     let fields = vec![("seeds".into(), "1".into())];

@@ -6,7 +6,7 @@ use protocol::{
 use scenario::Scene;
 
 use super::scenes;
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 /// The longest sentence that fits on one line above the stage, in characters.
 const SENTENCE_CHARS_MAX: usize = 88;

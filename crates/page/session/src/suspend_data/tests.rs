@@ -8,8 +8,8 @@ use protocol::{ClassCommand, Command, LessonCommand, TimeCommand, TimeMessage};
 use scenario::{Rehearsal, Scenario, catalog, seat};
 
 use super::*;
-use crate::classroom_tests::open_step;
-use crate::host_tests::{Page, VERSION};
+use crate::tests::classroom::open_step;
+use crate::tests::page::{Page, VERSION};
 
 /// SCORM 1.2 allows 4,096 characters, and the adapter uses 14 for the time of the save.
 const ACTIONS_CHARS_MAX: usize = 4_096 - 14;

@@ -5,7 +5,7 @@ use authoring::{ChapterSource, Draft};
 use super::images;
 use crate::Host;
 use crate::course_files::CourseFiles;
-use crate::editor::Folder;
+use crate::folder::Folder;
 use crate::workspace::Fetched;
 
 impl Host {

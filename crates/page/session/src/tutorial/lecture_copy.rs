@@ -5,7 +5,7 @@ use protocol::{FolderFiles, TutorialProgress};
 
 use super::Reader;
 use crate::Host;
-use crate::editor::Folder;
+use crate::folder::Folder;
 
 const FOLDER: &str = "lecture";
 const FILE: &str = "lecture.md";

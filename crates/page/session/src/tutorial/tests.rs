@@ -5,7 +5,7 @@ use protocol::{
     TutorialCommand, TutorialContents, TutorialMessage,
 };
 
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 const SCENARIO: &str =
     "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}\ncluster: {nodes: 1}\n";

@@ -12,7 +12,7 @@ use shell::files::is_placeholder;
 use super::{Workspace, is_in_home, is_kubectl_edit, numbered};
 use crate::Host;
 use crate::course_files::CourseFiles;
-use crate::editor::{self, Folder};
+use crate::folder::Folder;
 use crate::run::Run;
 
 impl Host {

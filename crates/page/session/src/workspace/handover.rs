@@ -8,7 +8,7 @@ use protocol::FileDraft;
 
 use super::export::left_out_notice;
 use super::{Workspace, is_kubectl_edit, is_visible};
-use crate::editor::{self, Reach};
+use crate::folder::Reach;
 use crate::run::Run;
 
 /// The verbs of kubectl and Helm that send files to the cluster.

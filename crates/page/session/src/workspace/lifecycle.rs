@@ -8,8 +8,8 @@ use protocol::{
 
 use super::Workspace;
 use crate::Host;
-use crate::editor::Folder;
 use crate::feed::micros;
+use crate::folder::Folder;
 use crate::run::Run;
 
 impl Host {

@@ -7,7 +7,7 @@ use protocol::{
 };
 use scenario::{Fragment, Origin, Scenario, parse_fragment};
 
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 /// Every file that no test reads contains this word.
 const UNREAD: &str = "hunter2";
@@ -115,7 +115,7 @@ fn a_submission_has_no_file_that_was_not_read() {
     let mut page = Page::with_files(Start::Lesson("configmap".into()), StoredFiles::default());
     page.drop_folder(&PROJECT);
     page.prints("cd app; ls -A; kubectl apply -f k8s/app.yaml");
-    let code = crate::classroom_tests::hand_in(&mut page, "a");
+    let code = crate::tests::classroom::hand_in(&mut page, "a");
 
     let link = scenario::HandIn::read_all(&code).remove(0).unwrap().link;
     let Ok(Fragment::Share(share)) = parse_fragment(&link) else { panic!("no link") };

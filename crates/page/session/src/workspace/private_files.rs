@@ -12,7 +12,7 @@ use scenario::credentials::is_credential_file;
 use shell::files::{is_placeholder, placeholder};
 
 use super::Workspace;
-use crate::editor::Reach;
+use crate::folder::Reach;
 use crate::run::Run;
 
 /// The part of the run's future that the last trial has covered.

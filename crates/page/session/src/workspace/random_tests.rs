@@ -6,7 +6,7 @@ use base::Rng;
 use protocol::{FileCommand, Start, StoredFiles};
 
 use super::tests::SCENARIO;
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 /// A scenario's file, a folder's file and a new file.
 const PATHS: [&str; 3] = ["note.txt", "app/a.txt", "new.txt"];

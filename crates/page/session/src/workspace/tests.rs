@@ -5,7 +5,7 @@ use protocol::{
     TerminalCommand, TimeCommand,
 };
 
-use crate::host_tests::Page;
+use crate::tests::page::Page;
 
 pub(super) const SCENARIO: &str = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}\n\
     cluster: {nodes: 1}\nfiles: {note.txt: \"one\\n\", base/note.txt: \"two\\n\"}\n";

@@ -1,8 +1,10 @@
 //! Integration tests of `session`, in one binary so that they link once.
 
 mod cells;
+mod extensions;
 mod handles;
 mod inside;
+mod large_clusters;
 mod layout;
 mod page;
 mod panes;

@@ -2,8 +2,8 @@
 
 use protocol::{Command, FROM, Start, StoredFiles, TextNode, TutorialCommand, TutorialMessage};
 
-use crate::compat_tests::f2b31c35::link;
 use crate::downloads::mock::{Network, Student};
+use crate::tests::compat::f2b31c35::link;
 
 macro_rules! course_file {
     ($path:literal) => {

@@ -1,0 +1,27 @@
+//! The editor's language service: diagnostics, completions and differences from the live cluster.
+//!
+//! It uses the API schemas and validation directly instead of sending requests, so typing neither
+//! changes the run nor waits for it. Errors that need a request, such as an exceeded quota or a
+//! name conflict, appear on apply.
+
+mod check;
+mod clean;
+mod compare;
+mod completion;
+mod fields;
+mod structure;
+mod syntax;
+mod templates;
+
+pub use check::{problems, scenario_problems};
+pub use clean::clean;
+pub use compare::{immutable_pod_field, live_differences};
+pub use completion::complete;
+pub use structure::{Level, levels};
+pub use syntax::syntax_problems;
+pub use templates::templates;
+
+/// Maximum number of diagnostics per file.
+const DIAGNOSTICS_MAX: usize = 100;
+
+i18n::catalog!("../../..", "editor");

@@ -1,0 +1,21 @@
+//! Tests that span several modules and look inside the host, and the helpers that they share.
+//!
+//! Tests that need only the public API are in `tests/it`.
+
+pub(crate) mod classroom;
+pub(crate) mod compat;
+mod cron_job;
+mod examples;
+mod fault_injection;
+mod follow;
+mod host;
+mod largest_scenario;
+mod lesson;
+pub(crate) mod page;
+mod pod_timeline;
+mod questions;
+mod replay;
+mod saving;
+mod time_travel;
+mod true_pictures;
+mod values;

@@ -1,0 +1,201 @@
+//! Checks the Application map's view model against running clusters.
+
+use base::Duration;
+use diagram::{Size, layout, svg};
+use protocol::model::application::{CallStatus, Card, MapItem};
+use protocol::{Command, Item, Kind, Model, StatusIcon, Subscription, View};
+
+use super::{Page, layout_errors};
+
+const HEALTHY: &str = "ingress/library>portal loans>catalog loans>records portal>catalog \
+    portal>loans reader>portal";
+
+/// Opens the example before its fault, without its timeline.
+fn library() -> Page {
+    let text = include_str!("../../../../../../content/examples/application.yaml");
+    let (before, timeline) = text.split_once("timeline:").unwrap();
+    let manifests = &timeline[timeline.find("manifests:").unwrap()..];
+    let mut page = Page::open(&format!("{before}{manifests}"));
+    page.until(Duration::secs(30));
+    page
+}
+
+fn card(item: &Item) -> Option<&Card> {
+    if let Model::Application(MapItem::Card(card)) = &item.model { Some(card) } else { None }
+}
+
+/// Lists the calls whose status is wanted as `from>to`, with the status unless it is `Ok`.
+fn calls(page: &Page, wanted: fn(CallStatus) -> bool) -> String {
+    let mut all = Vec::new();
+    for (item, card) in page.board.items().filter_map(|item| Some((item, card(item)?))) {
+        let kind = match item.kind {
+            Kind::Ingress | Kind::Service => format!("{}/", card.kind.to_lowercase()),
+            _ => String::new(),
+        };
+        for call in card.calls.iter().filter(|call| wanted(call.status)) {
+            let status = format!("={:?}", call.status).replace("=Ok", "");
+            all.push(format!("{kind}{}>{}{status}", item.name, call.name));
+        }
+    }
+    all.sort();
+    all.join(" ")
+}
+
+/// Runs a command, and waits until exactly the calls in `want` have a problem.
+fn check(page: &mut Page, line: &str, want: &str) {
+    page.run(line).unwrap();
+    page.until(page.at + Duration::secs(2));
+    let broken = |page: &Page| calls(page, |status| status != CallStatus::Ok);
+    page.waits(Duration::secs(45), |page| broken(page) == want);
+    assert_eq!(broken(page), want, "after {line}");
+    assert_eq!(layout_errors("", page.view, &page.board), [""; 0]);
+}
+
+fn apply(yaml: &str) -> String {
+    format!("echo '{yaml}' | kubectl apply -f -")
+}
+
+fn policy(spec: &str) -> String {
+    let head = "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: p}";
+    apply(&format!("{head}\nspec: {spec}"))
+}
+
+fn state<'a>(page: &'a Page, key: &str) -> (StatusIcon, &'a str) {
+    let item = page.board.item(key).unwrap_or_else(|| panic!("{key} isn't on the map"));
+    (item.state.mark, &item.state.word)
+}
+
+#[test]
+fn calls_come_from_variables_config_maps_secrets_and_commands() {
+    let page = library();
+    assert_eq!(calls(&page, |_| true), HEALTHY);
+    assert_eq!(page.answer().text, "5 workloads · 8 of 8 Pods ready");
+    assert!(
+        page.board
+            .item("persistentvolumeclaim/default/data-records-0#statefulset/default/records")
+            .is_some()
+    );
+    assert!(!format!("{:?}", page.board).contains("s3cret"));
+}
+
+#[test]
+fn a_broken_call_names_its_cause() {
+    let mut page = library();
+    let set = |value: &str| format!("kubectl set env deployment/loans CATALOG_ADDR={value}");
+    check(&mut page, &set("catalog:81"), "loans>catalog=WrongPort");
+    check(&mut page, &set("catalgo:80"), "loans>catalgo=MissingService");
+    check(&mut page, &set("optional:80"), "loans>optional=Unresolved");
+    assert!(!page.answer().text.contains("failing"));
+    check(&mut page, &set("catalog:80"), "");
+    check(&mut page, "kubectl scale deployment loans --replicas=0", "portal>loans=NoEndpoints");
+    check(&mut page, "kubectl delete service loans", "portal>loans=MissingService");
+    assert!(page.answer().text.ends_with("1 call failing"));
+}
+
+#[test]
+fn a_deleted_service_without_known_callers_marks_its_workload() {
+    let mut page = library();
+    let create =
+        "kubectl create deployment hidden --image=nginx; kubectl expose deploy hidden --port=80";
+    check(&mut page, create, "");
+    page.until(page.at + Duration::secs(20));
+    check(&mut page, "kubectl delete service hidden", "");
+    assert!(page.answer().text.ends_with("1 with a problem"), "{}", page.answer().text);
+    assert_eq!(page.answer().why, "Deployment hidden: Service deleted.");
+    let scene = layout(page.view, &page.board, Size { w: 1_400.0, h: 900.0 });
+    assert!(svg(&scene, &Default::default(), "").contains(">Service deleted</text>"));
+    check(&mut page, "kubectl expose deployment hidden --name=renamed --port=80", "");
+    assert_eq!(page.answer().text, "6 workloads · 9 of 9 Pods ready");
+}
+
+#[test]
+fn network_policies_break_exactly_the_calls_that_they_deny() {
+    let mut page = library();
+    let from_portal = "ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]";
+    let only_portal =
+        policy(&format!("{{podSelector: {{matchLabels: {{app: catalog}}}}, {from_portal}}}"));
+    check(&mut page, &only_portal, "loans>catalog=Denied");
+    assert!(page.run("kubectl exec deploy/loans -- curl -s -m 2 catalog").is_err());
+    page.run("kubectl exec deploy/portal -- curl -s -m 2 catalog").unwrap();
+    let no_dns = "policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]";
+    let no_dns = policy(&format!("{{podSelector: {{matchLabels: {{app: reader}}}}, {no_dns}}}"));
+    check(&mut page, &no_dns, "reader>portal=DnsDenied");
+    let closed = policy("{podSelector: {matchLabels: {app: portal}}, policyTypes: [Ingress]}");
+    check(&mut page, &closed, "ingress/library>portal=Denied reader>portal=Denied");
+    check(&mut page, "kubectl delete networkpolicy p", "");
+}
+
+#[test]
+fn an_observed_call_is_kept_for_a_minute_and_may_close_a_cycle() {
+    let mut page = library();
+    check(&mut page, "kubectl exec deploy/catalog -- curl -s portal", "");
+    page.until(page.at + Duration::secs(50));
+    assert_eq!(calls(&page, |_| true), format!("catalog>portal {HEALTHY}"));
+    page.until(page.at + Duration::secs(12));
+    assert_eq!(calls(&page, |_| true), HEALTHY);
+}
+
+#[test]
+fn a_service_that_selects_nothing_or_several_workloads_has_its_own_card() {
+    let mut page = library();
+    let nothing = "loans>catalog=NoEndpoints portal>catalog=NoEndpoints";
+    check(&mut page, "kubectl set selector service catalog app=none", nothing);
+    assert_eq!(state(&page, "service/default/catalog"), (StatusIcon::Failed, "Selects no Pods"));
+    let label = r#"-p '{"spec":{"template":{"metadata":{"labels":{"app2":"x"}}}}}'"#;
+    page.run(&format!("kubectl patch deployment catalog {label}")).unwrap();
+    page.run(&format!("kubectl patch deployment portal {label}")).unwrap();
+    check(&mut page, "kubectl set selector service catalog app2=x", "");
+    assert!(calls(&page, |_| true).ends_with("service/catalog>catalog service/catalog>portal"));
+    check(&mut page, "kubectl expose deployment loans --name=second --port=80", "");
+    assert_eq!(page.board.children(Some("deployment/default/loans"), Kind::Service).count(), 2);
+}
+
+#[test]
+fn every_kind_of_workload_has_a_card_and_missing_objects_are_marked() {
+    let mut page = library();
+    page.run("kubectl run solo --image=ngnix").unwrap();
+    page.run("kubectl create job once --image=busybox -- true").unwrap();
+    page.run("kubectl create cronjob yearly --image=busybox --schedule='0 0 1 7 *' -- true")
+        .unwrap();
+    page.run("kubectl apply -f https://k8s.io/examples/controllers/frontend.yaml").unwrap();
+    page.run("kubectl delete secret loans-db; kubectl rollout restart deployment loans").unwrap();
+    page.until(page.at + Duration::secs(20));
+    assert_eq!(state(&page, "pod/default/solo").0, StatusIcon::CrashLoop);
+    assert_eq!(state(&page, "job/default/once"), (StatusIcon::Succeeded, "Complete"));
+    assert_eq!(state(&page, "cronjob/default/yearly"), (StatusIcon::Plain, "Not run yet"));
+    assert!(page.board.item("replicaset/default/frontend").is_some());
+    assert_eq!(state(&page, "deployment/default/loans").1, "CreateContainerConfigError");
+    assert_eq!(
+        state(&page, "secret/default/loans-db#deployment/default/loans").0,
+        StatusIcon::Failed
+    );
+    assert!(page.answer().text.starts_with("9 workloads"), "{}", page.answer().text);
+}
+
+#[test]
+fn system_namespaces_appear_only_when_chosen() {
+    let mut page = library();
+    let namespaces = |page: &Page| {
+        let trays = page.board.items().filter(|item| item.kind == Kind::Namespace);
+        trays.map(|item| item.name.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(namespaces(&page), ["default"]);
+    assert!(page.board.choices.iter().any(|choice| choice.key == "namespace/kube-system"));
+    let focus = Some("namespace/kube-system".to_owned());
+    page.send(Command::Subscribe(vec![Subscription::new(View::Application, focus.clone())]));
+    page.until(page.at + Duration::secs(1));
+    assert_eq!((namespaces(&page), &page.board.focus), (vec!["kube-system".into()], &focus));
+}
+
+#[test]
+fn a_gateway_leads_through_its_routes_to_their_backends() {
+    let text = include_str!("../../../../../../content/examples/gateway.yaml");
+    let mut page = Page::open(text);
+    page.view = View::Application;
+    page.board = Default::default();
+    page.send(Command::Subscribe(vec![Subscription::new(View::Application, None)]));
+    page.until(Duration::secs(40));
+    let all = calls(&page, |_| true);
+    assert!(all.starts_with("gateway/") && all.contains(" httproute/"), "{all}");
+    assert_eq!(layout_errors("", page.view, &page.board), [""; 0]);
+}
